@@ -1,0 +1,31 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { rootCertificates } from 'node:tls'
+import { afterAll, expect, test } from 'vitest'
+import { systemCertificates } from './system-certificates.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'orrery-certificates-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const pem = (body: string): string => `-----BEGIN CERTIFICATE-----\n${body}\n-----END CERTIFICATE-----`
+function saved(name: string, text: string): string {
+  writeFileSync(join(folder, name), text)
+  return join(folder, name)
+}
+
+test.skipIf(process.platform === 'win32')('Linux trusts the bundle, the folders and the extra file', async () => {
+  mkdirSync(join(folder, 'certs/nested'), { recursive: true })
+  saved('certs/company.pem', `${pem('AAAA')}\n${pem('CCCC')}`)
+  const environment = {
+    SSL_CERT_FILE: saved('bundle.pem', `\uFEFF# Company\n${pem('AAAA')}\n${pem('BBBB')}`.replaceAll('\n', '\r\n')),
+    SSL_CERT_DIR: `${folder}/missing:${folder}/certs`,
+    NODE_EXTRA_CA_CERTS: saved('extra.pem', pem('DDDD')),
+  }
+  expect(await systemCertificates(environment, 'linux')).toEqual(['AAAA', 'BBBB', 'CCCC', 'DDDD'].map(pem))
+})
+
+test.each(['linux', 'darwin', 'win32'] as const)("on %s an empty store leaves Node's roots", async (platform) => {
+  const missing = join(folder, 'missing')
+  const trusted = await systemCertificates({ SSL_CERT_FILE: missing, SSL_CERT_DIR: missing }, platform)
+  expect(trusted).toEqual(expect.arrayContaining([...rootCertificates]))
+})
