@@ -2,6 +2,7 @@ import type { Performer } from '../control-plane/apiserver/outbound/egress.ts'
 import type { RequestVerifier } from '../control-plane/apiserver/registry/signing-request-hooks.ts'
 import type { Tokens } from '../control-plane/apiserver/pki/tokens.ts'
 import type { DiskBacking } from '../kernel/disk.ts'
+import type { Downloader } from '../kernel/downloads.ts'
 import type { Host } from '../kernel/host.ts'
 import type { CatalogueData } from '../node/runtime/images/catalogue.ts'
 import type { SharedFolder } from '../node/runtime/files/shared-folder.ts'
@@ -19,6 +20,8 @@ export interface ClusterOptions {
   readonly verifyRequest?: RequestVerifier
   /** Makes the calls to webhooks outside the simulation; absent: nothing leaves. */
   readonly performOutbound?: Performer
+  /** The lab's download gate; absent: every download is refused. */
+  readonly download?: Downloader
   /** The cluster CA's certificate (PEM), for service accounts. */
   readonly caCertificate: string
   /** Keys and certificates (PEM) as kubeadm leaves them on a control-plane machine's disk. Absent: nobody signs certificate requests, and kubelets

@@ -117,6 +117,11 @@ export class Cluster {
       options.performOutbound,
       () => this.pacer.state !== 'running' || this.pacer.speed === Infinity,
     )
+    this.network.downloads.connect({
+      enter: (label, data, run) => this.gateway.enter(label, data, run),
+      download: options.download,
+      isFlatOut: () => !this.pacer.suspended && (this.pacer.state !== 'running' || this.pacer.speed === Infinity),
+    })
     for (const machineSpec of spec.machines) this.#addNode(machineSpec, options.backingOf?.(machineSpec.name))
     // No machine can be called that.
     const shared = options.backingOf?.('network_disks')

@@ -1,3 +1,4 @@
+import { Downloads } from './downloads.ts'
 import type { Kernel } from './kernel.ts'
 import type { Random } from './random.ts'
 
@@ -172,6 +173,8 @@ const dropped = (retry: () => Route): Route => ({ failure: 'timeout', afterMs: d
 /** All the wires between the simulated machines. */
 export class Network {
   readonly kernel: Kernel
+  /** The way to the internet. */
+  readonly downloads: Downloads
   readonly #random: Random
   readonly #byAddress = new Map<string, NetworkStack>()
   readonly #links = new Map<string, LinkQuality>()
@@ -182,6 +185,7 @@ export class Network {
 
   constructor(kernel: Kernel) {
     this.kernel = kernel
+    this.downloads = new Downloads(kernel)
     this.#random = kernel.random.stream('network')
   }
 

@@ -43,7 +43,7 @@ export function createLab(
     backingOf?: (machine: string) => DiskBacking
     performOutbound?: Performer
     pki?: Pki
-  } & Pick<ClusterOptions, 'workspace' | 'publishPort'> = {},
+  } & Pick<ClusterOptions, 'workspace' | 'publishPort' | 'download'> = {},
 ): SimulatedLab {
   const pki = options.pki ?? standardPki
   const cluster = new Cluster({
@@ -56,6 +56,7 @@ export function createLab(
     images: imageCatalogue,
     workspace: options.workspace,
     publishPort: options.publishPort,
+    download: options.download,
     freeze: options.freeze ?? true,
     ...(options.backingOf ? { backingOf: options.backingOf } : {}),
     ...(options.performOutbound ? { performOutbound: options.performOutbound } : {}),

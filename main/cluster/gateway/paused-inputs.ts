@@ -1,7 +1,16 @@
 import type { Kernel, Timer } from '../../kernel/kernel.ts'
 import { isWrite } from '../../api/machinery/is-write.ts'
 
-const servedLabels = new Set(['console', 'api', 'api-cancel', 'apiserver', 'etcd', 'etcd-range', 'etcd-history'])
+const servedLabels = new Set([
+  'console',
+  'api',
+  'api-cancel',
+  'apiserver',
+  'etcd',
+  'etcd-range',
+  'etcd-history',
+  'download',
+])
 
 interface InputData {
   readonly id?: number

@@ -2,6 +2,7 @@ import { edgeLabel, replayEdge } from '../../control-plane/apiserver/listener/in
 import { outboundLabel } from '../../control-plane/apiserver/outbound/egress.ts'
 import type { EtcdInput } from '../../control-plane/etcd/grpc/edge-calls.ts'
 import { replayEtcd } from '../../control-plane/etcd/grpc/replay.ts'
+import { downloadLabel } from '../../kernel/downloads.ts'
 import type { RecordedInput } from '../../kernel/input-log.ts'
 import type { Cluster } from '../cluster.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../console/console-sessions.ts'
@@ -18,9 +19,11 @@ export function replayRun(cluster: Cluster, inputs: readonly RecordedInput[]): v
   const etcd = replayEtcd(etcdFromOutside(cluster))
   const consoles = new ConsoleSessions(cluster)
   cluster.outsideCalls.useRecorded()
+  cluster.network.downloads.useRecorded()
   cluster.gateway.onReplay(({ label, data }) => {
     if (label === edgeLabel) api(data)
     else if (label === outboundLabel) cluster.outsideCalls.replay(data)
+    else if (label === downloadLabel) cluster.network.downloads.replay(data)
     else if (label === 'etcd') etcd(data as EtcdInput)
     else if (label === 'etcd-range') {
       const { prefix, limit } = data as { prefix: string; limit: number }

@@ -1,6 +1,7 @@
 /** The way out of the simulation: calls that the user's own configuration (webhooks with a `url`) sends to real servers. What comes
  *  back enters as a recorded input, so that a replayed run is the same without anybody to call. */
 import type { Kernel } from '../../../kernel/kernel.ts'
+import { RecordedCalls } from '../../../kernel/recorded-calls.ts'
 import type { Enter } from '../listener/input.ts'
 
 /** One request of JSON, or without a body. */
@@ -51,21 +52,20 @@ export interface OutboundInput {
   readonly answer: OutboundAnswer
 }
 
-/** The door of one run. Calls are counted in the order in which the simulation makes them, which is the same in every replay; a
- *  replayed answer finds its call by that number. */
+/** The webhook calls of one run. */
 export class OutsideCalls implements OutboundDoor {
   readonly #kernel: Kernel
   readonly #enter: Enter
-  readonly #waiting = new Map<number, { readonly resolve: (answer: OutboundAnswer) => void; readonly cause: number }>()
+  readonly #calls: RecordedCalls<OutboundAnswer>
   readonly #perform: Performer | undefined
   readonly #isFlatOut: () => boolean
   #recorded = false
-  #nextId = 1
 
   /** `perform` is absent where nothing may leave. While `isFlatOut` answers true the simulated world stands still until a call is
    *  over: nothing else would keep its deadlines from passing at once. */
   constructor(kernel: Kernel, enter: Enter, perform: Performer | undefined, isFlatOut: () => boolean = () => false) {
     this.#kernel = kernel
+    this.#calls = new RecordedCalls(kernel)
     this.#enter = enter
     this.#perform = perform
     this.#isFlatOut = isFlatOut
@@ -74,16 +74,13 @@ export class OutsideCalls implements OutboundDoor {
   call(call: OutboundCall): Promise<OutboundAnswer> {
     const perform = this.#perform
     if (!perform && !this.#recorded) return Promise.resolve({ problem: 'this server makes no calls to the outside' })
-    const id = this.#nextId++
-    const cause = this.#kernel.trace.current
-    return new Promise((resolve) => {
-      this.#waiting.set(id, { resolve, cause })
-      if (!perform || this.#recorded) return
-      const entered = perform(call).then((answer) =>
-        this.#enter(outboundLabel, { id, answer } satisfies OutboundInput, () => this.#arrive({ id, answer })),
-      )
-      if (this.#isFlatOut()) this.#kernel.hold(entered)
-    })
+    const { id, answer: answered } = this.#calls.open()
+    if (!perform || this.#recorded) return answered
+    const entered = perform(call).then((answer) =>
+      this.#enter(outboundLabel, { id, answer } satisfies OutboundInput, () => this.#calls.answer(id, answer)),
+    )
+    if (this.#isFlatOut()) this.#kernel.hold(entered)
+    return answered
   }
 
   /** From now on nothing leaves: answers come from a recorded run. */
@@ -93,15 +90,7 @@ export class OutsideCalls implements OutboundDoor {
 
   /** Does a recorded answer again. */
   replay(data: unknown): void {
-    this.#arrive(data as OutboundInput)
-  }
-
-  #arrive({ id, answer }: OutboundInput): void {
-    const waiting = this.#waiting.get(id)
-    if (!waiting) return
-    this.#waiting.delete(id)
-    // The answer belongs to whoever asked.
-    this.#kernel.trace.current = waiting.cause
-    waiting.resolve(answer)
+    const { id, answer } = data as OutboundInput
+    this.#calls.answer(id, answer)
   }
 }

@@ -1,0 +1,205 @@
+/** The simulation's side of the download gate. Consent, address rules, limits and the cache are the lab's
+ *  (main/lab/downloads); answers and grants enter here as recorded inputs. */
+import type { Kernel } from './kernel.ts'
+import { RecordedCalls, type EnterInput } from './recorded-calls.ts'
+import type { Scope } from './scope.ts'
+
+export interface DownloadRequest {
+  readonly url: string
+  /** Default GET. */
+  readonly method?: 'GET' | 'HEAD'
+  /** Shown in the prompt: "kubectl on controlplane", "image nginx:1.29". */
+  readonly requester: string
+  readonly accept?: string
+  /** A token that the lab obtained anonymously. It is dropped when a redirect leaves the origin. */
+  readonly bearerToken?: string
+  /** Lowers the gate's own limit. */
+  readonly maxBytes?: number
+  /** `sha256:HEX` of the expected body. It is verified, and the cache serves it without a request. */
+  readonly digest?: string
+  /** Never cached or served from the cache: for tokens. */
+  readonly noStore?: boolean
+  /** False: an origin without consent is refused at once, and the user is not asked. Default true. */
+  readonly prompt?: boolean
+  /** False: a redirect is returned as it is. Default true. */
+  readonly followRedirects?: boolean
+  /** The URL or origin that named this URL, such as a registry its token service. Treated like a redirect from there. */
+  readonly referrer?: string
+  /** "Allow once" covers all requests with the same number. See `Downloads.newCommand`. */
+  readonly command?: number
+  /** The body of git's upload-pack request, the only POST. */
+  readonly gitUploadPack?: Uint8Array
+}
+
+export interface DownloadResponse {
+  readonly ok: true
+  /** Any status: 404 and 429 are responses, not refusals. */
+  readonly status: number
+  /** Lower-case names, without cookies. */
+  readonly headers: Readonly<Record<string, string>>
+  readonly body: Uint8Array
+  /** The URL after redirects. */
+  readonly url: string
+  readonly cached: boolean
+}
+
+export type RefusalReason =
+  | 'no-consent'
+  | 'denied'
+  | 'offline'
+  | 'unknown-host'
+  | 'timeout'
+  | 'tls'
+  | 'too-large'
+  | 'digest-mismatch'
+  | 'truncated'
+  | 'private-address'
+  | 'too-many-redirects'
+  | 'busy'
+  | 'unsupported'
+
+export interface DownloadRefusal {
+  readonly ok: false
+  readonly reason: RefusalReason
+  /** The origin that was refused, which after a redirect is not the request's. */
+  readonly origin: string
+  /** The reason and the remedy, on one line. */
+  readonly message: string
+}
+
+export type DownloadResult = DownloadResponse | DownloadRefusal
+
+export interface PendingDownload {
+  /** Never rejects. */
+  readonly result: Promise<DownloadResult>
+  cancel(): void
+}
+
+/** Performs a download on the host. `onPrompt` is called when it starts to wait for the user. */
+export type Downloader = (request: DownloadRequest, onPrompt: () => void) => PendingDownload
+
+export interface DownloadLink {
+  readonly enter: EnterInput
+  readonly download: Downloader | undefined
+  /** Whether virtual time is detached from the wall, so that deadlines would pass while a download is under way. */
+  readonly isFlatOut: () => boolean
+}
+
+export const downloadLabel = 'download'
+
+type RecordedResult = DownloadRefusal | (Omit<DownloadResponse, 'body'> & { readonly base64: string })
+type DownloadInput = { readonly id: number; readonly result: RecordedResult } | { readonly granted: string }
+
+/** How long a slow download may stop a lab that runs at full speed. */
+const holdMaxMs = 15_000
+
+/** The line that follows a tool's own error. */
+export function refusalLine({ message }: DownloadRefusal): string {
+  return `orrery: ${message}\n`
+}
+
+export class Downloads {
+  readonly #kernel: Kernel
+  readonly #calls: RecordedCalls<DownloadResult>
+  readonly #grantListeners = new Set<(origin: string) => void>()
+  #link: DownloadLink | undefined
+  #replaying = false
+  #commands = 0
+
+  constructor(kernel: Kernel) {
+    this.#kernel = kernel
+    this.#calls = new RecordedCalls(kernel)
+  }
+
+  connect(link: DownloadLink): void {
+    this.#link = link
+  }
+
+  /** Never rejects. When `scope` closes, the download and its prompt end and the promise stays pending. */
+  fetch(request: DownloadRequest, scope?: Scope): Promise<DownloadResult> {
+    if (scope?.closed) return new Promise(() => {})
+    const { id, answer } = this.#calls.open()
+    const cancel = this.#replaying ? undefined : this.#start(id, request)
+    const forget = scope?.onClose(() => {
+      this.#calls.abandon(id)
+      cancel?.()
+    })
+    void answer.then(forget)
+    return answer
+  }
+
+  newCommand(): number {
+    return ++this.#commands
+  }
+
+  /** Calls `listener`, inside an event, when the user allows an origin for more than one command. */
+  onGrant(listener: (origin: string) => void, scope?: Scope): () => void {
+    const stop = (): void => void this.#grantListeners.delete(listener)
+    this.#grantListeners.add(listener)
+    scope?.onClose(stop)
+    return stop
+  }
+
+  /** Reports a grant from the host. */
+  granted(origin: string): void {
+    const input: DownloadInput = { granted: origin }
+    this.#link?.enter(downloadLabel, input, () => this.replay(input))
+  }
+
+  /** From now on nothing leaves: results come from a recorded run. */
+  useRecorded(): void {
+    this.#replaying = true
+  }
+
+  replay(data: unknown): void {
+    const input = data as DownloadInput
+    if ('granted' in input) for (const listener of [...this.#grantListeners]) listener(input.granted)
+    else this.#calls.answer(input.id, fromRecord(input.result))
+  }
+
+  #start(id: number, request: DownloadRequest): (() => void) | undefined {
+    const link = this.#link
+    const arrive = (result: DownloadResult): void => {
+      const run = (): void => this.#calls.answer(id, result)
+      if (link) link.enter(downloadLabel, { id, result: toRecord(result) } satisfies DownloadInput, run)
+      else this.#kernel.schedule(0, run)
+    }
+    if (!link?.download) return void arrive(unavailable(request.url))
+    let release = (): void => {}
+    if (link.isFlatOut()) this.#kernel.holdAtMost(new Promise<void>((resolve) => (release = resolve)), holdMaxMs)
+    const pending = link.download(request, () => release())
+    let cancelled = false
+    void pending.result.then((result) => {
+      if (!cancelled) arrive(result)
+      release()
+    })
+    return () => {
+      cancelled = true
+      pending.cancel()
+      release()
+    }
+  }
+}
+
+function unavailable(url: string): DownloadRefusal {
+  const origin = /^\w+:\/\/[^/?#]*/.exec(url)?.[0] ?? url
+  return { ok: false, reason: 'no-consent', origin, message: `this lab cannot download from ${origin}` }
+}
+
+function toRecord(result: DownloadResult): RecordedResult {
+  if (!result.ok) return result
+  const { body, ...head } = result
+  let binary = ''
+  for (let at = 0; at < body.length; at += 8_192)
+    binary += String.fromCharCode.apply(null, body.subarray(at, at + 8_192) as unknown as number[])
+  return { ...head, base64: btoa(binary) }
+}
+
+function fromRecord(result: RecordedResult): DownloadResult {
+  if (!result.ok) return result
+  const { base64, ...head } = result
+  const binary = atob(base64)
+  const body = new Uint8Array(binary.length)
+  for (let at = 0; at < body.length; at++) body[at] = binary.charCodeAt(at)
+  return { ...head, body }
+}
