@@ -1,4 +1,5 @@
 import { homedir } from 'node:os'
+import { nativePaths } from './host-paths.node.ts'
 import type { Environment, Streams } from './streams.ts'
 
 /** The real process's streams. A reader that went away (`| head`) ends the command quietly. */
@@ -22,7 +23,8 @@ export function processStreams(): Streams {
         setRaw(raw: boolean) {
           if (process.stdin.isTTY) process.stdin.setRawMode(raw)
           // Node leaves the translation of line ends on; a program in a container draws with bare ones.
-          if (raw) process.getBuiltinModule('node:child_process').spawnSync('stty', ['-opost'], { stdio: 'inherit' })
+          if (raw && process.platform !== 'win32')
+            process.getBuiltinModule('node:child_process').spawnSync('stty', ['-opost'], { stdio: 'inherit' })
         },
       }
     : undefined
@@ -62,6 +64,7 @@ export function processEnvironment(): Environment {
     variables: process.env,
     homeFolder: homedir(),
     workingFolder: process.cwd(),
+    paths: nativePaths,
     now: () => Date.now(),
     sleep: (delayMs) => new Promise((resolve) => setTimeout(resolve, delayMs)),
     after(delayMs, run) {

@@ -1,3 +1,5 @@
+import type { HostPaths } from './host-paths.ts'
+
 /** What a command reads and writes; tests give their own. */
 export interface Streams {
   out(text: string | Uint8Array): void
@@ -23,6 +25,8 @@ export interface Environment {
   readonly variables: Readonly<Record<string, string | undefined>>
   readonly homeFolder: string
   readonly workingFolder: string
+  /** Absent on a simulated node. Read it with `pathsOf`. */
+  readonly paths?: HostPaths
   /** Ms since the epoch. Commands are outside the simulation: this is the wall's time. */
   now(): number
   sleep(delayMs: number): Promise<void>

@@ -1,7 +1,8 @@
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import spawn from 'cross-spawn'
+import { nativeFileName } from '../host-paths.node.ts'
 import type { Environment } from '../streams.ts'
 import { CliError } from './cli-error.ts'
 import type { Difference } from './local-machine.ts'
@@ -15,11 +16,11 @@ export function runDiff(
   const merged = mkdtempSync(join(tmpdir(), 'MERGED-'))
   try {
     for (const { name, before, after } of differences) {
-      if (before !== undefined) writeFileSync(join(live, name), before)
-      if (after !== undefined) writeFileSync(join(merged, name), after)
+      if (before !== undefined) writeFileSync(join(live, nativeFileName(name)), before)
+      if (after !== undefined) writeFileSync(join(merged, nativeFileName(name)), after)
     }
     const words = (environment.variables.KUBECTL_EXTERNAL_DIFF || 'diff -u -N').split(/\s+/)
-    const result = spawnSync(words[0]!, [...words.slice(1), live, merged], { encoding: 'utf8' })
+    const result = spawn.sync(words[0]!, [...words.slice(1), live, merged], { encoding: 'utf8' })
     if (result.error) throw new CliError(`executable file not found: ${words[0]}`, { exitCode: 2 })
     if ((result.status ?? 2) > 1) throw new CliError(result.stderr.trim(), { exitCode: result.status ?? 2 })
     return { text: result.stdout, differs: result.status === 1 }

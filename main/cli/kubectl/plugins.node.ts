@@ -1,11 +1,13 @@
-import { spawn } from 'node:child_process'
 import { accessSync, constants, readdirSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { delimiter, extname, join } from 'node:path'
+import spawn from 'cross-spawn'
 import { CliError } from './cli-error.ts'
 
 export interface Plugin {
   readonly path: string
   readonly name: string
+  /** The name that runs it: on Windows, without the extension. */
+  readonly command: string
   readonly executable: boolean
 }
 
@@ -15,8 +17,16 @@ export function pluginsOnPath(path: string, warn: (text: string) => void = () =>
   return folders.flatMap((folder) =>
     filesOf(folder, warn)
       .filter((name) => name.startsWith('kubectl-'))
-      .map((name) => ({ path: join(folder, name), name, executable: isExecutable(join(folder, name)) })),
+      .map((name) => pluginAt(join(folder, name), name)),
   )
+}
+
+function pluginAt(path: string, name: string): Plugin {
+  if (process.platform !== 'win32') return { path, name, command: name, executable: isExecutable(path) }
+  const extension = extname(name)
+  const runnable = (process.env.PATHEXT || '.COM;.EXE;.BAT;.CMD').toUpperCase().split(';')
+  const executable = extension !== '' && runnable.includes(extension.toUpperCase())
+  return { path, name, command: executable ? name.slice(0, -extension.length) : name, executable }
 }
 
 function filesOf(folder: string, warn: (text: string) => void): string[] {
@@ -55,7 +65,7 @@ export async function runPlugin(
   const plugins = pluginsOnPath(environment.PATH ?? '')
   for (let count = named.length; count > 0; count--) {
     const plugin = plugins.find(
-      ({ name, executable }) => executable && name === `kubectl-${named.slice(0, count).join('-')}`,
+      ({ command, executable }) => executable && command === `kubectl-${named.slice(0, count).join('-')}`,
     )
     if (!plugin) continue
     return new Promise((resolve, reject) => {

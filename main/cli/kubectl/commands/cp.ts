@@ -1,5 +1,6 @@
 import { joinBytes } from '../../../kernel/bytes.ts'
 import type { Pod } from '../../../api/generated/types.ts'
+import { pathsOf } from '../../host-paths.ts'
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import type { LocalTree } from '../local-machine.ts'
@@ -133,7 +134,7 @@ async function copyTo(context: CommandContext, local: string, place: Place): Pro
     () => true,
     () => false,
   )
-  const target = inFolder ? `${place.path.replace(/\/+$/, '')}/${localName(path)}` : place.path
+  const target = inFolder ? `${place.path.replace(/\/+$/, '')}/${localName(local)}` : place.path
   const at = target.replace(/\/+$/, '').lastIndexOf('/')
   const folder = at < 0 ? '.' : target.slice(0, Math.max(at, 1))
   const name = target.replace(/\/+$/, '').slice(at + 1)
@@ -170,5 +171,5 @@ async function fetched(context: CommandContext, place: Place): Promise<Uint8Arra
 }
 
 function atWorkingFolder({ environment }: CommandContext, path: string): string {
-  return path.startsWith('/') ? path : `${environment.workingFolder}/${path}`
+  return pathsOf(environment).resolve(environment.workingFolder, path)
 }

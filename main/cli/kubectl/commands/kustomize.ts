@@ -1,3 +1,4 @@
+import { pathsOf } from '../../host-paths.ts'
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 
@@ -48,21 +49,11 @@ export async function kustomizeText(
 ): Promise<string> {
   const { buildKustomization } = await import('../kustomize/build.ts')
   const { connector } = factory
-  const plain = folder.replace(/\/+$/, '') || '/'
-  const path = plain.startsWith('/') ? plain : normal(`${environment.workingFolder}/${plain}`)
+  const paths = pathsOf(environment)
   return buildKustomization(
-    { read: (file) => connector.readFileNow(file), kindOf: (file) => connector.kindOfPath(file) },
-    path,
+    { paths, read: (file) => connector.readFileNow(file), kindOf: (file) => connector.kindOfPath(file) },
+    paths.resolve(environment.workingFolder, folder),
     folder,
     (line) => streams.err(line),
   )
-}
-
-function normal(path: string): string {
-  const parts: string[] = []
-  for (const part of path.split('/')) {
-    if (part === '..') parts.pop()
-    else if (part !== '' && part !== '.') parts.push(part)
-  }
-  return `/${parts.join('/')}`
 }

@@ -18,17 +18,17 @@ const list = (root: () => Command): Command => ({
       warnings++
       streams.err(`  - warning: ${text}\n`)
     }
-    for (const { path, name, executable } of plugins) {
+    for (const { path, name, command, executable } of plugins) {
       streams.out(`${flags.bool('name-only') ? name : path}\n`)
-      const words = name
+      const words = command
         .slice('kubectl-'.length)
         .split('-')
         .map((word) => word.replaceAll('_', '-'))
       const found = commandNamed(root(), words)
       if (found) warn(`${name} overwrites existing command: "kubectl ${found}"`)
       else if (!executable) warn(`${path} identified as a kubectl plugin, but it is not executable`)
-      else if (seen.has(name)) warn(`${path} is overshadowed by a similarly named plugin: ${seen.get(name)}`)
-      seen.set(name, seen.get(name) ?? path)
+      else if (seen.has(command)) warn(`${path} is overshadowed by a similarly named plugin: ${seen.get(command)}`)
+      seen.set(command, seen.get(command) ?? path)
     }
     if (warnings > 0)
       throw new CliError(warnings === 1 ? 'one plugin warning was found' : `${warnings} plugin warnings were found`)

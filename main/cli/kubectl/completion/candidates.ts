@@ -138,7 +138,7 @@ const copying: Completer = async (context, word) => {
   const { args } = context
   if (args.length > 1) return nothing
   if (word.includes(':')) return { candidates: [], directive: directives.noSpace }
-  if (word.includes('/') || word.startsWith('.')) return { candidates: [], directive: directives.default }
+  if (/^\.|[/\\]/.test(word)) return { candidates: [], directive: directives.default }
   const namespaces = (await namesOf(context, 'namespaces', word)).map((name) => `${name}/`)
   const pods = (await namesOf(context, 'pods', word)).map((name) => `${name}:`)
   const places = word === '' ? ['./', '/'] : []

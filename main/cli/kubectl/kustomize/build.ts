@@ -2,6 +2,7 @@ import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import { splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import { decodeText } from '../../../kernel/text-file.ts'
+import type { HostPaths } from '../../host-paths.ts'
 import { CliError } from '../cli-error.ts'
 import { hashSuffix } from '../commands/create/hash-suffix.ts'
 import { printYaml } from '../printing/go-yaml.ts'
@@ -18,6 +19,7 @@ import { identitiesOf, idText, kindOf, metadataOf, typeText, withMetadata, type 
 
 /** The file system as a build sees it. Paths are absolute. */
 export interface BuildFiles {
+  readonly paths: HostPaths
   /** Throws an Error when there is no such file. */
   read(path: string): Uint8Array
   kindOf(path: string): 'file' | 'folder' | undefined
@@ -86,12 +88,14 @@ class Builder {
       throw new CliError(
         `cycle detected: candidate root '${folder}' ${within.at(-1) === folder ? 'is the same as' : 'contains'} visited root '${folder}'`,
       )
-    const name = fileNames.find((candidate) => this.#files.kindOf(`${folder}/${candidate}`) === 'file')
+    const name = fileNames.find(
+      (candidate) => this.#files.kindOf(this.#files.paths.resolve(folder, candidate)) === 'file',
+    )
     if (!name)
       throw new CliError(
         `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${folder}'`,
       )
-    const text = decodeText(this.#files.read(`${folder}/${name}`))
+    const text = decodeText(this.#files.read(this.#files.paths.resolve(folder, name)))
     if (text.trim() === '') throw new CliError('kustomization.yaml is empty')
     const kustomization = parseKustomization(text, this.#warn)
     for (const path of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])])
@@ -108,13 +112,14 @@ class Builder {
         ? new CliError(`loading KV pairs: file sources: [${error.path}]: ${error.message}`)
         : error
     }
-    for (const path of kustomization.components ?? []) this.folder(joined(folder, path), resources, [...within, folder])
+    for (const path of kustomization.components ?? [])
+      this.folder(this.#files.paths.resolve(folder, path), resources, [...within, folder])
     this.#transform(folder, kustomization, resources)
     return kustomization.sortOptions?.order ?? 'legacy'
   }
 
   #resource(folder: string, path: string, resources: Resource[], within: readonly string[]): void {
-    const place = joined(folder, path)
+    const place = this.#files.paths.resolve(folder, path)
     const kind = this.#files.kindOf(place)
     if (kind === 'folder') {
       const inner: Resource[] = []
@@ -155,10 +160,10 @@ class Builder {
 
   /** A file that the kustomization may read: those in its own folder and below. */
   #read(folder: string, path: string): Uint8Array {
-    const place = joined(folder, path)
+    const place = this.#files.paths.resolve(folder, path)
     if (this.#files.kindOf(place) !== 'file')
       throw new FileError(path, `evalsymlink failure on '${place}' : lstat ${place}: no such file or directory`)
-    if (!place.startsWith(`${folder}/`))
+    if (!this.#files.paths.contains(folder, place))
       throw new FileError(path, `security; file '${place}' is not in or below '${folder}'`)
     return this.#files.read(place)
   }
@@ -168,7 +173,7 @@ class Builder {
       applyPatch(
         resources,
         {},
-        this.#files.kindOf(joined(folder, entry)) !== 'file' && entry.includes(':')
+        this.#files.kindOf(this.#files.paths.resolve(folder, entry)) !== 'file' && entry.includes(':')
           ? entry
           : this.#patchText(folder, { path: entry }),
       )
@@ -241,14 +246,4 @@ function objectsIn(text: string, place: string): JsonObject[] {
       throw new CliError(`missing metadata.name in object {{${String(value.apiVersion ?? '')} } {{ } map[] map[]}}`)
     return [value]
   })
-}
-
-/** A path from a folder on, without `.` and `..`. */
-function joined(folder: string, path: string): string {
-  const parts: string[] = []
-  for (const part of (path.startsWith('/') ? path : `${folder}/${path}`).split('/')) {
-    if (part === '..') parts.pop()
-    else if (part !== '' && part !== '.') parts.push(part)
-  }
-  return `/${parts.join('/')}`
 }

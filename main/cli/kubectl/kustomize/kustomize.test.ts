@@ -1,12 +1,16 @@
+import { win32 } from 'node:path'
 import { expect, test } from 'vitest'
+import { platformPaths } from '../../host-paths.node.ts'
+import { posixPaths } from '../../host-paths.ts'
 import { buildResources, type BuildFiles } from './build.ts'
 
 /** Files by absolute path. */
-function tree(files: Readonly<Record<string, string>>): BuildFiles {
+function tree(files: Readonly<Record<string, string>>, paths = posixPaths): BuildFiles {
   return {
+    paths,
     read: (path) => new TextEncoder().encode(files[path]),
     kindOf: (path) =>
-      path in files ? 'file' : Object.keys(files).some((name) => name.startsWith(`${path}/`)) ? 'folder' : undefined,
+      path in files ? 'file' : Object.keys(files).some((name) => paths.contains(path, name)) ? 'folder' : undefined,
   }
 }
 
@@ -49,6 +53,19 @@ test('a name that nothing of the build has stays', () => {
   expect(JSON.stringify(buildResources(tree(files), '/k', '/k', () => {}))).toContain(
     '"configMapRef":{"name":"settings"}',
   )
+})
+
+test('on Windows, either slash names a base, and files outside the folder are refused', () => {
+  const build = (resource: string): unknown[] => {
+    const files = {
+      'C:\\base\\kustomization.yaml': 'resources: [pod.yaml]',
+      'C:\\base\\pod.yaml': base['/base/pod.yaml'],
+      'C:\\top\\kustomization.yaml': `resources: ['${resource}']`,
+    }
+    return buildResources(tree(files, platformPaths(win32)), 'C:\\top', '.', () => {})
+  }
+  for (const path of ['../base', '..\\base\\', 'C:/base']) expect(build(path)).toMatchObject([{ kind: 'Pod' }])
+  expect(() => build('..\\base\\pod.yaml')).toThrow("security; file 'C:\\base\\pod.yaml' is not in or below 'C:\\top'")
 })
 
 test('cycles are refused', () => {

@@ -1,5 +1,6 @@
 import { chmod, lstat, mkdir, readdir, readFile, readlink, stat, writeFile } from 'node:fs/promises'
-import { basename, dirname, join, relative } from 'node:path'
+import { basename, dirname, join, posix } from 'node:path'
+import { nativeFileName, nativePaths } from '../../host-paths.node.ts'
 import { CliError } from '../cli-error.ts'
 import type { TarEntry } from './tar-archive.ts'
 
@@ -32,12 +33,16 @@ export async function writeEntries(
   advice: string,
 ): Promise<void> {
   const isFolder = (await stat(path).catch(() => undefined))?.isDirectory() ?? false
-  const target = isFolder ? join(path, basename(prefix)) : path
+  const target = isFolder ? join(path, posix.basename(prefix)) : path
   for (const entry of entries) {
     if (!entry.name.startsWith(prefix)) throw new CliError('tar contents corrupted')
     const place = join(target, entry.name.slice(prefix.length))
-    if (relative(target, place).startsWith('..')) {
+    if (!nativePaths.contains(target, place)) {
       warn(`warning: file ${JSON.stringify(place)} is outside target destination, skipping\n`)
+      continue
+    }
+    if (nativeFileName(entry.name.slice(prefix.length)) !== entry.name.slice(prefix.length)) {
+      warn(`warning: file ${JSON.stringify(place)} has a name that Windows does not allow, skipping\n`)
       continue
     }
     if (entry.type === 'link') {

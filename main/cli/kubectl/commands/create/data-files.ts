@@ -1,5 +1,6 @@
 import { isConfigMapKey } from '../../../../api/machinery/names.ts'
 import { decodeText } from '../../../../kernel/text-file.ts'
+import { pathsOf } from '../../../host-paths.ts'
 import { CliError } from '../../cli-error.ts'
 import type { CommandContext } from '../../command.ts'
 import type { Flag } from '../../flags.ts'
@@ -66,7 +67,7 @@ export async function readEntries(
     if (!files) throw new CliError(`error reading ${path}: no such file or directory`)
     if (files.folder && parts.length === 2) throw new CliError('cannot give a key name for a directory path')
     for (const file of files.paths) {
-      const key = parts.length === 2 ? parts[0]! : file.split('/').at(-1)!
+      const key = parts.length === 2 ? parts[0]! : pathsOf(context.environment).basename(file)
       if (files.folder && isConfigMapKey(key).length > 0) continue
       add(key, await factory.connector.readFile(file))
     }
