@@ -26,6 +26,8 @@ const askForNode22 = [
   // Read as text by the generator, and never loaded.
   '@kubernetes-models/apimachinery',
   'kubernetes-models',
+  // Older builds lack column metadata. The MySQL tests run it.
+  '@sqlite.org/sqlite-wasm',
 ]
 
 test.each(oldest)('the locked packages support Node %s', (version) => {
