@@ -1,5 +1,6 @@
+import { randomUUID } from 'node:crypto'
 import * as fs from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { FileError, isFileErrorCode } from '../../node/file-error.ts'
 import type { SharedFolder, SharedPath, SharedStat } from '../../node/runtime/files/shared-folder.ts'
 
@@ -75,9 +76,19 @@ export class WorkspaceFolder implements SharedFolder {
   write(path: SharedPath, position: number, bytes: Uint8Array): void {
     this.#open(path, fs.constants.O_WRONLY, (descriptor, size) => {
       this.#grow(size, position + bytes.length)
-      for (let done = 0; done < bytes.length;) {
-        done += fs.writeSync(descriptor, bytes, done, bytes.length - done, position + done)
-      }
+      overwrite(descriptor, size, position, bytes)
+    })
+  }
+
+  replace(path: SharedPath, bytes: Uint8Array): void {
+    const old = this.#open(path, fs.constants.O_WRONLY, (descriptor, size) => {
+      this.#grow(size, bytes.length)
+      return fs.fstatSync(descriptor)
+    })
+    if (old.size > 0 && this.#at(path, (real) => replaceByRename(real, old, bytes))) return
+    this.#open(path, fs.constants.O_WRONLY, (descriptor, size) => {
+      overwrite(descriptor, size, 0, bytes)
+      fs.ftruncateSync(descriptor, bytes.length)
     })
   }
 
@@ -122,6 +133,7 @@ export class WorkspaceFolder implements SharedFolder {
     } catch (error) {
       if (error instanceof FileError) throw error
       const { code = 'unknown error' } = error as NodeJS.ErrnoException
+      if (code === 'EDQUOT') throw new FileError('ENOSPC', path.join('/'), 'disk quota exceeded')
       throw isFileErrorCode(code) ? new FileError(code, path.join('/')) : new FileError('EIO', path.join('/'), code)
     }
   }
@@ -185,4 +197,45 @@ export class WorkspaceFolder implements SharedFolder {
 
 function requirePlainFile(stat: fs.Stats): void {
   if (!isPlainFile(stat)) throw new FileError('EACCES', '', 'links and special files in the workspace are not shared')
+}
+
+function writeAll(descriptor: number, position: number, bytes: Uint8Array): void {
+  for (let done = 0; done < bytes.length;) {
+    done += fs.writeSync(descriptor, bytes, done, bytes.length - done, position + done)
+  }
+}
+
+/** Writes the part that needs new space first, so that a full disk leaves the file as it was. */
+function overwrite(descriptor: number, size: number, position: number, bytes: Uint8Array): void {
+  const inside = Math.max(0, Math.min(bytes.length, size - position))
+  try {
+    writeAll(descriptor, position + inside, bytes.subarray(inside))
+  } catch (error) {
+    fs.ftruncateSync(descriptor, size)
+    throw error
+  }
+  writeAll(descriptor, position, bytes.subarray(0, inside))
+}
+
+/** False if the folder is read-only, the owner cannot be kept, or (on Windows) another program has the file open. */
+function replaceByRename(real: string, old: fs.Stats, bytes: Uint8Array): boolean {
+  const temporary = join(dirname(real), `.orrery-${randomUUID()}.tmp`)
+  try {
+    const descriptor = fs.openSync(temporary, 'wx', 0o600)
+    try {
+      writeAll(descriptor, 0, bytes)
+      const made = fs.fstatSync(descriptor)
+      if (made.uid !== old.uid || made.gid !== old.gid) fs.fchownSync(descriptor, old.uid, old.gid)
+      fs.fchmodSync(descriptor, old.mode & 0o777)
+      fs.fsyncSync(descriptor)
+    } finally {
+      fs.closeSync(descriptor)
+    }
+    fs.renameSync(temporary, real)
+    return true
+  } catch (error) {
+    fs.rmSync(temporary, { force: true })
+    if (['EACCES', 'EPERM', 'EBUSY', 'ENOTSUP'].includes((error as NodeJS.ErrnoException).code ?? '')) return false
+    throw error
+  }
 }

@@ -1,10 +1,11 @@
+import { ByteDecoder } from '../../kernel/byte-text.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { checkTextLength } from '../../node/runtime/processes/budget/limits.ts'
 
 /** Standard input line by line, for programs that ask for the next one only when they are ready. */
 export class LineInput {
   readonly #context: ProcessContext
-  readonly #decoder = new TextDecoder()
+  readonly #decoder = new ByteDecoder()
   #pending = ''
 
   constructor(context: ProcessContext) {
@@ -22,11 +23,11 @@ export class LineInput {
       }
       const bytes = await this.#context.stdin.read()
       if (!bytes) {
-        const rest = this.#pending
+        const rest = this.#pending + this.#decoder.end()
         this.#pending = ''
         return rest === '' ? undefined : rest
       }
-      this.#pending += this.#decoder.decode(bytes, { stream: true })
+      this.#pending += this.#decoder.decode(bytes)
       checkTextLength(this.#pending.length)
       this.#context.charge(this.#pending.length / 1_000_000)
     }

@@ -1,3 +1,5 @@
+import { ByteDecoder, decodeBytes } from '../../kernel/byte-text.ts'
+import { isSameFile } from '../../node/runtime/files/shared-folder.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
 import type { ByteReader, ProcessContext } from '../../node/runtime/processes/program.ts'
@@ -37,8 +39,9 @@ export async function readAll(reader: ByteReader, as: 'bytes' | 'text' = 'bytes'
   return whole
 }
 
+/** Keeps every byte, like all text that this file returns: see `byte-text.ts`. */
 export async function readText(reader: ByteReader): Promise<string> {
-  return new TextDecoder().decode(await readAll(reader, 'text'))
+  return decodeBytes(await readAll(reader, 'text'))
 }
 
 /** Lines without their ends (or what else separates them); `ended` is false for a last line that has none. */
@@ -46,12 +49,12 @@ export async function* linesOf(
   reader: ByteReader,
   separator = '\n',
 ): AsyncGenerator<{ readonly text: string; readonly ended: boolean }> {
-  const decoder = new TextDecoder()
+  const decoder = new ByteDecoder()
   let rest = ''
   for (;;) {
     const bytes = await reader.read()
     if (!bytes) break
-    const chunk = decoder.decode(bytes, { stream: true })
+    const chunk = decoder.decode(bytes)
     let start = 0
     for (let end = chunk.indexOf(separator); end >= 0; end = chunk.indexOf(separator, start)) {
       const text = rest + chunk.slice(start, end)
@@ -67,6 +70,7 @@ export async function* linesOf(
     checkTextLength(rest.length)
   }
   reader.owner?.growHeap(-rest.length)
+  rest += decoder.end()
   if (rest !== '') yield { text: rest, ended: false }
 }
 
@@ -90,16 +94,26 @@ export function openInput(context: ProcessContext, path: string): ByteReader {
   const inode = context.files.find(context.path(path))
   if (inode?.kind === 'directory') throw new FileError('EISDIR', path)
   const file = openPath(context, path, 'read')
+  let atEnd = false
   return {
     owner: context,
     read: async (limit) => {
       const pause = context.work(0.002)
       if (pause) await pause
-      const bytes = await file.read(limit ?? chunkBytes)
+      // A real program sees the end before the rest of its pipeline can append to the file.
+      const bytes = atEnd ? undefined : await file.read(limit ?? chunkBytes, context)
+      atEnd = file.inode !== undefined && bytes !== undefined && bytes.length < Math.min(limit ?? Infinity, chunkBytes)
       context.charge(0, bytes && !isSharedZeros(bytes) ? bytes.length / 500_000 : 0)
       return bytes
     },
   }
+}
+
+/** Whether an input (`-` is standard input) is the regular file that `output` writes to, and is not empty. */
+export function isOwnOutput(context: ProcessContext, path: string, output = context.descriptors[1]): boolean {
+  if (!output?.inode) return false
+  const input = path === '-' ? context.descriptors[0]?.inode : context.files.find(context.path(path))
+  return input !== undefined && isSameFile(input, output.inode) && output.inode.size > 0
 }
 
 /** Runs `each` over standard input, or over every named file; a file that cannot be read is reported and makes the

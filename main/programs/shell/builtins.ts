@@ -311,7 +311,7 @@ const command: Builtin = async (shell, words) => {
   const builtin = builtins.get(rest[0]!)
   if (builtin) return builtin(shell, rest)
   const child = await spawnCommand(shell, rest, shell.state.environment(), shell.context.descriptors)
-  return child ? child.wait() : shell.state.status
+  return child ? (await shell.waitForeground([child]))[0]! : shell.state.status
 }
 
 const getopts: Builtin = async (shell, words) => {

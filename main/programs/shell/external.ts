@@ -19,6 +19,7 @@ export async function spawnCommand(
       files,
       newGroup: shell.state.interactive,
     })
+    if (shell.state.interactive) shell.context.terminal!.foreground = child.group
     return child
   } catch (error) {
     if (!(error instanceof ExecError)) throw error

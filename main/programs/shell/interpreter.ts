@@ -235,7 +235,7 @@ export class Interpreter {
 
   async #pipeline(node: Pipeline): Promise<void> {
     const children = this.#startPipeline(node, this.context.descriptors, this.state.interactive)
-    const statuses = await this.#waitForeground(children)
+    const statuses = await this.waitForeground(children)
     this.state.status = this.state.options.pipefail
       ? (statuses.findLast((status) => status !== 0) ?? 0)
       : statuses.at(-1)!
@@ -298,7 +298,7 @@ export class Interpreter {
     }
   }
 
-  async #waitForeground(children: readonly ProcessContext[]): Promise<number[]> {
+  async waitForeground(children: readonly ProcessContext[]): Promise<number[]> {
     const terminal = this.state.interactive ? this.context.terminal : undefined
     if (terminal) terminal.foreground = children[0]!.group
     const statuses: number[] = []
@@ -466,7 +466,7 @@ export class Interpreter {
       case 'Subshell':
         return this.#guard(async () => {
           const child = this.fork((shell) => shell.list(node.body))
-          this.state.status = (await this.#waitForeground([child]))[0]!
+          this.state.status = (await this.waitForeground([child]))[0]!
         })
       case 'Function':
         this.state.functions.set(node.name.value, node.body)
@@ -695,7 +695,7 @@ export class Interpreter {
       )
         return
       const child = await spawnCommand(this, words, env, files)
-      if (child) this.state.status = (await this.#waitForeground([child]))[0]!
+      if (child) this.state.status = (await this.waitForeground([child]))[0]!
     })
   }
 

@@ -1,3 +1,4 @@
+import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
 import { decodeText } from '../../../kernel/text-file.ts'
 import { FileError } from '../../file-error.ts'
 import { RpcError, type RpcService } from '../../../api/contracts/csi.ts'
@@ -173,8 +174,14 @@ export class FileSystem {
     return inode.bytes()
   }
 
+  /** For parsing. To write the text back or print it, use `readExact`. */
   readText(path: string): string {
     return decodeText(this.read(path))
+  }
+
+  /** Text from which `write` makes the same bytes again, whatever their encoding. */
+  readExact(path: string): string {
+    return decodeBytes(this.read(path))
   }
 
   /** Names in a directory, sorted by code point. */
@@ -224,9 +231,9 @@ export class FileSystem {
     return inSharedFolder(place.directory) ? (this.get(place.path) as FileInode) : inode
   }
 
-  /** Bytes are kept as they are: nobody may change them afterwards. */
+  /** A write that fails leaves the old contents. The bytes are not copied, so the caller must not change them. */
   write(path: string, content: Uint8Array | string, options: { append?: boolean; mode?: number } = {}): void {
-    const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content
+    const bytes = typeof content === 'string' ? encodeBytes(content) : content
     const inode = this.fileForWriting(path, { create: true, mode: options.mode })
     if (options.append) inode.writeAt(inode.size, bytes)
     else inode.replace(bytes)

@@ -18,16 +18,26 @@ export interface SharedFolder {
   read(path: SharedPath, start: number, end: number): Uint8Array
   create(path: SharedPath, kind: 'file' | 'directory', mode: number): void
   write(path: SharedPath, position: number, bytes: Uint8Array): void
+  /** All or nothing: after a failure the file has its old contents. */
+  replace(path: SharedPath, bytes: Uint8Array): void
   truncate(path: SharedPath, length: number): void
   change(path: SharedPath, attributes: { readonly mode?: number; readonly mtime?: number }): void
   rename(from: SharedPath, to: SharedPath): void
   remove(path: SharedPath): void
 }
 
+/** Old contents of the files that were truncated last, oldest first. */
+const backups = new WeakMap<SharedFolder, Map<SharedFile, Uint8Array>>()
+const backupLimits = { files: 16, bytes: 16 * 1_048_576 }
+
 /** Nothing is cached, so neither side can overwrite the other with a stale copy. */
 export class SharedFile extends FileInode {
   readonly folder: SharedFolder
   readonly path: SharedPath
+  /** The failed write after which the old contents were restored. */
+  #failure: FileError | undefined
+  /** How much was written since `truncateRevocably`. */
+  #written = 0
 
   constructor(folder: SharedFolder, path: SharedPath, stat: SharedStat) {
     super('', stat)
@@ -52,7 +62,36 @@ export class SharedFile extends FileInode {
   }
 
   override writeAt(position: number, bytes: Uint8Array): void {
-    this.folder.write(this.path, position, bytes)
+    if (this.#failure) throw this.#failure
+    try {
+      this.folder.write(this.path, position, bytes)
+      this.#written = Math.max(this.#written, position + bytes.length)
+    } catch (error) {
+      const backup = backups.get(this.folder)?.get(this)
+      // A file that another writer has changed meanwhile is left alone.
+      if (backup && error instanceof FileError && this.size === this.#written) {
+        this.#failure = error
+        this.folder.truncate(this.path, 0)
+        this.folder.write(this.path, 0, backup)
+      }
+      throw error
+    }
+  }
+
+  /** Empties the file, as `>` does. If a write through this inode then fails, the old contents come back. */
+  truncateRevocably(): void {
+    const { size } = this
+    const backup = size > 0 && size <= backupLimits.bytes ? this.bytes() : undefined
+    this.truncate(0)
+    if (!backup) return
+    const kept = backups.get(this.folder) ?? new Map<SharedFile, Uint8Array>()
+    backups.set(this.folder, kept.set(this, backup))
+    let total = [...kept.values()].reduce((sum, bytes) => sum + bytes.length, 0)
+    for (const [file, bytes] of kept) {
+      if (kept.size <= backupLimits.files && total <= backupLimits.bytes) break
+      kept.delete(file)
+      total -= bytes.length
+    }
   }
 
   override truncate(length: number): void {
@@ -60,9 +99,7 @@ export class SharedFile extends FileInode {
   }
 
   override replace(bytes: Uint8Array): void {
-    // In this order, contents that exceed a limit leave the old ones intact.
-    this.writeAt(0, bytes)
-    this.truncate(bytes.length)
+    this.folder.replace(this.path, bytes)
   }
 
   override allocate(length: number): void {
@@ -99,7 +136,17 @@ export class SharedDirectory extends DirectoryInode {
   override set(name: string, inode: Inode): void {
     const storable = inode.kind === 'directory' || (inode.kind === 'file' && inode.program === undefined)
     if (!storable) throw new FileError('EPERM', name, 'the workspace holds only regular files and directories')
-    if (!this.get(name)) this.folder.create([...this.path, name], inode.kind, inode.mode)
+    const isNew = !this.get(name)
+    if (isNew) this.folder.create([...this.path, name], inode.kind, inode.mode)
+    try {
+      this.#fill(name, inode)
+    } catch (error) {
+      if (isNew) this.delete(name)
+      throw error
+    }
+  }
+
+  #fill(name: string, inode: FileInode | DirectoryInode): void {
     const target = this.get(name)
     if (inode.kind === 'file' && target?.kind === 'file') target.replace(inode.bytes())
     else if (inode.kind === 'directory' && target?.kind === 'directory') {
@@ -129,4 +176,10 @@ export class SharedDirectory extends DirectoryInode {
 
 export function inSharedFolder(inode: Inode): inode is SharedFile | SharedDirectory {
   return inode instanceof SharedFile || inode instanceof SharedDirectory
+}
+
+/** A shared folder makes a new inode for every look-up. */
+export function isSameFile(one: Inode, other: Inode): boolean {
+  if (!inSharedFolder(one) || !inSharedFolder(other)) return one === other
+  return one.folder === other.folder && one.path.join('/') === other.path.join('/')
 }

@@ -1,14 +1,26 @@
+import type { FileInode } from '../files/inode.ts'
 import type { Terminal } from './terminal.ts'
+
+/** The process behind a read. */
+export interface Reader {
+  /** A reader that has ended by the time that bytes come takes none. */
+  readonly ended: boolean
+  readonly descriptors?: readonly (OpenFile | undefined)[]
+  /** Job control: a promise to wait for, while the process is stopped or in the terminal's background. */
+  awaitTerminal?(terminal: Terminal): Promise<void> | undefined
+}
 
 /** An open file description: what a descriptor of one or more processes refers to. Closed when the last one lets go. */
 export interface OpenFile {
-  /** Some bytes, at most `limit` of them; undefined at the end. A `reader` that has ended by the time they come takes none. */
-  read(limit?: number, reader?: { readonly ended: boolean }): Promise<Uint8Array | undefined> | Uint8Array | undefined
+  /** Some bytes, at most `limit` of them; undefined at the end. */
+  read(limit?: number, reader?: Reader): Promise<Uint8Array | undefined> | Uint8Array | undefined
   /** Resolves when there is room again. Throws BrokenPipe when nobody will ever read it. */
   write(bytes: Uint8Array): Promise<void> | void
   readonly terminal?: Terminal
   /** A regular file's position, for those that have one. */
   readonly seekable?: boolean
+  /** The regular file that is open. */
+  readonly inode?: FileInode
   /** CPU time of one write, ms: what the kernel and whoever is behind it need. */
   readonly writeCostMs?: number
   /** And of every byte of it. */

@@ -1,6 +1,7 @@
 import { FileError } from '../../file-error.ts'
 import type { FileInode } from '../files/inode.ts'
 import { absolutePath } from '../files/path.ts'
+import { isSameFile, SharedFile } from '../files/shared-folder.ts'
 import type { ProcessContext } from './program.ts'
 import { nullFile, type OpenFile } from './open-file.ts'
 
@@ -32,7 +33,8 @@ export function openPath(context: ProcessContext, path: string, mode: OpenMode):
   }
   const inode = context.files.fileForWriting(absolute, { create: true, exclusive: mode === 'exclusive' })
   if (mode === 'write') {
-    inode.truncate(0)
+    if (inode instanceof SharedFile) inode.truncateRevocably()
+    else inode.truncate(0)
     inode.mtime = context.files.now()
   }
   return fileHandle(context, inode, mode === 'append')
@@ -60,11 +62,16 @@ function descriptorAt(context: ProcessContext, path: string, depth: number): Ope
 
 /** `fixed`: it does not grow, being a disk. */
 function fileHandle(context: ProcessContext, inode: FileInode, append: boolean, fixed = false): OpenFile {
+  const openedSize = inode.generated ? Infinity : inode.size
   let position = 0
   return {
     seekable: true,
-    read: (limit = chunkBytes) => {
-      const chunk = inode.slice(position, position + Math.min(limit, readBytesMax))
+    inode,
+    read: (limit = chunkBytes, reader) => {
+      // A program that read its own output would never end.
+      const output = reader?.descriptors?.[1]?.inode
+      const end = output && isSameFile(output, inode) ? openedSize : Infinity
+      const chunk = inode.slice(position, Math.min(end, position + Math.min(limit, readBytesMax)))
       if (chunk.length === 0) return undefined
       position += chunk.length
       return chunk

@@ -190,9 +190,10 @@ export class PidNamespace {
     path: string | undefined,
     cwd: string,
     files = this.files,
+    programs = this.programs,
   ): ReturnType<typeof loadExecutable> {
     try {
-      return loadExecutable(files, findExecutable(files, argv[0] ?? '', path, cwd), argv, this.programs)
+      return loadExecutable(files, findExecutable(files, argv[0] ?? '', path, cwd), argv, programs)
     } catch (error) {
       const { otherwise } = this.#options
       if (!otherwise || !(error instanceof ExecError) || error.reason !== 'not-found') throw error
@@ -286,6 +287,7 @@ export class PidNamespace {
       startedAt: process.startedAt,
       cpuMs: process.cpuMs,
       memoryBytes: process.memoryBytes,
+      ...(process.stoppedBy ? { stopped: true } : {}),
     }))
     for (const { parentPid, worker, firstPid, count, startedAt } of this.#idle ?? []) {
       for (let pid = firstPid; pid < firstPid + count; pid++)
@@ -304,6 +306,15 @@ export class PidNamespace {
 
   signalGroup(group: number, signal: Signal): void {
     for (const process of [...this.#processes.values()]) if (process.group === group) process.kill(signal)
+  }
+
+  /** Whether no shell could continue the group, because no member has a parent in another one. */
+  isOrphaned(group: number): boolean {
+    for (const process of this.#processes.values()) {
+      const parent = process.group === group && !process.adopted ? this.#processes.get(process.parentPid) : undefined
+      if (parent && parent.group !== group) return false
+    }
+    return true
   }
 
   /** CPU time of all processes, living and ended. */
@@ -372,7 +383,11 @@ export class PidNamespace {
     this.#processes.delete(process.pid)
     this.#endedCpuMs += process.cpuMs
     this.#idle = this.#idle?.filter((group) => group.parentPid !== process.pid)
-    for (const other of this.#processes.values()) if (other.parentPid === process.pid) other.parentPid = 1
+    for (const other of this.#processes.values()) {
+      if (other.parentPid !== process.pid) continue
+      other.parentPid = 1
+      other.adopted = true
+    }
     this.#countMemory()
     if (process.pid !== this.mainPid || this.#over) return
     this.#over = true

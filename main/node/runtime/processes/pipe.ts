@@ -1,9 +1,11 @@
 import { BrokenPipe, type OpenFile } from './open-file.ts'
 
 const capacityBytes = 65_536
+/** A real reader takes time to start and to exit, and a quick writer has finished by then. */
+const lingerMs = 10
 
 /** A pipe: a bounded buffer between writers, who wait when it is full, and readers, who wait when it is empty.
- *  Invariant: when no reader is left every write throws; when no writer is left reads drain and then end. */
+ *  Invariant: when no reader is left writes throw; when no writer is left reads drain and then end. */
 export class Pipe {
   readonly reader: OpenFile
   readonly writer: OpenFile
@@ -14,19 +16,24 @@ export class Pipe {
   #waitingReaders: (() => void)[] = []
   #waitingWriters: { resolve: () => void; reject: (error: Error) => void }[] = []
 
-  constructor() {
+  readonly #clock: { now(): number } | undefined
+  #closedAt = -Infinity
+
+  /** With a clock, a short output that follows the reader's exit at once is dropped without SIGPIPE. */
+  constructor(clock?: { now(): number }) {
+    this.#clock = clock
     this.reader = {
       read: (limit) => this.#read(limit),
       write: () => {
         throw new BrokenPipe()
       },
       retain: () => {
-        this.#readers++
+        if (this.#readers++ === 0) this.#buffered = 0
       },
       release: () => {
         if (--this.#readers > 0) return
         this.#chunks.length = 0
-        this.#buffered = 0
+        this.#closedAt = this.#clock?.now() ?? -Infinity
         for (const writer of this.#waitingWriters.splice(0)) writer.reject(new BrokenPipe())
       },
     }
@@ -67,7 +74,11 @@ export class Pipe {
   }
 
   async #write(bytes: Uint8Array): Promise<void> {
-    if (this.#readers === 0) throw new BrokenPipe()
+    if (this.#readers === 0) {
+      this.#buffered += bytes.length
+      if (this.#buffered < capacityBytes && (this.#clock?.now() ?? 0) < this.#closedAt + lingerMs) return
+      throw new BrokenPipe()
+    }
     if (bytes.length === 0) return
     this.#chunks.push(bytes)
     this.#buffered += bytes.length

@@ -1,3 +1,4 @@
+import { encodeBytes } from '../../../kernel/byte-text.ts'
 import { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
@@ -13,6 +14,7 @@ import type {
   ChildProcess,
   ContainerLimits,
   IdleWorker,
+  JoinedNamespaces,
   ProcessContext,
   ProcessEntry,
   Program,
@@ -23,7 +25,9 @@ import { ProgramExit } from './program.ts'
 import { BrokenPipe, type OpenFile } from './open-file.ts'
 import { findExecutable } from './executable.ts'
 import type { PidNamespace } from './pid-namespace.ts'
-import { endsByDefault, signalNumbers, type Signal } from './signals.ts'
+import { OutputBuffer } from './output-buffer.ts'
+import { SignalState } from './signal-state.ts'
+import { defaultAction, signalNumbers, type Signal, type SignalAction } from './signals.ts'
 import type { Terminal } from './terminal.ts'
 import { caps } from './budget/limits.ts'
 import { collectSpent } from './budget/operation.ts'
@@ -40,7 +44,6 @@ const startCostMs = 1.5
 const forkCostMs = 0.5
 const startHostMs = 0.2
 const defaultMemoryBytes = 1_048_576
-const encoder = new TextEncoder()
 
 /** The environment of a process, or how to make it: most processes are never asked. */
 export type Environment = ReadonlyMap<string, string> | (() => ReadonlyMap<string, string>)
@@ -52,6 +55,8 @@ const never = (): Promise<never> => new Promise(() => {})
 export class ContainerProcess implements ProcessContext {
   readonly pid: number
   parentPid: number
+  /** Its parent has ended. */
+  adopted = false
   group: number
   argv: readonly string[]
   /** What `ps` shows instead of argv. */
@@ -70,6 +75,9 @@ export class ContainerProcess implements ProcessContext {
   readonly #namespace: PidNamespace
   /** What it sees when its root was changed, by itself or by a parent. */
   #root: FileSystem | undefined
+  joined: JoinedNamespaces | undefined
+  /** Ports that it has listened on. */
+  boundPorts: number[] | undefined
   #cpuMs = 0
   #debtMs = 0
   #loadMillis = 0
@@ -78,8 +86,9 @@ export class ContainerProcess implements ProcessContext {
   #env: Environment
   #scope: Scope | undefined
   #clock: Clock | undefined
-  /** A list, not a map: there are few, and idle servers are many. */
-  #handlers: { readonly signal: Signal; readonly action: ((signal: Signal) => void) | 'ignore' }[] | undefined
+  #signals: SignalState | undefined
+  #output: OutputBuffer | undefined
+  #stopWaiters: (() => void)[] | undefined
   #waiters: ((code: number) => void)[] | undefined
 
   constructor(
@@ -115,10 +124,12 @@ export class ContainerProcess implements ProcessContext {
     const generation = ++this.#generation
     this.charge(startCostMs, startHostMs)
     const finished = (code: number): void => {
-      if (generation === this.#generation) this.end(code & 0xff, 0)
+      const continued = this.#signals?.continued
+      if (continued) void continued.then(() => finished(code))
+      else if (generation === this.#generation) this.end(code & 0xff, 0)
     }
     void Promise.resolve(this.#startDelay())
-      .then(() => (this.ended ? never() : program(this)))
+      .then(() => (this.ended ? never() : this.#runAndFlush(program)))
       .then(finished, (error: unknown) => {
         if (this.ended || generation !== this.#generation) return
         if (error instanceof ProgramExit) return finished(error.code)
@@ -136,6 +147,14 @@ export class ContainerProcess implements ProcessContext {
       })
   }
 
+  async #runAndFlush(program: Program): Promise<number> {
+    try {
+      return await program(this)
+    } finally {
+      if (this.#output) await this.flushOutput()
+    }
+  }
+
   /** A throttled container starts no program, or forking would escape the throttle. */
   #startDelay(): Promise<void> | undefined {
     const { cpu, kernel } = this.#namespace
@@ -147,7 +166,7 @@ export class ContainerProcess implements ProcessContext {
   /** A message that is lost if standard error is full or closed. */
   #report(message: string): void {
     const write = async (): Promise<void> =>
-      this.descriptors[2]?.write(encoder.encode(`${this.argv[0] ?? ''}: ${message}\n`))
+      this.descriptors[2]?.write(encodeBytes(`${this.argv[0] ?? ''}: ${message}\n`))
     write().catch(() => {})
   }
 
@@ -158,7 +177,7 @@ export class ContainerProcess implements ProcessContext {
     return this.#root ?? this.#namespace.files
   }
   get stack(): NetworkStack {
-    return this.#namespace.stack
+    return this.joined?.stack ?? this.#namespace.stack
   }
   get resolver(): Resolver | undefined {
     return this.#namespace.resolver
@@ -170,7 +189,7 @@ export class ContainerProcess implements ProcessContext {
     return this.#namespace.expectedPorts
   }
   get hostname(): string {
-    return this.#namespace.hostname
+    return this.joined?.hostname ?? this.#namespace.hostname
   }
   get limits(): ContainerLimits {
     return this.#namespace.limits
@@ -230,7 +249,7 @@ export class ContainerProcess implements ProcessContext {
   }
 
   sleep(delayMs: number): Promise<void> {
-    return this.clock.sleep(delayMs)
+    return new Promise((resolve) => this.clock.after(delayMs, () => resolve(this.#signals?.continued)))
   }
 
   charge(cpuMs: number, hostMs = cpuMs): void {
@@ -255,6 +274,7 @@ export class ContainerProcess implements ProcessContext {
   work(cpuMs: number, hostMs = cpuMs): Promise<void> | undefined {
     if (this.ended) return never()
     this.charge(cpuMs, hostMs)
+    if (this.#signals?.continued) return this.#signals.continued
     if (this.#namespace.kernel.instant) return this.#workInstantly()
     const now = this.#namespace.kernel.now()
     if (this.#debtMs >= caps.quantumMs || this.#namespace.cpu.debtMs >= caps.quantumMs) {
@@ -288,7 +308,7 @@ export class ContainerProcess implements ProcessContext {
 
   /** Cumulative CPU time. */
   get cpuMs(): number {
-    return this.#loadMillis === 0
+    return this.#loadMillis === 0 || this.stoppedBy
       ? this.#cpuMs
       : this.#cpuMs + ((this.#namespace.kernel.now() - this.#loadSince) * this.#loadMillis) / 1000
   }
@@ -319,9 +339,12 @@ export class ContainerProcess implements ProcessContext {
     this.kill('KILL')
   }
 
-  onSignal(signal: Signal, action: ((signal: Signal) => void) | 'ignore' | 'default'): void {
-    this.#handlers = this.#handlers?.filter((each) => each.signal !== signal)
-    if (action !== 'default') (this.#handlers ??= []).push({ signal, action })
+  onSignal(signal: Signal, action: SignalAction): void {
+    ;(this.#signals ??= new SignalState()).set(signal, action)
+  }
+
+  ignores(signal: Signal): boolean {
+    return this.#signals?.get(signal) === 'ignore'
   }
 
   untilSignal(...signals: readonly Signal[]): Promise<Signal> {
@@ -330,27 +353,77 @@ export class ContainerProcess implements ProcessContext {
     })
   }
 
-  #actionOf(signal: Signal): ((signal: Signal) => void) | 'ignore' | undefined {
-    return this.#handlers?.find((each) => each.signal === signal)?.action
+  get stoppedBy(): Signal | undefined {
+    return this.#signals?.stoppedBy
   }
 
   kill(signal: Signal): void {
     if (this.ended) return
-    if (signal === 'KILL') {
-      this.end(128 + signalNumbers.KILL, signalNumbers.KILL)
-      return
-    }
-    const action = this.#actionOf(signal)
+    if (signal === 'KILL') return this.end(128 + signalNumbers.KILL, signalNumbers.KILL)
+    if (signal === 'STOP') return this.#stop(signal)
+    if (signal === 'CONT') this.#continue()
+    const action = this.#signals?.get(signal) ?? 'default'
+    const effect = defaultAction(signal)
     if (action === 'ignore') return
-    if (action) {
+    if (this.stoppedBy) {
+      if (effect !== 'stop') this.#signals!.hold(signal)
+    } else if (action !== 'default') {
       this.#namespace.kernel.schedule(0, () => {
         if (!this.ended) action(signal)
       })
-      return
+    } else if (this.pid !== 1) {
+      // The first process of a namespace gets only the signals that it asked for.
+      if (effect === 'end') this.end(128 + signalNumbers[signal], signalNumbers[signal])
+      else if (effect === 'stop' && !this.#namespace.isOrphaned(this.group)) this.#stop(signal)
     }
-    // The first process of a namespace gets only the signals that it asked for.
-    if (this.pid === 1 || !endsByDefault(signal)) return
-    this.end(128 + signalNumbers[signal], signalNumbers[signal])
+  }
+
+  /** The program runs on to its next call, which waits. */
+  #stop(signal: Signal): void {
+    if (this.stoppedBy) return
+    this.#cpuMs = this.cpuMs
+    ;(this.#signals ??= new SignalState()).stop(signal)
+    for (const waiter of this.#stopWaiters?.splice(0) ?? []) waiter()
+  }
+
+  #continue(): void {
+    if (!this.stoppedBy) return
+    this.#loadSince = this.#namespace.kernel.now()
+    for (const signal of this.#signals!.resume()) this.kill(signal)
+  }
+
+  signalGroup(group: number, signal: Signal): boolean {
+    const members = [...this.#namespace.living()].filter((process) => process.group === group)
+    for (const member of members) this.find(member.pid)?.kill(signal)
+    return members.length > 0
+  }
+
+  async suspend(): Promise<void> {
+    if (this.#namespace.isOrphaned(this.group)) return
+    this.#stop('TSTP')
+    this.signalGroup(this.group, 'TSTP')
+    await this.#signals!.continued
+    while (this.#inBackground(this.terminal)) {
+      this.#stop('TTOU')
+      this.signalGroup(this.group, 'TTOU')
+      await this.#signals!.continued
+    }
+    if (this.ended) await never()
+  }
+
+  awaitTerminal(terminal: Terminal): Promise<void> | undefined {
+    if (!this.stoppedBy && this.#inBackground(terminal)) this.signalGroup(this.group, 'TTIN')
+    return this.#signals?.continued
+  }
+
+  #inBackground(terminal: Terminal | undefined): boolean {
+    if (!terminal || terminal.foreground === 0 || terminal.foreground === this.group) return false
+    return !this.ended && !this.#namespace.isOrphaned(this.group)
+  }
+
+  untilStoppedOrEnded(): Promise<void> {
+    if (this.ended || this.stoppedBy) return Promise.resolve()
+    return new Promise((resolve) => (this.#stopWaiters ??= []).push(resolve))
   }
 
   wait(): Promise<number> {
@@ -361,7 +434,13 @@ export class ContainerProcess implements ProcessContext {
   spawn(argv: readonly string[], options: SpawnOptions = {}): ContainerProcess {
     const env = options.env ?? this.#env
     const cwd = options.cwd ?? this.cwd
-    const loaded = this.#namespace.resolve(argv, (options.env ?? this.env).get('PATH'), cwd, this.files)
+    const loaded = this.#namespace.resolve(
+      argv,
+      (options.env ?? this.env).get('PATH'),
+      cwd,
+      this.files,
+      this.joined?.mount?.programs,
+    )
     const child = this.#namespace.create(this, loaded.argv, {
       env,
       cwd,
@@ -371,6 +450,7 @@ export class ContainerProcess implements ProcessContext {
       root: this.#root,
     })
     this.charge(startCostMs, startHostMs)
+    child.joined = this.joined
     child.run(loaded.program)
     return child
   }
@@ -385,6 +465,7 @@ export class ContainerProcess implements ProcessContext {
       root: this.#root,
     })
     child.title = options.title
+    child.joined = this.joined
     this.charge(forkCostMs, startHostMs)
     child.run(program)
     return child
@@ -395,12 +476,19 @@ export class ContainerProcess implements ProcessContext {
   }
 
   replace(argv: readonly string[], env?: ReadonlyMap<string, string>): Promise<never> {
-    const loaded = this.#namespace.resolve(argv, (env ?? this.env).get('PATH'), this.cwd, this.files)
+    const loaded = this.#namespace.resolve(
+      argv,
+      (env ?? this.env).get('PATH'),
+      this.cwd,
+      this.files,
+      this.joined?.mount?.programs,
+    )
     this.argv = loaded.argv
     this.settings = loaded.settings
     this.title = undefined
     if (env) this.#env = env
-    this.#handlers = this.#handlers?.filter((each) => each.action === 'ignore')
+    this.#signals?.dropHandlers()
+    this.#output = undefined
     this.#scope?.close()
     this.#scope = undefined
     this.#clock = undefined
@@ -414,13 +502,22 @@ export class ContainerProcess implements ProcessContext {
     this.cwd = '/'
   }
 
+  join(namespaces: JoinedNamespaces): void {
+    this.joined = { ...this.joined, ...namespaces }
+    if (!namespaces.mount) return
+    this.#root = namespaces.mount.files
+    this.cwd = '/'
+  }
+
   processes(): ProcessEntry[] {
-    return this.#namespace.entries()
+    return (this.joined?.mount ?? this.#namespace).entries()
   }
 
   find(pid: number): ChildProcess | undefined {
-    const target = this.#namespace.find(pid)
-    if (!target || (target.userId ?? 0) === this.userId || this.files.can('KILL')) return target
+    const target = this.joined?.find ? this.joined.find(pid) : this.#namespace.find(pid)
+    if (!target) return undefined
+    if ((target.userId ?? 0) === this.userId || this.files.can('KILL'))
+      return pid === 1 && !this.hostPid && target instanceof ContainerProcess ? seenFromInside(target) : target
     return { pid, group: target.group, ended: target.ended, denied: true, wait: () => target.wait(), kill: () => {} }
   }
 
@@ -440,27 +537,48 @@ export class ContainerProcess implements ProcessContext {
     if (pause) await pause
     const bytes = await file.read(limit, this)
     this.charge((bytes?.length ?? 0) * byteCostMs)
+    if (this.#signals?.continued) await this.#signals.continued
     return this.ended ? never() : bytes
   }
 
   write(descriptor: number, data: Uint8Array | string): Promise<void> {
-    const written = this.#write(descriptor, data)
+    const written = this.#output ? this.#writeBuffered(this.#output, descriptor, data) : this.#write(descriptor, data)
     // Servers log without waiting. A full disk must not become an unhandled rejection of the lab.
     written.catch(() => {})
     return written
   }
 
+  bufferOutput(): void {
+    if (this.descriptors[1]?.terminal || /^[L0]$/.test(this.env.get('_STDBUF_O') ?? '')) return
+    this.#output ??= new OutputBuffer()
+  }
+
+  async flushOutput(): Promise<void> {
+    const due = this.#output?.take()
+    if (due) await this.#write(1, due)
+  }
+
+  async #writeBuffered(buffer: OutputBuffer, descriptor: number, data: Uint8Array | string): Promise<void> {
+    if (descriptor !== 1) {
+      await this.flushOutput()
+      return this.#write(descriptor, data)
+    }
+    const due = buffer.add(typeof data === 'string' ? encodeBytes(data) : data)
+    await (due ? this.#write(1, due) : this.work(callCostMs))
+  }
+
   async #write(descriptor: number, data: Uint8Array | string): Promise<void> {
+    if (this.#signals?.continued) await this.#signals.continued
     if (this.ended) return never()
     const file = this.descriptors[descriptor]
     if (!file) return
-    const bytes = typeof data === 'string' ? encoder.encode(data) : data
+    const bytes = typeof data === 'string' ? encodeBytes(data) : data
     try {
       const room = file.write(bytes)
       if (room) await room
     } catch (error) {
       if (!(error instanceof BrokenPipe)) throw error
-      if (this.#actionOf('PIPE') === 'ignore') throw error
+      if (this.ignores('PIPE')) throw error
       this.kill('PIPE')
       if (!this.ended) this.end(128 + signalNumbers.PIPE, signalNumbers.PIPE)
       return never()
@@ -475,13 +593,19 @@ export class ContainerProcess implements ProcessContext {
   }
 
   checkBind(port: number): void {
+    if (!this.boundPorts?.includes(port)) this.boundPorts = [...(this.boundPorts ?? []), port]
     const warning = privilegedPortWarning(this.files, port)
     if (warning) this.#report(warning)
   }
 
   serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): () => void {
     this.checkBind(port)
-    return serveWeb(this.stack, port, handler, { scope: this.scope, address, tls })
+    const unlessStopped: HttpHandler = (exchange) => {
+      const continued = this.#signals?.continued
+      if (continued) void continued.then(() => this.ended || unlessStopped(exchange))
+      else handler(exchange)
+    }
+    return serveWeb(this.stack, port, unlessStopped, { scope: this.scope, address, tls })
   }
 
   /** Ends it on the spot. */
@@ -495,12 +619,22 @@ export class ContainerProcess implements ProcessContext {
     this.exitCode = code
     this.endSignal = signal
     this.#scope?.close()
-    this.#handlers = undefined
+    this.#signals = this.#output = undefined
     const descriptors = this.descriptors.splice(0)
     for (const file of descriptors) file?.release()
     this.#namespace.ended(this)
     const waiters = this.#waiters
     this.#waiters = undefined
     for (const waiter of waiters ?? []) waiter(code)
+    for (const waiter of this.#stopWaiters?.splice(0) ?? []) waiter()
   }
+}
+
+/** PID 1 cannot be killed or stopped from its own namespace. */
+function seenFromInside(first: ContainerProcess): ChildProcess & Pick<ProcessContext, 'descriptors'> {
+  const { pid, group, ended, userId, descriptors } = first
+  const kill = (signal: Signal): void => {
+    if (signal !== 'KILL' && signal !== 'STOP') first.kill(signal)
+  }
+  return { pid, group, ended, userId, descriptors, kill, wait: () => first.wait() }
 }

@@ -6,7 +6,7 @@ import type { Random } from '../../../kernel/random.ts'
 import type { Scope } from '../../../kernel/scope.ts'
 import type { FileSystem } from '../files/file-system.ts'
 import type { OpenFile } from './open-file.ts'
-import type { Signal } from './signals.ts'
+import type { Signal, SignalAction } from './signals.ts'
 import type { Terminal } from './terminal.ts'
 
 /** What a simulated executable does: runs, and answers its exit code. A program that is killed is simply never resumed,
@@ -69,6 +69,8 @@ export interface ChildProcess {
   readonly ended: boolean
   /** The signal that ended it, 0 = none. */
   readonly endSignal?: number
+  /** The signal that stopped it, until it continues. */
+  readonly stoppedBy?: Signal | undefined
   /** Absent: root. */
   readonly userId?: number
   /** The caller may not signal it, so `kill` does nothing. */
@@ -93,6 +95,7 @@ export interface ProcessEntry {
   readonly startedAt: number
   readonly cpuMs: number
   readonly memoryBytes: number
+  readonly stopped?: boolean
 }
 
 export interface ContainerLimits {
@@ -104,6 +107,16 @@ export interface ContainerLimits {
   /** The processors that it may use (`0-3,6`), and how many they are; absent: all. */
   readonly cpus?: { readonly list: string; readonly count: number }
   readonly machineMemoryBytes: number
+}
+
+/** Namespaces that a process joined with setns(2). Its children inherit them. */
+export interface JoinedNamespaces {
+  readonly stack?: NetworkStack
+  readonly hostname?: string
+  /** The programs and the process list that come with another mount namespace. */
+  readonly mount?: { readonly files: FileSystem; readonly programs: ProgramLookup; entries(): ProcessEntry[] }
+  /** Resolves the PIDs of another PID namespace. */
+  readonly find?: (pid: number) => ChildProcess | undefined
 }
 
 /** A process as its program sees it. */
@@ -168,7 +181,15 @@ export interface ProcessContext extends ChildProcess {
   useMemory(bytes: number, heapBytes?: number): void
   readonly memoryBytes: number
 
-  onSignal(signal: Signal, action: ((signal: Signal) => void) | 'ignore' | 'default'): void
+  onSignal(signal: Signal, action: SignalAction): void
+  ignores(signal: Signal): boolean
+  /** Signals the members of a process group that this process may signal. False if there are none. */
+  signalGroup(group: number, signal: Signal): boolean
+  /** Stops this process's job, as Ctrl-Z does in cooked mode, and resolves when it continues in the foreground.
+   *  Resolves at once if no shell could continue it. */
+  suspend(): Promise<void>
+  /** Resolves when the process has stopped or ended. */
+  untilStoppedOrEnded(): Promise<void>
   /** Resolves at the first of these signals. */
   untilSignal(...signals: readonly Signal[]): Promise<Signal>
 
@@ -182,6 +203,7 @@ export interface ProcessContext extends ChildProcess {
   replace(argv: readonly string[], env?: ReadonlyMap<string, string>): Promise<never>
   /** Takes a directory for `/` from now on, and so do the processes that it starts. Throws FileError. */
   changeRoot(directory: string): void
+  join(namespaces: JoinedNamespaces): void
   /** All processes that this one can see, by pid. */
   processes(): ProcessEntry[]
   find(pid: number): ChildProcess | undefined
@@ -189,6 +211,10 @@ export interface ProcessContext extends ChildProcess {
   which(command: string): string | undefined
   read(descriptor: number, limit?: number): Promise<Uint8Array | undefined>
   write(descriptor: number, data: Uint8Array | string): Promise<void>
+  /** Buffers standard output in blocks, as the C library does, unless it is a terminal or `stdbuf` says otherwise.
+   *  The buffer is flushed at exit and before a write to standard error. */
+  bufferOutput(): void
+  flushOutput(): Promise<void>
   /** Serves HTTP until the process ends, over TLS if told how; speaks values to simulated clients and HTTP/1.1 to byte streams. */
   serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): () => void
 }

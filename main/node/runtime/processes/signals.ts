@@ -14,22 +14,32 @@ export const signalNumbers = {
   PIPE: 13,
   ALRM: 14,
   TERM: 15,
+  STKFLT: 16,
   CHLD: 17,
   CONT: 18,
   STOP: 19,
   TSTP: 20,
   TTIN: 21,
   TTOU: 22,
+  URG: 23,
+  XCPU: 24,
+  XFSZ: 25,
+  VTALRM: 26,
+  PROF: 27,
   WINCH: 28,
+  IO: 29,
+  PWR: 30,
+  SYS: 31,
 } as const
 
 export type Signal = keyof typeof signalNumbers
 
-const ignoredByDefault: ReadonlySet<Signal> = new Set<Signal>(['CHLD', 'CONT', 'WINCH', 'STOP', 'TSTP', 'TTIN', 'TTOU'])
+export type SignalAction = ((signal: Signal) => void) | 'ignore' | 'default'
 
-/** Whether a process that did not ask for a signal dies of it. Stopping and continuing are not modelled. */
-export function endsByDefault(signal: Signal): boolean {
-  return !ignoredByDefault.has(signal)
+/** What a signal does to a process that neither handles nor ignores it. */
+export function defaultAction(signal: Signal): 'end' | 'stop' | 'ignore' {
+  if (signal === 'STOP' || signal === 'TSTP' || signal === 'TTIN' || signal === 'TTOU') return 'stop'
+  return signal === 'CHLD' || signal === 'CONT' || signal === 'URG' || signal === 'WINCH' ? 'ignore' : 'end'
 }
 
 /** Reads `15`, `TERM`, `SIGTERM`, `sigterm`; undefined when there is no such signal. */
@@ -42,5 +52,6 @@ export function parseSignal(text: string): Signal | undefined {
     .toUpperCase()
     .replace(/^SIG/, '')
     .replace(/\+\d+$/, '')
+  if (name === 'POLL') return 'IO'
   return name in signalNumbers ? (name as Signal) : undefined
 }

@@ -1,12 +1,11 @@
-import type { OpenFile } from './open-file.ts'
+import type { OpenFile, Reader } from './open-file.ts'
 import type { Signal } from './signals.ts'
 
 const erase = 0x7f
 const backspace = 0x08
 const killLine = 0x15
 const eraseWord = 0x17
-const interrupt = 0x03
-const quit = 0x1c
+const signalKeys: Readonly<Record<number, Signal>> = { 0x03: 'INT', 0x1a: 'TSTP', 0x1c: 'QUIT' }
 const endOfFile = 0x04
 
 /** A pseudo-terminal with its line discipline: echo, line editing and signals in cooked mode, nothing of it in raw mode. */
@@ -62,6 +61,11 @@ export class Terminal {
     for (const byte of bytes) this.#key(byte === 0x0d ? 0x0a : byte)
   }
 
+  /** Puts back input that a line editor read but did not use, for the command that it started. */
+  unread(bytes: Uint8Array): void {
+    if (bytes.length > 0) this.#ready.unshift(bytes)
+  }
+
   /** Flow control: while blocked, a program that writes waits. */
   setBlocked(blocked: boolean): void {
     if (blocked) this.#blocked ??= new Promise((resolve) => (this.#unblock = resolve))
@@ -93,10 +97,11 @@ export class Terminal {
   }
 
   #key(byte: number): void {
-    if (byte === interrupt || byte === quit) {
+    const signal = signalKeys[byte]
+    if (signal) {
       this.#line = []
-      this.#echo(byte === interrupt ? '^C' : '^\\')
-      if (this.foreground !== 0) this.#signalGroup(this.foreground, byte === interrupt ? 'INT' : 'QUIT')
+      this.#echo(`^${String.fromCharCode(byte + 0x40)}`)
+      if (this.foreground !== 0) this.#signalGroup(this.foreground, signal)
     } else if (byte === endOfFile) {
       this.#offer(this.#line.length > 0 ? Uint8Array.from(this.#line) : undefined)
       this.#line = []
@@ -146,13 +151,16 @@ export class Terminal {
     for (const wake of this.#waiting.splice(0)) wake()
   }
 
-  async #read(limit = Infinity, reader?: { readonly ended: boolean }): Promise<Uint8Array | undefined> {
+  async #read(limit = Infinity, reader?: Reader): Promise<Uint8Array | undefined> {
     if (this.raw) this.#releaseLine()
-    while (this.#ready.length === 0) {
-      if (this.#hungUp) return undefined
-      await new Promise<void>((resolve) => this.#waiting.push(resolve))
-      // What is typed after a program was interrupted is for whoever reads next.
+    for (;;) {
+      // What is typed after a program was interrupted or stopped is for the next reader.
       if (reader?.ended) return undefined
+      const turn = reader?.awaitTerminal?.(this)
+      if (turn) await turn
+      else if (this.#ready.length > 0) break
+      else if (this.#hungUp) return undefined
+      else await new Promise<void>((resolve) => this.#waiting.push(resolve))
     }
     const first = this.#ready[0]
     if (first && first.length > limit) {
