@@ -7,14 +7,14 @@ import {
   openSync,
   readdirSync,
   readFileSync,
-  renameSync,
   rmSync,
   truncateSync,
   writeFileSync,
   writeSync,
 } from 'node:fs'
-import { open, rename } from 'node:fs/promises'
+import { open } from 'node:fs/promises'
 import { dirname, join, relative, resolve, sep } from 'node:path'
+import { removePathSync, renamePath, renamePathSync } from './busy-files.node.ts'
 import type { DiskBacking } from './disk.ts'
 
 /** Files kept open for appending; the one not used for longest is closed when there are more. */
@@ -85,7 +85,7 @@ export class FileBacking implements DiskBacking {
     try {
       writeFileSync(aside, bytes, { mode: privateFile })
       this.#close(path)
-      renameSync(aside, target)
+      renamePathSync(aside, target)
     } catch (error) {
       rmSync(aside, { force: true })
       throw error
@@ -104,7 +104,7 @@ export class FileBacking implements DiskBacking {
     const target = join(this.#problems?.quarantine ?? `${this.#directory}.damaged`, path)
     this.#close(path)
     mkdirSync(dirname(target), privateFolders)
-    renameSync(source, target)
+    renamePathSync(source, target)
     this.report(`${reason} (moved to ${target})`)
   }
 
@@ -149,7 +149,7 @@ export class FileBacking implements DiskBacking {
   remove(path: string): void {
     this.#close(path)
     const file = this.#locate(path)
-    rmSync(file, { force: true })
+    removePathSync(file)
     this.#namesChanged(dirname(file))
   }
 
@@ -171,7 +171,7 @@ export class FileBacking implements DiskBacking {
       await handle.close()
     }
     this.#close(path)
-    await rename(aside, target)
+    await renamePath(aside, target)
     this.#namesChanged(dirname(target))
     await this.#syncDirectories()
   }

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import * as fs from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { renamePathSync } from '../kernel/busy-files.node.ts'
 import { mergeKubeconfig } from './kubeconfig-merge.ts'
 import { readTextFile } from './read-text-file.ts'
 
@@ -70,7 +71,7 @@ function replaceFile(path: string, text: string, previous: fs.Stats | undefined)
       if (process.getuid?.() === 0) fs.chownSync(temporary, previous.uid, previous.gid)
       fs.chmodSync(temporary, previous.mode & 0o777)
     }
-    fs.renameSync(temporary, path)
+    renamePathSync(temporary, path)
   } finally {
     fs.rmSync(temporary, { force: true })
   }

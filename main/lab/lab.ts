@@ -1,6 +1,6 @@
+import { removePathSync } from '../kernel/busy-files.node.ts'
 import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join, resolve as resolvePath } from 'node:path'
 import type { Worker } from 'node:worker_threads'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
@@ -10,11 +10,11 @@ import type { FramePort, LabFrame, PortState, WindowFrame } from '../../preload/
 import type { LabState } from '../../preload/contract/lab.ts'
 import { startThread } from './cluster-thread.ts'
 import { mergeKubeconfigFile } from './kubeconfig-file.ts'
-import { copyMissing } from './store/copy-missing.ts'
-import { removal } from './store/folders.ts'
 import { readLabFile, writeLabFile, writePrivate } from './store/lab-file.ts'
 import { lockLab } from './store/lock.ts'
 import { prepareFolder } from './store/prepare-folder.ts'
+import { addSamples } from './store/samples.ts'
+import { createTemporaryFolder, removeTemporaryFolder } from './store/temporary-folder.ts'
 import { LabUsageError } from './usage-error.ts'
 import { Watchdog } from './watchdog.ts'
 import { initCommand } from './templates.ts'
@@ -62,7 +62,7 @@ export class Lab {
   constructor(options: LabOptions) {
     this.options = options
     this.safe = options.safe ?? false
-    this.folder = options.ephemeral ? mkdtempSync(join(tmpdir(), 'orrery-')) : join(options.home, 'labs', options.name)
+    this.folder = options.ephemeral ? createTemporaryFolder('orrery-') : join(options.home, 'labs', options.name)
     this.kubeconfigPath = options.kubeconfigPath ?? this.ownKubeconfigPath
     this.#state = {
       name: options.name,
@@ -141,8 +141,9 @@ export class Lab {
     this.#state = { ...this.#state, warnings: undefined, crashed: undefined }
     try {
       this.acquire()
-      this.#inFolder(() => prepareFolder(this.folder))
-      this.#inFolder(() => copyMissing(join(this.options.product, 'resources', 'manifests'), this.workspace))
+      const warning = this.#inFolder(() => prepareFolder(this.folder))
+      if (warning) this.warn(warning)
+      this.#inFolder(() => addSamples(this.folder, this.options.product))
       return this.#startThread(launchedAt, true)
     } catch (error) {
       return Promise.reject(this.#failed(error as Error))
@@ -175,7 +176,7 @@ export class Lab {
       startupMs: undefined,
     })
     // The last run's ports are gone, and the new ones open only after the ready line.
-    rmSync(this.etcdPath, { force: true })
+    removePathSync(this.etcdPath)
     const worker = startThread(this.options.product, this.options.host, options)
     this.#worker = worker
     this.#bridge = bridgeOver(portOf(worker))
@@ -262,7 +263,7 @@ export class Lab {
   erase(): void {
     this.acquire()
     const spec = { ...this.spec, name: this.options.name }
-    rmSync(join(this.folder, 'disks'), removal)
+    removePathSync(join(this.folder, 'disks'))
     writeLabFile(this.folder, { spec })
   }
 
@@ -271,7 +272,7 @@ export class Lab {
     this.acquire()
     const remaining = new Set(spec.machines.map(({ name }) => name))
     for (const { name } of this.spec.machines) {
-      if (!remaining.has(name)) rmSync(join(this.folder, 'disks', name), removal)
+      if (!remaining.has(name)) removePathSync(join(this.folder, 'disks', name))
     }
     writeLabFile(this.folder, { ...readLabFile(this.folder), spec })
   }
@@ -280,7 +281,7 @@ export class Lab {
   async dispose(): Promise<void> {
     await this.stop()
     this.release()
-    if (this.options.ephemeral) rmSync(this.folder, removal)
+    if (this.options.ephemeral) removeTemporaryFolder(this.folder)
   }
 
   /** Shows a problem that does not stop the lab, once. */
@@ -319,9 +320,17 @@ export class Lab {
 
 function portOf(worker: Worker): FramePort {
   let onState: (state: PortState) => void = () => {}
-  worker.on('exit', () => onState('closed'))
+  let exited = false
+  worker.on('exit', () => {
+    exited = true
+    onState('closed')
+  })
   return {
-    send: (frame: WindowFrame) => worker.postMessage({ type: 'frame', frame } satisfies ToThread),
+    send(frame: WindowFrame) {
+      // Closing again fails a call that came too late, which would otherwise never settle.
+      if (exited) setImmediate(() => onState('closed'))
+      else worker.postMessage({ type: 'frame', frame } satisfies ToThread)
+    },
     onFrame: (handler: (frame: LabFrame) => void) =>
       worker.on('message', (message: FromThread) => message.type === 'frame' && handler(message.frame)),
     onState: (handler) => {

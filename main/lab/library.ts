@@ -34,15 +34,16 @@ export async function startLab(options: StartLabOptions = {}): Promise<TestLab> 
   }
 }
 
-async function advance({ bridge }: Lab, duration: number | string): Promise<void> {
+async function advance(lab: Lab, duration: number | string): Promise<void> {
+  const { bridge } = lab
   const durationMs = typeof duration === 'string' ? parseDuration(duration) : duration
   if (!(durationMs && durationMs > 0 && durationMs <= advanceMsMax))
     throw new RangeError(`a duration is milliseconds or text such as "5m", above 0 and at most 24h, not "${duration}"`)
   if (!bridge) throw new Error('the lab has stopped')
-  await bridge.call('time.pause', null)
   try {
-    await bridge.call('time.step', { durationMs })
-  } finally {
-    await bridge.call('time.resume', null)
+    await bridge.call('time.pause', null)
+    await bridge.call('time.step', { durationMs }).finally(() => bridge.call('time.resume', null))
+  } catch (cause) {
+    throw lab.state.phase === 'ready' ? cause : new Error('the lab has stopped', { cause })
   }
 }

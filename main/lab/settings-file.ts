@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, renameSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { renamePathSync } from '../kernel/busy-files.node.ts'
 import type { Settings } from '../../preload/contract/settings.ts'
 import { readTextFile } from './read-text-file.ts'
 import { writePrivate } from './store/lab-file.ts'
@@ -36,7 +37,7 @@ export class SettingsFile {
     mkdirSync(dirname(this.#path), { recursive: true })
     if (existsSync(this.#path) && !read(this.#path)) {
       const aside = `${this.#path}.damaged-${Date.now()}`
-      renameSync(this.#path, aside)
+      renamePathSync(this.#path, aside)
       this.#warn?.(`the settings file was damaged (moved to ${aside})`)
     }
     writePrivate(this.#path, text)

@@ -1,4 +1,5 @@
-import { renameSync, rmSync, writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
+import { renamePathSync } from '../../kernel/busy-files.node.ts'
 import { processEnvironment, processStreams } from '../process-streams.node.ts'
 import { grpcConnection } from './grpc-connection.node.ts'
 import { runEtcdctl } from './run.ts'
@@ -22,7 +23,7 @@ function saveFile(path: string, bytes: Uint8Array): void {
   const part = `${path}.part`
   try {
     writeFileSync(part, bytes, { mode: 0o600, flush: true })
-    renameSync(part, path)
+    renamePathSync(part, path)
   } finally {
     rmSync(part, { force: true })
   }

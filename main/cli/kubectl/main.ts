@@ -1,15 +1,7 @@
 import { randomUUID } from 'node:crypto'
-import {
-  existsSync,
-  mkdirSync,
-  promises as fs,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { existsSync, mkdirSync, promises as fs, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
+import { renamePathSync } from '../../kernel/busy-files.node.ts'
 import { decodeText } from '../../kernel/text-file.ts'
 import type { Environment } from '../streams.ts'
 import { processEnvironment, processStreams } from '../process-streams.node.ts'
@@ -43,7 +35,7 @@ const configFiles: ConfigFiles = {
     const path = existsSync(given) ? realpathSync(given) : given
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(`${path}.new`, text, { mode: 0o600 })
-    renameSync(`${path}.new`, path)
+    renamePathSync(`${path}.new`, path)
   },
   resolve: (folder, path) => resolve(folder, path),
   folderOf: dirname,

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { renamePathSync } from '../../kernel/busy-files.node.ts'
 import { decodeText } from '../../kernel/text-file.ts'
 
 const timeMax = Date.UTC(9000, 0)
@@ -18,7 +19,7 @@ export class StoredClock {
     const stored = Number(decodeText(readFileSync(this.#path)))
     if (stored > 0 && stored < timeMax) this.#bound = stored
     else {
-      renameSync(this.#path, `${this.#path}.damaged`)
+      renamePathSync(this.#path, `${this.#path}.damaged`)
       warn(`The stored lab time is damaged and was kept as ${this.#path}.damaged. Using this computer's time.`)
     }
   }
@@ -38,7 +39,7 @@ export class StoredClock {
     try {
       mkdirSync(dirname(this.#path), { recursive: true, mode: 0o700 })
       writeFileSync(`${this.#path}.new`, `${this.#bound}\n`, { mode: 0o600, flush: true })
-      renameSync(`${this.#path}.new`, this.#path)
+      renamePathSync(`${this.#path}.new`, this.#path)
     } catch (error) {
       this.#warn(`Cannot save the lab's time: ${(error as Error).message}`)
     }

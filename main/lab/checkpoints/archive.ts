@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto'
 import { createReadStream, createWriteStream, type Stats } from 'node:fs'
-import { lstat, mkdir, rename, rm, writeFile } from 'node:fs/promises'
+import { lstat, mkdir, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { createGunzip, createGzip } from 'node:zlib'
 import { extract, pack, type Header } from 'tar-stream'
+import { renamePath } from '../../kernel/busy-files.node.ts'
 import { archiveLimits } from '../../../preload/contract/checkpoints.ts'
 import { revisionFloorFile } from '../../cluster/worker/storage-layout.ts'
 import { privateFolders, walk } from '../store/folders.ts'
@@ -57,7 +58,7 @@ export async function writeArchive(folder: string, file: string): Promise<string
   try {
     fill().catch((error: Error) => tar.destroy(error))
     await pipeline(tar, createGzip(), createWriteStream(partial, { mode: 0o600, flush: true }))
-    await rename(partial, file)
+    await renamePath(partial, file)
   } finally {
     await rm(partial, { force: true })
   }

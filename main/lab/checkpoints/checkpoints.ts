@@ -1,13 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { copyFile, lstat, mkdir, readdir, rename, rm } from 'node:fs/promises'
+import { copyFile, lstat, mkdir, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { removePath, renamePath } from '../../kernel/busy-files.node.ts'
 import { undoCheckpoint, type CheckpointSummary } from '../../../preload/contract/checkpoints.ts'
 import { revisionFloorFile } from '../../cluster/worker/storage-layout.ts'
 import { labNameProblem } from '../paths.ts'
-import { copyTree, flushTree, privateFolders, removal, walk } from '../store/folders.ts'
+import { copyTree, flushTree, privateFolders, walk } from '../store/folders.ts'
 import { NewerFormatError, readLabFile, writeLabFile, writePrivate, type LabFile } from '../store/lab-file.ts'
 import { LabUsageError } from '../usage-error.ts'
-import { finishRestore, isLink, restoreFolder } from './swap.ts'
+import { checkRestorable, commitRestore, finishRestore, isLink } from './swap.ts'
 
 /** More revisions than a lab uses between two restores, even with etcdutl's customary --bump-revision of 1e9. */
 const revisionBump = 1e11
@@ -57,7 +58,7 @@ export class Checkpoints {
       await this.#capture(staging)
       await flushTree(staging)
       if (existsSync(target)) await this.delete(name)
-      await rename(staging, target)
+      await renamePath(staging, target)
     })
   }
 
@@ -69,21 +70,22 @@ export class Checkpoints {
       await copyTree(source, staging)
       // The port stays, so that clients find the lab again.
       writeLabFile(staging, { ...saved, port: this.#labFile()?.port })
+      await checkRestorable(this.#lab)
       await this.#running.whileStopped(async () => {
         await mkdir(dirname(join(staging, clockFile)), privateFolders)
         const time = Math.max(numberIn(this.#lab, clockFile), numberIn(source, clockFile))
         if (time > 0) writePrivate(join(staging, clockFile), String(time))
         const floor = numberIn(this.#lab, revisionFloorFile) + revisionBump
         writePrivate(join(this.#lab, revisionFloorFile), String(floor))
-        await rename(staging, restoreFolder(this.#lab))
-        finishRestore(this.#lab)
+        const warning = commitRestore(this.#lab, staging)
+        if (warning) throw new Error(warning)
       })
     })
   }
 
   async delete(name: string): Promise<void> {
     const folder = this.#existing(name)
-    await this.#staged((trash) => rename(folder, join(trash, name)), '.deleted')
+    await this.#staged((trash) => renamePath(folder, join(trash, name)), '.deleted')
   }
 
   /** Writes a checkpoint, or the present state, to `file`. Returns the paths that were left out. */
@@ -120,9 +122,9 @@ export class Checkpoints {
     this.#labFile()
     finishRestore(this.#lab)
     const staging = join(this.#root, name)
-    await rm(staging, removal)
+    await removePath(staging)
     await mkdir(staging, privateFolders)
-    return work(staging).finally(() => rm(staging, removal))
+    return work(staging).finally(() => removePath(staging))
   }
 
   #folder(name: unknown): string {

@@ -66,10 +66,21 @@ export async function askHolder(
   if (control?.pid !== pid) throw new LabUsageError(`lab "${lab}" is in use by process ${pid} and has not started`)
   const headers = { authorization: control.token }
   const sent = httpRequest({ host: '127.0.0.1', port: control.port, method: 'POST', headers, agent: false })
-  const [response] = (await once(sent.end(JSON.stringify({ lab, request })), 'response')) as [IncomingMessage]
-  const reply = (await json(response)) as Reply
+  let reply: Reply
+  try {
+    const [response] = (await once(sent.end(JSON.stringify({ lab, request })), 'response')) as [IncomingMessage]
+    reply = (await json(response)) as Reply
+  } catch (cause) {
+    const problem = `lab "${lab}" (process ${pid}) stopped before it confirmed the ${request.action}`
+    throw new Error(`${problem}; ${afterInterruption(lab, request)}`, { cause })
+  }
   if ('error' in reply) throw reply.usage ? new LabUsageError(reply.error) : new Error(reply.error)
   return reply.skipped
+}
+
+function afterInterruption(lab: string, { action }: CheckpointRequest): string {
+  if (action === 'restore' || action === 'export') return 'run the command again'
+  return `check the result with: orrery lab checkpoints ${lab}`
 }
 
 function readControl(folder: string): Control | undefined {

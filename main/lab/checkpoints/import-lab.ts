@@ -1,9 +1,11 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { untrustedFile } from '../../cluster/worker/storage-layout.ts'
+import { productFolder } from '../paths.ts'
 import { flushTree } from '../store/folders.ts'
 import { NewerFormatError, readLabFile, writeLabFile, writePrivate } from '../store/lab-file.ts'
 import type { LabStore } from '../store/lab-store.ts'
+import { declineSamples } from '../store/samples.ts'
 import { LabUsageError } from '../usage-error.ts'
 import { extractArchive } from './archive.ts'
 
@@ -29,6 +31,7 @@ export async function importLab(store: LabStore, file: string, name: string): Pr
     if (lab.spec.machines.length > machinesMax) throw new LabUsageError(`a lab has at most ${machinesMax} nodes`)
     writeLabFile(folder, { spec: lab.spec, ...(lab.pki && { pki: lab.pki }) })
     writePrivate(join(folder, untrustedFile), '')
+    declineSamples(folder, productFolder())
     await flushTree(folder)
   })
 }

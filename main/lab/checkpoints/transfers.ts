@@ -1,9 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
 import { open } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { archiveLimits, chunkBytes } from '../../../preload/contract/checkpoints.ts'
-import { removal } from '../store/folders.ts'
+import { createTemporaryFolder, removeTemporaryFolder } from '../store/temporary-folder.ts'
 import { LabUsageError } from '../usage-error.ts'
 
 /** The temporary file on its way to or from the window. A new transfer replaces an abandoned one. */
@@ -11,15 +9,13 @@ export class Transfers {
   #folder: string | undefined
 
   readonly end = (): void => {
-    process.off('exit', this.end)
-    if (this.#folder) rmSync(this.#folder, removal)
+    if (this.#folder) removeTemporaryFolder(this.#folder)
     this.#folder = undefined
   }
 
   begin(): string {
     this.end()
-    process.on('exit', this.end)
-    this.#folder = mkdtempSync(join(tmpdir(), 'orrery-transfer-'))
+    this.#folder = createTemporaryFolder('orrery-transfer-')
     return basename(this.#folder)
   }
 

@@ -2,7 +2,6 @@ import { copyFile, mkdir, open, readdir, readlink, symlink } from 'node:fs/promi
 import type { Dirent } from 'node:fs'
 import { join } from 'node:path'
 
-export const removal = { recursive: true, force: true, maxRetries: 3 }
 export const privateFolders = { recursive: true, mode: 0o700 }
 
 /** Everything below `root`, parents first, with slash-separated paths. Follows no links. */

@@ -1,5 +1,6 @@
-import { existsSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { renamePathSync } from '../../kernel/busy-files.node.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import type { Pki } from '../../cluster/worker/thread.ts'
 import { readTextFile } from '../read-text-file.ts'
@@ -68,5 +69,5 @@ export function writeLabFile(folder: string, file: LabFile): void {
 /** Replaces a file atomically; only the user can read it. */
 export function writePrivate(path: string, text: string, flush = false): void {
   writeFileSync(`${path}.new`, text, { mode: 0o600, flush })
-  renameSync(`${path}.new`, path)
+  renamePathSync(`${path}.new`, path)
 }

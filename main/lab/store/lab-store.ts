@@ -1,12 +1,13 @@
 import { existsSync, readdirSync } from 'node:fs'
-import { cp, mkdir, rename, rm } from 'node:fs/promises'
+import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { removePath, renamePath } from '../../kernel/busy-files.node.ts'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { untrustedFile } from '../../cluster/worker/storage-layout.ts'
 import { labNameProblem } from '../paths.ts'
 import { LabUsageError } from '../usage-error.ts'
-import { privateFolders, removal } from './folders.ts'
+import { privateFolders } from './folders.ts'
 import { readLabFile, writeLabFile } from './lab-file.ts'
 import { lockHolder, lockLab } from './lock.ts'
 
@@ -58,15 +59,15 @@ export class LabStore {
   }
 
   rename(name: string, to: string): Promise<void> {
-    return this.#locked(name, () => this.#reserved(to, () => rename(this.folderOf(name), this.#folder(to))))
+    return this.#locked(name, () => this.#reserved(to, () => renamePath(this.folderOf(name), this.#folder(to))))
   }
 
   delete(name: string): Promise<void> {
     return this.#locked(name, async () => {
       const folder = this.folderOf(name)
       const staging = await this.#staging(name)
-      await rename(folder, staging)
-      await rm(staging, removal)
+      await renamePath(folder, staging)
+      await removePath(staging)
     })
   }
 
@@ -82,9 +83,9 @@ export class LabStore {
       try {
         await mkdir(staging, privateFolders)
         await fill(staging)
-        await rename(staging, this.#folder(name))
+        await renamePath(staging, this.#folder(name))
       } finally {
-        await rm(staging, removal)
+        await removePath(staging)
       }
     })
   }
@@ -92,7 +93,7 @@ export class LabStore {
   /** Labs appear and disappear by a rename from or to this path, so a crash never leaves half a lab. */
   async #staging(name: string): Promise<string> {
     const path = join(this.#home, 'labs', `.${name}.staging`)
-    await rm(path, removal)
+    await removePath(path)
     return path
   }
 

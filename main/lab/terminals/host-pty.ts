@@ -3,7 +3,8 @@ import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { Backend, BackendListener, TerminalSize } from './backend.ts'
 import { hostShell, type TerminalPlace } from './host-shell.ts'
 
-const hangUpGraceMs = 1_000
+/** On Windows node-pty takes up to 5 s to list the console's processes, and then drains their output for 1 s. */
+const hangUpGraceMs = process.platform === 'win32' ? 10_000 : 1_000
 
 /** Starts the user's shell. node-pty is native and loads only here, so simulated tabs work without it. */
 export async function openHostPty(

@@ -1,0 +1,38 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { expect, onTestFinished, test } from 'vitest'
+import { root, run, type CommandOutcome } from './lab-process.ts'
+
+/** Runs a script that has a started `lab`, and lists what it leaves in the temporary folder. */
+async function withLab(script: string): Promise<CommandOutcome & { left: string[] }> {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-library-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const source = `import { startLab } from '${pathToFileURL(join(root, 'out/main/library.js')).href}'
+    const lab = await startLab({ spec: 'single' })
+    ${script}`
+  const outcome = await run(process.execPath, ['--input-type=module', '-e', source], { TMPDIR: folder })
+  return { ...outcome, left: readdirSync(folder) }
+}
+
+test('stopping a lab rejects a running and a queued advance', async () => {
+  const outcome = await withLab(`
+    const advances = [lab.advance('24h'), lab.advance('1s')].map((each) => each.catch((error) => error.message))
+    await new Promise((resolve) => setTimeout(resolve, 300))
+    await lab.stop()
+    console.log((await Promise.all(advances)).join())`)
+  expect(outcome).toMatchObject({ code: 0, stdout: 'the lab has stopped,the lab has stopped\n', left: [] })
+})
+
+test("an uncaught error removes the lab's folder", async () => {
+  const { code, stderr, left } = await withLab(`throw new Error('failed with ' + lab.kubeconfig)`)
+  expect(stderr).toMatch(/failed with .*orrery-library-.*kubeconfig/)
+  expect({ code, left }).toEqual({ code: 1, left: [] })
+})
+
+test('the manual names the client release with which npm-package.test.ts runs its example', () => {
+  const manifest = readFileSync(join(root, 'package.json'), 'utf8')
+  const [, client] = /"client-node-1": "npm:(.*?\d+\.\d+)/.exec(manifest)!
+  expect(readFileSync(join(root, 'docs/testing.md'), 'utf8')).toContain(`\`${client}\``)
+})
