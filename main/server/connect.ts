@@ -1,7 +1,8 @@
 import { parseArgs } from 'node:util'
 import { BridgeError } from '../../preload/contract/bridge.ts'
+import type { LabState } from '../../preload/contract/lab.ts'
 import { labOptionsOf, parseServeFlags, UsageError, type ServeFlags } from '../lab/flags.ts'
-import { openLab } from '../lab/open-lab.ts'
+import { openLab, type OpenLab } from '../lab/open-lab.ts'
 import { productFolder } from '../lab/paths.ts'
 import { listContexts } from '../lab/remote/kubeconfig.ts'
 import { LabUsageError } from '../lab/usage-error.ts'
@@ -66,6 +67,16 @@ function printContexts(kubeconfig?: string): void {
   process.stdout.write(formatTable(['CURRENT', 'NAME', 'SERVER', 'USER', 'NAMESPACE'], rows))
 }
 
+/** A terminal gets the plugin's own output instead. */
+function printPrompts({ services }: OpenLab): void {
+  let printed: string | undefined
+  const print = ({ remote }: LabState): void => {
+    if (remote?.prompt && remote.prompt !== printed) process.stderr.write(`${remote.prompt}\n`)
+    printed = remote?.prompt
+  }
+  services.streams['lab.state'](null, print, () => {})
+}
+
 async function showWindow({ context, kubeconfig, namespace, ...flags }: Flags): Promise<void> {
   const serveFlags = (await parseServeFlags(['--resume', `--window-port=${flags['window-port'] ?? 0}`])) as ServeFlags
   // No lab starts until the window shows one. Failures arrive as states.
@@ -83,6 +94,7 @@ async function showWindow({ context, kubeconfig, namespace, ...flags }: Flags): 
   let window: WindowServer | undefined
   try {
     window = await startWindowServer({ product: productFolder(), services: open.services, port: serveFlags.windowPort })
+    if (!process.stderr.isTTY) printPrompts(open)
     if (context) {
       const state = await Promise.race([open.services.calls['remote.connect']({ context, namespace }), stopped])
       if (state === 'stopped') return

@@ -33,6 +33,8 @@ export interface RemoteState {
   /** `unreachable` is retried automatically; `unauthorized` and `failed` wait for `remote.retry`. */
   readonly status: 'connecting' | 'connected' | 'unreachable' | 'unauthorized' | 'failed'
   readonly message?: string
+  /** What a credential plugin that waits for a login has printed, such as a URL and a device code. */
+  readonly prompt?: string
   /** The server's version; '' until the first successful connection. */
   readonly version: string
   /** The only namespace that is listed; '' for all. */

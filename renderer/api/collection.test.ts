@@ -131,6 +131,16 @@ it('retries a list that was allowed before the server restarted', async () => {
   expect(lists).toHaveLength(3)
 })
 
+it('resumes a throttled watch without listing again', async () => {
+  const { lists, watches } = scriptedBridge()
+  const view = use()
+  lists[0]!.answer(list(7))
+  await turn()
+  watches[0]!.end(new BridgeError({ code: 'unavailable', message: 'busy', status: { code: 429 } }))
+  await turn(1_000)
+  expect([lists.length, watches[1]!.path, view.state.value]).toEqual([1, watches[0]!.path, 'live'])
+})
+
 it('watches again from the newest version, bookmarks included, when the server ends the watch', async () => {
   const { lists, watches } = scriptedBridge()
   use()

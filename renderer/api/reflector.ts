@@ -135,7 +135,12 @@ function reflectLive<List extends ListPage>(
       if (stopped) return
       if (!error) return later(() => watch(version))
       failed(error, error.status?.code)
-      later(() => void list())
+      if (error.status?.code !== 429) return later(() => void list())
+      // A new list would add to the load of a server that is throttling.
+      later(() => {
+        sink.state('live')
+        watch(version)
+      })
     }
     stopWatch = bridge().listen(
       'api.watch',

@@ -15,6 +15,10 @@ const failures: Partial<Record<RemoteState['status'], { title: string; next?: st
   failed: { title: 'The connection failed.' },
 }
 const failure = computed(() => failures[props.remote.status])
+/** Odd parts are URLs. */
+const promptParts = computed(() => props.remote.prompt?.split(/(https?:\/\/[^\s"<>]*[^\s"<>.,)])/) ?? [])
+const openPage = (url: string): void =>
+  void call('lab.openExternal', { url }).catch((error: unknown) => toasts.failure('The browser did not open', error))
 const progress = computed(() => [...listProgress.values()][0])
 const retry = (): void =>
   void call('remote.retry', null).catch((error: unknown) => toasts.failure('Not connected', error))
@@ -25,7 +29,18 @@ watch(
 </script>
 
 <template>
-  <div v-if="failure" class="banner failure" role="alert">
+  <div v-if="remote.prompt" class="banner" role="alert">
+    <div>
+      <p><strong>The credential plugin is waiting.</strong> It says:</p>
+      <p class="prompt fact selectable">
+        <template v-for="(part, index) in promptParts" :key="index">
+          <a v-if="index % 2" :href="part" @click.prevent="openPage(part)">{{ part }}</a>
+          <template v-else>{{ part }}</template>
+        </template>
+      </p>
+    </div>
+  </div>
+  <div v-else-if="failure" class="banner failure" role="alert">
     <div>
       <p class="selectable">
         <strong>{{ failure.title }}</strong> {{ remote.message }} {{ failure.next }}
@@ -59,6 +74,15 @@ watch(
   border-bottom: 1px solid var(--hairline-strong);
   background: var(--depth-1);
   overflow-wrap: anywhere;
+}
+.prompt {
+  max-height: 8lh;
+  overflow-y: auto;
+  white-space: pre-wrap;
+}
+.prompt a {
+  color: var(--accent-text);
+  text-decoration: underline;
 }
 .failure {
   background: color-mix(in srgb, var(--warning) 12%, var(--depth-1));

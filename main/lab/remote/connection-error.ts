@@ -20,7 +20,7 @@ const causes: readonly (readonly [RegExp, Status, string])[] = [
   [/ALERT_.*(CERTIFICATE|UNKNOWN_CA)/, 'unauthorized', 'The server rejected the client certificate'],
   [/CERT|UNABLE_TO_VERIFY/, 'failed', "The server's certificate could not be verified"],
   [/ERR_OSSL/, 'failed', 'The client certificate or key is not valid'],
-  [/ERR_INVALID/, 'failed', 'The token, impersonation settings or proxy-url are not valid'],
+  [/ERR_INVALID/, 'failed', 'The token or impersonation settings are not valid'],
   [/EPROTO|ERR_SSL/, 'unreachable', 'The TLS handshake failed'],
 ]
 
@@ -28,7 +28,9 @@ const causes: readonly (readonly [RegExp, Status, string])[] = [
 export function connectionError(error: unknown): ConnectionError {
   if (error instanceof ConnectionError) return error
   if (error instanceof LabUsageError) return new ConnectionError('failed', `Kubeconfig: ${error.message}.`)
-  const { code = '' } = error as NodeJS.ErrnoException
+  const { code = '', message = '' } = error as NodeJS.ErrnoException
+  const proxyStatus = /^Bad response: (\d{3})$/.exec(message)?.[1]
+  if (proxyStatus) return new ConnectionError('unreachable', `The proxy answered ${proxyStatus}.`)
   const [, status = 'unreachable', text = 'The connection failed'] = causes.find(([codes]) => codes.test(code)) ?? []
   return new ConnectionError(status, code ? `${text} (${code}).` : `${text}.`)
 }

@@ -8,6 +8,7 @@ import { isInsecure, loadCredentials, type Credentials } from './credentials.ts'
 import { parseJson, readBody, send, type SendOptions } from './http.ts'
 import { findContext, kubeconfigPaths } from './kubeconfig.ts'
 import { checkRequest } from './policy.ts'
+import { retryAfterMs, withRetries } from './throttling.ts'
 
 const probeTimeoutMs = 10_000
 const probePeriodMs = 10_000
@@ -15,11 +16,14 @@ const firstRetryMs = 500
 /** The window needs aggregated discovery v2. */
 const minorVersionMin = 30
 
+class ThrottledError extends ConnectionError {}
+
 /** The credentials and health of one connection to a real cluster. Nothing is sent before `retry`. */
 export class Connection {
   /** Every credential used so far. */
   readonly secrets = new Set<string>()
   readonly #closed = new AbortController()
+  readonly #environment: NodeJS.ProcessEnv
   readonly #onChange: () => void
   readonly #defaultNamespace: string
   #state: RemoteState
@@ -29,8 +33,13 @@ export class Connection {
   #retryMs = firstRetryMs
   #clockSkewMs = 0
 
-  constructor({ context: name, kubeconfig, namespace = '' }: ConnectRequest, onChange: () => void) {
-    const context = findContext(name, kubeconfig)
+  constructor(
+    { context: name, kubeconfig, namespace = '' }: ConnectRequest,
+    environment: NodeJS.ProcessEnv,
+    onChange: () => void,
+  ) {
+    const context = findContext(name, kubeconfig, environment)
+    this.#environment = environment
     this.#onChange = onChange
     this.#defaultNamespace = validNamespace(namespace || context.summary.namespace || 'default')
     this.#state = {
@@ -89,10 +98,13 @@ export class Connection {
   }
 
   async send(request: ApiRequest, options: SendOptions, mayRepeat = true): Promise<IncomingMessage> {
-    const credentials = await this.ready()
-    // Checked after the wait: changes may have been disallowed meanwhile.
-    checkRequest(request, this.#state.writable)
-    const response = await send(this.#state.server, credentials, request, options)
+    const attempt = async (): Promise<IncomingMessage> => {
+      const credentials = await this.ready()
+      // Checked after each wait: changes may have been disallowed meanwhile.
+      checkRequest(request, this.#state.writable)
+      return send(this.#state.server, credentials, request, options)
+    }
+    const response = await withRetries(attempt, options.signal)
     if (response.statusCode !== 401 || !mayRepeat) return response
     response.resume()
     await this.recheck()
@@ -114,6 +126,8 @@ export class Connection {
     clearTimeout(this.#timer)
     return (this.#checking ??= this.#probe()
       .catch((error: unknown): Partial<RemoteState> => {
+        // A server that sheds load is alive, and its watches stay open.
+        if (error instanceof ThrottledError && this.#state.status === 'connected') return { status: 'connected' }
         const { status, message } = connectionError(error)
         return { status, message }
       })
@@ -161,7 +175,12 @@ export class Connection {
     const isFresh = !this.#credentials
     const credentials = (this.#credentials ??= await this.#load())
     const options = { signal: this.closed, timeoutMs: probeTimeoutMs }
-    const response = await send(this.#state.server, credentials, { method: 'GET', path }, options)
+    const response = await withRetries(
+      () => send(this.#state.server, credentials, { method: 'GET', path }, options),
+      this.closed,
+      // A 5xx is reported at once, and the next probe is its retry.
+      (answer) => (answer.statusCode === 429 ? retryAfterMs(answer) : undefined),
+    )
     // The Date header is rounded down to seconds.
     const skew = Date.parse(response.headers.date ?? '') + 500 - Date.now()
     this.#clockSkewMs = Math.abs(skew) > 2_000 ? skew : 0
@@ -169,6 +188,7 @@ export class Connection {
     const { statusCode } = response
     if (statusCode === 200) return body
     if (statusCode === 403) return undefined
+    if (statusCode === 429) throw new ThrottledError('unreachable', 'The server is throttling requests (429).')
     if (statusCode !== 401)
       throw new ConnectionError('unreachable', `The server answered ${statusCode} to GET ${path}.`)
     if (isFresh) throw new ConnectionError('unauthorized', credentials.rejection())
@@ -178,11 +198,15 @@ export class Connection {
 
   async #load(): Promise<Credentials> {
     this.closed.throwIfAborted()
-    const context = findContext(this.#state.context, this.#state.kubeconfig)
+    const context = findContext(this.#state.context, this.#state.kubeconfig, this.#environment)
     const { server, user, insecure } = this.#state
     if (context.summary.server !== server || context.summary.user !== user || isInsecure(context) !== insecure)
       throw new ConnectionError('failed', "The context's server or user has changed. Choose the context again.")
-    const credentials = await loadCredentials(context, this.closed)
+    const credentials = await loadCredentials(context, {
+      environment: this.#environment,
+      closed: this.closed,
+      onPrompt: (prompt) => this.#update({ prompt }),
+    })
     for (const secret of credentials.secrets) this.secrets.add(secret)
     return credentials
   }

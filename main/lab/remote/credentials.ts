@@ -1,11 +1,15 @@
 import { X509Certificate } from 'node:crypto'
 import type { Agent, OutgoingHttpHeaders } from 'node:http'
-import type { RequestOptions } from 'node:https'
+import type { Agent as HttpsAgent, RequestOptions } from 'node:https'
+import { checkServerIdentity, createSecureContext, type PeerCertificate } from 'node:tls'
 // Release 2 of @kubernetes/client-node does not load on Node 20.
 import { KubeConfig } from 'client-node-1/dist/config.js'
+import { signatureSchemes } from '../../api/machinery/x509/signature-schemes.ts'
+import { proxyFor } from '../host/proxy.ts'
+import { systemCertificates } from '../host/system-certificates.ts'
 import { readTextFile } from '../read-text-file.ts'
 import { ConnectionError } from './connection-error.ts'
-import { runExecPlugin } from './exec-plugin.ts'
+import { runExecPlugin, type PluginHost } from './exec-plugin.ts'
 import type { KubeContext } from './kubeconfig.ts'
 
 export interface Credentials {
@@ -21,11 +25,11 @@ export interface Credentials {
 const base64 = (text = ''): string => Buffer.from(text).toString('base64')
 
 /** Reads the context's files and runs its plugin. */
-export async function loadCredentials(context: KubeContext, closed: AbortSignal): Promise<Credentials> {
+export async function loadCredentials(context: KubeContext, host: PluginHost): Promise<Credentials> {
   const { cluster, user, summary } = context
   const caData = cluster['certificate-authority-data'] || base64(read(cluster, 'certificate-authority'))
   const ownToken = read(user, 'tokenFile').trim() || user.token.trim() || user['auth-provider']?.config['id-token']
-  const issued = ownToken ? {} : await runExecPlugin(context, caData, closed)
+  const issued = ownToken ? {} : await runExecPlugin(context, caData, host)
   const token = ownToken || issued.token || ''
   const certData =
     user['client-certificate-data'] || base64(read(user, 'client-certificate') || issued.clientCertificateData)
@@ -40,13 +44,20 @@ export async function loadCredentials(context: KubeContext, closed: AbortSignal)
       caData,
       skipTLSVerify: isInsecure(context),
       tlsServerName: cluster['tls-server-name'],
-      proxyUrl: cluster['proxy-url'],
+      proxyUrl: proxyUrl(context, host.environment),
     },
     { name: 'user', token, certData, keyData, username, password },
   )
   const options = { headers: impersonation(user) } as Credentials['options']
   await config.applyToHTTPSOptions(options)
-  Object.assign(options.agent, { keepAlive: true })
+  const tls = await tlsOptions(context, options, host.environment)
+  // On the agent, because Node 24 reuses no connection for a request that has its own identity check.
+  Object.assign((options.agent as HttpsAgent).options, tls)
+  // Like kubectl, verify an HTTPS proxy against the same authorities.
+  Object.assign(options.agent, {
+    keepAlive: true,
+    proxyRequestOptions: { secureContext: tls.secureContext, rejectUnauthorized: !isInsecure(context) },
+  })
   const expiresAt = Date.parse(issued.expirationTimestamp ?? '')
   return {
     options,
@@ -60,6 +71,34 @@ export async function loadCredentials(context: KubeContext, closed: AbortSignal)
         : 'The server rejected the credentials (401). They may have expired.'
     },
   }
+}
+
+/** Node's defaults differ from Go's in which authorities and signatures they accept. */
+async function tlsOptions({ cluster, summary }: KubeContext, given: RequestOptions, environment: NodeJS.ProcessEnv) {
+  const name = cluster['tls-server-name'] || new URL(summary.server).hostname.replace(/^\[|\]$/g, '')
+  const settings = {
+    ca: given.ca ?? (await systemCertificates(environment)),
+    cert: given.cert,
+    key: given.key,
+    // Any listed certificate is a trust anchor, not only a self-signed root.
+    allowPartialTrustChain: true,
+    sigalgs: signatureSchemes,
+  }
+  return {
+    secureContext: createSecureContext(settings),
+    // Through a SOCKS proxy, Node would check a server that is given by address against "localhost".
+    checkServerIdentity: (_: string, certificate: PeerCertificate) => checkServerIdentity(name, certificate),
+  }
+}
+
+function proxyUrl({ cluster, summary }: KubeContext, environment: NodeJS.ProcessEnv): string | undefined {
+  const url = cluster['proxy-url'] || proxyFor(new URL(summary.server), environment)
+  if (url && !(/^(https?|socks\w*):/i.test(url) && URL.canParse(url))) {
+    const source = cluster['proxy-url'] ? 'proxy-url in the kubeconfig' : 'The HTTPS_PROXY or HTTP_PROXY variable'
+    throw new ConnectionError('failed', `${source} is not an http, https or socks5 URL.`)
+  }
+  // kubectl lets the proxy resolve the host name, which socks-proxy-agent does only for socks5h.
+  return url?.replace(/^socks5:/i, 'socks5h:')
 }
 
 export function isInsecure({ cluster, summary }: KubeContext): boolean {

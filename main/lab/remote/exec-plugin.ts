@@ -1,17 +1,34 @@
-import { spawn, type ChildProcess } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { isAbsolute } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
 import { ExecAuth, type CredentialStatus } from 'client-node-1/dist/exec_auth.js'
+import spawn from 'cross-spawn'
+import { findExecutable } from '../host/find-executable.ts'
+import { redactText } from '../redact-text.ts'
 import { ConnectionError } from './connection-error.ts'
 import type { KubeContext } from './kubeconfig.ts'
 
 /** Long enough for a login in a browser. */
-const timeoutMinutes = 2
+const timeoutMinutes = 5
 const outputMax = 2 ** 20
+/** A plugin that is still running this long after it printed is taken to wait for the user. */
+const promptAfterMs = 500
+const promptMax = 2_000
+const loginAdvice = 'Run kubectl once in a terminal to log in or to see its output.'
+
+export interface PluginHost {
+  readonly environment: NodeJS.ProcessEnv
+  readonly closed: AbortSignal
+  /** Receives the plugin's login instructions, such as a device code, and undefined when it has ended. */
+  readonly onPrompt: (prompt: string | undefined) => void
+}
 
 /** Runs a context's credential plugin. Its output never enters an error message. */
 export async function runExecPlugin(
   { user, cluster }: KubeContext,
   caData: string,
-  closed: AbortSignal,
+  { environment, closed, onPrompt }: PluginHost,
 ): Promise<Partial<CredentialStatus>> {
   const { exec } = user
   if (!exec) return {}
@@ -26,11 +43,15 @@ export async function runExecPlugin(
     ...(exec.provideClusterInfo && { cluster: { ...settings, 'certificate-authority-data': caData, config } }),
   }
   const env = {
-    ...process.env,
+    ...environment,
     ...Object.fromEntries(exec.env.map(({ name, value }) => [name, value])),
     KUBERNETES_EXEC_INFO: JSON.stringify({ apiVersion: exec.apiVersion, kind: 'ExecCredential', spec }),
   }
+  const program = findExecutable(exec.command, environment) ?? findExecutable(exec.command, env)
+  if (!program && isAbsolute(exec.command) && existsSync(exec.command)) throw failure('is not executable.')
+  if (!program) throw failure(`was not found. ${exec.installHint}`)
   let child: ChildProcess | undefined
+  let promptTimer: NodeJS.Timeout | undefined
   let stoppedBecause: string | undefined
   const stop = (reason: string): void => {
     stoppedBecause = reason
@@ -42,18 +63,30 @@ export async function runExecPlugin(
   // client-node sets no KUBERNETES_EXEC_INFO, and cannot time out or cancel a plugin.
   const auth = new ExecAuth()
   auth['execFn'] = (): ChildProcess => {
-    child = spawn(exec.command, exec.args, { env, stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true })
+    // Node's own spawn refuses .cmd and .bat files.
+    child = spawn(program, exec.args, { env, stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true })
     let printed = 0
     for (const stream of [child.stdout, child.stderr])
       stream?.on('data', (chunk: string) => (printed += chunk.length) > outputMax && stop('printed more than 1 MiB.'))
-    // Login prompts go to a terminal only: the desktop app copies its stderr to a log file.
+    let errorOutput = ''
+    child.stderr?.on('data', (chunk: string) => {
+      errorOutput += chunk
+      promptTimer ??= setTimeout(() => {
+        promptTimer = undefined
+        onPrompt(redactText(stripVTControlCharacters(errorOutput), env).trim().slice(-promptMax) || undefined)
+      }, promptAfterMs)
+    })
+    // Unredacted output goes to a terminal only: the desktop app copies its stderr to a log file.
     if (process.stderr.isTTY && !process.versions.electron) child.stderr?.pipe(process.stderr)
     return child
   }
   closed.throwIfAborted()
   const cancel = (): void => stop('was cancelled.')
   closed.addEventListener('abort', cancel)
-  const timer = setTimeout(() => stop(`did not finish in ${timeoutMinutes} minutes.`), timeoutMinutes * 60_000)
+  const timer = setTimeout(
+    () => stop(`did not finish in ${timeoutMinutes} minutes. ${loginAdvice}`),
+    timeoutMinutes * 60_000,
+  )
   try {
     const { status } = (await auth['getCredential']({ name: 'user', exec })) as { status: CredentialStatus }
     const parts = status.token ? [status.token] : [status.clientCertificateData, status.clientKeyData]
@@ -61,10 +94,12 @@ export async function runExecPlugin(
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (stoppedBecause) throw failure(stoppedBecause)
-    if (code) throw failure(code === 'ENOENT' ? `was not found. ${exec.installHint}` : `could not start (${code}).`)
-    if (child?.exitCode) throw failure(`exited with code ${child.exitCode}.`)
+    if (code) throw failure(`could not start (${code}).`)
+    if (child?.exitCode) throw failure(`exited with code ${child.exitCode}. ${loginAdvice}`)
   } finally {
     clearTimeout(timer)
+    clearTimeout(promptTimer)
+    onPrompt(undefined)
     closed.removeEventListener('abort', cancel)
   }
   throw failure('did not print a valid ExecCredential.')

@@ -66,25 +66,29 @@ export interface KubeContext {
   readonly user: v.InferOutput<typeof userSchema>
 }
 
-export function listContexts(explicit?: string): ContextList {
-  return { files: kubeconfigPaths(explicit), contexts: readContexts(explicit).map(({ summary }) => summary) }
+export function listContexts(explicit?: string, environment = process.env): ContextList {
+  return {
+    files: kubeconfigPaths(explicit, environment),
+    contexts: readContexts(explicit, environment).map(({ summary }) => summary),
+  }
 }
 
-export function findContext(name: string, explicit?: string): KubeContext {
-  const context = readContexts(explicit).find(({ summary }) => summary.name === name)
-  if (!context) throw new LabUsageError(`there is no context "${name}" in ${kubeconfigPaths(explicit).join(', ')}`)
+export function findContext(name: string, explicit?: string, environment = process.env): KubeContext {
+  const context = readContexts(explicit, environment).find(({ summary }) => summary.name === name)
+  if (!context)
+    throw new LabUsageError(`there is no context "${name}" in ${kubeconfigPaths(explicit, environment).join(', ')}`)
   if (context.summary.problem) throw new LabUsageError(`context "${name}" cannot be used: ${context.summary.problem}`)
   return context
 }
 
-export function kubeconfigPaths(explicit?: string): string[] {
+export function kubeconfigPaths(explicit?: string, environment = process.env): string[] {
   if (explicit) return [resolve(explicit.replace(/^"(.*)"$/, '$1').replace(/^~(?=[\\/])/, () => homedir()))]
-  const listed = (process.env.KUBECONFIG ?? '').split(delimiter).filter(Boolean)
+  const listed = (environment.KUBECONFIG ?? '').split(delimiter).filter(Boolean)
   return listed.length > 0 ? [...new Set(listed.map((path) => resolve(path)))] : [join(homedir(), '.kube', 'config')]
 }
 
-function readContexts(explicit?: string): KubeContext[] {
-  const files = kubeconfigPaths(explicit)
+function readContexts(explicit: string | undefined, environment: NodeJS.ProcessEnv): KubeContext[] {
+  const files = kubeconfigPaths(explicit, environment)
     .filter((path) => explicit || existsSync(path))
     .map(readFile)
   const clusters = firstByName(files.flatMap((file) => file.clusters))

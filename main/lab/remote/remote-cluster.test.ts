@@ -109,6 +109,14 @@ test('a plugin can issue a client certificate', async () => {
   expect(remote.connection.state.status).toBe('connected')
 })
 
+test("a waiting plugin's prompt is shown without credentials", async () => {
+  const { connection } = configure(
+    plugin(`console.error('Enter \\x1b[1mAB12\\x1b[0m\\nclient_secret=SECRET'); setTimeout(() => {}, 99e3)`),
+  )
+  void connection.retry()
+  await expect.poll(() => connection.state.prompt, soon).toBe('Enter AB12\nclient_secret=(hidden)')
+})
+
 test('disconnecting ends a plugin that hangs', async () => {
   const { connection } = configure(
     plugin(`fs.writeFileSync(process.env.RUNS, '' + process.pid); setTimeout(() => {}, 99e3)`),

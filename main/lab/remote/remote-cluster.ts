@@ -53,8 +53,8 @@ export class RemoteCluster {
     },
   }
 
-  constructor(request: ConnectRequest, onChange: () => void) {
-    this.connection = new Connection(request, () => {
+  constructor(request: ConnectRequest, onChange: () => void, environment = process.env) {
+    this.connection = new Connection(request, environment, () => {
       // A watch on a dead connection would stay silent and look live.
       const { message } = this.connection.state
       if (message) this.#endStreams(new ConnectionError('unreachable', message))

@@ -3,6 +3,7 @@ import type { LabState } from '../../../preload/contract/lab.ts'
 import type { RemoteCalls } from '../../../preload/contract/remote.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import type { CurrentLab } from '../current-lab.ts'
+import { loginEnvironment } from '../host/login-environment.ts'
 import { rethrow } from '../lab-calls.ts'
 import type { Lab } from '../lab.ts'
 import { LabUsageError } from '../usage-error.ts'
@@ -79,10 +80,11 @@ export function withRemoteClusters(
 
   const calls: Pick<LabServices['calls'], keyof RemoteCalls> = {
     'remote.contexts': async ({ kubeconfig }) =>
-      (await import('./kubeconfig.ts')).listContexts(kubeconfig || options.kubeconfig),
+      (await import('./kubeconfig.ts')).listContexts(kubeconfig || options.kubeconfig, await loginEnvironment()),
     'remote.connect': async (request) => {
       const { RemoteCluster } = await import('./remote-cluster.ts')
-      const next = new RemoteCluster({ ...request, kubeconfig: request.kubeconfig || options.kubeconfig }, notify)
+      const kubeconfig = request.kubeconfig || options.kubeconfig
+      const next = new RemoteCluster({ ...request, kubeconfig }, notify, await loginEnvironment())
       show(next)
       return next.connection.retry()
     },

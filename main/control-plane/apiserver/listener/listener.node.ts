@@ -6,6 +6,7 @@ import type { IncomingHttpHeaders as Http2Headers, ServerHttp2Session, ServerHtt
 import type { AddressInfo, Socket } from 'node:net'
 import { createServer as createTlsServer } from 'node:tls'
 import type { TLSSocket } from 'node:tls'
+import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import { joinedValues } from '../authn/impersonation.ts'
 import { edgeLabel, requestOf } from './input.ts'
@@ -153,6 +154,7 @@ export async function listenHttps(options: HttpsOptions): Promise<HttpsListener>
     rejectUnauthorized: false,
     ALPNProtocols: ['h2', 'http/1.1'],
     minVersion: 'TLSv1.2',
+    sigalgs: signatureSchemes,
     // A resumed session would not show its client certificate again.
     secureOptions: cryptoConstants.SSL_OP_NO_TICKET,
     handshakeTimeout: headersTimeoutMs,

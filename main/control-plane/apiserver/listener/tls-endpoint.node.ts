@@ -1,6 +1,7 @@
 import type { Duplex } from 'node:stream'
 import { createSecureContext, TLSSocket, type DetailedPeerCertificate, type SecureContext } from 'node:tls'
 import { pemText } from '../../../api/machinery/x509/pem.ts'
+import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import { isServerHello, type ClientFinished, type ClientHello, type ServerHello } from '../../../kernel/tls.ts'
 
 /** First byte of a TLS record that carries a handshake. */
@@ -91,7 +92,7 @@ export class TlsEnd {
 }
 
 const contextOf = ({ certificate: { certificate, key } }: ServerHello): SecureContext =>
-  createSecureContext({ cert: certificate, key })
+  createSecureContext({ cert: certificate, key, sigalgs: signatureSchemes })
 
 /** What a client showed, as PEM: its own certificate first. */
 function chainOf(socket: TLSSocket): string {

@@ -2,6 +2,7 @@
 import { request as requestPlain } from 'node:http'
 import { Agent, request } from 'node:https'
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http'
+import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import type { OutboundAnswer, OutboundCall, Performer } from './egress.ts'
 
 /** A review's answer is a patch or a few converted objects: no larger than the largest request twice over. */
@@ -19,7 +20,7 @@ export function httpsPerformer(): { readonly perform: Performer; close(): void }
       for (const old of agents.values()) old.destroy()
       agents.clear()
     }
-    agent = new Agent({ keepAlive: true, timeout: idleMs, scheduling: 'lifo' })
+    agent = new Agent({ keepAlive: true, timeout: idleMs, scheduling: 'lifo', sigalgs: signatureSchemes })
     agents.set(authorities, agent)
     return agent
   }

@@ -1,0 +1,23 @@
+const hidden = '(hidden)'
+const secretName = String.raw`[\w.-]{0,40}(?:token|secret|passw(?:or)?d|passphrase|credential|api[-_]?key|access[-_]?key|key[-_]?data|signature)[\w.-]{0,40}`
+const value = String.raw`"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|\S+`
+
+const patterns: readonly (readonly [RegExp, string])[] = [
+  [/-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*-----|$)/g, hidden],
+  [/\b((?:proxy-)?authorization|(?:set-)?cookie)(\\?["']?\s*[:=]).*/gi, `$1$2 ${hidden}`],
+  [/\b(Bearer|Basic) +\S+/g, `$1 ${hidden}`],
+  [/(:\/\/)[^\s/]*@/g, `$1${hidden}@`],
+  [/\beyJ[\w-]+\.[\w-]+\.[\w-]*/g, hidden],
+  // Bootstrap tokens of kubeadm.
+  [/\b[a-z\d]{6}\.[a-z\d]{16}\b/g, hidden],
+  [new RegExp(String.raw`\b(${secretName}\\?["']?[ \t]*[:=][ \t]*)(?:${value})`, 'gi'), `$1${hidden}`],
+  [new RegExp(String.raw`(--${secretName} +)(?:${value})`, 'gi'), `$1${hidden}`],
+]
+
+/** Hides what looks like a credential in free text, and the values of variables whose names suggest one. */
+export function redactText(text: string, environment: NodeJS.ProcessEnv = {}): string {
+  const isSecretName = new RegExp(`^${secretName}$`, 'i')
+  for (const [name, secret = ''] of Object.entries(environment))
+    if (isSecretName.test(name) && secret.length >= 6) text = text.replaceAll(secret, hidden)
+  return patterns.reduce((result, [pattern, replacement]) => result.replace(pattern, replacement), text)
+}
