@@ -15,6 +15,8 @@ export interface DownloadRequest {
   readonly bearerToken?: string
   /** Lowers the gate's own limit. */
   readonly maxBytes?: number
+  /** Lowers the gate's time limit for each response, in wall ms. Waiting for consent does not count. */
+  readonly timeoutMs?: number
   /** `sha256:HEX` of the expected body. It is verified, and the cache serves it without a request. */
   readonly digest?: string
   /** Never cached or served from the cache: for tokens. */

@@ -1,4 +1,6 @@
 import { parseArgs } from 'node:util'
+import { downloadFlagOptions, downloadFlagsUsage, parseDownloadFlags } from './downloads/flags.ts'
+import type { DownloadFlags } from './downloads/gate.ts'
 import type { LabOptions } from './lab.ts'
 import { lastUsedLab } from './last-used.ts'
 import { homeFolder, labNameProblem, productFolder } from './paths.ts'
@@ -31,6 +33,7 @@ export interface ServeFlags {
   readonly windowPort: number
   readonly speed: number
   readonly open: boolean
+  readonly downloads: DownloadFlags
 }
 
 /** Wrong flags: one line for a person, exit code 2. */
@@ -61,6 +64,7 @@ Flags:
   --window-port N      port of the window's page (default: a free one)
   --speed X            virtual seconds per real second; 0 or "max": as fast as it can (default 1)
   --seed N             seed of the run (default 1)
+${downloadFlagsUsage}
   --no-open            do not open a browser
   --help               show this
 `
@@ -69,7 +73,8 @@ const clusterFlags = ['spec', 'nodes', 'cloud', 'dual-stack', 'container-runtime
 
 /** Answers the flags, or 'help'. Rejects with a UsageError. */
 export async function parseServeFlags(argv: readonly string[]): Promise<ServeFlags | 'help'> {
-  let values: Record<string, string | boolean | undefined>
+  let values: Record<string, string | string[] | boolean | undefined>
+  let downloads: DownloadFlags
   try {
     ;({ values } = parseArgs({
       args: [...argv],
@@ -90,10 +95,12 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
         cloud: { type: 'boolean' },
         'dual-stack': { type: 'boolean' },
         'container-runtime': { type: 'string' },
+        ...downloadFlagOptions,
         'no-open': { type: 'boolean' },
         help: { type: 'boolean', short: 'h' },
       },
     }))
+    downloads = parseDownloadFlags(values)
   } catch (error) {
     throw new UsageError((error as Error).message.split('\n')[0]!.replace(/\.? To specify .*$/, ''))
   }
@@ -125,6 +132,7 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
     windowPort: whole(text('window-port'), 'window-port', 0, 65_535) ?? 0,
     speed: speedOf(text('speed')),
     open: values['no-open'] !== true,
+    downloads,
   }
 }
 
@@ -145,6 +153,7 @@ export function labOptionsOf(flags: ServeFlags, host: LabOptions['host'], launch
     safe: flags.safe,
     port: flags.port,
     speed: flags.speed,
+    downloads: { ...flags.downloads, temporaryCache: flags.ephemeral },
     host,
     launchedAt,
     ...(flags.kubeconfig === undefined ? {} : { kubeconfigPath: flags.kubeconfig }),

@@ -1,14 +1,17 @@
 import { removePathSync } from '../kernel/busy-files.node.ts'
 import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve as resolvePath } from 'node:path'
 import type { Worker } from 'node:worker_threads'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
+import { untrustedFile } from '../cluster/worker/storage-layout.ts'
 import type { FromThread, ThreadOptions, ToThread } from '../cluster/worker/thread.ts'
 import { bridgeOver, type Bridge } from '../../preload/contract/bridge.ts'
 import type { FramePort, LabFrame, PortState, WindowFrame } from '../../preload/contract/frames.ts'
 import type { LabState } from '../../preload/contract/lab.ts'
 import { startThread } from './cluster-thread.ts'
+import { DownloadGate, type DownloadFlags } from './downloads/gate.ts'
+import { serveDownloads } from './downloads/thread-link.ts'
 import { mergeKubeconfigFile } from './kubeconfig-file.ts'
 import { readLabFile, writeLabFile, writePrivate } from './store/lab-file.ts'
 import { lockLab } from './store/lock.ts'
@@ -39,6 +42,10 @@ export interface LabOptions {
   readonly speed: number
   readonly safe?: boolean
   readonly kubeconfigPath?: string
+  /** `temporaryCache`: the cache is in the lab's own folder, not shared under `home`. */
+  readonly downloads?: DownloadFlags & { readonly temporaryCache?: boolean }
+  /** Runs a lesson from a folder, which is trusted as little as an imported lab. */
+  readonly untrustedLesson?: boolean
   readonly host: LabState['host']
   readonly launchedAt: number
 }
@@ -48,6 +55,7 @@ export class Lab {
   readonly options: LabOptions
   readonly folder: string
   readonly kubeconfigPath: string
+  readonly gate: DownloadGate
   /** Whether the next start leaves workloads stopped. */
   safe: boolean
   readonly #listeners = new Set<(state: LabState) => void>()
@@ -64,6 +72,13 @@ export class Lab {
     this.safe = options.safe ?? false
     this.folder = options.ephemeral ? createTemporaryFolder('orrery-') : join(options.home, 'labs', options.name)
     this.kubeconfigPath = options.kubeconfigPath ?? this.ownKubeconfigPath
+    const isCacheTemporary = options.ephemeral && options.downloads?.temporaryCache
+    this.gate = new DownloadGate({
+      ...options.downloads,
+      cacheFolder: join(isCacheTemporary ? this.folder : options.home, 'cache', 'downloads'),
+      settingsPath: join(options.home, 'settings.json'),
+      isUntrusted: () => options.untrustedLesson === true || existsSync(join(this.folder, untrustedFile)),
+    })
     this.#state = {
       name: options.name,
       phase: 'starting',
@@ -156,6 +171,7 @@ export class Lab {
     const options: ThreadOptions = {
       spec,
       safe: this.safe,
+      untrustedLesson: this.options.untrustedLesson,
       port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),
       speed: this.options.speed,
       launchedAt,
@@ -180,6 +196,7 @@ export class Lab {
     const worker = startThread(this.options.product, this.options.host, options)
     this.#worker = worker
     this.#bridge = bridgeOver(portOf(worker))
+    serveDownloads(worker, this.gate)
     return new Promise((resolve, reject) => {
       const isActive = (): boolean => this.#worker === worker && !this.#stopping
       const fail = (error: Error): void => {

@@ -6,6 +6,10 @@ export interface StartLabOptions {
   readonly seed?: number
   readonly speed?: number | 'max'
   readonly cloud?: boolean
+  /** Origins that the lab may download from, such as `'https://k8s.io'`. */
+  readonly allowDownloads?: readonly string[]
+  /** `--mirror`: base URLs by the origin that they serve. */
+  readonly mirrors?: Readonly<Record<string, string>>
 }
 
 export interface TestLab extends AsyncDisposable {

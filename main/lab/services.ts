@@ -11,6 +11,7 @@ import type {
 } from '../../preload/contract/services.ts'
 import { checkpointCalls } from './checkpoints/calls.ts'
 import type { CurrentLab } from './current-lab.ts'
+import { downloadServices } from './downloads/services.ts'
 import { labCalls } from './lab-calls.ts'
 import type { Lab } from './lab.ts'
 import { recordLastUsedLab } from './last-used.ts'
@@ -52,6 +53,7 @@ export function labServices(
     ): (() => void) =>
       thread().listen(name, argument, emit, end)
   const forwards = new PortForwards()
+  const downloads = downloadServices(current)
   const labs = labCalls(current, settings)
   const lessons = lessonServices(current, labs, shell.chooseFolder)
   return {
@@ -88,6 +90,7 @@ export function labServices(
       ...workspaceCalls(() => current.lab.workspace),
       ...labs,
       ...lessons.calls,
+      ...downloads.calls,
       'lab.openExternal': async ({ url }) => {
         if (!/^https?:\/\//.test(url))
           throw new BridgeError({ code: 'invalid', message: 'only http and https pages are opened' })
@@ -98,6 +101,7 @@ export function labServices(
     },
     streams: {
       ...lessons.streams,
+      ...downloads.streams,
       'api.watch': relayStream('api.watch'),
       'api.stream': relayStream('api.stream'),
       'observe.machinery': relayStream('observe.machinery'),

@@ -1,6 +1,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { downloadFlagOptions, parseDownloadFlags } from '../lab/downloads/flags.ts'
+import { DownloadGate } from '../lab/downloads/gate.ts'
 import { builtInFolder, builtInIds, builtInLesson, findLessons } from '../lab/lessons/catalogue.ts'
 import { drill } from '../lab/lessons/drill.ts'
 import type { Lesson } from '../lab/lessons/lesson.ts'
@@ -19,6 +21,8 @@ Usage:
 Flags of test:
       --drills FIRST[-LAST]     test the drills with these seeds, such as 1-200
   -v, --verbose                 print the output of solutions and checks
+      --allow-downloads ORIGIN,…, --mirror ORIGIN=URL
+                                as for "orrery serve"; without them, nothing is downloaded
 `
 
 interface Target {
@@ -65,7 +69,12 @@ function create(args: string[]): void {
 
 async function test(args: string[]): Promise<number> {
   const options = { verbose: { type: 'boolean', short: 'v' }, drills: { type: 'string' } } as const
-  const { values, positionals } = parseArgs({ args, options, allowPositionals: true })
+  const { values, positionals } = parseArgs({
+    args,
+    options: { ...options, ...downloadFlagOptions },
+    allowPositionals: true,
+  })
+  const gate = new DownloadGate(parseDownloadFlags(values))
   const named = [...positionals.flatMap(targetsOf), ...drillTargets(values.drills)]
   const targets = named.length > 0 ? named : builtInIds().map(builtInTarget)
   const { testLesson } = await import('../lab/lessons/tester.ts')
@@ -73,7 +82,7 @@ async function test(args: string[]): Promise<number> {
   for (const target of targets) {
     try {
       const lesson = target.load()
-      await testLesson(lesson, values.verbose ? printIndented : undefined)
+      await testLesson(lesson, values.verbose ? printIndented : undefined, gate.download)
       print(`ok   ${target.name}${lesson.steps.some(({ verify }) => verify) ? '' : ' (no checks)'}`)
     } catch (error) {
       failed++

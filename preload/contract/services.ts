@@ -1,5 +1,6 @@
 import type { ApiCalls, ApiStreams } from './api.ts'
 import type { CheckpointCalls } from './checkpoints.ts'
+import type { DownloadCalls, DownloadStreams } from './downloads.ts'
 import type { EtcdCalls } from './etcd.ts'
 import type { FaultCalls } from './faults.ts'
 import type { LabCalls, LabStreams } from './lab.ts'
@@ -17,6 +18,7 @@ import type { WorkspaceCalls } from './workspace.ts'
 export interface Calls
   extends
     ApiCalls,
+    DownloadCalls,
     EtcdCalls,
     ObserveCalls,
     TimeCalls,
@@ -35,6 +37,7 @@ export interface Calls
 export interface Streams
   extends
     ApiStreams,
+    DownloadStreams,
     ForwardStreams,
     ObserveStreams,
     TimeStreams,

@@ -7,6 +7,8 @@ export interface Settings {
   readonly terminalFontSize?: number
   /** The first-run welcome has been answered. */
   readonly welcomed?: boolean
+  /** Origins that labs may always download from. */
+  readonly allowedDownloads?: readonly string[]
   /** Sizes and openness of the window's panels, by the window's own names. */
   readonly layout?: Readonly<Record<string, number | boolean | string>>
 }

@@ -1,6 +1,7 @@
 import { createPki } from '../../control-plane/apiserver/pki/pki.node.ts'
 import { requestSignatureProblem } from '../../control-plane/apiserver/pki/request-signature.node.ts'
 import { es256Tokens } from '../../control-plane/apiserver/pki/tokens.node.ts'
+import type { Downloader } from '../../kernel/downloads.ts'
 import { nodeHost } from '../../kernel/host.node.ts'
 import { Cluster } from '../cluster.ts'
 import { imageCatalogue } from '../spec/image-catalogue.ts'
@@ -13,7 +14,11 @@ const limitMs = 24 * 3_600_000
 
 /** Boots a cluster without sockets or disks, and runs its virtual clock until `work` ends. `work` may wait only for
  *  commands: the clock does not stop for anything else. */
-export async function withHeadlessCluster<T>(spec: ClusterSpec, work: (run: RunCommand) => Promise<T>): Promise<T> {
+export async function withHeadlessCluster<T>(
+  spec: ClusterSpec,
+  work: (run: RunCommand) => Promise<T>,
+  download?: Downloader,
+): Promise<T> {
   const pki = createPki({ now: epoch })
   const cluster = new Cluster({
     spec,
@@ -24,6 +29,7 @@ export async function withHeadlessCluster<T>(spec: ClusterSpec, work: (run: RunC
     caCertificate: pki.ca.certificate,
     keyPairs: pki,
     images: imageCatalogue,
+    download,
   })
   cluster.observer.close()
   cluster.timeline.close()

@@ -7,6 +7,9 @@ import type { Cluster } from '../cluster.ts'
 import { revisionFloorFile, untrustedFile } from './storage-layout.ts'
 import type { FromThread } from './thread.ts'
 
+export const refuseLessonCall: Performer = () =>
+  Promise.resolve({ problem: 'a lesson from a folder makes no outside calls; run the webhook as a Service in the lab' })
+
 /** The cluster options that come from a lab's folder. `disks` is undefined for an ephemeral lab. */
 export function storageOptions(
   disks: string | undefined,

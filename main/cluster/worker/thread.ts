@@ -1,5 +1,6 @@
 import type { LabFrame, WindowFrame } from '../../../preload/contract/frames.ts'
 import type { Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
+import type { DownloadRequest, DownloadResult } from '../../kernel/downloads.ts'
 import type { ClusterSpec } from '../spec/spec.ts'
 
 /** What a cluster thread is started with: its first message. */
@@ -7,6 +8,8 @@ export interface ThreadOptions {
   readonly spec: ClusterSpec
   /** Start with workloads stopped. */
   readonly safe: boolean
+  /** Runs a lesson from a folder, so it may call no webhook outside. */
+  readonly untrustedLesson?: boolean
   /** Port of the API server on 127.0.0.1; 0 = any free one. */
   readonly port: number
   /** Where the machines' disks are kept; absent: nowhere, the cluster is forgotten when it stops. */
@@ -21,7 +24,15 @@ export interface ThreadOptions {
   readonly launchedAt: number
 }
 
-export type ToThread = { readonly type: 'frame'; readonly frame: WindowFrame } | { readonly type: 'stop' }
+export type DownloadReply =
+  | { readonly type: 'download-prompt'; readonly id: number }
+  | { readonly type: 'download-result'; readonly id: number; readonly result: DownloadResult }
+
+export type ToThread =
+  | { readonly type: 'frame'; readonly frame: WindowFrame }
+  | DownloadReply
+  | { readonly type: 'download-granted'; readonly origin: string }
+  | { readonly type: 'stop' }
 
 export type FromThread =
   | { readonly type: 'frame'; readonly frame: LabFrame }
@@ -45,6 +56,8 @@ export type FromThread =
     }
   /** Not ready yet; with a `cause`, it needs a repair. */
   | { readonly type: 'progress'; readonly progress: string; readonly cause?: string }
+  | { readonly type: 'download'; readonly id: number; readonly request: DownloadRequest }
+  | { readonly type: 'download-cancel'; readonly id: number }
   | { readonly type: 'heartbeat' }
   | { readonly type: 'warning'; readonly message: string }
   /** Every node is Ready. */

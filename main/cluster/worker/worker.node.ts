@@ -18,8 +18,9 @@ import { openEdge, type Edge } from '../gateway/api-listener.node.ts'
 import type { EtcdEdge } from '../gateway/etcd-listener.node.ts'
 import type { FromThread, ThreadOptions, ToThread } from './thread.ts'
 import { renewKeyPairs, renewNodeCertificates } from '../startup/renew-certificates.ts'
+import { threadDownloads } from './downloads.node.ts'
 import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'
-import { damageFailure, storageOptions, withStorageCalls } from './storage.node.ts'
+import { damageFailure, refuseLessonCall, storageOptions, withStorageCalls } from './storage.node.ts'
 import { StoredClock } from './stored-clock.node.ts'
 import { threadServices } from './thread-services.node.ts'
 import { WorkspaceFolder } from '../console/workspace-folder.node.ts'
@@ -54,6 +55,7 @@ async function run(): Promise<void> {
   const epoch = Math.max(Date.now() - bootMs, clock?.bound ?? 0)
   const pki = options.pki ? renewKeyPairs(options.pki, epoch) : createPki({ now: Date.now() })
   const outside = httpsPerformer()
+  const downloads = threadDownloads(tell)
   const cluster: Cluster = new Cluster({
     spec: options.spec,
     host: nodeHost,
@@ -66,7 +68,8 @@ async function run(): Promise<void> {
     images: imageCatalogue,
     publishPort: (machine, to) => publishPort(cluster, machine, to),
     ...(options.workspace === undefined ? {} : { workspace: new WorkspaceFolder(options.workspace) }),
-    ...storageOptions(options.disks, outside.perform, warn),
+    download: downloads.download,
+    ...storageOptions(options.disks, options.untrustedLesson ? refuseLessonCall : outside.perform, warn),
   })
   reportFaults(cluster, tell)
   let edge: Edge
@@ -90,6 +93,8 @@ async function run(): Promise<void> {
   const window = serveWindow(services as LabServices, (frame) => tell({ type: 'frame', frame }))
   const receive = (message: ToThread): void => {
     if (message.type === 'frame') window.receive(message.frame)
+    else if (message.type === 'download-granted') cluster.network.downloads.granted(message.origin)
+    else if (message.type !== 'stop') downloads.receive(message)
     else {
       etcdEdge?.close()
       void stop(cluster, edge, console, doors).finally(() => outside.close())

@@ -1,5 +1,5 @@
 import { homedir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { isAbsolute, join, resolve } from 'node:path'
 import type { ExamOptions } from '../../../preload/contract/exam.ts'
 import type { LessonCalls, LessonState } from '../../../preload/contract/lessons.ts'
 import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
@@ -89,11 +89,12 @@ export class LessonController {
 
   /** `load` runs again at each restart. If it throws, nothing changes. */
   open(load: () => Lesson, exam?: Exam): Promise<void> {
-    return this.#current.exclusive(async ({ options: { home, product, host } }) => {
+    return this.#current.exclusive(async ({ options: { home, product, host, downloads } }) => {
       if (this.#attempts.get(this.#current.lab)?.exam !== exam) this.#refuseDuringExam()
       const lesson = load()
       const options = { name: 'lesson', ephemeral: true, port: 0, speed: 1, launchedAt: Date.now() }
-      const lab = new Lab({ ...options, spec: lesson.spec, home, product, host })
+      const untrustedLesson = isAbsolute(lesson.id)
+      const lab = new Lab({ ...options, spec: lesson.spec, home, product, host, downloads, untrustedLesson })
       const session = new LessonSession(lesson, runnerOf(lab), {
         onChange: this.#onChange,
         onProgress: (progress) => this.#progress.record(lesson.id, progress),

@@ -1,5 +1,6 @@
 import type { CheckResult } from '../../../preload/contract/lessons.ts'
 import { withHeadlessCluster } from '../../cluster/console/headless-cluster.node.ts'
+import type { Downloader } from '../../kernel/downloads.ts'
 import type { Lesson, Page, Step } from './lesson.ts'
 import { LessonRunner } from './runner.ts'
 
@@ -12,16 +13,20 @@ const waits = {
 
 /** Resolves if each check fails before its solution, passes after it, and rejects the wrong fix. Otherwise rejects,
  *  naming the field. `log` receives the output of solutions and checks. */
-export async function testLesson(lesson: Lesson, log: (text: string) => void = () => {}): Promise<void> {
+export async function testLesson(
+  lesson: Lesson,
+  log: (text: string) => void = () => {},
+  download?: Downloader,
+): Promise<void> {
   const steps = lesson.steps.map((step, index) => ({ step, field: `details.steps[${index}]` }))
-  await inNewCluster(lesson, async (runner) => {
+  await inNewCluster(lesson, download, async (runner) => {
     for (const { step, field } of steps) log(await solve(runner, step, field))
     await setUp(runner, lesson.finish, 'details.finish')
   })
   for (const [index, { step, field }] of steps.entries()) {
     const { wrong, verify } = step
     if (!wrong || !verify) continue
-    await inNewCluster(lesson, async (runner) => {
+    await inNewCluster(lesson, download, async (runner) => {
       for (const earlier of steps.slice(0, index)) await solve(runner, earlier.step, earlier.field)
       await setUp(runner, step, field)
       const { exitCode, output } = await runner.script(wrong)
@@ -33,13 +38,21 @@ export async function testLesson(lesson: Lesson, log: (text: string) => void = (
   }
 }
 
-function inNewCluster(lesson: Lesson, work: (runner: LessonRunner) => Promise<void>): Promise<void> {
-  return withHeadlessCluster(lesson.spec, async (run) => {
-    const runner = new LessonRunner(run)
-    await runner.install(lesson)
-    await setUp(runner, lesson.intro, 'details.intro')
-    await work(runner)
-  })
+function inNewCluster(
+  lesson: Lesson,
+  download: Downloader | undefined,
+  work: (runner: LessonRunner) => Promise<void>,
+): Promise<void> {
+  return withHeadlessCluster(
+    lesson.spec,
+    async (run) => {
+      const runner = new LessonRunner(run)
+      await runner.install(lesson)
+      await setUp(runner, lesson.intro, 'details.intro')
+      await work(runner)
+    },
+    download,
+  )
 }
 
 async function setUp(runner: LessonRunner, page: Page | undefined, field: string): Promise<void> {

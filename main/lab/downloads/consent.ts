@@ -1,0 +1,189 @@
+import type {
+  DownloadAnswer,
+  DownloadPrompt,
+  DownloadRule,
+  DownloadsState,
+} from '../../../preload/contract/downloads.ts'
+import type { DownloadRequest } from '../../kernel/downloads.ts'
+import { SettingsFile } from '../settings-file.ts'
+import { LabUsageError } from '../usage-error.ts'
+import { coversRedirect, parseOrigin, redirectHostsOf, webUrl } from './origins.ts'
+import { Refusal } from './refusal.ts'
+
+export interface ConsentOptions {
+  readonly allow: readonly string[]
+  readonly mirrors: ReadonlyMap<string, string>
+  /** The settings file that keeps "always" rules. */
+  readonly settingsPath?: string
+  readonly isUntrusted: () => boolean
+}
+
+interface OpenPrompt {
+  readonly prompt: DownloadPrompt
+  readonly waiting: Set<(answer: DownloadAnswer | undefined) => void>
+}
+
+const promptsMax = 8
+const commandsMax = 1_000
+/** Long enough for the window to reload. */
+const windowGraceMs = 5_000
+
+/** Which origins the user has allowed or denied, and the prompts that wait for an answer. */
+export class Consent {
+  onGrant: (origin: string) => void = () => {}
+  readonly #options: ConsentOptions
+  readonly #session = new Set<string>()
+  readonly #denied = new Set<string>()
+  readonly #byCommand = new Map<number, Set<string>>()
+  readonly #prompts = new Map<string, OpenPrompt>()
+  readonly #windows = new Set<(state: DownloadsState) => void>()
+
+  constructor(options: ConsentOptions) {
+    this.#options = options
+  }
+
+  get state(): DownloadsState {
+    const { allow, mirrors, isUntrusted } = this.#options
+    const rules = (kind: DownloadRule['kind'], origins: Iterable<string>): DownloadRule[] =>
+      [...origins].sort().map((origin) => ({ origin, kind }))
+    return {
+      prompts: [...this.#prompts.values()].map(({ prompt }) => prompt),
+      rules: [
+        ...rules('always', this.#saved()),
+        ...rules('session', this.#session),
+        ...rules('denied', this.#denied),
+        ...rules('flag', allow),
+        ...[...mirrors].map(([origin, mirror]): DownloadRule => ({ origin, kind: 'mirror', mirror })),
+      ],
+      untrusted: isUntrusted(),
+    }
+  }
+
+  /** Attaches a window. Without one, nothing waits for an answer. */
+  listen(listener: (state: DownloadsState) => void): () => void {
+    this.#windows.add(listener)
+    listener(this.state)
+    return () => {
+      this.#windows.delete(listener)
+      setTimeout(() => {
+        if (this.#windows.size === 0) for (const origin of [...this.#prompts.keys()]) this.#settle(origin, undefined)
+      }, windowGraceMs).unref()
+    }
+  }
+
+  /** Resolves when `url` may be downloaded, or throws a Refusal. `from` is the origin that redirected to it. */
+  async require(
+    url: URL,
+    from: string | undefined,
+    request: Pick<DownloadRequest, 'requester' | 'prompt' | 'command'>,
+    { signal, onPrompt }: { readonly signal: AbortSignal; readonly onPrompt: () => void },
+  ): Promise<void> {
+    const { origin } = url
+    if (!this.#denied.has(origin) && this.#allows(origin, from, request.command)) return
+    let answer: DownloadAnswer | undefined = this.#denied.has(origin) ? 'deny' : undefined
+    if (!answer && request.prompt !== false && this.#windows.size > 0) {
+      onPrompt()
+      const redirect = from === undefined || from === origin ? {} : { redirectedFrom: from }
+      const about = { origin, url: url.href, requester: request.requester, redirectHosts: redirectHostsOf(origin) }
+      answer = await this.#ask({ ...about, ...redirect }, signal)
+    }
+    if (answer === 'deny')
+      throw new Refusal('denied', origin, `you denied downloads from ${origin}; change that in Settings > Downloads`)
+    if (answer === undefined) {
+      const remedy = `allow them in Settings > Downloads, or start Orrery with --allow-downloads ${origin}`
+      throw new Refusal('no-consent', origin, `downloads from ${origin} are not allowed; ${remedy}`)
+    }
+    if (answer === 'once' && request.command !== undefined) this.#allowCommand(request.command, origin)
+  }
+
+  answer(origin: string, answer: DownloadAnswer): void {
+    if (answer === 'session' || answer === 'always') return this.allow([origin], answer)
+    if (answer !== 'once' && answer !== 'deny') throw new LabUsageError(`unknown answer "${String(answer)}"`)
+    if (answer === 'deny' && this.#prompts.has(origin)) this.#denied.add(origin)
+    this.#settle(origin, answer)
+  }
+
+  allow(texts: readonly string[], scope: 'session' | 'always'): void {
+    const origins = texts.map(parseOrigin)
+    const isSaved = scope === 'always' && this.#options.settingsPath !== undefined
+    if (isSaved) this.#save([...new Set([...this.#saved(), ...origins])])
+    for (const origin of origins) {
+      if (!isSaved || this.#options.isUntrusted()) this.#session.add(origin)
+      this.#denied.delete(origin)
+      this.#settle(origin, scope)
+      this.onGrant(origin)
+    }
+  }
+
+  revoke(origin: string): void {
+    const saved = this.#saved()
+    if (saved.includes(origin)) this.#save(saved.filter((each) => each !== origin))
+    this.#session.delete(origin)
+    this.#denied.delete(origin)
+    for (const origins of this.#byCommand.values()) origins.delete(origin)
+    this.#changed()
+  }
+
+  /** Call when the cluster restarts, because command numbers start again. */
+  forgetCommands(): void {
+    this.#byCommand.clear()
+  }
+
+  #allows(origin: string, from: string | undefined, command: number | undefined): boolean {
+    const { allow, mirrors, isUntrusted } = this.#options
+    return [
+      ...allow,
+      ...mirrors.keys(),
+      ...this.#session,
+      ...(this.#byCommand.get(command ?? NaN) ?? []),
+      ...(isUntrusted() ? [] : this.#saved()),
+    ].some((allowed) => allowed === origin || (from !== undefined && coversRedirect(allowed, from, origin)))
+  }
+
+  #allowCommand(command: number, origin: string): void {
+    this.#byCommand.set(command, (this.#byCommand.get(command) ?? new Set<string>()).add(origin))
+    if (this.#byCommand.size > commandsMax) this.#byCommand.delete(this.#byCommand.keys().next().value!)
+  }
+
+  #ask(prompt: DownloadPrompt, signal: AbortSignal): Promise<DownloadAnswer | undefined> {
+    const { origin } = prompt
+    signal.throwIfAborted()
+    if (!this.#prompts.has(origin) && this.#prompts.size >= promptsMax)
+      throw new Refusal('busy', origin, `${promptsMax} downloads are waiting for consent; answer them in the window`)
+    const open = this.#prompts.get(origin) ?? { prompt, waiting: new Set() }
+    this.#prompts.set(origin, open)
+    return new Promise((resolve) => {
+      open.waiting.add(resolve)
+      signal.addEventListener('abort', () => {
+        resolve(undefined)
+        open.waiting.delete(resolve)
+        if (open.waiting.size === 0 && this.#prompts.get(origin) === open) this.#settle(origin, undefined)
+      })
+      this.#changed()
+    })
+  }
+
+  #settle(origin: string, answer: DownloadAnswer | undefined): void {
+    for (const resolve of this.#prompts.get(origin)?.waiting ?? []) resolve(answer)
+    this.#prompts.delete(origin)
+    this.#changed()
+  }
+
+  /** Read each time: the processes of other labs share the file. */
+  #saved(): string[] {
+    const { settingsPath } = this.#options
+    const saved: unknown = settingsPath && new SettingsFile(settingsPath).get().allowedDownloads
+    const isOrigin = (each: unknown): each is string => typeof each === 'string' && webUrl(each)?.origin === each
+    return Array.isArray(saved) ? saved.filter(isOrigin) : []
+  }
+
+  #save(allowedDownloads: readonly string[]): void {
+    new SettingsFile(this.#options.settingsPath!).set({ allowedDownloads })
+  }
+
+  #changed(): void {
+    if (this.#windows.size === 0) return
+    const { state } = this
+    for (const listener of this.#windows) listener(state)
+  }
+}

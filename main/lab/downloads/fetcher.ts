@@ -1,0 +1,163 @@
+import type { DownloadRequest, DownloadResponse } from '../../kernel/downloads.ts'
+import { sha256, type DownloadCache, type StoredResponse } from './cache.ts'
+import type { Consent } from './consent.ts'
+import { exchange, isPlainlyPrivate, privateAddressRefusal, tooLargeRefusal } from './exchange.ts'
+import { defaultLimits, RequestSlots, type Limits } from './limits.ts'
+import { webUrl } from './origins.ts'
+import { Refusal } from './refusal.ts'
+import { hostTransport, type Transport } from './transport.ts'
+
+export interface FetcherOptions {
+  readonly consent: Consent
+  readonly mirrors: ReadonlyMap<string, string>
+  readonly cache?: DownloadCache
+  readonly transport?: Transport
+  readonly limits?: Partial<Limits>
+}
+
+interface Control {
+  readonly signal: AbortSignal
+  readonly onPrompt: () => void
+}
+
+type Hop = StoredResponse & { readonly cached: boolean }
+
+const redirectStatuses = [301, 302, 303, 307, 308]
+const gatewayErrors = [502, 503, 504]
+const unreachable = ['offline', 'unknown-host', 'timeout', 'truncated']
+const urlLengthMax = 8_192
+const uploadPackBytesMax = 64 * 2 ** 10
+
+/** Follows a download through its redirects. Each hop passes consent, a mirror or the address rules, and the cache. */
+export class Fetcher {
+  readonly #options: FetcherOptions
+  readonly #transport: Transport
+  readonly #limits: Limits
+  readonly #slots: RequestSlots
+
+  constructor(options: FetcherOptions) {
+    this.#options = options
+    this.#transport = options.transport ?? hostTransport()
+    this.#limits = { ...defaultLimits, ...options.limits }
+    this.#slots = new RequestSlots(this.#limits)
+  }
+
+  /** Throws a Refusal. */
+  async fetch(request: DownloadRequest, control: Control): Promise<DownloadResponse> {
+    const { consent, mirrors, cache } = this.#options
+    let from = webUrl(request.referrer ?? '')?.origin
+    let url = this.#unmirrored(checkedUrl(request.url), from)
+    checkRequest(request, url)
+    const digest = request.method === 'HEAD' ? undefined : request.digest
+    for (let redirects = 0; ; redirects++) {
+      const { origin } = url
+      const isMirrorServer = this.#isMirrorServer(url, from)
+      if (!isMirrorServer && !mirrors.has(origin) && isPlainlyPrivate(url)) throw privateAddressRefusal(url)
+      if (!isMirrorServer) await consent.require(url, from, request, control)
+      const stored = digest && redirects === 0 ? await cache?.get(digest) : undefined
+      const hop = stored ? { ...stored, cached: true } : await this.#hop(url, isMirrorServer, request, control)
+      const bytesMax = this.#bytesMax(request)
+      if (hop.body.length > bytesMax) throw tooLargeRefusal(origin, bytesMax)
+      const location = redirectStatuses.includes(hop.status) ? hop.headers.location : undefined
+      if (location === undefined || request.followRedirects === false) {
+        if (digest && hop.status === 200 && !stored) await this.#keepVerified(digest, hop, origin)
+        return { ok: true, ...hop, url: url.href }
+      }
+      if (request.gitUploadPack)
+        throw new Refusal('unsupported', origin, `${origin} redirected git's request; clone from its new address`)
+      if (redirects === this.#limits.redirects)
+        throw new Refusal('too-many-redirects', origin, `${origin} redirected over ${redirects} times; check the URL`)
+      url = checkedUrl(location, url.href)
+      if (url.origin !== origin) request = { ...request, bearerToken: undefined }
+      from = origin
+    }
+  }
+
+  async #hop(url: URL, isMirrorServer: boolean, request: DownloadRequest, { signal }: Control): Promise<Hop> {
+    const { origin } = url
+    const { gitUploadPack: body, accept = '*/*' } = request
+    const mirror = this.#options.mirrors.get(origin)
+    const target = mirror === undefined ? url : new URL(mirror + url.pathname + url.search)
+    const method = body ? 'POST' : (request.method ?? 'GET')
+    const cache = request.noStore || request.digest ? undefined : this.#options.cache
+    // By the URL that is really asked, so that a mirror's files never stand in for the origin's.
+    const key = JSON.stringify([method, target.href, accept, body && sha256(body)])
+    const stored = await cache?.get(key)
+    const etag = stored?.status === 200 && method === 'GET' ? stored.headers.etag : undefined
+    const headers = {
+      accept,
+      'accept-encoding': 'identity',
+      'user-agent': body || url.search === '?service=git-upload-pack' ? 'git/Orrery' : 'Orrery',
+      ...(body && { 'content-type': 'application/x-git-upload-pack-request', 'content-length': String(body.length) }),
+      ...(request.bearerToken && { authorization: `Bearer ${request.bearerToken}` }),
+      ...(etag && { 'if-none-match': etag }),
+    }
+    const totalMs = Math.min(this.#limits.totalMs, request.timeoutMs ?? Infinity)
+    const limits = { bytes: this.#bytesMax(request), responseMs: this.#limits.responseMs, totalMs }
+    const isMirror = isMirrorServer || mirror !== undefined
+    let response: StoredResponse
+    try {
+      response = await this.#slots.run(origin, () =>
+        exchange(this.#transport, { url: target, method, headers, body, signal, origin, isMirror, limits }),
+      )
+    } catch (error) {
+      if (!stored || !(error instanceof Refusal) || !unreachable.includes(error.reason)) throw error
+      return { ...stored, cached: true }
+    }
+    if (stored && (response.status === 304 || gatewayErrors.includes(response.status)))
+      return { ...stored, cached: true }
+    const next = mirror && response.headers.location && webUrl(response.headers.location, target.href)
+    if (next)
+      response = { ...response, headers: { ...response.headers, location: this.#unmirrored(next, origin).href } }
+    if (response.status === 200 || redirectStatuses.includes(response.status)) await cache?.put(key, response)
+    return { ...response, cached: false }
+  }
+
+  async #keepVerified(digest: string, response: StoredResponse, origin: string): Promise<void> {
+    const actual = `sha256:${sha256(response.body)}`
+    if (actual !== digest) {
+      const message = `${origin} sent content with the digest ${actual} instead of ${digest}; try again later`
+      throw new Refusal('digest-mismatch', origin, message)
+    }
+    await this.#options.cache?.put(digest, response)
+  }
+
+  #bytesMax({ maxBytes = Infinity }: DownloadRequest): number {
+    return Math.min(maxBytes, this.#limits.bytes)
+  }
+
+  /** A mirror names its own address in redirects and token realms. Translates that back to the origin it serves. */
+  #unmirrored(url: URL, origin: string | undefined): URL {
+    const mirror = this.#options.mirrors.get(origin ?? '')
+    return mirror !== undefined && url.href.startsWith(`${mirror}/`)
+      ? new URL(origin + url.href.slice(mirror.length))
+      : url
+  }
+
+  /** Whether a mirror pointed to its own server, outside its base path. */
+  #isMirrorServer(url: URL, from: string | undefined): boolean {
+    return webUrl(this.#options.mirrors.get(from ?? '') ?? '')?.origin === url.origin
+  }
+}
+
+function checkedUrl(text: string, base?: string): URL {
+  const url = text.length <= urlLengthMax ? webUrl(text, base) : undefined
+  if (!url) {
+    const message = `only http and https URLs of up to ${urlLengthMax} characters can be downloaded`
+    throw new Refusal('unsupported', webUrl(base ?? '')?.origin ?? '', message)
+  }
+  if (url.username || url.password)
+    throw new Refusal('unsupported', url.origin, 'downloads carry no credentials; remove them from the URL')
+  url.hash = ''
+  return url
+}
+
+function checkRequest({ method = 'GET', gitUploadPack, digest }: DownloadRequest, { origin, pathname }: URL): void {
+  const refuse = (message: string): never => {
+    throw new Refusal('unsupported', origin, message)
+  }
+  if (method !== 'GET' && method !== 'HEAD') refuse('only GET and HEAD requests leave a lab')
+  if (gitUploadPack && (!pathname.endsWith('/git-upload-pack') || gitUploadPack.length > uploadPackBytesMax))
+    refuse("git's upload-pack request is the only POST that leaves a lab")
+  if (digest !== undefined && !/^sha256:[0-9a-f]{64}$/.test(digest)) refuse('only sha256 digests can be verified')
+}

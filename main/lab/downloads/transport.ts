@@ -1,0 +1,79 @@
+import { lookup } from 'node:dns/promises'
+import { request as httpRequest, type Agent, type IncomingMessage } from 'node:http'
+import { request as httpsRequest, type RequestOptions } from 'node:https'
+import { isIP, type LookupFunction } from 'node:net'
+import { createSecureContext, type SecureContext } from 'node:tls'
+import { loginEnvironment } from '../host/login-environment.ts'
+import { proxyFor } from '../host/proxy.ts'
+import { systemCertificates } from '../host/system-certificates.ts'
+
+export interface TransportRequest {
+  readonly url: URL
+  readonly method: string
+  readonly headers: Readonly<Record<string, string>>
+  readonly body?: Uint8Array
+  /** The checked addresses. The name is not resolved again, so that it cannot change in between. */
+  readonly addresses?: readonly string[]
+  readonly proxy?: string
+  readonly signal: AbortSignal
+}
+
+export interface TransportResponse {
+  readonly status: number
+  readonly headers: Readonly<Record<string, string | string[] | undefined>>
+  readonly body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>
+}
+
+/** The host's network. It applies no rule and follows no redirect. */
+export interface Transport {
+  resolve(hostname: string): Promise<readonly string[]>
+  proxyFor(url: URL): Promise<string | undefined>
+  send(request: TransportRequest): Promise<TransportResponse>
+}
+
+export function hostTransport(environment: () => Promise<NodeJS.ProcessEnv> = loginEnvironment): Transport {
+  let trust: Promise<SecureContext> | undefined
+  const secureContext = (): Promise<SecureContext> =>
+    (trust ??= environment()
+      .then((variables) => systemCertificates(variables))
+      .then((ca) => createSecureContext({ ca, allowPartialTrustChain: true })))
+  return {
+    resolve: async (hostname) => (await lookup(hostname, { all: true })).map(({ address }) => address),
+    proxyFor: async (url) => proxyFor(url, await environment()),
+    async send({ url, method, headers, body, addresses, proxy, signal }) {
+      const isSecure = url.protocol === 'https:'
+      const tls = isSecure || proxy?.startsWith('https:') ? { secureContext: await secureContext() } : {}
+      const options: RequestOptions = {
+        method,
+        headers,
+        signal,
+        ...tls,
+        agent: proxy === undefined ? false : await proxyAgent(proxy, isSecure, tls),
+        ...(addresses && proxy === undefined && { lookup: pinned(addresses) }),
+      }
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        const sent = (isSecure ? httpsRequest : httpRequest)(url, options, resolve)
+        sent.on('error', reject).end(body)
+      })
+      // A proxy's refusal of the tunnel must not pass for the server's own response.
+      if (isSecure && !('encrypted' in response.socket)) {
+        response.destroy()
+        throw Object.assign(new Error('proxy'), { code: `the proxy answered ${response.statusCode}` })
+      }
+      return { status: response.statusCode ?? 0, headers: response.headers, body: response }
+    },
+  }
+}
+
+function pinned(addresses: readonly string[]): LookupFunction {
+  const all = addresses.map((address) => ({ address, family: isIP(address) }))
+  return (_, options, done) => (options.all ? done(null, all) : done(null, all[0]!.address, all[0]!.family))
+}
+
+async function proxyAgent(proxy: string, isSecure: boolean, tls: { secureContext?: SecureContext }): Promise<Agent> {
+  if (!URL.canParse(proxy)) throw Object.assign(new Error('proxy'), { code: 'the proxy variable is not a URL' })
+  if (proxy.startsWith('socks'))
+    return new (await import('socks-proxy-agent')).SocksProxyAgent(proxy.replace(/^socks5:/, 'socks5h:'))
+  if (isSecure) return new (await import('https-proxy-agent')).HttpsProxyAgent(proxy, tls)
+  return new (await import('http-proxy-agent')).HttpProxyAgent(proxy, tls)
+}

@@ -1,0 +1,52 @@
+/** A download that waits for the user's consent. There is one prompt for each origin. */
+export interface DownloadPrompt {
+  readonly origin: string
+  /** The first URL that is waiting. */
+  readonly url: string
+  /** "curl on controlplane". */
+  readonly requester: string
+  /** The origin that redirected to this one. */
+  readonly redirectedFrom?: string
+  /** Hosts that this origin is known to redirect to. Consent covers those redirects. */
+  readonly redirectHosts: readonly string[]
+}
+
+export interface DownloadRule {
+  readonly origin: string
+  /** `session` and `denied` last while the lab is open; `flag` and `mirror` come from the command line. */
+  readonly kind: 'always' | 'session' | 'denied' | 'flag' | 'mirror'
+  readonly mirror?: string
+}
+
+export interface DownloadsState {
+  readonly prompts: readonly DownloadPrompt[]
+  readonly rules: readonly DownloadRule[]
+  /** An imported lab or a lesson from a folder: `always` rules do not apply to it. */
+  readonly untrusted: boolean
+}
+
+export type DownloadAnswer = 'once' | 'session' | 'always' | 'deny'
+
+export interface DownloadCalls {
+  'downloads.answer': {
+    readonly argument: { readonly origin: string; readonly answer: DownloadAnswer }
+    readonly result: null
+  }
+  /** Allows origins without a prompt. A bare host means HTTPS. */
+  'downloads.allow': {
+    readonly argument: { readonly origins: readonly string[]; readonly scope: 'session' | 'always' }
+    readonly result: null
+  }
+  /** Removes an `always`, `session` or `denied` rule, so that the next download asks again. */
+  'downloads.revoke': { readonly argument: { readonly origin: string }; readonly result: null }
+  'downloads.cacheUsage': {
+    readonly argument: null
+    readonly result: { readonly bytes: number; readonly bytesMax: number }
+  }
+  'downloads.clearCache': { readonly argument: null; readonly result: null }
+}
+
+export interface DownloadStreams {
+  /** At once, then at each change. Downloads wait for consent only while a window listens. */
+  'downloads.state': { readonly argument: null; readonly event: DownloadsState }
+}
