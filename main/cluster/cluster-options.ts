@@ -5,6 +5,7 @@ import type { DiskBacking } from '../kernel/disk.ts'
 import type { Downloader } from '../kernel/downloads.ts'
 import type { Host } from '../kernel/host.ts'
 import type { CatalogueData } from '../node/runtime/images/catalogue.ts'
+import type { UnknownImagePolicy } from '../node/runtime/images/remote/lab-registries.ts'
 import type { SharedFolder } from '../node/runtime/files/shared-folder.ts'
 import type { PublishPort } from './node-tools/listening.ts'
 import type { ClusterSpec } from './spec/spec.ts'
@@ -30,6 +31,8 @@ export interface ClusterOptions {
     Record<'ca' | 'server' | 'admin', { readonly certificate: string; readonly key: string }>
   > & { /** Signs service accounts' tokens (PEM). */ readonly tokenKey?: string }
   readonly images: CatalogueData
+  /** Default `fail`. */
+  readonly unknownImages?: UnknownImagePolicy
   /** Durable storage of a machine; absent: memory only. */
   readonly backingOf?: (machine: string) => DiskBacking
   /** etcd skips ahead to this revision and compacts, so that clients from before a restore relist. */

@@ -20,9 +20,7 @@ import { Gateway, windowSource } from './gateway/gateway.ts'
 import type { Host } from '../programs/node/host.ts'
 import { kubeadmConfigMaps } from './kubeadm/config-maps.ts'
 import { diskArray, keepDiskArray } from '../programs/kubernetes/csi/network-disks.ts'
-import { ImageCatalogue } from '../node/runtime/images/catalogue.ts'
-import { catalogueRegistries, type Registries } from '../node/runtime/images/registry.ts'
-import { withImages } from './spec/image-spec.ts'
+import { LabImages } from './images/lab-images.ts'
 import { runtimeState } from '../node/runtime/state.ts'
 import { awaitApiServer, kubeadmInit, type InitProgress } from './kubeadm/init.ts'
 import { randomToken, tokenText } from './kubeadm/bootstrap-token.ts'
@@ -62,6 +60,7 @@ export class Cluster {
   readonly nodes = new Map<string, ClusterNode>()
   readonly machines = new Map<string, Machine>()
   readonly apiServers: ApiServers
+  readonly images: LabImages
   /** Before several API servers. */
   readonly loadBalancer: LoadBalancer | undefined
   /** The provider that the machines are rented from, where the spec has one. */
@@ -75,7 +74,6 @@ export class Cluster {
   initProgress: InitProgress
   #onReady!: () => void
   readonly #stored: StoredObjects
-  readonly #registries: Registries
   readonly #bootstrapToken: ReturnType<typeof randomToken>
   /** Machines that ever were: none gets the address of another. */
   #machineCount = 0
@@ -110,7 +108,7 @@ export class Cluster {
       (machine) => this.loadBalancer?.isHealthy(machine) ?? true,
     )
     this.#stored = new StoredObjects(options.freeze ?? false)
-    this.#registries = catalogueRegistries({ catalogue: new ImageCatalogue(withImages(options.images, spec.images)) })
+    this.images = new LabImages(this)
     this.outsideCalls = new OutsideCalls(
       this.kernel,
       (label, data, run) => this.gateway.enter(label, data, run),
@@ -201,7 +199,7 @@ export class Cluster {
         machineSpec.role === 'control-plane' ? { address: machineSpec.address, port: apiServerPort } : this.server,
       controlPlaneEndpoint: this.server,
       etcd: { address: '127.0.0.1', port: etcdPort },
-      registries: this.#registries,
+      registries: this.images.registries,
       stored: this.#stored,
       outbound: this.outsideCalls,
       reach: (name) => this.reach(name, machineSpec.name),

@@ -90,6 +90,8 @@ export interface ContainerConfig {
   readonly stdin: boolean
   readonly stdinOnce: boolean
   readonly tty: boolean
+  /** Not in the CRI: tells a placeholder that it stands for an init container or a Job, and should exit. */
+  readonly runsToCompletion?: boolean
   readonly user?: string
   /** Groups that the user is in beside its own. */
   readonly supplementalGroups?: readonly number[]

@@ -43,7 +43,7 @@ export function createLab(
     backingOf?: (machine: string) => DiskBacking
     performOutbound?: Performer
     pki?: Pki
-  } & Pick<ClusterOptions, 'workspace' | 'publishPort' | 'download'> = {},
+  } & Pick<ClusterOptions, 'unknownImages' | 'workspace' | 'publishPort' | 'download'> = {},
 ): SimulatedLab {
   const pki = options.pki ?? standardPki
   const cluster = new Cluster({
@@ -54,6 +54,7 @@ export function createLab(
     caCertificate: pki.ca.certificate,
     keyPairs: pki,
     images: imageCatalogue,
+    unknownImages: options.unknownImages,
     workspace: options.workspace,
     publishPort: options.publishPort,
     download: options.download,

@@ -9,6 +9,7 @@ import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../console/con
 import { etcdFromOutside, rangeOfPrefix } from '../gateway/etcd-client.ts'
 import type { PacketRequest } from '../../../preload/contract/packet.ts'
 import { packetLabel, packetTraceIn } from '../observer/packet-trace.ts'
+import { placeholderLabel, type PlaceholderChoice } from '../images/lab-images.ts'
 import { versionsOf } from '../observer/key-history.ts'
 import { trafficLabel, type TrafficInput } from '../gateway/external-traffic.ts'
 
@@ -33,6 +34,7 @@ export function replayRun(cluster: Cluster, inputs: readonly RecordedInput[]): v
       versionsOf(cluster, key, limit, atRevision).catch(() => {})
     } else if (label === trafficLabel) cluster.traffic.apply(data as TrafficInput)
     else if (label === packetLabel) packetTraceIn(cluster, data as PacketRequest).catch(() => {})
+    else if (label === placeholderLabel) cluster.images.apply(data as PlaceholderChoice)
     else if (label === consoleLabel) consoles.apply(data as ConsoleInput)
     else throw new Error(`input ${label} cannot be replayed: nobody knows it`)
   })

@@ -45,6 +45,12 @@ function parseImage(entry: unknown, where: string): ImageSpec {
     'ports',
     'a list of numbers',
   )
+  const paths = Object.keys(given.files ?? {})
+  demand(
+    paths.every((path) => path.split('/').length <= 100),
+    'files',
+    'at most 100 directories deep',
+  )
   const tags = given.tags ?? ['latest']
   demand(isTexts(tags) && tags.length > 0, 'tags', 'a list of texts')
   const installed = withNeeds((given.packages ?? []) as readonly string[])
@@ -72,7 +78,15 @@ const catalogues = new WeakMap<readonly ImageSpec[], CatalogueData>()
 export function checkImages(data: CatalogueData, own: readonly ImageSpec[]): void {
   for (const { name, like } of own)
     if (![...data.repositories, ...own].some((each) => each.name === like && each.name !== name))
-      throw new SpecError(`the image ${name} is like ${like}, which there is not`)
+      throw new SpecError(`the image ${name} is like ${like}, which is not in the catalogue`)
+}
+
+/** One layer for each image on the way down to a built-in one. `inherited` has ruled out cycles. */
+function layersOf(name: string, own: readonly ImageSpec[]): NonNullable<RepositoryDeclaration['layers']> {
+  const spec = own.findLast((each) => each.name === name)
+  if (!spec) return { from: name, declared: [] }
+  const { from, declared } = layersOf(spec.like, own)
+  return { from, declared: [...declared, { files: spec.files, packages: spec.packages }] }
 }
 
 /** The catalogue with a cluster's own images in it. */
@@ -81,10 +95,12 @@ export function withImages(data: CatalogueData, own: readonly ImageSpec[] | unde
   const made = catalogues.get(own)
   if (made) return made
   const names = new Set(own.map(({ name }) => name))
-  const catalogue = {
-    ...data,
-    repositories: inherited([...data.repositories.filter(({ name }) => !names.has(name)), ...own]),
-  }
+  const configs = own.map(({ files: _files, packages: _packages, ...config }) => config)
+  const repositories = inherited([...data.repositories.filter(({ name }) => !names.has(name)), ...configs]).map(
+    (repository) =>
+      names.has(repository.name) ? { ...repository, layers: layersOf(repository.name, own) } : repository,
+  )
+  const catalogue = { ...data, repositories }
   catalogues.set(own, catalogue)
   return catalogue
 }

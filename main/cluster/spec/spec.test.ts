@@ -61,7 +61,7 @@ describe('cluster specs', () => {
       [[{ name: 'Shop', like: 'node' }], 'images[0].name has to be the name of an image, not "Shop"'],
       [
         [{ name: 'shop', like: 'nodule' }],
-        'the image docker.io/library/shop is like docker.io/library/nodule, which there is not',
+        'the image docker.io/library/shop is like docker.io/library/nodule, which is not in the catalogue',
       ],
       [
         [{ name: 'shop', like: 'node', command: [] }],

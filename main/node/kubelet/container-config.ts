@@ -7,6 +7,11 @@ import { containerHashAnnotation } from './pod-actions.ts'
 import { runtimeResources } from './pod-resize.ts'
 import { containerHash, containerLogPath } from './sandbox-config.ts'
 
+function runsToCompletion(pod: Pod, { name, restartPolicy }: Container): boolean {
+  if (pod.spec?.initContainers?.some((each) => each.name === name)) return restartPolicy !== 'Always'
+  return pod.metadata.ownerReferences?.some(({ kind }) => kind === 'Job') ?? false
+}
+
 /** What the runtime is asked to make a container of. */
 export function containerConfig(
   pod: Pod,
@@ -49,6 +54,7 @@ export function containerConfig(
     stdin: container.stdin ?? false,
     stdinOnce: container.stdinOnce ?? false,
     tty: container.tty ?? false,
+    ...(runsToCompletion(pod, container) ? { runsToCompletion: true } : {}),
     ...(user !== undefined ? { user: group === undefined ? String(user) : `${user}:${group}` } : {}),
     supplementalGroups: supplementalGroups(pod),
     ...(pod.spec?.securityContext?.supplementalGroupsPolicy === 'Strict' ? { strictGroups: true } : {}),

@@ -74,6 +74,13 @@ export class ImagePuller {
     for (const key of this.#previousErrors.keys()) if (key.startsWith(`${podUid}_`)) this.#previousErrors.delete(key)
   }
 
+  /** Ends a pod's back-off. False if none of its pulls has failed. */
+  resetBackOff(podUid: string): boolean {
+    const before = this.#previousErrors.size
+    this.forget(podUid)
+    return this.#previousErrors.size < before
+  }
+
   async #pull(pod: Pod, asked: string, image: string, secrets: readonly Secret[], say: Say): Promise<string> {
     const { clock } = this.#process
     const key = `${pod.metadata.uid}_${image}`

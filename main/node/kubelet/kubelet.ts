@@ -322,6 +322,12 @@ export class Kubelet implements Program {
     void this.#start()
   }
 
+  /** Tries failed pulls again at once, after the user has removed their cause. */
+  retryImagePulls(): void {
+    for (const worker of this.#registry.workers())
+      if (this.#tools.puller.resetBackOff(worker.uid)) worker.request('api')
+  }
+
   stop(): void {
     this.#tools.cache.stop()
     this.#registry.stop()

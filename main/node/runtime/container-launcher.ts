@@ -12,6 +12,7 @@ import { Pipe } from './processes/pipe.ts'
 import { Terminal } from './processes/terminal.ts'
 import { ExecError, type ContainerLimits } from './processes/program.ts'
 import { userOf } from './image-users.ts'
+import { initialReason, placeholderFor, reasonToContinue, withNativePrograms } from './placeholder-fallback.ts'
 import type { Sandbox } from './sandbox.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 import type { ContainerRuntimeOptions } from './runtime.ts'
@@ -46,6 +47,8 @@ export class ContainerLauncher {
     readonly cwd: string
   } {
     const { config, image } = container
+    const placeholder =
+      image.standIn || image.foreign ? placeholderFor(container, this.#options.placeholder) : undefined
     const processes = new PidNamespace({
       kernel: this.#process.kernel,
       stack,
@@ -58,10 +61,12 @@ export class ContainerLauncher {
       ...(sandbox.config.processesMax === undefined
         ? {}
         : { isFull: () => this.#processesIn(sandbox.id) >= sandbox.config.processesMax! }),
-      programs: this.#options.programs,
+      programs: placeholder
+        ? withNativePrograms(container, this.#options.programs, placeholder)
+        : this.#options.programs,
       expectedPorts: expectedPorts(container),
-      ...(image.standIn
-        ? { otherwise: { program: this.#options.placeholder, settings: { image: config.image } } }
+      ...(placeholder && (image.standIn || container.ranPlaceholder)
+        ? { otherwise: { program: placeholder, settings: { image: config.image } } }
         : {}),
       resolver: this.#options.resolver,
       files: (namespace) =>
@@ -115,6 +120,7 @@ export class ContainerLauncher {
       const { processes, argv, ...surroundings } = this.#readied(container, sandbox, stack)
       processes.load(argv, surroundings)
     } catch (error) {
+      if (lacksOwnCommand(container, error)) return
       throw error instanceof ExecError || error instanceof InitError
         ? new CriError('Unknown', this.#state.identity.failedStart(error).message)
         : error
@@ -122,6 +128,25 @@ export class ContainerLauncher {
   }
 
   launch(container: Container, sandbox: Sandbox, stack: NetworkStack): void {
+    container.placeholderReason = initialReason(container)
+    if (container.image.foreign && container.image.standIn)
+      note(container, `${container.config.image} is incomplete: ${container.placeholderReason}`)
+    try {
+      this.#start(container, sandbox, stack)
+    } catch (error) {
+      if (!lacksOwnCommand(container, error)) throw error
+      this.#startPlaceholder(container, sandbox, stack, `the built-in base lacks ${error.command}`)
+    }
+  }
+
+  #startPlaceholder(container: Container, sandbox: Sandbox, stack: NetworkStack, reason: string): void {
+    container.placeholderReason = reason
+    container.ranPlaceholder = true
+    note(container, `${container.config.image} continues as a placeholder: ${reason}`)
+    this.#start(container, sandbox, stack)
+  }
+
+  #start(container: Container, sandbox: Sandbox, stack: NetworkStack): void {
     const { config } = container
     const { processes, argv, ...surroundings } = this.#readied(container, sandbox, stack)
     const output = new LogSink(container.log, 'stdout', container)
@@ -146,9 +171,13 @@ export class ContainerLauncher {
     processes.budget.files.trees.add(this.#state.files)
     container.processes = processes
     container.state = 'running'
-    container.startedAt = this.#process.kernel.now()
+    container.startedAt ||= this.#process.kernel.now()
     try {
-      processes.launch(argv, { ...surroundings, files })
+      if (container.ranPlaceholder)
+        processes
+          .create(undefined, argv, { ...surroundings, files, settings: { image: config.image } })
+          .run(placeholderFor(container, this.#options.placeholder))
+      else processes.launch(argv, { ...surroundings, files })
       if (container.terminal) container.terminal.foreground = processes.mainPid
     } catch (error) {
       container.processes = undefined
@@ -182,6 +211,14 @@ export class ContainerLauncher {
     outOfMemory: boolean,
   ): void {
     if (container.state !== 'running' || container.processes !== processes) return
+    const reason = signal === 0 && !outOfMemory && reasonToContinue(container, exitCode, this.#process.kernel.now())
+    if (reason && sandbox.stack && sandbox.state === 'ready') {
+      try {
+        return this.#startPlaceholder(container, sandbox, sandbox.stack, reason)
+      } catch (error) {
+        if (!(error instanceof InitError)) throw error
+      }
+    }
     container.finish({
       time: this.#process.kernel.now(),
       exitCode,
@@ -191,6 +228,16 @@ export class ContainerLauncher {
     })
     this.#announce({ type: 'stopped', sandboxId: sandbox.id, podUid: sandbox.config.uid, containerId: container.id })
   }
+}
+
+/** A published image has its own command, so it must be in the part that the built-in base replaces. */
+function lacksOwnCommand({ image, command }: Container, error: unknown): error is ExecError {
+  const [own] = [...image.config.entrypoint, ...image.config.cmd]
+  return image.foreign === true && command[0] === own && error instanceof ExecError && error.reason === 'not-found'
+}
+
+function note(container: Container, text: string): void {
+  void new LogSink(container.log, 'stderr', container).write(new TextEncoder().encode(`orrery: ${text}\n`))
 }
 
 /** Where a container is expected to listen: what its pod says, else its image. */

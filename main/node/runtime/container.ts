@@ -2,7 +2,7 @@ import type { ContainerConfig, ContainerState, ContainerStatus } from '../cri.ts
 import type { ContainerLog } from './container-log.ts'
 import { groupsOf, userOf } from './image-users.ts'
 import type { RuntimeIdentity } from './identity.ts'
-import type { ImageManifest } from './images/catalogue.ts'
+import type { ImageManifest } from './images/image.ts'
 import type { Pipe } from './processes/pipe.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import type { Terminal } from './processes/terminal.ts'
@@ -37,6 +37,12 @@ export class Container {
   readonly onExit: (() => void)[] = []
   /** Between asking it to start or stop and its having done so. */
   starting = false
+  /** Whether it was asked to stop. */
+  stopping = false
+  /** Why a placeholder runs in place of some or all of its programs, as a clause for the user. */
+  placeholderReason: string | undefined
+  /** Whether its first process is or was the placeholder itself. */
+  ranPlaceholder = false
   /** CPU time at the last two looks, for a rate. */
   lastUsage: { readonly time: number; readonly cpuMs: number; readonly nanoCores: number } | undefined
   endedCpuMs = 0

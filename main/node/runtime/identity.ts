@@ -44,6 +44,9 @@ export interface RuntimeIdentity {
   imageRef(repository: string, digest: string): string
 }
 
+const containerdPullError = ({ image, resolving, resolved }: PullRefusal): string =>
+  resolved ? resolving : `failed to resolve reference "${image}": ${resolving}`
+
 const containerd: RuntimeIdentity = {
   name: 'containerd',
   version: 'v2.2.1',
@@ -77,11 +80,8 @@ const containerd: RuntimeIdentity = {
     exitCode: 128,
     reason: 'StartError',
   }),
-  failedPull: ({ code, image, resolving }) =>
-    new CriError(
-      code,
-      `failed to pull and unpack image "${image}": failed to resolve reference "${image}": ${resolving}`,
-    ),
+  failedPull: (refusal) =>
+    new CriError(refusal.code, `failed to pull and unpack image "${refusal.image}": ${containerdPullError(refusal)}`),
   imageRef: (repository, digest) => `${repository}@${digest}`,
 }
 
@@ -141,8 +141,7 @@ const criDockerd: RuntimeIdentity = {
     exitCode: !(error instanceof ExecError) ? 128 : error.reason === 'not-found' ? 127 : 126,
     reason: 'ContainerCannotRun',
   }),
-  failedPull: ({ image, resolving }) =>
-    new CriError('Unknown', `Error response from daemon: failed to resolve reference "${image}": ${resolving}`),
+  failedPull: (refusal) => new CriError('Unknown', `Error response from daemon: ${containerdPullError(refusal)}`),
   imageRef: (repository, digest) => `docker-pullable://${familiarName(repository)}@${digest}`,
 }
 

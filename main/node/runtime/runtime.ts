@@ -27,7 +27,7 @@ import { FileSystem } from './files/file-system.ts'
 import { footprintOf } from './footprint.ts'
 import type { RuntimeIdentity } from './identity.ts'
 import { preload, requireReference } from './images/image-store.ts'
-import type { ImageManifest } from './images/catalogue.ts'
+import type { ImageManifest } from './images/image.ts'
 import { canonicalReference, type ImageReference } from './images/reference.ts'
 import { PullRefusal, type Registries } from './images/registry.ts'
 import { parseSignal } from './processes/signals.ts'
@@ -345,6 +345,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
   async stopContainer(containerId: string, graceSeconds: number): Promise<void> {
     const container = this.#state.containers.get(containerId)
     if (!container || container.state !== 'running') return
+    container.stopping = true
     const first = container.processes?.get(container.processes.mainPid)
     const ended = new Promise<void>((resolve) => container.onExit.push(() => this.#process.clock.after(0, resolve)))
     if (graceSeconds > 0 && first) {
@@ -463,7 +464,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     const key = `${name} ${auth?.username ?? ''}`
     const running = this.#pulls.get(key)
     if (running) return running
-    const pull = this.#pull(reference, name, auth).finally(() => this.#pulls.delete(key))
+    const pull = this.#pull(reference, image, auth).finally(() => this.#pulls.delete(key))
     this.#pulls.set(key, pull)
     return pull
   }
@@ -506,12 +507,13 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
 
   async #pull(
     reference: ImageReference,
-    name: string,
+    asked: string,
     auth: { readonly username: string; readonly password: string } | undefined,
   ): Promise<string> {
     const { registries } = this.#options
+    const name = canonicalReference(reference)
     await this.#spend(registries.resolveMs)
-    const image = this.#resolve(reference, auth)
+    const image = await this.#resolve(reference, asked, auth)
     const missing = this.#state.images.missingBytes(image)
     if (missing > 0) await this.#spend((missing / registries.bytesPerSecond) * 1000 + 60)
     this.#state.images.add(image, name)
@@ -523,12 +525,14 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     return image.id
   }
 
-  #resolve(
+  async #resolve(
     reference: ImageReference,
+    asked: string,
     auth: { readonly username: string; readonly password: string } | undefined,
-  ): ImageManifest {
+  ): Promise<ImageManifest> {
+    const { registries } = this.#options
     try {
-      return this.#options.registries.resolve(reference, auth)
+      return await (registries.pull?.(reference, auth, asked) ?? registries.resolve(reference, auth))
     } catch (error) {
       if (error instanceof PullRefusal) throw this.identity.failedPull(error)
       throw error

@@ -1,5 +1,7 @@
 import { DirectoryInode, FileInode, LinkInode } from '../files/inode.ts'
 import { Random } from '../../../kernel/random.ts'
+import { assembleImage, layerOf, type ImageLayer, type ImageManifest } from './image.ts'
+import type { LayerEntry } from './layers.ts'
 import { executablesOf, withNeeds } from './packages.ts'
 import { repositoryOf, type ImageReference } from './reference.ts'
 
@@ -42,7 +44,7 @@ export interface RepositoryDeclaration extends Omit<BaseDeclaration, 'extends'> 
   readonly ports?: readonly number[]
   readonly volumes?: readonly string[]
   readonly stopSignal?: string
-  /** Nobody wrote this image's own programs: whatever it starts is a stand-in (`programs/stand-in.ts`). It has any tag, if `tags` does not say. */
+  /** Its programs are not simulated, and run as placeholders. It has any tag, unless `tags` says otherwise. */
   readonly standIn?: boolean
   /** Tags that every node has from the start, as kubeadm's images and those of a machine image are. */
   readonly preloaded?: readonly string[]
@@ -50,49 +52,21 @@ export interface RepositoryDeclaration extends Omit<BaseDeclaration, 'extends'> 
   readonly credentials?: { readonly username: string; readonly password: string }
   /** Packages of Debian that were installed in it. */
   readonly packages?: readonly string[]
+  /** A spec file's image: what it adds to the built-in repository `from`. */
+  readonly layers?: { readonly from: string; readonly declared: readonly DeclaredLayer[] }
   /** Tags that this pattern fits are built otherwise: first match wins. */
   readonly variants?: readonly ({ readonly match: string } & Partial<
     Omit<RepositoryDeclaration, 'name' | 'versions' | 'tags' | 'variants'>
   >)[]
 }
 
+export type DeclaredLayer = Pick<RepositoryDeclaration, 'files' | 'packages'>
+
 export interface CatalogueData {
   readonly bases: Readonly<Record<string, BaseDeclaration>>
   readonly repositories: readonly RepositoryDeclaration[]
   /** Repositories that exist in the world, and of which little more is known, by name. */
   readonly standIns?: ReadonlyMap<string, RepositoryDeclaration>
-}
-
-export interface ImageLayer {
-  readonly digest: string
-  readonly sizeBytes: number
-}
-
-export interface ImageConfig {
-  readonly entrypoint: readonly string[]
-  readonly cmd: readonly string[]
-  readonly env: readonly string[]
-  readonly workingDir: string
-  readonly user: string
-  readonly stopSignal: string
-  readonly ports: readonly number[]
-}
-
-/** One image as a registry describes it. */
-export interface ImageManifest {
-  readonly repository: string
-  readonly tag: string
-  readonly version: string
-  /** Digest of the manifest. */
-  readonly digest: string
-  /** Digest of the configuration: what the CRI calls the image's id. */
-  readonly id: string
-  readonly layers: readonly ImageLayer[]
-  readonly sizeBytes: number
-  readonly config: ImageConfig
-  readonly standIn: boolean
-  /** The image's files, built when first asked for and shared by all its containers. */
-  root(): DirectoryInode
 }
 
 const mebibyte = 1_048_576
@@ -108,7 +82,7 @@ export class ImageCatalogue {
   readonly #repositories = new Map<string, RepositoryDeclaration>()
   readonly #standIns: ReadonlyMap<string, RepositoryDeclaration>
   readonly #images = new Map<string, ImageManifest>()
-  readonly #byDigest = new Map<string, ImageManifest>()
+  readonly #byDigest = new Map<string, ImageManifest[]>()
 
   constructor(data: CatalogueData) {
     this.#bases = data.bases
@@ -146,10 +120,9 @@ export class ImageCatalogue {
     return this.#repositories.get(name)
   }
 
-  /** Adds (or replaces) a repository: images that a person made up. */
-  add(repository: RepositoryDeclaration): void {
-    this.#repositories.set(repository.name, repository)
-    for (const key of [...this.#images.keys()]) if (key.startsWith(`${repository.name}:`)) this.#images.delete(key)
+  /** The directories that every container needs, and nothing else. */
+  emptyRoot(): DirectoryInode {
+    return this.#build({ name: 'scratch', base: 'scratch', sizeMiB: 0 }, (text) => text)
   }
 
   /** The image that a reference names, or undefined when the repository has no such tag or digest. */
@@ -162,7 +135,7 @@ export class ImageCatalogue {
     for (const known of [...Object.keys(repository.versions ?? {}), ...(repository.preloaded ?? [])])
       this.#image(repository, known)
     const own = this.#byDigest.get(digest)
-    if (own) return own.repository === repository.name ? own : undefined
+    if (own) return own.find((image) => image.repository === repository.name)
     // Manifests of the world pin images by the digests of real registries, which are not known here: what they name is taken to be there.
     const image =
       this.#image(repository, tag ?? 'latest') ??
@@ -195,17 +168,18 @@ export class ImageCatalogue {
       programs: { ...repository.programs, ...variant?.programs },
       files: { ...repository.files, ...variant?.files },
     }
-    const content = `${repository.name}@${version}${variant?.match ?? ''}`
+    const from = repository.layers?.from ?? repository.name
+    const content = `${from}@${version}${variant?.match ?? ''}`
     const baseLayers = this.#baseLayers(built.base)
     const own = built.sizeMiB * mebibyte
     const layers: ImageLayer[] = [
       ...baseLayers,
       { digest: digestOf(`layer ${content}`), sizeBytes: Math.round(own * 0.97) },
-      { digest: digestOf(`layer ${repository.name}`), sizeBytes: Math.round(own * 0.03) },
+      { digest: digestOf(`layer ${from}`), sizeBytes: Math.round(own * 0.03) },
     ]
     const fill = (text: string): string => text.replaceAll('${version}', version)
     const env = { PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...built.env }
-    const image: ImageManifest = {
+    const base: ImageManifest = {
       repository: repository.name,
       tag,
       version,
@@ -231,8 +205,10 @@ export class ImageCatalogue {
         return root
       },
     }
+    const added = repository.layers?.declared.map((layer) => layerOf(declaredEntries(layer, fill)))
+    const image = added ? assembleImage({ ...base, base, layers: added }) : base
     this.#images.set(key, image)
-    if (!this.#byDigest.has(image.digest)) this.#byDigest.set(image.digest, image)
+    this.#byDigest.set(image.digest, [...(this.#byDigest.get(image.digest) ?? []), image])
     return image
   }
 
@@ -272,7 +248,7 @@ export class ImageCatalogue {
     root.plant('tmp', temporary())
     root.plant('var/tmp', temporary())
     // Tools know what image they are part of: some behave by its age.
-    const about: ToolSettings = { image: repository.name, version: fill('${version}') }
+    const about: ToolSettings = { image: repository.layers?.from ?? repository.name, version: fill('${version}') }
     this.#plantBase(root, repository.base, fill, about)
     const installed = withNeeds(repository.packages ?? [])
     if (!('unknown' in installed)) for (const [path, file] of installed.flatMap(executablesOf)) root.plant(path, file)
@@ -329,6 +305,25 @@ function plant(
     root.plant(path, new FileInode(fill(content), { mode: content.startsWith('#!') ? 0o755 : 0o644 }))
   }
   for (const [path, target] of Object.entries(declaration.links ?? {})) root.plant(path, new LinkInode(target))
+}
+
+function declaredEntries({ files = {}, packages = [] }: DeclaredLayer, fill: (text: string) => string): LayerEntry[] {
+  const installed = withNeeds(packages)
+  const executables = 'unknown' in installed ? [] : installed.flatMap(executablesOf)
+  return [
+    ...executables.map(([path, { program = '', settings }]): LayerEntry => ({
+      type: 'program',
+      path,
+      program,
+      settings,
+    })),
+    ...Object.entries(files).map(([path, text]): LayerEntry => ({
+      type: 'file',
+      path,
+      content: fill(text),
+      mode: text.startsWith('#!') ? 0o755 : 0o644,
+    })),
+  ]
 }
 
 function fillSettings(settings: unknown, fill: (text: string) => string): unknown {

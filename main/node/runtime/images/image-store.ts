@@ -1,5 +1,5 @@
 import { CriError, type ImageStatus } from '../../cri.ts'
-import type { ImageManifest } from './catalogue.ts'
+import type { ImageManifest } from './image.ts'
 import type { Registries } from './registry.ts'
 import { canonicalReference, parseReference } from './reference.ts'
 

@@ -1,4 +1,5 @@
-import type { ImageCatalogue, ImageManifest } from './catalogue.ts'
+import type { ImageCatalogue } from './catalogue.ts'
+import type { ImageManifest } from './image.ts'
 import { canonicalReference, repositoryOf, type ImageReference } from './reference.ts'
 
 /** A registry that does not give an image, in the words of the libraries that runtimes ask with. */
@@ -11,8 +12,11 @@ export class PullRefusal extends Error {
   readonly resolving: string
   /** As containers/image, which CRI-O asks with, says it. */
   readonly reading: string
-  constructor(code: string, image: string, resolving: string, reading: string) {
+  /** Whether the pull failed after the name was resolved. */
+  readonly resolved: boolean
+  constructor(code: string, image: string, resolving: string, reading: string, resolved = false) {
     super(resolving)
+    this.resolved = resolved
     this.code = code
     this.image = image
     this.resolving = resolving
@@ -20,10 +24,17 @@ export class PullRefusal extends Error {
   }
 }
 
+export interface RegistryAuth {
+  readonly username: string
+  readonly password: string
+}
+
 /** The registries of the world outside, as nodes see them. */
 export interface Registries {
-  /** The image a reference names. Throws PullRefusal. */
-  resolve(reference: ImageReference, auth?: { readonly username: string; readonly password: string }): ImageManifest
+  /** The catalogue's image of that name. Throws PullRefusal. */
+  resolve(reference: ImageReference, auth?: RegistryAuth): ImageManifest
+  /** Like `resolve`, but also looks beyond the catalogue. `asked` is the name as the client wrote it. */
+  pull?(reference: ImageReference, auth: RegistryAuth | undefined, asked: string): Promise<ImageManifest>
   /** Images that nodes have without pulling them. */
   readonly preloaded: readonly string[]
   /** Ms from asking until the manifest is known. */
@@ -37,30 +48,24 @@ export interface RegistryOptions {
   readonly resolveMs?: number
   /** Default 60 MB/s: an ordinary machine's download and unpacking together. */
   readonly bytesPerSecond?: number
-  /** Hosts whose names resolve, beside those in the catalogue. */
-  readonly knownHosts?: readonly string[]
-  /** False: the machine has no way to the outside; every pull times out. */
-  readonly reachable?: () => boolean
   /** What lookups are sent to, as it shows in messages. */
   readonly nameServer?: string
 }
 
 /** Registries that have what the catalogue has. */
 export function catalogueRegistries(options: RegistryOptions): Registries {
-  const hosts = new Set(
-    options.knownHosts ?? [
-      'docker.io',
-      'registry.k8s.io',
-      'quay.io',
-      'ghcr.io',
-      'gcr.io',
-      'k8s.gcr.io',
-      'public.ecr.aws',
-      'ecr-public.aws.com',
-      'mirror.gcr.io',
-      'mcr.microsoft.com',
-    ],
-  )
+  const hosts = new Set([
+    'docker.io',
+    'registry.k8s.io',
+    'quay.io',
+    'ghcr.io',
+    'gcr.io',
+    'k8s.gcr.io',
+    'public.ecr.aws',
+    'ecr-public.aws.com',
+    'mirror.gcr.io',
+    'mcr.microsoft.com',
+  ])
   return {
     preloaded: options.catalogue.preloaded(),
     resolveMs: options.resolveMs ?? 420,
@@ -82,7 +87,6 @@ export function catalogueRegistries(options: RegistryOptions): Registries {
       const refused = (code: string, resolving: string, why: string): never => {
         throw new PullRefusal(code, name, resolving, `reading manifest ${version} in ${repository}: ${why}`)
       }
-      if (options.reachable && !options.reachable()) unreachable(`dial tcp: lookup ${apiHost}: i/o timeout`)
       if (!hosts.has(reference.host) && !options.catalogue.hasHost(reference.host)) {
         const bare = reference.host.split(':')[0]!
         if (/^\d+(\.\d+){3}$/.test(bare) || bare === 'localhost') {

@@ -19,7 +19,7 @@ import { execute } from './execute.ts'
 import { jsonActs, mathActs, patternActs } from './data-modules.ts'
 import type { Machine } from './machine.ts'
 import { parsePython } from './parser.ts'
-import { sitePackages } from './pip.ts'
+import { installedSubset, sitePackages } from './pip.ts'
 import { hostModule } from './system-modules.ts'
 import { PythonSyntaxError } from './tokens.ts'
 import { type Dict, Module, Native, Scope, Tuple, type Steps, type Value } from './values.ts'
@@ -132,13 +132,13 @@ export function libraryLoader(context: ProcessContext, beside: string): Machine[
       )
     if (packages.has(name)) return yield* loaded(machine, name, `${folder}/${name}/__init__.py`, '')
     const path = `${beside === '/' ? '' : beside}/${name.replaceAll('.', '/')}`
-    const files = [path, `${sitePackages}/${name.replaceAll('.', '/')}`].flatMap((each) => [
-      `${each}.py`,
-      `${each}/__init__.py`,
-    ])
-    for (const file of files)
-      if (context.files.find(file)?.kind === 'file')
-        return yield* loaded(machine, name, file, context.files.readText(file))
+    const fileAt = (stem: string): string | undefined =>
+      [`${stem}.py`, `${stem}/__init__.py`].find((each) => context.files.find(each)?.kind === 'file')
+    const own = fileAt(path)
+    const subset = own === undefined ? installedSubset(context, name) : undefined
+    if (subset !== undefined) return yield* loaded(machine, name, `${sitePackages}/${name}/__init__.py`, subset)
+    const file = own ?? fileAt(`${sitePackages}/${name.replaceAll('.', '/')}`)
+    if (file !== undefined) return yield* loaded(machine, name, file, context.files.readText(file))
     return context.files.find(path)?.kind === 'directory'
       ? yield* loaded(machine, name, `${path}/__init__.py`, '')
       : undefined

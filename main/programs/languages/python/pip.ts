@@ -37,6 +37,14 @@ export const pip: Program = async (context) => {
   return install(context, words)
 }
 
+/** The built-in subset of a package that is installed. A pulled image has the real one, under its Python's version. */
+export function installedSubset({ files }: ProcessContext, name: string): string | undefined {
+  const lib = '/usr/local/lib'
+  if (!known.has(name) || files.find(lib)?.kind !== 'directory') return undefined
+  const present = files.list(lib).some((python) => files.exists(`${lib}/${python}/site-packages/${name}/__init__.py`))
+  return present ? known.get(name)?.source : undefined
+}
+
 function installed({ files }: ProcessContext): (readonly [string, string])[] {
   return [...known]
     .filter(([name]) => files.exists(`${sitePackages}/${name}`))

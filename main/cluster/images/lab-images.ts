@@ -1,0 +1,91 @@
+import { BridgeError } from '../../../preload/contract/bridge.ts'
+import type { ImagesState, PlaceholderContainer } from '../../../preload/contract/images.ts'
+import { SimulatedDisk } from '../../kernel/disk.ts'
+import { Kubelet } from '../../node/kubelet/kubelet.ts'
+import { ImageCatalogue } from '../../node/runtime/images/catalogue.ts'
+import { parseReference } from '../../node/runtime/images/reference.ts'
+import { LabRegistries } from '../../node/runtime/images/remote/lab-registries.ts'
+import type { LayerReader } from '../../node/runtime/images/remote/layer-reader.ts'
+import { runtimeState } from '../../node/runtime/state.ts'
+import type { Cluster } from '../cluster.ts'
+import { withImages } from '../spec/image-spec.ts'
+
+export const placeholderLabel = 'image-placeholder'
+
+export interface PlaceholderChoice {
+  readonly image: string
+  readonly placeholder: boolean
+}
+
+/** No machine can have this name. */
+const diskName = 'image_store'
+const referenceLengthMax = 512
+
+const readLayer: LayerReader = async (...layer) =>
+  (await import('../../node/runtime/images/remote/layer-reader.node.ts')).readLayer(...layer)
+
+/** Where a lab's nodes get their images, and what the user decides about those outside the catalogue. */
+export class LabImages {
+  readonly registries: LabRegistries
+  readonly #cluster: Cluster
+
+  constructor(cluster: Cluster) {
+    const { kernel, network, options } = cluster
+    this.#cluster = cluster
+    this.registries = new LabRegistries({
+      kernel,
+      catalogue: new ImageCatalogue(withImages(options.images, options.spec.images)),
+      policy: options.unknownImages ?? 'fail',
+      fetch: (request) => network.downloads.fetch(request),
+      readLayer,
+      openDisk: () => new SimulatedDisk(kernel, diskName, options.backingOf?.(diskName)),
+    })
+    network.downloads.onGrant((origin) => {
+      if (this.registries.missing().some((image) => image.origin === origin)) this.#retryPulls()
+    })
+  }
+
+  /** Enters the choice as a recorded input. Throws BridgeError. */
+  choose({ image, placeholder }: PlaceholderChoice): void {
+    if (typeof image !== 'string' || image.length > referenceLengthMax || !parseReference(image))
+      throw new BridgeError({ code: 'invalid', message: 'invalid image reference' })
+    const choice = { image, placeholder: placeholder === true }
+    this.#cluster.gateway.enter(placeholderLabel, choice, () => this.apply(choice))
+  }
+
+  /** To be called inside an event. */
+  apply({ image, placeholder }: PlaceholderChoice): void {
+    for (const id of this.registries.setPlaceholder(image, placeholder))
+      for (const { machine } of this.#cluster.nodes.values()) runtimeState(machine).images.remove(id)
+    if (placeholder) this.#retryPulls()
+  }
+
+  state(): ImagesState {
+    const placeholders = new Map<string, PlaceholderContainer>()
+    for (const { machine } of this.#cluster.nodes.values()) {
+      const { containers, sandboxes } = runtimeState(machine)
+      // In order of creation, so a container's last attempt decides.
+      for (const { sandboxId, config, placeholderReason: reason, state } of containers.values()) {
+        const sandbox = sandboxes.get(sandboxId)?.config
+        if (!sandbox || state === 'created' || (reason === undefined && placeholders.size === 0)) continue
+        const { namespace, name: pod } = sandbox
+        const { name: container, image } = config
+        const key = `${machine.name}/${namespace}/${pod}/${container}`
+        if (reason === undefined) placeholders.delete(key)
+        else {
+          const chosen = this.registries.isChosenPlaceholder(image)
+          placeholders.set(key, { namespace, pod, container, image, reason, chosen })
+        }
+      }
+    }
+    return { missing: this.registries.missing(), placeholders: [...placeholders.values()] }
+  }
+
+  /** Otherwise the user's remedy would wait for the kubelet's back-off, for up to five minutes. */
+  #retryPulls(): void {
+    for (const { machine } of this.#cluster.nodes.values()) {
+      const kubelet = machine.process('kubelet')?.program
+      if (kubelet instanceof Kubelet) kubelet.retryImagePulls()
+    }
+  }
+}

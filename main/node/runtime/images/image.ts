@@ -1,0 +1,88 @@
+import { sha256 } from '../../../api/machinery/sha256.ts'
+import type { DirectoryInode } from '../files/inode.ts'
+import { applyLayers, type LayerEntry } from './layers.ts'
+
+export interface ImageLayer {
+  readonly digest: string
+  readonly sizeBytes: number
+  /** Absent where the built-in base stands for the layer, or it was left out. */
+  readonly entries?: readonly LayerEntry[]
+}
+
+export interface ImageConfig {
+  readonly entrypoint: readonly string[]
+  readonly cmd: readonly string[]
+  readonly env: readonly string[]
+  readonly workingDir: string
+  readonly user: string
+  readonly stopSignal: string
+  readonly ports: readonly number[]
+}
+
+/** An image: a built-in base, layers and a config. */
+export interface ImageManifest {
+  readonly repository: string
+  readonly tag: string
+  readonly version: string
+  /** Digest of the manifest. */
+  readonly digest: string
+  /** Digest of the configuration: what the CRI calls the image's id. */
+  readonly id: string
+  readonly layers: readonly ImageLayer[]
+  readonly sizeBytes: number
+  readonly config: ImageConfig
+  /** A placeholder runs in place of every command that the image lacks. */
+  readonly standIn: boolean
+  /** Why, as a clause for the user. Absent: Orrery knows the image, but does not simulate its programs. */
+  readonly standInReason?: string
+  /** Made for real machines, so its programs may need more than the simulation has. */
+  readonly foreign?: boolean
+  /** The image's files, built when first asked for and shared by all its containers. */
+  root(): DirectoryInode
+}
+
+export function sha256Digest(content: Uint8Array | string): string {
+  return `sha256:${sha256(typeof content === 'string' ? new TextEncoder().encode(content) : content)}`
+}
+
+/** A layer that is made in the lab, with a digest of its entries. */
+export function layerOf(entries: readonly LayerEntry[]): ImageLayer {
+  let sizeBytes = 0
+  const described = entries.map((entry) => {
+    if (entry.type !== 'file') return entry
+    sizeBytes += entry.content.length
+    return { ...entry, content: sha256Digest(entry.content) }
+  })
+  return { digest: sha256Digest(JSON.stringify(described)), sizeBytes, entries }
+}
+
+/** Puts layers and a config on a base. The digests depend on the content alone, not on the name. */
+export function assembleImage(parts: {
+  readonly repository: string
+  readonly tag: string
+  readonly base: ImageManifest
+  readonly layers: readonly ImageLayer[]
+  readonly config: ImageConfig
+}): ImageManifest {
+  const { repository, tag, base, config } = parts
+  const layers = [...base.layers, ...parts.layers]
+  const digests = layers.map(({ digest }) => digest)
+  const { entrypoint, cmd, env, workingDir, user, stopSignal, ports } = config
+  const id = sha256Digest(JSON.stringify([base.id, digests, entrypoint, cmd, env, workingDir, user, stopSignal, ports]))
+  let root: DirectoryInode | undefined
+  return {
+    ...base,
+    repository,
+    tag,
+    digest: sha256Digest(JSON.stringify({ config: id, layers: digests })),
+    id,
+    layers,
+    sizeBytes: layers.reduce((sum, layer) => sum + layer.sizeBytes, 0),
+    config,
+    root: () =>
+      (root ??= applyLayers(
+        base.root(),
+        parts.layers.map(({ entries = [] }) => entries),
+      )),
+  }
+}

@@ -1,0 +1,134 @@
+import { FileSystem } from '../../files/file-system.ts'
+import type { DirectoryInode } from '../../files/inode.ts'
+import { baseName } from '../../files/path.ts'
+import { userOf } from '../../image-users.ts'
+import type { ImageCatalogue } from '../catalogue.ts'
+import { assembleImage, type ImageConfig, type ImageLayer, type ImageManifest } from '../image.ts'
+import { applyLayers, nativeProgram, type LayerEntry } from '../layers.ts'
+import { debianPackages, executablesOf } from '../packages.ts'
+import { canonicalReference, parseReference, repositoryOf, type ImageReference } from '../reference.ts'
+import type { RecognisedBase } from './base-recognition.ts'
+
+/** What was downloaded of an image. */
+export interface PulledParts {
+  readonly digest: string
+  readonly id: string
+  readonly config: ImageConfig
+  readonly base: RecognisedBase | undefined
+  /** All of the image's layers; those that were unpacked have entries. */
+  readonly layers: readonly ImageLayer[]
+  /** Why layers above the base were left out, if any were. */
+  readonly omitted: string | undefined
+}
+
+/** Programs that the official base has and the built-in one lacks. */
+const unsimulated: Readonly<Record<string, readonly string[]>> = {
+  'docker.io/library/node': ['npm', 'npx', 'yarn', 'corepack'],
+}
+
+/** Accounts of the official bases, whose /etc/passwd is not downloaded. */
+const knownAccounts: Readonly<Record<string, number>> = { node: 1000, nginx: 101, redis: 999, nonroot: 65_532 }
+
+const binaryPath = /^(?:\.?\/)?(?:usr\/(?:local\/)?)?s?bin\/[^/]+$/
+
+/** Puts a registry's layers on the built-in base. Throws LayerError. */
+export function foreignImage(catalogue: ImageCatalogue, reference: ImageReference, parts: PulledParts): ImageManifest {
+  const { config, layers, omitted } = parts
+  const name = canonicalReference(reference)
+  const recognised = parts.base?.tags.map((tag) => find(catalogue, `${parts.base?.repository}:${tag}`)).find(Boolean)
+  // What was left out may have been the operating system.
+  const base = recognised ?? (omitted === undefined ? undefined : find(catalogue, 'debian'))
+  const lacking = (unsimulated[base?.repository ?? ''] ?? []).map((tool): LayerEntry => ({
+    type: 'program',
+    path: `/usr/local/bin/${tool}`,
+    program: nativeProgram,
+  }))
+  const simulate = simulatedPrograms(catalogue, base, name)
+  let root = applyLayers(
+    base?.root() ?? catalogue.emptyRoot(),
+    [lacking, ...layers.map(({ entries = [] }) => entries)].map((entries) => entries.map(simulate)),
+  )
+  if (base && userOf(config.user, root).uid < 0) root = applyLayers(root, [accountEntries(config.user, root)])
+  return {
+    repository: repositoryOf(reference),
+    tag: reference.tag ?? '',
+    version: reference.tag ?? '',
+    digest: parts.digest,
+    id: parts.id,
+    layers,
+    sizeBytes: layers.reduce((sum, layer) => sum + layer.sizeBytes, 0),
+    config,
+    foreign: true,
+    standIn: omitted !== undefined,
+    ...(omitted === undefined ? {} : { standInReason: omitted }),
+    root: () => root,
+  }
+}
+
+/** An image of which only the name is known. */
+export function placeholderImage(catalogue: ImageCatalogue, reference: ImageReference): ImageManifest {
+  const base = find(catalogue, 'debian:stable-slim')!
+  const name = canonicalReference(reference)
+  const image = assembleImage({
+    repository: repositoryOf(reference),
+    tag: reference.tag ?? '',
+    base,
+    layers: [],
+    // The name makes each placeholder an image of its own. The user passes runAsNonRoot.
+    config: {
+      ...base.config,
+      entrypoint: ['/entrypoint'],
+      cmd: [],
+      env: [...base.config.env, `ORRERY_PLACEHOLDER=${name}`],
+      user: '65532',
+    },
+  })
+  return { ...image, digest: reference.digest ?? image.digest, standIn: true, standInReason: 'it was not downloaded' }
+}
+
+function find(catalogue: ImageCatalogue, name: string): ImageManifest | undefined {
+  const reference = parseReference(name)
+  return reference && catalogue.find(reference)
+}
+
+/** Replaces a system binary that the simulation has, such as an installed curl or bash, by the built-in program. */
+function simulatedPrograms(
+  catalogue: ImageCatalogue,
+  base: ImageManifest | undefined,
+  image: string,
+): (entry: LayerEntry) => LayerEntry {
+  const packaged = new Map([...debianPackages.keys()].flatMap(executablesOf).map(([at, file]) => [baseName(at), file]))
+  const systems = [base, find(catalogue, 'debian'), find(catalogue, 'alpine')].flatMap((system) =>
+    system ? [new FileSystem({ root: system.root(), now: () => 0 })] : [],
+  )
+  return (entry) => {
+    if (entry.type !== 'program') return entry
+    const name = baseName(entry.path)
+    const candidates = binaryPath.test(entry.path)
+      ? [
+          packaged.get(name),
+          ...systems.flatMap((files) => [`/usr/bin/${name}`, `/bin/${name}`].map((at) => files.find(at))),
+        ]
+      : []
+    for (const file of candidates)
+      if (file?.kind === 'file' && file.program) return { ...entry, program: file.program, settings: file.settings }
+    return { ...entry, settings: { image } }
+  }
+}
+
+function accountEntries(user: string, root: DirectoryInode): LayerEntry[] {
+  const [name = ''] = user.split(':')
+  if (!/^\w[\w.-]*$/.test(name)) return []
+  const id = Object.hasOwn(knownAccounts, name) ? knownAccounts[name]! : 1000
+  const etc = root.get('etc')
+  const appended = (file: string, line: string): LayerEntry => {
+    const inode = etc?.kind === 'directory' ? etc.get(file) : undefined
+    const text = inode?.kind === 'file' ? new TextDecoder().decode(inode.bytes()).trimEnd() : ''
+    return { type: 'file', path: `/etc/${file}`, content: `${text}\n${line}\n` }
+  }
+  return [
+    appended('passwd', `${name}:x:${id}:${id}::/home/${name}:/bin/sh`),
+    appended('group', `${name}:x:${id}:`),
+    { type: 'directory', path: `/home/${name}`, uid: id, gid: id },
+  ]
+}

@@ -1,0 +1,164 @@
+import type { Disk } from '../../../../kernel/disk.ts'
+import type { ImageManifest } from '../image.ts'
+import { canonicalReference, parseReference, repositoryOf, type ImageReference } from '../reference.ts'
+import { catalogueRegistries, PullRefusal, type Registries, type RegistryAuth } from '../registry.ts'
+import { placeholderImage } from './foreign-image.ts'
+import { ImageDownloader, type DownloaderOptions } from './image-downloader.ts'
+import { PullFailure } from './pull-failure.ts'
+import { registryOrigin } from './registry-client.ts'
+import { StoredImages } from './stored-images.ts'
+
+/** What a lab does with an image that its catalogue lacks.
+ *  - `ask`: downloads it if the user has agreed, and otherwise fails and offers the remedies.
+ *  - `hint`: the same, but the error starts as a registry's would, for lessons that may be about a wrong name.
+ *  - `placeholder`: downloads it if it can, and otherwise runs a placeholder.
+ *  - `fail`: fails as if its registry did not have it. */
+export type UnknownImagePolicy = 'ask' | 'hint' | 'placeholder' | 'fail'
+
+/** A failed pull that the user can remedy. */
+export interface MissingImage {
+  /** As the runtime was asked for it: `myapp:v1`. */
+  readonly image: string
+  /** Present if allowing downloads from here would help. */
+  readonly origin?: string
+}
+
+export interface LabRegistriesOptions extends DownloaderOptions {
+  readonly policy: UnknownImagePolicy
+  /** Called at the first image outside the catalogue, so that other labs read nothing. */
+  readonly openDisk: () => Disk
+}
+
+const missingMax = 500
+
+/** The catalogue, and behind it real registries and placeholders. */
+export class LabRegistries implements Registries {
+  readonly preloaded: readonly string[]
+  readonly resolveMs: number
+  readonly bytesPerSecond: number
+  readonly #options: LabRegistriesOptions
+  readonly #offline: Registries
+  readonly #missing = new Map<string, MissingImage>()
+  readonly #placeholders = new Map<string, ImageManifest>()
+  #opened: { readonly stored: StoredImages; readonly downloader: ImageDownloader } | undefined
+
+  constructor(options: LabRegistriesOptions) {
+    this.#options = options
+    this.#offline = catalogueRegistries({ catalogue: options.catalogue })
+    this.preloaded = this.#offline.preloaded
+    this.resolveMs = this.#offline.resolveMs
+    this.bytesPerSecond = this.#offline.bytesPerSecond
+  }
+
+  resolve(reference: ImageReference, auth?: RegistryAuth): ImageManifest {
+    return this.#offline.resolve(reference, auth)
+  }
+
+  async pull(reference: ImageReference, auth: RegistryAuth | undefined, asked: string): Promise<ImageManifest> {
+    const { catalogue, policy } = this.#options
+    try {
+      return this.resolve(reference, auth)
+    } catch (error) {
+      const { credentials, layers } = catalogue.declaration(repositoryOf(reference)) ?? {}
+      // No registry has the lab's own images.
+      if (!(error instanceof PullRefusal) || policy === 'fail' || credentials || layers) throw error
+      const image = await this.#pullUnknown(reference, auth, asked, error)
+      this.#missing.delete(asked)
+      return image
+    }
+  }
+
+  missing(): MissingImage[] {
+    return [...this.#missing.values()]
+  }
+
+  /** Whether the user chose to run this image as a placeholder. */
+  isChosenPlaceholder(image: string): boolean {
+    const reference = parseReference(image)
+    return !!reference && !!this.#opened?.stored.isPlaceholder(this.#choiceName(reference))
+  }
+
+  /** Returns the ids of the placeholder images that nodes should now forget. */
+  setPlaceholder(image: string, chosen: boolean): string[] {
+    const reference = parseReference(image)
+    if (!reference) return []
+    const name = this.#choiceName(reference)
+    this.#open().stored.setPlaceholder(name, chosen)
+    if (chosen) return []
+    return [...this.#placeholders]
+      .filter(([each, { repository }]) => each === name || repository === name)
+      .map(([, { id }]) => id)
+  }
+
+  /** A choice covers every tag, except in a repository whose other tags are simulated. */
+  #choiceName(reference: ImageReference): string {
+    const repository = repositoryOf(reference)
+    return this.#options.catalogue.hasRepository(repository) ? canonicalReference(reference) : repository
+  }
+
+  #open(): { readonly stored: StoredImages; readonly downloader: ImageDownloader } {
+    if (!this.#opened) {
+      const stored = new StoredImages(this.#options.openDisk())
+      this.#opened = { stored, downloader: new ImageDownloader(this.#options, stored) }
+    }
+    return this.#opened
+  }
+
+  #placeholder(reference: ImageReference): ImageManifest {
+    const name = canonicalReference(reference)
+    let image = this.#placeholders.get(name)
+    if (!image) this.#placeholders.set(name, (image = placeholderImage(this.#options.catalogue, reference)))
+    return image
+  }
+
+  async #pullUnknown(
+    reference: ImageReference,
+    auth: RegistryAuth | undefined,
+    asked: string,
+    offline: PullRefusal,
+  ): Promise<ImageManifest> {
+    const { catalogue, policy } = this.#options
+    const { stored, downloader } = this.#open()
+    if (stored.isPlaceholder(this.#choiceName(reference))) return this.#placeholder(reference)
+    try {
+      return await downloader.pull(reference)
+    } catch (failure) {
+      if (!(failure instanceof PullFailure)) throw failure
+      // Tutorials break a rollout with a wrong tag of a well-known image, so that keeps failing.
+      const known = catalogue.hasRepository(repositoryOf(reference))
+      if (policy === 'placeholder' && !known && failure.kind !== 'invalid') return this.#placeholder(reference)
+      const { refusal } = failure
+      const origin = refusal?.reason === 'no-consent' || refusal?.reason === 'denied' ? refusal.origin : undefined
+      if (this.#missing.size >= missingMax) this.#missing.delete(this.#missing.keys().next().value!)
+      this.#missing.set(asked, { image: asked, ...(origin === undefined ? {} : { origin }) })
+      const { code, resolving, reading, resolved } =
+        refusal && (known || policy === 'hint') ? offline : runtimeWords(reference, failure)
+      const note = refusal
+        ? ` (orrery: ${known ? 'this tag' : 'this image'} is not in Orrery's offline catalogue${remedy(refusal.message, origin, known)})`
+        : auth && failure.kind === 'missing'
+          ? ' (orrery: imagePullSecrets are never sent to a real registry, so private images cannot be downloaded)'
+          : ''
+      throw new PullRefusal(code, offline.image, resolving + note, reading + note, resolved)
+    }
+  }
+}
+
+function runtimeWords(
+  reference: ImageReference,
+  { code, message, resolved, refusal }: PullFailure,
+): Pick<PullRefusal, 'code' | 'resolving' | 'reading' | 'resolved'> {
+  const step = refusal
+    ? `pinging container registry ${registryOrigin(reference).slice('https://'.length)}`
+    : `reading manifest ${reference.digest ?? reference.tag} in ${repositoryOf(reference)}`
+  const reading = `${step}: ${code === 'NotFound' && !resolved ? 'manifest unknown' : message}`
+  return { code, resolving: message, reading, resolved }
+}
+
+function remedy(reason: string, origin: string | undefined, known: boolean): string {
+  const flags = [...(origin ? [`--allow-downloads ${origin}`] : []), ...(known ? [] : ['--unknown-images placeholder'])]
+  return (
+    (origin ? '. Choose "Allow download" or ' : `, and cannot be downloaded: ${reason}. Choose `) +
+    '"Run as a placeholder" in Problems' +
+    (flags.length > 0 ? `, or start the lab with ${flags.join(' or ')}` : '')
+  )
+}

@@ -1,0 +1,75 @@
+import { createHash } from 'node:crypto'
+import { promisify } from 'node:util'
+import { gunzip } from 'node:zlib'
+import { extract, type Header } from 'tar-stream'
+import { nativeProgram, type LayerEntry } from '../layers.ts'
+import type { LayerReader } from './layer-reader.ts'
+
+const pathLengthMax = 4_096
+const whiteoutPrefix = '.wh.'
+const opaqueName = '.wh..wh..opq'
+
+export const readLayer: LayerReader = async (blob, digest, limits) => {
+  if (`sha256:${createHash('sha256').update(blob).digest('hex')}` !== digest) return { problem: 'digest' }
+  try {
+    const isGzip = blob[0] === 0x1f && blob[1] === 0x8b
+    const tar = isGzip ? await promisify(gunzip)(blob, { maxOutputLength: Math.max(1, limits.bytes) }) : blob
+    if (tar.length > limits.bytes) return { problem: 'too-large' }
+    const entries: LayerEntry[] = []
+    let count = 0
+    const archive = extract()
+    archive.end(tar)
+    for await (const stream of archive) {
+      if (++count > limits.entries) return { problem: 'too-many-entries' }
+      const chunks: Uint8Array[] = []
+      for await (const chunk of stream) chunks.push(chunk as Uint8Array)
+      const entry = entryOf(stream.header, chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks))
+      if (entry) entries.push(entry)
+    }
+    return { entries, unpackedBytes: tar.length }
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    return code === 'ERR_BUFFER_TOO_LARGE' ? { problem: 'too-large' } : { problem: 'damaged', message }
+  }
+}
+
+/** Undefined for devices and pipes, which an image does not need. */
+function entryOf(header: Header, content: Uint8Array): LayerEntry | undefined {
+  const path = checkedPath(header.name)
+  const slash = path.lastIndexOf('/') + 1
+  const [directory, name] = [path.slice(0, slash), path.slice(slash)]
+  if (name === opaqueName) return { type: 'opaque', path: directory }
+  if (name.startsWith(whiteoutPrefix)) {
+    const hidden = name.slice(whiteoutPrefix.length)
+    if (/^\.{0,2}$/.test(hidden)) throw new Error(`invalid whiteout ${JSON.stringify(path.slice(0, 200))}`)
+    return { type: 'whiteout', path: directory + hidden }
+  }
+  const mtime = header.mtime.getTime() || 0
+  const common = { path, mode: header.mode & 0o7777, uid: header.uid >>> 0, gid: header.gid >>> 0, mtime }
+  const target = header.linkname ?? ''
+  switch (header.type) {
+    case 'directory':
+      return { ...common, type: 'directory' }
+    case 'symlink':
+      if (target.length > pathLengthMax) throw new Error('file name too long')
+      return { ...common, type: 'symlink', target }
+    case 'link':
+      return { ...common, type: 'hardlink', target: checkedPath(target) }
+    case 'file':
+    case 'contiguous-file':
+      // The copy lets go of the archive, and is no Buffer, whose `slice` would share the image's bytes.
+      return isMachineCode(content)
+        ? { ...common, type: 'program', program: nativeProgram }
+        : { ...common, type: 'file', content: new Uint8Array(content) }
+    default:
+      return undefined
+  }
+}
+
+const isMachineCode = ([a, b, c, d]: Uint8Array): boolean => a === 0x7f && b === 0x45 && c === 0x4c && d === 0x46
+
+function checkedPath(path: string): string {
+  if (path.length > pathLengthMax) throw new Error('file name too long')
+  if (path.split('/').includes('..')) throw new Error(`${JSON.stringify(path.slice(0, 200))} leaves the image's root`)
+  return path.replace(/(?<!\/)\/+$/, '')
+}

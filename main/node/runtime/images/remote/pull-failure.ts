@@ -1,0 +1,24 @@
+import type { DownloadRefusal } from '../../../../kernel/downloads.ts'
+
+/** Why a pull from a real registry failed. The message is containerd's. */
+export class PullFailure extends Error {
+  /** `missing`: the registry has no such image for an anonymous client. `unreachable`: no answer came. */
+  readonly kind: 'missing' | 'unreachable' | 'unavailable' | 'invalid'
+  /** gRPC status name. */
+  readonly code: string
+  /** Whether the name had been resolved to a manifest. */
+  readonly resolved: boolean
+  readonly refusal: DownloadRefusal | undefined
+
+  constructor(
+    kind: PullFailure['kind'],
+    message: string,
+    more: { readonly code?: string; readonly resolved?: boolean; readonly refusal?: DownloadRefusal } = {},
+  ) {
+    super(message)
+    this.kind = kind
+    this.code = more.code ?? 'Unknown'
+    this.resolved = more.resolved ?? kind === 'invalid'
+    this.refusal = more.refusal
+  }
+}

@@ -1,0 +1,65 @@
+/** When a container runs a placeholder, and why. */
+import type { Container } from './container.ts'
+import { nativeProgram } from './images/layers.ts'
+import type { PidNamespace } from './processes/pid-namespace.ts'
+import type { ProcessContext, Program, ProgramLookup } from './processes/program.ts'
+
+/** A later failure is the application's own. */
+const startUpMs = 10_000
+const logLinesRead = 40
+
+/** What Node and Python print when a program needs more than their simulations have. A missing path is no module. */
+const missingModule = /(?:Cannot find (?:module|package)|No module named) '?([\w@][\w@/.:-]*)/
+const missingFeature =
+  /ImportError|SyntaxError|AttributeError: module|TypeError: .*not a (?:function|constructor)|ReferenceError/
+
+/** Why a container is a placeholder from its start, if it is. */
+export function initialReason({ image }: Container): string | undefined {
+  return image.standIn ? (image.standInReason ?? 'Orrery does not simulate its programs') : undefined
+}
+
+/** The placeholder program as one container runs it. */
+export function placeholderFor(container: Container, placeholder: Program): Program {
+  return async (context) => {
+    const { image, runsToCompletion } = container.config
+    container.ranPlaceholder ||= context.isMain
+    // An init container or a Job that waited like a server would hold up its pod for ever.
+    if (!context.isMain || !runsToCompletion || context.expectedPorts.length > 0) return placeholder(context)
+    await context.stderr.write(`orrery: ${image} runs as a placeholder: "${context.argv.join(' ')}" did nothing\n`)
+    return 0
+  }
+}
+
+/** Adds machine code to the programs of a container. It runs as a placeholder. */
+export function withNativePrograms(container: Container, programs: ProgramLookup, placeholder: Program): ProgramLookup {
+  const native: Program = (context) => {
+    if (container.processes && belongsToMain(container.processes, context))
+      container.placeholderReason ??= `${context.argv[0]} is a program that Orrery cannot run`
+    return placeholder(context)
+  }
+  return { get: (name) => (name === nativeProgram ? native : programs.get(name)) }
+}
+
+/** False for what `kubectl exec` or a probe started. */
+function belongsToMain(processes: PidNamespace, context: ProcessContext): boolean {
+  for (let pid: number | undefined = context.pid; pid; pid = processes.get(pid)?.parentPid)
+    if (pid === processes.mainPid) return true
+  return false
+}
+
+/** Why a container that has just exited should go on as a placeholder: it hit a limit of the simulation. */
+export function reasonToContinue(container: Container, exitCode: number, now: number): string | undefined {
+  const { image, config, placeholderReason } = container
+  if (!image.foreign || container.stopping || container.ranPlaceholder || config.stdin) return undefined
+  // The pod's own command may be meant to end or fail.
+  const ownCommand = config.command.length === 0 && (config.args.length === 0 || image.config.entrypoint.length > 0)
+  if (exitCode === 0) return ownCommand && !config.runsToCompletion ? placeholderReason : undefined
+  if (now - container.startedAt > startUpMs) return undefined
+  const lines = container.log.lines().slice(-logLinesRead)
+  const output = lines.map(({ bytes }) => new TextDecoder().decode(bytes.subarray(0, 500))).join('\n')
+  const module = missingModule.exec(output)?.[1]
+  if (module !== undefined) return `it needs the module ${module}, which is not simulated`
+  if (!ownCommand) return undefined
+  if (missingFeature.test(output)) return 'it needs a language feature that is not simulated'
+  return placeholderReason ?? (exitCode === 127 ? 'it needs a command that the built-in base lacks' : undefined)
+}

@@ -1,0 +1,36 @@
+/** A failed pull of an image that the catalogue lacks. */
+export interface MissingImage {
+  /** As the pod names it, with `:latest` added if it has no tag. */
+  readonly image: string
+  /** Present if allowing downloads from here would help. */
+  readonly origin?: string
+}
+
+/** A container in which a placeholder runs, or ran. */
+export interface PlaceholderContainer {
+  readonly namespace: string
+  readonly pod: string
+  readonly container: string
+  readonly image: string
+  /** A clause: "it was not downloaded". */
+  readonly reason: string
+  /** The user chose "Run as a placeholder", and can take that back. */
+  readonly chosen: boolean
+}
+
+export interface ImagesState {
+  readonly missing: readonly MissingImage[]
+  readonly placeholders: readonly PlaceholderContainer[]
+}
+
+export interface ImageCalls {
+  /** Runs an image outside the catalogue as a placeholder from now on, or stops doing so. The lab stores the choice. */
+  'images.setPlaceholder': {
+    readonly argument: { readonly image: string; readonly placeholder: boolean }
+    readonly result: null
+  }
+}
+
+export interface ImageStreams {
+  'images.state': { readonly argument: null; readonly event: ImagesState }
+}
