@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, watchEffect
 import { useDiscovery } from '../api/discovery.ts'
 import { loadKinds } from '../api/kinds.ts'
 import EmptyState from '../design/EmptyState.vue'
+import DownloadPrompt from '../downloads/DownloadPrompt.vue'
 import { useLesson } from '../lessons/store.ts'
 import Welcome from '../lessons/Welcome.vue'
 import TimeBanner from '../timeline/TimeBanner.vue'
@@ -91,6 +92,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
             <Inspector />
           </aside>
         </div>
+        <DownloadPrompt />
         <section
           v-if="settings.terminalOpen && lab.state && lab.can('terminal')"
           class="terminal"

@@ -7,6 +7,7 @@ import { speeds, speedText } from '../app/time.ts'
 import { useToasts } from '../app/toasts.ts'
 import Dashboard from '../design/Dashboard.vue'
 import Panel from '../design/Panel.vue'
+import DownloadSettings from '../downloads/DownloadSettings.vue'
 import { showLabs } from '../labs/labs.ts'
 import KubeconfigCommand from './KubeconfigCommand.vue'
 
@@ -144,6 +145,7 @@ const motions = [
           </span>
         </div>
       </Panel>
+      <DownloadSettings v-if="!lab.remote" class="wide" />
     </div>
   </Dashboard>
 </template>
@@ -155,6 +157,9 @@ const motions = [
   gap: var(--space-3);
   align-items: start;
   max-width: 980px;
+}
+.wide {
+  grid-column: 1 / -1;
 }
 .rows {
   display: grid;

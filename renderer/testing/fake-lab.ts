@@ -249,6 +249,11 @@ export function fakeLab(
       'lesson.check': () => null,
       'lesson.skipTime': () => null,
       'lab.openExternal': () => null,
+      'downloads.answer': unsupported,
+      'downloads.allow': () => null,
+      'downloads.revoke': unsupported,
+      'downloads.cacheUsage': () => ({ bytes: 0, bytesMax: 2 ** 29 }),
+      'downloads.clearCache': unsupported,
       'settings.set': (change) => {
         settings = { ...settings, ...(change as Settings) }
         for (const listener of settingsListeners) listener(settings)
@@ -344,6 +349,7 @@ export function fakeLab(
       'forward.state': once([]),
       'lesson.state': once(null),
       'lab.state': once(labState),
+      'downloads.state': once({ prompts: [], rules: [], untrusted: false }),
       'settings.state': (_, emit) => {
         emit(settings)
         settingsListeners.add(emit)
