@@ -168,8 +168,10 @@ export class Downloads {
     }
     if (!link?.download) return void arrive(unavailable(request.url))
     let release = (): void => {}
-    if (link.isFlatOut()) this.#kernel.holdAtMost(new Promise<void>((resolve) => (release = resolve)), holdMaxMs)
-    const pending = link.download(request, () => release())
+    const done = new Promise<void>((resolve) => (release = resolve))
+    if (link.isFlatOut()) this.#kernel.holdAtMost(done, holdMaxMs)
+    // At full speed, days would pass in the lab while the user reads the prompt.
+    const pending = link.download(request, () => link.isFlatOut() && this.#kernel.hold(done))
     let cancelled = false
     void pending.result.then((result) => {
       if (!cancelled) arrive(result)

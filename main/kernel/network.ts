@@ -351,6 +351,13 @@ export class Network {
     }
   }
 
+  /** Whether a flow to an address outside the lab passes the rules of its source and that source's machine. */
+  allowsEgress(source: NetworkStack, to: Endpoint, protocol: Protocol = 'tcp'): boolean {
+    const flow: Flow = { protocol, source, sourceAddress: source.sourceAddressFor(to.address), destination: to }
+    const verdict = isDown(source) ? 'drop' : runFilters([source.egress, source.parent?.egress], flow)
+    return verdict === 'accept' && flow.destination.address === to.address
+  }
+
   /** Where a flow ends up after all rules on its way; they may rewrite it. */
   #route(flow: Flow): Route {
     const { source } = flow

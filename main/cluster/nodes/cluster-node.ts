@@ -176,6 +176,7 @@ export class ClusterNode {
       programs: new Map([
         ['etcdctl', machineEtcdctl(machine.kernel)],
         ['etcdutl', etcdutl],
+        ['git', lazyProgram(machine.kernel, async () => (await import('../node-tools/git/git.ts')).git)],
         ['kubectl', machineKubectl(() => this.host, this.#options.publishPort)],
         [
           'kubeadm',

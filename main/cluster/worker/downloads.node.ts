@@ -10,6 +10,8 @@ interface Waiting {
 export function threadDownloads(tell: (message: FromThread) => void): {
   readonly download: Downloader
   readonly receive: (reply: DownloadReply) => void
+  /** Cancels what is pending, which may be holding the kernel. */
+  readonly close: () => void
 } {
   const waiting = new Map<number, Waiting>()
   let nextId = 1
@@ -22,6 +24,7 @@ export function threadDownloads(tell: (message: FromThread) => void): {
         cancel: () => tell({ type: 'download-cancel', id }),
       }
     },
+    close: () => waiting.forEach((_, id) => tell({ type: 'download-cancel', id })),
     receive(reply) {
       if (reply.type === 'download-prompt') return waiting.get(reply.id)?.onPrompt()
       waiting.get(reply.id)?.resolve(reply.result)

@@ -1,9 +1,11 @@
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { belongsTo, parsePrivateKey } from '../../api/machinery/x509/keys.ts'
+import { refusalLine } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
 import { httpDate } from './http-text.ts'
 import { canonicalHeader, statusText } from '../../node/runtime/http/http1.ts'
+import { urlOf } from './internet.ts'
 import { isAddress } from './name-lookup.ts'
 import { readOptions } from '../lib/options.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
@@ -11,7 +13,14 @@ import { readAll } from '../lib/text-input.ts'
 import { connectionLines, handshakeLines, requestLines } from './curl-verbose.ts'
 import { curlTlsError } from './tls/error-texts.ts'
 import type { TlsChoice } from './tls/peers.ts'
-import { defaultPort, fetchWeb, parseWebAddress, type WebAddress, type WebFailure } from './http-client.ts'
+import {
+  defaultPort,
+  fetchWithin,
+  parseWebAddress,
+  redirectTarget,
+  type WebAddress,
+  type WebFailure,
+} from './http-client.ts'
 
 const version = '8.17.0'
 const long: Readonly<Record<string, string>> = {
@@ -149,6 +158,7 @@ async function transfer(
       protocol ? `Protocol "${protocol}" not supported` : 'URL rejected: Malformed input to a URL function',
     )
   }
+  const remoteName = address.path.split('?')[0]!.split('/').at(-1)!
   const headers: Record<string, string> = { 'user-agent': values.get('A') ?? `curl/${version}`, accept: '*/*' }
   for (const header of all.get('H') ?? []) {
     const colon = header.indexOf(':')
@@ -185,6 +195,7 @@ async function transfer(
   const startedAt = context.clock.now()
   const limitMs = values.has('m') ? Number(values.get('m')) * 1000 : undefined
   const connectMs = values.has('1') ? Number(values.get('1')) * 1000 : limitMs
+  let referrer: string | undefined
   for (let redirects = 0; ; redirects++) {
     const connectTo = pinnedAddress(address, all)
     let protocol: string | undefined
@@ -209,14 +220,11 @@ async function transfer(
           )
       },
     }
-    const result = await limited(
+    const result = await fetchWithin(
       context,
-      fetchWeb(
-        context,
-        address,
-        { method, headers, body },
-        { timeoutMs: limitMs ?? 600_000, tls, ...(connectTo ? { connectTo } : {}) },
-      ),
+      address,
+      { method, headers, body },
+      { timeoutMs: limitMs ?? 600_000, downloadTimeoutMs: limitMs, tls, connectTo, referrer },
       limitMs ?? connectMs,
     )
     const elapsed = Math.round(context.clock.now() - startedAt)
@@ -232,21 +240,21 @@ async function transfer(
     if (!result.ok) {
       const failure = describe(result.failure, elapsed, address)
       if (values.has('w')) await context.stdout.write(writeOut(values.get('w')!, 0, 0, elapsed, address, '', ''))
-      return say(failure.code, failure.text)
+      await say(failure.code, failure.text)
+      // Also with -s: an empty file or pipe would otherwise be blamed on the user.
+      if (result.refusal) await context.stderr.write(refusalLine(result.refusal))
+      return failure.code
     }
     const { response } = result
     const location = response.headers.location
     if (flags.has('L') && location !== undefined && response.status >= 300 && response.status < 400 && redirects < 50) {
-      const next = parseWebAddress(
-        /^https?:/.test(location)
-          ? location
-          : `${address.scheme}://${address.host}:${address.port}${location.startsWith('/') ? '' : '/'}${location}`,
-      )
+      const next = redirectTarget(address, location)
       if (next) {
         if (response.status === 303 || (response.status < 303 && method === 'POST')) {
           method = 'GET'
           body = undefined
         }
+        referrer = result.downloaded && urlOf(address)
         address = next
         continue
       }
@@ -293,7 +301,7 @@ async function transfer(
     }
     const shown =
       flags.has('i') || flags.has('I') ? [new TextEncoder().encode(head), ...(flags.has('I') ? [] : [bytes])] : [bytes]
-    const target = output ?? (flags.has('O') ? address.path.split('?')[0]!.split('/').at(-1)! : undefined)
+    const target = output ?? (flags.has('O') ? remoteName : undefined)
     if (!flags.has('s') && !flags.has('8') && (target !== undefined || !context.descriptors[1]?.terminal))
       await progress(context, bytes.length, elapsed)
     if (target !== undefined && target !== '-') {
@@ -377,21 +385,6 @@ function pinnedAddress(
       return { address, port: toPort ? Number(toPort) : port }
   }
   return undefined
-}
-
-async function limited<T>(
-  context: ProcessContext,
-  work: Promise<T>,
-  limitMs: number | undefined,
-): Promise<T | 'timeout'> {
-  if (limitMs === undefined) return work
-  return new Promise((resolve) => {
-    const timer = context.clock.after(limitMs, () => resolve('timeout'))
-    void work.then((value) => {
-      timer.cancel()
-      resolve(value)
-    })
-  })
 }
 
 function describe(

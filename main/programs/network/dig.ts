@@ -1,3 +1,4 @@
+import { publicNameNote } from './internet.ts'
 import { asciiTime } from './http-text.ts'
 import { askServer, candidates, readResolvConf } from './name-lookup.ts'
 import { reverseOf } from './nslookup.ts'
@@ -62,6 +63,7 @@ export const dig: Program = async (context) => {
     )
     return 9
   }
+  if (reply.status === 'NXDOMAIN') await context.stderr.write(publicNameNote(asked))
   if (shown.short) {
     await context.stdout.write(reply.answers.map((record) => `${dataOf(record)}\n`).join(''))
     return 0

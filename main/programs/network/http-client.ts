@@ -1,8 +1,11 @@
+import { internetAddress, isInternetAddress, nameKind } from '../../api/machinery/internet.ts'
+import type { DownloadRefusal } from '../../kernel/downloads.ts'
 import { HttpClient, HttpTimeout, type HttpResponse, type HttpStream } from '../../kernel/http.ts'
 import { DialError, type Endpoint } from '../../kernel/network.ts'
 import type { Scope } from '../../kernel/scope.ts'
 import { NotTls, RemoteAlert } from '../../kernel/tls.ts'
 import { bodyBytes } from '../../node/runtime/http/http1.ts'
+import { authorityOf, fetchInternet, urlOf } from './internet.ts'
 import { lookUp } from './name-lookup.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { tlsClient, UntrustedServer, type TlsChoice } from './tls/peers.ts'
@@ -32,8 +35,37 @@ export type WebFailure =
     }
 
 export type WebResult =
-  | { readonly ok: true; readonly response: HttpResponse; readonly body: Uint8Array; readonly address: Endpoint }
-  | { readonly ok: false; readonly failure: WebFailure }
+  | {
+      readonly ok: true
+      readonly response: HttpResponse
+      readonly body: Uint8Array
+      readonly address: Endpoint
+      readonly downloaded?: true
+    }
+  | { readonly ok: false; readonly failure: WebFailure; readonly refusal?: DownloadRefusal }
+
+export interface WebRequest {
+  readonly method: string
+  readonly headers: Readonly<Record<string, string>>
+  readonly body?: Uint8Array
+}
+
+export interface WebOptions {
+  readonly timeoutMs?: number
+  readonly connectTo?: Endpoint
+  readonly onData?: (bytes: Uint8Array) => void
+  readonly tls?: TlsChoice
+  /** The request leaves the lab. A caller's deadline should stop, because the user may have to be asked. */
+  readonly onDownload?: () => void
+  /** The deadline that applies from then on, in wall ms. */
+  readonly downloadTimeoutMs?: number
+  /** The downloaded URL that redirected here. */
+  readonly referrer?: string
+  /** The request is git's upload-pack POST. */
+  readonly gitUploadPack?: boolean
+}
+
+const redirectsMax = 10
 
 export const defaultPort = { http: 80, https: 443 } as const
 
@@ -55,20 +87,23 @@ export function parseWebAddress(text: string): WebAddress | undefined {
 export async function fetchWeb(
   context: ProcessContext,
   address: WebAddress,
-  request: { readonly method: string; readonly headers: Readonly<Record<string, string>>; readonly body?: Uint8Array },
-  options: {
-    readonly timeoutMs?: number
-    readonly connectTo?: Endpoint
-    readonly onData?: (bytes: Uint8Array) => void
-    readonly tls?: TlsChoice
-  } = {},
+  request: WebRequest,
+  options: WebOptions = {},
 ): Promise<WebResult> {
   let endpoint = options.connectTo
   if (!endpoint) {
-    const found = await lookUp(context, address.host)
-    if (!found.found)
-      return { ok: false, failure: { kind: 'unresolved', host: address.host, again: found.reason === 'try-again' } }
-    endpoint = { address: found.addresses[0]!, port: address.port }
+    const { host, port } = address
+    const { network } = context.stack
+    const found = await lookUp(context, host)
+    const unresolved = (again: boolean): WebResult => ({ ok: false, failure: { kind: 'unresolved', host, again } })
+    if (!found.found && (!found.upstream || nameKind(host) === 'cluster'))
+      return unresolved(found.reason === 'try-again')
+    endpoint = { address: found.found ? found.addresses[0]! : internetAddress, port }
+    const isOutside = !found.found || (isInternetAddress(host) && !network.stackAt(host))
+    if (isOutside && network.allowsEgress(context.stack, endpoint))
+      return (await fetchInternet(context, address, request, options)) ?? unresolved(false)
+    // A blocked request goes on to time out as any other, unless the name is probably a mistyped Service.
+    if (!found.found && address.scheme === 'http' && nameKind(host) !== 'public') return unresolved(false)
   }
   const scope = context.scope.child()
   const client = new HttpClient(
@@ -78,11 +113,7 @@ export async function fetchWeb(
     address.scheme === 'https' ? tlsClient(context, address.host, options.tls) : 'plain',
   )
   try {
-    const host = address.host.includes(':') ? `[${address.host}]` : address.host
-    const headers = {
-      host: address.port === defaultPort[address.scheme] ? host : `${host}:${address.port}`,
-      ...request.headers,
-    }
+    const headers = { host: authorityOf(address), ...request.headers }
     const stream = await client.stream(
       { method: request.method, path: address.path, headers, ...(request.body ? { body: request.body } : {}) },
       { kind: 'traffic', timeoutMs: options.timeoutMs ?? 300_000 },
@@ -101,6 +132,54 @@ export async function fetchWeb(
   } finally {
     scope.close()
   }
+}
+
+/** Where a redirect's Location leads. Undefined if that is no HTTP URL. */
+export function redirectTarget(from: WebAddress, location: string): WebAddress | undefined {
+  try {
+    const { protocol, host, pathname, search } = new URL(location, urlOf(from))
+    return /^https?:$/.test(protocol) ? parseWebAddress(`${protocol}//${host}${pathname}${search}`) : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** A GET that follows redirects. Returns the last address and its result. */
+export async function fetchFollowing(
+  context: ProcessContext,
+  address: WebAddress,
+  headers: WebRequest['headers'],
+): Promise<{ readonly result: WebResult; readonly address: WebAddress; readonly referrer?: string }> {
+  let referrer: string | undefined
+  for (let redirects = 0; ; redirects++) {
+    const result = await fetchWeb(context, address, { method: 'GET', headers }, { referrer })
+    if (!result.ok || redirects === redirectsMax) return { result, address }
+    const {
+      status,
+      headers: { location },
+    } = result.response
+    const next = status >= 300 && status < 400 && location !== undefined && redirectTarget(address, location)
+    if (!next) return { result, address, referrer }
+    referrer = result.downloaded && urlOf(address)
+    address = next
+  }
+}
+
+/** `fetchWeb` with a deadline for the whole request. Waiting for the user's consent does not count. */
+export function fetchWithin(
+  context: ProcessContext,
+  address: WebAddress,
+  request: WebRequest,
+  options: WebOptions,
+  limitMs: number | undefined,
+): Promise<WebResult | 'timeout'> {
+  if (limitMs === undefined) return fetchWeb(context, address, request, options)
+  return new Promise((resolve, reject) => {
+    const timer = context.clock.after(limitMs, () => resolve('timeout'))
+    fetchWeb(context, address, request, { ...options, onDownload: () => timer.cancel() })
+      .then(resolve, reject)
+      .finally(() => timer.cancel())
+  })
 }
 
 async function readBody(

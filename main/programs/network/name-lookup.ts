@@ -1,3 +1,4 @@
+import { nameKind } from '../../api/machinery/internet.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
 import type { DnsReply, ProcessContext } from '../../node/runtime/processes/program.ts'
 
@@ -12,7 +13,8 @@ export interface ResolvConf {
 
 export type LookupResult =
   | { readonly found: true; readonly name: string; readonly addresses: readonly string[] }
-  | { readonly found: false; readonly reason: 'not-found' | 'try-again' }
+  /** `upstream`: the name reached the name server outside the lab, so it may exist on the internet. */
+  | { readonly found: false; readonly reason: 'not-found' | 'try-again'; readonly upstream?: boolean }
 
 export function readResolvConf(context: ProcessContext): ResolvConf {
   const servers: string[] = []
@@ -62,6 +64,9 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
   if (fromFile) return { found: true, name, addresses: [fromFile] }
   const conf = readResolvConf(context)
   let reason: 'not-found' | 'try-again' = 'not-found'
+  // With dnsPolicy Default, the kubelet leaves out the node's name server.
+  if (conf.servers.length === 0 && nameKind(name) !== 'cluster') return { found: false, reason, upstream: true }
+  let upstream = false
   for (const candidate of candidates(name, conf)) {
     const reply = await ask(context, conf, candidate, 'A')
     if (reply === undefined) {
@@ -70,6 +75,7 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
     }
     const addresses = addressesIn(reply)
     if (addresses.length > 0) return { found: true, name: candidate, addresses }
+    if (candidate === name.replace(/\.$/, '')) upstream = 'upstream' in reply
     if (reply.status === 'SERVFAIL') reason = 'try-again'
     // A name that exists may have addresses of the other family.
     if (reply.status !== 'NOERROR' || !hasIpv6(context)) continue
@@ -77,7 +83,7 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
     if (others && addressesIn(others).length > 0)
       return { found: true, name: candidate, addresses: addressesIn(others) }
   }
-  return { found: false, reason }
+  return { found: false, reason, upstream }
 }
 
 function addressesIn({ answers }: DnsReply): string[] {
@@ -129,7 +135,7 @@ export function askServer(
   })
 }
 
-function hostsEntry(context: ProcessContext, name: string): string | undefined {
+export function hostsEntry(context: ProcessContext, name: string): string | undefined {
   let text = ''
   try {
     text = context.files.readText('/etc/hosts')

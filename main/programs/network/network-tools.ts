@@ -1,3 +1,4 @@
+import { publicNameNote } from './internet.ts'
 import { lookUp } from './name-lookup.ts'
 import { readOptions } from '../lib/options.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
@@ -38,7 +39,7 @@ export const ping: Program = async (context) => {
   }
   const found = await lookUp(context, host)
   if (!found.found) {
-    await context.stderr.write(`ping: bad address '${host}'\n`)
+    await context.stderr.write(`ping: bad address '${host}'\n${publicNameNote(host)}`)
     return 1
   }
   const address = found.addresses[0]!
@@ -220,7 +221,7 @@ export const traceroute: Program = async (context) => {
   if (host === undefined) return 1
   const found = await lookUp(context, host)
   if (!found.found) {
-    await context.stderr.write(`traceroute: bad address '${host}'\n`)
+    await context.stderr.write(`traceroute: bad address '${host}'\n${publicNameNote(host)}`)
     return 1
   }
   const address = found.addresses[0]!

@@ -1,3 +1,4 @@
+import { publicNameNote } from './internet.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
 import { reverseName } from '../../api/machinery/reverse-name.ts'
 import type { ToolSettings } from '../../node/runtime/images/catalogue.ts'
@@ -84,6 +85,7 @@ export const nslookup: Program = async (context) => {
       ? ''
       : `${failures.at(-1) ?? ''}\n`
   await context.stdout.write(`${head}${shownFailures}${lines.join('')}${found ? '\n' : ''}`)
+  if (!found) await context.stderr.write(publicNameNote(name))
   return found ? 0 : 1
 }
 
@@ -97,7 +99,7 @@ async function oldLookup(context: ProcessContext, name: string, server: string):
   await context.stdout.write(`Server:    ${server}\nAddress 1: ${await nameOfAddress(server)}\n\n`)
   const found = await lookUp(context, name)
   if (!found.found) {
-    await context.stderr.write(`nslookup: can't resolve '${name}'\n`)
+    await context.stderr.write(`nslookup: can't resolve '${name}'\n${publicNameNote(name)}`)
     return 1
   }
   let number = 0
@@ -154,5 +156,6 @@ export const host: Program = async (context: ProcessContext) => {
     return 0
   }
   await context.stdout.write(`Host ${name} not found: 3(NXDOMAIN)\n`)
+  await context.stderr.write(publicNameNote(name))
   return 1
 }

@@ -1,11 +1,13 @@
 import { openSslTrustError } from '../../api/machinery/x509/trust.ts'
+import { refusalLine } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
 import { canonicalHeader, statusText } from '../../node/runtime/http/http1.ts'
 import { humanSize, readOptions } from '../lib/options.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
+import { urlOf } from './internet.ts'
 import { UntrustedServer } from './tls/peers.ts'
-import { defaultPort, fetchWeb, parseWebAddress } from './http-client.ts'
+import { defaultPort, fetchWithin, parseWebAddress, redirectTarget } from './http-client.ts'
 
 /** wget of busybox. */
 export const wget: Program = async (context) => {
@@ -21,6 +23,7 @@ export const wget: Program = async (context) => {
     'no-check-certificate': '4',
     'user-agent': 'U',
     'no-verbose': 'q',
+    'directory-prefix': 'P',
   })
   if (!options) return 1
   const { flags, values } = options
@@ -34,8 +37,9 @@ export const wget: Program = async (context) => {
   const say = async (text: string): Promise<void> => {
     if (!flags.has('q')) await context.stderr.write(text)
   }
+  let note = ''
   const fail = async (text: string): Promise<number> => {
-    await context.stderr.write(`wget: ${text}\n`)
+    await context.stderr.write(`wget: ${text}\n${note}`)
     return 1
   }
   let address = parseWebAddress(url)
@@ -47,6 +51,8 @@ export const wget: Program = async (context) => {
   }
   const post = values.get('3')
   const timeoutMs = values.has('T') ? Number(values.get('T')) * 1000 : 900_000
+  const remoteName = address.path.split('?')[0]!.split('/').at(-1) || 'index.html'
+  let referrer: string | undefined
   for (let redirects = 0; redirects < 10; redirects++) {
     const request = {
       method: post === undefined ? (flags.has('1') ? 'HEAD' : 'GET') : 'POST',
@@ -57,17 +63,12 @@ export const wget: Program = async (context) => {
     const verifies = context.files.exists('/etc/alpine-release') && !flags.has('4')
     if (address.scheme === 'https' && !verifies && !flags.has('4'))
       await context.stderr.write('wget: note: TLS certificate validation not implemented\n')
-    const started = fetchWeb(context, address, request, { timeoutMs, tls: { insecure: !verifies } })
-    const result = await new Promise<Awaited<typeof started> | 'timeout'>((resolve) => {
-      const timer = context.clock.after(timeoutMs, () => resolve('timeout'))
-      void started.then((value) => {
-        timer.cancel()
-        resolve(value)
-      })
-    })
+    const webOptions = { timeoutMs, tls: { insecure: !verifies }, referrer }
+    const result = await fetchWithin(context, address, request, webOptions, timeoutMs)
     if (result === 'timeout') return fail('download timed out')
     if (!result.ok) {
       const { failure } = result
+      note = result.refusal ? refusalLine(result.refusal) : ''
       if (failure.kind === 'unresolved')
         return fail(
           `bad address '${address.host}${address.port === defaultPort[address.scheme] ? '' : `:${address.port}`}'`,
@@ -106,10 +107,9 @@ export const wget: Program = async (context) => {
       )
     const location = response.headers.location
     if (response.status >= 300 && response.status < 400 && location !== undefined) {
-      const next = parseWebAddress(
-        /^https?:/.test(location) ? location : `${address.scheme}://${address.host}:${address.port}${location}`,
-      )
+      const next = redirectTarget(address, location)
       if (!next) return fail(`bad redirect ${location}`)
+      referrer = result.downloaded && urlOf(address)
       address = next
       continue
     }
@@ -119,7 +119,7 @@ export const wget: Program = async (context) => {
       await say('remote file exists\n')
       return 0
     }
-    const name = values.get('O') ?? (address.path.split('?')[0]!.split('/').at(-1) || 'index.html')
+    const name = values.get('O') ?? (values.has('P') ? `${values.get('P')}/${remoteName}` : remoteName)
     const toStdout = name === '-'
     await say(toStdout ? 'writing to stdout\n' : `saving to '${name}'\n`)
     const bytes =
@@ -131,6 +131,7 @@ export const wget: Program = async (context) => {
       else {
         if (!values.has('O') && context.files.exists(context.path(name)))
           return await fail(`can't open '${name}': File exists`)
+        if (values.has('P')) context.files.makeDirectory(context.path(values.get('P')!), { parents: true })
         await openPath(context, name, 'write').write(bytes)
       }
     } catch (error) {

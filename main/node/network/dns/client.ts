@@ -1,8 +1,10 @@
+import { isInternetAddress, routerAddress } from '../../../api/machinery/internet.ts'
 import type { Connection, NetworkStack } from '../../../kernel/network.ts'
-import type { DnsFrame, DnsQuestion, DnsReply } from './message.ts'
+import { upstreamReply, type DnsFrame, type DnsQuestion, type DnsReply } from './message.ts'
 
 /** How long a packet's answer is waited for before the socket is given up, ms. */
 const giveUpMs = 5_000
+const upstreamMs = 1
 
 /** Asks one name server one question over UDP. Rejects with a DialError when nobody listens there, or when no answer comes in
  *  5 s. Fits the runtime's Resolver. */
@@ -18,6 +20,10 @@ export async function queryDns(
   question: DnsQuestion,
   port = 53,
 ): Promise<DnsReply> {
+  const { network } = stack
+  const isUpstream = server === routerAddress || (isInternetAddress(server) && !network.stackAt(server))
+  if (isUpstream && port === 53 && network.allowsEgress(stack, { address: server, port }, 'udp'))
+    return new Promise((resolve) => network.kernel.schedule(upstreamMs, () => resolve(upstreamReply)))
   const frame: DnsFrame = { question }
   const connection = await stack.dial({ address: server, port }, 'udp', {
     kind: 'dns',

@@ -3,7 +3,7 @@ import type { Random } from '../../../kernel/random.ts'
 import type { Answerer } from './answer-chain.ts'
 import { queryDns } from './client.ts'
 import { normalName, SetupError, zoneOf, type Directive } from './corefile.ts'
-import type { DnsQuestion } from './message.ts'
+import { upstreamReply, type DnsQuestion } from './message.ts'
 import { parseIp } from '../../../api/machinery/ip.ts'
 
 export interface ForwardParts {
@@ -15,7 +15,7 @@ export interface ForwardParts {
 }
 
 /** Asks the servers that it names, by its policy, and the others when one does not answer. A resolv.conf without name servers
- *  stands for the internet, where no name resolves. */
+ *  stands for the internet. */
 export function forward(
   { args, block }: Directive,
   { stack, random, failed, readText }: ForwardParts,
@@ -36,7 +36,7 @@ export function forward(
   return async (question) => {
     const name = normalName(question.name)
     if (zoneOf(name, [normalName(from)]) === undefined || zoneOf(name, except) !== undefined) return next(question)
-    if (servers.length === 0) return { status: 'NXDOMAIN', answers: [] }
+    if (servers.length === 0) return upstreamReply
     if (concurrent >= concurrentMax) {
       failed(question, `concurrent queries exceeded maximum ${concurrentMax}`)
       return { status: 'REFUSED', answers: [] }

@@ -22,7 +22,11 @@ export interface DnsReply {
   readonly authority?: readonly DnsRecord[]
   /** Addresses of names in the answers. */
   readonly additional?: readonly DnsRecord[]
+  /** The question reached a name server outside the lab, so only a download can tell whether the name exists. */
+  readonly upstream?: true
 }
+
+export const upstreamReply: DnsReply = { status: 'NXDOMAIN', answers: [], upstream: true }
 
 export interface DnsFrame {
   readonly question: DnsQuestion

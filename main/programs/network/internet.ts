@@ -1,0 +1,106 @@
+/** Requests to hosts outside the lab. They have passed the cluster's DNS and NetworkPolicies, and go to the gate. */
+import { internetAddress, isInternetAddress, nameKind } from '../../api/machinery/internet.ts'
+import type { DownloadRefusal, DownloadResult } from '../../kernel/downloads.ts'
+import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import type { WebAddress, WebFailure, WebOptions, WebRequest, WebResult } from './http-client.ts'
+
+/** The gate sends Accept and sets these itself, or they do not change the response's content. */
+const harmlessHeaders = new Set([
+  'accept',
+  'accept-encoding',
+  'accept-language',
+  'cache-control',
+  'connection',
+  'content-length',
+  'content-type',
+  'pragma',
+  'sec-fetch-mode',
+  'user-agent',
+])
+
+const commands = new WeakMap<ProcessContext, number>()
+
+export function authorityOf({ scheme, host, port }: WebAddress): string {
+  return `${host.includes(':') ? `[${host}]` : host}${port === (scheme === 'https' ? 443 : 80) ? '' : `:${port}`}`
+}
+
+export function urlOf(address: WebAddress): string {
+  return `${address.scheme}://${authorityOf(address)}${address.path}`
+}
+
+/** For tools that need a real address, which the lab never learns. Empty for a name that may be the cluster's. */
+export function publicNameNote(name: string): string {
+  if (nameKind(name) !== 'public') return ''
+  return `orrery: public names have no address in a lab; use curl or wget to reach ${name} (docs/downloads.md)\n`
+}
+
+/** Undefined if the gate has nothing to say about the name, which is then simply unknown. */
+export async function fetchInternet(
+  context: ProcessContext,
+  address: WebAddress,
+  request: WebRequest,
+  options: WebOptions,
+): Promise<WebResult | undefined> {
+  const { host, port, scheme } = address
+  const isLiteral = isInternetAddress(host)
+  const kind = isLiteral ? 'public' : nameKind(host)
+  const isPublic = kind === 'public' || (kind === 'ambiguous' && (scheme === 'https' || options.referrer !== undefined))
+  const endpoint = { address: isLiteral ? host : internetAddress, port }
+  const result =
+    unsupported(address, request, options) ?? (await download(context, address, request, options, isPublic))
+  if (!result.ok) {
+    const isUnknown = !isPublic && ['no-consent', 'unsupported', 'private-address'].includes(result.reason)
+    return isUnknown ? undefined : { ok: false, failure: failureOf(result, host, endpoint), refusal: result }
+  }
+  const { status, headers, body } = result
+  if (body.length > 0) options.onData?.(body)
+  const kept = options.onData ? new Uint8Array() : body
+  return { ok: true, response: { status, headers, body }, body: kept, address: endpoint, downloaded: true }
+}
+
+function download(
+  context: ProcessContext,
+  address: WebAddress,
+  { method, headers, body }: WebRequest,
+  { referrer, downloadTimeoutMs, gitUploadPack, onDownload }: WebOptions,
+  prompt: boolean,
+): Promise<DownloadResult> {
+  const { downloads } = context.stack.network
+  if (!commands.has(context)) commands.set(context, downloads.newCommand())
+  onDownload?.()
+  const program = context.argv[0]!.split('/').at(-1)!
+  return downloads.fetch(
+    {
+      url: urlOf(address),
+      method: method === 'HEAD' ? 'HEAD' : 'GET',
+      requester: `${program} ${context.stack.parent ? 'in pod' : 'on'} ${context.hostname}`,
+      accept: headers.accept,
+      followRedirects: false,
+      command: commands.get(context),
+      timeoutMs: downloadTimeoutMs,
+      gitUploadPack: gitUploadPack ? body : undefined,
+      prompt,
+      referrer,
+    },
+    context.scope,
+  )
+}
+
+function unsupported(address: WebAddress, request: WebRequest, options: WebOptions): DownloadRefusal | undefined {
+  const { method, headers, body } = request
+  const origin = urlOf({ ...address, path: '' })
+  const refusal = (message: string): DownloadRefusal => ({ ok: false, reason: 'unsupported', origin, message })
+  if (!options.gitUploadPack && ((method !== 'GET' && method !== 'HEAD') || (body?.length ?? 0) > 0))
+    return refusal(`only GET and HEAD requests without a body leave a lab; send this ${method} from your own computer`)
+  const isDefaultHost = (name: string): boolean => name === 'host' && headers.host === authorityOf(address)
+  const header = Object.keys(headers).find((name) => !harmlessHeaders.has(name) && !isDefaultHost(name))
+  if (header === undefined) return undefined
+  return refusal(`downloads carry no credentials or custom headers; remove the "${header}" header`)
+}
+
+function failureOf({ reason }: DownloadRefusal, host: string, at: { address: string; port: number }): WebFailure {
+  if (reason === 'timeout') return { kind: 'timeout', host, ...at }
+  if (reason === 'truncated' || reason === 'too-large' || reason === 'tls') return { kind: 'lost', host, ...at }
+  // What the tool says on a machine without internet access.
+  return at.address === host ? { kind: 'unreachable', host, ...at } : { kind: 'unresolved', host, again: false }
+}

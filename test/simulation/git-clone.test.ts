@@ -1,0 +1,119 @@
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { deflateSync } from 'node:zlib'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { checkPackLimits } from '../../main/cluster/node-tools/git/pack-limits.node.ts'
+import { DownloadGate } from '../../main/lab/downloads/gate.ts'
+import { mockInternet, redirect, type MockPage } from '../../main/lab/downloads/testing/mock-internet.ts'
+import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
+import { runOnMachine } from './test-terminal.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'orrery-git-'))
+const env = { PATH: process.env.PATH, HOME: folder, GIT_CONFIG_NOSYSTEM: '1' }
+const git = (command: string, input?: string | Uint8Array): Buffer =>
+  execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.org', ...command.split(' ')], {
+    cwd: folder,
+    env,
+    input,
+  })
+const id = (command: string, input?: string): string => git(command, input).toString().trim()
+
+const url = 'https://github.com/course/samples.git'
+const refs = '/info/refs?service=git-upload-pack'
+/** The real git is the server. */
+const pages: Record<string, MockPage> = {
+  [url + refs]: () => ({
+    body: [Buffer.from('001e# service=git-upload-pack\n0000'), git('upload-pack --stateless-rpc --advertise-refs .')],
+    headers: { 'content-type': 'application/x-git-upload-pack-advertisement' },
+  }),
+  [`${url}/git-upload-pack`]: ({ body }) => ({ body: [git('upload-pack --stateless-rpc .', body)] }),
+  [`https://github.com/course/renamed${refs}`]: redirect(url + refs),
+  [`https://github.com/course/private${refs}`]: { status: 401 },
+  [`https://github.com/course/page${refs}`]: '<html>',
+}
+const internet = mockInternet(pages)
+let lab: SimulatedLab
+const run = async (command: string): Promise<string> => {
+  const { out, err } = await runOnMachine(lab, `cd $(mktemp -d); ${command}`, 'controlplane')
+  return out + err.replace(/^orrery: cloned .*\n/m, '')
+}
+
+beforeAll(async () => {
+  git('init -q -b trunk')
+  mkdirSync(join(folder, 'app'))
+  writeFileSync(join(folder, 'app', 'pod.yaml'), 'old\n')
+  git('add -A')
+  git('commit -qm first')
+  git('tag -a v1 -m v1')
+  writeFileSync(join(folder, 'app', 'pod.yaml'), 'new\n')
+  // Similar files, so that the pack has deltas.
+  for (const name of ['a', 'b']) writeFileSync(join(folder, name), `${'line\n'.repeat(500)}${name}\n`)
+  writeFileSync(join(folder, 'run.sh'), '#!/bin/sh\necho ran\n', { mode: 0o755 })
+  symlinkSync('app/pod.yaml', join(folder, 'link'))
+  git('add -A')
+  git('commit -qm second')
+  const gate = new DownloadGate({
+    allow: ['github.com'],
+    transport: internet.transport,
+    cacheFolder: `${folder}/cache`,
+  })
+  lab = await bootedLab({ workers: 0, download: gate.download })
+})
+afterAll(async () => {
+  await lab.cluster.stop()
+  rmSync(folder, { recursive: true })
+})
+
+test('clones the default branch with modes and links, and again offline', async () => {
+  const command = `git clone ${url} && cd samples && ./run.sh && cat link && tail -n1 b && ls -A`
+  const expected = "ran\nnew\nb\na\napp\nb\nlink\nrun.sh\nCloning into 'samples'...\n"
+  expect(await run(command)).toBe(expected)
+  expect(internet.sent.map(({ method }) => method)).toEqual(['GET', 'POST'])
+  internet.offline = true
+  expect(await run(command).finally(() => (internet.offline = false))).toBe(expected)
+})
+
+test.each([
+  [`git clone -q --depth=1 --branch v1 ${url} here; cat here/app/*`, 'old\n'],
+  [`git clone -q ${url} -b trunk .; cat app/*`, 'new\n'],
+  ['git clone -q https://github.com/course/renamed/; cat renamed/link', 'new\n'],
+  [`git clone -q -b none ${url}; ls`, 'fatal: Remote branch none not found in upstream origin\n'],
+  [`touch a; git clone ${url} .`, "fatal: destination path '.' already exists and is not an empty directory.\n"],
+  ['git clone -q https://github.com/course/none', "fatal: repository 'https://github.com/course/none/' not found\n"],
+  ['git clone -q https://github.com/course/private', /401\norrery: the repository is private/],
+  ['git clone -q https://github.com/course/page', /^fatal: .*\n$/],
+  ['git clone git@github.com:course/samples.git', /only public repositories/],
+  ['git push; echo $?', /^1\norrery: "git push" is not simulated/],
+])('%s', async (command, expected) => {
+  const output = await run(command)
+  if (typeof expected === 'string') expect(output).toBe(expected)
+  else expect(output).toMatch(expected)
+})
+
+function branchOf(tree: string): string {
+  git(`branch -f crafted ${id(`commit-tree ${tree} -m crafted`)}`)
+  return `git clone -q -b crafted ${url} inner; echo $?; ls -A`
+}
+
+test.each(['..', '.git', '.GIT.', 'git~1', '.g\u200cit'])(
+  'writes nothing of a tree with the entry %j',
+  async (name) => {
+    const tree = id('mktree', `040000 tree ${id('rev-parse HEAD:app')}\t${name}\n`)
+    expect(await run(branchOf(tree))).toMatch(/^128\nfatal: /)
+  },
+)
+
+test('refuses a small repository that expands to too many bytes', async () => {
+  const blob = id('hash-object -w --stdin', 'x'.repeat(2 ** 20))
+  const tree = id('mktree', Array.from({ length: 200 }, (_, index) => `100644 blob ${blob}\t${index}\n`).join(''))
+  expect(await run(branchOf(tree))).toBe('128\nfatal: the repository is over the limit of 128 MiB or 20000 files\n')
+})
+
+test('refuses a delta that declares a huge result, before it is applied', () => {
+  const delta = deflateSync(Uint8Array.of(1, 0x80, 0x80, 0x80, 0x80, 0x04))
+  const pack = Buffer.concat([Buffer.from('\x01PACK\0\0\0\x02\0\0\0\x01\x66\x01', 'latin1'), delta])
+  const response = Buffer.concat([Buffer.from((pack.length + 4).toString(16).padStart(4, '0')), pack])
+  expect(() => checkPackLimits(response)).toThrow('over the limit')
+})
