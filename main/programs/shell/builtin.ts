@@ -37,9 +37,9 @@ export async function complain(
   text: string,
   status = 1,
 ): Promise<number> {
-  const { flavour, name, interactive } = shell.state
+  const { flavour, name } = shell.state
   if (flavour === 'ash' && applets.has(words[0]!))
     await shell.context.stderr.write(`${name.replace(/^-/, '').split('/').at(-1)}: ${text}\n`)
-  else await shell.complain(`${words[0]}: ${flavour === 'ash' && !interactive ? 'line 1: ' : ''}${text}`)
+  else await shell.complain(text, words[0])
   return status
 }

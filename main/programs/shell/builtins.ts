@@ -1,15 +1,15 @@
-import { decodeText } from '../../kernel/text-file.ts'
 import { FileError } from '../../node/file-error.ts'
 import { echoText } from '../coreutils/text/echo.ts'
 import { openInput, readAll } from '../lib/text-input.ts'
 import { complain, out, type Builtin } from './builtin.ts'
 import { FunctionReturn, LoopControl, ShellExit } from './control-flow.ts'
 import { quoteWord } from './expansion.ts'
-import { spawnCommand } from './external.ts'
+import { runCommand } from './external.ts'
 import { writeHistory } from './history-file.ts'
 import type { Interpreter } from './interpreter.ts'
-import { parseScript } from './parse.ts'
 import { formatPrintf } from './printf.ts'
+import * as signals from './signal-builtins.ts'
+import { scriptText } from './source.ts'
 import { ShellError } from './state.ts'
 import { binaryOperators, testArguments } from './test-expression.ts'
 import * as input from './input-builtins.ts'
@@ -86,7 +86,11 @@ const exit: Builtin = async (shell, words) => {
     )
     throw new ShellExit(2)
   }
-  throw new ShellExit(given === undefined ? shell.state.status : Number(given) & 0xff)
+  const { state } = shell
+  if (state.interactive && state.flavour === 'bash')
+    await shell.context.stderr.write(state.name.startsWith('-') ? 'logout\n' : 'exit\n')
+  if (await processes.warnsOfStoppedJobs(shell)) return state.flavour === 'bash' ? 1 : 0
+  throw new ShellExit(given === undefined ? (state.beforeTrap?.status ?? state.status) : Number(given) & 0xff)
 }
 
 const returnBuiltin: Builtin = async (shell, words) => {
@@ -96,8 +100,9 @@ const returnBuiltin: Builtin = async (shell, words) => {
 const evalBuiltin: Builtin = async (shell, words) => {
   const text = words.slice(1).join(' ')
   if (text.trim() === '') return 0
-  shell.state.status = 0
-  await shell.runScript(parseScript(text))
+  const { position, state } = shell
+  const firstLine = state.flavour === 'dash' ? 1 : position.line
+  await shell.run({ text, kind: 'eval', firstLine, file: position.source.file }, 'eval')
   return shell.state.status
 }
 
@@ -116,7 +121,7 @@ const source: Builtin = async (shell, words) => {
   let text: string
   try {
     const isStream = /^\/dev\/(fd\/|stdin$)/.test(path)
-    text = decodeText(isStream ? await readAll(openInput(context, path)) : context.files.read(path))
+    text = scriptText(isStream ? await readAll(openInput(context, path)) : context.files.read(path))
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     const said =
@@ -125,7 +130,7 @@ const source: Builtin = async (shell, words) => {
         : state.flavour === 'ash'
           ? `can't open '${name}': ${error.message}`
           : `${name}: not found`
-    await shell.complain(state.flavour === 'bash' ? said : `${words[0]}: ${said}`)
+    await shell.complain(said, state.flavour === 'bash' ? undefined : words[0])
     if (state.flavour !== 'bash' && !state.interactive) throw new ShellExit(2)
     return state.flavour === 'bash' ? 1 : 2
   }
@@ -133,7 +138,7 @@ const source: Builtin = async (shell, words) => {
   if (words.length > 2) state.positional = words.slice(2)
   try {
     state.status = 0
-    await shell.runScript(parseScript(text))
+    await shell.run({ text, kind: 'file', firstLine: 1, file: name }, name)
   } catch (error) {
     if (!(error instanceof FunctionReturn)) throw error
     state.status = error.status
@@ -310,8 +315,8 @@ const command: Builtin = async (shell, words) => {
   if (rest.length === 0) return 0
   const builtin = builtins.get(rest[0]!)
   if (builtin) return builtin(shell, rest)
-  const child = await spawnCommand(shell, rest, shell.state.environment(), shell.context.descriptors)
-  return child ? (await shell.waitForeground([child]))[0]! : shell.state.status
+  await runCommand(shell, rest, shell.state.environment(), shell.context.descriptors)
+  return shell.state.status
 }
 
 const getopts: Builtin = async (shell, words) => {
@@ -369,7 +374,7 @@ const getopts: Builtin = async (shell, words) => {
 const letBuiltin: Builtin = async (shell, words) => {
   let status = 1
   for (const word of words.slice(1)) {
-    await shell.runScript(parseScript(`((${word}))`))
+    await shell.run({ ...shell.position.source, text: `((${word}))`, kind: 'eval', firstLine: shell.position.line })
     status = shell.state.status
   }
   return status
@@ -431,12 +436,12 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['exec', nothing],
   ['.', source],
   ['source', source],
-  ['trap', processes.trap],
+  ['trap', signals.trap],
   ['wait', processes.wait],
   ['jobs', processes.jobs],
   ['fg', processes.foreground],
-  ['bg', nothing],
-  ['kill', processes.kill],
+  ['bg', processes.background],
+  ['kill', signals.kill],
   ['read', input.read],
   ['mapfile', input.mapfile],
   ['readarray', input.mapfile],
@@ -468,7 +473,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
     },
   ],
   ['shopt', nothing],
-  ['disown', nothing],
+  ['disown', processes.disown],
   ['history', history],
   ['complete', complete],
 ])

@@ -2,6 +2,7 @@ import type { ArithmeticFor, Case, For, If, Select, While } from 'unbash'
 import { evaluate } from './arithmetic.ts'
 import { commandCostMs } from './control-flow.ts'
 import { matchGlob } from './glob.ts'
+import { readLine } from './input-builtins.ts'
 import type { Interpreter } from './interpreter.ts'
 
 /** if, while, until, for, select and case. */
@@ -65,7 +66,7 @@ export async function runSelect(shell: Interpreter, node: Select): Promise<void>
   await shell.context.stderr.write(values.map((value, index) => `${index + 1}) ${value}\n`).join(''))
   for (;;) {
     await shell.context.stderr.write(shell.state.get('PS3') ?? '#? ')
-    const line = await shell.readLine()
+    const line = await readLine(shell)
     if (line === undefined) {
       shell.state.status = 1
       return

@@ -1,9 +1,11 @@
 import { parse, type ParameterExpansionPart, type ParsedScript, type Word, type WordPart } from 'unbash'
+import { byteCharacter, normalizeBytes } from '../../kernel/byte-text.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { joinPath } from '../../node/runtime/files/path.ts'
 import { elementValue, evaluate, type ArithmeticHost } from './arithmetic.ts'
 import { expandBraces } from './braces.ts'
 import { globPattern, isGlob, matchGlob } from './glob.ts'
+import type { Position } from './source.ts'
 import { ShellError, type ShellState } from './state.ts'
 import { MeteredRegExp } from '../lib/regexp/metered-regexp.ts'
 import type { HeapMeter } from '../../node/runtime/processes/budget/heap-meter.ts'
@@ -23,6 +25,9 @@ interface ExpansionHost {
   readonly heap: HeapMeter
   readonly context: ProcessContext
   readonly state: ShellState
+  readonly position: Position
+  /** $BASH_COMMAND. */
+  command(): string
   /** Output of a command substitution, without trailing newlines. */
   substitute(script: ParsedScript | undefined): Promise<string>
   /** A path that leads to the substituted process's output or input. */
@@ -136,7 +141,7 @@ export class Expansion implements ArithmeticHost {
         case 'SingleQuoted':
         case 'AnsiCQuoted':
           if (part.type === 'Literal' && !quoted) builder.literal(part.value)
-          else builder.quoted(part.value)
+          else builder.quoted(part.type === 'AnsiCQuoted' ? ansiCValue(part) : part.value)
           break
         case 'DoubleQuoted':
         case 'LocaleString':
@@ -222,7 +227,12 @@ export class Expansion implements ArithmeticHost {
           ? String(Math.floor((this.#host.context.clock.now() - state.startedAt) / 1000))
           : state.get(name)
       case 'LINENO':
-        return state.get(name) ?? '1'
+        return state.flavour === 'dash' ? state.get(name) : String(this.#host.position.line)
+      case 'BASH_COMMAND':
+        return state.flavour === 'bash' ? this.#host.command() : state.get(name)
+      case 'BASH_SOURCE':
+        if (state.flavour !== 'bash') return state.get(name)
+        return this.#host.position.source.file ?? (state.runsFile ? state.name : undefined)
       case 'EPOCHSECONDS':
         return state.flavour === 'bash' ? String(Math.floor(this.#host.context.clock.now() / 1000)) : state.get(name)
       case 'BASHPID':
@@ -285,7 +295,7 @@ export class Expansion implements ArithmeticHost {
       return
     }
     let value: string | undefined
-    if (part.index) {
+    if (part.index && !(name === 'BASH_SOURCE' && part.index.value === '0')) {
       const isMap = state.variables.get(name)?.value instanceof Map
       value = elementValue(state, name, isMap ? await this.text(part.index) : await this.#number(part.index))
     } else value = this.lookUp(name)
@@ -586,6 +596,18 @@ function safely<T>(find: () => T): T | undefined {
   } catch {
     return undefined
   }
+}
+
+/** The parser takes `\xe9` and `\351` for characters, but they are bytes. */
+function ansiCValue({ text, value }: { readonly text: string; readonly value: string }): string {
+  if (!/\\(x[89a-fA-F]|[23][0-7]{2})/.test(text)) return value
+  const marked = text.replace(
+    /\\(?:x([89a-fA-F][\da-fA-F])|([23][0-7]{2})|[\s\S])/g,
+    (whole, hex?: string, octal?: string) =>
+      hex === undefined && octal === undefined ? whole : byteCharacter(hex ? parseInt(hex, 16) : parseInt(octal!, 8)),
+  )
+  const command = parse(marked).commands[0]?.command
+  return command?.type === 'Command' ? normalizeBytes(command.name?.value ?? '') : value
 }
 
 export function escapeGlob(text: string): string {

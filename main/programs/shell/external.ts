@@ -1,84 +1,150 @@
+import type { Assignment, Command } from 'unbash'
+import { encodeBytes } from '../../kernel/byte-text.ts'
 import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
 import { ExecError, type ProcessContext } from '../../node/runtime/processes/program.ts'
+import { assign } from './assignments.ts'
+import { ShellExit } from './control-flow.ts'
+import { waitForeground } from './foreground.ts'
 import type { Interpreter } from './interpreter.ts'
-import { parseScript } from './parse.ts'
+import { redirect } from './redirections.ts'
+import { scriptText } from './source.ts'
 import { ForkError, type ShellFlavour } from './state.ts'
 
-/** Starts an executable; when that fails, says so, sets the status and answers undefined. */
-export async function spawnCommand(
+/** Runs commands that are executables, and `exec`. */
+
+type Descriptors = readonly (OpenFile | undefined)[]
+
+/** With `final`, the shell becomes the command instead of waiting for it. Throws ShellError. */
+export async function runExternal(
+  shell: Interpreter,
+  node: Command,
+  words: readonly string[],
+  assignments: readonly Assignment[],
+  final: boolean,
+): Promise<void> {
+  const env = await environmentFor(shell, assignments)
+  const files = [...shell.context.descriptors]
+  if (!(await redirect(shell, node.redirects, files))) return
+  if (final) {
+    setDescriptors(shell.context, files)
+    try {
+      return await shell.context.replace(words, withPath(shell, env))
+    } catch (error) {
+      // The usual way reports it.
+      if (!(error instanceof ExecError)) throw error
+    }
+  }
+  await runCommand(shell, words, env, files)
+}
+
+/** Runs an executable in the foreground and sets the status. */
+export async function runCommand(
   shell: Interpreter,
   words: readonly string[],
   env: ReadonlyMap<string, string>,
-  files: readonly (OpenFile | undefined)[],
-): Promise<ProcessContext | undefined> {
+  files: Descriptors,
+): Promise<void> {
+  const { context, state } = shell
   const command = words[0]!
+  let child: ProcessContext
   try {
-    const path = shell.state.get('PATH')
-    const child = shell.context.spawn(words, {
-      env: path === undefined || env.has('PATH') ? env : new Map([...env, ['PATH', path]]),
-      files,
-      newGroup: shell.state.interactive,
-    })
-    if (shell.state.interactive) shell.context.terminal!.foreground = child.group
-    return child
+    child = context.spawn(words, { env: withPath(shell, env), files, newGroup: state.interactive })
+    for (const signal of state.ignored) child.onSignal(signal, 'ignore')
   } catch (error) {
     if (!(error instanceof ExecError)) throw error
-    if (error.reason === 'no-process') throw new ForkError(shell.state.flavour)
-    const said = execMessage(shell.state.flavour, error, command)
-    if (error.reason === 'not-executable') {
-      const script = scriptText(shell, command)
-      if (script !== undefined) {
-        const child = shell.fork(async (inner) => {
-          inner.state.positional = words.slice(1)
-          inner.state.name = command
-          await inner.runScript(parseScript(script))
-        }, files)
-        return child
-      }
+    if (error.reason === 'no-process') throw new ForkError(state.flavour)
+    const text = error.reason === 'not-executable' ? plainScript(shell, command) : undefined
+    if (text === undefined) {
+      const message = execMessage(state.flavour, error, command)
+      await files[2]?.write(encodeBytes(`${shell.position.prefix(state)}${message}\n`))
+      state.status = error.reason === 'not-found' ? 127 : 126
+      return
     }
-    const text = `${said}\n`
-    const { name, flavour, interactive } = shell.state
-    const plainName = name.startsWith('-') ? name.slice(1) : name
-    const line = interactive || flavour === 'ash' ? '' : flavour === 'bash' ? 'line 1: ' : '1: '
-    const bytes = new TextEncoder().encode(`${plainName}: ${line}${text}`)
-    await files[2]?.write(bytes)
-    shell.state.status = error.reason === 'not-found' ? 127 : 126
-    return undefined
+    const runScript = (inner: Interpreter): Promise<void> => {
+      Object.assign(inner.state, { name: command, positional: words.slice(1), runsFile: true })
+      return inner.run({ text, kind: 'script', firstLine: 1 })
+    }
+    child = shell.fork(runScript, files, state.interactive)
+  }
+  state.status = (await waitForeground(shell, [child], [shell.command]))[0]!
+}
+
+export async function runExec(
+  shell: Interpreter,
+  node: Command,
+  words: readonly string[],
+  assignments: readonly Assignment[],
+): Promise<void> {
+  const { context, state } = shell
+  const files = [...context.descriptors]
+  if (!(await redirect(shell, node.redirects, files))) {
+    if (!state.interactive) throw new ShellExit(1)
+    return
+  }
+  // The redirections of exec stay.
+  setDescriptors(context, files)
+  let command = words.slice(1)
+  if (command[0] === '--') command = command.slice(1)
+  if (command[0] === '-a') command = command.slice(2)
+  if (command[0] === '-c' || command[0] === '-l') command = command.slice(1)
+  if (command.length === 0) {
+    for (const assignment of assignments) await assign(shell, assignment)
+    state.status = 0
+    return
+  }
+  const env = await environmentFor(shell, assignments)
+  try {
+    context.cwd = state.get('PWD') ?? context.cwd
+    // What only an interactive shell ignores does not pass to the command.
+    for (const signal of ['TERM', 'QUIT', 'TSTP'] as const)
+      if (!state.ignored.has(signal)) context.onSignal(signal, 'default')
+    await context.replace(command, env)
+  } catch (error) {
+    if (!(error instanceof ExecError)) throw error
+    shell.traps.install()
+    await shell.complain(
+      state.flavour === 'bash' && error.reason === 'not-found' && !command[0]!.includes('/')
+        ? `${command[0]}: not found`
+        : execMessage(state.flavour, error, command[0]!),
+      'exec',
+    )
+    state.status = error.reason === 'not-found' ? 127 : 126
+    if (!state.interactive) throw new ShellExit(state.status)
   }
 }
 
-const endings: Readonly<Record<number, string>> = {
-  4: 'Illegal instruction',
-  6: 'Aborted',
-  9: 'Killed',
-  11: 'Segmentation fault',
-  15: 'Terminated',
+async function environmentFor(shell: Interpreter, assignments: readonly Assignment[]): Promise<Map<string, string>> {
+  const env = shell.state.environment()
+  for (const { name, value, append } of assignments)
+    if (value.type === 'Word')
+      env.set(name, (append ? (shell.state.get(name) ?? '') : '') + (await shell.expansion.text(value)))
+  return env
 }
 
-/** Says that a signal ended a command, as shells do. */
-export async function tellSignal(
-  shell: Interpreter,
-  child: Pick<ProcessContext, 'pid' | 'argv' | 'endSignal'>,
-): Promise<void> {
-  const text = endings[child.endSignal ?? 0]
-  if (text === undefined) return
-  const { flavour, interactive } = shell.state
-  if (flavour === 'bash' && !interactive)
-    await shell.complain(`${String(child.pid).padStart(5)} ${text.padEnd(23)} ${child.argv.join(' ')}`)
-  else await shell.context.stderr.write(`${text}\n`)
+/** Commands are looked up in PATH even if it is not exported. */
+function withPath(shell: Interpreter, env: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const path = shell.state.get('PATH')
+  return path === undefined || env.has('PATH') ? env : new Map([...env, ['PATH', path]])
+}
+
+function setDescriptors({ descriptors }: ProcessContext, files: Descriptors): void {
+  const before = [...descriptors]
+  for (const file of files) file?.retain()
+  descriptors.splice(0, descriptors.length, ...files)
+  for (const file of before) file?.release()
 }
 
 /** The text of a file without a first line that says what runs it. */
-function scriptText(shell: Interpreter, command: string): string | undefined {
+function plainScript(shell: Interpreter, command: string): string | undefined {
   const path = command.includes('/') ? shell.context.path(command) : shell.context.which(command)
   const inode = path === undefined ? undefined : shell.context.files.find(path)
   if (inode?.kind !== 'file' || inode.program !== undefined) return undefined
-  const bytes = inode.bytes()
-  return bytes.subarray(0, 80).includes(0) ? undefined : new TextDecoder().decode(bytes)
+  const text = scriptText(inode.bytes())
+  return text.slice(0, 80).includes('\0') ? undefined : text
 }
 
 /** Why a command could not be started, as each shell says it. */
-export function execMessage(flavour: ShellFlavour, error: ExecError, command: string): string {
+function execMessage(flavour: ShellFlavour, error: ExecError, command: string): string {
   switch (error.reason) {
     case 'not-found':
       if (command.includes('/'))

@@ -5,10 +5,15 @@ import type { Interpreter } from './interpreter.ts'
 
 export const historyLimit = 500
 
+/** The words of a command line as they were typed, for `!$` and Alt-. */
+export function historyWords(line: string): string[] {
+  return line.match(/\d*[<>]+&?[\d-]*|[|&;]+|[()]|(?:\$\([^)]*\)|"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s|&;()<>])+/gs) ?? []
+}
+
 export function loadHistory(shell: Interpreter): void {
   withHistoryFile(shell, (path) => {
     const records = shell.context.files
-      .readText(path)
+      .readExact(path)
       .replaceAll('\r\n', '\n')
       .split(/^(?=#\d{9,}\n)/m)
     const entries = records.flatMap((record) => {

@@ -1,3 +1,5 @@
+import { announcedLength, decodeBytes } from '../../kernel/byte-text.ts'
+import { checkItemCount } from '../../node/runtime/processes/budget/limits.ts'
 import { complain, type Builtin } from './builtin.ts'
 import type { Interpreter } from './interpreter.ts'
 
@@ -46,13 +48,23 @@ export const read: Builtin = async (shell, words) => {
   if (prompt !== '' && shell.context.descriptors[0]?.terminal) await shell.context.stderr.write(prompt)
   const terminal = silent ? shell.context.terminal : undefined
   if (terminal) terminal.echo = false
-  const reading =
-    count === undefined ? readLogicalLine(shell, raw, delimiter, descriptor) : readCharacters(shell, count, descriptor)
+  const input = new ByteInput(shell, descriptor)
+  const reading = count === undefined ? readLogicalLine(input, raw, delimiter) : readCharacters(input, count)
   const timeout = timeoutMs === undefined ? undefined : shell.context.sleep(timeoutMs).then(() => 'timeout' as const)
-  const result = await shell.interruptible(timeout ? Promise.race([reading, timeout]) : reading)
-  if (terminal) terminal.echo = true
-  if (result === 'timeout') return 142
-  if (result === undefined) return 130
+  const waiting = timeout ? Promise.race([reading, timeout]) : reading
+  let result = await shell.traps.interruptible(waiting)
+  try {
+    // bash reads on after a trap.
+    while (result === undefined && shell.state.flavour === 'bash' && !shell.interrupted) {
+      await shell.traps.runPending()
+      result = await shell.traps.interruptible(waiting)
+    }
+  } finally {
+    input.abandon()
+    if (terminal) terminal.echo = true
+  }
+  if (result === 'timeout') return shell.state.flavour === 'bash' ? 142 : 1
+  if (result === undefined) return shell.interrupted ? 130 : 1
   const line = result.text ?? ''
   const separators = shell.state.get('IFS') ?? ' \t\n'
   if (array !== undefined) shell.state.setArray(array, splitFields(line, separators))
@@ -61,53 +73,75 @@ export const read: Builtin = async (shell, words) => {
   return result.text === undefined || result.ended ? 1 : 0
 }
 
-async function readLogicalLine(
-  shell: Interpreter,
-  raw: boolean,
-  delimiter: string,
-  descriptor: number,
-): Promise<{ text: string | undefined; ended: boolean }> {
+interface Piece {
+  readonly text: string | undefined
+  /** The input ended before the delimiter came. */
+  readonly ended: boolean
+}
+
+/** Reads single bytes, so that the rest stays for other commands. */
+class ByteInput {
+  readonly #context: Interpreter['context']
+  readonly #descriptor: number
+  #abandoned = false
+
+  constructor({ context }: Interpreter, descriptor: number) {
+    this.#context = context
+    this.#descriptor = descriptor
+  }
+
+  /** After a time-out or a signal, a read that is still waiting must take nothing. */
+  abandon(): void {
+    this.#abandoned = true
+  }
+
+  async next(): Promise<number | undefined> {
+    return (await this.#context.read(this.#descriptor, 1, () => this.#abandoned))?.[0]
+  }
+}
+
+/** One line of standard input, without its end; undefined at the end. */
+export async function readLine(shell: Interpreter): Promise<string | undefined> {
+  return (await readUntil(new ByteInput(shell, 0), '\n')).text
+}
+
+async function readLogicalLine(input: ByteInput, raw: boolean, delimiter: string): Promise<Piece> {
   let text = ''
   for (;;) {
-    const line = await readUntil(shell, delimiter, descriptor)
+    const line = await readUntil(input, delimiter)
     if (line.text === undefined) return { text: text === '' ? undefined : text, ended: true }
     if (raw) return line
     const continued = /(?:^|[^\\])(?:\\\\)*\\$/.test(line.text) && !line.ended
-    text += (continued ? line.text.slice(0, -1) : line.text).replace(/\\(.)/g, '$1')
+    text += (continued ? line.text.slice(0, -1) : line.text).replace(/\\(.)/gs, '$1')
     if (!continued) return { text, ended: line.ended }
   }
 }
 
-/** Reads up to a delimiter; `ended` when the input ended before it came. */
-async function readUntil(
-  shell: Interpreter,
-  delimiter: string,
-  descriptor: number,
-): Promise<{ text: string | undefined; ended: boolean }> {
+async function readUntil(input: ByteInput, delimiter: string): Promise<Piece> {
   const bytes: number[] = []
   const end = delimiter.charCodeAt(0)
   for (;;) {
-    const chunk = await shell.context.read(descriptor, 1)
-    if (!chunk || chunk.length === 0)
-      return { text: bytes.length > 0 ? new TextDecoder().decode(Uint8Array.from(bytes)) : undefined, ended: true }
-    if (chunk[0] === end) return { text: new TextDecoder().decode(Uint8Array.from(bytes)), ended: false }
-    bytes.push(chunk[0]!)
+    const byte = await input.next()
+    if (byte === undefined && bytes.length === 0) return { text: undefined, ended: true }
+    if (byte === undefined || byte === end) return { text: decodeBytes(Uint8Array.from(bytes)), ended: byte !== end }
+    // Variables cannot hold NUL.
+    if (byte !== 0) checkItemCount(bytes.push(byte))
   }
 }
 
-async function readCharacters(
-  shell: Interpreter,
-  count: number,
-  descriptor: number,
-): Promise<{ text: string | undefined; ended: boolean }> {
-  let text = ''
-  while (text.length < count) {
-    const chunk = await shell.context.read(descriptor, 1)
-    if (!chunk) return { text: text === '' ? undefined : text, ended: true }
-    if (chunk[0] === 10) break
-    text += String.fromCharCode(chunk[0]!)
+async function readCharacters(input: ByteInput, count: number): Promise<Piece> {
+  const bytes: number[] = []
+  let missing = 0
+  for (let characters = 0; characters < count || missing > 0;) {
+    const byte = await input.next()
+    if (byte === undefined)
+      return { text: bytes.length > 0 ? decodeBytes(Uint8Array.from(bytes)) : undefined, ended: true }
+    if (byte === 10) break
+    checkItemCount(bytes.push(byte))
+    if (missing > 0 && (byte & 0xc0) === 0x80) missing--
+    else [characters, missing] = [characters + 1, announcedLength(byte) - 1]
   }
-  return { text, ended: false }
+  return { text: decodeBytes(Uint8Array.from(bytes)), ended: false }
 }
 
 function splitFields(line: string, separators: string): string[] {
@@ -145,7 +179,7 @@ export const mapfile: Builtin = async (shell, words) => {
   const name = words.slice(1).find((word) => !word.startsWith('-')) ?? 'MAPFILE'
   const lines: string[] = []
   for (;;) {
-    const line = await readUntil(shell, '\n', 0)
+    const line = await readUntil(new ByteInput(shell, 0), '\n')
     if (line.text === undefined) break
     lines.push(line.text + (trim || line.ended ? '' : '\n'))
     if (line.ended) break

@@ -8,53 +8,52 @@ import type {
   PipelineNode,
   Redirection,
   Statement,
-  Word,
 } from 'unbash'
+import { decodeBytes } from '../../kernel/byte-text.ts'
 import { FileError } from '../../node/file-error.ts'
-import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
+import { HeapMeter } from '../../node/runtime/processes/budget/heap-meter.ts'
+import { BrokenPipe, type OpenFile } from '../../node/runtime/processes/open-file.ts'
 import { Pipe } from '../../node/runtime/processes/pipe.ts'
-import { signalNumbers, type Signal } from '../../node/runtime/processes/signals.ts'
 import { ExecError, type ProcessContext } from '../../node/runtime/processes/program.ts'
+import { signalNumbers } from '../../node/runtime/processes/signals.ts'
 import { readAll } from '../lib/text-input.ts'
-import { evaluate, evaluateText } from './arithmetic.ts'
+import { evaluate } from './arithmetic.ts'
+import { assign, withAssignments } from './assignments.ts'
 import { specialBuiltins } from './builtin.ts'
 import { builtins, declarations } from './builtins.ts'
 import { runArithmeticFor, runCase, runFor, runIf, runSelect, runWhile } from './compound.ts'
 import { commandCostMs, FunctionReturn, Interrupted, LoopControl, ShellExit } from './control-flow.ts'
 import { Expansion, quoteWord } from './expansion.ts'
-import { execMessage, spawnCommand, tellSignal } from './external.ts'
-import { parseScript, syntaxErrorText } from './parse.ts'
+import { runExec, runExternal } from './external.ts'
+import { finalCommand, finalCommandOfArgument } from './final-command.ts'
+import { waitForeground } from './foreground.ts'
+import { JobTable } from './jobs.ts'
+import { parseScript, statementsBefore } from './parse.ts'
 import { openTarget, redirect } from './redirections.ts'
-import { ForkError, ShellError, type FunctionBody, type ShellState } from './state.ts'
+import { Position, type Source } from './source.ts'
+import { ForkError, ShellError, type ShellFunction, type ShellState } from './state.ts'
+import { reportSyntaxError } from './syntax-error.ts'
 import { evaluateTest } from './test-expression.ts'
-import { HeapMeter } from '../../node/runtime/processes/budget/heap-meter.ts'
-import { checkItemCount, checkTextLength } from '../../node/runtime/processes/budget/limits.ts'
-import { concatenate } from '../lib/metered-values.ts'
+import { Traps } from './traps.ts'
 
 const callDepthMax = 1000
 const commandBytes = 256
 
-export interface Job {
-  readonly number: number
-  readonly pid: number
-  readonly text: string
-  readonly processes: readonly ProcessContext[]
-  done: Promise<number>
-  status: number | undefined
-  notified: boolean
-}
-
 /** Evaluates parsed scripts in one process: a tree walker whose waits are waits on the simulated clock, pipes and
  *  children, so that any number of idle shells cost nothing.
- *  Not modelled: coprocesses, stopping jobs (Ctrl-Z), `select` menus beyond reading a number. */
+ *  Not modelled: coprocesses, `select` menus beyond reading a number. */
 export class Interpreter {
   readonly context: ProcessContext
   readonly state: ShellState
   readonly expansion: Expansion
-  readonly jobs: Job[] = []
+  readonly jobs: JobTable
+  readonly traps = new Traps(this)
+  readonly position = new Position()
   readonly heap: HeapMeter
   /** Set by Ctrl-C in an interactive shell. */
   interrupted = false
+  /** The text of the simple command that runs or ran last. */
+  command = ''
   /** Arguments of the functions that wait for a call to return. */
   readonly #callers: string[][] = []
   #scripts = 0
@@ -63,53 +62,56 @@ export class Interpreter {
   #depth = 0
   #loops = 0
   #lastSubstitution: number | undefined
-  #pendingTraps: Signal[] = []
-  #wakeOnTrap: (() => void)[] = []
-  #nextJob = 1
-  /** The last thing that this process does is the command being run: it may become it instead of waiting for it. */
-  #final = false
+  /** Without job control, `&` shields its commands from the keyboard's signals. */
+  #startsAsynchronously = false
+  /** A job was stopped inside a loop, which ends there. */
+  #leavingLoops = false
+  /** The last command of this process, which may become it instead of waiting for it. */
+  #final: Command | undefined
   /** Descriptors of process substitutions that the running command uses. */
   readonly #substituted: number[] = []
 
-  constructor(context: ProcessContext, state: ShellState) {
+  constructor(context: ProcessContext, state: ShellState, parentJobs?: JobTable) {
     this.context = context
     this.state = state
+    this.jobs = new JobTable(state.flavour, parentJobs)
     this.heap = new HeapMeter(context, () => [state, this.#callers])
     this.expansion = new Expansion({
       heap: this.heap,
       context,
       state,
+      position: this.position,
+      command: () => state.beforeTrap?.command ?? this.command,
       substitute: (script) => this.#substitute(script),
       processSubstitution: (script, operator) => this.#processSubstitution(script, operator),
     })
   }
 
-  /** Runs a whole script and answers its status; `exit` ends it early. The EXIT trap runs. */
-  async runToEnd(script: ParsedScript): Promise<number> {
-    this.#final =
-      script.commands.length === 1 && script.commands[0]!.command.type === 'Command' && !script.commands[0]!.background
+  /** Runs a whole script and returns its status; `exit` ends it early. The EXIT trap runs. */
+  async runToEnd(source: Source): Promise<number> {
+    this.position.source = source
     try {
-      await this.runScript(script)
+      await this.run(source)
     } catch (error) {
       this.#catch(error)
     }
     return this.finish()
   }
 
-  /** What is left to do when the shell ends: the EXIT trap. Answers the final status. */
+  /** What is left to do when the shell ends: the EXIT trap. Returns the final status. */
   async finish(): Promise<number> {
-    const trap = this.state.traps.get('EXIT')
-    this.state.traps.delete('EXIT')
-    if (trap) {
-      const status = this.state.status
-      try {
-        await this.runScript(parseScript(trap))
-        this.state.status = status
-      } catch (error) {
-        this.#catch(error)
-      }
+    const { fatal } = this.traps
+    this.traps.fatal = undefined
+    this.interrupted = false
+    try {
+      await this.traps.runForExit()
+    } catch (error) {
+      this.#catch(error)
     }
-    return this.state.status
+    if (!fatal) return this.state.status
+    this.context.onSignal(fatal, 'default')
+    this.context.kill(fatal)
+    return 128 + signalNumbers[fatal]
   }
 
   #catch(error: unknown): void {
@@ -117,38 +119,50 @@ export class Interpreter {
     else if (!(error instanceof LoopControl)) throw error
   }
 
-  async runScript(script: ParsedScript): Promise<void> {
-    if (script.errors && script.errors.length > 0) {
-      const { flavour, name, interactive } = this.state
-      const text = syntaxErrorText(script.errors[0]!, flavour)
-      if (flavour === 'bash' && !interactive) await this.context.stderr.write(`${name}: -c: line 1: ${text}\n`)
-      else await this.complain(text)
-      this.state.status = 2
-      if (!this.state.interactive) throw new ShellExit(2)
-      return
-    }
+  /** Parses and runs a text. `label` is what dash and ash name in its errors. */
+  async run(source: Source, label = this.position.label): Promise<void> {
     if (this.#scripts >= callDepthMax) throw new ShellError(`maximum nesting level exceeded (${callDepthMax})`)
+    const script = parseScript(source.text)
+    const error = script.errors?.[0]
+    if (source.kind === 'argument' && !error)
+      this.#final = finalCommandOfArgument(script, source.text, this.state.flavour)
+    const outer = this.position.save()
+    this.position.moveTo({ source, offset: 0, label })
     this.#scripts++
     try {
-      await this.#statements(script.commands)
+      await this.#statements(error ? statementsBefore(source.text, script, error.pos) : script.commands)
+      if (error) await reportSyntaxError(this, error)
     } finally {
       this.#scripts--
+      // The EXIT trap and messages at a prompt refer to the last line.
+      if (this.#scripts > 0) this.position.moveTo(outer)
     }
   }
 
-  /** Writes a message as this shell writes its own. */
-  complain(text: string): Promise<void> {
-    const { flavour, name, interactive } = this.state
-    const shell = name.startsWith('-') ? name.slice(1) : name
-    const line = interactive || flavour === 'ash' ? '' : flavour === 'bash' ? 'line 1: ' : '1: '
-    return this.context.stderr.write(`${shell}: ${line}${text}\n`)
+  /** Runs a command or process substitution, in its subshell. */
+  async #runNested(script: ParsedScript): Promise<void> {
+    const { position } = this
+    if (script.source !== undefined)
+      position.source = { ...position.source, text: script.source, firstLine: position.line }
+    if (script.errors?.length) return reportSyntaxError(this, script.errors[0]!)
+    await this.#statements(script.commands)
+  }
+
+  /** Writes a message as this shell writes its own. `builtin` is the one that reports it. */
+  complain(text: string, builtin?: string): Promise<void> {
+    return this.context.stderr.write(`${this.position.prefix(this.state, builtin)}${text}\n`)
+  }
+
+  #textOf(node: { readonly pos: number; readonly end: number }): string {
+    return this.position.source.text.slice(node.pos, node.end)
   }
 
   async #statements(statements: readonly Statement[]): Promise<void> {
     for (const statement of statements) {
       if (statement.background) await this.#guard(async () => this.#startBackground(statement))
       else await this.#statement(statement)
-      if (this.#pendingTraps.length > 0) await this.runPendingTraps()
+      if (this.traps.hasPending) await this.traps.runPending()
+      if (this.#leavingLoops) throw new LoopControl('break', 1)
     }
   }
 
@@ -171,6 +185,7 @@ export class Interpreter {
       if (!last) this.#guarded++
       try {
         await this.#pipelineNode(command.commands[index]!)
+        if (!last && this.traps.hasPending) await this.traps.runPending()
       } finally {
         if (!last) this.#guarded--
       }
@@ -220,22 +235,18 @@ export class Interpreter {
       node.type !== 'ArithmeticCommand'
     )
       return
-    const trap = this.state.traps.get('ERR')
-    if (trap) {
-      const { status } = this.state
-      this.state.traps.delete('ERR')
-      await this.runScript(parseScript(trap))
-      this.state.traps.set('ERR', trap)
-      this.state.status = status
-    }
+    await this.traps.runForError()
     if (this.state.options.errexit) throw new ShellExit(this.state.status)
   }
 
   // ---- Pipelines, subshells, jobs
 
   async #pipeline(node: Pipeline): Promise<void> {
+    this.position.offset = node.pos
     const children = this.#startPipeline(node, this.context.descriptors, this.state.interactive)
-    const statuses = await this.waitForeground(children)
+    const commands = node.commands.map((command) => this.#textOf(command))
+    this.command = commands.at(-1)!
+    const statuses = await waitForeground(this, children, commands)
     this.state.status = this.state.options.pipefail
       ? (statuses.findLast((status) => status !== 0) ?? 0)
       : statuses.at(-1)!
@@ -248,14 +259,14 @@ export class Interpreter {
     let group = 0
     node.commands.forEach((command, index) => {
       const last = index === node.commands.length - 1
-      const pipe = last ? undefined : new Pipe()
+      const pipe = last ? undefined : new Pipe(this.context.clock)
       const own = [...files]
       own[0] = input
       if (pipe) {
         own[1] = pipe.writer
         if (node.operators[index] === '|&') own[2] = pipe.writer
       }
-      const child = this.fork((shell) => shell.#last(command), own, newGroup && index === 0)
+      const child = this.fork((shell) => shell.#last(command), own, newGroup)
       if (newGroup) {
         if (index === 0) group = child.pid
         else (child as { group: number }).group = group
@@ -277,14 +288,19 @@ export class Interpreter {
     this.context.charge(0, copiedBytes / 200_000)
     const guarded = this.#guarded
     const loops = this.#loops
+    const at = this.position.save()
+    // Ctrl-Z must not stop a command substitution, which is no job.
+    if (this.state.interactive && !newGroup) state.ignored.add('TSTP')
+    if (this.#startsAsynchronously) state.ignored.add('INT').add('QUIT')
     const run = async (context: ProcessContext): Promise<number> => {
-      const shell = new Interpreter(context, state)
+      const shell = new Interpreter(context, state, this.jobs)
+      shell.position.moveTo(at)
       context.growHeap(copiedBytes)
       shell.#guarded = guarded
       shell.#loops = loops
       try {
         await body(shell)
-        if (shell.#pendingTraps.length > 0) await shell.runPendingTraps()
+        await shell.traps.runPending()
       } catch (error) {
         if (error instanceof ShellError) await shell.failed(error, true).catch((exit: unknown) => shell.#catch(exit))
         else shell.#catch(error)
@@ -292,91 +308,41 @@ export class Interpreter {
       return shell.finish()
     }
     try {
-      return this.context.fork(run, { files, newGroup, env: this.context.env })
+      const child = this.context.fork(run, { files, newGroup, env: this.context.env })
+      for (const signal of state.ignored) child.onSignal(signal, 'ignore')
+      return child
     } catch (error) {
       throw error instanceof ExecError ? new ForkError(this.state.flavour) : error
     }
   }
 
-  async waitForeground(children: readonly ProcessContext[]): Promise<number[]> {
-    const terminal = this.state.interactive ? this.context.terminal : undefined
-    if (terminal) terminal.foreground = children[0]!.group
-    const statuses: number[] = []
-    for (const child of children) statuses.push(await child.wait())
-    await tellSignal(this, children.at(-1)!)
-    if (terminal) {
-      terminal.foreground = this.context.group
-      if (children.some((child) => child.endSignal === signalNumbers.INT)) this.interrupted = true
-      if (statuses.at(-1) === 130) await this.context.stderr.write('\n')
-    }
-    return statuses
-  }
-
   #startBackground(statement: Statement): void {
+    const { interactive, flavour } = this.state
     const files = [...this.context.descriptors]
-    if (!this.state.interactive) files[0] = undefined
+    if (!interactive) files[0] = undefined
     const { command } = statement
-    const child = this.fork(
-      (shell) =>
-        command.type === 'Command' ? shell.#last(command) : shell.#statement({ ...statement, background: undefined }),
-      files,
-      this.state.interactive,
-    )
-    this.addJob([child], statementText(statement))
-    this.state.backgroundPid = child.pid
-    this.state.status = 0
-    if (this.state.interactive && this.state.flavour === 'bash')
-      void this.context.stderr.write(`[${this.jobs.at(-1)!.number}] ${child.pid}\n`)
-  }
-
-  addJob(processes: readonly ProcessContext[], text: string): Job {
-    const last = processes.at(-1)!
-    const job: Job = {
-      number: this.jobs.length === 0 ? (this.#nextJob = 1) : ++this.#nextJob,
-      pid: last.pid,
-      text,
-      processes,
-      done: last.wait(),
-      status: undefined,
-      notified: false,
+    this.position.offset = command.pos
+    const pipeline = command.type === 'Pipeline' && command.prefixes.length === 0 ? command : undefined
+    const run = (shell: Interpreter): Promise<void> =>
+      command.type === 'AndOr' || command.type === 'Pipeline' ? shell.#statement(statement) : shell.#last(command)
+    this.#startsAsynchronously = !interactive
+    try {
+      const children = pipeline
+        ? this.#startPipeline(pipeline, files, interactive)
+        : [this.fork(run, files, interactive)]
+      const texts = (pipeline?.commands ?? [command]).map((each) => this.#textOf(each))
+      const job = this.jobs.add(children, texts)
+      this.state.backgroundPid = job.last.pid
+      this.state.status = 0
+      if (interactive && flavour === 'bash') void this.context.stderr.write(`[${job.number}] ${job.last.pid}\n`)
+    } finally {
+      this.#startsAsynchronously = false
     }
-    void job.done.then((status) => {
-      job.status = status
-    })
-    this.jobs.push(job)
-    // Scripts may start jobs without end and never ask for them.
-    if (this.jobs.length > 200) this.jobs.splice(0, this.jobs.length - 200)
-    return job
   }
 
-  /** Waits for a promise, or until a trapped signal comes (then undefined). */
-  async interruptible<T>(promise: Promise<T>): Promise<T | undefined> {
-    if (this.#pendingTraps.length > 0) return undefined
-    let wake!: () => void
-    const trapped = new Promise<undefined>((resolve) => {
-      wake = () => resolve(undefined)
-      this.#wakeOnTrap.push(wake)
-    })
-    const result = await Promise.race([promise, trapped])
-    this.#wakeOnTrap = this.#wakeOnTrap.filter((each) => each !== wake)
-    return result
-  }
-
-  /** A trapped signal came: its command runs between two others. */
-  trapped(signal: Signal): void {
-    this.#pendingTraps.push(signal)
-    for (const wake of this.#wakeOnTrap.splice(0)) wake()
-  }
-
-  async runPendingTraps(): Promise<void> {
-    while (this.#pendingTraps.length > 0) {
-      const signal = this.#pendingTraps.shift()!
-      const action = this.state.traps.get(signal)
-      if (action === undefined || action === '') continue
-      const status = this.state.status
-      await this.runScript(parseScript(action))
-      this.state.status = status
-    }
+  /** Ends the loops that are running, after the current command. */
+  leaveLoops(): void {
+    this.#leavingLoops = this.#loops > 0
   }
 
   async #substitute(script: ParsedScript | undefined): Promise<string> {
@@ -397,7 +363,7 @@ export class Interpreter {
     const files = [...this.context.descriptors]
     files[1] = pipe.writer
     pipe.reader.retain()
-    const child = this.fork((shell) => shell.runScript(script), files)
+    const child = this.fork((shell) => shell.#runNested(script), files)
     try {
       const output = await readAll({ read: async (limit) => pipe.reader.read(limit), owner: this.context }, 'text')
       this.#lastSubstitution = this.state.status = await child.wait()
@@ -413,7 +379,7 @@ export class Interpreter {
     const mine = operator === '<' ? pipe.reader : pipe.writer
     files[operator === '<' ? 1 : 0] = operator === '<' ? pipe.writer : pipe.reader
     mine.retain()
-    if (script) this.fork((shell) => shell.runScript(script), files)
+    if (script) this.fork((shell) => shell.#runNested(script), files)
     let descriptor = 63
     while (this.context.descriptors[descriptor]) descriptor--
     this.context.descriptors[descriptor] = mine
@@ -433,8 +399,11 @@ export class Interpreter {
 
   /** Runs the only command of this process. */
   #last(node: CommandNode): Promise<void> {
-    this.#final = node.type === 'Command'
-    return this.#command(node)
+    if (node.type === 'Redirected' && node.command.type === 'Subshell')
+      return this.#withRedirections(node.redirects, () => this.#last(node.command))
+    this.#final = finalCommand(node)
+    // This process is a subshell already.
+    return node.type === 'Subshell' ? this.list(node.body) : this.#command(node)
   }
 
   async #command(node: CommandNode): Promise<void> {
@@ -442,6 +411,7 @@ export class Interpreter {
     if (pause) await pause
     if (this.interrupted) throw new Interrupted()
     this.heap.allocate(commandBytes)
+    this.position.offset = node.pos
     switch (node.type) {
       case 'Command':
         await this.#simple(node)
@@ -465,11 +435,12 @@ export class Interpreter {
         return this.list(node.body)
       case 'Subshell':
         return this.#guard(async () => {
-          const child = this.fork((shell) => shell.list(node.body))
-          this.state.status = (await this.waitForeground([child]))[0]!
+          const child = this.fork((shell) => shell.#last(node), undefined, this.state.interactive)
+          this.state.status = (await waitForeground(this, [child], [this.#textOf(node)]))[0]!
+          this.position.offset = node.end
         })
       case 'Function':
-        this.state.functions.set(node.name.value, node.body)
+        this.state.functions.set(node.name.value, { body: node.body, source: this.#functionSource() })
         this.state.status = 0
         return
       case 'TestCommand':
@@ -486,6 +457,13 @@ export class Interpreter {
     }
   }
 
+  /** bash has names of its own for where a function came from, if that was no file. */
+  #functionSource(): Source {
+    const { source } = this.position
+    if (source.file !== undefined || this.state.runsFile) return source
+    return { ...source, file: source.kind === 'input' ? 'main' : 'environment' }
+  }
+
   /** Whether a list succeeds; its failure is no error. */
   async condition(list: CompoundList): Promise<boolean> {
     this.#guarded++
@@ -499,8 +477,9 @@ export class Interpreter {
 
   async #simple(node: Command): Promise<void> {
     this.#lastSubstitution = undefined
-    const final = this.#final
-    this.#final = false
+    this.command = this.#textOf(node)
+    // bash notes the line after it has read one word ahead.
+    if (this.state.flavour === 'bash') this.position.offset = (node.prefix[0] ?? node.args[0] ?? node.name ?? node).end
     let words: string[]
     try {
       words = await this.#words(node)
@@ -511,7 +490,7 @@ export class Interpreter {
     const name = words[0]
     if (name === undefined) {
       await this.#guard(async () => {
-        for (const assignment of assignments) await this.assign(assignment)
+        for (const assignment of assignments) await assign(this, assignment)
         if (this.state.options.xtrace)
           for (const assignment of assignments)
             await this.#trace([`${assignment.name}=${this.state.get(assignment.name) ?? ''}`])
@@ -521,29 +500,34 @@ export class Interpreter {
       return
     }
     if (this.state.options.xtrace) await this.#trace(words, assignments)
-    const body = this.state.functions.get(name)
-    if (body && !specialBuiltins.has(name)) {
+    const defined = this.state.functions.get(name)
+    if (defined && !specialBuiltins.has(name)) {
       return this.#withRedirections(node.redirects, () =>
-        this.#withAssignments(assignments, false, () => this.call(body, words)),
+        this.#guard(() => withAssignments(this, assignments, false, () => this.call(defined, words))),
       )
     }
-    const builtin = builtins.get(name)
-    if (builtin) {
-      if (name === 'exec') return this.#exec(node, words, assignments)
-      return this.#withRedirections(node.redirects, () =>
-        this.#withAssignments(assignments, this.state.flavour !== 'bash' && specialBuiltins.has(name), async () => {
-          try {
-            this.state.status = await builtin(this, words, node)
-          } catch (error) {
-            // Only writing fails so: whatever is opened has its own words.
-            if (!(error instanceof FileError)) throw error
-            await this.complain(`${this.state.flavour === 'bash' ? `${name}: ` : ''}write error: ${error.message}`)
-            this.state.status = 1
-          }
-        }),
-      )
+    // `%1` alone resumes a job.
+    if (name.startsWith('%') && this.state.interactive) words.unshift('fg')
+    const builtin = builtins.get(words[0]!)
+    if (!builtin) {
+      const final = node === this.#final && !this.traps.hasActions && this.#substituted.length === 0
+      return this.#guard(() => runExternal(this, node, words, assignments, final))
     }
-    await this.#external(node, words, assignments, final)
+    if (name === 'exec') return runExec(this, node, words, assignments)
+    const run = async (): Promise<void> => {
+      try {
+        this.state.status = await builtin(this, words, node)
+      } catch (error) {
+        // Only writing fails so: whatever is opened has its own words.
+        if (!(error instanceof FileError || error instanceof BrokenPipe)) throw error
+        await this.complain(`write error: ${error.message}`, this.state.flavour === 'bash' ? name : undefined)
+        this.state.status = 1
+      }
+    }
+    const lasting = this.state.flavour !== 'bash' && specialBuiltins.has(name)
+    await this.#withRedirections(node.redirects, () =>
+      this.#guard(() => withAssignments(this, assignments, lasting, run)),
+    )
   }
 
   async #words(node: Command): Promise<string[]> {
@@ -557,76 +541,8 @@ export class Interpreter {
       else words.push(`${argument.name}${argument.append ? '+=' : '='}${await this.expansion.text(argument.value)}`)
     }
     const alias = this.state.aliases.get(words[0] ?? '')
-    if (alias !== undefined && this.state.interactive) words.splice(0, 1, ...alias.split(/\s+/))
+    if (alias !== undefined && this.state.interactive) words.splice(0, 1, ...alias.trim().split(/\s+/))
     return words
-  }
-
-  /** Performs one assignment. Throws ShellError. */
-  async assign(assignment: Assignment): Promise<void> {
-    const { state } = this
-    const { value, name } = assignment
-    if (value.type === 'ArrayValue') {
-      const previous = state.variables.get(name)?.value
-      if (previous instanceof Map) {
-        const map = assignment.append ? previous : new Map<string, string>()
-        for (const element of value.elements) {
-          const match = /^\[(.+?)\]=([\s\S]*)$/.exec(await this.expansion.text(element))
-          if (match) map.set(match[1]!.replace(/^["']|["']$/g, ''), match[2]!)
-        }
-        state.setArray(name, map)
-        return
-      }
-      const values: string[] = assignment.append ? [...state.elements(name)] : []
-      for (const element of value.elements) {
-        const indexed = /^\[(\d+)\]=/.exec(element.text)
-        if (indexed) values[Number(indexed[1])] = (await this.expansion.text(element)).slice(indexed[0].length)
-        else for (const field of await this.expansion.fields(element)) values.push(field)
-      }
-      state.setArray(name, values)
-      return
-    }
-    let text = await this.expansion.text(value)
-    if (assignment.index) {
-      const isMap = state.variables.get(name)?.value instanceof Map
-      const index = isMap
-        ? await this.expansion.text(assignment.index)
-        : await evaluateText(this.expansion, await this.expansion.text(assignment.index))
-      state.setElement(name, index, text)
-      return
-    }
-    if (state.variables.get(name)?.integer)
-      text = String(await evaluateText(this.expansion, assignment.append ? `${state.get(name) ?? 0}+(${text})` : text))
-    else if (assignment.append) text = concatenate(state.get(name) ?? '', text)
-    checkTextLength(text.length)
-    state.set(name, text)
-  }
-
-  /** Assignments before a command hold only for it, except before special builtins. */
-  async #withAssignments(
-    assignments: readonly Assignment[],
-    lasting: boolean,
-    run: () => Promise<void>,
-  ): Promise<void> {
-    if (assignments.length === 0) return this.#guard(run)
-    const before = assignments.map(({ name }) => [name, this.state.variables.get(name)] as const)
-    await this.#guard(async () => {
-      for (const assignment of assignments) {
-        const known = this.state.variables.get(assignment.name)
-        if (!lasting && known) this.state.variables.set(assignment.name, { ...known, readOnly: false })
-        await this.assign(assignment)
-        if (!lasting) this.state.export(assignment.name)
-      }
-      try {
-        await run()
-      } finally {
-        if (!lasting) {
-          for (const [name, variable] of before) {
-            if (variable) this.state.variables.set(name, variable)
-            else this.state.variables.delete(name)
-          }
-        }
-      }
-    })
   }
 
   get inLoop(): boolean {
@@ -642,12 +558,12 @@ export class Interpreter {
     } catch (error) {
       return loopGoesOn(error)
     } finally {
-      this.#loops--
+      if (--this.#loops === 0) this.#leavingLoops = false
     }
   }
 
   /** Runs a function. */
-  async call(body: FunctionBody, words: readonly string[]): Promise<void> {
+  async call({ body, source }: ShellFunction, words: readonly string[]): Promise<void> {
     if (this.#depth >= callDepthMax)
       throw new ShellError(`${words[0]}: maximum function nesting level exceeded (${callDepthMax})`)
     const { positional } = this.state
@@ -655,6 +571,8 @@ export class Interpreter {
     this.state.locals.push(new Map())
     this.#depth++
     this.#callers.push(positional)
+    const caller = this.position.save()
+    this.position.source = source
     try {
       if (body.type === 'CompoundList') await this.list(body)
       else await this.#command(body)
@@ -664,101 +582,9 @@ export class Interpreter {
     } finally {
       this.#depth--
       this.#callers.pop()
+      this.position.moveTo(caller)
       this.state.leaveFunction()
       this.state.positional = positional
-    }
-  }
-
-  async #external(
-    node: Command,
-    words: readonly string[],
-    assignments: readonly Assignment[],
-    final: boolean,
-  ): Promise<void> {
-    const env = this.state.environment()
-    await this.#guard(async () => {
-      for (const assignment of assignments) {
-        if (assignment.value.type === 'Word')
-          env.set(
-            assignment.name,
-            (assignment.append ? (this.state.get(assignment.name) ?? '') : '') +
-              (await this.expansion.text(assignment.value)),
-          )
-      }
-      const files = [...this.context.descriptors]
-      if (!(await redirect(this, node.redirects, files))) return
-      if (
-        final &&
-        this.state.traps.size === 0 &&
-        this.#substituted.length === 0 &&
-        (await this.#become(words, env, files))
-      )
-        return
-      const child = await spawnCommand(this, words, env, files)
-      if (child) this.state.status = (await this.waitForeground([child]))[0]!
-    })
-  }
-
-  /** Replaces this process by its last command; false when that cannot be, for the usual complaint. */
-  async #become(
-    words: readonly string[],
-    env: Map<string, string>,
-    files: readonly (OpenFile | undefined)[],
-  ): Promise<boolean> {
-    const path = this.state.get('PATH')
-    if (path !== undefined && !env.has('PATH')) env.set('PATH', path)
-    this.#setDescriptors(files)
-    try {
-      return await this.context.replace(words, env)
-    } catch (error) {
-      if (error instanceof ExecError) return false
-      throw error
-    }
-  }
-
-  #setDescriptors(files: readonly (OpenFile | undefined)[]): void {
-    const { descriptors } = this.context
-    for (let index = 0; index < Math.max(files.length, descriptors.length); index++) {
-      const [before, after] = [descriptors[index], files[index]]
-      if (before === after) continue
-      after?.retain()
-      before?.release()
-      descriptors[index] = after
-    }
-  }
-
-  async #exec(node: Command, words: readonly string[], assignments: readonly Assignment[]): Promise<void> {
-    const files = [...this.context.descriptors]
-    if (!(await redirect(this, node.redirects, files))) {
-      if (!this.state.interactive) throw new ShellExit(1)
-      return
-    }
-    // The redirections of exec stay.
-    this.#setDescriptors(files)
-    let command = words.slice(1)
-    if (command[0] === '--') command = command.slice(1)
-    if (command[0] === '-a') command = command.slice(2)
-    if (command[0] === '-c' || command[0] === '-l') command = command.slice(1)
-    if (command.length === 0) {
-      for (const assignment of assignments) await this.assign(assignment)
-      this.state.status = 0
-      return
-    }
-    const env = this.state.environment()
-    for (const assignment of assignments)
-      if (assignment.value.type === 'Word') env.set(assignment.name, await this.expansion.text(assignment.value))
-    try {
-      this.context.cwd = this.state.get('PWD') ?? this.context.cwd
-      await this.context.replace(command, env)
-    } catch (error) {
-      if (!(error instanceof ExecError)) throw error
-      await this.complain(
-        this.state.flavour === 'bash' && error.reason === 'not-found' && !command[0]!.includes('/')
-          ? `exec: ${command[0]}: not found`
-          : `exec: ${execMessage(this.state.flavour, error, command[0]!)}`,
-      )
-      this.state.status = error.reason === 'not-found' ? 127 : 126
-      if (!this.state.interactive) throw new ShellExit(this.state.status)
     }
   }
 
@@ -805,21 +631,11 @@ export class Interpreter {
     const before = assignments.map((each) => `${each.text} `).join('')
     const plain = this.state.flavour === 'dash'
     const shown = words.map((word) => (plain || /^[\w@%+=:,./-]+$/.test(word) ? word : quoteWord(word))).join(' ')
-    await this.context.stderr.write(`${this.state.get('PS4') ?? '+ '}${before}${shown}\n`)
-  }
-
-  /** One line of standard input, without its end; undefined at the end. Reads no further than the line. */
-  async readLine(delimiter = '\n', descriptor = 0): Promise<string | undefined> {
-    const bytes: number[] = []
-    const end = delimiter.charCodeAt(0)
-    const file = this.context.descriptors[descriptor]
-    if (!file) return undefined
-    for (;;) {
-      const chunk = await this.context.read(descriptor, 1)
-      if (!chunk) return bytes.length > 0 ? new TextDecoder().decode(Uint8Array.from(bytes)) : undefined
-      if (chunk[0] === end) return new TextDecoder().decode(Uint8Array.from(bytes))
-      checkItemCount(bytes.push(chunk[0]!))
-    }
+    const prompt = (this.state.get('PS4') ?? '+ ').replace(
+      /\$(?:\{(\w+)\}|(\d|[A-Za-z_]\w*))/g,
+      (_, braced: string | undefined, name: string) => this.expansion.lookUp(braced ?? name) ?? '',
+    )
+    await this.context.stderr.write(`${prompt}${before}${shown}\n`)
   }
 }
 
@@ -836,12 +652,5 @@ function loopGoesOn(error: unknown): boolean {
 
 function trimmed(bytes: Uint8Array): string {
   const end = bytes.findLastIndex((byte) => byte !== 10) + 1
-  return new TextDecoder().decode(bytes.subarray(0, end)).replace(/\0+/g, '')
-}
-
-function statementText(statement: Statement): string {
-  const { command } = statement
-  if (command.type === 'Command')
-    return [command.name?.text ?? '', ...command.args.map((argument: Word | Assignment) => argument.text)].join(' ')
-  return command.type.toLowerCase()
+  return decodeBytes(bytes.subarray(0, end)).replace(/\0+/g, '')
 }

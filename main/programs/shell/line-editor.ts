@@ -1,12 +1,17 @@
-import type { Terminal } from '../../node/runtime/processes/terminal.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { historyLimit } from './history-file.ts'
+import type { Terminal } from '../../node/runtime/processes/terminal.ts'
+import { historyLimit, historyWords } from './history-file.ts'
+import { KeyReader } from './key-reader.ts'
+import { LineBuffer } from './line-buffer.ts'
 import { LineDisplay } from './line-display.ts'
+import { commandOf, prefixKey, type LineCommand } from './line-keys.ts'
 
 /** Ctrl-C. */
 export const lineCancelled = Symbol('cancelled')
 /** Ctrl-D on an empty line, or a hang-up. */
 export const endOfInput = Symbol('end of input')
+
+type Outcome = string | typeof lineCancelled | typeof endOfInput
 
 /** What Tab inserts at the cursor, and what it lists when there is nothing to insert. */
 export interface Completion {
@@ -14,20 +19,50 @@ export interface Completion {
   readonly choices: readonly string[]
 }
 
-/** Reads a line from a terminal in raw mode, with the usual keys: arrows, Home, End, Ctrl-A/E/K/U/W/Y/L, Alt-B/F/D, history, Ctrl-R, Tab. */
+export interface LineHooks {
+  complete?(beforeCursor: string): Promise<Completion>
+  /** Ctrl-X Ctrl-E: the text after the user has changed it in an editor. */
+  edit?(line: string): Promise<string>
+}
+
+const killRingMax = 10
+const countMax = 1_000
+const kills: readonly (LineCommand | undefined)[] = [
+  'kill-line',
+  'unix-line-discard',
+  'unix-word-rubout',
+  'kill-word',
+  'backward-kill-word',
+]
+
+/** Reads lines from a terminal as readline does. The keys are in `line-keys.ts`. */
 export class LineEditor {
   readonly #context: ProcessContext
   readonly #terminal: Terminal
   readonly #history: string[]
-  /** What was cut last, for Ctrl-Y. */
-  #cut: string[] = []
-  #pending: string[] = []
-  readonly #decoder = new TextDecoder()
+  readonly #keys: KeyReader
+  readonly #display: LineDisplay
+  /** The latest first. */
+  readonly #killRing: string[] = []
+  /** Lines by their place in the history, as edited so far. The new line comes after the last. */
+  readonly #lines = new Map<number, LineBuffer>()
+  #place = 0
+  #prompt = ''
+  #previous: LineCommand | undefined
+  #mark = 0
+  /** The last kill command cut something. */
+  #killed = false
+  /** The length of the last yank. */
+  #yanked = 0
+  #lastArgument = { back: 0, word: -1, inserted: false }
+  #lastSearch = ''
 
   constructor(context: ProcessContext, terminal: Terminal, history: string[] = []) {
     this.#history = history
     this.#context = context
     this.#terminal = terminal
+    this.#keys = new KeyReader(context)
+    this.#display = new LineDisplay(terminal)
   }
 
   remember(line: string): void {
@@ -36,236 +71,295 @@ export class LineEditor {
     if (this.#history.length > historyLimit) this.#history.shift()
   }
 
-  async readLine(
-    prompt: string,
-    complete?: (beforeCursor: string) => Promise<Completion>,
-  ): Promise<string | typeof lineCancelled | typeof endOfInput> {
-    const terminal = this.#terminal
-    const write = (text: string): Promise<void> => this.#context.write(2, text)
-    terminal.raw = true
-    let line: string[] = []
-    let cursor = 0
-    let at = this.#history.length
-    let draft: string[] = []
-    const visible = prompt.slice(prompt.lastIndexOf('\n') + 1)
-    const display = new LineDisplay(terminal)
-    const redraw = (): Promise<void> =>
-      write(display.redraw(visible + line.slice(0, cursor).join(''), line.slice(cursor).join('')))
-    const writeAfterLine = (text: string): Promise<void> =>
-      write((cursor < line.length ? display.redraw(visible + line.join(''), '') : '') + text)
-    const recall = (step: number): Promise<void> | undefined => {
-      if (at + step < 0 || at + step > this.#history.length) return undefined
-      if (at === this.#history.length) draft = line
-      at += step
-      line = at === this.#history.length ? draft : [...this.#history[at]!]
-      cursor = line.length
-      return redraw()
-    }
-    const wordStart = (): number => {
-      let start = cursor
-      while (start > 0 && !/\w/.test(line[start - 1]!)) start--
-      while (start > 0 && /\w/.test(line[start - 1]!)) start--
-      return start
-    }
-    const wordEnd = (): number => {
-      let end = cursor
-      while (end < line.length && !/\w/.test(line[end]!)) end++
-      while (end < line.length && /\w/.test(line[end]!)) end++
-      return end
-    }
-    const cut = (from: number, to: number): Promise<void> => {
-      this.#cut = line.splice(from, to - from)
-      cursor = from
-      return redraw()
-    }
-    /** Looks for a line typed before as its letters come; answers the key that ended that. */
-    const search = async (): Promise<string | undefined> => {
-      let wanted = ''
-      let place = this.#history.length
-      const before = line
-      const find = (from: number): void => {
-        for (let index = Math.min(from, this.#history.length - 1); index >= 0; index--) {
-          if (!this.#history[index]!.includes(wanted)) continue
-          place = index
-          line = [...this.#history[index]!]
-          cursor = this.#history[index]!.indexOf(wanted)
-          return
-        }
-      }
-      for (;;) {
-        await write(display.redraw(`(reverse-i-search)\`${wanted}': ${line.join('')}`, ''))
-        const key = await this.#key()
-        if (key === '\x12') find(place - 1)
-        else if (key === '\x7f' || key === '\b') {
-          wanted = wanted.slice(0, -1)
-          find(this.#history.length - 1)
-        } else if (key !== undefined && key >= ' ' && !key.startsWith('\x1b')) {
-          wanted += key
-          find(place)
-        } else {
-          if (key === '\x07') {
-            line = before
-            cursor = line.length
-          }
-          await redraw()
-          return key === '\x07' ? '' : key
-        }
-      }
-    }
+  async readLine(prompt: string, hooks: LineHooks = {}): Promise<Outcome> {
+    this.#terminal.raw = true
+    this.#lines.clear()
+    this.#place = this.#history.length
+    this.#previous = undefined
+    this.#mark = 0
+    this.#prompt = prompt.slice(prompt.lastIndexOf('\n') + 1)
     try {
-      display.append(visible)
-      await write(prompt)
+      this.#display.reset()
+      this.#display.append(this.#prompt)
+      await this.#write(prompt)
       for (;;) {
-        let key = await this.#key()
-        if (key === '\x12') key = await search()
-        if (key === undefined) return endOfInput
-        switch (key) {
-          case '\r':
-          case '\n':
-            await writeAfterLine('\n')
-            return line.join('')
-          case '\x03':
-            await writeAfterLine('^C\n')
-            return lineCancelled
-          case '\x04':
-            if (line.length === 0) {
-              await write('\n')
-              return endOfInput
-            }
-            if (cursor < line.length) {
-              line.splice(cursor, 1)
-              await redraw()
-            }
-            break
-          case '\x7f':
-          case '\b':
-            if (cursor > 0) {
-              const [erased] = line.splice(--cursor, 1)
-              if (cursor === line.length && display.canBackspace && /[ -~]/.test(erased!))
-                await write(display.backspace())
-              else await redraw()
-            }
-            break
-          case '\x15':
-            await cut(0, cursor)
-            break
-          case '\x0b':
-            await cut(cursor, line.length)
-            break
-          case '\x19':
-            line.splice(cursor, 0, ...this.#cut)
-            cursor += this.#cut.length
-            await redraw()
-            break
-          case '\x1bb':
-          case '\x1b[1;5D':
-            cursor = wordStart()
-            await redraw()
-            break
-          case '\x1bf':
-          case '\x1b[1;5C':
-            cursor = wordEnd()
-            await redraw()
-            break
-          case '\x1bd':
-            await cut(cursor, wordEnd())
-            break
-          case '\x1b\x7f':
-            await cut(wordStart(), cursor)
-            break
-          case '\x17': {
-            let start = cursor
-            while (start > 0 && line[start - 1] === ' ') start--
-            while (start > 0 && line[start - 1] !== ' ') start--
-            await cut(start, cursor)
-            break
-          }
-          case '\x01':
-          case '\x1b[H':
-          case '\x1b[1~':
-          case '\x1bOH':
-            cursor = 0
-            await redraw()
-            break
-          case '\x05':
-          case '\x1b[F':
-          case '\x1b[4~':
-          case '\x1bOF':
-            cursor = line.length
-            await redraw()
-            break
-          case '\x02':
-          case '\x1b[D':
-          case '\x1bOD':
-            if (cursor > 0) {
-              cursor--
-              await redraw()
-            }
-            break
-          case '\x06':
-          case '\x1b[C':
-          case '\x1bOC':
-            if (cursor < line.length) {
-              cursor++
-              await redraw()
-            }
-            break
-          case '\x10':
-          case '\x1b[A':
-          case '\x1bOA':
-            await recall(-1)
-            break
-          case '\x0e':
-          case '\x1b[B':
-          case '\x1bOB':
-            await recall(1)
-            break
-          case '\x1b[3~':
-            if (cursor < line.length) {
-              line.splice(cursor, 1)
-              await redraw()
-            }
-            break
-          case '\x0c':
-            await write('\x1b[H\x1b[2J')
-            display.reset()
-            await redraw()
-            break
-          case '\t': {
-            if (!complete) break
-            const { insert, choices } = await complete(line.slice(0, cursor).join(''))
-            if (insert !== '') {
-              line.splice(cursor, 0, ...insert)
-              cursor += [...insert].length
-              await redraw()
-            } else if (choices.length > 1) {
-              await writeAfterLine(`\n${display.list(choices)}`)
-              display.reset()
-              await redraw()
-            }
-            break
-          }
-          default:
-            if (key.startsWith('\x1b') || key < ' ') break
-            line.splice(cursor, 0, key)
-            cursor++
-            if (cursor === line.length) await write(display.append(key))
-            else await redraw()
-        }
+        const outcome = await this.#handle(await this.#keys.key(), hooks)
+        if (outcome !== undefined) return outcome
       }
     } finally {
-      terminal.raw = false
+      this.#terminal.raw = false
     }
   }
 
-  /** The next key: one character, or a whole escape sequence. */
-  async #key(): Promise<string | undefined> {
-    while (this.#pending.length === 0) {
-      const bytes = await this.#context.read(0)
-      if (!bytes) return undefined
-      const text = this.#decoder.decode(bytes, { stream: true })
-      this.#pending = text.match(/\x1b\[[0-9;]*[A-Za-z~]|\x1bO[A-Z]|\x1b.|[\s\S]/gu) ?? []
-    }
-    return this.#pending.shift()
+  get #line(): LineBuffer {
+    let line = this.#lines.get(this.#place)
+    if (!line) this.#lines.set(this.#place, (line = new LineBuffer(this.#history[this.#place])))
+    return line
   }
+
+  /** Reads the rest of a command that starts with this key, and runs it. Returns an outcome if it ends the line. */
+  async #handle(first: string | undefined, hooks: LineHooks): Promise<Outcome | undefined> {
+    let key = first
+    let digits = ''
+    // Alt and a digit start a count.
+    while (key !== undefined && /^\p{Cc}?\d$/u.test(key) && (digits !== '' || key.length === 2)) {
+      digits += key.at(-1)
+      key = await this.#keys.key()
+    }
+    if (key === prefixKey) {
+      const second = await this.#keys.key()
+      key = second === '\x03' ? second : second && key + second
+    }
+    if (key === undefined) return endOfInput
+    const command = commandOf(key)
+    const count = digits === '' ? undefined : Math.min(countMax, Number(digits))
+    const line = this.#line
+    switch (command) {
+      case 'insert-comment':
+        line.replace(0, 0, '#')
+        await this.#redraw()
+        return this.#leave('\n', line.text())
+      case 'accept-line':
+        return this.#leave('\n', line.text())
+      case 'interrupt':
+        return this.#leave('^C\n', lineCancelled)
+      case 'edit-and-execute-command':
+        if (!hooks.edit) return undefined
+        await this.#leave('\n', '')
+        this.#terminal.raw = false
+        return hooks.edit(line.text())
+      case 'reverse-search-history':
+      case 'forward-search-history': {
+        const ending = await this.#search(command === 'reverse-search-history' ? -1 : 1)
+        this.#previous = command
+        return ending === '' ? undefined : this.#handle(ending, hooks)
+      }
+      case 'complete':
+        await this.#complete(hooks)
+        break
+      case 'clear-screen':
+        this.#display.reset()
+        await this.#write('\x1b[H\x1b[2J')
+        await this.#redraw()
+        break
+      case 'quoted-insert':
+        line.insert((await this.#keys.character()) ?? '')
+        await this.#redraw()
+        break
+      case undefined:
+        break
+      default:
+        if (command === 'end-of-file' && line.length === 0) return this.#leave('\n', endOfInput)
+        await this.#editAndShow(command, key, count)
+    }
+    this.#previous = command
+    return undefined
+  }
+
+  async #editAndShow(command: LineCommand, key: string, count: number | undefined): Promise<void> {
+    const line = this.#line
+    const atEnd = line.cursor === line.length && count === undefined
+    const erasesAscii = command === 'backward-delete-char' && /^[ -~]$/.test(line.characters.at(-1) ?? '')
+    if (command === 'yank-last-arg') this.#yankLastArgument(count)
+    else
+      for (let round = 0; round < (count ?? 1); round++) {
+        this.#edit(command, key)
+        this.#previous = command
+      }
+    if (atEnd && command === 'self-insert') return this.#write(this.#display.append(visible(key)))
+    if (atEnd && erasesAscii && this.#display.canBackspace) return this.#write(this.#display.backspace())
+    return this.#redraw()
+  }
+
+  #edit(command: LineCommand, key: string): void {
+    const line = this.#line
+    const { cursor, length } = line
+    switch (command) {
+      case 'self-insert':
+        return line.insert(key)
+      case 'beginning-of-line':
+        return line.moveTo(0)
+      case 'end-of-line':
+        return line.moveTo(length)
+      case 'backward-char':
+        return line.moveTo(cursor - 1)
+      case 'forward-char':
+        return line.moveTo(cursor + 1)
+      case 'backward-word':
+        return line.moveTo(line.wordStart())
+      case 'forward-word':
+        return line.moveTo(line.wordEnd())
+      case 'exchange-point-and-mark':
+        line.moveTo(this.#mark)
+        return void (this.#mark = cursor)
+      case 'end-of-file':
+      case 'delete-char':
+        return void line.replace(cursor, Math.min(length, cursor + 1), '')
+      case 'backward-delete-char':
+        return void line.replace(Math.max(0, cursor - 1), cursor, '')
+      case 'delete-horizontal-space':
+        return line.deleteBlanksAround()
+      case 'kill-line':
+        return this.#kill(length)
+      case 'unix-line-discard':
+        return this.#kill(0)
+      case 'unix-word-rubout':
+        return this.#kill(line.blankWordStart())
+      case 'kill-word':
+        return this.#kill(line.wordEnd())
+      case 'backward-kill-word':
+        return this.#kill(line.wordStart())
+      case 'yank':
+        return this.#yank(cursor)
+      case 'yank-pop':
+        if (this.#previous !== 'yank' && this.#previous !== 'yank-pop') return void (this.#yanked = 0)
+        if (this.#yanked === 0) return
+        this.#killRing.push(this.#killRing.shift()!)
+        return this.#yank(cursor - this.#yanked)
+      case 'transpose-chars':
+        return line.transposeCharacters()
+      case 'transpose-words':
+        return line.transposeWords()
+      case 'upcase-word':
+        return line.changeCase('upper')
+      case 'downcase-word':
+        return line.changeCase('lower')
+      case 'capitalize-word':
+        return line.changeCase('capital')
+      case 'undo':
+        return void line.undo()
+      case 'revert-line':
+        while (line.undo());
+        return
+      case 'previous-history':
+        return this.#recall(this.#place - 1)
+      case 'next-history':
+        return this.#recall(this.#place + 1)
+      case 'beginning-of-history':
+        return this.#recall(0)
+      case 'end-of-history':
+        return this.#recall(this.#history.length)
+      default:
+    }
+  }
+
+  #recall(place: number): void {
+    if (place < 0 || place > this.#history.length || place === this.#place) return
+    this.#place = place
+    this.#line.moveTo(Infinity)
+  }
+
+  /** Cuts from the cursor to a position. Successive kills are yanked as one. */
+  #kill(to: number): void {
+    const line = this.#line
+    const backward = to < line.cursor
+    const continues = kills.includes(this.#previous) && this.#killed
+    const text = line.replace(Math.min(to, line.cursor), Math.max(to, line.cursor), '')
+    this.#killed = text !== ''
+    if (text === '') return
+    const before = continues ? this.#killRing.shift()! : ''
+    this.#killRing.unshift(backward ? text + before : before + text)
+    this.#killRing.length = Math.min(this.#killRing.length, killRingMax)
+  }
+
+  #yank(from: number): void {
+    const text = this.#killRing[0] ?? ''
+    this.#line.replace(from, this.#line.cursor, text)
+    this.#yanked = [...text].length
+  }
+
+  /** Each repetition goes one command further back. A count selects that word instead of the last. */
+  #yankLastArgument(count: number | undefined): void {
+    const repeated = this.#previous === 'yank-last-arg'
+    if (repeated && this.#lastArgument.inserted) this.#line.undo()
+    const back = repeated ? this.#lastArgument.back + 1 : 1
+    const word = repeated ? this.#lastArgument.word : (count ?? -1)
+    const text = historyWords(this.#history[this.#place - back] ?? '').at(word) ?? ''
+    this.#line.insert(text, true)
+    this.#lastArgument = { back, word, inserted: text !== '' }
+  }
+
+  /** Incremental search. Returns the key that ended it, or '' if that has no further effect. */
+  async #search(firstStep: 1 | -1): Promise<string | undefined> {
+    const start = { place: this.#place, cursor: this.#line.cursor }
+    let step = firstStep
+    let wanted = ''
+    let failed = false
+    for (;;) {
+      const label = `(${failed ? 'failed ' : ''}${step < 0 ? 'reverse-' : ''}i-search)\`${wanted}': `
+      await this.#redraw(label)
+      const key = await this.#keys.key(true)
+      const command = key === undefined ? undefined : commandOf(key)
+      if (command === 'reverse-search-history' || command === 'forward-search-history') {
+        const next = command === 'reverse-search-history' ? -1 : 1
+        const skip = wanted !== '' && next === step
+        step = next
+        wanted ||= this.#lastSearch
+        failed = !this.#find(wanted, step, skip)
+      } else if (command === 'backward-delete-char' || command === 'self-insert') {
+        wanted = command === 'self-insert' ? wanted + key : [...wanted].slice(0, -1).join('')
+        failed = !this.#find(wanted, step, false)
+      } else {
+        if (command === 'abort') {
+          this.#place = start.place
+          this.#line.moveTo(start.cursor)
+        } else if (wanted !== '') this.#lastSearch = wanted
+        await this.#redraw()
+        return command === 'abort' || key === '\x1b' || key === '\n' ? '' : key
+      }
+    }
+  }
+
+  /** Moves to the nearest match. With `skip`, the one at the cursor does not count. */
+  #find(wanted: string, step: 1 | -1, skip: boolean): boolean {
+    if (wanted === '') return true
+    const current = this.#line.text()
+    const from = this.#line.text(0, this.#line.cursor).length + (skip ? step : 0)
+    for (let place = this.#place; place >= 0 && place <= this.#history.length; place += step) {
+      const text = this.#lines.get(place)?.text() ?? this.#history[place] ?? ''
+      const here = place === this.#place
+      if (here ? from < 0 : text === current) continue
+      const at = step < 0 ? text.lastIndexOf(wanted, here ? from : Infinity) : text.indexOf(wanted, here ? from : 0)
+      if (at < 0) continue
+      this.#place = place
+      this.#line.moveTo([...text.slice(0, at)].length)
+      return true
+    }
+    return false
+  }
+
+  async #complete(hooks: LineHooks): Promise<void> {
+    const line = this.#line
+    const { insert = '', choices = [] } = (await hooks.complete?.(line.text(0, line.cursor))) ?? {}
+    if (insert !== '') line.insert(insert)
+    else if (choices.length > 1) {
+      await this.#leave(`\n${this.#display.list(choices)}`, '')
+      this.#display.reset()
+    } else return
+    await this.#redraw()
+  }
+
+  /** Writes after the end of the line, wherever the cursor is. */
+  async #leave(text: string, outcome: Outcome): Promise<Outcome> {
+    const line = this.#line
+    const redrawn = line.cursor < line.length ? this.#display.redraw(this.#prompt + visible(line.text()), '') : ''
+    await this.#write(redrawn + text)
+    return outcome
+  }
+
+  #redraw(prompt = this.#prompt): Promise<void> {
+    const line = this.#line
+    return this.#write(
+      this.#display.redraw(prompt + visible(line.text(0, line.cursor)), visible(line.text(line.cursor))),
+    )
+  }
+
+  #write(text: string): Promise<void> {
+    return this.#context.write(2, text)
+  }
+}
+
+/** Control characters, which Ctrl-V inserts, show as `^X`. */
+function visible(text: string): string {
+  return text.replace(/[^\n -\uffff]/g, (control) => `^${String.fromCharCode(control.charCodeAt(0) + 64)}`)
 }

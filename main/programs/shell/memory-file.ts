@@ -1,8 +1,9 @@
+import { encodeBytes } from '../../kernel/byte-text.ts'
 import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
 
 /** A here-document, open for reading. */
 export function memoryFile(content: string | Uint8Array): OpenFile {
-  let bytes: Uint8Array | undefined = typeof content === 'string' ? new TextEncoder().encode(content) : content
+  let bytes: Uint8Array | undefined = typeof content === 'string' ? encodeBytes(content) : content
   return {
     read: (limit = Infinity) => {
       if (!bytes || bytes.length === 0) return undefined

@@ -1,5 +1,4 @@
-import { parse, type ParsedScript } from 'unbash'
-import type { ShellFlavour } from './state.ts'
+import { parse, type ParsedScript, type Statement } from 'unbash'
 
 const cacheMax = 200
 const longestCached = 4096
@@ -17,31 +16,19 @@ export function parseScript(text: string): ParsedScript {
   return script
 }
 
-/** A parse error in the words of each shell. */
-export function syntaxErrorText(error: { readonly message: string }, flavour: ShellFlavour): string {
-  const { message } = error
-  const token = /unexpected token '(.*)'/.exec(message)?.[1]
-  if (token !== undefined)
-    return {
-      bash: `syntax error near unexpected token \`${token}'`,
-      dash: `Syntax error: "${token}" unexpected`,
-      ash: `syntax error: unexpected "${token}"`,
-    }[flavour]
-  if (/unterminated (?:double|single) quote/.test(message)) {
-    const quote = message.includes('double') ? '"' : "'"
-    return {
-      bash: `unexpected EOF while looking for matching \`${quote}'`,
-      dash: 'Syntax error: Unterminated quoted string',
-      ash: 'syntax error: unterminated quoted string',
-    }[flavour]
+/** The statements on the lines before the command with a syntax error. A shell has run them when it meets the error. */
+export function statementsBefore(text: string, script: ParsedScript, errorAt: number): readonly Statement[] {
+  const starts = script.commands
+    .map(({ pos }) => pos)
+    .filter(
+      (pos, index) => index > 0 && pos <= errorAt && text.slice(script.commands[index - 1]!.end, pos).includes('\n'),
+    )
+  // Recovery from the error may have made several statements of one command.
+  for (const end of [text.lastIndexOf('\n', errorAt - 1) + 1, ...starts.slice(-16).reverse()]) {
+    const head = parse(text.slice(0, end))
+    if (!head.errors?.length) return head.commands
   }
-  const expected = /expected '([^']+)'/.exec(message)?.[1]
-  const tail = expected === undefined ? '' : ` (expecting "${expected}")`
-  return {
-    bash: 'syntax error: unexpected end of file',
-    dash: `Syntax error: end of file unexpected${tail}`,
-    ash: `syntax error: unexpected end of file${tail}`,
-  }[flavour]
+  return []
 }
 
 /** Whether what was typed so far goes on in the next line. */

@@ -1,3 +1,4 @@
+import { byteCharacter, fromByteString, normalizeBytes, toByteString } from '../../kernel/byte-text.ts'
 import { checkTextLength } from '../../node/runtime/processes/budget/limits.ts'
 
 /** Whose words and habits: a shell's builtin, or GNU's program. */
@@ -77,7 +78,7 @@ export function formatPrintf(
       const kind = spec[4]!
       checkTextLength(text.length + Math.abs(width) + (kind === 's' ? 0 : (precision ?? 0)))
       let piece: string
-      if (kind === 's') piece = (next() ?? '').slice(0, precision)
+      if (kind === 's') piece = firstBytes(next() ?? '', precision)
       else if (kind === 'b') {
         const escaped = unescapeAll(next() ?? '')
         if (escaped.stop) stopped = true
@@ -92,7 +93,7 @@ export function formatPrintf(
                 ? word
                 : `'${word.replaceAll("'", "'\\''")}'`
               : word.replace(/[^\w@%+=:,./-]/g, '\\$&')
-      } else if (kind === 'c') piece = (next() ?? '').slice(0, 1)
+      } else if (kind === 'c') piece = firstBytes(next() ?? '', 1)
       else if ('diouxX'.includes(kind)) {
         const value = Math.trunc(number(next()))
         const magnitude = Math.abs(value)
@@ -127,14 +128,19 @@ export function formatPrintf(
         piece =
           flags.includes('0') && !flags.includes('-') ? sign + digits.padStart(width - sign.length, '0') : sign + digits
       }
-      text += flags.includes('-') || width < 0 ? piece.padEnd(Math.abs(width)) : piece.padStart(width)
+      const padding = width === 0 ? '' : ' '.repeat(Math.max(0, Math.abs(width) - toByteString(piece).length))
+      text += flags.includes('-') || width < 0 ? piece + padding : padding + piece
     }
     return used
   }
   do {
     if (!once()) break
   } while (at < words.length && !stopped)
-  return { text, complaints }
+  return { text: normalizeBytes(text), complaints }
+}
+
+function firstBytes(text: string, count: number | undefined): string {
+  return count === undefined ? text : fromByteString(toByteString(text).slice(0, count))
 }
 
 function invalidFormat(format: string, index: number, whose: PrintfKind): string {
@@ -184,11 +190,14 @@ function unescape(
 ): { readonly text: string; readonly end: number; readonly stop: boolean } {
   const rest = text.slice(index + 1)
   const octal = /^(?:0[0-7]{1,3}|[1-7][0-7]{0,2}|0)/.exec(rest)
-  if (octal)
-    return { text: String.fromCharCode(parseInt(octal[0], 8) & 0xff), end: index + octal[0].length, stop: false }
+  if (octal) return { text: byteCharacter(parseInt(octal[0], 8) & 0xff), end: index + octal[0].length, stop: false }
   const hex =
     /^x([0-9a-fA-F]{1,2})/.exec(rest) ?? /^u([0-9a-fA-F]{1,4})/.exec(rest) ?? /^U([0-9a-fA-F]{1,8})/.exec(rest)
-  if (hex) return { text: String.fromCodePoint(parseInt(hex[1]!, 16)), end: index + hex[0].length, stop: false }
+  if (hex) {
+    const code = parseInt(hex[1]!, 16)
+    const character = hex[0].startsWith('x') ? byteCharacter(code) : code > 0x10ffff ? '' : String.fromCodePoint(code)
+    return { text: character, end: index + hex[0].length, stop: false }
+  }
   const char = rest[0]
   if (char === 'c') return { text: '', end: text.length, stop: true }
   if (char !== undefined && char in simple) return { text: simple[char]!, end: index + 1, stop: false }

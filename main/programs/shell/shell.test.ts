@@ -55,7 +55,7 @@ const transcripts: readonly Transcript[] = [
   ['readonly R=1; R=2; echo no', '', 2, 'sh: R: is read only\n'],
   ['test 1 -eq 1 && [ a != b ] && [ -z "" ] && [ ! -d /nope ] && echo ok', 'ok\n'],
   ['type cd; command -v ls', 'cd is a shell builtin\n/bin/ls\n'],
-  ['cd /nope', '', 2, "sh: cd: line 1: can't cd to /nope: No such file or directory\n"],
+  ['cd /nope', '', 2, "sh: cd: line 0: can't cd to /nope: No such file or directory\n"],
   ['echo hi > /nope/x', '', 1, "sh: can't create /nope/x: nonexistent directory\n"],
   ['exec 3>/tmp/three; echo x >&3; exec 3>&-; cat /tmp/three', 'x\n'],
   ['f() { local a=1; echo $a; }; a=9; f; echo $a', '1\n9\n'],

@@ -1,12 +1,17 @@
 import { FileError } from '../../node/file-error.ts'
 import type { Program, ProcessContext } from '../../node/runtime/processes/program.ts'
-import { nameOf } from '../lib/text-input.ts'
+import { signalNumbers, type Signal } from '../../node/runtime/processes/signals.ts'
+import { nameOf, openInput, readAll } from '../lib/text-input.ts'
 import { builtins } from './builtins.ts'
 import { complete } from './completion.ts'
-import { appendHistory, loadHistory } from './history-file.ts'
+import { editCommandLine } from './external-editor.ts'
+import { appendHistory, historyWords, loadHistory } from './history-file.ts'
+import { readLine } from './input-builtins.ts'
 import { Interpreter } from './interpreter.ts'
+import { warnsOfStoppedJobs } from './job-builtins.ts'
 import { endOfInput, lineCancelled, LineEditor } from './line-editor.ts'
 import { isIncomplete, parseScript } from './parse.ts'
+import { newlines, scriptText } from './source.ts'
 import { optionLetters, ShellState, type ShellFlavour } from './state.ts'
 import { FunctionReturn, Interrupted, LoopControl, ShellExit } from './control-flow.ts'
 import { failureOf } from '../../node/runtime/processes/failure.ts'
@@ -40,11 +45,21 @@ export const shell: Program = async (context) => {
   }
   if (options.pipefail) state.options.pipefail = true
   const interpreter = new Interpreter(context, state)
-  if (options.command !== undefined) return interpreter.runToEnd(parseScript(options.command))
+  for (const signal of Object.keys(signalNumbers) as Signal[]) {
+    if (!context.ignores(signal)) continue
+    state.ignored.add(signal)
+    state.ignoredOnEntry.add(signal)
+  }
+  if (options.command !== undefined) {
+    state.runsArgument = true
+    interpreter.traps.install()
+    // BusyBox counts these lines from 0.
+    return interpreter.runToEnd({ text: options.command, kind: 'argument', firstLine: flavour === 'ash' ? 0 : 1 })
+  }
   if (options.script !== undefined) {
     let text: string
     try {
-      text = context.files.readText(context.path(options.script))
+      text = scriptText(await readAll(openInput(context, options.script), 'text'))
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       const shown =
@@ -56,7 +71,8 @@ export const shell: Program = async (context) => {
       await context.stderr.write(`${shown}\n`)
       return flavour === 'bash' ? 127 : 2
     }
-    return interpreter.runToEnd(parseScript(text))
+    state.runsFile = true
+    return interpreter.runToEnd({ text, kind: 'script', firstLine: 1 })
   }
   const interactive =
     options.letters.includes('i') ||
@@ -139,17 +155,18 @@ function flavourOf(context: ProcessContext): ShellFlavour {
 /** Commands from a pipe or file: read and run one complete command after the other, so that a command may read on. */
 async function runFromInput(interpreter: Interpreter): Promise<number> {
   let pending = ''
+  let firstLine = 1
   try {
     for (;;) {
-      const line = await interpreter.readLine()
+      const line = await readLine(interpreter)
       if (line === undefined) break
       pending += `${line}\n`
-      const script = parseScript(pending)
-      if (isIncomplete(pending, script)) continue
+      if (isIncomplete(pending, parseScript(pending))) continue
+      await interpreter.run({ text: pending, kind: 'input', firstLine })
+      firstLine += newlines(pending)
       pending = ''
-      await interpreter.runScript(script)
     }
-    if (pending.trim() !== '') await interpreter.runScript(parseScript(pending))
+    if (pending.trim() !== '') await interpreter.run({ text: pending, kind: 'input', firstLine })
   } catch (error) {
     endOf(error, interpreter)
   }
@@ -165,9 +182,9 @@ async function runInteractively(context: ProcessContext, interpreter: Interprete
   const { state } = interpreter
   const terminal = context.terminal!
   state.interactive = true
-  context.onSignal('INT', () => (interpreter.interrupted = true))
-  context.onSignal('QUIT', 'ignore')
-  if (context.pid !== 1 || terminal.foreground === 0) context.onSignal('TERM', 'ignore')
+  // A shell that was started in the background waits for `fg`.
+  if (terminal.foreground !== 0 && terminal.foreground !== context.group) await context.suspend()
+  interpreter.traps.install()
   terminal.foreground = context.group
   const editor = new LineEditor(context, terminal, state.history)
   if (!state.variables.has('PS1'))
@@ -178,15 +195,18 @@ async function runInteractively(context: ProcessContext, interpreter: Interprete
   if (state.flavour === 'bash') await readStartupFiles(interpreter)
   interpreter.interrupted = false
   loadHistory(interpreter)
+  let linesRead = 0
   for (;;) {
-    await tellEndedJobs(context, interpreter)
+    const notifications = interpreter.jobs.notifications()
+    if (notifications !== '') await context.stderr.write(notifications)
     let pending = ''
     let interrupted = false
     for (;;) {
-      const line = await editor.readLine(
-        prompt(context, state.get(pending === '' ? 'PS1' : 'PS2') ?? '$ ', state),
-        (before) => complete(interpreter, pending + before),
-      )
+      const line = await editor.readLine(prompt(context, state.get(pending === '' ? 'PS1' : 'PS2') ?? '$ ', state), {
+        complete: (before) => complete(interpreter, pending + before),
+        ...(state.flavour === 'bash' ? { edit: (text) => editCommandLine(interpreter, text) } : {}),
+      })
+      linesRead++
       if (line === lineCancelled) {
         interrupted = true
         state.status = 130
@@ -199,8 +219,10 @@ async function runInteractively(context: ProcessContext, interpreter: Interprete
           state.status = 2
           break
         }
-        if (state.flavour === 'bash') await context.stderr.write('exit\n')
-        return interpreter.finish()
+        if (state.flavour === 'bash') await context.stderr.write(state.name.startsWith('-') ? 'logout\n' : 'exit\n')
+        state.commandCount++
+        if (await warnsOfStoppedJobs(interpreter)) break
+        return leave(interpreter)
       }
       const typed = state.flavour === 'bash' ? recalled(line, state.history) : line
       if (typed === undefined) {
@@ -217,11 +239,12 @@ async function runInteractively(context: ProcessContext, interpreter: Interprete
     editor.remember(pending.trimEnd())
     interpreter.interrupted = false
     try {
-      await interpreter.runScript(parseScript(pending))
+      state.commandCount++
+      await interpreter.run({ text: pending, kind: 'input', firstLine: linesRead + 1 - newlines(pending) })
     } catch (error) {
       if (error instanceof ShellExit) {
         state.status = error.status
-        return interpreter.finish()
+        return leave(interpreter)
       }
       const failure = failureOf(error)
       if (failure) {
@@ -233,8 +256,14 @@ async function runInteractively(context: ProcessContext, interpreter: Interprete
       } else if (!(error instanceof LoopControl) && !(error instanceof FunctionReturn)) throw error
     }
     interpreter.interrupted = false
-    await interpreter.runPendingTraps()
   }
+}
+
+/** Stopped jobs would have no shell left to continue them. */
+function leave(interpreter: Interpreter): Promise<number> {
+  for (const job of interpreter.jobs.all.filter((each) => each.state === 'stopped'))
+    for (const signal of ['HUP', 'CONT'] as const) interpreter.context.signalGroup(job.group, signal)
+  return interpreter.finish()
 }
 
 /** Puts lines typed before in the place of `!!`, `!$`, `!5`, `!-2` and `!ls`, as bash does; undefined when there is no such line. */
@@ -247,7 +276,7 @@ function recalled(line: string, history: readonly string[]): string | undefined 
       event === '!'
         ? last
         : event === '$'
-          ? last?.split(/\s+/).at(-1)
+          ? historyWords(last ?? '').at(-1)
           : /^-?\d+$/.test(event)
             ? Number(event) < 0
               ? history.at(Number(event))
@@ -257,14 +286,6 @@ function recalled(line: string, history: readonly string[]): string | undefined 
     return found ?? ''
   })
   return missing ? undefined : text
-}
-
-async function tellEndedJobs(context: ProcessContext, interpreter: Interpreter): Promise<void> {
-  for (const job of interpreter.jobs.filter((each) => each.status !== undefined)) {
-    const how = job.status === 0 ? 'Done' : job.status! > 128 ? 'Terminated' : `Exit ${job.status}`
-    await context.stderr.write(`[${job.number}]+  ${how.padEnd(23)} ${job.text}\n`)
-    interpreter.jobs.splice(interpreter.jobs.indexOf(job), 1)
-  }
 }
 
 function prompt(context: ProcessContext, text: string, state: ShellState): string {

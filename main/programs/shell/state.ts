@@ -2,6 +2,7 @@ import type { CompoundCommand, CompoundList, Redirected } from 'unbash'
 import type { Signal } from '../../node/runtime/processes/signals.ts'
 import { caps } from '../../node/runtime/processes/budget/limits.ts'
 import { spendOnBytes } from '../lib/metered-values.ts'
+import type { Source } from './source.ts'
 
 /** Which shell this one behaves like, where they differ. */
 export type ShellFlavour = 'ash' | 'dash' | 'bash'
@@ -13,10 +14,14 @@ export interface Variable {
   integer?: boolean
 }
 
-export type FunctionBody = CompoundCommand | Redirected | CompoundList
+export interface ShellFunction {
+  readonly body: CompoundCommand | Redirected | CompoundList
+  readonly source: Source
+}
 
 export interface ShellOptions {
   errexit: boolean
+  errtrace: boolean
   xtrace: boolean
   nounset: boolean
   noglob: boolean
@@ -29,6 +34,7 @@ export interface ShellOptions {
 
 export const optionLetters: Readonly<Record<string, keyof ShellOptions>> = {
   e: 'errexit',
+  E: 'errtrace',
   x: 'xtrace',
   u: 'nounset',
   f: 'noglob',
@@ -41,6 +47,7 @@ export const optionLetters: Readonly<Record<string, keyof ShellOptions>> = {
 export function noOptions(): ShellOptions {
   return {
     errexit: false,
+    errtrace: false,
     xtrace: false,
     nounset: false,
     noglob: false,
@@ -60,10 +67,23 @@ export class ShellState {
   readonly completedAsKubectl: Set<string>
   readonly flavour: ShellFlavour
   readonly variables: Map<string, Variable>
-  readonly functions: Map<string, FunctionBody>
+  readonly functions: Map<string, ShellFunction>
   readonly aliases: Map<string, string>
   readonly options: ShellOptions
   readonly traps: Map<Signal | 'EXIT' | 'ERR', string>
+  /** Signals that the shell and its children ignore. */
+  readonly ignored: Set<Signal>
+  /** A script cannot trap these. */
+  readonly ignoredOnEntry: Set<Signal>
+  /** How many functions were running when the ERR trap was set. */
+  errorTrapDepth = 0
+  /** While a trap runs: $? and the command when it began. */
+  beforeTrap: { readonly status: number; readonly command: string } | undefined
+  /** It was started with a script file, or with -c. */
+  runsFile: boolean
+  runsArgument = false
+  /** Commands entered at the prompt. */
+  commandCount = 0
   /** $0. */
   name: string
   positional: string[]
@@ -90,7 +110,14 @@ export class ShellState {
     this.aliases = new Map(inherited?.aliases)
     this.options = inherited ? { ...inherited.options } : noOptions()
     // A subshell forgets what was trapped, but what was ignored stays ignored.
-    this.traps = new Map([...(inherited?.traps ?? [])].filter(([, action]) => action === ''))
+    this.traps = new Map(
+      [...(inherited?.traps ?? [])].filter(
+        ([name, action]) => action === '' || (name === 'ERR' && this.options.errtrace),
+      ),
+    )
+    this.ignored = new Set(inherited?.ignored)
+    this.ignoredOnEntry = inherited?.ignoredOnEntry ?? new Set()
+    this.runsFile = inherited?.runsFile ?? false
     this.status = inherited?.status ?? 0
     this.backgroundPid = inherited?.backgroundPid
     this.startedAt = inherited?.startedAt ?? 0

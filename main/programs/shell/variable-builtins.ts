@@ -1,4 +1,5 @@
 import type { Assignment, Command } from 'unbash'
+import { assign } from './assignments.ts'
 import { complain, out, type Builtin } from './builtin.ts'
 import { quoteWord } from './expansion.ts'
 import type { Interpreter } from './interpreter.ts'
@@ -51,7 +52,7 @@ async function declare(
   words: readonly string[],
 ): Promise<string | undefined> {
   if (typeof argument !== 'string') {
-    await shell.assign(argument)
+    await assign(shell, argument)
     return argument.name
   }
   const match = /^([A-Za-z_]\w*)(?:=([\s\S]*))?$/.exec(argument)
@@ -204,7 +205,7 @@ export const set: Builtin = async (shell, words) => {
       }
       const option = optionLetters[letter]
       if (option) state.options[option] = on
-      else if (!'hmbBHEPTk'.includes(letter))
+      else if (!'hmbBHPTk'.includes(letter))
         return complain(
           shell,
           words,

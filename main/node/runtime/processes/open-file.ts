@@ -10,6 +10,29 @@ export interface Reader {
   awaitTerminal?(terminal: Terminal): Promise<void> | undefined
 }
 
+/** A process that may give up on one read, as after a time-out. */
+export class AbandonableReader implements Reader {
+  readonly #process: Reader
+  readonly #abandoned: () => boolean
+
+  constructor(process: Reader, abandoned: () => boolean) {
+    this.#process = process
+    this.#abandoned = abandoned
+  }
+
+  get ended(): boolean {
+    return this.#process.ended || this.#abandoned()
+  }
+
+  get descriptors(): Reader['descriptors'] {
+    return this.#process.descriptors
+  }
+
+  awaitTerminal(terminal: Terminal): Promise<void> | undefined {
+    return this.#process.awaitTerminal?.(terminal)
+  }
+}
+
 /** An open file description: what a descriptor of one or more processes refers to. Closed when the last one lets go. */
 export interface OpenFile {
   /** Some bytes, at most `limit` of them; undefined at the end. */

@@ -1,4 +1,4 @@
-import { BrokenPipe, type OpenFile } from './open-file.ts'
+import { BrokenPipe, type OpenFile, type Reader } from './open-file.ts'
 
 const capacityBytes = 65_536
 /** A real reader takes time to start and to exit, and a quick writer has finished by then. */
@@ -23,7 +23,7 @@ export class Pipe {
   constructor(clock?: { now(): number }) {
     this.#clock = clock
     this.reader = {
-      read: (limit) => this.#read(limit),
+      read: (limit, reader) => this.#read(limit, reader),
       write: () => {
         throw new BrokenPipe()
       },
@@ -57,10 +57,11 @@ export class Pipe {
     this.#wakeReaders()
   }
 
-  async #read(limit = Infinity): Promise<Uint8Array | undefined> {
+  async #read(limit = Infinity, reader?: Reader): Promise<Uint8Array | undefined> {
     while (this.#chunks.length === 0) {
       if (this.#writers === 0) return undefined
       await new Promise<void>((resolve) => this.#waitingReaders.push(resolve))
+      if (reader?.ended) return undefined
     }
     const first = this.#chunks[0]!
     let result = first

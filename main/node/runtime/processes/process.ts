@@ -22,7 +22,7 @@ import type {
   SpawnOptions,
 } from './program.ts'
 import { ProgramExit } from './program.ts'
-import { BrokenPipe, type OpenFile } from './open-file.ts'
+import { AbandonableReader, BrokenPipe, type OpenFile } from './open-file.ts'
 import { findExecutable } from './executable.ts'
 import type { PidNamespace } from './pid-namespace.ts'
 import { OutputBuffer } from './output-buffer.ts'
@@ -392,9 +392,11 @@ export class ContainerProcess implements ProcessContext {
     for (const signal of this.#signals!.resume()) this.kill(signal)
   }
 
-  signalGroup(group: number, signal: Signal): boolean {
+  signalGroup(group: number, signal: Signal | undefined): boolean {
     const members = [...this.#namespace.living()].filter((process) => process.group === group)
-    for (const member of members) this.find(member.pid)?.kill(signal)
+    // Its own end comes last, since that may end the container.
+    members.sort((one, other) => Number(one === this) - Number(other === this))
+    if (signal) for (const member of members) this.find(member.pid)?.kill(signal)
     return members.length > 0
   }
 
@@ -529,13 +531,13 @@ export class ContainerProcess implements ProcessContext {
     }
   }
 
-  async read(descriptor: number, limit?: number): Promise<Uint8Array | undefined> {
+  async read(descriptor: number, limit?: number, abandoned?: () => boolean): Promise<Uint8Array | undefined> {
     if (this.ended) return never()
     const file = this.descriptors[descriptor]
     if (!file) return undefined
     const pause = this.work(callCostMs)
     if (pause) await pause
-    const bytes = await file.read(limit, this)
+    const bytes = await file.read(limit, abandoned ? new AbandonableReader(this, abandoned) : this)
     this.charge((bytes?.length ?? 0) * byteCostMs)
     if (this.#signals?.continued) await this.#signals.continued
     return this.ended ? never() : bytes

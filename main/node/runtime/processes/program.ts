@@ -122,6 +122,8 @@ export interface JoinedNamespaces {
 /** A process as its program sees it. */
 export interface ProcessContext extends ChildProcess {
   readonly parentPid: number
+  /** Valid once it has ended. */
+  readonly exitCode: number
   /** argv[0] included. */
   readonly argv: readonly string[]
   /** What the image's catalogue says of this executable beyond its program's name. */
@@ -184,7 +186,7 @@ export interface ProcessContext extends ChildProcess {
   onSignal(signal: Signal, action: SignalAction): void
   ignores(signal: Signal): boolean
   /** Signals the members of a process group that this process may signal. False if there are none. */
-  signalGroup(group: number, signal: Signal): boolean
+  signalGroup(group: number, signal: Signal | undefined): boolean
   /** Stops this process's job, as Ctrl-Z does in cooked mode, and resolves when it continues in the foreground.
    *  Resolves at once if no shell could continue it. */
   suspend(): Promise<void>
@@ -209,7 +211,8 @@ export interface ProcessContext extends ChildProcess {
   find(pid: number): ChildProcess | undefined
   /** The path of an executable as the PATH finds it. */
   which(command: string): string | undefined
-  read(descriptor: number, limit?: number): Promise<Uint8Array | undefined>
+  /** Once `abandoned` says so, a read that is waiting takes nothing. */
+  read(descriptor: number, limit?: number, abandoned?: () => boolean): Promise<Uint8Array | undefined>
   write(descriptor: number, data: Uint8Array | string): Promise<void>
   /** Buffers standard output in blocks, as the C library does, unless it is a terminal or `stdbuf` says otherwise.
    *  The buffer is flushed at exit and before a write to standard error. */

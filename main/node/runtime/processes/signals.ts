@@ -55,3 +55,16 @@ export function parseSignal(text: string): Signal | undefined {
   if (name === 'POLL') return 'IO'
   return name in signalNumbers ? (name as Signal) : undefined
 }
+
+const descriptions = (
+  'Hangup,Interrupt,Quit,Illegal instruction,Trace/breakpoint trap,Aborted,Bus error,Floating point exception,Killed,' +
+  'User defined signal 1,Segmentation fault,User defined signal 2,Broken pipe,Alarm clock,Terminated,Stack fault,' +
+  'Child exited,Continued,Stopped (signal),Stopped,Stopped (tty input),Stopped (tty output),Urgent I/O condition,' +
+  'CPU time limit exceeded,File size limit exceeded,Virtual timer expired,Profiling timer expired,Window changed,' +
+  'I/O possible,Power failure,Bad system call'
+).split(',')
+
+/** What strsignal says. */
+export function describeSignal(number: number): string {
+  return descriptions[number - 1] ?? `Unknown signal ${number}`
+}

@@ -61,11 +61,6 @@ export class Terminal {
     for (const byte of bytes) this.#key(byte === 0x0d ? 0x0a : byte)
   }
 
-  /** Puts back input that a line editor read but did not use, for the command that it started. */
-  unread(bytes: Uint8Array): void {
-    if (bytes.length > 0) this.#ready.unshift(bytes)
-  }
-
   /** Flow control: while blocked, a program that writes waits. */
   setBlocked(blocked: boolean): void {
     if (blocked) this.#blocked ??= new Promise((resolve) => (this.#unblock = resolve))

@@ -1,0 +1,156 @@
+import { parseSignal, signalNumbers, type Signal } from '../../node/runtime/processes/signals.ts'
+import { sendSignal } from '../lib/send-signal.ts'
+import { complain, out, type Builtin } from './builtin.ts'
+import { quoteWord } from './expansion.ts'
+import type { Interpreter } from './interpreter.ts'
+import { findJob } from './job-builtins.ts'
+import type { Job } from './jobs.ts'
+import type { Condition } from './traps.ts'
+
+/** trap and kill. */
+
+function parseCondition(shell: Interpreter, word: string): Condition | undefined {
+  if (word === '0' || word.toUpperCase() === 'EXIT') return 'EXIT'
+  return word.toUpperCase() === 'ERR' && shell.state.flavour !== 'dash' ? 'ERR' : parseSignal(word)
+}
+
+const orderOf = (condition: Condition): number =>
+  condition === 'EXIT' ? 0 : condition === 'ERR' ? 100 : signalNumbers[condition]
+
+export const trap: Builtin = async (shell, words) => {
+  const { state } = shell
+  const given = words.slice(words[1] === '--' ? 2 : 1)
+  if (given.length === 0 || given[0] === '-p') {
+    const wanted = given.slice(1).map((word) => parseCondition(shell, word))
+    const prefix = state.flavour === 'bash' ? 'SIG' : ''
+    const lines = [...state.traps]
+      .filter(([name]) => wanted.length === 0 || wanted.includes(name))
+      .sort(([one], [other]) => orderOf(one) - orderOf(other))
+      .map(([name, action]) => `trap -- ${quoteWord(action)} ${name in signalNumbers ? prefix : ''}${name}\n`)
+    await out(shell, lines.join(''))
+    return 0
+  }
+  if (given[0] === '-l') {
+    await out(shell, bashSignals())
+    return 0
+  }
+  const bare = given.length === 1 || /^\d+$/.test(given[0]!)
+  const action = bare || given[0] === '-' ? undefined : given[0]!
+  let status = 0
+  for (const word of bare ? given : given.slice(1)) {
+    const condition = parseCondition(shell, word)
+    if (condition === 'ERR') state.errorTrapDepth = state.locals.length
+    if (condition) shell.traps.set(condition, action)
+    else if (state.flavour === 'dash') {
+      await shell.context.stderr.write(`trap: ${word}: bad trap\n`)
+      return 1
+    } else {
+      const known = state.flavour === 'bash' && /^(DEBUG|RETURN)$/i.test(word)
+      status = await complain(shell, words, `${word}: ${known ? 'not simulated' : 'invalid signal specification'}`)
+    }
+  }
+  return status
+}
+
+const signalNames = Object.keys(signalNumbers)
+
+/** Five in a row, as bash lists them. */
+const bashSignals = (): string =>
+  signalNames
+    .map(
+      (name, index) =>
+        `${String(index + 1).padStart(2)}) SIG${name}${index % 5 === 4 || index === signalNames.length - 1 ? '\n' : '\t'}`,
+    )
+    .join('')
+
+/** Why a signal cannot be sent, as each shell says it, and its status. */
+function refuseKill(
+  shell: Interpreter,
+  words: readonly string[],
+  why: 'usage' | 'signal' | 'number' | 'process',
+  word = '',
+): Promise<number> {
+  const text = {
+    bash: {
+      usage: 'usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]',
+      signal: `${word}: invalid signal specification`,
+      number: `${word}: arguments must be process or job IDs`,
+      process: `(${word}) - No such process`,
+    },
+    dash: {
+      usage: 'Usage: kill [-s sigspec | -signum | -sigspec] [pid | job]... or\nkill -l [exitstatus]',
+      signal: `Illegal option -${word[0]}`,
+      number: `Illegal number: ${word}`,
+      process: 'No such process',
+    },
+    ash: {
+      usage: 'you need to specify whom to kill',
+      signal: `bad signal name '${word}'`,
+      number: `invalid number '${word}'`,
+      process: `can't kill pid ${word}: No such process`,
+    },
+  }[shell.state.flavour][why]
+  return complain(
+    shell,
+    words,
+    text,
+    shell.state.flavour === 'dash' && why !== 'process' ? 2 : shell.state.flavour === 'bash' && why === 'usage' ? 2 : 1,
+  )
+}
+
+export const kill: Builtin = async (shell, words) => {
+  const { context } = shell
+  let at = 1
+  /** Undefined for signal 0, which only tests for the process. */
+  let signal: Signal | undefined = 'TERM'
+  const first = words[1]
+  if (first === '-l' || first === '-L') {
+    const number = words[2]
+    const { flavour } = shell.state
+    const named = number === undefined || /^\d+$/.test(number) ? undefined : parseSignal(number)
+    if (named && flavour !== 'dash') await out(shell, `${signalNumbers[named]}\n`)
+    else if (number !== undefined && flavour === 'dash' && !/^\d+$/.test(number))
+      return complain(shell, words, `Illegal number: ${number}`, 2)
+    else if (number === undefined && flavour === 'ash')
+      await out(shell, signalNames.map((name, index) => `${String(index + 1).padStart(2)}) ${name}\n`).join(''))
+    else if (number === undefined && flavour === 'bash') await out(shell, bashSignals())
+    else if (number !== undefined)
+      await out(shell, `${parseSignal(String(Number(number) > 128 ? Number(number) - 128 : number)) ?? number}\n`)
+    else await out(shell, `0\n${signalNames.join('\n')}\n`)
+    return 0
+  }
+  if (first?.startsWith('-') && first !== '--') {
+    const separate = first === '-s' || first === '-n'
+    const name = separate ? (words[2] ?? '') : first.slice(1)
+    signal = parseSignal(name)
+    if (!signal && name !== '0') return refuseKill(shell, words, 'signal', name)
+    at = separate ? 3 : 2
+  }
+  if (words[at] === '--') at++
+  if (at >= words.length) return refuseKill(shell, words, 'usage')
+  let status = 0
+  for (const word of words.slice(at)) {
+    if (word.startsWith('%')) {
+      const job = await findJob(shell, words, word)
+      if (!job) status = shell.state.flavour === 'bash' ? 1 : 2
+      else if (signal) signalJob(shell, job, signal)
+    } else if (!/^-?\d+$/.test(word)) status = await refuseKill(shell, words, 'number', word)
+    else {
+      const result = sendSignal(context, Number(word), signal)
+      if (result === 'absent') status = await refuseKill(shell, words, 'process', word)
+      else if (result === 'denied') status = await complain(shell, words, `(${word}) - Operation not permitted`, 1)
+    }
+  }
+  // A signal to the shell itself arrives before it goes on.
+  if (signal) await context.sleep(0)
+  return status
+}
+
+function signalJob({ context, state }: Interpreter, job: Job, signal: Signal): void {
+  // bash continues a stopped job, which could not act on these otherwise.
+  const wakes = state.flavour === 'bash' && job.state === 'stopped' && (signal === 'TERM' || signal === 'HUP')
+  for (const each of wakes ? ([signal, 'CONT'] as const) : [signal]) {
+    if (state.interactive) context.signalGroup(job.group, each)
+    else for (const process of job.processes) process.kill(each)
+  }
+}

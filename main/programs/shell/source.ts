@@ -1,0 +1,64 @@
+import { decodeBytes } from '../../kernel/byte-text.ts'
+import { decodeText } from '../../kernel/text-file.ts'
+import type { ShellState } from './state.ts'
+
+/** A text that the shell runs, and where it came from. */
+export interface Source {
+  readonly text: string
+  /** `argument`: of -c. `input`: standard input or the terminal. `file`: read by `.` or `source`. */
+  readonly kind: 'argument' | 'script' | 'input' | 'file' | 'eval' | 'trap'
+  readonly firstLine: number
+  /** The file that bash names in place of $0. */
+  readonly file?: string | undefined
+}
+
+/** Where the shell is, for $LINENO and error messages. */
+export class Position {
+  source: Source = { text: '', kind: 'input', firstLine: 1 }
+  offset = 0
+  /** What dash and ash name in messages while `eval` or `.` runs. */
+  label: string | undefined
+  /** The last line that was counted, since most scripts only move a little between two uses of $LINENO. */
+  #counted = { source: this.source, offset: 0, line: 1 }
+
+  get line(): number {
+    const { source, offset } = this
+    const from = this.#counted.source === source ? this.#counted : { offset: 0, line: source.firstLine }
+    const line = from.line + newlines(source.text, from.offset, offset) - newlines(source.text, offset, from.offset)
+    this.#counted = { source, offset, line }
+    return line
+  }
+
+  moveTo(other: Pick<Position, 'source' | 'offset' | 'label'>): void {
+    this.source = other.source
+    this.offset = other.offset
+    this.label = other.label
+  }
+
+  save(): Pick<Position, 'source' | 'offset' | 'label'> {
+    return { source: this.source, offset: this.offset, label: this.label }
+  }
+
+  /** What precedes an error message. `builtin` is the one that reports it. */
+  prefix({ flavour, name, interactive, runsFile }: ShellState, builtin?: string): string {
+    const shell = name.replace(/^-/, '')
+    if (flavour === 'bash')
+      return `${interactive ? shell : `${this.source.file ?? shell}: line ${this.line}`}: ${builtin ? `${builtin}: ` : ''}`
+    const label = builtin ?? this.label
+    const named = label === undefined ? '' : `${label}: `
+    if (flavour === 'dash') return `${shell}: ${this.line}: ${named}`
+    return `${shell}: ${named}${!interactive && (runsFile || named) ? `line ${this.line}: ` : ''}`
+  }
+}
+
+export function newlines(text: string, from = 0, to = text.length): number {
+  let count = 0
+  for (let at = from; at < to; at++) if (text.charCodeAt(at) === 10) count++
+  return count
+}
+
+/** A script's text. UTF-16 is converted and a byte order mark is dropped; all other bytes are kept. */
+export function scriptText(bytes: Uint8Array): string {
+  const utf16 = (bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] === 0xfe && bytes[1] === 0xff)
+  return utf16 ? decodeText(bytes) : decodeBytes(bytes).replace(/^\ufeff/, '')
+}

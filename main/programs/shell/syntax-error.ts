@@ -1,0 +1,54 @@
+import type { ParseError } from 'unbash'
+import { ShellExit } from './control-flow.ts'
+import type { Interpreter } from './interpreter.ts'
+import type { ShellFlavour } from './state.ts'
+
+/** Reports an error in the text that the shell is running. It ends a script; in bash, not from `eval` or `source`. */
+export async function reportSyntaxError(shell: Interpreter, error: ParseError): Promise<void> {
+  const { context, state, position } = shell
+  const { source } = position
+  const bash = state.flavour === 'bash'
+  const text = syntaxErrorText(error, state.flavour)
+  const atEnd = /end of file/.test(text) || (!bash && /quoted string/.test(text))
+  position.offset = atEnd ? source.text.length : error.pos
+  if (!bash || (state.interactive && source.kind !== 'file')) await shell.complain(text)
+  else {
+    // bash ends the last line itself.
+    const line = position.line + (atEnd && !source.text.endsWith('\n') ? 1 : 0)
+    const origin = { argument: '-c: ', eval: 'eval: ', trap: 'trap: ' }[source.kind as string] ?? ''
+    const prefix = `${state.interactive ? 'bash: ' : ''}${source.file ?? state.name}: ${origin}line ${line}: `
+    const start = source.text.lastIndexOf('\n', error.pos - 1) + 1
+    const quoted = text.includes('near') ? `${prefix}\`${source.text.slice(start).split('\n', 1)[0]}'\n` : ''
+    await context.stderr.write(`${prefix}${text}\n${quoted}`)
+  }
+  state.status = 2
+  const survives = bash && (source.kind === 'eval' || source.kind === 'file' || source.kind === 'trap')
+  if (!state.interactive && !survives) throw new ShellExit(2)
+}
+
+/** A parse error in the words of each shell. */
+function syntaxErrorText(error: { readonly message: string }, flavour: ShellFlavour): string {
+  const { message } = error
+  const token = /unexpected token '(.*)'/.exec(message)?.[1]
+  if (token !== undefined)
+    return {
+      bash: `syntax error near unexpected token \`${token}'`,
+      dash: `Syntax error: "${token}" unexpected`,
+      ash: `syntax error: unexpected "${token}"`,
+    }[flavour]
+  if (/unterminated (?:double|single) quote/.test(message)) {
+    const quote = message.includes('double') ? '"' : "'"
+    return {
+      bash: `unexpected EOF while looking for matching \`${quote}'`,
+      dash: 'Syntax error: Unterminated quoted string',
+      ash: 'syntax error: unterminated quoted string',
+    }[flavour]
+  }
+  const expected = /expected '([^']+)'/.exec(message)?.[1]
+  const tail = expected === undefined ? '' : ` (expecting "${expected}")`
+  return {
+    bash: 'syntax error: unexpected end of file',
+    dash: `Syntax error: end of file unexpected${tail}`,
+    ash: `syntax error: unexpected end of file${tail}`,
+  }[flavour]
+}
