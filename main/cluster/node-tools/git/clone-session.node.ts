@@ -1,5 +1,5 @@
 import git, { type GitHttpRequest, type GitHttpResponse } from 'isomorphic-git'
-import { memoryStore } from './memory-store.ts'
+import { memoryStore } from './memory-store.node.ts'
 import { checkPackLimits, objectsMax, tooLarge, unpackedBytesMax } from './pack-limits.node.ts'
 
 export interface CloneEntry {
