@@ -19,6 +19,8 @@ import {
   type LabSpec,
 } from './specs.ts'
 
+const unknownImagePolicies = ['ask', 'placeholder', 'fail'] as const
+
 /** What `orrery serve` or the desktop app was asked for. */
 export interface ServeFlags {
   readonly headless: boolean
@@ -34,6 +36,7 @@ export interface ServeFlags {
   readonly speed: number
   readonly open: boolean
   readonly downloads: DownloadFlags
+  readonly unknownImages: (typeof unknownImagePolicies)[number]
 }
 
 /** Wrong flags: one line for a person, exit code 2. */
@@ -65,6 +68,9 @@ Flags:
   --speed X            virtual seconds per real second; 0 or "max": as fast as it can (default 1)
   --seed N             seed of the run (default 1)
 ${downloadFlagsUsage}
+  --unknown-images ask|placeholder|fail
+                       an image outside the catalogue that cannot be downloaded: fail and offer remedies (default),
+                       run a placeholder, or fail as a missing image does and never download
   --no-open            do not open a browser
   --help               show this
 `
@@ -96,6 +102,7 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
         'dual-stack': { type: 'boolean' },
         'container-runtime': { type: 'string' },
         ...downloadFlagOptions,
+        'unknown-images': { type: 'string' },
         'no-open': { type: 'boolean' },
         help: { type: 'boolean', short: 'h' },
       },
@@ -133,6 +140,7 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
     speed: speedOf(text('speed')),
     open: values['no-open'] !== true,
     downloads,
+    unknownImages: unknownImagesOf(text('unknown-images')),
   }
 }
 
@@ -151,6 +159,7 @@ export function labOptionsOf(flags: ServeFlags, host: LabOptions['host'], launch
     product: productFolder(),
     ephemeral: flags.ephemeral,
     safe: flags.safe,
+    unknownImages: flags.unknownImages,
     port: flags.port,
     speed: flags.speed,
     downloads: { ...flags.downloads, temporaryCache: flags.ephemeral },
@@ -207,6 +216,12 @@ function runtimeOf(text: string | undefined): ReturnType<typeof runtimeNamed> | 
   } catch (error) {
     throw new UsageError((error as Error).message)
   }
+}
+
+function unknownImagesOf(text = 'ask'): ServeFlags['unknownImages'] {
+  const policy = unknownImagePolicies.find((each) => each === text)
+  if (!policy) throw new UsageError(`--unknown-images has to be ask, placeholder or fail, not "${text}"`)
+  return policy
 }
 
 function speedOf(text: string | undefined): number {

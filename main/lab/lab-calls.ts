@@ -20,12 +20,14 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
   const isCurrent = (name: string): boolean => !current.state.ephemeral && current.state.name === name
 
   const open = (name: string): Promise<void> => {
-    const { home, product, host, downloads } = launch
+    const { home, product, host, downloads, unknownImages } = launch
     const preferred = settings.get().speed
     const speed = typeof preferred === 'number' && preferred >= 0 ? preferred : launch.speed
     // --port and --kubeconfig belong to the lab they were given for.
     const isLaunchLab = name === launch.name && !launch.ephemeral
-    const options = isLaunchLab ? launch : { name, home, product, host, downloads, speed, ephemeral: false, port: 0 }
+    const options = isLaunchLab
+      ? launch
+      : { name, home, product, host, downloads, unknownImages, speed, ephemeral: false, port: 0 }
     const spec = store.specOf(name) ?? defaultSpec(name)
     return current.switchTo(new Lab({ ...options, spec, safe: false, launchedAt: Date.now() }))
   }

@@ -41,6 +41,8 @@ export interface LabOptions {
   readonly port: number
   readonly speed: number
   readonly safe?: boolean
+  /** Default `ask`. */
+  readonly unknownImages?: ThreadOptions['unknownImages']
   readonly kubeconfigPath?: string
   /** `temporaryCache`: the cache is in the lab's own folder, not shared under `home`. */
   readonly downloads?: DownloadFlags & { readonly temporaryCache?: boolean }
@@ -171,6 +173,7 @@ export class Lab {
     const options: ThreadOptions = {
       spec,
       safe: this.safe,
+      unknownImages: this.options.unknownImages ?? 'ask',
       untrustedLesson: this.options.untrustedLesson,
       port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),
       speed: this.options.speed,

@@ -10,6 +10,8 @@ export interface StartLabOptions {
   readonly allowDownloads?: readonly string[]
   /** `--mirror`: base URLs by the origin that they serve. */
   readonly mirrors?: Readonly<Record<string, string>>
+  /** `'placeholder'` runs images that are neither built in nor downloaded as placeholders. */
+  readonly unknownImages?: 'ask' | 'placeholder' | 'fail'
 }
 
 export interface TestLab extends AsyncDisposable {

@@ -3,7 +3,7 @@ import { labOptionsOf, parseServeFlags, type ServeFlags } from './flags.ts'
 import { Lab } from './lab.ts'
 import type { StartLabOptions, TestLab } from './library-types.d.ts'
 
-const optionNames = ['spec', 'nodes', 'seed', 'speed', 'cloud', 'allowDownloads', 'mirrors']
+const optionNames = ['spec', 'nodes', 'seed', 'speed', 'cloud', 'allowDownloads', 'mirrors', 'unknownImages']
 const advanceMsMax = 24 * 3_600_000
 
 /** The package's entry: a lab for other projects' tests. */
@@ -12,6 +12,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<TestLab> 
     if (!optionNames.includes(name)) throw new TypeError(`unknown option "${name}"; use ${optionNames.join(', ')}`)
     if (value === undefined || value === false) return []
     if (name === 'allowDownloads') return [value].flat().map((origin) => `--allow-downloads=${origin}`)
+    if (name === 'unknownImages') return `--unknown-images=${value}`
     if (name === 'mirrors') return Object.entries(value as object).map(([origin, url]) => `--mirror=${origin}=${url}`)
     return value === true ? `--${name}` : `--${name}=${value}`
   })

@@ -3,6 +3,7 @@ import type { CheckpointCalls } from './checkpoints.ts'
 import type { DownloadCalls, DownloadStreams } from './downloads.ts'
 import type { EtcdCalls } from './etcd.ts'
 import type { FaultCalls } from './faults.ts'
+import type { ImageCalls, ImageStreams } from './images.ts'
 import type { LabCalls, LabStreams } from './lab.ts'
 import type { LessonCalls, LessonStreams } from './lessons.ts'
 import type { ObserveCalls, ObserveStreams } from './observe.ts'
@@ -28,6 +29,7 @@ export interface Calls
     LessonCalls,
     SettingsCalls,
     FaultCalls,
+    ImageCalls,
     ForwardCalls,
     WorkspaceCalls,
     RemoteCalls,
@@ -39,6 +41,7 @@ export interface Streams
     ApiStreams,
     DownloadStreams,
     ForwardStreams,
+    ImageStreams,
     ObserveStreams,
     TimeStreams,
     TerminalStreams,

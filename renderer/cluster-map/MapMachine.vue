@@ -6,6 +6,7 @@ import type { MachineView } from '../../preload/contract/observe.ts'
 import { healthMarks } from '../api/health.ts'
 import { referenceTo, type ApiObject } from '../api/object.ts'
 import { useCluster } from '../app/cluster.ts'
+import { useImages } from '../app/images.ts'
 import { useNavigation } from '../app/navigation.ts'
 import StateMark from '../design/StateMark.vue'
 import { counted } from '../format/number.ts'
@@ -29,6 +30,7 @@ const props = defineProps<{
 
 const faults = useFaults()
 const cluster = useCluster()
+const images = useImages()
 const navigation = useNavigation()
 
 const health = computed(() => {
@@ -65,8 +67,9 @@ const fault = computed(() => faults.active.find(({ machine }) => machine === pro
 const isDown = (name: string): boolean => !props.machine?.processes.some((process) => process.name === name)
 /** A static pod bears its node's name at the end: the beginning tells them apart. */
 const isStatic = (pod: ApiObject): boolean => pod.metadata.name.endsWith(`-${props.box.name}`)
+const isPlaceholder = (pod: ApiObject): boolean => images.placeholdersOf(pod).length > 0
 const podLabel = (pod: ApiObject): string =>
-  `Pod ${pod.metadata.namespace}/${pod.metadata.name}: ${cluster.health(pod).sentence}${props.off ? ' That is what the API server last heard: its machine is off.' : ''}`
+  `Pod ${pod.metadata.namespace}/${pod.metadata.name}: ${cluster.health(pod).sentence}${isPlaceholder(pod) ? ' It runs a placeholder.' : ''}${props.off ? ' That is what the API server last heard: its machine is off.' : ''}`
 </script>
 
 <template>
@@ -184,6 +187,7 @@ const podLabel = (pod: ApiObject): string =>
             system: isSystem(pod),
             lit: highlighted?.has(pod),
             stale: off,
+            placeholder: isPlaceholder(pod),
             chosen: navigation.isSelected(referenceTo(pod)),
           }"
           :style="place(podRect(box.podGrid, index))"
@@ -205,6 +209,7 @@ const podLabel = (pod: ApiObject): string =>
               ><span class="clip">{{ pod.metadata.name.slice(0, -6) }}</span
               ><span>{{ pod.metadata.name.slice(-6) }}</span></span
             >
+            <span v-if="isPlaceholder(pod) && podRect(box.podGrid, index).width > 150" class="tag">placeholder</span>
           </template>
         </button>
       </template>
@@ -358,6 +363,16 @@ const podLabel = (pod: ApiObject): string =>
 .pod.named:not(.system) {
   border: 1px solid var(--depth-1);
   background: color-mix(in srgb, var(--state-pending) 14%, var(--depth-1));
+}
+.pod.placeholder,
+.pod.named.placeholder {
+  border: 1px dashed var(--warning);
+}
+.tag {
+  flex: none;
+  margin-left: auto;
+  color: var(--text-second);
+  font-size: var(--size-1);
 }
 .pod.system {
   color: var(--text-third);

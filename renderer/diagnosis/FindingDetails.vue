@@ -1,12 +1,19 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
+import { useImages } from '../app/images.ts'
 import { call } from '../bridge/bridge.ts'
 import { isPast } from '../timeline/past.ts'
 import CommandHint from '../design/CommandHint.vue'
 import type { Finding } from './diagnosis.ts'
+import ImageRemedies from './ImageRemedies.vue'
 import { logPath } from './log-path.ts'
 
 const props = defineProps<{ finding: Finding }>()
+
+const images = useImages()
+const missing = computed(() =>
+  props.finding.image && !isPast.value ? images.missingFor(props.finding.image) : undefined,
+)
 
 const log = ref('Loading…')
 watch(
@@ -40,6 +47,7 @@ watch(
     </div>
     <div>
       <h3>Next step</h3>
+      <ImageRemedies v-if="missing" :missing="missing" class="remedies" />
       <p class="second">{{ finding.next.purpose }}:</p>
       <CommandHint :command="finding.next.command" wrap class="command" />
     </div>
@@ -69,6 +77,9 @@ dl > div {
 }
 dd {
   white-space: pre-wrap;
+}
+.remedies {
+  margin-bottom: var(--space-3);
 }
 .details .command {
   margin-top: 6px;

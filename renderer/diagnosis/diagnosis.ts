@@ -34,6 +34,8 @@ export interface Finding {
   readonly evidence: readonly Evidence[]
   readonly log?: LogSource | undefined
   readonly next: NextStep
+  /** An image that failed to pull, for which the lab may offer remedies. */
+  readonly image?: string | undefined
 }
 
 export interface Diagnosis extends Finding {

@@ -14,6 +14,7 @@ import { isPast } from '../timeline/past.ts'
 import ActionList from './ActionList.vue'
 import { containerStatesOf, selectedBy } from './facts.ts'
 import ObjectLink from './ObjectLink.vue'
+import PodPlaceholders from './PodPlaceholders.vue'
 import PodSettingWarnings from './PodSettingWarnings.vue'
 import PortForwarding from './ports/PortForwarding.vue'
 import { useLab } from '../app/lab.ts'
@@ -48,6 +49,7 @@ const isGood = (type: string | undefined, status: string | undefined): boolean =
 <template>
   <div class="overview">
     <ObjectDiagnosis v-if="!gone" :object="object" />
+    <PodPlaceholders v-if="object.kind === 'Pod' && resource.group === ''" :pod="object" />
     <PodSettingWarnings v-if="lab.can('simulation') && object.kind === 'Pod' && resource.group === ''" :pod="object" />
     <section v-if="containers.length" aria-label="Containers">
       <h2>Containers</h2>

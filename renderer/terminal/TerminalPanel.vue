@@ -7,6 +7,7 @@ import { defaultTarget, isHost, labelOf, useTerminals, type TerminalTab } from '
 import { isPast } from '../timeline/past.ts'
 import { useTime } from '../app/time.ts'
 import ExplainButton from '../explain/ExplainButton.vue'
+import MissingImageNotice from './MissingImageNotice.vue'
 import TerminalPanes from './TerminalPanes.vue'
 
 const terminals = useTerminals()
@@ -104,6 +105,7 @@ function move(by: number): void {
         <X :size="15" />
       </button>
     </div>
+    <MissingImageNotice />
     <div class="screens">
       <TerminalPanes v-for="tab in terminals.tabs" v-show="tab === terminals.activeTab" :key="tab.id" :tab="tab" />
       <p v-if="terminals.sessions.length === 0" class="second none">

@@ -254,6 +254,7 @@ export function fakeLab(
       'downloads.revoke': unsupported,
       'downloads.cacheUsage': () => ({ bytes: 0, bytesMax: 2 ** 29 }),
       'downloads.clearCache': unsupported,
+      'images.setPlaceholder': unsupported,
       'settings.set': (change) => {
         settings = { ...settings, ...(change as Settings) }
         for (const listener of settingsListeners) listener(settings)
@@ -350,6 +351,7 @@ export function fakeLab(
       'lesson.state': once(null),
       'lab.state': once(labState),
       'downloads.state': once({ prompts: [], rules: [], untrusted: false }),
+      'images.state': once({ missing: [], placeholders: [] }),
       'settings.state': (_, emit) => {
         emit(settings)
         settingsListeners.add(emit)

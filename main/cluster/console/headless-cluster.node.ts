@@ -30,6 +30,7 @@ export async function withHeadlessCluster<T>(
     keyPairs: pki,
     images: imageCatalogue,
     download,
+    unknownImages: download ? 'hint' : 'fail',
   })
   cluster.observer.close()
   cluster.timeline.close()

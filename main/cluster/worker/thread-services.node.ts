@@ -1,6 +1,7 @@
 import type { ApiCalls, ApiStreams } from '../../../preload/contract/api.ts'
 import type { EtcdCalls } from '../../../preload/contract/etcd.ts'
 import type { FaultCalls } from '../../../preload/contract/faults.ts'
+import type { ImageCalls, ImageStreams } from '../../../preload/contract/images.ts'
 import type { ObserveCalls, ObserveStreams } from '../../../preload/contract/observe.ts'
 import type { PacketCalls } from '../../../preload/contract/packet.ts'
 import type { ArgumentOf, EventOf, ResultOf } from '../../../preload/contract/services.ts'
@@ -10,10 +11,11 @@ import { tracePacket } from '../observer/packet-trace.ts'
 import { bounded } from './bounded.node.ts'
 import { sendOnce, stream, watch } from './api-service.node.ts'
 import { readEtcd, readHistory } from './etcd-service.node.ts'
+import { listenImages } from './images-service.node.ts'
 import { listenTime, listenTimeline, timeCalls } from './time-service.node.ts'
 
-type ThreadCalls = ApiCalls & EtcdCalls & ObserveCalls & TimeCalls & FaultCalls & PacketCalls
-type ThreadStreams = ApiStreams & ObserveStreams & TimeStreams
+type ThreadCalls = ApiCalls & EtcdCalls & ObserveCalls & TimeCalls & FaultCalls & ImageCalls & PacketCalls
+type ThreadStreams = ApiStreams & ImageStreams & ObserveStreams & TimeStreams
 
 /** The part of the window's contract that is answered where the cluster lives. */
 export interface ThreadServices {
@@ -40,6 +42,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'etcd.history': (wanted) => readHistory(cluster, wanted),
       'observe.rootOf': ({ spanId }) => ({ rootId: observer.traces.rootOf(spanId) }),
       'packet.trace': (request) => tracePacket(cluster, request),
+      'images.setPlaceholder': (choice) => (cluster.images.choose(choice), null),
       ...timeCalls(cluster),
       'faults.powerOff': ({ machine }) => (cluster.fault({ type: 'powerOff', machine }), null),
       'faults.powerOn': ({ machine }) => (cluster.fault({ type: 'powerOn', machine }), null),
@@ -69,6 +72,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'observe.metrics': ({ source }, emit) => observer.metrics.listen(source, emit),
       'observe.explanation': ({ rootIds }, emit) => observer.traces.listenExplanation(rootIds, emit),
       'observe.trace': ({ rootId }, emit) => observer.listenTrace(rootId, emit),
+      'images.state': (_, emit) => listenImages(cluster, emit),
       'time.timeline': (_, emit) => listenTimeline(cluster, emit),
       'time.state': (_, emit) => listenTime(cluster, emit),
     },

@@ -1,6 +1,7 @@
 import type { LabFrame, WindowFrame } from '../../../preload/contract/frames.ts'
 import type { Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
 import type { DownloadRequest, DownloadResult } from '../../kernel/downloads.ts'
+import type { UnknownImagePolicy } from '../../node/runtime/images/remote/lab-registries.ts'
 import type { ClusterSpec } from '../spec/spec.ts'
 
 /** What a cluster thread is started with: its first message. */
@@ -8,6 +9,7 @@ export interface ThreadOptions {
   readonly spec: ClusterSpec
   /** Start with workloads stopped. */
   readonly safe: boolean
+  readonly unknownImages: UnknownImagePolicy
   /** Runs a lesson from a folder, so it may call no webhook outside. */
   readonly untrustedLesson?: boolean
   /** Port of the API server on 127.0.0.1; 0 = any free one. */

@@ -66,6 +66,7 @@ async function run(): Promise<void> {
     caCertificate: pki.ca.certificate,
     keyPairs: pki,
     images: imageCatalogue,
+    unknownImages: options.unknownImages,
     publishPort: (machine, to) => publishPort(cluster, machine, to),
     ...(options.workspace === undefined ? {} : { workspace: new WorkspaceFolder(options.workspace) }),
     download: downloads.download,

@@ -13,6 +13,7 @@ import { Exam } from './exam.ts'
 import type { Lesson } from './lesson.ts'
 import { loadLesson } from './load.ts'
 import { ProgressFile } from './progress-file.ts'
+import { lessonImagePolicy } from './image-policy.ts'
 import { LessonRunner } from './runner.ts'
 import { LessonSession } from './session.ts'
 import { listLessons } from './summaries.ts'
@@ -89,12 +90,13 @@ export class LessonController {
 
   /** `load` runs again at each restart. If it throws, nothing changes. */
   open(load: () => Lesson, exam?: Exam): Promise<void> {
-    return this.#current.exclusive(async ({ options: { home, product, host, downloads } }) => {
+    return this.#current.exclusive(async ({ options: { home, product, host, downloads, unknownImages } }) => {
       if (this.#attempts.get(this.#current.lab)?.exam !== exam) this.#refuseDuringExam()
       const lesson = load()
       const options = { name: 'lesson', ephemeral: true, port: 0, speed: 1, launchedAt: Date.now() }
       const untrustedLesson = isAbsolute(lesson.id)
-      const lab = new Lab({ ...options, spec: lesson.spec, home, product, host, downloads, untrustedLesson })
+      const images = { unknownImages: lessonImagePolicy(lesson, unknownImages) }
+      const lab = new Lab({ ...options, ...images, spec: lesson.spec, home, product, host, downloads, untrustedLesson })
       const session = new LessonSession(lesson, runnerOf(lab), {
         onChange: this.#onChange,
         onProgress: (progress) => this.#progress.record(lesson.id, progress),

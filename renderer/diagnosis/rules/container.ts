@@ -38,9 +38,17 @@ export function diagnoseContainers(pod: Stored<'Pod'>, snapshot: Snapshot): Find
   return undefined
 }
 
+/** What the runtime adds to a pull error that comes from the simulation, not from a registry. */
+export const notInCatalogue = "is not in Orrery's offline catalogue"
+
 const pullCauses: readonly (readonly [RegExp, string])[] = [
   [/InvalidImageName/, 'its name is not a valid image reference'],
   [/ErrImageNeverPull/, 'imagePullPolicy is Never and the node does not have it'],
+  [/this tag is not in Orrery/, `its tag is wrong, or ${notInCatalogue}`],
+  [/this image is not in Orrery/, `it ${notInCatalogue}`],
+  [/429 Too Many Requests/, 'the registry limits how often it is asked'],
+  [/no match for platform/, 'it is not built for linux/amd64'],
+  [/unexpected commit digest|short read|failed to extract layer/, 'the registry sent a damaged layer'],
   [/repository does not exist/, 'the repository does not exist or needs credentials'],
   [/not found|manifest unknown/i, 'the registry has no such name or tag'],
   [/unauthorized|forbidden|denied|no basic auth/i, 'the registry refuses access'],
@@ -52,7 +60,9 @@ function imageFailure({ pod, spec, status, event, snapshot }: Subject): Finding 
   if (!reason.includes('Image')) return undefined
   const pull = /^(ErrImagePull|ImagePullBackOff)$/.test(reason)
   const failed = pull ? event(/^Failed$/, /^Failed to pull/) : undefined
-  const why = pullCauses.find(([pattern]) => pattern.test(`${reason} ${failed?.message ?? message}`))?.[1]
+  // Events are rate-limited, so the container's state has the newer error.
+  const error = message?.includes('rpc error') ? message : (failed?.message ?? message)
+  const why = pullCauses.find(([pattern]) => pattern.test(`${reason} ${error}`))?.[1]
   return {
     // The kubelet alternates between the two reasons.
     reason: pull ? 'ImagePullBackOff' : reason,
@@ -62,6 +72,7 @@ function imageFailure({ pod, spec, status, event, snapshot }: Subject): Finding 
       ...eventEvidence(snapshot.events(pod, /^FailedToRetrieveImagePullSecret$/)[0]),
     ],
     next: editImage(pod, snapshot),
+    image: pull ? spec.image : undefined,
   }
 }
 

@@ -1,0 +1,18 @@
+import type { ImagesState } from '../../../preload/contract/images.ts'
+import type { Cluster } from '../cluster.ts'
+
+const pollMs = 500
+
+/** Polls, so that starting a container costs nothing while no window is open. */
+export function listenImages(cluster: Cluster, emit: (state: ImagesState) => void): () => void {
+  let sent = ''
+  const look = (): void => {
+    const state = cluster.images.state()
+    const text = JSON.stringify(state)
+    if (text !== sent) emit(state)
+    sent = text
+  }
+  look()
+  const timer = setInterval(look, pollMs).unref()
+  return () => clearInterval(timer)
+}

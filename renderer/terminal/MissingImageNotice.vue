@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import { X } from '@lucide/vue'
+import { computed, reactive } from 'vue'
+import type { Pod } from '../../main/api/generated/types.ts'
+import { useCluster } from '../app/cluster.ts'
+import { useImages } from '../app/images.ts'
+import ImageRemedies from '../diagnosis/ImageRemedies.vue'
+import { notInCatalogue } from '../diagnosis/rules/container.ts'
+import { useDiagnosisVisibility } from '../diagnosis/visibility.ts'
+import { isPast } from '../timeline/past.ts'
+
+/** kubectl only shows ImagePullBackOff, which would pass a limit of Orrery off as the user's mistake. */
+const cluster = useCluster()
+const images = useImages()
+const visibility = useDiagnosisVisibility()
+const dismissed = reactive(new Set<string>())
+
+const waiting = computed(() => {
+  if (images.missing.length === 0 || isPast.value || visibility.mode === 'locked') return []
+  const found = cluster.pods.flatMap((pod) => {
+    const { initContainerStatuses = [], containerStatuses = [] } = (pod as Pod).status ?? {}
+    return [...initContainerStatuses, ...containerStatuses].flatMap(({ image, state }) =>
+      state?.waiting?.message?.includes(notInCatalogue) ? (images.missingFor(image) ?? []) : [],
+    )
+  })
+  return [...new Set(found)].filter(({ image }) => !dismissed.has(image))
+})
+</script>
+
+<template>
+  <section v-if="waiting[0]" class="notice" aria-label="Missing image">
+    <p role="status">
+      <span class="fact selectable">{{ waiting[0].image }}</span> is not in Orrery's offline catalogue.
+      <span v-if="waiting.length > 1" class="second">{{ waiting.length - 1 }} more missing.</span>
+    </p>
+    <ImageRemedies :missing="waiting[0]" brief />
+    <button class="icon-button" aria-label="Dismiss" title="Dismiss" @click="dismissed.add(waiting[0].image)">
+      <X :size="14" />
+    </button>
+  </section>
+</template>
+
+<style scoped>
+.notice {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--space-2);
+  padding: 3px 6px 3px var(--space-3);
+  background: color-mix(in srgb, var(--warning) 9%, var(--depth-2));
+  font-size: var(--size-2);
+}
+p {
+  flex: 1;
+  min-width: 0;
+  overflow-wrap: anywhere;
+}
+</style>
