@@ -1,0 +1,80 @@
+import { YqError } from './node.ts'
+import { operatorNames } from './operators.ts'
+
+export const version = 'yq (https://github.com/mikefarah/yq/) version v4.53.2'
+
+/** Short name, long name, the value's placeholder if it takes one, and help. */
+const flags: readonly (readonly [string, string, string, string])[] = [
+  ['C', 'colors', '', 'color the output even if it is not a terminal'],
+  ['e', 'exit-status', '', 'exit with 1 unless some result is neither null nor false'],
+  ['', 'expression', 'EXPR', 'the expression, where it could be taken for a file name'],
+  ['', 'from-file', 'FILE', 'read the expression from a file'],
+  ['h', 'help', '', 'show this help'],
+  ['I', 'indent', 'N', 'spaces per level (default 2)'],
+  ['i', 'inplace', '', 'write the result to the first file'],
+  ['p', 'input-format', 'FORMAT', 'yaml or json (default: by file extension, else yaml)'],
+  ['M', 'no-colors', '', 'never color the output'],
+  ['N', 'no-doc', '', 'leave out the --- between documents'],
+  ['0', 'nul-output', '', 'end each result with NUL'],
+  ['n', 'null-input', '', 'read no input'],
+  ['o', 'output-format', 'FORMAT', 'yaml, json, props, csv or tsv (default: as the input)'],
+  ['P', 'prettyPrint', '', 'use block style and drop needless quotes'],
+  ['s', 'split-exp', 'EXPR', 'write each result to the file that EXPR names; $index counts them'],
+  ['r', 'unwrapScalar', '', 'print strings without quotes (default for yaml)'],
+  ['V', 'version', '', 'show the version'],
+  ['c', 'yaml-compact-seq-indent', '', 'do not indent lists below their key'],
+]
+
+export function helpText(): string {
+  const rows = flags.map(([short, long, value, help]) => `  ${short ? `-${short},` : '   '} ${`--${long} ${value}`.padEnd(26)} ${help}`)
+  return `yq reads and edits YAML and JSON, and keeps comments and quoting.
+
+Usage:
+  yq [eval] [flags] [EXPRESSION] [FILE...]     run on each document in turn
+  yq eval-all [flags] [EXPRESSION] [FILE...]   run once on all documents
+
+Examples:
+  kubectl get pods -o yaml | yq '.items[].metadata.name'
+  yq -i '.spec.replicas = 3' deployment.yaml
+  yq 'select(.kind == "Service")' all.yaml
+
+Flags:
+${rows.join('\n')}
+
+Operators:
+  .a.b .[0] .[] .[1:3] .. ... | , = |= += -= *= + - * / % // == != < <= > >=
+${`and or as ref ireduce ${operatorNames.join(' ')} `.replace(/(.{1,76}) /g, '  $1\n')}`
+}
+
+/** Flags by long name, and operands. Follows Go's pflag: `-o=json`, `-ojson`, `-r=false`, `-Pi`. */
+export function readCommandLine(words: readonly string[]): { given: Map<string, string>; operands: string[] } {
+  const given = new Map<string, string>()
+  const operands: string[] = []
+  const rest = [...words]
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    if (word === '--') operands.push(...rest.splice(0))
+    else if (!/^-./.test(word)) operands.push(word)
+    else {
+      const [, long, short, tail = ''] = /^(?:--([^=]*)|-(.))([^]*)$/.exec(word)!
+      const flag = flags.find((each) => (long === undefined ? each[0] === short : each[1] === long))
+      if (!flag) throw new YqError(`flag ${long === undefined ? `-${short}` : `--${long}`} is not supported; see yq --help`)
+      const value = tail.startsWith('=') ? tail.slice(1) : flag[2] ? tail || rest.shift() : 'true'
+      if (value === undefined) throw new YqError(`flag needs an argument: ${word}`)
+      if (!flag[2] && !/^(true|false)$/.test(value)) throw new YqError(`invalid argument "${value}" for --${flag[1]}`)
+      if (!flag[2] && /^[^=]/.test(tail)) rest.unshift(`-${tail}`)
+      given.set(flag[1], value)
+    }
+  }
+  return { given, operands }
+}
+
+const formatNames: Readonly<Record<string, string>> = { y: 'yaml', yml: 'yaml', j: 'json', p: 'props', properties: 'props', c: 'csv', t: 'tsv' }
+
+/** The format that a flag names, or else a file's extension. */
+export function formatOf(flag: string | undefined, path: string, supported: readonly string[]): string {
+  const isAuto = flag === undefined || flag === 'auto' || flag === 'a'
+  const name = isAuto ? (/\.(json|properties|csv|tsv|xml|toml|ini|lua|hcl|tf)$/i.exec(path)?.[1]?.toLowerCase() ?? 'yaml') : flag
+  const format = Object.hasOwn(formatNames, name) ? formatNames[name]! : name
+  if (supported.includes(format)) return format
+  throw new YqError(`${isAuto ? `${path}: ` : ''}format '${name}' is not supported; use ${supported.join(', ')}`)
+}

@@ -1,0 +1,102 @@
+import type { YamlNode } from './node.ts'
+
+export interface Comment {
+  readonly offset: number
+  readonly text: string
+}
+
+interface Entry {
+  readonly offset: number
+  readonly column: number
+  readonly node: YamlNode
+}
+
+/** Where a document's nodes are in its text. Both lists are in source order. */
+export interface Layout {
+  readonly source: string
+  /** Map keys and sequence items: what takes head and foot comments. */
+  readonly entries: Entry[]
+  /** What a comment on the same line can follow. */
+  readonly lineEnds: { readonly offset: number; readonly node: YamlNode }[]
+}
+
+interface Block {
+  readonly offset: number
+  readonly column: number
+  readonly blankBefore: boolean
+  text: string
+  end: number
+}
+
+const joined = (first: string, second: string): string => (first === '' ? second : `${first}\n${second}`)
+
+/** Gives each comment to a node by go-yaml's rules, which decide where it goes when that node is moved or deleted. */
+export function attachComments(root: YamlNode, layout: Layout, comments: readonly Comment[]): void {
+  const { source, entries } = layout
+  const open: Entry[] = []
+  let next = 0
+  for (const block of ownLineBlocks(layout, comments)) {
+    for (; next < entries.length && entries[next]!.offset < block.offset; next++) {
+      while (open.length > 0 && open.at(-1)!.column > entries[next]!.column) open.pop()
+      if (open.at(-1)?.column === entries[next]!.column && entries[next]!.node.isKey) open.pop()
+      open.push(entries[next]!)
+    }
+    const following = entries[next]
+    const previous = open.at(-1)
+    const blankAfter = matchesAt(/\n[ \t]*\n/y, source, block.end)
+    const opensValue = following && previous && following.node.parent?.items[0] === valueOf(following.node)
+    const isFoot =
+      previous &&
+      !opensValue &&
+      (following ? (blankAfter && !block.blankBefore) || isDeeper(block, following, previous) : !block.blankBefore)
+    const owner = isFoot ? footOwner(open, block.column) : undefined
+    if (owner) owner.footComment = joined(owner.footComment, block.text)
+    else if (following) following.node.headComment = joined(following.node.headComment, block.text + (blankAfter ? '\n' : ''))
+    else if (previous || block.offset > (layout.lineEnds[0]?.offset ?? Infinity))
+      root.footComment = joined(root.footComment, (root.footComment && block.blankBefore ? '\n' : '') + block.text)
+    else root.headComment = joined(root.headComment, block.text)
+  }
+}
+
+const valueOf = (node: YamlNode): YamlNode | undefined =>
+  node.isKey ? (node.parent?.items[0]?.key === node ? node.parent.items[0] : undefined) : node
+
+/** Whether the comment is indented as the collection that ends here, not as what follows. */
+const isDeeper = (block: Block, following: Entry, previous: Entry): boolean =>
+  following.column < previous.column && block.column > following.column
+
+/** A collection in a sequence takes no foot comment: its last key or the sequence's key does. */
+function footOwner(open: readonly Entry[], column: number): YamlNode | undefined {
+  const owners = open.filter(({ node }) => node.isKey || node.items.length === 0 || node.style === 'flow')
+  return (owners.findLast((entry) => entry.column <= column) ?? owners[0])?.node
+}
+
+function matchesAt(pattern: RegExp, source: string, offset: number): boolean {
+  pattern.lastIndex = offset
+  return pattern.test(source)
+}
+
+/** Attaches the comments that end a line, and groups the others by adjacent lines. */
+function ownLineBlocks({ source, lineEnds }: Layout, comments: readonly Comment[]): Block[] {
+  const blocks: Block[] = []
+  let passed = 0
+  for (const { offset, text } of comments) {
+    const lineStart = source.lastIndexOf('\n', offset) + 1
+    while (passed < lineEnds.length && lineEnds[passed]!.offset <= offset) passed++
+    const before = lineEnds[passed - 1]
+    if (before && before.offset >= lineStart && source.slice(lineStart, offset).trim() !== '') {
+      before.node.lineComment = text
+      continue
+    }
+    const column = offset - lineStart
+    const last = blocks.at(-1)
+    if (last && last.end + 1 === lineStart && column >= last.column) {
+      last.text += `\n${text}`
+      last.end = offset + text.length
+      continue
+    }
+    const lineBefore = source.slice(source.lastIndexOf('\n', lineStart - 2) + 1, lineStart)
+    blocks.push({ offset, column, text, end: offset + text.length, blankBefore: lineBefore.trim() === '' })
+  }
+  return blocks
+}

@@ -1,0 +1,41 @@
+import { matchesGlob } from './arithmetic.ts'
+import { integerOf, mergedItems, nothing, YqError, type YamlNode } from './node.ts'
+
+/** A map's value or a sequence's item. With `creates`, what is missing is added as null, ready for an assignment. */
+export function child(of: YamlNode, key: YamlNode, creates: boolean, optional = false): YamlNode[] {
+  const node = of.resolved
+  if (node.isNull && creates)
+    Object.assign(node, key.tag === '!!int' ? { kind: 'seq', tag: '!!seq' } : { kind: 'map', tag: '!!map' }, { value: '' })
+  if (node.kind === 'map') {
+    const found = (key.value === '<<' ? node.items : mergedItems(node)).filter((item) => matchesGlob(item.key!.value, key.value))
+    if (found.length > 0 || !creates) return key.value.includes('*') ? found : found.slice(-1)
+    if (node.items.length === 0) node.style = ''
+    return [node.adopt(nothing(), key.copy())]
+  }
+  if (node.kind !== 'seq') return []
+  if (!/^-?\d+$/.test(key.value)) {
+    if (optional) return []
+    throw new YqError(`cannot index array with '${key.value}' (strconv.ParseInt: parsing "${key.value}": invalid syntax)`)
+  }
+  const index = Number(integerOf(key))
+  if (index < -node.items.length) throw new YqError(`index [${index}] out of range, array size is ${node.items.length}`)
+  if (index >= node.items.length && !creates) return [nothing()]
+  if (node.items.length === 0) node.style = ''
+  while (node.items.length <= index) node.adopt(nothing())
+  return [node.items.at(index)!]
+}
+
+/** `.[]` */
+export function children({ resolved }: YamlNode): YamlNode[] {
+  return resolved.kind === 'map' ? mergedItems(resolved) : resolved.items
+}
+
+/** Takes nodes out of their collections. A key stands for its entry. */
+export function remove(nodes: readonly YamlNode[]): void {
+  const doomed = new Set(nodes)
+  for (const parent of new Set(nodes.map((node) => node.parent))) {
+    if (!parent) continue
+    parent.items = parent.items.filter((item) => !doomed.has(item) && !doomed.has(item.key!))
+    if (parent.kind === 'seq') parent.items.forEach((item, at) => (item.key!.value = String(at)))
+  }
+}
