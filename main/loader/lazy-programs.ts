@@ -1,26 +1,36 @@
 import type { Plugin } from 'vite'
 
 const largePrograms =
-  /^import \{([^}]+)\} from ('\.\/(?:databases|editors|kubernetes|languages|network|servers)\/.+')$/gm
+  /^import \{([^}]+)\} from ('\.\/(?:(?:databases|editors|kubernetes|languages|network|servers)\/.+|coreutils\/files\/tree\.ts)')$/gm
+const anyImport = /^import \{([^}]+)\} from ('.+')$/gm
 const renderedImport =
   /__now\(Promise\.resolve\(\)\.then\(\(\) => (require\("[^"]+"\)|[\w$]+)\)(?:\.then\(\(n\) => n(\.[\w$]+)\))?\)/g
 
-/** Build step: the program table loads large programs at their first run. The load is synchronous, so the order of
- *  events is that of the static imports in the source. */
+/** Build step: the program tables load large programs and node tools at their first run. The load is synchronous, so
+ *  the order of events is that of the static imports in the source. */
 export function lazyPrograms(): Plugin {
   return {
     name: 'lazy-programs',
     enforce: 'pre',
     transform: {
-      filter: { id: /standard-programs\.ts$/ },
-      handler: (code) =>
-        code.replace(largePrograms, (line, list: string, path: string) => {
-          const names = list.match(/\w+/g)!
-          // Anything but a plain table entry, such as a factory, is needed at once.
-          const isEntry = (name: string): boolean => code.includes(`, ${name}]`) && !code.includes(` ${name}(`)
-          if (!names.every(isEntry)) return line
-          return names.map((name) => `const ${name} = (context) => __now(import(${path})).${name}(context);`).join('')
-        }),
+      filter: { id: /(standard-programs|host-programs)\.ts$/ },
+      handler: (code, id) =>
+        code.replace(
+          id.endsWith('host-programs.ts') ? anyImport : largePrograms,
+          (line, list: string, path: string) => {
+            const names = list.match(/\w+/g)!
+            // Anything but a table entry, or a factory of one that takes the host, is needed at once.
+            const isEntry = (name: string): boolean => code.includes(`, ${name}]`) && !code.includes(` ${name}(`)
+            const isFactory = (name: string): boolean =>
+              code.split(` ${name}(`).length === 2 && code.includes(`, ${name}(host)]`)
+            if (!names.every((name) => isEntry(name) || isFactory(name))) return line
+            const stub = (name: string, load = `__now(import(${path})).${name}`): string =>
+              isEntry(name)
+                ? `const ${name} = (context) => ${load}(context);`
+                : `const ${name} = (host) => { let made; return (context) => (made ??= ${load}(host))(context) };`
+            return names.map((name) => stub(name)).join('')
+          },
+        ),
     },
     renderChunk(code) {
       if (!code.includes('__now(')) return null

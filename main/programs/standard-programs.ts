@@ -71,7 +71,7 @@ import { tree } from './coreutils/files/tree.ts'
 import { mountpoint } from './coreutils/files/mountpoint.ts'
 import { fallocate } from './coreutils/files/fallocate.ts'
 import { pwdx } from './coreutils/processes/pwdx.ts'
-import { dnsdomainname } from './network/dnsdomainname.ts'
+import { hostname } from './network/hostname.ts'
 import { fuser, lsof } from './coreutils/processes/lsof.ts'
 import { patch } from './coreutils/text/patch.ts'
 import type { Program, ProgramTable } from '../node/runtime/processes/program.ts'
@@ -194,7 +194,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['hello-world', simple.helloWorld],
   ['hexdump', dumps.hexdump],
   ['host', host],
-  ['hostname', identity.hostname],
+  ['hostname', hostname],
   ['hpa-example', servers.hpaExample],
   ['http-echo', servers.httpEcho],
   ['httpbin', servers.httpbin],
@@ -381,7 +381,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['adduser', addAccount],
   ['delgroup', removeAccount],
   ['deluser', removeAccount],
-  ['dnsdomainname', dnsdomainname],
+  ['dnsdomainname', hostname],
   ['fallocate', fallocate],
   ['fsync', silent],
   ['groupadd', addAccount],

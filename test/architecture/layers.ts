@@ -150,7 +150,7 @@ export const floors: readonly Floor[] = [
       'main/node/network',
       ...contracts,
     ],
-    packages: [],
+    packages: ['@noble/curves'],
     instead: 'commands of a node login: pass in what the composition root knows',
   },
   {
@@ -158,6 +158,7 @@ export const floors: readonly Floor[] = [
     may: [...api, 'main/programs', ...processInterface, ...contracts],
     packages: [
       'unbash',
+      'yaml',
       '@noble/hashes',
       'fflate',
       'diff',

@@ -1,165 +1,176 @@
 import { perlPattern } from '../../api/machinery/linear-regexp.ts'
+import { BoundedRegExp } from '../../api/machinery/regexp/bounded-regexp.ts'
+import { sha256 } from '../../api/machinery/sha256.ts'
 import type { LogLine } from '../../kernel/journal.ts'
 import type { Machine } from '../../kernel/machine.ts'
-import { processOf, type Systemd, type UnitDeclaration } from './systemd.ts'
+import { entryOf, longTime, outputFormats, timeOfEntry, type Entry } from './journal-format.ts'
+import { CommandError, namesUnit, readArguments, systemdVersion, type Arguments } from './options.ts'
 import type { CommandResult } from './systemctl.ts'
-import { BoundedRegExp } from '../../api/machinery/regexp/bounded-regexp.ts'
+import type { Systemd } from './systemd.ts'
 
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
-const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
+const help = `journalctl [OPTIONS...] [FIELD=VALUE...]
 
-interface Entry {
-  readonly host: string
-  readonly unit: UnitDeclaration
-  /** 0 when it does not run any more. */
-  readonly pid: number
-  readonly line: LogLine
+Show the logs of this node's services. Each keeps its newest lines; the kernel logs nothing.
+
+Filters:
+  -u --unit=UNIT          Of this unit, or of those that match a pattern with *
+  -t --identifier=NAME    Of this program
+  -S --since=TIME         Not before: 10:30, 2026-01-02 10:30, today, -5m, "1 hour ago"
+  -U --until=TIME         Not after
+  -b --boot[=OFFSET]      Of this boot; -1 is the one before
+  -p --priority=RANGE     At least this severe: err, warning, info, or FROM..TO
+  -g --grep=PATTERN       Whose message matches; case is ignored if the pattern has no capital
+  -k --dmesg              Of the kernel
+     --system             Of system services (all are)
+  -m --merge              From all journals (there is one)
+
+Output:
+  -f --follow             Keep printing new lines
+  -n --lines[=N]          Only the last N lines (10 if N is left out)
+  -e --pager-end          Only the last 1000 lines
+     --no-tail            All lines, also with -f
+  -r --reverse            Newest first
+  -o --output=FORMAT      ${[...outputFormats.keys()].join(', ')}
+     --no-hostname        Leave out the host name
+  -q --quiet              Leave out "-- No entries --"
+  -x --catalog            Add explanations (these messages have none)
+  -a --all                Do not shorten lines (the default)
+  -l --full               The same
+     --utc                Times in UTC (the default)
+     --no-pager           Use no pager (the default)
+
+Commands:
+     --list-boots         List the boots
+     --disk-usage         Show the size of the logs
+  -N --fields             List the field names
+  -F --field=FIELD        List the values of a field
+  -h --help               Show this help
+     --version            Show the version
+`
+const priorities = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug']
+
+export interface JournalResult extends CommandResult {
+  /** With -f: passes on each new line until the returned function is called. */
+  readonly follow?: (print: (text: string) => void) => () => void
 }
 
-export interface JournalOptions {
-  /** Without `.service`; none = all. */
-  readonly units: readonly string[]
-  readonly count: number
-  readonly reverse: boolean
-  readonly follow: boolean
-  readonly quiet: boolean
-  /** Virtual ms. */
-  readonly since: number
-  readonly until: number
-  readonly pattern: RegExp | undefined
-  /** Least severe level that is shown. */
-  readonly priority: 0 | 1 | 2
-  readonly print: (entry: Entry) => string
+export function journalctl(machine: Machine, systemd: Systemd, argv: readonly string[]): JournalResult {
+  try {
+    return { stderr: '', exitCode: 0, ...query(machine, systemd, readArguments('journalctl', help, argv)) }
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error
+    return { stdout: '', stderr: `${error.message}\n`, exitCode: error.exitCode }
+  }
 }
 
-const formats: Readonly<Record<string, (entry: Entry) => string>> = {
-  short: ({ host, unit, pid, line }) => journalPrefix(host, unit, pid, line),
-  'short-precise': ({ host, unit, pid, line }) =>
-    journalPrefix(host, unit, pid, line).replace(
-      /^(.{15})/,
-      `$1.${String(Math.floor(line.time % 1_000)).padStart(3, '0')}000`,
+function query(machine: Machine, systemd: Systemd, given: Arguments): Pick<JournalResult, 'stdout' | 'follow'> {
+  const { options } = given
+  const last = (name: string): string | undefined => options.get(name)?.at(-1)
+  const lines = (texts: Iterable<string>): { stdout: string } => ({
+    stdout: [...texts].map((text) => `${text}\n`).join(''),
+  })
+  if (options.has('help') || options.has('version')) return { stdout: options.has('help') ? help : systemdVersion }
+  if (options.has('list-boots')) return lines(bootList(machine, systemd))
+  const format = outputFormats.get(last('output') ?? 'short')
+  if (!format) throw new CommandError(`Unknown output format '${last('output')}'.`)
+  const print = (entry: Entry): string => format(entry, !options.has('no-hostname'))
+  const pattern = patternOf(last('grep'))
+  const tests = filters(given, systemd, machine.kernel.now())
+  const isWanted = (entry: Entry): boolean =>
+    tests.every((test) => test(entry)) && (pattern?.test(entry.MESSAGE) ?? true)
+  const units = systemd.names().filter((name) => options.get('unit')?.some((unit) => namesUnit(unit, name)) ?? true)
+  const entry = (unit: string, line: LogLine): Entry => {
+    const { declaration, mainPid } = systemd.status(unit)
+    return entryOf(machine.name, declaration, mainPid, line)
+  }
+  const entries = units
+    .flatMap((unit) =>
+      systemd
+        .status(unit)
+        .journal.lines()
+        .map((line) => entry(unit, line)),
+    )
+    .filter(isWanted)
+    .sort((a, b) => timeOfEntry(a) - timeOfEntry(b))
+  if (options.has('fields')) return lines(Object.keys(entries[0] ?? {}).slice(1))
+  if (options.has('field')) return lines(new Set(entries.flatMap((each) => each[last('field')!] ?? [])))
+  if (options.has('disk-usage')) {
+    const kibibytes = entries.reduce((sum, { MESSAGE }) => sum + MESSAGE.length, 0) / 1_024
+    return lines([`Archived and active journals take up ${kibibytes.toFixed(1)}K in the file system.`])
+  }
+  const count = last('lines') ?? (options.has('pager-end') ? '1000' : options.has('follow') ? '10' : 'all')
+  if (!/^(\+?\d*|all)$/.test(count)) throw new CommandError(`Failed to parse lines '${count}'`)
+  const from = count === 'all' || options.has('no-tail') ? 0 : Math.max(0, entries.length - Number(count || 10))
+  const shown = entries.slice(from).map(print)
+  if (options.has('reverse')) shown.reverse()
+  if (pattern instanceof BoundedRegExp && pattern.limitReached)
+    shown.push('-- Entries may be missing: the pattern reached its match limit --')
+  if (!options.has('follow')) return lines(shown.length > 0 || options.has('quiet') ? shown : ['-- No entries --'])
+  const follow = (write: (text: string) => void): (() => void) => {
+    const stops = units.map((unit) =>
+      systemd.status(unit).journal.onLine((line) => {
+        const added = entry(unit, line)
+        if (isWanted(added)) write(`${print(added)}\n`)
+      }),
+    )
+    return () => stops.forEach((stop) => stop())
+  }
+  return { ...lines(shown), follow }
+}
+
+function patternOf(text: string | undefined): RegExp | undefined {
+  try {
+    return text === undefined ? undefined : perlPattern(text, text === text.toLowerCase() ? 'i' : '')
+  } catch {
+    throw new CommandError('Failed to compile pattern')
+  }
+}
+
+function filters({ options, operands }: Arguments, { boots }: Systemd, now: number): ((entry: Entry) => boolean)[] {
+  const time = (name: string, otherwise: number): number => {
+    const text = options.get(name)?.at(-1)
+    const value = text === undefined ? otherwise : timeOf(text, now)
+    if (Number.isNaN(value)) throw new CommandError(`Failed to parse timestamp: ${text}`)
+    return value
+  }
+  let [since, until] = [time('since', -Infinity), time('until', Infinity)]
+  if (since > until) throw new CommandError('--since= must be before --until=.')
+  const boot = options.get('boot')?.at(-1) ?? 'all'
+  if (boot !== 'all') {
+    const index = Number(boot) > 0 ? Number(boot) - 1 : boots.length - 1 + Number(boot)
+    if (boots[index] === undefined)
+      throw new CommandError(`Data from the specified boot (${boot}) is not available: No such boot ID in journal`)
+    since = Math.max(since, boots[index] - 0.001)
+    until = Math.min(until, (boots[index + 1] ?? Infinity) - 0.001)
+  }
+  const levels = (options.get('priority')?.at(-1) ?? 'debug').split('..').map((level) => {
+    if (!/^[0-7]$/.test(level) && !priorities.includes(level)) throw new CommandError(`Unknown log level ${level}`)
+    return /\d/.test(level) ? Number(level) : priorities.indexOf(level)
+  })
+  const [least, most] = [levels.length > 1 ? Math.min(...levels) : 0, Math.max(...levels)]
+  const matches = [
+    ...operands.map((word) => (word.startsWith('/') ? `_COMM=${word.split('/').at(-1)}` : word)),
+    ...[...(options.get('identifier') ?? []), ...(options.has('dmesg') ? ['kernel'] : [])].map(
+      (name) => `SYSLOG_IDENTIFIER=${name}`,
     ),
-  'short-iso': ({ host, unit, pid, line }) =>
-    `${new Date(line.time).toISOString().slice(0, 19)}+0000 ${journalPrefix(host, unit, pid, line).slice(16)}`,
-  'short-unix': ({ host, unit, pid, line }) =>
-    `${(line.time / 1_000).toFixed(6)} ${journalPrefix(host, unit, pid, line).slice(16)}`,
-  cat: ({ host, unit, pid, line }) => message(journalPrefix(host, unit, pid, line)),
-  json: ({ host, unit, pid, line }) =>
-    JSON.stringify({
-      __REALTIME_TIMESTAMP: String(Math.floor(line.time * 1_000)),
-      _HOSTNAME: host,
-      _SYSTEMD_UNIT: `${unit.name}.service`,
-      _PID: String(pid || 1),
-      SYSLOG_IDENTIFIER: processOf(unit),
-      PRIORITY: { info: '6', warning: '4', error: '3' }[line.level],
-      MESSAGE: message(journalPrefix(host, unit, pid, line)),
-    }),
+  ]
+  const odd = matches.find((match) => !/^[A-Z_][A-Z\d_]*=/.test(match))
+  if (odd !== undefined) throw new CommandError(`Failed to add match '${odd}': Invalid argument`)
+  // Different fields must all match; of several values for one field, any.
+  const fields = matches.map((match) => match.split('=')[0]!)
+  return [
+    (entry) => timeOfEntry(entry) >= since && timeOfEntry(entry) <= until,
+    (entry) => Number(entry.PRIORITY) >= least && Number(entry.PRIORITY) <= most,
+    (entry) => fields.every((field) => matches.includes(`${field}=${entry[field]}`)),
+  ]
 }
 
-/** Reads journalctl's options; a text is what it complains of. Not modelled: fields to match, cursors, other boots. */
-export function readJournalOptions(argv: readonly string[], now: number): JournalOptions | string {
-  const units: string[] = []
-  let count: number | undefined
-  let reverse = false
-  let follow = false
-  let quiet = false
-  let since = -Infinity
-  let until = Infinity
-  let format = 'short'
-  let pattern: RegExp | undefined
-  let priority: 0 | 1 | 2 = 0
-  const words = argv.flatMap((word) =>
-    /^--[a-z-]+=/.test(word)
-      ? [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]
-      : /^-[a-zA-Z]{2,}/.test(word)
-        ? clustered(word)
-        : [word],
-  )
-  for (let index = 0; index < words.length; index++) {
-    const word = words[index]!
-    const value = (): string => words[++index] ?? ''
-    if (word === '-u' || word === '--unit' || word === '-t' || word === '--identifier')
-      units.push(value().replace(/\.service$/, ''))
-    else if (word === '-n' || word === '--lines') {
-      const given =
-        words[index + 1] !== undefined && /^(\d+|all)$/.test(words[index + 1]!)
-          ? value()
-          : words[index + 1] === undefined || words[index + 1]!.startsWith('-')
-            ? '10'
-            : value()
-      count = given === 'all' ? Infinity : Number(given)
-      if (Number.isNaN(count) || count < 0) return 'Failed to parse lines\n'
-    } else if (word === '-r' || word === '--reverse') reverse = true
-    else if (word === '-f' || word === '--follow') follow = true
-    else if (word === '-q' || word === '--quiet') quiet = true
-    else if (word === '-e' || word === '--pager-end') count ??= 1_000
-    else if (word === '-S' || word === '--since' || word === '-U' || word === '--until') {
-      const text = value()
-      const time = timeOf(text, now)
-      if (Number.isNaN(time)) return `Failed to parse timestamp: ${text}\n`
-      if (word === '-S' || word === '--since') since = time
-      else until = time
-    } else if (word === '-o' || word === '--output') {
-      format = value()
-      if (!(format in formats)) return `Unknown output format '${format}'.\n`
-    } else if (word === '-g' || word === '--grep') {
-      try {
-        const text = value()
-        pattern = perlPattern(text, text === text.toLowerCase() ? 'i' : '')
-      } catch {
-        return 'Failed to compile pattern\n'
-      }
-    } else if (word === '-p' || word === '--priority') {
-      const level = value()
-      if (!/^(emerg|alert|crit|err|warning|notice|info|debug|[0-7])$/.test(level)) return `Unknown log level ${level}\n`
-      priority = /^(emerg|alert|crit|err|[0-3])$/.test(level) ? 2 : /^(warning|4)$/.test(level) ? 1 : 0
-    } else if (word === '-k' || word === '--dmesg') units.push('kernel')
-    else if (
-      ![
-        '--no-pager',
-        '-x',
-        '--catalog',
-        '-b',
-        '--boot',
-        '-a',
-        '--all',
-        '-l',
-        '--full',
-        '--no-hostname',
-        '-m',
-        '--merge',
-        '--utc',
-      ].includes(word)
-    ) {
-      return word.startsWith('--')
-        ? `journalctl: unrecognized option '${word}'\n`
-        : word.startsWith('-')
-          ? `journalctl: invalid option -- '${word.slice(1)}'\n`
-          : `Failed to add match '${word}': Invalid argument\n`
-    }
-  }
-  return {
-    units,
-    count: count ?? (follow ? 10 : Infinity),
-    reverse,
-    follow,
-    quiet,
-    since,
-    until,
-    pattern,
-    priority,
-    print: formats[format]!,
-  }
-}
-
-/** `-xeu` is `-x -e -u`; what follows a letter that takes a value is its value: `-n20`. */
-function clustered(word: string): string[] {
-  const result: string[] = []
-  for (let index = 1; index < word.length; index++) {
-    result.push(`-${word[index]}`)
-    if ('untoSUgp'.includes(word[index]!) && index + 1 < word.length) return [...result, word.slice(index + 1)]
-  }
-  return result
+function bootList(machine: Machine, { boots }: Systemd): string[] {
+  const rows = boots.map((start, at) => {
+    const id = sha256(new TextEncoder().encode(`${machine.name} ${start}`)).slice(0, 32)
+    return `${String(at + 1 - boots.length).padStart(3)} ${id} ${longTime(start)} ${longTime(boots[at + 1] ?? machine.kernel.now())}`
+  })
+  return [`IDX ${'BOOT ID'.padEnd(32)} ${'FIRST ENTRY'.padEnd(27)} LAST ENTRY`, ...rows]
 }
 
 /** As systemd reads times: `2026-11-23 04:58:01`, `04:58`, `today`, `-1h`, `5 min ago`, `@1700000000`. NaN when it is none. */
@@ -171,6 +182,7 @@ function timeOf(text: string, now: number): number {
   if (/^@\d+(\.\d+)?$/.test(text)) return Number(text.slice(1)) * 1_000
   const relative = /^(?:([-+])(.+)|(.+) ago)$/.exec(text)
   if (relative) {
+    if (!/^\d[\d. ]*(?:[a-z]+(?: ?\d[\d. ]*[a-z]+)*)?$/.test(relative[2] ?? relative[3]!)) return NaN
     let span = 0
     const parts = (relative[2] ?? relative[3]!).matchAll(
       /(\d+(?:\.\d+)?)\s*(seconds?|secs?|s|minutes?|mins?|m|hours?|hr|h|days?|d|weeks?|w)?\s*/g,
@@ -182,100 +194,6 @@ function timeOf(text: string, now: number): number {
   const clock = /^(\d{1,2}):(\d\d)(?::(\d\d))?$/.exec(text)
   if (clock) return midnight + (Number(clock[1]) * 3_600 + Number(clock[2]) * 60 + Number(clock[3] ?? 0)) * 1_000
   return /^\d{4}-\d\d-\d\d/.test(text)
-    ? Date.parse(`${text.length === 10 ? `${text}T00:00:00` : text.replace(' ', 'T')}Z`)
+    ? Date.parse(`${text.length === 10 ? `${text}T00:00:00` : text.replace(/ UTC$|Z$/, '').replace(' ', 'T')}Z`)
     : NaN
-}
-
-/** Whether a line is among those that are asked for. */
-export function journalMatches(options: JournalOptions, line: LogLine): boolean {
-  const level = { info: 0, warning: 1, error: 2 }[line.level]
-  return (
-    level >= options.priority &&
-    line.time >= options.since &&
-    line.time <= options.until &&
-    (options.pattern?.test(line.text) ?? true)
-  )
-}
-
-/** What is in the journal now, as text. */
-export function renderJournal(machine: Machine, systemd: Systemd, options: JournalOptions): string {
-  const names = options.units.length > 0 ? options.units : systemd.names()
-  const lines = names
-    .filter((name) => systemd.names().includes(name))
-    .flatMap((unit) => {
-      const { journal, mainPid, declaration } = systemd.status(unit)
-      return journal
-        .lines()
-        .filter((line) => journalMatches(options, line))
-        .map((line) => ({ host: machine.name, unit: declaration, pid: mainPid, line }))
-    })
-    .sort((a, b) => a.line.time - b.line.time)
-  const shown = options.count === Infinity ? lines : options.count === 0 ? [] : lines.slice(-options.count)
-  if (options.reverse) shown.reverse()
-  if (options.pattern instanceof BoundedRegExp && options.pattern.limitReached)
-    return [...shown.map(options.print), '-- Entries may be missing: the pattern reached its match limit --\n'].join(
-      '\n',
-    )
-  if (shown.length === 0) return options.quiet || options.follow ? '' : '-- No entries --\n'
-  return `${shown.map(options.print).join('\n')}\n`
-}
-
-/** `journalctl` over the units of a node, up to now. */
-export function journalctl(machine: Machine, systemd: Systemd, argv: readonly string[]): CommandResult {
-  const options = readJournalOptions(argv, machine.kernel.now())
-  if (typeof options === 'string') return { stdout: '', stderr: options, exitCode: 1 }
-  return { stdout: renderJournal(machine, systemd, options), stderr: '', exitCode: 0 }
-}
-
-/** What follows `unit[pid]: `. */
-function message(printed: string): string {
-  return printed.slice(printed.indexOf(']: ') + 3)
-}
-
-/** `Nov 23 04:58:01 worker-1 kubelet[619]: I1123 04:58:01.000000 …`, or with logrus' fields. */
-export function journalPrefix(host: string, unit: UnitDeclaration, pid: number, line: LogLine): string {
-  const time = new Date(line.time)
-  const level = { info: 'I', warning: 'W', error: 'E' }[line.level]
-  const two = (value: number): string => String(value).padStart(2, '0')
-  const clock = `${two(time.getUTCHours())}:${two(time.getUTCMinutes())}:${two(time.getUTCSeconds())}`
-  const own = systemdLine(line.text)
-  if (own !== undefined)
-    return `${months[time.getUTCMonth()]} ${two(time.getUTCDate())} ${clock} ${host} systemd[1]: ${own}`
-  const from = `${months[time.getUTCMonth()]} ${two(time.getUTCDate())} ${clock} ${host} ${processOf(unit)}[${pid || 1}]: `
-  if (unit.log === 'logrus')
-    return `${from}time="${time.toISOString().replace('Z', '000000Z')}" level=${line.level} msg=${line.text}`
-  const stamp = `${level}${two(time.getUTCMonth() + 1)}${two(time.getUTCDate())} ${clock}.${String(Math.floor(line.time % 1_000)).padStart(3, '0')}000`
-  return `${from}${stamp} ${String(pid || 1).padStart(7)} ${line.text}`
-}
-
-/** `Mon 2026-11-23 04:58:01 UTC`. */
-export function longTime(time: number): string {
-  return `${days[new Date(time).getUTCDay()]} ${new Date(time).toISOString().slice(0, 19).replace('T', ' ')} UTC`
-}
-
-/** As systemd: `2min 5s`, `3h 12min`, `1 day 2h`. */
-export function humanSpan(ms: number): string {
-  const seconds = Math.floor(ms / 1_000)
-  const parts = [
-    [Math.floor(seconds / 86_400), ' day'],
-    [Math.floor(seconds / 3_600) % 24, 'h'],
-    [Math.floor(seconds / 60) % 60, 'min'],
-    [seconds % 60, 's'],
-  ] as const
-  const shown = parts
-    .filter(([value]) => value > 0)
-    .slice(0, 2)
-    .map(([value, unit]) => `${value}${unit === ' day' && value > 1 ? ' days' : unit}`)
-  return shown.length > 0 ? shown.join(' ') : `${Math.floor(ms)}ms`
-}
-
-/** What systemd itself says of a unit is written in its own words, without klog's head. */
-function systemdLine(text: string): string | undefined {
-  if (!/^"(?:(?:Started|Starting|Stopped|Stopping|Reloading) [\w@-]+\.service\b|[\w@-]+\.service: )/.test(text))
-    return undefined
-  try {
-    return JSON.parse(text) as string
-  } catch {
-    return undefined
-  }
 }

@@ -1,6 +1,8 @@
 import type { Machine } from '../../kernel/machine.ts'
-import { humanSpan, journalPrefix, longTime } from './journalctl.ts'
+import { outputFormats } from './journal-format.ts'
+import { CommandError, fullName, namesUnit, readArguments, systemdVersion, type Arguments } from './options.ts'
 import { processOf, type Systemd, type UnitStatus } from './systemd.ts'
+import { properties, statusText, unitFile, type UnitFiles } from './unit-text.ts'
 
 /** What a command of a node prints and answers. */
 export interface CommandResult {
@@ -9,229 +11,206 @@ export interface CommandResult {
   readonly exitCode: number
 }
 
-const verbs = [
-  'status',
-  'start',
-  'stop',
-  'restart',
-  'try-restart',
-  'reload-or-restart',
-  'enable',
-  'disable',
-  'is-active',
-  'is-enabled',
-  'is-failed',
-  'list-units',
-  'list-unit-files',
-  'cat',
-  'show',
-  'daemon-reload',
-  'reset-failed',
-] as const
+const help = `systemctl [OPTIONS...] COMMAND [UNIT...]
 
-const flags = [
-  '--no-pager',
-  '-l',
-  '--full',
-  '--all',
-  '-a',
-  '--type=service',
-  '--now',
-  '-q',
-  '--quiet',
-  '--no-legend',
-  '--plain',
-  '--failed',
-  '-t',
-  '--type',
-  '--state=failed',
-  '--state=running',
-  '--system',
-]
+Control this node's services. A UNIT may be a pattern with *.
 
-/** Files of units that stand elsewhere than in the declaration: drop-ins that a person can edit. */
-export interface UnitFiles {
-  exists(path: string): boolean
-  list(path: string): string[]
-  readText(path: string): string
+Commands:
+  list-units, list-unit-files         List services
+  status, show, cat                   Show the state, properties or unit files
+  is-active, is-enabled, is-failed    Test the state
+  start, stop, restart, try-restart   Start or stop now
+  kill                                Send a signal to the main process
+  enable, disable                     Start at boot, or not
+  daemon-reload                       Never needed here: unit files are read at each start
+  is-system-running                   Show the state of the node
+  reboot, poweroff                    Restart or stop the node
+
+Options:
+  -t --type=TYPE          List units of this type; all here are services
+     --state=STATE        List units in this state, such as running or failed
+     --failed             The same as --state=failed
+  -a --all                Also list inactive units, and show empty properties
+  -p --property=NAME      Show only these properties
+     --value              Show only their values
+  -P NAME                 The same as --value --property=NAME
+  -n --lines=N            Log lines in status (default 10)
+  -o --output=FORMAT      Their format, as in journalctl
+  -s --signal=SIGNAL      For kill: TERM (default), INT or KILL
+     --now                Also start or stop, for enable and disable
+     --no-block           Do not wait for a stop or restart
+  -f --force              Reboot or power off without stopping pods
+  -q --quiet              Print no result
+     --no-legend          Leave out the header and the count
+     --plain              Leave out the margin of lists
+  -l --full               Do not shorten lines (the default)
+     --no-pager           Use no pager (the default)
+     --system             Act on system services (the default)
+  -h --help               Show this help
+     --version            Show the version
+`
+
+const notSimulated: Readonly<Record<string, string>> = {
+  edit: 'edit the files that "systemctl cat" shows, then restart the unit',
+  mask: 'use "systemctl disable --now"',
+  unmask: 'no unit is masked',
+  'list-dependencies': 'units here have no dependencies',
+  'list-timers': 'the only units are services',
+  'list-sockets': 'the only units are services',
 }
 
-/** `systemctl` as a node's administrator uses it on services. Not modelled: other kinds of units, masking, dependencies. */
+const unitVerbs =
+  'status show cat is-active is-enabled is-failed start stop restart try-restart reload reload-or-restart kill enable disable'.split(
+    ' ',
+  )
+
+interface Invocation extends Arguments {
+  readonly machine: Machine
+  readonly systemd: Systemd
+  readonly files: UnitFiles | undefined
+  readonly output: { stdout: string; stderr: string; exitCode: number }
+}
+
+/** `systemctl` for a node's services. Not modelled: other kinds of units, masking, dependencies. */
 export async function systemctl(
   machine: Machine,
   systemd: Systemd,
   argv: readonly string[],
   files?: UnitFiles,
 ): Promise<CommandResult> {
-  const words = argv.filter(
-    (word, index) => !word.startsWith('-') && argv[index - 1] !== '-t' && argv[index - 1] !== '--type',
-  )
-  const quiet = argv.includes('-q') || argv.includes('--quiet')
-  const unknownFlag = argv.find((word) => word.startsWith('-') && !flags.includes(word))
-  if (unknownFlag)
-    return failed(
-      `systemctl: ${unknownFlag.startsWith('--') ? 'unrecognized option' : 'invalid option --'} '${unknownFlag.startsWith('--') ? unknownFlag : unknownFlag.slice(1)}'`,
-      1,
-    )
-  const [verb = 'list-units', ...names] = words
-  if (!(verbs as readonly string[]).includes(verb)) return failed(`Unknown command verb '${verb}'.`, 1)
-  if (verb === 'daemon-reload' || verb === 'reset-failed') return done('')
-  if (verb === 'list-units') return done(listUnits(systemd, argv))
-  if (verb === 'list-unit-files') return done(listUnitFiles(systemd))
-  if (names.length === 0) return failed('Too few arguments.', 1)
-  let stdout = ''
-  let stderr = ''
-  let exitCode = 0
-  for (const name of names) {
-    let status: UnitStatus
-    try {
-      status = systemd.status(name)
-    } catch (error) {
-      const missing = (error as Error).message
-      if (verb === 'is-active') stdout += quiet ? '' : 'inactive\n'
-      const verbText = { start: 'start', stop: 'stop', restart: 'restart', enable: 'enable', disable: 'disable' }[
-        verb as string
-      ]
-      return verb === 'is-active'
-        ? { stdout, stderr: '', exitCode: 4 }
-        : failed(
-            verbText ? `Failed to ${verbText} ${full(name)}: Unit ${full(name)} not found.` : missing,
-            verb === 'status' ? 4 : 5,
-          )
-    }
-    if (verb === 'status') {
-      stdout += `${stdout === '' ? '' : '\n'}${statusText(machine, status, files)}`
-      if (status.state !== 'active') exitCode = 3
-    } else if (verb === 'is-active') {
-      if (!quiet) stdout += `${status.state}\n`
-      if (status.state !== 'active') exitCode = 3
-    } else if (verb === 'is-failed') {
-      if (!quiet) stdout += `${status.state}\n`
-      if (status.state !== 'failed') exitCode = 1
-    } else if (verb === 'is-enabled') {
-      if (!quiet) stdout += status.enabled ? 'enabled\n' : 'disabled\n'
-      if (!status.enabled) exitCode = 1
-    } else if (verb === 'cat') stdout += unitFile(status, files)
-    else if (verb === 'show') stdout += properties(status)
-    else if (verb === 'enable' || verb === 'disable') {
-      const link = `/etc/systemd/system/multi-user.target.wants/${full(name)}`
-      const changed = systemd.enable(name, verb === 'enable')
-      if (changed && !quiet)
-        stderr += verb === 'enable' ? `Created symlink ${link} → ${status.declaration.path}.\n` : `Removed "${link}".\n`
-      if (argv.includes('--now')) await (verb === 'enable' ? systemd.start(name) : systemd.stop(name))
-    } else if (verb === 'start') systemd.start(name)
-    else if (verb === 'stop') await systemd.stop(name)
-    else if (verb !== 'try-restart' || status.state === 'active') await systemd.restart(name)
+  const output = { stdout: '', stderr: '', exitCode: 0 }
+  const expanded = argv.flatMap((word) => (word.startsWith('-P') ? ['--value', `-p${word.slice(2)}`] : word))
+  try {
+    await run({ machine, systemd, files, output, ...readArguments('systemctl', help, expanded) })
+    return output
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error
+    return { ...output, stderr: `${output.stderr}${error.message}\n`, exitCode: error.exitCode }
   }
-  return { stdout, stderr, exitCode }
 }
 
-function statusText(machine: Machine, status: UnitStatus, files: UnitFiles | undefined): string {
-  const { declaration, state, subState, since, mainPid, journal } = status
-  const now = machine.kernel.now()
-  const mark = { active: '●', inactive: '○', failed: '×', activating: '●', deactivating: '●' }[state]
-  const lines = [
-    `${mark} ${declaration.name}.service - ${declaration.description}`,
-    `     Loaded: loaded (${declaration.path}; ${status.enabled ? 'enabled' : 'disabled'}; preset: enabled)`,
-    ...dropInLines(status, files),
-    `     Active: ${state} (${subState})${status.ended !== undefined && state !== 'active' && state !== 'inactive' ? ` (Result: ${status.ended.startsWith('code=killed') ? 'signal' : 'exit-code'})` : ''} since ${longTime(since)}; ${humanSpan(now - since)} ago`,
-    ...(declaration.documentation ? [`       Docs: ${declaration.documentation}`] : []),
-    ...(mainPid
-      ? [`   Main PID: ${mainPid} (${processOf(declaration)})`]
-      : status.ended !== undefined
-        ? [`    Process: ExecStart=${declaration.command} (${status.ended})`]
-        : []),
-    ...(mainPid
-      ? [`     CGroup: /system.slice/${declaration.name}.service`, `             └─${mainPid} ${declaration.command}`]
-      : []),
-  ]
-  const log = journal
-    .lines()
-    .slice(-10)
-    .map((line) => journalPrefix(machine.name, declaration, mainPid, line))
-  return `${lines.join('\n')}\n${log.length > 0 ? `\n${log.join('\n')}\n` : ''}`
+const listOf = ({ options }: Arguments, name: string): string[] =>
+  options.get(name)?.flatMap((value) => value.split(',')) ?? []
+
+async function run(invocation: Invocation): Promise<void> {
+  const { systemd, options, operands, output } = invocation
+  const [verb = 'list-units', ...patterns] = operands
+  const matching = (pattern: string): UnitStatus[] =>
+    systemd.names().flatMap((name) => (namesUnit(pattern, name) ? systemd.status(name) : []))
+  const units = (patterns.length > 0 ? patterns : ['*']).flatMap(matching)
+  if (options.has('help') || options.has('version')) output.stdout = options.has('help') ? help : systemdVersion
+  else if (verb === 'list-units' || verb === 'list-unit-files') output.stdout = list(invocation, verb, units)
+  else if (verb === 'is-system-running') {
+    output.exitCode = Number(units.some(({ state }) => state === 'failed'))
+    if (!options.has('quiet')) output.stdout = output.exitCode ? 'degraded\n' : 'running\n'
+  } else if (Object.hasOwn(notSimulated, verb))
+    throw new CommandError(`systemctl ${verb} is not simulated: ${notSimulated[verb]}.`)
+  else if (unitVerbs.includes(verb)) {
+    if (patterns.length === 0 && verb !== 'status') throw new CommandError('Too few arguments.')
+    for (const pattern of patterns.length > 0 ? patterns : ['*']) {
+      if (matching(pattern).length === 0 && !pattern.includes('*')) reportMissing(invocation, verb, fullName(pattern))
+      for (const status of matching(pattern))
+        if (!inspect(invocation, verb, status)) await change(invocation, verb, status)
+    }
+    // These succeed if any unit is in the state.
+    if (verb === 'is-active' && units.some(({ state }) => state === 'active')) output.exitCode = 0
+    if (verb === 'is-failed' && units.some(({ state }) => state === 'failed')) output.exitCode = 0
+  } else if (!['daemon-reload', 'daemon-reexec', 'reset-failed'].includes(verb))
+    throw new CommandError(`Unknown command verb '${verb}'.`)
 }
 
-function dropIns(status: UnitStatus, files: UnitFiles | undefined): string[] {
-  return [`${status.declaration.path}.d`, `/etc/systemd/system/${status.declaration.name}.service.d`]
-    .flatMap((folder) => (files?.exists(folder) ? files.list(folder).map((name) => `${folder}/${name}`) : []))
-    .filter((path) => path.endsWith('.conf'))
+function reportMissing({ options, output }: Invocation, verb: string, unit: string): void {
+  if (verb === 'is-active' || verb === 'is-failed') output.stdout += options.has('quiet') ? '' : 'inactive\n'
+  else if (['status', 'show', 'cat', 'is-enabled'].includes(verb)) output.stderr += `Unit ${unit} could not be found.\n`
+  else output.stderr += `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`
+  output.exitCode = verb === 'status' || verb.startsWith('is-') ? 4 : 5
 }
 
-function dropInLines(status: UnitStatus, files: UnitFiles | undefined): string[] {
-  const paths = dropIns(status, files)
-  return paths.length === 0
-    ? []
-    : [
-        `    Drop-In: ${paths[0]!.slice(0, paths[0]!.lastIndexOf('/'))}`,
-        `             └─${paths.map((path) => path.split('/').at(-1)).join(', ')}`,
+/** Runs a verb that only reads; false for the others. */
+function inspect(invocation: Invocation, verb: string, status: UnitStatus): boolean {
+  const { machine, files, options, output } = invocation
+  const section = (text: string): void => void (output.stdout += (output.stdout && '\n') + text)
+  const answer = (word: string, holds: boolean, failure: number): void => {
+    if (!options.has('quiet')) output.stdout += `${word}\n`
+    if (!holds) output.exitCode = failure
+  }
+  if (verb === 'status') {
+    const [lines, name] = [listOf(invocation, 'lines').at(-1) ?? '10', listOf(invocation, 'output').at(-1) ?? 'short']
+    const format = outputFormats.get(name)
+    if (!format) throw new CommandError(`Unknown output '${name}'.`)
+    if (!/^\d+$/.test(lines)) throw new CommandError(`Failed to parse lines '${lines}'`)
+    section(statusText(machine, status, files, Number(lines), (entry) => format(entry, true)))
+    if (status.state !== 'active' && invocation.operands.length > 1) output.exitCode = 3
+  } else if (verb === 'show') {
+    const wanted = listOf(invocation, 'property')
+    const all = properties(status, files)
+    const unknown = wanted.filter((name) => !Object.hasOwn(all, name))
+    if (unknown.length > 0) output.stderr += `Properties that are not simulated: ${unknown.join(', ')}\n`
+    const shown = Object.entries(all).filter(([name, value]) =>
+      wanted.length > 0 ? wanted.includes(name) : value !== '' || options.has('all'),
+    )
+    section(shown.map(([name, value]) => `${options.has('value') ? '' : `${name}=`}${value}\n`).join(''))
+  } else if (verb === 'cat') section(unitFile(status, files))
+  else if (verb === 'is-active') answer(status.state, status.state === 'active', 3)
+  else if (verb === 'is-failed') answer(status.state, status.state === 'failed', 1)
+  else if (verb === 'is-enabled') answer(status.enabled ? 'enabled' : 'disabled', status.enabled, 1)
+  else return false
+  return true
+}
+
+async function change(invocation: Invocation, verb: string, { declaration, state }: UnitStatus): Promise<void> {
+  const { machine, systemd, options, output } = invocation
+  const { name, path } = declaration
+  const unit = fullName(name)
+  let job: Promise<void> | undefined
+  if (verb === 'enable' || verb === 'disable') {
+    const link = `/etc/systemd/system/multi-user.target.wants/${unit}`
+    if (systemd.enable(name, verb === 'enable') && !options.has('quiet'))
+      output.stderr += verb === 'enable' ? `Created symlink ${link} → ${path}.\n` : `Removed "${link}".\n`
+    if (options.has('now')) await change(invocation, verb === 'enable' ? 'start' : 'stop', systemd.status(name))
+  } else if (verb === 'reload')
+    throw new CommandError(`Failed to reload ${unit}: Job type reload is not applicable for unit ${unit}.`, 3)
+  else if (verb === 'kill') {
+    const signal = listOf(invocation, 'signal').at(-1) ?? 'TERM'
+    const process = machine.process(processOf(declaration))
+    if (/^((SIG)?KILL|9)$/.test(signal)) process?.crash()
+    else if (/^((SIG)?(TERM|INT)|15|2)$/.test(signal)) void process?.stop()
+    else throw new CommandError(`Signal ${signal} is not simulated for services.`)
+  } else if (verb === 'start') systemd.start(name)
+  else if (verb === 'stop') job = systemd.stop(name)
+  else if (verb !== 'try-restart' || state === 'active') job = systemd.restart(name)
+  if (!options.has('no-block')) await job
+}
+
+function list(invocation: Invocation, verb: string, units: readonly UnitStatus[]): string {
+  const { options } = invocation
+  const states = [...listOf(invocation, 'state'), ...(options.has('failed') ? ['failed'] : [])]
+  const isFiles = verb === 'list-unit-files'
+  const rows = (options.has('type') && !listOf(invocation, 'type').includes('service') ? [] : units)
+    .map(({ declaration: { name, description }, state, subState, enabled }) =>
+      isFiles
+        ? [fullName(name), enabled ? 'enabled' : 'disabled', 'enabled']
+        : [fullName(name), 'loaded', state, subState, description],
+    )
+    .filter((row) =>
+      states.length > 0
+        ? row.slice(1, -1).some((cell) => states.includes(cell))
+        : row[2] !== 'inactive' || options.has('all'),
+    )
+  const [header, widths] = isFiles
+    ? [
+        ['UNIT FILE', 'STATE', 'PRESET'],
+        [20, 8],
       ]
-}
-
-function listUnitFiles(systemd: Systemd): string {
-  const rows = systemd
-    .names()
-    .map(
-      (name) =>
-        `${`${name}.service`.padEnd(20)} ${(systemd.status(name).enabled ? 'enabled' : 'disabled').padEnd(8)} enabled`,
-    )
-  return `${'UNIT FILE'.padEnd(20)} ${'STATE'.padEnd(8)} PRESET\n${rows.join('\n')}\n\n${rows.length} unit files listed.\n`
-}
-
-function properties(status: UnitStatus): string {
-  const { declaration, state, subState, mainPid } = status
-  return `Id=${declaration.name}.service\nDescription=${declaration.description}\nLoadState=loaded\nActiveState=${state}\nSubState=${subState}\nUnitFileState=${status.enabled ? 'enabled' : 'disabled'}\nMainPID=${mainPid}\nNRestarts=${status.restarts}\nFragmentPath=${declaration.path}\n`
-}
-
-function listUnits(systemd: Systemd, argv: readonly string[]): string {
-  const wanted = systemd
-    .names()
-    .filter((name) =>
-      argv.includes('--failed') || argv.includes('--state=failed') ? systemd.status(name).state === 'failed' : true,
-    )
-  const rows = wanted.map((name) => {
-    const { declaration, state, subState } = systemd.status(name)
-    return `  ${`${name}.service`.padEnd(22)} loaded ${state.padEnd(10)} ${subState.padEnd(12)} ${declaration.description}`
-  })
-  return `  ${'UNIT'.padEnd(22)} LOAD   ${'ACTIVE'.padEnd(10)} ${'SUB'.padEnd(12)} DESCRIPTION\n${rows.join('\n')}\n\n${rows.length} loaded units listed.\n`
-}
-
-function unitFile(status: UnitStatus, files: UnitFiles | undefined): string {
-  const { declaration } = status
-  const added = dropIns(status, files)
-    .map((path) => `\n# ${path}\n${files!.readText(path)}`)
-    .join('')
-  return added === '' || !files?.exists(declaration.path)
-    ? `${declaredFile(status)}${added}`
-    : `# ${declaration.path}\n${files.readText(declaration.path)}${added}`
-}
-
-function declaredFile({ declaration }: UnitStatus): string {
-  return [
-    `# ${declaration.path}`,
-    '[Unit]',
-    `Description=${declaration.description}`,
-    ...(declaration.documentation ? [`Documentation=${declaration.documentation}`] : []),
-    '',
-    '[Service]',
-    `ExecStart=${declaration.command}`,
-    'Restart=always',
-    `RestartSec=${declaration.restartMs / 1_000}`,
-    '',
-    '[Install]',
-    'WantedBy=multi-user.target',
-    '',
-  ].join('\n')
-}
-
-function full(name: string): string {
-  return name.includes('.') ? name : `${name}.service`
-}
-
-function done(stdout: string): CommandResult {
-  return { stdout, stderr: '', exitCode: 0 }
-}
-
-function failed(message: string, exitCode: number): CommandResult {
-  return { stdout: '', stderr: `${message}\n`, exitCode }
+    : [
+        ['UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'],
+        [22, 6, 10, 12],
+      ]
+  const margin = isFiles || options.has('plain') ? '' : '  '
+  const line = (row: readonly string[]): string =>
+    `${margin}${row.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join(' ')}\n`
+  if (options.has('no-legend') || options.has('quiet')) return rows.map(line).join('')
+  const hint =
+    isFiles || states.length > 0 || options.has('all') ? '' : ' Pass --all to see loaded but inactive units, too.'
+  return `${[header, ...rows].map(line).join('')}\n${rows.length} ${isFiles ? 'unit files' : 'loaded units'} listed.${hint}\n`
 }

@@ -73,6 +73,8 @@ const exitNames: Readonly<Record<number, string>> = { 0: 'SUCCESS', 1: 'FAILURE'
 /** Starts a machine's services at boot, starts them again when they die, and stops them when asked. Follows systemd's
  *  Restart=always; not modelled: dependencies between units, start limits, cgroups. */
 export class Systemd {
+  /** When the machine booted, oldest first. */
+  readonly boots: number[] = []
   readonly #machine: Machine
   readonly #units = new Map<string, Unit>()
   #nextPid = 612
@@ -104,6 +106,7 @@ export class Systemd {
 
   /** Starts what is enabled: the machine has booted. `without` are left for whoever starts them later. */
   boot(without: readonly string[] = []): void {
+    this.boots.push(this.#machine.kernel.now())
     for (const unit of this.#units.values())
       if (unit.enabled && !without.includes(unit.declaration.name)) this.start(unit.declaration.name)
   }

@@ -1,6 +1,8 @@
 import { isNewerVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { prompt } from '../lib/prompt.ts'
+import { adviceFor } from './absent-tools.ts'
+import { providers } from './base-packages.ts'
 import { availableVersions, repositoryUrl, updateIndex } from './apt-repository.ts'
 import { isHeld, matches, matching, packagesIn, savePackages, statusPath, type Package } from './package-commands.ts'
 
@@ -19,7 +21,7 @@ const knownOptions = `-a -q -s -y --allow-change-held-packages --allow-downgrade
 
 /** apt, apt-get and apt-cache on a node. */
 export const apt: Program = async (context) => {
-  const words = context.argv.slice(1)
+  const words = context.argv.slice(1).filter((_, at) => context.argv[at] !== '-o')
   const [command = '', ...names] = words.filter((word) => !word.startsWith('-'))
   const options = words
     .filter((word) => word.startsWith('-'))
@@ -28,7 +30,9 @@ export const apt: Program = async (context) => {
     const unknown = options.find((option) => !knownOptions.includes(option))
     if (unknown) await context.stderr.write(`W: Option ${unknown} is not simulated\n`)
     if (command === 'update') return await updateIndex(context)
-    if (command === 'install' || command === 'upgrade') return await install(context, command, names, options)
+    if (command === 'install') return await install(context, command, names, options)
+    if (/^(dist-|full-)?upgrade$/.test(command)) return await install(context, 'upgrade', names, options)
+    if (command === 'clean' || command === 'autoclean') return 0
     if (!['list', 'madison', 'policy', 'show'].includes(command))
       throw new AptError(
         `Invalid operation ${command}: update, install, upgrade, list, show, madison and policy are simulated`,
@@ -76,6 +80,11 @@ function describe(context: ProcessContext, command: string, installed: Package, 
   ]
 }
 
+function insteadOf(name: string): string {
+  const advice = adviceFor(name.replace(/^python3-|[.-](io|ce)$/, ''))
+  return advice ? `${name} is not simulated; ${advice}` : 'A simulated node has only the packages that "apt list" shows'
+}
+
 async function install(
   context: ProcessContext,
   command: string,
@@ -90,14 +99,19 @@ async function install(
   const targets = new Map<Package, string>()
   for (const request of [...implied, ...requests]) {
     const [name = '', pattern = '*'] = request.split('=')
-    const found = packages.find((each) => each.name === name)
-    if (!found) throw new AptError(`Unable to locate package ${name}`)
+    const found = packages.find((each) => each.name === (providers.get(name) ?? name))
+    if (!found && name === 'etcd-client' && context.which('etcdctl')) {
+      await print('etcdctl is already installed in /usr/local/bin.')
+      continue
+    }
+    if (!found) throw new AptError(`Unable to locate package ${name}\nN: ${insteadOf(name)}`)
+    if (found.name !== name) await print(`Note, selecting '${found.name}' instead of '${name}'`)
     const version = versionsOf(context, found).find((each) => matches(pattern, each))
     if (!version) throw new AptError(`Version '${pattern}' for '${name}' was not found`)
     if (version !== found.version) targets.set(found, version)
     else {
       targets.delete(found)
-      await print(`${name} is already the newest version (${version}).`)
+      await print(`${found.name} is already the newest version (${version}).`)
     }
   }
   const changed = [...targets.keys()]

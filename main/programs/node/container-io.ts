@@ -1,3 +1,5 @@
+import { encodeBytes } from '../../kernel/byte-text.ts'
+import { joinBytes } from '../../kernel/bytes.ts'
 import type { ContainerStatus, LogLineOfContainer, StreamSession } from '../../node/cri.ts'
 import type { Container } from '../../node/runtime/container.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
@@ -32,8 +34,16 @@ export interface LogOptions {
   /** `5m`, or a time. */
   readonly since?: string | undefined
   readonly tail?: string | undefined
+  readonly limitBytes?: number | undefined
   readonly timestamps: boolean
   readonly follow: boolean
+}
+
+/** A duration before now, such as `1h30m`, or a timestamp. NaN for anything else. */
+export function sinceTime(text: string, now: number): number {
+  if (!/^(\d+(\.\d+)?[smh])+$/.test(text)) return /^\d{4}-/.test(text) ? Date.parse(text) : NaN
+  const units = { s: 1_000, m: 60_000, h: 3_600_000 }
+  return text.match(/[\d.]+./g)!.reduce((time, part) => time - parseFloat(part) * units[part.at(-1) as 's'], now)
 }
 
 /** Writes what a container has said, and goes on while it is asked to. */
@@ -45,23 +55,15 @@ export async function printLog(
 ): Promise<void> {
   const { since, tail = 'all', timestamps, follow } = options
   const path = container?.log.path ?? status.config.logPath
+  let room = options.limitBytes ?? Infinity
   const write = (line: LogLineOfContainer): Promise<void> => {
-    const text = new TextDecoder().decode(line.bytes)
-    return context.write(
-      line.stream === 'stderr' ? 2 : 1,
-      timestamps
-        ? `${new Date(line.time).toISOString().replace('Z', '000000Z')} ${text}\n`
-        : line.partial
-          ? text
-          : `${text}\n`,
-    )
+    const stamp = timestamps ? `${new Date(line.time).toISOString().replace('Z', '000000Z')} ` : ''
+    const end = line.partial && !timestamps ? '' : '\n'
+    const bytes = joinBytes([encodeBytes(stamp), line.bytes, encodeBytes(end)]).subarray(0, room)
+    room -= bytes.length
+    return context.write(line.stream === 'stderr' ? 2 : 1, bytes)
   }
-  const from =
-    since === undefined
-      ? -Infinity
-      : /^\d+(\.\d+)?[smh]$/.test(since)
-        ? context.clock.now() - parseFloat(since) * { s: 1_000, m: 60_000, h: 3_600_000 }[since.at(-1) as 's']!
-        : Date.parse(since)
+  const from = since === undefined ? -Infinity : sinceTime(since, context.clock.now())
   const lines = client.readLog(path).filter((line) => line.time >= from)
   const count = tail === 'all' || Number(tail) < 0 ? lines.length : Number(tail)
   for (const line of count === 0 ? [] : lines.slice(-count)) await write(line)

@@ -88,8 +88,13 @@ export function listedContainer(status: ContainerStatus): object {
   }
 }
 
+interface Inspected {
+  readonly info: object
+  readonly status: object
+}
+
 /** `crictl inspect`. `pid` is the machine's. */
-export function inspectedContainer(status: ContainerStatus, pid: number): object {
+export function inspectedContainer(status: ContainerStatus, pid: number): Inspected {
   const { id, sandboxId, config, imageRef } = status
   return {
     info: {
@@ -170,7 +175,7 @@ export function sandboxState(status: PodSandboxStatus): string {
 }
 
 /** `crictl inspectp`. */
-export function inspectedSandbox(status: PodSandboxStatus): object {
+export function inspectedSandbox(status: PodSandboxStatus): Inspected {
   const { config } = status
   return {
     info: {

@@ -1,7 +1,11 @@
-import { DirectoryInode, DynamicDirectory, FileInode, type Inode } from '../../node/runtime/files/inode.ts'
+import { DirectoryInode, DynamicDirectory, FileInode, LinkInode, type Inode } from '../../node/runtime/files/inode.ts'
 import type { Host } from './host.ts'
 import { bootTime, loadAverage, memoryOf } from './machine-figures.ts'
 import { entryDirectory } from '../../node/runtime/files/process-files.ts'
+import type { MountPoint } from '../../node/runtime/files/file-system.ts'
+import { rootMounts } from '../../node/runtime/files/process-root.ts'
+import type { ProcessEntry } from '../../node/runtime/processes/program.ts'
+import { membershipOf, namespaceId, namespaceTypes } from './namespaces.ts'
 
 const valueBytesMax = 200
 
@@ -72,10 +76,31 @@ export function hostProc(host: Host): DirectoryInode {
       const text = files[name]
       if (text) return new FileInode(text, { mode: 0o444 })
       const entry = /^\d+$/.test(name) ? host.processes.entries().find((each) => each.pid === Number(name)) : undefined
-      const directory = entry && entryDirectory(entry)
-      // A login cannot enter a container's root.
-      if (host.processes.locate(Number(name))) directory?.delete('root')
-      return directory
+      return entry && processDirectory(host, entry)
     },
   )
+}
+
+function processDirectory(host: Host, entry: ProcessEntry): DirectoryInode {
+  const directory = entryDirectory(entry)
+  const membership = membershipOf(host, entry.pid)
+  for (const type of namespaceTypes)
+    directory.plant(`ns/${type}`, new LinkInode(`${type}:[${namespaceId(host, membership, type)}]`))
+  const located = host.processes.locate(entry.pid)
+  const env = located?.container.get(located.pid)?.env
+  if (env) {
+    const text = (): string => [...env].map(([name, value]) => `${name}=${value}\0`).join('')
+    directory.set('environ', new FileInode(text, { mode: 0o400 }))
+  }
+  return directory
+}
+
+/** The mounts that show a container's files at /proc/PID/root, if `path` lies there. */
+export function containerRootMounts(host: Host, path: string): Map<string, MountPoint> | undefined {
+  const [prefix, pid] = /^\/proc\/(\d+)\/root(?=\/|$)/.exec(path) ?? []
+  if (!prefix) return undefined
+  const { sandbox, container } = membershipOf(host, Number(pid))
+  if (container?.processes) return rootMounts(prefix, container.processes.files)
+  const root = (): DirectoryInode => new DirectoryInode(new Map([['pause', new FileInode('', { program: 'pause' })]]))
+  return sandbox && new Map([[prefix, { type: 'overlay', isLink: true, readOnly: true, root }]])
 }

@@ -1,8 +1,10 @@
 import type { RunningProcess } from '../../kernel/machine.ts'
+import type { NetworkStack } from '../../kernel/network.ts'
 import { kubeletUsage } from '../../node/machine-usage.ts'
 import type { Container } from '../../node/runtime/container.ts'
 import type { PidNamespace } from '../../node/runtime/processes/pid-namespace.ts'
 import type { ChildProcess, ProcessEntry } from '../../node/runtime/processes/program.ts'
+import type { Sandbox } from '../../node/runtime/sandbox.ts'
 import type { RuntimeState } from '../../node/runtime/state.ts'
 import { processOf } from '../../node/systemd/systemd.ts'
 import type { HostFacts } from './host.ts'
@@ -74,6 +76,25 @@ export class HostProcesses implements PidTable {
   /** The machine's number of a container's first process; 0 when it does not run. */
   pidOf(container: Container): number {
     return container.processes ? this.#offset(container.processes) + container.processes.mainPid : 0
+  }
+
+  /** The node's PID of a pod's pause process; 0 when the sandbox is stopped. */
+  pausePidOf(sandbox: Sandbox): number {
+    return sandbox.state === 'ready' ? this.#base(sandbox, 2) + 1 : 0
+  }
+
+  /** By port, the newest process that has listened on it in a network namespace. */
+  binders(stack: NetworkStack): Map<number, number> {
+    const namespaces = [
+      ...[...this.#state.containers.values()].flatMap(({ processes }) => processes ?? []),
+      ...[...this.sessions].map(({ processes }) => processes),
+    ]
+    const found = new Map<number, number>()
+    for (const namespace of namespaces)
+      for (const process of namespace.living())
+        for (const port of process.stack === stack ? (process.boundPorts ?? []) : [])
+          found.set(port, process.pid + (namespace.isLogin ? 0 : this.#offset(namespace)))
+    return found
   }
 
   /** Everything that runs, except what belongs to `but`. */

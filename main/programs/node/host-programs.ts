@@ -1,11 +1,20 @@
 import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from './host.ts'
 import { conntrack } from './conntrack.ts'
-import { crictl } from './crictl.ts'
+import { crictl } from './crictl/crictl.ts'
 import { ctr } from './ctr.ts'
 import { docker } from './docker.ts'
 import { df, free, uptime } from './machine-commands.ts'
-import { ip, iptables, iptablesSave, ss } from './network-commands.ts'
+import { iptables, iptablesSave } from './network-commands.ts'
+import { column } from '../coreutils/text/column.ts'
+import { uuidgen } from '../coreutils/system/uuidgen.ts'
+import { yq } from '../languages/yq/yq.ts'
+import { gpg } from './gpg.ts'
+import { ip } from './ip.ts'
+import { lsns } from './lsns.ts'
+import { nodeNsenter } from './node-nsenter.ts'
+import { lsof, netstat, ss } from './socket-commands.ts'
+import { sshKeygen } from './ssh-keygen/ssh-keygen.ts'
 import { packetTrace } from './packet-trace.ts'
 import { ipvsadm, nft } from './proxy-commands.ts'
 import { journalctl, service, systemctl } from './service-commands.ts'
@@ -30,12 +39,14 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['apt-mark', aptMark],
     ['cni', networkPlugin],
     ['containerd', containerd(host.state.identity.version)],
+    ['column', column],
     ['crictl', crictl(host)],
     ['ctr', ctr(host)],
     ['docker', docker(host)],
     ['df', df(host)],
     ['dpkg', dpkg],
     ['free', free(host)],
+    ['gpg', gpg],
     ['helm', hostOnly('helm')],
     ['ip', ip(host)],
     ['iptables', iptables(host)],
@@ -48,9 +59,13 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['kubelet', kubeletVersion],
     ['lscpu', lscpu(host)],
     ['lsmod', lsmod],
+    ['lsns', lsns(host)],
+    ['lsof', lsof(host)],
     ['mkswap', mkswap(host)],
     ['modprobe', modprobe],
+    ['netstat', netstat(host)],
     ['nft', nft(host)],
+    ['nsenter', nodeNsenter(host)],
     ['packet-trace', packetTrace(host)],
     ['poweroff', powerCommand(host, 'poweroff')],
     ['reboot', powerCommand(host, 'reboot')],
@@ -60,12 +75,15 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['shutdown', shutdown(host)],
     ['ss', ss(host)],
     ['ssh', ssh(host)],
+    ['ssh-keygen', sshKeygen],
     ['su', su],
     ['sudo', sudo],
     ['swapoff', swapoff(host)],
     ['swapon', swapon(host)],
     ['systemctl', systemctl(host)],
     ['uptime', uptime(host)],
+    ['uuidgen', uuidgen],
+    ['yq', yq],
   ]
 }
 

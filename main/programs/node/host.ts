@@ -9,9 +9,10 @@ import { runtimeState } from '../../node/runtime/state.ts'
 import type { Systemd } from '../../node/systemd/systemd.ts'
 import { HostProcesses } from './host-processes.ts'
 import { hostPrograms } from './host-programs.ts'
-import { hostProc } from './host-proc.ts'
+import { containerRootMounts, hostProc } from './host-proc.ts'
 import { installTools } from './installed-tools.ts'
 import { LoginFileSystem, startedByUser, workspaceMounts } from './login-files.ts'
+import { netnsDirectory } from './namespaces.ts'
 import { HostSession, type LoginOptions, type SessionListener } from './session.ts'
 
 /** What a machine is, as far as its commands show it. */
@@ -80,11 +81,13 @@ export class Host {
       mounts: joinedMounts(
         new Map<string, MountPoint>([
           ['/proc', mounted('proc', hostProc(this))],
+          ['/run/netns', mounted('tmpfs', netnsDirectory(this))],
+          ['/var/run/netns', mounted('tmpfs', netnsDirectory(this))],
           ['/dev', mounted('devtmpfs', this.state.files.root.get('dev') as DirectoryInode)],
           ['/sys', mounted('sysfs', this.state.files.get('/sys') as DirectoryInode)],
           ['/sys/fs/cgroup', mounted('cgroup2', this.state.files.get('/sys/fs/cgroup') as DirectoryInode)],
         ]),
-        this.state.files.mounts,
+        withContainerRoots(this, this.state.files.mounts),
       ),
     }
     const workspace = workspaceMounts(facts.workspace, machine.kernel.now())
@@ -108,10 +111,18 @@ function joinedMounts(first: MountTable, second: MountTable): MountTable {
   return {
     get: (path) => first.get(path) ?? second.get(path),
     has: (path) => first.has(path) || second.has(path),
-    keys: () => [...first.keys(), ...second.keys()],
+    keys: (near) => [...first.keys(near), ...second.keys(near)],
     [Symbol.iterator]: () => [...first, ...second][Symbol.iterator](),
     attach: (path, point) => second.attach?.(path, point),
     detach: (path) => second.detach?.(path),
+  }
+}
+
+function withContainerRoots(host: Host, mounts: MountTable): MountTable {
+  return {
+    ...joinedMounts(new Map(), mounts),
+    get: (path) => (containerRootMounts(host, path) ?? mounts).get(path),
+    keys: (near = '') => (containerRootMounts(host, near) ?? mounts).keys(),
   }
 }
 

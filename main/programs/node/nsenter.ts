@@ -1,8 +1,9 @@
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { enterMachine } from './enter-machine.ts'
 import type { Host } from './host.ts'
+import { membershipOf } from './namespaces.ts'
 
-/** Of util-linux, in a container: runs a command in the machine's own namespaces, all of them whichever are asked for. Only privileged containers may. */
+/** nsenter in a privileged container. It always enters all of the node's namespaces, and from there a pod's. */
 export function nsenter(host: () => Host): Program {
   return async (context) => {
     const words = context.argv.slice(1)
@@ -20,6 +21,10 @@ export function nsenter(host: () => Host): Program {
     const command = first < 0 ? [] : words.slice(first)
     // Without hostPID, PID 1 is in the pod.
     if (!context.hostPid) return context.replace(command.length > 0 ? command : ['sh'])
-    return enterMachine(context, host(), command)
+    const target = /(?:^| )(?:-t ?|--target[ =])(\d+)/.exec(
+      words.slice(0, first < 0 ? undefined : first).join(' '),
+    )?.[1]
+    const entersPod = target !== undefined && membershipOf(host(), Number(target)).sandbox !== undefined
+    return enterMachine(context, host(), entersPod ? ['nsenter', ...words] : command)
   }
 }

@@ -2,6 +2,7 @@ import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import type { RuntimeIdentity } from '../../node/runtime/identity.ts'
 import type { Program, ProcessContext } from '../../node/runtime/processes/program.ts'
+import { basePackages } from './base-packages.ts'
 
 /** What dpkg knows of what is installed. */
 export const statusPath = '/var/lib/dpkg/status'
@@ -64,7 +65,16 @@ export function packageStatus(runtime: RuntimeIdentity): string {
 const textOf = ({ name, status, version, description }: Package): string =>
   `Package: ${name}\nStatus: ${status}\nPriority: optional\nSection: admin\nArchitecture: amd64\nVersion: ${version}\nDescription: ${description}\n`
 
+/** The status file lists the base packages only once it has been rewritten. */
 export function packagesIn(files: FileSystem): Package[] {
+  const recorded = recordedPackages(files)
+  const base = basePackages
+    .filter(([name]) => !recorded.some((each) => each.name === name))
+    .map(([name, version, description]) => ({ name, version, description, status: 'install ok installed' }))
+  return [...recorded, ...base].sort((a, b) => (a.name < b.name ? -1 : 1))
+}
+
+function recordedPackages(files: FileSystem): Package[] {
   if (files.find(statusPath)?.kind !== 'file') return []
   return files
     .readText(statusPath)
@@ -114,6 +124,10 @@ export const matching = (packages: readonly Package[], patterns: readonly string
 export const dpkg: Program = async (context) => {
   const [option, ...names] = context.argv.slice(1)
   const packages = packagesIn(context.files)
+  if (option === '--print-architecture') {
+    await context.stdout.write('amd64\n')
+    return 0
+  }
   if (option === '-s' || option === '--status') {
     const found = matching(packages, names)
     for (const name of names)

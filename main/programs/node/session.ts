@@ -6,6 +6,7 @@ import { Pipe } from '../../node/runtime/processes/pipe.ts'
 import { Terminal } from '../../node/runtime/processes/terminal.ts'
 import { ExecError } from '../../node/runtime/processes/program.ts'
 import { monthNames, dayNames } from '../network/http-text.ts'
+import { absentTool } from './absent-tools.ts'
 import type { Host } from './host.ts'
 
 export interface LoginOptions {
@@ -69,6 +70,7 @@ export class HostSession {
         machineMemoryBytes: facts.memoryBytes,
       },
       programs: host.programs,
+      whenMissing: absentTool,
       resolver: facts.resolver,
       files: () => options.files ?? host.files,
       firstPid,

@@ -29,6 +29,12 @@ export function processRootMounts(
     }
     return new Map([[prefix, { ...link, root: () => new DynamicDirectory(deny, deny) }]])
   }
+  return rootMounts(prefix, target)
+}
+
+/** The mounts that show another file system at `prefix`, which is a link that recursive commands do not enter. */
+export function rootMounts(prefix: string, target: FileSystem): Map<string, MountPoint> {
+  const link = { type: 'overlay', isLink: true, readOnly: target.readOnly }
   const mounts = new Map([...target.mounts].map(([at, mount]) => [prefix + at, mount]))
   return mounts.set(prefix, { ...target.mountable('/'), ...link, root: () => target.ownRoot() })
 }

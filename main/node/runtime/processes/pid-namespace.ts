@@ -46,6 +46,8 @@ export interface PidNamespaceOptions {
   readonly pids?: PidTable
   /** What runs where a command is nowhere; absent: it is not found. */
   readonly otherwise?: { readonly program: Program; readonly settings: unknown }
+  /** What runs in place of certain commands that are not installed. */
+  readonly whenMissing?: (command: string) => Program | undefined
   /** Where the pod expects its container to listen. */
   readonly expectedPorts?: readonly number[]
   /** Other processes that these ones can see: a login sees the whole machine's. */
@@ -195,7 +197,8 @@ export class PidNamespace {
     try {
       return loadExecutable(files, findExecutable(files, argv[0] ?? '', path, cwd), argv, programs)
     } catch (error) {
-      const { otherwise } = this.#options
+      const program = programs === this.programs ? this.#options.whenMissing?.(argv[0] ?? '') : undefined
+      const otherwise = program ? { program, settings: undefined } : this.#options.otherwise
       if (!otherwise || !(error instanceof ExecError) || error.reason !== 'not-found') throw error
       return { ...otherwise, argv }
     }

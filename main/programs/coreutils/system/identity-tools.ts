@@ -110,27 +110,6 @@ export const groups: Program = async (context) => {
   return 0
 }
 
-export const hostname: Program = async (context) => {
-  const option = context.argv[1]
-  if (option !== undefined && /^-[^-]/.test(option) && !/^-[idsfIAaybFv]$/.test(option)) {
-    await complain(context, `invalid option -- '${option[1]}'`)
-    return 1
-  }
-  if (option === '-i' || option === '-I')
-    await context.stdout.write(`${context.stack.address}${option === '-I' ? ' ' : ''}\n`)
-  else if (option === '-d') await context.stdout.write('\n')
-  else if (option !== undefined && !option.startsWith('-')) {
-    await complain(
-      context,
-      context.files.find('/bin/busybox')
-        ? 'sethostname: Operation not permitted'
-        : 'you must be root to change the host name',
-    )
-    return 1
-  } else await context.stdout.write(`${context.hostname}\n`)
-  return 0
-}
-
 export const uname: Program = async (context) => {
   const options = await readOptions(context, 'asnrvmpio', {
     all: 'a',

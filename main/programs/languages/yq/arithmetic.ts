@@ -1,24 +1,11 @@
 import { checkTextLength } from '../../../node/runtime/processes/budget/limits.ts'
 import { spend } from '../../../node/runtime/processes/budget/operation.ts'
+import { matchesWildcard } from '../../lib/wildcard.ts'
 import { deepEquals, integerOf, isNumber, nothing, numberOf, sequence, text, YqError, type YamlNode } from './node.ts'
-
-/** yq's `==` and key lookup: `*` and `?` in the pattern are wildcards. */
-export function matchesGlob(value: string, pattern: string): boolean {
-  if (!/[*?]/.test(pattern)) return value === pattern
-  spend((value.length * pattern.length) / 1e6)
-  let [at, position, star, resume] = [0, 0, -1, 0]
-  while (at < value.length) {
-    if (pattern[position] === '*') [star, resume] = [++position, at]
-    else if (pattern[position] === '?' || pattern[position] === value[at]) [at, position] = [at + 1, position + 1]
-    else if (star >= 0) [at, position] = [++resume, star]
-    else return false
-  }
-  return /^\**$/.test(pattern.slice(position))
-}
 
 export function equals(left: YamlNode | undefined, right: YamlNode | undefined): boolean {
   if (!left || !right || left.isNull) return (left?.isNull ?? true) && (right?.isNull ?? true)
-  return left.kind === 'scalar' && right.kind === 'scalar' && matchesGlob(left.value, right.value)
+  return left.kind === 'scalar' && right.kind === 'scalar' && matchesWildcard(left.value, right.value)
 }
 
 /** Sort order: null, booleans, then numbers and strings. */
@@ -32,7 +19,9 @@ export function order(left: YamlNode, right: YamlNode): number {
 
 export function compare(operator: string, left = nothing(), right = nothing()): boolean {
   if (left.kind !== 'scalar' || right.kind !== 'scalar')
-    throw new YqError(`${left.kind === 'map' || right.kind === 'map' ? 'maps' : 'arrays'} not yet supported for comparison`)
+    throw new YqError(
+      `${left.kind === 'map' || right.kind === 'map' ? 'maps' : 'arrays'} not yet supported for comparison`,
+    )
   if (left.isNull || right.isNull) return left.isNull && right.isNull && operator.endsWith('=')
   if (isNumber(left) !== isNumber(right)) throw new YqError(`${left.tag} not yet supported for comparison`)
   const difference = order(left, right)
@@ -49,23 +38,38 @@ function calculate(operator: string, left: YamlNode, right: YamlNode): YamlNode 
   if (left.tag === '!!timestamp') throw new YqError('date arithmetic is not supported')
   if (!isNumber(left) || !isNumber(right)) {
     const verb = { '+': 'added to', '-': 'subtracted from', '*': 'multiplied with', '/': 'a divisor of' }[operator]
-    throw new YqError(`${right.tag} (${right.pathText}) cannot be ${verb ?? 'a modulus of'} a ${left.tag} (${left.pathText})`)
+    throw new YqError(
+      `${right.tag} (${right.pathText}) cannot be ${verb ?? 'a modulus of'} a ${left.tag} (${left.pathText})`,
+    )
   }
   if (left.tag === '!!int' && right.tag === '!!int' && operator !== '/') {
     const [a, b] = [integerOf(left), integerOf(right)]
     if (operator === '%' && b === 0n) throw new YqError('cannot modulo by 0')
-    const result = BigInt.asIntN(64, operator === '+' ? a + b : operator === '-' ? a - b : operator === '*' ? a * b : a % b)
+    const result = BigInt.asIntN(
+      64,
+      operator === '+' ? a + b : operator === '-' ? a - b : operator === '*' ? a * b : a % b,
+    )
     const prefix = /^0[xo]/.exec(left.value)?.[0] ?? ''
     return scalar(left, '!!int', prefix + result.toString({ '0x': 16, '0o': 8 }[prefix] ?? 10).toUpperCase())
   }
   const [a, b] = [numberOf(left), numberOf(right)]
   const result = { '+': a + b, '-': a - b, '*': a * b, '/': a / b }[operator] ?? a % b
-  return scalar(left, '!!float', String(result).replace(/^Infinity/, '+Inf').replace('Infinity', 'Inf'))
+  return scalar(
+    left,
+    '!!float',
+    String(result)
+      .replace(/^Infinity/, '+Inf')
+      .replace('Infinity', 'Inf'),
+  )
 }
 
 function add(left: YamlNode, right: YamlNode): YamlNode {
   if (left.isNull) return left.derive(right.copy())
-  if (left.kind === 'scalar' && right.kind === 'scalar' && (left.tag === '!!str' || (right.tag === '!!str' && left.tag !== '!!timestamp')))
+  if (
+    left.kind === 'scalar' &&
+    right.kind === 'scalar' &&
+    (left.tag === '!!str' || (right.tag === '!!str' && left.tag !== '!!timestamp'))
+  )
     return scalar(left, '!!str', left.value + (right.isNull ? '' : right.value))
   if (left.kind !== 'seq' && (left.kind !== 'map' || right.kind !== 'map')) return calculate('+', left, right)
   const sum = left.copy()

@@ -26,7 +26,9 @@ const flags: readonly (readonly [string, string, string, string])[] = [
 ]
 
 export function helpText(): string {
-  const rows = flags.map(([short, long, value, help]) => `  ${short ? `-${short},` : '   '} ${`--${long} ${value}`.padEnd(26)} ${help}`)
+  const rows = flags.map(
+    ([short, long, value, help]) => `  ${short ? `-${short},` : '   '} ${`--${long} ${value}`.padEnd(26)} ${help}`,
+  )
   return `yq reads and edits YAML and JSON, and keeps comments and quoting.
 
 Usage:
@@ -57,7 +59,8 @@ export function readCommandLine(words: readonly string[]): { given: Map<string, 
     else {
       const [, long, short, tail = ''] = /^(?:--([^=]*)|-(.))([^]*)$/.exec(word)!
       const flag = flags.find((each) => (long === undefined ? each[0] === short : each[1] === long))
-      if (!flag) throw new YqError(`flag ${long === undefined ? `-${short}` : `--${long}`} is not supported; see yq --help`)
+      if (!flag)
+        throw new YqError(`flag ${long === undefined ? `-${short}` : `--${long}`} is not supported; see yq --help`)
       const value = tail.startsWith('=') ? tail.slice(1) : flag[2] ? tail || rest.shift() : 'true'
       if (value === undefined) throw new YqError(`flag needs an argument: ${word}`)
       if (!flag[2] && !/^(true|false)$/.test(value)) throw new YqError(`invalid argument "${value}" for --${flag[1]}`)
@@ -68,12 +71,22 @@ export function readCommandLine(words: readonly string[]): { given: Map<string, 
   return { given, operands }
 }
 
-const formatNames: Readonly<Record<string, string>> = { y: 'yaml', yml: 'yaml', j: 'json', p: 'props', properties: 'props', c: 'csv', t: 'tsv' }
+const formatNames: Readonly<Record<string, string>> = {
+  y: 'yaml',
+  yml: 'yaml',
+  j: 'json',
+  p: 'props',
+  properties: 'props',
+  c: 'csv',
+  t: 'tsv',
+}
 
 /** The format that a flag names, or else a file's extension. */
 export function formatOf(flag: string | undefined, path: string, supported: readonly string[]): string {
   const isAuto = flag === undefined || flag === 'auto' || flag === 'a'
-  const name = isAuto ? (/\.(json|properties|csv|tsv|xml|toml|ini|lua|hcl|tf)$/i.exec(path)?.[1]?.toLowerCase() ?? 'yaml') : flag
+  const name = isAuto
+    ? (/\.(json|properties|csv|tsv|xml|toml|ini|lua|hcl|tf)$/i.exec(path)?.[1]?.toLowerCase() ?? 'yaml')
+    : flag
   const format = Object.hasOwn(formatNames, name) ? formatNames[name]! : name
   if (supported.includes(format)) return format
   throw new YqError(`${isAuto ? `${path}: ` : ''}format '${name}' is not supported; use ${supported.join(', ')}`)

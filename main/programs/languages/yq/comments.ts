@@ -51,7 +51,8 @@ export function attachComments(root: YamlNode, layout: Layout, comments: readonl
       (following ? (blankAfter && !block.blankBefore) || isDeeper(block, following, previous) : !block.blankBefore)
     const owner = isFoot ? footOwner(open, block.column) : undefined
     if (owner) owner.footComment = joined(owner.footComment, block.text)
-    else if (following) following.node.headComment = joined(following.node.headComment, block.text + (blankAfter ? '\n' : ''))
+    else if (following)
+      following.node.headComment = joined(following.node.headComment, block.text + (blankAfter ? '\n' : ''))
     else if (previous || block.offset > (layout.lineEnds[0]?.offset ?? Infinity))
       root.footComment = joined(root.footComment, (root.footComment && block.blankBefore ? '\n' : '') + block.text)
     else root.headComment = joined(root.headComment, block.text)

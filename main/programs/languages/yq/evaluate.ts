@@ -1,7 +1,18 @@
 import { spend } from '../../../node/runtime/processes/budget/operation.ts'
 import { arithmetic, compare, equals } from './arithmetic.ts'
 import type { Binary, Expression } from './expression.ts'
-import { boolean, descendants, mapping, nothing, numberOf, sequence, text, YamlNode, YqError, type Style } from './node.ts'
+import {
+  boolean,
+  descendants,
+  mapping,
+  nothing,
+  numberOf,
+  sequence,
+  text,
+  YamlNode,
+  YqError,
+  type Style,
+} from './node.ts'
 import { child, children } from './traverse.ts'
 import { writeYaml } from './write-yaml.ts'
 
@@ -67,19 +78,27 @@ export function evaluate(expression: Expression, nodes: Nodes, scope: Scope): No
       if (!index) return evaluate(of, nodes, scope).flatMap(children)
       return perInput(nodes, (inputs) => {
         const keys = evaluate(index, inputs.slice(0, 1), readOnly(scope))
-        return evaluate(of, inputs, scope).flatMap((node) => keys.flatMap((key) => child(node, key, scope.creates, optional)))
+        return evaluate(of, inputs, scope).flatMap((node) =>
+          keys.flatMap((key) => child(node, key, scope.creates, optional)),
+        )
       })
     }
     case 'slice':
       return evaluate(expression.of, nodes, scope).map((node) => {
-        const [from, to] = [expression.from, expression.to].map((bound) => bound && numberOf(valueOf(bound, node, scope)))
+        const [from, to] = [expression.from, expression.to].map(
+          (bound) => bound && numberOf(valueOf(bound, node, scope)),
+        )
         const isText = node.tag === '!!str'
-        return node.derive(isText ? text([...node.value].slice(from, to).join('')) : sequence(node.items.slice(from, to)))
+        return node.derive(
+          isText ? text([...node.value].slice(from, to).join('')) : sequence(node.items.slice(from, to)),
+        )
       })
     case 'array':
       return perInput(nodes, (inputs) => {
         const inner = inputs[0]?.together ? readOnly(scope) : scope
-        const list = sequence(inputs.flatMap((node) => (expression.body ? evaluate(expression.body, [node], inner) : [])))
+        const list = sequence(
+          inputs.flatMap((node) => (expression.body ? evaluate(expression.body, [node], inner) : [])),
+        )
         return [inputs.length === 1 ? inputs[0]!.derive(list) : list]
       })
     case 'object':
@@ -119,11 +138,14 @@ function cross({ left, right }: Binary, nodes: Nodes, scope: Scope, combine: Com
     return results.length > 0 || inputs.length === 0 ? results : [undefined]
   }
   return perInput(nodes, (inputs) =>
-    side(left, inputs).flatMap((a) => decided?.(a, undefined) ?? side(right, inputs).flatMap((b) => combine(a, b) ?? [])),
+    side(left, inputs).flatMap(
+      (a) => decided?.(a, undefined) ?? side(right, inputs).flatMap((b) => combine(a, b) ?? []),
+    ),
   )
 }
 
-const verdict = (about: YamlNode | undefined, holds: boolean): YamlNode => about?.derive(boolean(holds)) ?? boolean(holds)
+const verdict = (about: YamlNode | undefined, holds: boolean): YamlNode =>
+  about?.derive(boolean(holds)) ?? boolean(holds)
 
 function binary(expression: Binary, nodes: Nodes, scope: Scope): Nodes {
   const { operator, modifier, left, right } = expression
@@ -147,7 +169,10 @@ function binary(expression: Binary, nodes: Nodes, scope: Scope): Nodes {
       if (left.type !== 'binary' || left.operator !== 'as' || right.type !== 'call')
         throw new YqError('reduce must be given a variables assignment, e.g. `.[] as $x ireduce (0; . + $x)`')
       const [start, step] = right.args
-      return bindings(left, nodes, scope).reduce((sum, inner) => evaluate(step!, sum, inner), evaluate(start!, nodes, scope))
+      return bindings(left, nodes, scope).reduce(
+        (sum, inner) => evaluate(step!, sum, inner),
+        evaluate(start!, nodes, scope),
+      )
     }
     case '=':
     case '|=':
@@ -157,7 +182,13 @@ function binary(expression: Binary, nodes: Nodes, scope: Scope): Nodes {
       assign(expression, nodes, scope)
       return nodes
     case '//':
-      return cross(expression, nodes, scope, (a, b) => b ?? a, (a) => (a?.isTruthy ? a : undefined))
+      return cross(
+        expression,
+        nodes,
+        scope,
+        (a, b) => b ?? a,
+        (a) => (a?.isTruthy ? a : undefined),
+      )
     case 'and':
     case 'or': {
       const shortCircuit: Combine = (a) =>

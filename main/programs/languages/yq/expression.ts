@@ -25,8 +25,14 @@ export interface Binary {
 
 /** yq's precedences, which are not jq's: `|` binds tighter than `,` and `and`, and equals group to the right. */
 const precedences = new Map(
-  Object.entries({ 10: ',', 20: 'or and', 30: '|', 35: 'ireduce', 40: '= |= += -= == != < <= > >= as ref', 42: '* *= / % + - //' })
-    .flatMap(([level, operators]) => operators.split(' ').map((operator) => [operator, Number(level)] as const)),
+  Object.entries({
+    10: ',',
+    20: 'or and',
+    30: '|',
+    35: 'ireduce',
+    40: '= |= += -= == != < <= > >= as ref',
+    42: '* *= / % + - //',
+  }).flatMap(([level, operators]) => operators.split(' ').map((operator) => [operator, Number(level)] as const)),
 )
 const objectValue = 15
 const depthMax = 500
@@ -72,7 +78,9 @@ class ExpressionParser {
 
   #unexpected(): YqError {
     const rest = this.#source.slice(this.#at, this.#at + 20)
-    return new YqError(rest ? `1:${this.#at + 1}: invalid input text ${JSON.stringify(rest)}` : 'bad expression, it ends too early')
+    return new YqError(
+      rest ? `1:${this.#at + 1}: invalid input text ${JSON.stringify(rest)}` : 'bad expression, it ends too early',
+    )
   }
 
   #close(bracket: string): void {
@@ -187,6 +195,8 @@ class ExpressionParser {
       this.#close(')')
     }
     this.#close('"')
-    return parts.length === 1 ? { type: 'literal', tag: '!!str', value: parts[0] as string } : { type: 'template', parts }
+    return parts.length === 1
+      ? { type: 'literal', tag: '!!str', value: parts[0] as string }
+      : { type: 'template', parts }
   }
 }

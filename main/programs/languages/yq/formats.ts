@@ -7,7 +7,9 @@ export function* readJson(source: string): Generator<YamlNode> {
   const pattern = /\s*("[^"\\]*(?:\\.[^"\\]*)*"|[-+.\w]+|\S|$)/y
   const take = (): string => pattern.exec(source)?.[1] ?? ''
   const invalid = (token: string): YqError =>
-    new YqError(`json: ${token ? `invalid character '${token[0]}' at offset ${pattern.lastIndex}` : 'unexpected end of JSON input'}`)
+    new YqError(
+      `json: ${token ? `invalid character '${token[0]}' at offset ${pattern.lastIndex}` : 'unexpected end of JSON input'}`,
+    )
   const scalar = (token: string): YamlNode => {
     let value: unknown
     try {
@@ -82,7 +84,9 @@ export function writeTable(root: YamlNode, separator: string): string {
   const row = (cells: readonly YamlNode[]): string => {
     const fields = cells.map(({ kind, tag, value }, at) => {
       if (kind !== 'scalar')
-        throw new YqError(`csv encoding only works for arrays of scalars (string/numbers/booleans), child[${at}] is a ${tag}`)
+        throw new YqError(
+          `csv encoding only works for arrays of scalars (string/numbers/booleans), child[${at}] is a ${tag}`,
+        )
       return value.includes(separator) || /["\r\n]|^\s/.test(value) ? `"${value.replaceAll('"', '""')}"` : value
     })
     return `${fields.join(separator)}\n`

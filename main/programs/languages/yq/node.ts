@@ -73,9 +73,7 @@ export class YamlNode {
 
   /** For messages: `spec.ports[0]`. */
   get pathText(): string {
-    return this.path
-      .map(({ tag, value }, at) => (tag === '!!int' ? `[${value}]` : at ? `.${value}` : value))
-      .join('')
+    return this.path.map(({ tag, value }, at) => (tag === '!!int' ? `[${value}]` : at ? `.${value}` : value)).join('')
   }
 
   get(name: string): YamlNode | undefined {

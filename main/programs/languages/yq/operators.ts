@@ -1,7 +1,19 @@
 import { order } from './arithmetic.ts'
 import { asText, evaluate, readOnly, valueOf, type Operator, type Scope } from './evaluate.ts'
 import { canonical, type Expression } from './expression.ts'
-import { boolean, deepEquals, descendants, explode, integer, mapping, numberOf, sequence, text, YqError, type YamlNode } from './node.ts'
+import {
+  boolean,
+  deepEquals,
+  descendants,
+  explode,
+  integer,
+  mapping,
+  numberOf,
+  sequence,
+  text,
+  YqError,
+  type YamlNode,
+} from './node.ts'
 import { textOperators, each } from './text-operators.ts'
 import { child, children, remove } from './traverse.ts'
 
@@ -15,7 +27,10 @@ function itemsOf(node: YamlNode, operator: string, mapsToo = false): YamlNode[] 
 }
 
 /** An operator that changes its input and returns it. */
-const editing = (arity: number, edit: (node: YamlNode, args: readonly Expression[], scope: Scope) => void): Operator => ({
+const editing = (
+  arity: number,
+  edit: (node: YamlNode, args: readonly Expression[], scope: Scope) => void,
+): Operator => ({
   arities: [arity],
   run: (nodes, args, scope) => {
     for (const node of nodes) edit(node, args, scope)
@@ -24,7 +39,10 @@ const editing = (arity: number, edit: (node: YamlNode, args: readonly Expression
 })
 
 function sorted(node: YamlNode, by: Expression | undefined, scope: Scope): YamlNode {
-  const keyed = itemsOf(node, 'sort', true).map((item) => ({ item, keys: by ? evaluate(by, [item], readOnly(scope)) : [item] }))
+  const keyed = itemsOf(node, 'sort', true).map((item) => ({
+    item,
+    keys: by ? evaluate(by, [item], readOnly(scope)) : [item],
+  }))
   const difference = (a: readonly YamlNode[], b: readonly YamlNode[]): number =>
     a.map((key, at) => (b[at] ? order(key, b[at]) : 1)).find(Boolean) ?? a.length - b.length
   return node.copy(keyed.sort((a, b) => difference(a.keys, b.keys)).map(({ item }) => item))
@@ -56,7 +74,9 @@ function fromEntries(entries: readonly YamlNode[]): YamlNode {
 
 function contains(whole: YamlNode, part: YamlNode): boolean {
   if (whole.kind === 'seq')
-    return (part.kind === 'seq' ? part.items : [part]).every((wanted) => whole.items.some((item) => contains(item, wanted)))
+    return (part.kind === 'seq' ? part.items : [part]).every((wanted) =>
+      whole.items.some((item) => contains(item, wanted)),
+    )
   if (whole.kind !== part.kind) return false
   if (whole.kind === 'scalar') return whole.tag === '!!str' ? whole.value.includes(part.value) : deepEquals(whole, part)
   return part.items.every((wanted) => {
@@ -78,7 +98,9 @@ const extreme = (sign: number): Operator =>
 const table: Readonly<Record<string, Operator>> = {
   select: each([1], (node, [test], scope) => (holds(test!, node, scope) ? [node] : [])),
   not: each([0], (node) => boolean(!node.isTruthy)),
-  length: each([0], (node) => integer(node.kind !== 'scalar' ? node.items.length : node.isNull ? 0 : [...node.value].length)),
+  length: each([0], (node) =>
+    integer(node.kind !== 'scalar' ? node.items.length : node.isNull ? 0 : [...node.value].length),
+  ),
   keys: each([0], (node) => {
     if (node.kind === 'scalar') throw new YqError(`cannot get keys of ${node.tag}, keys only works for maps and arrays`)
     return sequence(node.items.map(({ key }) => key!))
@@ -98,7 +120,9 @@ const table: Readonly<Record<string, Operator>> = {
   filter: each([1], (node, [test], scope) => sequence(children(node).filter((item) => holds(test!, item, scope)))),
   first: each([0, 1], (node, [test], scope) => {
     if (!test) return node.items.slice(0, 1).map((item) => (node.kind === 'map' ? item.key! : item))
-    return children(node).filter((item) => holds(test, item, scope)).slice(0, 1)
+    return children(node)
+      .filter((item) => holds(test, item, scope))
+      .slice(0, 1)
   }),
   del: {
     arities: [1],
@@ -118,8 +142,12 @@ const table: Readonly<Record<string, Operator>> = {
     const omitted = new Set(valueOf(keys!, node, scope).items.map(({ value }) => value))
     return [node.copy(node.items.filter(({ key }) => !omitted.has(key!.value)))]
   }),
-  to_entries: each([0], (node) => (node.isNull ? [] : Object.assign(sequence(toEntries(node)), { leading: node.leading }))),
-  from_entries: each([0], (node) => Object.assign(fromEntries(itemsOf(node, 'from_entries')), { leading: node.leading })),
+  to_entries: each([0], (node) =>
+    node.isNull ? [] : Object.assign(sequence(toEntries(node)), { leading: node.leading }),
+  ),
+  from_entries: each([0], (node) =>
+    Object.assign(fromEntries(itemsOf(node, 'from_entries')), { leading: node.leading }),
+  ),
   with_entries: each([1], (node, [change], scope) => {
     const { leading, headComment, footComment } = node
     const map = fromEntries(toEntries(node).flatMap((entry) => evaluate(change!, [entry], scope)))
@@ -134,7 +162,9 @@ const table: Readonly<Record<string, Operator>> = {
   reverse: each([0], (node) => node.copy([...itemsOf(node, 'reverse')].reverse())),
   unique: each([0], (node, _, scope) => node.copy(groups(node, 'unique', undefined, scope).map(([item]) => item!))),
   unique_by: each([1], (node, [by], scope) => node.copy(groups(node, 'unique', by, scope).map(([item]) => item!))),
-  group_by: each([1], (node, [by], scope) => sequence(groups(node, 'group_by', by, scope).map((group) => sequence(group)))),
+  group_by: each([1], (node, [by], scope) =>
+    sequence(groups(node, 'group_by', by, scope).map((group) => sequence(group))),
+  ),
   flatten: each([0, 1], (node, [depth], scope) =>
     node.copy(flattened(itemsOf(node, 'flatten'), depth ? numberOf(valueOf(depth, node, scope)) : -1)),
   ),
@@ -144,7 +174,9 @@ const table: Readonly<Record<string, Operator>> = {
   all: each([0], (node) => boolean(itemsOf(node, 'all').every((item) => item.isTruthy))),
   any_c: each([1], (node, [test], scope) => boolean(itemsOf(node, 'any').some((item) => holds(test!, item, scope)))),
   all_c: each([1], (node, [test], scope) => boolean(itemsOf(node, 'all').every((item) => holds(test!, item, scope)))),
-  path: each([0], (node) => sequence(node.path.map(({ tag, value }) => (tag === '!!int' ? integer(Number(value)) : text(value))))),
+  path: each([0], (node) =>
+    sequence(node.path.map(({ tag, value }) => (tag === '!!int' ? integer(Number(value)) : text(value)))),
+  ),
   setpath: editing(2, (node, [path, value], scope) => {
     for (const target of atPath(node, valueOf(path!, node, scope), true)) target.assign(valueOf(value!, node, scope))
   }),
@@ -162,7 +194,10 @@ const table: Readonly<Record<string, Operator>> = {
   }),
   split_doc: {
     arities: [0],
-    run: (nodes) => nodes.map((node, document) => Object.assign(node.copy(), { origin: { ...node.source, document }, parent: undefined })),
+    run: (nodes) =>
+      nodes.map((node, document) =>
+        Object.assign(node.copy(), { origin: { ...node.source, document }, parent: undefined }),
+      ),
   },
   'tag type': each([0], (node) => text(node.tag)),
   kind: each([0], (node) => text(node.kind)),
@@ -187,7 +222,9 @@ export const operatorNames: readonly string[] = Object.keys(table).map((names) =
 
 /** By canonical name. */
 export const operators: ReadonlyMap<string, Operator> = new Map(
-  Object.entries(table).flatMap(([names, operator]) => names.split(' ').map((name) => [canonical(name), operator] as const)),
+  Object.entries(table).flatMap(([names, operator]) =>
+    names.split(' ').map((name) => [canonical(name), operator] as const),
+  ),
 )
 
 /** `-P`: drops quotes and flow style, except from strings that YAML 1.1 would read as booleans. */

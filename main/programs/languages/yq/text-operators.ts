@@ -6,7 +6,19 @@ import { spend } from '../../../node/runtime/processes/budget/operation.ts'
 import { asText, evaluate, readOnly, valueOf, type Operator, type Scope } from './evaluate.ts'
 import type { Expression } from './expression.ts'
 import { writeJson, writeProperties, writeTable } from './formats.ts'
-import { boolean, integer, isNumber, mapping, nothing, numberOf, plainTag, sequence, text, YamlNode, YqError } from './node.ts'
+import {
+  boolean,
+  integer,
+  isNumber,
+  mapping,
+  nothing,
+  numberOf,
+  plainTag,
+  sequence,
+  text,
+  YamlNode,
+  YqError,
+} from './node.ts'
 import { readYaml } from './read-yaml.ts'
 import { writeYaml } from './write-yaml.ts'
 
@@ -32,7 +44,8 @@ function stringOf(node: YamlNode): string {
 }
 
 const styled = (like: YamlNode, value: string): YamlNode => Object.assign(text(value), { style: like.style })
-const converting = (convert: (value: string) => string): Operator => each([0], (node) => styled(node, convert(stringOf(node))))
+const converting = (convert: (value: string) => string): Operator =>
+  each([0], (node) => styled(node, convert(stringOf(node))))
 const chomped = (value: string): YamlNode => text(value.replace(/\n$/, ''))
 
 let lastPattern: RE2JS | undefined
@@ -170,10 +183,15 @@ export const textOperators: Readonly<Record<string, Operator>> = {
   trim: converting((value) => value.trim()),
   'upcase ascii_upcase': converting((value) => value.toUpperCase()),
   'downcase ascii_downcase': converting((value) => value.toLowerCase()),
-  to_string: each([0], (node) => (node.tag === '!!str' ? [node] : Object.assign(text(asText(node)), { style: 'double' }))),
+  to_string: each([0], (node) =>
+    node.tag === '!!str' ? [node] : Object.assign(text(asText(node)), { style: 'double' }),
+  ),
   to_number: each([0], (node) => {
     const number = new YamlNode('scalar', plainTag(node.value), node.value)
-    if (!isNumber(number)) throw new YqError(`cannot convert node value [${node.value}] at path ${node.pathText} of tag ${node.tag} to number`)
+    if (!isNumber(number))
+      throw new YqError(
+        `cannot convert node value [${node.value}] at path ${node.pathText} of tag ${node.tag} to number`,
+      )
     return number
   }),
   'to_yaml @yaml': each([0, 1], (node, args, scope) =>

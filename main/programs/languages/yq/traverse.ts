@@ -1,13 +1,17 @@
-import { matchesGlob } from './arithmetic.ts'
+import { matchesWildcard } from '../../lib/wildcard.ts'
 import { integerOf, mergedItems, nothing, YqError, type YamlNode } from './node.ts'
 
 /** A map's value or a sequence's item. With `creates`, what is missing is added as null, ready for an assignment. */
 export function child(of: YamlNode, key: YamlNode, creates: boolean, optional = false): YamlNode[] {
   const node = of.resolved
   if (node.isNull && creates)
-    Object.assign(node, key.tag === '!!int' ? { kind: 'seq', tag: '!!seq' } : { kind: 'map', tag: '!!map' }, { value: '' })
+    Object.assign(node, key.tag === '!!int' ? { kind: 'seq', tag: '!!seq' } : { kind: 'map', tag: '!!map' }, {
+      value: '',
+    })
   if (node.kind === 'map') {
-    const found = (key.value === '<<' ? node.items : mergedItems(node)).filter((item) => matchesGlob(item.key!.value, key.value))
+    const found = (key.value === '<<' ? node.items : mergedItems(node)).filter((item) =>
+      matchesWildcard(item.key!.value, key.value),
+    )
     if (found.length > 0 || !creates) return key.value.includes('*') ? found : found.slice(-1)
     if (node.items.length === 0) node.style = ''
     return [node.adopt(nothing(), key.copy())]
@@ -15,7 +19,9 @@ export function child(of: YamlNode, key: YamlNode, creates: boolean, optional = 
   if (node.kind !== 'seq') return []
   if (!/^-?\d+$/.test(key.value)) {
     if (optional) return []
-    throw new YqError(`cannot index array with '${key.value}' (strconv.ParseInt: parsing "${key.value}": invalid syntax)`)
+    throw new YqError(
+      `cannot index array with '${key.value}' (strconv.ParseInt: parsing "${key.value}": invalid syntax)`,
+    )
   }
   const index = Number(integerOf(key))
   if (index < -node.items.length) throw new YqError(`index [${index}] out of range, array size is ${node.items.length}`)

@@ -37,7 +37,8 @@ class Emitter {
 
   constructor(presentation: Presentation) {
     this.#presentation = presentation
-    this.#step = presentation.indent === 0 ? 4 : presentation.indent < 2 || presentation.indent > 9 ? 2 : presentation.indent
+    this.#step =
+      presentation.indent === 0 ? 4 : presentation.indent < 2 || presentation.indent > 9 ? 2 : presentation.indent
   }
 
   document(root: YamlNode): string {
@@ -145,7 +146,12 @@ class Emitter {
     if (node.kind === 'alias') return `*${node.value}`
     if (node.kind === 'scalar') {
       const style = scalarStyle(node, inFlow, node.isKey)
-      const shown = style === 'double' ? doubleQuoted(node.value) : style === 'single' ? singleQuoted(node.value, indent) : node.value
+      const shown =
+        style === 'double'
+          ? doubleQuoted(node.value)
+          : style === 'single'
+            ? singleQuoted(node.value, indent)
+            : node.value
       return (properties(node) + (shown && painted(node, shown, this.#presentation))).trimEnd()
     }
     const margin = `\n${' '.repeat(indent)}`
@@ -186,14 +192,17 @@ function scalarStyle({ value, tag, style: wanted }: YamlNode, inFlow: boolean, i
     if (indicator || (inFlow && /[,?[\]{}:]/.test(value)) || (value === '' && (inFlow || isKey))) style = 'single'
   }
   if (style === 'single') return /\t| \n|\n /.test(value) ? 'double' : style
-  if (style === 'literal' || style === 'folded') return value === '' || / \n| $/.test(value) || inFlow || isKey ? 'double' : style
+  if (style === 'literal' || style === 'folded')
+    return value === '' || / \n| $/.test(value) || inFlow || isKey ? 'double' : style
   return style
 }
 
 const singleQuoted = (value: string, indent: number): string =>
   `'${value.replaceAll("'", "''").replace(/\n+/g, (breaks) => `\n${breaks}${' '.repeat(indent)}`)}'`
 
-const escapes = new Map([...'\0\x07\b\t\n\v\f\r\x1b"\\\x85\u2028\u2029'].map((char, at) => [char, '0abtnvfre"\\NLP'[at]]))
+const escapes = new Map(
+  [...'\0\x07\b\t\n\v\f\r\x1b"\\\x85\u2028\u2029'].map((char, at) => [char, '0abtnvfre"\\NLP'[at]]),
+)
 
 function doubleQuoted(value: string): string {
   const escape = (char: string): string => {

@@ -33,8 +33,13 @@ async function run(context: ProcessContext): Promise<number> {
   const on = (flag: string): boolean => given.get(flag) === 'true'
   const command = /^(e|eval|ea|eval-all|help)$/.test(paths[0] ?? '') ? paths.shift() : undefined
   const isPiped = !context.descriptors[0]?.terminal
-  const readFile = (path: string): string => decode(path, withFile(path, () => context.files.read(context.path(path))))
-  const isFile = (path: string): boolean => path === '-' || (path.length < 256 && context.files.find(context.path(path))?.kind === 'file')
+  const readFile = (path: string): string =>
+    decode(
+      path,
+      withFile(path, () => context.files.read(context.path(path))),
+    )
+  const isFile = (path: string): boolean =>
+    path === '-' || (path.length < 256 && context.files.find(context.path(path))?.kind === 'file')
   const source = given.has('from-file')
     ? readFile(given.get('from-file')!)
     : (given.get('expression') ?? (paths[0] === undefined || isFile(paths[0]) ? '' : paths.shift()!))
