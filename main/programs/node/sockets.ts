@@ -59,9 +59,11 @@ export function socketsOf(host: Host, stack: NetworkStack): Socket[] {
       ]
     })
   const counts = new Map<number | undefined, number>()
-  return [...listeners, ...connections].map((socket) => {
-    const descriptor = (counts.get(socket.owner?.pid) ?? 2) + 1
-    counts.set(socket.owner?.pid, descriptor)
-    return { ...socket, descriptor }
-  }).sort((a, b) => Number(!b.peer) - Number(!a.peer) || a.local.port - b.local.port)
+  return [...listeners, ...connections]
+    .map((socket) => {
+      const descriptor = (counts.get(socket.owner?.pid) ?? 2) + 1
+      counts.set(socket.owner?.pid, descriptor)
+      return { ...socket, descriptor }
+    })
+    .sort((a, b) => Number(!b.peer) - Number(!a.peer) || a.local.port - b.local.port)
 }
