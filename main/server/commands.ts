@@ -9,6 +9,15 @@ export const commands: Readonly<Record<string, () => Promise<Main>>> = {
   crictl: () => onNode('crictl'),
   ssh: () => onNode('ssh'),
   'ssh-dispatch': async () => (await import('../cli/node/ssh-dispatch.ts')).main,
+  'powershell-dispatch': async () => fromPowerShell,
+}
+
+/** resources/shell/powershell passes a command and its arguments as JSON, out of cmd.exe's reach. */
+async function fromPowerShell(): Promise<number> {
+  const [name = '', ...argv] = JSON.parse(process.env.ORRERY_COMMAND ?? '[]') as string[]
+  delete process.env.ORRERY_COMMAND
+  if (!Object.hasOwn(commands, name)) throw new Error('ORRERY_COMMAND names no command')
+  return runCommand(name === 'ssh' ? 'ssh-dispatch' : name, argv)
 }
 
 async function onNode(command: string): Promise<Main> {

@@ -3,6 +3,12 @@ $env:KUBECONFIG = $env:ORRERY_KUBECONFIG
 $env:PATH = $env:ORRERY_BIN + [IO.Path]::PathSeparator + $env:PATH
 # Any of these could send a command to another cluster.
 Remove-Item Env:HELM_KUBE*, Alias:kubectl, Alias:helm, Function:kubectl, Function:helm -Force -ErrorAction Ignore
+# From 7.4 on, these scripts pass arguments as PowerShell does to an .exe. Before that, the .cmd shims come closest.
+if ($IsWindows -and $PSVersionTable.PSVersion -ge '7.4' -and $PSNativeCommandArgumentPassing -ne 'Legacy' -and
+    (Get-ExecutionPolicy) -in 'RemoteSigned', 'Unrestricted', 'Bypass') {
+  Get-ChildItem -LiteralPath "$env:ORRERY_STARTUP/../powershell/commands" |
+    ForEach-Object { Set-Alias $_.BaseName $_.FullName -Scope Global -Force }
+}
 Set-Alias k kubectl -Scope Global -Force
 
 $global:OrreryUserPrompt = $function:prompt

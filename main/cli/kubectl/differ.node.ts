@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import spawn from 'cross-spawn'
 import { nativeFileName } from '../host-paths.node.ts'
+import { findProgram } from '../host-programs.node.ts'
 import type { Environment } from '../streams.ts'
 import { CliError } from './cli-error.ts'
 import type { Difference } from './local-machine.ts'
@@ -20,8 +21,9 @@ export function runDiff(
       if (after !== undefined) writeFileSync(join(merged, nativeFileName(name)), after)
     }
     const words = (environment.variables.KUBECTL_EXTERNAL_DIFF || 'diff -u -N').split(/\s+/)
-    const result = spawn.sync(words[0]!, [...words.slice(1), live, merged], { encoding: 'utf8' })
-    if (result.error) throw new CliError(`executable file not found: ${words[0]}`, { exitCode: 2 })
+    const program = findProgram(words[0]!)
+    const result = program && spawn.sync(program, [...words.slice(1), live, merged], { encoding: 'utf8' })
+    if (!result || result.error) throw new CliError(`executable file not found: ${words[0]}`, { exitCode: 2 })
     if ((result.status ?? 2) > 1) throw new CliError(result.stderr.trim(), { exitCode: result.status ?? 2 })
     return { text: result.stdout, differs: result.status === 1 }
   } finally {

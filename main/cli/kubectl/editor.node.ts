@@ -26,6 +26,8 @@ function runEditor(editor: string, path: string): void {
   const file = process.platform === 'win32' ? '"%ORRERY_EDITED_FILE%"' : '"$ORRERY_EDITED_FILE"'
   // An editor built on Electron would start as Node with the shim's variable.
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: undefined, ORRERY_EDITED_FILE: path }
+  // cmd.exe would prefer a program in the working folder.
+  if (process.platform === 'win32') Object.assign(env, { NoDefaultCurrentDirectoryInExePath: '1' })
   const result = spawnSync(`${editor} ${file}`, { shell: true, stdio: 'inherit', env })
   if (result.error) throw new CliError(`unable to launch the editor ${JSON.stringify(editor)}`)
   if (result.status !== 0) throw new CliError(`there was a problem with the editor ${JSON.stringify(editor)}`)

@@ -1,6 +1,7 @@
 import { accessSync, constants, readdirSync } from 'node:fs'
-import { delimiter, extname, join } from 'node:path'
+import { delimiter, join, parse } from 'node:path'
 import spawn from 'cross-spawn'
+import { hasProgramExtension } from '../host-programs.node.ts'
 import { CliError } from './cli-error.ts'
 
 export interface Plugin {
@@ -23,10 +24,8 @@ export function pluginsOnPath(path: string, warn: (text: string) => void = () =>
 
 function pluginAt(path: string, name: string): Plugin {
   if (process.platform !== 'win32') return { path, name, command: name, executable: isExecutable(path) }
-  const extension = extname(name)
-  const runnable = (process.env.PATHEXT || '.COM;.EXE;.BAT;.CMD').toUpperCase().split(';')
-  const executable = extension !== '' && runnable.includes(extension.toUpperCase())
-  return { path, name, command: executable ? name.slice(0, -extension.length) : name, executable }
+  const executable = hasProgramExtension(name)
+  return { path, name, command: executable ? parse(name).name : name, executable }
 }
 
 function filesOf(folder: string, warn: (text: string) => void): string[] {

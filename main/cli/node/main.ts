@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
+import { interactiveStreams, type TerminalStreams } from '../windows-console.node.ts'
 import { runSession, type ConsoleAddress, type SessionRequest } from './session.ts'
 
 /** `ssh MACHINE [COMMAND …]`, and the commands of the control-plane machine, where the lab's terminal stands (`systemctl`,
@@ -8,15 +9,21 @@ import { runSession, type ConsoleAddress, type SessionRequest } from './session.
 export async function main(command: string, argv: readonly string[]): Promise<number> {
   const both = Boolean(process.stdin.isTTY && process.stdout.isTTY)
   let request: SessionRequest = { machine: '', argv: [command, ...argv], tty: both }
+  let streams: TerminalStreams | undefined = process
   if (command === 'ssh') {
     const words = readSshWords(argv)
     if (!words) {
       process.stderr.write('usage: ssh [-t] [user@]MACHINE [COMMAND [ARGUMENT ...]]\n')
       return 255
     }
-    const tty =
-      words.tty === 'force' ||
-      (Boolean(process.stdin.isTTY) && words.tty !== 'never' && (words.command === undefined || words.tty === 'ask'))
+    const interactive = words.tty !== 'never' && (words.command === undefined || words.tty !== 'default')
+    if (interactive && words.stdin) streams = interactiveStreams()
+    if (!streams && words.command === undefined) {
+      process.stderr.write(`ssh: there is no console to read from; use the node's Log in action, or give a command\n`)
+      return 255
+    }
+    streams ??= process
+    const tty = words.tty === 'force' || (interactive && Boolean(streams.stdin.isTTY))
     request = {
       machine: words.machine,
       ...(words.command === undefined ? {} : { command: words.command }),
@@ -32,12 +39,15 @@ export async function main(command: string, argv: readonly string[]): Promise<nu
     return 1
   }
   try {
-    const { exitCode, lost } = await runSession(address, request)
+    const { exitCode, lost } = await runSession(address, request, streams)
     if (command === 'ssh' && lost) process.stderr.write(`Connection to ${request.machine} closed by remote host.\n`)
+    else if (lost) process.stderr.write(`${command}: the node or the lab stopped before the command ended\n`)
     if (command === 'ssh' && request.tty) process.stderr.write(`Connection to ${request.machine} closed.\n`)
     return exitCode
   } catch (error) {
-    process.stderr.write(`${command}: the lab does not answer: ${(error as Error).message}\n`)
+    const { code, message } = error as NodeJS.ErrnoException
+    const problem = code === 'ECONNRESET' ? 'the lab stopped before it answered' : `the lab does not answer: ${message}`
+    process.stderr.write(`${command}: ${problem}\n`)
     return command === 'ssh' ? 255 : 1
   }
 }

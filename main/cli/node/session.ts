@@ -1,5 +1,6 @@
 import { request } from 'node:http'
 import type { Socket } from 'node:net'
+import type { TerminalStreams } from '../windows-console.node.ts'
 
 export interface ConsoleAddress {
   readonly url: string
@@ -26,9 +27,13 @@ export interface SessionEnd {
 const protocol = 'orrery-console'
 
 /** Runs a session of the lab's console on this process's terminal or pipes. Rejects when the lab does not answer. */
-export async function runSession(address: ConsoleAddress, asked: SessionRequest): Promise<SessionEnd> {
+export async function runSession(
+  address: ConsoleAddress,
+  asked: SessionRequest,
+  { stdin, stdout }: TerminalStreams = process,
+): Promise<SessionEnd> {
   const { socket, head } = await upgrade(address)
-  const { stdin, stdout, stderr } = process
+  const { stderr } = process
   const send = (value: object): void => {
     if (!socket.destroyed) socket.write(`${JSON.stringify(value)}\n`)
   }
@@ -48,7 +53,7 @@ export async function runSession(address: ConsoleAddress, asked: SessionRequest)
     stdin.on('end', () => send({ type: 'end' }))
   } else send({ type: 'end' })
   try {
-    return await new Promise<SessionEnd>((resolve, reject) => {
+    return await new Promise<SessionEnd>((resolve) => {
       let text = ''
       let end: SessionEnd | undefined
       const receive = (chunk: string): void => {
@@ -65,7 +70,8 @@ export async function runSession(address: ConsoleAddress, asked: SessionRequest)
       receive(head.toString('utf8'))
       socket.setEncoding('utf8')
       socket.on('data', receive)
-      socket.on('error', reject)
+      // A reset ends the session like any other loss of the connection: 'close' follows.
+      socket.on('error', () => {})
       socket.on('close', () => {
         if (!end) resolve({ exitCode: 255, lost: !escape.used })
       })

@@ -8,11 +8,15 @@ interface LabNodes {
   readonly cloud?: { readonly nodeGroups: readonly { readonly name: string }[] }
 }
 
+/** Asks the Windows shims to start ssh.exe themselves. No remote command exits with more than 255. */
+const notLabNode = 256
+
 /** `ssh` in a host terminal: the lab's nodes are simulated, and any other host goes to the system's ssh. */
 export async function main(argv: readonly string[]): Promise<number> {
   const host = readSshWords(argv)?.machine
   const ssh = systemSsh()
   if (!ssh || (host !== undefined && isLabNode(host))) return onNode('ssh', argv)
+  if (process.platform === 'win32') return notLabNode
   const { status, error } = spawnSync(ssh, argv, {
     stdio: 'inherit',
     env: { ...process.env, ELECTRON_RUN_AS_NODE: undefined },

@@ -8,6 +8,7 @@ export function connectionErrorText(server: string, code: string | undefined, me
     return `The connection to the server ${host} was refused - did you specify the right host or port?`
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN')
     return `Unable to connect to the server: dial tcp: lookup ${url.hostname}: no such host`
+  if (message === 'socket hang up') return 'Unable to connect to the server: EOF'
   if (code === 'ETIMEDOUT') return `Unable to connect to the server: dial tcp ${host}: i/o timeout`
   if (
     code === 'SELF_SIGNED_CERT_IN_CHAIN' ||
