@@ -98,6 +98,7 @@ async function run(): Promise<void> {
     else if (message.type !== 'stop') downloads.receive(message)
     else {
       etcdEdge?.close()
+      downloads.close()
       void stop(cluster, edge, console, doors).finally(() => outside.close())
     }
   }
