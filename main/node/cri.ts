@@ -92,6 +92,8 @@ export interface ContainerConfig {
   readonly tty: boolean
   /** Not in the CRI: tells a placeholder that it stands for an init container or a Job, and should exit. */
   readonly runsToCompletion?: boolean
+  /** Not in the CRI: where a placeholder listens if neither the pod nor its image declares a port. */
+  readonly likelyPorts?: readonly number[]
   readonly user?: string
   /** Groups that the user is in beside its own. */
   readonly supplementalGroups?: readonly number[]

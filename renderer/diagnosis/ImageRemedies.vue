@@ -17,7 +17,7 @@ const remedies = computed(() => {
   }
   const placeholder = {
     label: 'Run as a placeholder',
-    effect: 'The container starts and answers on its declared ports, but runs no application.',
+    effect: 'The container starts and answers HTTP requests, but runs no application.',
     flag: '--unknown-images placeholder',
     run: () => images.runAsPlaceholder(image),
   }

@@ -254,7 +254,7 @@ describe('without consent', () => {
     const closed = new DownloadGate()
     let current = closed
     lab = await bootedLab({ ...online, download: (request, onPrompt) => current.download(request, onPrompt) })
-    await ok('kubectl run web --image=course/web:v1; kubectl run app --image=myapp:v1 --port=8080; sleep 400')
+    await ok('kubectl run web --image=course/web:v1; kubectl run app --image=myapp:v1; sleep 400')
     const message = await waiting('web')
     expect(message).toContain("this image is not in Orrery's offline catalogue")
     expect(message).not.toContain('does not exist')
@@ -286,7 +286,7 @@ kind: Pod
 metadata: {name: app}
 spec:
   initContainers: [{name: first, image: 'registry.example.com/team/prepare:1'}]
-  containers: [{name: app, image: 'myapp:v1', ports: [{containerPort: 80}], readinessProbe: {httpGet: {port: 80}}}]`),
+  containers: [{name: app, image: 'myapp:v1', readinessProbe: {httpGet: {port: 9090}}}]`),
     )
     await ok('kubectl create job batch --image=batch-processor:v1')
     await ok('kubectl wait --for=condition=Ready pod/app; kubectl wait --for=condition=Complete job/batch')

@@ -7,6 +7,19 @@ import { containerHashAnnotation } from './pod-actions.ts'
 import { runtimeResources } from './pod-resize.ts'
 import { containerHash, containerLogPath } from './sandbox-config.ts'
 
+const usualPorts: readonly number[] = [80, 3000, 5000, 8000, 8080]
+
+function likelyPorts({ spec }: Pod, container: Container): readonly number[] {
+  const { startupProbe, readinessProbe, livenessProbe } = container
+  const probed = [startupProbe, readinessProbe, livenessProbe]
+    .map((probe) => (probe?.httpGet ?? probe?.tcpSocket)?.port)
+    .filter((port) => typeof port === 'number')
+  // A guess must not take a port that another container or the node needs.
+  const guessed =
+    spec?.containers.length === 1 && spec.containers[0]?.name === container.name && !spec.hostNetwork ? usualPorts : []
+  return probed.length === 0 ? guessed : [...new Set([...probed, ...guessed])]
+}
+
 function runsToCompletion(pod: Pod, { name, restartPolicy }: Container): boolean {
   if (pod.spec?.initContainers?.some((each) => each.name === name)) return restartPolicy !== 'Always'
   return pod.metadata.ownerReferences?.some(({ kind }) => kind === 'Job') ?? false
@@ -54,7 +67,7 @@ export function containerConfig(
     stdin: container.stdin ?? false,
     stdinOnce: container.stdinOnce ?? false,
     tty: container.tty ?? false,
-    ...(runsToCompletion(pod, container) ? { runsToCompletion: true } : {}),
+    ...(runsToCompletion(pod, container) ? { runsToCompletion: true } : { likelyPorts: likelyPorts(pod, container) }),
     ...(user !== undefined ? { user: group === undefined ? String(user) : `${user}:${group}` } : {}),
     supplementalGroups: supplementalGroups(pod),
     ...(pod.spec?.securityContext?.supplementalGroupsPolicy === 'Strict' ? { strictGroups: true } : {}),

@@ -243,7 +243,10 @@ function note(container: Container, text: string): void {
 /** Where a container is expected to listen: what its pod says, else its image. */
 function expectedPorts({ config, image }: Container): readonly number[] {
   const said = config.annotations[containerPortsAnnotation]
-  if (said === undefined) return image.config.ports
+  if (said === undefined) {
+    const isUnknown = image.config.ports.length === 0 && (image.foreign || image.standInReason !== undefined)
+    return isUnknown ? (config.likelyPorts ?? []) : image.config.ports
+  }
   return (JSON.parse(said) as readonly { readonly containerPort: number; readonly protocol?: string }[])
     .filter((port) => (port.protocol ?? 'TCP') === 'TCP')
     .map((port) => port.containerPort)
