@@ -75,7 +75,7 @@ function moveFocus(event: KeyboardEvent, by: number): void {
           :key="id"
           :finding="diagnosis"
           :objects="[diagnosis.origin, ...affected]"
-          :initially-open="problems.length === 1"
+          :initially-open="problems.length === 1 || problem.diagnosis.cause.includes(notInCatalogue)"
         />
       </ul>
       <EmptyState v-else-if="loading" title="Checking the cluster" busy />

@@ -2,6 +2,7 @@
 import { X } from '@lucide/vue'
 import { computed, reactive } from 'vue'
 import type { Pod } from '../../main/api/generated/types.ts'
+import type { MissingImage } from '../../preload/contract/images.ts'
 import { useCluster } from '../app/cluster.ts'
 import { useImages } from '../app/images.ts'
 import ImageRemedies from '../diagnosis/ImageRemedies.vue'
@@ -17,24 +18,30 @@ const dismissed = reactive(new Set<string>())
 
 const waiting = computed(() => {
   if (images.missing.length === 0 || isPast.value || visibility.mode === 'locked') return []
-  const found = cluster.pods.flatMap((pod) => {
+  const found = new Map<MissingImage, string>()
+  for (const pod of cluster.pods) {
     const { initContainerStatuses = [], containerStatuses = [] } = (pod as Pod).status ?? {}
-    return [...initContainerStatuses, ...containerStatuses].flatMap(({ image, state }) =>
-      state?.waiting?.message?.includes(notInCatalogue) ? (images.missingFor(image) ?? []) : [],
-    )
-  })
-  return [...new Set(found)].filter(({ image }) => !dismissed.has(image))
+    for (const { image, state } of [...initContainerStatuses, ...containerStatuses]) {
+      const { reason = '', message = '' } = state?.waiting ?? {}
+      const missing = reason.includes('ImagePull') && images.missingFor(image)
+      if (!missing || dismissed.has(missing.image)) continue
+      if (message.includes(notInCatalogue)) found.set(missing, notInCatalogue)
+      // A registry's own refusal may be what a lesson asks the user to find.
+      else if (visibility.visible) found.set(missing, 'cannot be pulled from its registry')
+    }
+  }
+  return [...found].map(([missing, problem]) => ({ missing, problem }))
 })
 </script>
 
 <template>
   <section v-if="waiting[0]" class="notice" aria-label="Missing image">
     <p role="status">
-      <span class="fact selectable">{{ waiting[0].image }}</span> is not in Orrery's offline catalogue.
+      <span class="fact selectable">{{ waiting[0].missing.image }}</span> {{ waiting[0].problem }}.
       <span v-if="waiting.length > 1" class="second">{{ waiting.length - 1 }} more missing.</span>
     </p>
-    <ImageRemedies :missing="waiting[0]" brief />
-    <button class="icon-button" aria-label="Dismiss" title="Dismiss" @click="dismissed.add(waiting[0].image)">
+    <ImageRemedies :missing="waiting[0].missing" brief />
+    <button class="icon-button" aria-label="Dismiss" title="Dismiss" @click="dismissed.add(waiting[0].missing.image)">
       <X :size="14" />
     </button>
   </section>
