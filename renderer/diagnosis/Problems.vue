@@ -7,6 +7,7 @@ import { useApiOutage } from './api-outage.ts'
 import HiddenNotice from './HiddenNotice.vue'
 import ProblemCard from './ProblemCard.vue'
 import { checkedKinds, findProblems } from './problems.ts'
+import { notInCatalogue } from './rules/container.ts'
 import { describeFailures, useSnapshot } from './use-snapshot.ts'
 import { useDiagnosisVisibility } from './visibility.ts'
 import { useLab } from '../app/lab.ts'
@@ -75,7 +76,7 @@ function moveFocus(event: KeyboardEvent, by: number): void {
           :key="id"
           :finding="diagnosis"
           :objects="[diagnosis.origin, ...affected]"
-          :initially-open="problems.length === 1 || problem.diagnosis.cause.includes(notInCatalogue)"
+          :initially-open="problems.length === 1 || diagnosis.cause.includes(notInCatalogue)"
         />
       </ul>
       <EmptyState v-else-if="loading" title="Checking the cluster" busy />
