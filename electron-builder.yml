@@ -18,6 +18,9 @@ electronFuses:
 extraMetadata:
   # The deb target requires a homepage.
   homepage: file:///opt/Orrery/resources/app/README.md
+toolsets:
+  # The static runtime. The default one needs libfuse2, and its desktop entry turns the sandbox off.
+  appimage: 1.0.3
 linux:
   target: [AppImage, deb]
   # `orrery` is the npm package's command.
@@ -32,6 +35,21 @@ linux:
     entry:
       GenericName: Kubernetes Simulator
       Keywords: kubernetes;kubectl;k8s;cluster;
+deb:
+  # Replaces electron-builder's list, which lacks the last two.
+  depends:
+    - libgtk-3-0
+    - libnotify4
+    - libnss3
+    - libxss1
+    - libxtst6
+    - xdg-utils
+    - libatspi2.0-0
+    - libuuid1
+    - libsecret-1-0
+    - libgbm1
+    # On Ubuntu 24.04 the old name is virtual, and apt may pick an OSS emulation for it.
+    - libasound2t64 | libasound2
 mac:
   target: dmg
   category: public.app-category.developer-tools

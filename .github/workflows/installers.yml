@@ -33,6 +33,11 @@ jobs:
           sudo apt-get update
           sudo apt-get install -y xvfb ./dist/*.deb
           ORRERY_APP=/opt/Orrery/orrery-desktop xvfb-run -a npx vitest run --project e2e packaged-app
+      - name: Run the smoke test in the AppImage
+        if: runner.os == 'Linux'
+        run: |
+          chmod +x dist/*.AppImage
+          ORRERY_APP=$(realpath dist/*.AppImage) xvfb-run -a npx vitest run --project e2e packaged-app
       - name: Install the dmg and run the smoke test
         if: runner.os == 'macOS'
         run: |

@@ -1,5 +1,4 @@
-import { execFileSync } from 'node:child_process'
-import { appendFileSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -7,21 +6,14 @@ import { bridgeOver, type Bridge } from '../../preload/contract/bridge.ts'
 import type { LabFrame } from '../../preload/contract/frames.ts'
 import type { TerminalTarget } from '../../preload/contract/terminal.ts'
 import { launchApp, standInArguments, type DesktopApp } from './desktop-app.ts'
-import { root } from './lab-process.ts'
+import { packageWithNode } from './package-with-node.ts'
 
 /** The smoke test. ORRERY_APP names an installed executable; without it the `dir` target runs on the stand-in. */
 const installed = process.env.ORRERY_APP
 
-/** Packages offline, with Node as Electron's executable, and moves the result away from where it was built. */
-function packageWithNode(folder: string): string {
-  const runtime = join(folder, 'runtime')
-  mkdirSync(join(runtime, 'resources'), { recursive: true })
-  copyFileSync(process.execPath, join(runtime, 'electron'))
-  // A fuse block for electron-builder to set: sentinel, version, count, states.
-  appendFileSync(join(runtime, 'electron'), 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX\x01\x0800000000')
-  const builder = ['node_modules/electron-builder/cli.js', '--linux', 'dir', '--publish', 'never']
-  const settings = [`-c.electronDist=${runtime}`, `-c.directories.output=${folder}`]
-  execFileSync(process.execPath, [...builder, ...settings], { cwd: root, encoding: 'utf8' })
+/** Moves the result away from where it was built. */
+function packageAndMove(folder: string): string {
+  packageWithNode('dir', folder)
   const moved = join(folder, 'Program Files ~é')
   renameSync(join(folder, process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`), moved)
   return moved
@@ -32,6 +24,9 @@ describe.runIf(installed ?? process.platform === 'linux')('the packaged app', ()
   let executable: string
   let app: DesktopApp
   let bridge: Bridge | undefined
+
+  const launch = (): Promise<DesktopApp> =>
+    launchApp(executable, installed ? [] : standInArguments(join(executable, '../resources/app')), home)
 
   /** Takes over the window's port, so that output is readable however xterm draws it. */
   async function takeBridge(): Promise<Bridge> {
@@ -48,8 +43,8 @@ describe.runIf(installed ?? process.platform === 'linux')('the packaged app', ()
 
   beforeAll(async () => {
     home = mkdtempSync(join(tmpdir(), 'orrery-packaged-'))
-    executable = installed ?? join(packageWithNode(home), 'orrery-desktop')
-    app = await launchApp(executable, installed ? [] : standInArguments(join(executable, '../resources/app')), home)
+    executable = installed ?? join(packageAndMove(home), 'orrery-desktop')
+    app = await launch()
   })
   afterAll(async () => {
     await app?.stop()
@@ -81,9 +76,24 @@ describe.runIf(installed ?? process.platform === 'linux')('the packaged app', ()
     expect(await bridge.call('remote.connect', request)).toMatchObject({ status: 'connected', writable: false })
   })
 
+  test('saves a setting', async () => {
+    await app.page.getByRole('button', { name: 'Settings' }).click()
+    await app.page.getByRole('radiogroup', { name: 'Motion' }).getByText('Reduced').click()
+    await app.page.getByRole('radiogroup', { name: 'Theme' }).getByText('Dark').click()
+    const saved = (): unknown => JSON.parse(readFileSync(join(home, 'settings.json'), 'utf8'))
+    await expect.poll(saved, { timeout: 30_000 }).toMatchObject({ theme: 'dark', motion: 'reduced' })
+  })
+
   test('stops the lab and exits when its window closes', async () => {
     await app.page.close()
     expect(await app.exited).toBe(0)
     expect(readFileSync(join(home, 'logs/orrery.log'), 'utf8')).toContain('Lab standard: stopped')
+  })
+
+  test('has the setting after a restart', async () => {
+    app = await launch()
+    await app.page.emulateMedia({ colorScheme: 'light', reducedMotion: 'no-preference' })
+    const applied = app.page.locator('html[data-theme=dark][data-motion=reduced]')
+    await expect.poll(() => applied.count(), { timeout: 30_000 }).toBe(1)
   })
 })
