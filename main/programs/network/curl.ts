@@ -310,7 +310,9 @@ async function transfer(
         for (const part of shown) await file.write(part)
       } catch (error) {
         if (!(error instanceof FileError)) throw error
-        return say(23, 'client returned ERROR on write, 0 bytes')
+        await say(23, 'client returned ERROR on write, 0 bytes')
+        if (error.code === 'EFBIG') await context.stderr.write(`orrery: ${target}: ${error.message}\n`)
+        return 23
       }
     } else for (const part of shown) await context.stdout.write(part)
     if (flags.has('v')) await context.stderr.write(`* Connection #0 to host ${address.host} left intact\n`)
