@@ -2,12 +2,19 @@
  *  Chromium with real worlds. It models what bites in life: a window before `ready` fails, IPC carries structured clones,
  *  the preload runs isolated, senders have frames. Not covered: native menus, dialogs, tray, asar, Chromium flags. */
 import { EventEmitter } from 'node:events'
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { isAbsolute, join } from 'node:path'
 import { chromium } from 'playwright-core'
+import { allows, cancellable, destroy, markReady } from './guards.ts'
+import { clickMenuItem, shown } from './native-ui.ts'
+import { ipcCodec } from './page-runtime.ts'
+import { mainWorldScript, preloadScript } from './page-scripts.ts'
+import { grantedPermissions, isPermitted } from './session.ts'
+import { takeSingleInstanceLock } from './single-instance.ts'
 
 const chromiumPath = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium'
 const world = 'electron-preload'
+const codec = ipcCodec()
 
 class App extends EventEmitter {
   #ready = false
@@ -32,6 +39,7 @@ class App extends EventEmitter {
           ],
         })
         this.#ready = true
+        markReady()
         this.emit('ready')
         resolve()
       }, 0)
@@ -48,17 +56,12 @@ class App extends EventEmitter {
 
   requestSingleInstanceLock() {
     if (!this.#paths.userData) return true
-    const lock = join(this.#paths.userData, 'SingletonLock')
-    try {
-      writeFileSync(lock, '', { flag: 'wx' })
-    } catch {
-      return false
-    }
-    process.on('exit', () => rmSync(lock, { force: true }))
-    return true
+    return takeSingleInstanceLock(this.#paths.userData, () => this.emit('second-instance', cancellable(), [], ''))
   }
 
   setPath(name, path) {
+    if (!isAbsolute(path)) throw new Error('Path must be absolute')
+    if (!existsSync(path)) throw new Error('Failed to set path')
     this.#paths[name] = path
   }
 
@@ -73,10 +76,9 @@ class App extends EventEmitter {
   }
 
   quit() {
-    let prevented = false
-    this.emit('before-quit', { preventDefault: () => (prevented = true) })
-    if (prevented) return
-    for (const window of BrowserWindow.getAllWindows()) window.emit('close')
+    if (this.quitting || !allows(this, 'before-quit')) return
+    this.quitting = BrowserWindow.getAllWindows().every((window) => window.requestClose()) && allows(this, 'will-quit')
+    if (!this.quitting) return
     void this.browser?.close().finally(() => process.exit(0))
     if (!this.browser) process.exit(0)
   }
@@ -87,7 +89,6 @@ export const app = new App()
 class WebContents extends EventEmitter {
   #window
   #contexts = new Map()
-  #destroyed = false
   openHandler = () => ({ action: 'allow' })
 
   constructor(window) {
@@ -105,32 +106,33 @@ class WebContents extends EventEmitter {
     })
     client.on('Runtime.bindingCalled', ({ name, payload }) => {
       if (name !== '__electronSend') return
-      const { channel, args } = JSON.parse(payload)
-      ipcMain.emit(channel, { sender: this, senderFrame: { url: page.url(), parent: null }, reply: (...values) => this.send(...values) }, ...args)
+      const [channel, ...args] = codec.decode(payload)
+      ipcMain.emit(channel, { sender: this, senderFrame: this.isDestroyed() ? null : { url: page.url(), parent: null }, reply: (...values) => this.send(...values) }, ...args)
     })
     await client.send('Runtime.addBinding', { name: '__electronSend', executionContextName: world })
     await client.send('Page.addScriptToEvaluateOnNewDocument', { source: mainWorldScript })
     await client.send('Page.addScriptToEvaluateOnNewDocument', { source: preloadScript(preload), worldName: world })
-    page.on('close', () => {
-      this.#destroyed = true
-      this.emit('destroyed')
-    })
     page.on('load', () => this.emit('did-finish-load'))
     page.on('console', (line) => this.emit('console-message', { level: line.type(), message: line.text() }))
+    page.on('pageerror', (error) => this.emit('console-message', { level: 'error', message: `Uncaught ${error}` }))
     page.on('popup', (popup) => {
       if (this.openHandler({ url: popup.url() }).action === 'deny') void popup.close()
     })
   }
 
   isDestroyed() {
-    return this.#destroyed
+    return false
   }
 
   send(channel, ...args) {
     const contextId = [...this.#contexts.values()].at(-1)
-    if (contextId === undefined || this.#destroyed) return
-    const expression = `globalThis.__electronReceive(${JSON.stringify(channel)}, ${JSON.stringify(JSON.stringify(structuredClone(args)))})`
-    void this.client.send('Runtime.evaluate', { expression, contextId }).catch(() => {})
+    if (contextId === undefined) return
+    try {
+      const expression = `globalThis.__electronReceive(${JSON.stringify(codec.encode([channel, ...args]))})`
+      void this.client.send('Runtime.evaluate', { expression, contextId }).catch(() => {})
+    } catch (error) {
+      console.error('Error sending from webFrameMain: ', error)
+    }
   }
 
   reload() {
@@ -161,13 +163,22 @@ export class BrowserWindow extends EventEmitter {
       const context = await app.browser.newContext({ viewport: { width: options.width ?? 800, height: options.height ?? 600 } })
       this.page = await context.newPage()
       await this.webContents.attach(this.page, readFileSync(preload, 'utf8'))
+      await context.grantPermissions(await grantedPermissions(this.webContents))
       this.page.on('close', () => {
-        this.emit('close')
-        BrowserWindow.#all.delete(this)
-        this.emit('closed')
-        if (BrowserWindow.#all.size === 0) app.emit('window-all-closed')
+        if (this.isDestroyed() || !this.requestClose() || BrowserWindow.#all.size > 0) return
+        if (!app.emit('window-all-closed')) app.quit()
       })
     })()
+  }
+
+  requestClose() {
+    if (!allows(this, 'close')) return false
+    BrowserWindow.#all.delete(this)
+    destroy(this.webContents, ['send', 'reload', 'setWindowOpenHandler'])
+    destroy(this, ['loadURL', 'isMinimized', 'getNormalBounds', 'maximize', 'isMaximized', 'restore', 'focus', 'close'])
+    this.webContents.emit('destroyed')
+    this.emit('closed')
+    return true
   }
 
   async loadURL(url) {
@@ -180,7 +191,7 @@ export class BrowserWindow extends EventEmitter {
   }
 
   isDestroyed() {
-    return this.webContents.isDestroyed()
+    return false
   }
 
   getNormalBounds() {
@@ -197,7 +208,9 @@ export class BrowserWindow extends EventEmitter {
 
   restore() {}
 
-  focus() {}
+  focus() {
+    shown.push({ window: 'focused' })
+  }
 
   close() {
     void this.page?.close()
@@ -205,23 +218,25 @@ export class BrowserWindow extends EventEmitter {
 }
 
 export const ipcMain = new EventEmitter()
-export const Menu = { setApplicationMenu() {}, buildFromTemplate: (template) => ({ items: template }) }
-let checkPermission = () => true
-export const session = {
-  defaultSession: { setPermissionRequestHandler() {}, setPermissionCheckHandler: (check) => (checkPermission = check) },
-}
-export const screen = { getPrimaryDisplay: () => ({ workAreaSize: { width: 1920, height: 1080 } }) }
-/** The user presses the first button. */
-export const dialog = { showErrorBox() {}, showMessageBox: async () => ({ response: 0 }) }
-export const shell = { openExternal: async () => {} }
+export { clipboard, dialog, Menu, screen, shell } from './native-ui.ts'
+export { session } from './session.ts'
 
 // Tests raise the events that only Electron or the window manager could.
 process.on('message', async ([action, value]) => {
-  const [{ page, webContents }] = BrowserWindow.getAllWindows()
+  const [window] = BrowserWindow.getAllWindows()
+  const { page, webContents } = window
   const actions = {
     resize: () => page.setViewportSize(value),
     crash: () => webContents.emit('render-process-gone', {}, value),
-    permission: () => checkPermission(webContents, value),
+    permission: () => isPermitted(webContents, value),
+    menu: () => clickMenuItem(value),
+    contextMenu: () => webContents.emit('context-menu', cancellable(), value),
+    shown: () => shown,
+    querySessionEnd: () => allows(window, 'query-session-end'),
+    sessionEnd: () => {
+      window.emit('session-end', cancellable())
+      process.kill(process.pid, 'SIGKILL')
+    },
     navigate: () => {
       let allowed = true
       webContents.emit('will-navigate', { url: value, preventDefault: () => (allowed = false) })
@@ -230,56 +245,3 @@ process.on('message', async ([action, value]) => {
   }
   process.send({ result: await actions[action]() })
 })
-
-/** In the page's own world: builds what the preload exposes, from its shape; calls cross as JSON in CustomEvents. */
-const mainWorldScript = `(() => {
-  const callbacks = new Map()
-  let next = 1
-  const pack = (value) => typeof value === 'function' ? (callbacks.set(next, value), { $function: next++ }) : { $value: value }
-  window.addEventListener('electron-expose', (event) => {
-    const { name, keys } = JSON.parse(event.detail)
-    const api = {}
-    for (const key of keys) api[key] = (...args) => {
-      window.dispatchEvent(new CustomEvent('electron-call', { detail: JSON.stringify({ name, key, args: args.map(pack) }) }))
-    }
-    Object.defineProperty(window, name, { value: Object.freeze(api) })
-  })
-  window.addEventListener('electron-callback', (event) => {
-    const { id, args } = JSON.parse(event.detail)
-    callbacks.get(id)?.(...args)
-  })
-})()`
-
-/** In the isolated world: the parts of the electron module that a sandboxed preload may use, then the built preload. */
-const preloadScript = (source) => `(() => {
-  const exposed = new Map()
-  const listeners = new Map()
-  const unpack = (packed) => packed.$function
-    ? (...args) => window.dispatchEvent(new CustomEvent('electron-callback', { detail: JSON.stringify({ id: packed.$function, args }) }))
-    : packed.$value
-  window.addEventListener('electron-call', (event) => {
-    const { name, key, args } = JSON.parse(event.detail)
-    exposed.get(name)?.[key](...args.map(unpack))
-  })
-  const electron = {
-    contextBridge: {
-      exposeInMainWorld(name, api) {
-        exposed.set(name, api)
-        window.dispatchEvent(new CustomEvent('electron-expose', { detail: JSON.stringify({ name, keys: Object.keys(api) }) }))
-      },
-    },
-    ipcRenderer: {
-      send: (channel, ...args) => globalThis.__electronSend(JSON.stringify({ channel, args })),
-      on: (channel, listener) => listeners.set(channel, [...(listeners.get(channel) ?? []), listener]),
-    },
-  }
-  globalThis.__electronReceive = (channel, json) => {
-    for (const listener of listeners.get(channel) ?? []) listener({}, ...JSON.parse(json))
-  }
-  const module = { exports: {} }
-  const require = (name) => {
-    if (name === 'electron') return electron
-    throw new Error('a sandboxed preload cannot require ' + name)
-  }
-  ;((module, exports, require) => { ${'\n'}${source}${'\n'} })(module, module.exports, require)
-})()`

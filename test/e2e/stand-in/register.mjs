@@ -10,3 +10,4 @@ export async function resolve(specifier, context, next) {
 }
 `
 register(`data:text/javascript,${encodeURIComponent(hooks)}`)
+register('./typescript-hook.mjs', import.meta.url)
