@@ -1,10 +1,16 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { closeSync, constants, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { uptime } from 'node:os'
 import { join } from 'node:path'
 import { LabUsageError } from '../usage-error.ts'
 
 /** Allows for clock adjustments when the boot time is derived from the uptime. */
 const bootToleranceMs = 60_000
+/** libuv's UV_FS_O_EXLOCK: on Windows, the file cannot be opened again until it is closed. */
+const denySharing = 0x1000_0000
+/** Replaces the start time on Windows, where Fast Startup keeps the uptime across a shutdown. */
+const heldOpen = 'held'
+
+const releases = new Set<() => void>()
 
 interface Claim {
   readonly pid: number
@@ -18,19 +24,31 @@ interface Claim {
  * Claims are outside the lab's folder, so they also cover creating, renaming and deleting it.
  */
 export function lockLab(home: string, name: string): () => void {
-  const path = join(home, 'locks', `${name}.${process.pid}.${startTimeOf(process.pid) ?? 'unknown'}`)
+  const isWindows = process.platform === 'win32'
+  const identity = isWindows ? heldOpen : (startTimeOf(process.pid) ?? 'unknown')
+  const path = join(home, 'locks', `${name}.${process.pid}.${identity}`)
   const inUse = ({ pid }: Claim): Error => new LabUsageError(`lab "${name}" is in use by process ${pid}`)
   mkdirSync(join(home, 'locks'), { recursive: true })
   for (const claim of claimsOn(home, name)) {
     if (claim.live) throw inUse(claim)
     rmSync(claim.path, { force: true })
   }
-  writeFileSync(path, '')
-  const release = (): void => rmSync(path, { force: true })
+  const file = openSync(path, constants.O_CREAT | constants.O_WRONLY | (isWindows ? denySharing : 0))
+  const release = (): void => {
+    if (!releases.delete(release)) return
+    closeSync(file)
+    rmSync(path, { force: true })
+  }
+  releases.add(release)
   const rival = claimsOn(home, name).find((claim) => claim.live && claim.path !== path)
   if (!rival) return release
   release()
   throw inUse(rival)
+}
+
+/** For a process that is about to be killed. */
+export function releaseAllLocks(): void {
+  for (const release of releases) release()
 }
 
 /** The ID of the process that holds a lab's lock. */
@@ -54,11 +72,21 @@ function isLive(pid: number, startTime: string, path: string): boolean {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EPERM') return false
   }
+  if (startTime === heldOpen) return isHeldOpen(path)
   // Process IDs are reused: compare start times, or at least rule out a claim from before the last boot.
   const actual = startTimeOf(pid)
   if (actual !== undefined) return actual === startTime
   const claimedAt = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
   return claimedAt > Date.now() - uptime() * 1000 - bootToleranceMs
+}
+
+function isHeldOpen(path: string): boolean {
+  try {
+    closeSync(openSync(path, 'r'))
+    return false
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== 'ENOENT'
+  }
 }
 
 /** Linux only: `starttime` of proc_pid_stat(5). */
