@@ -8,8 +8,9 @@ const loadId = Math.random()
 
 let handler: ((frame: LabFrame) => void) | undefined
 const early: LabFrame[] = []
-ipcRenderer.on(channel, (_event, frame: LabFrame, recipient: number) => {
+ipcRenderer.on(channel, (_event, text: string, recipient: number) => {
   if (recipient !== loadId) return
+  const frame = JSON.parse(text) as LabFrame
   if (handler) handler(frame)
   else early.push(frame)
 })

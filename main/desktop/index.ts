@@ -1,13 +1,16 @@
-import { app, dialog, Menu, shell } from 'electron'
+import { app, dialog, Menu, shell, type BrowserWindow } from 'electron'
 import { spawn } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { labOptionsOf, parseServeFlags, unappliedFlagsWarning, UsageError, type ServeFlags } from '../lab/flags.ts'
+import { useLoginShell } from '../lab/host/login-environment.ts'
 import { openLab, type OpenLab } from '../lab/open-lab.ts'
 import { homeFolder, productFolder } from '../lab/paths.ts'
+import { releaseAllLocks } from '../lab/store/lock.ts'
 import { appArguments } from './arguments.ts'
 import { LogFile } from './log-file.ts'
 import { applicationMenu } from './menus.ts'
+import { chooseFolder, menuActions } from './native-actions.ts'
 import { createWindow } from './window.ts'
 
 /** The Electron shell: one window on one lab. Everything that both shells need is in main/lab. */
@@ -57,17 +60,14 @@ async function runDesktop(flags: ServeFlags): Promise<void> {
   // `npm start` falls back to the browser if the app dies before this file exists.
   const launchMarker = process.env.ORRERY_LAUNCH_MARKER
   delete process.env.ORRERY_LAUNCH_MARKER
+  useLoginShell((message) => log.write(message))
 
   const open = openLab(labOptionsOf(flags, 'desktop', launchedAt), {
     openExternal: (url) => shell.openExternal(url),
-    chooseFolder: async () => (await dialog.showOpenDialog({ properties: ['openDirectory'] })).filePaths[0] ?? null,
+    chooseFolder,
+    log,
   })
   closeBeforeQuit(open)
-  open.services.streams['lab.state'](
-    null,
-    ({ name, phase, server, failure }) => log.write(`Lab ${name}: ${phase} ${failure ?? server}`),
-    () => {},
-  )
   const { lab } = open
   // On failure the lab's state says why, and the window shows it.
   const started = lab.start().catch(() => undefined)
@@ -80,12 +80,10 @@ async function runDesktop(flags: ServeFlags): Promise<void> {
     copyright: `Simulates Kubernetes ${open.lab.state.kubernetesVersion}. Apache License 2.0.`,
     iconPath: icon,
   })
-  const menu = applicationMenu(process.platform, {
-    openWorkspace: () => void shell.openPath(open.lab.workspace),
-    showLog: () => shell.showItemInFolder(log.path),
-  })
+  const menu = applicationMenu(process.platform, menuActions(open, log))
   Menu.setApplicationMenu(Menu.buildFromTemplate(menu))
   const window = createWindow({ product, home, icon, log, services: open.services })
+  closeAtSessionEnd(window)
   if (launchMarker) window.webContents.once('did-finish-load', () => writeFileSync(launchMarker, ''))
   void started.then((running) => {
     const message = running && unappliedFlagsWarning(flags, lab.spec)
@@ -115,6 +113,15 @@ function closeBeforeQuit(open: OpenLab): void {
         closed = true
         setImmediate(() => app.quit())
       })
+  })
+}
+
+/** Windows emits no `before-quit` for a shutdown or logout, and kills the app once `session-end` has returned. */
+function closeAtSessionEnd(window: BrowserWindow): void {
+  window.on('query-session-end', () => app.quit())
+  window.on('session-end', () => {
+    log.write('Windows ended the session before the lab had stopped')
+    releaseAllLocks()
   })
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { applicationMenu, contextMenu } from './menus.ts'
 
 test.each(['linux', 'win32'] as const)('on %s the menu has About and no role that binds Ctrl+W', (platform) => {
-  const roles = applicationMenu(platform, { openWorkspace() {}, showLog() {} })
+  const roles = applicationMenu(platform, { openWorkspace() {}, showLog() {}, showHelp() {}, copyDiagnostics() {} })
     .flatMap((menu) => [menu, ...((menu.submenu ?? []) as MenuItemConstructorOptions[])])
     .map((item) => item.role)
   expect(roles).toContain('about')

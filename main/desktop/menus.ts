@@ -1,8 +1,11 @@
 import type { ContextMenuParams, MenuItemConstructorOptions as MenuItem } from 'electron'
+import type { HelpTopic } from '../../preload/contract/help.ts'
 
 export interface MenuActions {
   readonly openWorkspace: () => void
   readonly showLog: () => void
+  readonly showHelp: (topic: HelpTopic) => void
+  readonly copyDiagnostics: () => void
 }
 
 const separator: MenuItem = { type: 'separator' }
@@ -10,7 +13,14 @@ const separator: MenuItem = { type: 'separator' }
 /** Outside macOS the roles' default shortcuts Ctrl+W, Ctrl+Q, Ctrl+R and Ctrl+M are shell keys, so none is bound. */
 export function applicationMenu(platform: NodeJS.Platform, actions: MenuActions): MenuItem[] {
   const workspace: MenuItem = { label: 'Open Workspace Folder', click: actions.openWorkspace }
-  const log: MenuItem = { label: 'Show Log File', click: actions.showLog }
+  const help: MenuItem[] = [
+    // The page handles F1, and leaves it to a program in the terminal.
+    { label: 'Manual', accelerator: 'F1', registerAccelerator: false, click: () => actions.showHelp('manual') },
+    { label: 'Keyboard Shortcuts', click: () => actions.showHelp('shortcuts') },
+    separator,
+    { label: 'Copy Diagnostics', click: actions.copyDiagnostics },
+    { label: 'Show Log File', click: actions.showLog },
+  ]
   const view: MenuItem = {
     label: 'View',
     submenu: [
@@ -30,14 +40,14 @@ export function applicationMenu(platform: NodeJS.Platform, actions: MenuActions)
       { role: 'editMenu' },
       view,
       { role: 'windowMenu' },
-      { role: 'help', submenu: [log] },
+      { role: 'help', submenu: help },
     ]
   }
   return [
     { label: 'File', submenu: [workspace, separator, { role: 'quit', accelerator: 'Ctrl+Shift+Q' }] },
     { role: 'editMenu' },
     view,
-    { role: 'help', submenu: [log, separator, { role: 'about', label: 'About Orrery' }] },
+    { role: 'help', submenu: [...help, separator, { role: 'about', label: 'About Orrery' }] },
   ]
 }
 

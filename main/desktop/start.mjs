@@ -19,7 +19,7 @@ function newest(path) {
 
 function build() {
   const bundle = join(root, 'out', 'main', 'orrery.js')
-  const sources = ['main', 'preload', 'renderer', 'resources', 'package.json', 'electron.vite.config.ts'].map((name) => newest(join(root, name)))
+  const sources = ['main', 'preload', 'renderer', 'resources', 'docs', 'package.json', 'electron.vite.config.ts'].map((name) => newest(join(root, name)))
   if (existsSync(bundle) && existsSync(join(root, 'out', 'renderer', 'index.html')) && statSync(bundle).mtimeMs > Math.max(...sources)) return
   console.error('Building…')
   runStep(['main/api/generate/generate.mjs'])

@@ -1,10 +1,12 @@
 import { app, BrowserWindow, dialog, ipcMain, Menu, screen, session, shell, type WebContents } from 'electron'
 import { join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { frameText } from '../../preload/contract/json-frames.ts'
 import { serveWindow, type ServedWindow } from '../../preload/contract/serve.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { LogFile } from './log-file.ts'
 import { contextMenu } from './menus.ts'
+import { showFailure } from './native-actions.ts'
 import { minimumSize, readWindowSize, saveWindowSize } from './window-size.ts'
 
 export interface WindowOptions {
@@ -34,10 +36,12 @@ export function createWindow({ product, home, icon, services, log }: WindowOptio
     webPreferences: { preload, sandbox: true, contextIsolation: true, nodeIntegration: false, spellcheck: false },
   })
   if (maximized) window.maximize()
-  window.on('close', () => saveWindowSize(sizeFile, { ...window.getNormalBounds(), maximized: window.isMaximized() }))
+  const saveSize = (): void =>
+    saveWindowSize(sizeFile, { ...window.getNormalBounds(), maximized: window.isMaximized() })
+  window.on('close', saveSize).on('session-end', saveSize)
 
   const contents = window.webContents
-  restrictToPage(contents, page)
+  restrictToPage(contents, page, log)
   connect(contents, page, services)
   offerReloadAfterCrash(window, log)
   contents.on('context-menu', (_event, target) => {
@@ -47,6 +51,7 @@ export function createWindow({ product, home, icon, services, log }: WindowOptio
   contents.on('console-message', ({ level, message }) => {
     if (level === 'error') log.write(`Window: ${message}`)
   })
+  contents.on('preload-error', (_event, _path, error) => showFailure(log, 'The window could not start', error))
   window.loadURL(pathToFileURL(page).href).catch((error: unknown) => log.write(`Window: ${String(error)}`))
   return window
 }
@@ -60,13 +65,14 @@ function isPage(url: string | undefined, page: string): boolean {
   }
 }
 
-function restrictToPage(contents: WebContents, page: string): void {
+function restrictToPage(contents: WebContents, page: string, log: LogFile): void {
   const allowed = (sender: WebContents | null, permission: string): boolean =>
     sender === contents && permissions.has(permission)
   session.defaultSession.setPermissionCheckHandler(allowed)
   session.defaultSession.setPermissionRequestHandler((sender, name, answer) => answer(allowed(sender, name)))
   contents.setWindowOpenHandler(({ url }) => {
-    if (/^https?:\/\//.test(url)) void shell.openExternal(url)
+    if (/^https?:\/\//.test(url))
+      shell.openExternal(url).catch((error: unknown) => showFailure(log, 'The browser did not open', error))
     return { action: 'deny' }
   })
   contents.on('will-attach-webview', (event) => event.preventDefault())
@@ -85,7 +91,7 @@ function connect(contents: WebContents, page: string, services: LabServices): vo
     if (!current || current.loadId !== loadId) {
       disconnect()
       const served = serveWindow(services, (answer) => {
-        if (!contents.isDestroyed()) contents.send(channel, answer, loadId)
+        if (!contents.isDestroyed()) contents.send(channel, frameText(answer), loadId)
       })
       current = { loadId, served }
     }

@@ -3,6 +3,8 @@ import type { LabState } from '../../preload/contract/lab.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import { serveControl } from './checkpoints/control.ts'
 import { CurrentLab } from './current-lab.ts'
+import { MemoryLog } from './help/app-log.ts'
+import { helpServices, type Help } from './help/services.ts'
 import { Lab, type LabOptions } from './lab.ts'
 import { withRemoteClusters, type RemoteOptions } from './remote/services.ts'
 import { labServices, type ShellFacts } from './services.ts'
@@ -15,6 +17,7 @@ export interface OpenLab {
   readonly lab: Lab
   readonly services: LabServices
   readonly terminals: Terminals
+  readonly help: Pick<Help, 'show' | 'diagnostics'>
   /** Follows the user's lab across switches, but not into lessons. */
   onChange(listener: (state: LabState) => void): () => void
   close(): Promise<void>
@@ -42,11 +45,18 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     return lessonTerminals.get(lab)!
   }
   const remotes = withRemoteClusters(labServices(current, shownTerminals, settings, shell), current, remoteOptions)
+  const { log = new MemoryLog() } = shell
+  const help = helpServices(current, remotes.connection, log)
   return {
     get lab() {
       return current.own
     },
-    services: remotes.services,
+    services: {
+      calls: { ...remotes.services.calls, ...help.calls },
+      streams: { ...remotes.services.streams, ...help.streams },
+      onFailure: (name, error) => log.write(`${name} failed: ${error instanceof Error ? error.stack : String(error)}`),
+    },
+    help,
     terminals,
     onChange: (listener) => current.onOwnChange(listener),
     async close() {

@@ -1,5 +1,6 @@
 const hidden = '(hidden)'
-const secretName = String.raw`[\w.-]{0,40}(?:token|secret|passw(?:or)?d|passphrase|credential|api[-_]?key|access[-_]?key|key[-_]?data|signature)[\w.-]{0,40}`
+const secretWords = 'token|secret|passw(?:or)?d|passphrase|credential|(?:api|access)[-_]?key|key[-_]?data|signature'
+const secretName = String.raw`[\w.-]{0,40}(?:${secretWords})[\w-]{0,40}`
 const value = String.raw`"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|\S+`
 
 const patterns: readonly (readonly [RegExp, string])[] = [
@@ -10,7 +11,8 @@ const patterns: readonly (readonly [RegExp, string])[] = [
   [/\beyJ[\w-]+\.[\w-]+\.[\w-]*/g, hidden],
   // Bootstrap tokens of kubeadm.
   [/\b[a-z\d]{6}\.[a-z\d]{16}\b/g, hidden],
-  [new RegExp(String.raw`\b(${secretName}\\?["']?[ \t]*[:=][ \t]*)(?:${value})`, 'gi'), `$1${hidden}`],
+  [new RegExp(String.raw`\b(${secretName}\\?["']?[ \t]*:[ \t]*)\S.*`, 'gi'), `$1${hidden}`],
+  [new RegExp(String.raw`\b(${secretName}[ \t]*=[ \t]*)(?:${value})`, 'gi'), `$1${hidden}`],
   [new RegExp(String.raw`(--${secretName} +)(?:${value})`, 'gi'), `$1${hidden}`],
 ]
 

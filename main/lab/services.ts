@@ -12,6 +12,7 @@ import type {
 import { checkpointCalls } from './checkpoints/calls.ts'
 import type { CurrentLab } from './current-lab.ts'
 import { downloadServices } from './downloads/services.ts'
+import type { AppLog } from './help/app-log.ts'
 import { labCalls } from './lab-calls.ts'
 import type { Lab } from './lab.ts'
 import { recordLastUsedLab } from './last-used.ts'
@@ -26,6 +27,8 @@ import { workspaceCalls } from './workspace-calls.ts'
 export interface ShellFacts {
   openExternal(url: string): Promise<void>
   readonly chooseFolder?: () => Promise<string | null>
+  /** Default: kept in memory. */
+  readonly log?: AppLog
 }
 
 /** The lab's side of the window's contract: what the cluster's thread answers is passed on to it, the rest is answered here. */

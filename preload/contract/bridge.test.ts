@@ -4,10 +4,10 @@ import type { FramePort, LabFrame, PortState } from './frames.ts'
 import { serveWindow } from './serve.ts'
 import type { LabServices } from './services.ts'
 
-function connect(services: { calls?: object; streams?: object }) {
+function connect(services: { calls?: object; streams?: object; onFailure?: LabServices['onFailure'] }) {
   let toWindow: (frame: LabFrame) => void = () => {}
   let tellState: (state: PortState) => void = () => {}
-  const served = serveWindow({ calls: services.calls ?? {}, streams: services.streams ?? {} } as LabServices, (frame) =>
+  const served = serveWindow({ calls: {}, streams: {}, ...services } as LabServices, (frame) =>
     toWindow(JSON.parse(JSON.stringify(frame)) as LabFrame),
   )
   const port: FramePort = {
@@ -22,6 +22,13 @@ describe('call', () => {
   it('answers what the service answers', async () => {
     const { bridge } = connect({ calls: { 'time.pause': () => ({ now: 5, paused: true }) } })
     expect(await bridge.call('time.pause', null)).toEqual({ now: 5, paused: true })
+  })
+
+  it('fails, and tells the lab, when the result cannot be sent', async () => {
+    const failed: string[] = []
+    const { bridge } = connect({ calls: { 'time.pause': () => ({ now: 5n }) }, onFailure: (name) => failed.push(name) })
+    await expect(bridge.call('time.pause', null)).rejects.toMatchObject({ code: 'internal' })
+    expect(failed).toEqual(['time.pause'])
   })
 
   it('rejects with the chosen failure, and with internal for anything else', async () => {

@@ -20,16 +20,20 @@ export function serveWindow(services: LabServices, send: (frame: LabFrame) => vo
     if (!closed) send(frame)
   }
 
+  const failed = (name: string, error: unknown): BridgeFailure => {
+    if (!(error instanceof BridgeError)) services.onFailure?.(name, error)
+    return failureOf(error)
+  }
+
   const call = (id: number, name: string, argument: unknown): void => {
     const run = lookUp<unknown>(services.calls, name)
     if (!run)
       return answer({ type: 'error', id, error: { code: 'unsupported', message: `there is no call named ${name}` } })
     Promise.resolve()
       .then(() => run(argument))
-      .then(
-        (value) => answer({ type: 'result', id, value: value ?? null }),
-        (error: unknown) => answer({ type: 'error', id, error: failureOf(error) }),
-      )
+      .then((value) => answer({ type: 'result', id, value: value ?? null }))
+      // Also a result that cannot be sent: the caller would wait for ever.
+      .catch((error: unknown) => answer({ type: 'error', id, error: failed(name, error) }))
   }
 
   const listen = (id: number, name: string, argument: unknown): void => {
@@ -41,7 +45,7 @@ export function serveWindow(services: LabServices, send: (frame: LabFrame) => vo
       if (!streams.has(id)) return
       streams.get(id)?.()
       streams.delete(id)
-      answer(error === undefined ? { type: 'end', id } : { type: 'end', id, error: failureOf(error) })
+      answer(error === undefined ? { type: 'end', id } : { type: 'end', id, error: failed(name, error) })
     }
     try {
       const release = run(

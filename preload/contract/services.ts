@@ -4,6 +4,7 @@ import type { DownloadCalls, DownloadStreams } from './downloads.ts'
 import type { EtcdCalls } from './etcd.ts'
 import type { FaultCalls } from './faults.ts'
 import type { ImageCalls, ImageStreams } from './images.ts'
+import type { HelpCalls, HelpStreams } from './help.ts'
 import type { LabCalls, LabStreams } from './lab.ts'
 import type { LessonCalls, LessonStreams } from './lessons.ts'
 import type { ObserveCalls, ObserveStreams } from './observe.ts'
@@ -29,6 +30,7 @@ export interface Calls
     LessonCalls,
     SettingsCalls,
     FaultCalls,
+    HelpCalls,
     ImageCalls,
     ForwardCalls,
     WorkspaceCalls,
@@ -41,6 +43,7 @@ export interface Streams
     ApiStreams,
     DownloadStreams,
     ForwardStreams,
+    HelpStreams,
     ImageStreams,
     ObserveStreams,
     TimeStreams,
@@ -63,6 +66,8 @@ type CallHandler<N extends CallName> = (
  *  before the function returns; the returned function is called once when the window stops listening or goes away. A lab that
  *  leaves out an optional call fails it with `unsupported`, which the window shows as such. */
 export type LabServices = {
+  /** Told of each call or stream that failed with anything but a BridgeError. */
+  readonly onFailure?: (name: string, error: unknown) => void
   readonly calls: { readonly [N in Exclude<CallName, keyof EtcdCalls>]: CallHandler<N> } & {
     readonly [N in keyof EtcdCalls]?: CallHandler<N>
   }

@@ -17,6 +17,7 @@ import { speeds, speedText, useTime } from './time.ts'
 import { apiOutage } from './api-server-health.ts'
 
 const RemoteBar = defineAsyncComponent(() => import('../remote/RemoteBar.vue'))
+const HelpMenu = defineAsyncComponent(() => import('../help/HelpMenu.vue'))
 
 const lab = useLab()
 const time = useTime()
@@ -157,6 +158,7 @@ const paletteKeys = keyText('mod+k').join('+')
       >
         <SquareTerminal :size="16" :stroke-width="1.75" />
       </button>
+      <div class="help"><HelpMenu /></div>
       <button class="palette" aria-label="Command palette" @click="overlay = 'palette'">
         <Command :size="13" aria-hidden="true" /><span class="wide">Commands</span><kbd>{{ paletteKeys }}</kbd>
       </button>
@@ -236,6 +238,12 @@ const paletteKeys = keyText('mod+k').join('+')
 }
 .health:hover {
   background: var(--depth-hover);
+}
+/* Keeps the button's place until it has loaded. */
+.help {
+  display: flex;
+  flex: none;
+  width: 28px;
 }
 .on {
   color: var(--accent-text);

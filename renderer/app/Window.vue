@@ -73,13 +73,13 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
         <div class="upper">
           <main id="main" ref="main" tabindex="-1" :aria-label="view.title">
             <EmptyState
-              v-if="lab.remote && !lab.remote.version"
+              v-if="lab.remote && !lab.remote.version && view.name !== 'manual'"
               :title="`Not connected to ${lab.remote.context} yet`"
               :busy="lab.remote.status === 'connecting'"
               >{{ lab.remote.server }}</EmptyState
             >
             <component :is="(lab.remote && view.remote) || view.component" v-else :key="view.name" />
-            <ConnectionNotice />
+            <ConnectionNotice v-if="view.name !== 'manual'" />
           </main>
           <aside v-if="navigation.selection" :style="{ width: `${settings.inspectorWidth}px` }" aria-label="Inspector">
             <Splitter

@@ -19,6 +19,7 @@ export const viewNames = [
   'traces',
   'lessons',
   'settings',
+  'manual',
 ] as const
 export type ViewName = (typeof viewNames)[number]
 

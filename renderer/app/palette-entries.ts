@@ -4,6 +4,7 @@ import type { HealthMark } from '../../main/api/kinds/kind.ts'
 import { resourceName, useDiscovery } from '../api/discovery.ts'
 import { referenceTo, type ApiObject } from '../api/object.ts'
 import { call } from '../bridge/bridge.ts'
+import { useHelpEntries } from '../help/palette-entries.ts'
 import { showLabs } from '../labs/labs.ts'
 import { useCluster } from './cluster.ts'
 import { useLab } from './lab.ts'
@@ -54,6 +55,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
   const lab = useLab()
   const toasts = useToasts()
   const shortcuts = windowShortcuts()
+  const help = useHelpEntries()
 
   const object = (item: ApiObject): PaletteEntry => ({
     id: `object ${item.kind} ${item.metadata.namespace ?? ''}/${item.metadata.name}`,
@@ -78,7 +80,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
     ...availableViews().map((view): PaletteEntry => ({
       id: `view ${view.name}`,
       title: view.title,
-      hint: 'view',
+      hint: view.name === 'manual' ? 'help and documentation' : 'view',
       icon: view.icon,
       keys: `g then ${view.key}`,
       run: () => navigation.go(view.name),
@@ -168,6 +170,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
           connection('Disconnect', () => ask('Not disconnected', call('remote.disconnect', {}))),
         ]
       : []),
+    ...help.value,
     ...discovery.listable.map((resource): PaletteEntry => ({
       id: `kind ${resourceName(resource)}`,
       title: resourceName(resource),

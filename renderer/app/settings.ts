@@ -3,6 +3,7 @@ import { computed, ref, watch, watchEffect } from 'vue'
 import type { Settings } from '../../preload/contract/settings.ts'
 import { call } from '../bridge/bridge.ts'
 import { useLatest } from '../bridge/stream.ts'
+import { reportFailure } from './report-failure.ts'
 
 const saveAfterMs = 400
 
@@ -13,20 +14,20 @@ export const useSettings = defineStore('settings', () => {
   const all = computed<Settings>(() => ({ ...kept.value, ...(changes.value as Settings) }))
   const systemDark = useMedia('(prefers-color-scheme: dark)')
   const systemReduced = useMedia('(prefers-reduced-motion: reduce)')
+  const notSaved = reportFailure('Settings were not saved')
   let timer: ReturnType<typeof setTimeout> | undefined
 
   const set = (change: { [K in keyof Settings]: Settings[K] | null }): void => {
     changes.value = { ...changes.value, ...change }
     clearTimeout(timer)
+    // Only panel sizes change many times a second. Anything else must not be lost by quitting at once.
+    const delayMs = change.layout ? saveAfterMs : 0
     timer = setTimeout(() => {
       const sent = changes.value
-      call('settings.set', sent).then(
-        () => {
-          if (changes.value === sent) changes.value = {}
-        },
-        () => {},
-      )
-    }, saveAfterMs)
+      call('settings.set', sent).then(() => {
+        if (changes.value === sent) changes.value = {}
+      }, notSaved)
+    }, delayMs)
   }
 
   const theme = computed<'dark' | 'light'>(() => {

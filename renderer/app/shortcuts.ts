@@ -37,7 +37,17 @@ export function windowShortcuts(): readonly Shortcut[] {
       always: true,
       run: () => (explain.latest ? explain.explain(explain.latest) : explain.explainLatest()),
     },
-    { keys: '?', says: 'This list', group: 'Everywhere', run: () => (overlay.value = 'shortcuts') },
+    {
+      keys: 'F1',
+      says: 'Manual',
+      group: 'Everywhere',
+      always: true,
+      run: () => {
+        overlay.value = undefined
+        navigation.go('manual')
+      },
+    },
+    { keys: '?', says: 'Keyboard shortcuts', group: 'Everywhere', run: () => (overlay.value = 'shortcuts') },
     {
       keys: '[',
       says: 'Collapse or expand the sidebar',
@@ -94,7 +104,7 @@ export const localKeys: readonly { readonly keys: string; readonly says: string;
     { keys: 'ArrowDown', says: 'Next row, or down on the map', group: 'Tables and map' },
     { keys: 'ArrowUp', says: 'Previous row, or up on the map', group: 'Tables and map' },
     { keys: 'Enter', says: 'Open in the inspector', group: 'Tables and map' },
-    { keys: '/', says: 'Search in the table', group: 'Tables and map' },
+    { keys: '/', says: 'Search in the table or the manual', group: 'Tables and map' },
     { keys: isMac ? 'mod+f' : 'mod+shift+f', says: 'Search in the terminal', group: 'Inspector and terminal' },
     { keys: 'mod+a', says: 'Select all rows in Objects', group: 'Tables and map' },
     { keys: 'mod+Enter', says: 'Review and apply the edited YAML', group: 'Inspector and terminal' },

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watchEffect } from 'vue'
 import type { TerminalSession, TerminalTarget } from '../../preload/contract/terminal.ts'
 import { call } from '../bridge/bridge.ts'
+import { reportFailure } from './report-failure.ts'
 import { useSettings } from './settings.ts'
 import { loadLayout, saveLayout } from './terminal-layout.ts'
 import { useToasts } from './toasts.ts'
@@ -73,11 +74,12 @@ export const useTerminals = defineStore('terminals', () => {
     if (activeId.value === id) {
       activeId.value = (sibling ?? sessions.value[index] ?? sessions.value[index - 1])?.id ?? ''
     }
-    await call('terminal.close', { id }).catch(() => {})
+    await call('terminal.close', { id }).catch(reportFailure('The terminal did not close', 'not-found'))
   }
 
   const load = async (): Promise<void> => {
-    sessions.value = [...(await call('terminal.list', null).catch(() => []))]
+    const listed = await call('terminal.list', null).catch(reportFailure('The terminals were not listed'))
+    sessions.value = [...(listed ?? [])]
     if (sessions.value.length === 0) await open(defaultTarget)
     else if (!activeTab.value) activeId.value = sessions.value[0]!.id
   }

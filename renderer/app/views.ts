@@ -1,5 +1,6 @@
 import {
   Activity,
+  BookOpen,
   Boxes,
   Cable,
   Cloud,
@@ -164,4 +165,5 @@ export const views: readonly View[] = [
     key: ',',
     component: later(() => import('../settings/Settings.vue')),
   },
+  { name: 'manual', title: 'Manual', icon: BookOpen, key: 'h', component: later(() => import('../help/Manual.vue')) },
 ]

@@ -1,9 +1,10 @@
 import type { FramePort } from '../../preload/contract/frames.ts'
+import { jsonPort } from '../../preload/contract/json-frames.ts'
 import { webSocketPort } from './web-socket-port.ts'
 
 /** Electron's port when the preload gave one, else the Node shell's WebSocket beside this page. */
 export function openPort(): FramePort {
-  return window.orrery ?? webSocketPort(bridgeUrl(window.location))
+  return window.orrery ? jsonPort(window.orrery) : webSocketPort(bridgeUrl(window.location))
 }
 
 /** `/bridge?token=…` of the server that served the page; the token came with the page's own address. */

@@ -23,8 +23,11 @@ watch(
     if (isPast.value) return void (log.value = '(the timeline keeps no logs)')
     let current = true
     onCleanup(() => (current = false))
-    const response = await call('api.request', { method: 'GET', path, headers: {} }).catch(() => undefined)
-    if (current) log.value = response?.status === 200 ? response.body.trimEnd() || '(no output)' : '(log unavailable)'
+    const text = await call('api.request', { method: 'GET', path, headers: {} }).then(
+      ({ status, body }) => (status === 200 ? body.trimEnd() || '(no output)' : '(log unavailable)'),
+      ({ message }: Error) => `(log unavailable: ${message})`,
+    )
+    if (current) log.value = text
   },
   { immediate: true },
 )

@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { undoCheckpoint, type CheckpointSummary } from '../../preload/contract/checkpoints.ts'
 import type { LabSummary } from '../../preload/contract/lab.ts'
+import { reportFailure } from '../app/report-failure.ts'
 import { call } from '../bridge/bridge.ts'
 import { freeName, nameInput, vFocus } from './labs.ts'
 import { downloadLab } from './transfer.ts'
@@ -21,10 +22,11 @@ const notes = {
   Delete: 'Permanently deletes this checkpoint.',
 }
 
-// The dialog reloads its labs periodically and after each change, and reports connection errors.
+const notListed = reportFailure('The checkpoints were not listed')
+// The dialog reloads its labs periodically and after each change.
 watch(
   () => props.lab,
-  async () => (checkpoints.value = await call('checkpoint.list', null).catch(() => checkpoints.value)),
+  async () => (checkpoints.value = (await call('checkpoint.list', null).catch(notListed)) ?? checkpoints.value),
   { immediate: true },
 )
 

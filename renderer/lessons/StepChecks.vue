@@ -2,6 +2,7 @@
 import { Circle, CircleCheck } from '@lucide/vue'
 import { computed, onBeforeUnmount, ref } from 'vue'
 import type { LessonPage } from '../../preload/contract/lessons.ts'
+import { reportFailure } from '../app/report-failure.ts'
 import { useTime } from '../app/time.ts'
 import { call } from '../bridge/bridge.ts'
 import { useLesson } from './store.ts'
@@ -20,10 +21,12 @@ const lines = computed(() => {
   return explained ? result.checks : [...result.checks, verdict]
 })
 
+// The lesson or its lab may close during a live check.
+const notChecked = reportFailure('The check did not run', 'unavailable', 'invalid')
+
 async function check(live: boolean): Promise<void> {
   checking.value = true
-  // A live check fails only when the lab goes away, which the window already shows.
-  await (live ? call('lesson.check', { live }).catch(() => {}) : lesson.check())
+  await (live ? call('lesson.check', { live }).catch(notChecked) : lesson.check())
   checking.value = false
 }
 

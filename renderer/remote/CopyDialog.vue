@@ -2,6 +2,7 @@
 import { computed, ref, shallowRef, watchEffect } from 'vue'
 import type { LabSummary } from '../../preload/contract/lab.ts'
 import { useLab } from '../app/lab.ts'
+import { reportFailure } from '../app/report-failure.ts'
 import { call } from '../bridge/bridge.ts'
 import { groupBy } from '../diagnosis/snapshot.ts'
 import { counted } from '../format/number.ts'
@@ -14,7 +15,8 @@ const [lab, copy] = [useLab(), useCopy()]
 const namespace = ref(lab.remote?.namespace ?? '')
 const name = ref('')
 const labs = shallowRef<readonly LabSummary[]>([])
-watchEffect(async () => (labs.value = copy.report ? [] : await call('lab.list', null).catch(() => [])))
+const notListed = reportFailure('The labs were not listed')
+watchEffect(async () => (labs.value = copy.report ? [] : ((await call('lab.list', null).catch(notListed)) ?? [])))
 const suggested = computed(() => namespace.value && freeName(`${namespace.value.slice(0, 30)}-copy`, labs.value))
 const sections = computed(() =>
   Object.entries({ Skipped: copy.report?.skipped ?? [], Changed: copy.report?.changed ?? [] })

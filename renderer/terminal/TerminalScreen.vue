@@ -8,6 +8,7 @@ import '@xterm/xterm/css/xterm.css'
 import { nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
 import type { TerminalSession } from '../../preload/contract/terminal.ts'
 import { isMac } from '../app/keys.ts'
+import { reportFailure } from '../app/report-failure.ts'
 import { useSettings } from '../app/settings.ts'
 import { labelOf, useTerminals } from '../app/terminals.ts'
 import { useToasts } from '../app/toasts.ts'
@@ -47,13 +48,15 @@ terminal.loadAddon(fit)
 terminal.loadAddon(search)
 terminal.loadAddon(new Unicode11Addon())
 terminal.unicode.activeVersion = '11'
-terminal.loadAddon(new WebLinksAddon((_, url) => void call('lab.openExternal', { url }).catch(() => {})))
+const notOpened = reportFailure('The browser did not open')
+const notResized = reportFailure('The terminal was not resized', 'not-found', 'unsupported')
+terminal.loadAddon(new WebLinksAddon((_, url) => void call('lab.openExternal', { url }).catch(notOpened)))
 
 useConnection(terminal, props.session)
 terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
 terminal.onResize(({ cols, rows }) => {
   terminals.setSize(cols, rows)
-  void call('terminal.resize', { id: props.session.id, columns: cols, rows }).catch(() => {})
+  void call('terminal.resize', { id: props.session.id, columns: cols, rows }).catch(notResized)
 })
 terminal.attachCustomKeyEventHandler((event) => {
   const action = actionOf(event, isMac)

@@ -1,5 +1,6 @@
 import type { Terminal } from '@xterm/xterm'
 import type { TerminalSession } from '../../preload/contract/terminal.ts'
+import { reportFailure } from '../app/report-failure.ts'
 import { useTerminals } from '../app/terminals.ts'
 import { call } from '../bridge/bridge.ts'
 import { useEvents } from '../bridge/stream.ts'
@@ -12,13 +13,15 @@ export function useConnection(terminal: Terminal, session: TerminalSession): voi
   const terminals = useTerminals()
   const { id } = session
   const viewer = crypto.getRandomValues(new Uint32Array(2)).join('-')
+  // The session may end while a call is on its way.
+  const failed = reportFailure('The terminal is not responding', 'not-found', 'unsupported')
   let drawn = 0
   let replaying = false
 
   terminal.onData((data) => {
     // Answers to old terminal queries would appear at the prompt.
     if (replaying && data.startsWith('\x1b')) return
-    if (!terminals.exited.has(id)) call('terminal.write', { id, data }).catch(() => {})
+    if (!terminals.exited.has(id)) call('terminal.write', { id, data }).catch(failed)
     else if (data === '\r') void terminals.reopen(session)
   })
 
@@ -36,7 +39,7 @@ export function useConnection(terminal: Terminal, session: TerminalSession): voi
         if (event.replay) replaying = false
         drawn += event.data.length
         if (drawn < acknowledgeEvery) return
-        call('terminal.acknowledge', { id, viewer, characters: drawn }).catch(() => {})
+        call('terminal.acknowledge', { id, viewer, characters: drawn }).catch(failed)
         drawn = 0
       })
     },

@@ -249,6 +249,7 @@ export function fakeLab(
       'lesson.check': () => null,
       'lesson.skipTime': () => null,
       'lab.openExternal': () => null,
+      'help.diagnostics': unsupported,
       'downloads.answer': unsupported,
       'downloads.allow': () => null,
       'downloads.revoke': unsupported,
@@ -352,6 +353,7 @@ export function fakeLab(
       'lab.state': once(labState),
       'downloads.state': once({ prompts: [], rules: [], untrusted: false }),
       'images.state': once({ missing: [], placeholders: [] }),
+      'help.requests': () => () => {},
       'settings.state': (_, emit) => {
         emit(settings)
         settingsListeners.add(emit)

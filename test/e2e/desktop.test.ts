@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -15,10 +15,14 @@ describe('the Electron shell', () => {
   const runAgain = (...flags: string[]) =>
     run(process.execPath, [...standInArguments(), ...flags], { ORRERY_HOME: home, CHROMIUM_PATH: chromiumPath! })
   const log = () => readFileSync(join(home, 'logs/orrery.log'), 'utf8')
+  const saved = (name: string): unknown =>
+    existsSync(join(home, name)) ? JSON.parse(readFileSync(join(home, name), 'utf8')) : `no ${name}`
+  const soon = { timeout: 30_000 }
+  const expectShown = (entry: object) => expect.poll(() => raise('shown'), soon).toContainEqual(entry)
   const terminal = () => app.page.locator('.xterm').first()
   const terminalShows = (text: string) => expect.poll(() => terminal().innerText(), { timeout: 30_000 }).toContain(text)
   const nodesReady = () => app.page.getByText('3/3').first().waitFor()
-  async function raise(action: string, value: unknown) {
+  async function raise(action: string, value?: unknown) {
     app.child.send([action, value])
     const [{ result }] = (await once(app.child, 'message')) as [{ result: unknown }]
     return result
@@ -51,6 +55,51 @@ describe('the Electron shell', () => {
     expect(await raise('navigate', new URL('other.html', app.page.url()).href)).toBe(false)
   })
 
+  test('like contextBridge, the port refuses a proxy, and like IPC, a function', async () => {
+    const send = (argument: string) => app.page.evaluate(`orrery.send({ argument: ${argument} })`)
+    await expect(send('[new Proxy({}, {})]')).rejects.toThrow('An object could not be cloned')
+    await expect(send('() => {}')).rejects.toThrow('could not be cloned')
+    await send('new Map([[1n, new Date()]])')
+  })
+
+  test('saves settings and panel sizes', async () => {
+    await app.page.getByRole('button', { name: 'Settings' }).click()
+    await app.page.getByRole('radiogroup', { name: 'Theme' }).getByText('Dark').click()
+    await app.page.getByRole('button', { name: 'Collapse the sidebar' }).click()
+    await expect.poll(() => saved('settings.json'), soon).toMatchObject({ theme: 'dark', layout: { railOpen: false } })
+    await app.page.getByRole('button', { name: 'Cluster map', exact: true }).click()
+  })
+
+  test('a setting that cannot be saved is reported', async () => {
+    const [file, aside] = [join(home, 'settings.json'), join(home, 'settings.aside')]
+    renameSync(file, aside)
+    mkdirSync(`${file}.new`)
+    await app.page.getByRole('button', { name: 'Expand the sidebar' }).click()
+    await app.page.getByText('Settings were not saved').waitFor()
+    expect(log()).toContain('settings.set failed')
+    rmSync(`${file}.new`, { recursive: true })
+    renameSync(aside, file)
+  })
+
+  test('says when the computer cannot open a folder', async () => {
+    await raise('menu', 'Open Workspace Folder')
+    await expectShown({ message: 'The folder could not be opened', detail: expect.stringContaining('workspace') })
+  })
+
+  test('offers a context menu in text fields', async () => {
+    await raise('contextMenu', { isEditable: true, editFlags: {} })
+    await expectShown({ menu: 'cut copy paste - selectAll' })
+  })
+
+  test('the Help menu opens the manual with its pictures, and copies diagnostics', async () => {
+    await raise('menu', 'Manual')
+    await app.page.getByRole('navigation', { name: 'Manual pages' }).getByRole('link', { name: 'The window' }).click()
+    await expect.poll(() => app.page.evaluate('document.querySelector("article img")?.naturalWidth'), soon).toBeTruthy()
+    await raise('menu', 'Copy Diagnostics')
+    await expectShown({ clipboard: expect.stringContaining('Lab small: ready') })
+    await app.page.getByRole('button', { name: 'Cluster map', exact: true }).click()
+  })
+
   test('a terminal in it runs commands', async () => {
     await terminalShows('controlplane')
     await terminal().click()
@@ -72,6 +121,7 @@ describe('the Electron shell', () => {
 
   test('a second instance starts no lab', async () => {
     expect(await runAgain()).toMatchObject({ code: 0, stderr: '' })
+    await expectShown({ window: 'focused' })
     const refused = await runAgain('--lab', 'other')
     expect(refused.code).toBe(2)
     expect(refused.stderr).toContain('already running')
@@ -83,13 +133,31 @@ describe('the Electron shell', () => {
     expect(await runAgain('--clod')).toMatchObject({ code: 2, stderr: "orrery: Unknown option '--clod'\n" })
   })
 
-  test('quits in order, and reopens the same lab at the same size', async () => {
+  test('quits in order, and reopens the same lab with the same size and theme', async () => {
     await raise('resize', { width: 1200, height: 700 })
     expect(await app.stop()).toBe(0)
     expect(log()).toContain('Lab small: stopped')
     app = await launch()
     await nodesReady()
     expect(await app.page.evaluate('[innerWidth, innerHeight]')).toEqual([1200, 700])
+    await app.page.locator('html[data-theme=dark]').waitFor()
     expect(log()).not.toContain('Lab standard')
+    expect(log()).not.toContain('Window:')
+  })
+
+  test("when Windows ends the session, the lab is unlocked and the window's size is kept", async () => {
+    await raise('resize', { width: 1100, height: 650 })
+    app.child.send(['sessionEnd'])
+    await app.exited
+    expect(readdirSync(join(home, 'locks'))).toEqual([])
+    expect(saved('window.json')).toMatchObject({ width: 1100, height: 650 })
+  })
+
+  test('when Windows announces a shutdown, the app stops its lab and does not object', async () => {
+    app = await launch()
+    await nodesReady()
+    expect(await raise('querySessionEnd')).toBe(true)
+    expect(await app.exited).toBe(0)
+    expect(log()).toMatch(/Lab small: stopped.*\n$/)
   })
 })

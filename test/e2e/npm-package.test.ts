@@ -1,6 +1,16 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -31,6 +41,7 @@ test('npm pack builds unbuilt sources without warnings, and the package runs a l
     symlinkSync(join(root, 'node_modules', name), link)
   }
   expect(existsSync(join(folder, 'package/out/renderer/index.html'))).toBe(true)
+  expect(readdirSync(join(folder, 'package/out/renderer/assets')).join()).toMatch(/Manual-.*pages-.*scheduler-dark-/)
   const orrery = join(folder, 'package', manifest.bin.orrery)
   const serve = [orrery, 'serve', '--headless', '--spec', 'single']
   const lab = spawn(process.execPath, serve, { env, stdio: ['ignore', 'pipe', 'inherit'] })

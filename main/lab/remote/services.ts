@@ -1,4 +1,5 @@
 import { BridgeError } from '../../../preload/contract/bridge.ts'
+import type { HelpCalls, HelpStreams } from '../../../preload/contract/help.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { RemoteCalls } from '../../../preload/contract/remote.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
@@ -7,11 +8,18 @@ import { loginEnvironment } from '../host/login-environment.ts'
 import { rethrow } from '../lab-calls.ts'
 import type { Lab } from '../lab.ts'
 import { LabUsageError } from '../usage-error.ts'
+import type { Connection } from './connection.ts'
 import type { RemoteCluster } from './remote-cluster.ts'
 
 export interface SimulationServices {
-  readonly calls: Omit<LabServices['calls'], keyof RemoteCalls>
-  readonly streams: LabServices['streams']
+  readonly calls: Omit<LabServices['calls'], keyof RemoteCalls | keyof HelpCalls>
+  readonly streams: Omit<LabServices['streams'], keyof HelpStreams>
+}
+
+interface RemoteClusters {
+  readonly services: SimulationServices & { readonly calls: Pick<LabServices['calls'], keyof RemoteCalls> }
+  readonly connection: () => Connection | undefined
+  close(): Promise<void>
 }
 
 export interface RemoteOptions {
@@ -31,7 +39,7 @@ export function withRemoteClusters(
   lab: SimulationServices,
   current: CurrentLab<Lab>,
   options: RemoteOptions,
-): { readonly services: LabServices; close(): Promise<void> } {
+): RemoteClusters {
   const listeners = new Set<() => void>()
   const copies = new Set<Promise<unknown>>()
   let remote: RemoteCluster | undefined
@@ -141,6 +149,7 @@ export function withRemoteClusters(
         },
       },
     },
+    connection: () => remote?.connection,
     async close() {
       if (remote) show(undefined)
       await Promise.allSettled(copies)

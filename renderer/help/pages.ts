@@ -1,0 +1,37 @@
+const sources = import.meta.glob<string>('../../docs/*.md', { query: '?raw', import: 'default', eager: true })
+const pictureUrls = import.meta.glob<string>('../../resources/screenshots/*.png', { import: 'default', eager: true })
+
+export interface ManualPage {
+  /** The file's name in docs/, without `.md`. */
+  readonly name: string
+  readonly title: string
+  readonly markdown: string
+}
+
+/** Pages that are not named here are listed at the end of the last group. */
+const contents: Readonly<Record<string, string>> = {
+  Start: 'getting-started install lessons differences',
+  'The window': 'window map objects diagnosis time terminal node-shell workspace',
+  'Labs and clusters': 'labs checkpoints recovery images downloads real-clusters cli kubeconfig testing',
+  Administration: 'administration component-configuration settings etcd node-setup container-security',
+  Reference: 'curriculum writing-lessons killercoda program-limits performance conformance storage-format',
+}
+
+export const pages: ReadonlyMap<string, ManualPage> = new Map(
+  Object.entries(sources).map(([path, markdown]) => {
+    const name = path.slice(path.lastIndexOf('/') + 1, -'.md'.length)
+    const title = /^# (.+)$/m.exec(markdown)?.[1]?.replaceAll('`', '') ?? name
+    return [name, { name, title, markdown }]
+  }),
+)
+
+const listed = Object.values(contents).flatMap((names) => names.split(' '))
+const unlisted = [...pages.keys()].filter((name) => !listed.includes(name))
+
+export const groups = Object.entries(contents).map(([title, names], index, all) => ({
+  title,
+  pages: [...names.split(' '), ...(index === all.length - 1 ? unlisted : [])].flatMap((name) => pages.get(name) ?? []),
+}))
+
+/** The bundled copy of a picture that a page names by its path from docs/. */
+export const pictureUrl = (path: string): string | undefined => pictureUrls[`../${path}`]
