@@ -5,6 +5,8 @@ export interface Step {
   readonly input?: string
   /** What KUBE_EDITOR says. */
   readonly editor?: string
+  /** Only the lines that match are compared. */
+  readonly only?: RegExp
   /** Not compared: it only waits or prepares. */
   readonly quiet?: boolean
   /** Runs without the `-n` that the harness adds. */

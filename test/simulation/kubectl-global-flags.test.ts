@@ -3,7 +3,15 @@ import { controlPlaneLab } from './control-plane-lab.ts'
 
 it('kubectl warns of flags that it ignores, and gives up after --request-timeout', async () => {
   const { run, cluster } = await controlPlaneLab()
-  expect(await run('kubectl get --raw /readyz -v=6')).toContain('Warning: --v is not simulated')
+  expect(await run('kubectl get --raw /readyz --vmodule=a=1')).toContain('Warning: --vmodule is not simulated')
+  expect(await run('kubectl get --raw /readyz -v=6')).toMatch(/"Response" verb="GET" url="\S+readyz" status="200 OK"/)
+  expect(await run('kubectl get namespace default --watch --request-timeout=2s -o name; echo $?')).toMatch(
+    /^namespace\/default\n0/,
+  )
+  const secret = 'kubectl create secret generic s --dry-run=client -o jsonpath={.data}'
+  expect(await run(`echo -n a | ${secret} --from-file=a=/dev/stdin --from-file=b=<(echo -n b)`)).toBe(
+    '{"a":"YQ==","b":"Yg=="}',
+  )
   expect(await run('kubectl config set-credentials a --username=a')).not.toContain('Warning')
   expect(await run('kubectl get --raw /readyz --request-timeout=2')).toBe('ok')
 

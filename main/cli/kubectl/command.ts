@@ -16,6 +16,8 @@ export interface Command {
   /** Headings of the subcommands in the help text, in order; `others` takes those that no heading names. */
   readonly groups?: readonly { readonly title: string; readonly names: readonly string[]; readonly others?: boolean }[]
   readonly hidden?: boolean
+  /** Unknown commands for which this one is suggested. */
+  readonly suggestFor?: readonly string[]
   /** Of commands that only group others: an unknown word is not complained about, the help is printed. */
   readonly lenient?: boolean
   /** Of commands that only group others: without a word, their help goes to the output and not among the errors. */

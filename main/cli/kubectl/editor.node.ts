@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process'
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { decodeText } from '../../kernel/text-file.ts'
 import type { Environment } from '../streams.ts'
 import { CliError } from './cli-error.ts'
 import type { EditedFile } from './local-machine.ts'
@@ -18,7 +17,7 @@ export function editInFile(environment: Environment, text: string, ending: strin
   const path = join(tmpdir(), `kubectl-edit-${randomInt(1e9, 4e9)}${ending}`)
   writeFileSync(path, text, { mode: 0o600 })
   runEditor(editor, path)
-  return { path, text: decodeText(readFileSync(path)), remove: () => rmSync(path, { force: true }) }
+  return { path, remove: () => rmSync(path, { force: true }) }
 }
 
 function runEditor(editor: string, path: string): void {

@@ -15,6 +15,8 @@ export interface Flag {
   /** What is wrong with a value; undefined when nothing is. */
   readonly check?: (value: string) => string | undefined
   readonly hidden?: boolean
+  /** Advice that is printed when the flag is used. */
+  readonly deprecated?: string
 }
 
 const durationUnits: Readonly<Record<string, number>> = {
@@ -31,12 +33,15 @@ const durationUnits: Readonly<Record<string, number>> = {
 export class FlagValues {
   readonly #flags: ReadonlyMap<string, Flag>
   readonly #given = new Map<string, string[]>()
+  /** Every flag of the command line, in order. */
+  readonly typed: { readonly flag: Flag; readonly value: string }[] = []
 
   constructor(flags: readonly Flag[]) {
     this.#flags = new Map(flags.map((flag) => [flag.name, flag]))
   }
 
   set(flag: Flag, value: string): void {
+    this.typed.push({ flag, value })
     const known = this.#given.get(flag.name)
     if (known && (flag.type === 'list' || flag.type === 'array' || flag.type === 'pairs')) known.push(value)
     else this.#given.set(flag.name, [value])
@@ -80,7 +85,7 @@ export class FlagValues {
     const flag = this.#flag(name)
     const given = this.#given.get(name) ?? (flag.default ? [flag.default] : [])
     return flag.type === 'list' || flag.type === 'pairs'
-      ? given.flatMap((value) => (value === '' ? [] : value.split(',')))
+      ? given.flatMap((value) => (value === '' ? [] : csvFields(value)))
       : [...given]
   }
 
@@ -123,7 +128,7 @@ export function parseFlags(flags: readonly Flag[], argv: readonly string[]): Par
     if (word.startsWith('--')) {
       const at = word.indexOf('=')
       const name = at < 0 ? word.slice(2) : word.slice(2, at)
-      const flag = long.get(name)
+      const flag = long.get(name.replaceAll('_', '-'))
       if (!flag) {
         if (name === 'help') {
           help = true
@@ -179,21 +184,7 @@ function assign(values: FlagValues, flag: Flag, value: string): void {
     throw new CliError(`invalid argument ${JSON.stringify(value)} for "${name}" flag: ${reason}`)
   }
   if (flag.type === 'bool') {
-    const truth = {
-      '1': 'true',
-      t: 'true',
-      T: 'true',
-      true: 'true',
-      TRUE: 'true',
-      True: 'true',
-      '0': 'false',
-      f: 'false',
-      F: 'false',
-      false: 'false',
-      FALSE: 'false',
-      False: 'false',
-    }[value]
-    values.set(flag, truth ?? complain(`strconv.ParseBool: parsing ${quote(value)}: invalid syntax`))
+    values.set(flag, String(parseBool(value) ?? complain(`strconv.ParseBool: parsing ${quote(value)}: invalid syntax`)))
   } else {
     if (flag.type === 'int' && !/^[-+]?\d+$/.test(value))
       complain(`strconv.ParseInt: parsing ${quote(value)}: invalid syntax`)
@@ -207,6 +198,19 @@ function assign(values: FlagValues, flag: Flag, value: string): void {
     if (problem !== undefined) complain(problem)
     values.set(flag, value)
   }
+}
+
+/** Go's strconv.ParseBool; undefined for any other text. */
+export function parseBool(text: string): boolean | undefined {
+  if (['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text)) return true
+  return ['0', 'f', 'F', 'false', 'FALSE', 'False'].includes(text) ? false : undefined
+}
+
+/** pflag reads a list as one line of CSV, so a quoted field may contain commas. */
+function csvFields(text: string): string[] {
+  return [...`,${text}`.matchAll(/,(?:"((?:[^"]|"")*)"(?=,|$)|([^,]*))/g)].map(
+    ([, quoted, plain]) => quoted?.replaceAll('""', '"') ?? plain!,
+  )
 }
 
 /** A Go duration in ms; undefined when it is none. */

@@ -100,7 +100,7 @@ export const globalFlags: readonly Flag[] = [
   },
 ]
 
-const notSimulated = ['kuberc', 'match-server-version', 'password', 'profile', 'username', 'v', 'vmodule']
+const notSimulated = ['kuberc', 'profile', 'profile-output', 'vmodule']
 
 export function ignoredFlags(values: FlagValues): string[] {
   return notSimulated.filter((name) => values.changed(name))

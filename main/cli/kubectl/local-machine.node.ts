@@ -9,8 +9,9 @@ export function localMachine(environment: Environment): LocalMachine {
     edit: async (text, ending) => (await import('./editor.node.ts')).editInFile(environment, text, ending),
     diff: async (differences) => (await import('./differ.node.ts')).runDiff(environment, differences),
     plugin: async (words) => (await import('./plugins.node.ts')).runPlugin(words, environment.variables),
+    capture: async (...given) => (await import('./capture.node.ts')).capture(environment, ...given),
     writeFile: async (path, text) =>
       (await import('./local-file.node.ts')).writeFile(environment.workingFolder, path, text),
-    fetchText: async (url) => (await import('./resources/fetched.node.ts')).fetchedText(url),
+    download: async (url) => (await import('./resources/fetched.node.ts')).download(url),
   }
 }

@@ -19,7 +19,6 @@ export interface LocalTree {
 /** A text in a temporary file that the person's editor has changed. */
 export interface EditedFile {
   readonly path: string
-  readonly text: string
   /** Removes the file. */
   readonly remove: () => void
 }
@@ -29,6 +28,11 @@ export interface Difference {
   readonly name: string
   readonly before?: string
   readonly after?: string
+}
+
+export interface Captured {
+  readonly code: number
+  readonly output: string
 }
 
 /** What kubectl asks of the machine that it runs on besides reading files. What fails throws a CliError. */
@@ -41,10 +45,16 @@ export interface LocalMachine {
   diff(differences: readonly Difference[]): Promise<{ readonly text: string; readonly differs: boolean }>
   /** Runs the plugin that most of the first words name; undefined when there is none. Its exit code. */
   plugin(words: readonly string[]): Promise<number | undefined>
+  /** Runs a program with more variables and collects its standard output; undefined when there is no such program. */
+  capture(
+    argv: readonly string[],
+    variables: Readonly<Record<string, string>>,
+    interactive: boolean,
+  ): Promise<Captured | undefined>
   /** Writes a text file; folders on the way are made. */
   writeFile(path: string, text: string): Promise<void>
-  /** The text at a URL. */
-  fetchText(url: string): Promise<string>
+  /** The content of a URL. */
+  download(url: string): Promise<Uint8Array>
   /** A simulated node supplies these three; without them kubectl uses the real files and sockets. */
   readonly tree?: LocalTree
   readonly forwardPorts?: (command: CommandContext, path: string, ports: readonly ForwardedPort[]) => Promise<void>

@@ -2,13 +2,12 @@ import { randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, promises as fs, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { renamePathSync } from '../../kernel/busy-files.node.ts'
-import { decodeText } from '../../kernel/text-file.ts'
 import type { Environment } from '../streams.ts'
 import { processEnvironment, processStreams } from '../process-streams.node.ts'
 import { CliError } from './cli-error.ts'
 import { rootCommand } from './commands/root.ts'
-import { mergeConfigs } from './config/kubeconfig.ts'
-import { accessOf, changeConfigFile, configPaths, loadConfigs, type ConfigFiles } from './config/load.ts'
+import type { ConfigFiles } from './config/load.ts'
+import { configStore } from './config/store.ts'
 import type { Connector } from './connection/factory.ts'
 import { HttpsTransport } from './connection/https-transport.node.ts'
 import { localMachine } from './local-machine.node.ts'
@@ -29,7 +28,7 @@ export async function main(argv: readonly string[]): Promise<number> {
 const configFiles: ConfigFiles = {
   delimiter,
   exists: existsSync,
-  read: (path) => decodeText(readFileSync(path)),
+  read: (path) => readFileSync(path),
   replace(given, text) {
     // Renaming over a symbolic link would replace the link.
     const path = existsSync(given) ? realpathSync(given) : given
@@ -48,7 +47,7 @@ export function nodeConnector(environment: Environment): { readonly connector: C
   const connector: Connector = {
     machine: localMachine(environment),
     session: randomUUID(),
-    access: (flags) => accessOf(flags, environment, configFiles),
+    ...configStore(environment, configFiles),
     transport: (access) => {
       const transport = new HttpsTransport(access)
       transports.push(transport)
@@ -56,11 +55,7 @@ export function nodeConnector(environment: Environment): { readonly connector: C
     },
     webSocket: async (access, path, protocols, headers) =>
       (await import('./connection/web-socket.node.ts')).openWebSocket(access, path, protocols, headers),
-    config: (flags) => mergeConfigs(loadConfigs(flags, environment, configFiles, false)),
-    configPath: (flags) => configPaths(flags, environment, configFiles)[0]!,
-    changeConfig: async (flags, change) =>
-      changeConfigFile(configPaths(flags, environment, configFiles)[0]!, configFiles, change),
-    readFile: (path) => fs.readFile(at(path)),
+    readFile: (path) => fs.readFile(at(path)).catch(() => readFileNow(at(path), path)),
     readFileNow: (path) => readFileNow(at(path), path),
     kindOfPath: (path) => {
       const facts = statSync(at(path), { throwIfNoEntry: false })

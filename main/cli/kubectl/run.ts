@@ -39,6 +39,8 @@ export async function runKubectl(
         throw error instanceof CliError ? new UsageError(error.message, path) : error
       }
     })()
+    for (const { flag } of parsed.values.typed)
+      if (flag.deprecated) streams.err(`Flag --${flag.name} has been deprecated, ${flag.deprecated}\n`)
     if (parsed.help || !command.run) {
       if (!parsed.help && command !== root && !command.lenient) {
         if (parsed.args.length > 0) throw usageError(path, `unknown command ${JSON.stringify(parsed.args.join(' '))}`)
@@ -54,7 +56,7 @@ export async function runKubectl(
     if (missing.length > 0)
       throw new CliError(`required flag(s) ${missing.map((name) => `"${name}"`).join(', ')} not set`)
     const globals = parsed.values.forConnection(globalFlags, shadowed)
-    const factory = new Factory(globals, streams, connect, path)
+    const factory = new Factory(globals, streams, environment, connect, path)
     failureCode = command.failureCode ?? 0
     // Commands that send no request refuse a bad value too.
     requestTimeoutMs(globals)
@@ -141,7 +143,13 @@ function find(root: Command, argv: readonly string[]): { command: Command; path:
 
 function suggestions(root: Command, word: string): string {
   const close = (root.subcommands ?? [])
-    .filter((command) => !command.hidden && (distance(command.name, word) <= 2 || command.name.startsWith(word)))
+    .filter(
+      (command) =>
+        !command.hidden &&
+        (distance(command.name, word.toLowerCase()) <= 2 ||
+          command.name.startsWith(word.toLowerCase()) ||
+          command.suggestFor?.includes(word)),
+    )
     .map((command) => command.name)
   return close.length > 0 ? `\n\nDid you mean this?\n${close.map((name) => `\t${name}\n`).join('')}` : ''
 }

@@ -1,7 +1,8 @@
 /** Flags that commands which change things share, and what they mean. */
 import { CliError } from './cli-error.ts'
 import type { CommandContext } from './command.ts'
-import type { Flag } from './flags.ts'
+import { parseBool, type Flag } from './flags.ts'
+import { klogLine } from './klog.ts'
 
 export type DryRun = 'none' | 'client' | 'server'
 
@@ -13,26 +14,26 @@ export const dryRunFlag: Flag = {
   help: 'Preview without saving: client (checked locally), server (checked by the API server) or none',
 }
 
+const warned = new WeakSet<object>()
+
 export function dryRunOf({ flags, streams, environment }: CommandContext): DryRun {
   const value = flags.text('dry-run')
+  if (value === 'server' && flags.has('local') && flags.bool('local'))
+    throw new CliError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
   if (value === 'none' || value === 'client' || value === 'server') return value
-  if (value === 'unchanged') {
-    streams.err(
-      klogWarning(
-        environment.now(),
-        'helpers.go:719',
-        '--dry-run is deprecated and can be replaced with --dry-run=client.',
-      ),
-    )
-    return 'client'
+  const truth = parseBool(value)
+  if (value === 'unchanged' || truth !== undefined) {
+    const meaning = truth === false ? 'none' : 'client'
+    const [place, old] =
+      truth === undefined
+        ? ['helpers.go:719', '--dry-run is deprecated']
+        : [truth ? 'helpers.go:733' : 'helpers.go:736', `--dry-run=${value} is deprecated (boolean value)`]
+    if (!warned.has(flags))
+      streams.err(klogLine('W', environment.now(), place, `${old} and can be replaced with --dry-run=${meaning}.`))
+    warned.add(flags)
+    return meaning
   }
   throw new CliError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`)
-}
-
-/** A line of klog at warning level. */
-export function klogWarning(now: number, place: string, text: string): string {
-  const [, month, day, time] = /^\d+-(\d+)-(\d+)T([\d:.]+)Z$/.exec(new Date(now).toISOString())!
-  return `W${month}${day} ${time}000    ${String(7).padStart(4)} ${place}] ${text}\n`
 }
 
 export function fieldManagerFlag(name: string): Flag {
@@ -55,9 +56,9 @@ export const validateFlag: Flag = {
 /** The server's word for --validate. */
 export function validationOf({ flags }: CommandContext): 'Strict' | 'Warn' | 'Ignore' {
   const value = flags.text('validate')
-  if (value === 'strict' || value === 'true') return 'Strict'
+  if (value === 'strict' || parseBool(value) === true) return 'Strict'
   if (value === 'warn') return 'Warn'
-  if (value === 'ignore' || value === 'false') return 'Ignore'
+  if (value === 'ignore' || parseBool(value) === false) return 'Ignore'
   throw new CliError(
     `invalid - validate option ${JSON.stringify(value)}; must be one of: strict (or true), warn, ignore (or false)`,
   )

@@ -38,6 +38,5 @@ import './resources/requests.ts'
 import './typed.ts'
 
 export { rootCommand } from './commands/root.ts'
-export { mergeConfigs } from './config/kubeconfig.ts'
-export { accessOf, changeConfigFile, configPaths, loadConfigs } from './config/load.ts'
+export { configStore } from './config/store.ts'
 export { runKubectl } from './run.ts'

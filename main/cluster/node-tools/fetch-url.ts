@@ -3,7 +3,6 @@ import { ConnectionError } from '../../cli/kubectl/connection/connection-error.t
 import { routerAddress } from '../../api/machinery/internet.ts'
 import { refusalLine } from '../../kernel/downloads.ts'
 import { DialError } from '../../kernel/network.ts'
-import { decodeText } from '../../kernel/text-file.ts'
 import { statusText } from '../../node/runtime/http/http1.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { fetchFollowing, parseWebAddress, type WebFailure } from '../../programs/network/http-client.ts'
@@ -11,8 +10,8 @@ import { readResolvConf } from '../../programs/network/name-lookup.ts'
 
 const attempts = 3
 
-/** The text at a URL, for `kubectl -f`. As upstream, it tries a server error three times. */
-export async function fetchUrl(context: ProcessContext, url: string): Promise<string> {
+/** The content of a URL, for `kubectl -f`. As upstream, it tries a server error three times. */
+export async function fetchUrl(context: ProcessContext, url: string): Promise<Uint8Array> {
   const address = parseWebAddress(url)
   if (!address) throw new CliError(`the URL passed to filename ${JSON.stringify(url)} is not valid`)
   for (let attempt = 1; ; attempt++) {
@@ -22,7 +21,7 @@ export async function fetchUrl(context: ProcessContext, url: string): Promise<st
       throw new ConnectionError(failureText(context, result.failure) + note)
     }
     const { status } = result.response
-    if (status === 200) return decodeText(result.body)
+    if (status === 200) return result.body
     if (status < 500 || attempt === attempts)
       throw new CliError(
         `unable to read URL "${url}", server reported ${status} ${statusText(status)}, status code=${status}`,

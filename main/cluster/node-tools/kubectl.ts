@@ -40,7 +40,6 @@ export function machineKubectl(host: () => Host, publish?: PublishPort): Program
 }
 
 function connectorOf(context: ProcessContext, host: Host, publish: PublishPort | undefined): Connector {
-  const { accessOf, changeConfigFile, configPaths, loadConfigs, mergeConfigs } = whole!
   const environment = environmentOf(context)
   const { config, ...files } = localFiles(context)
   return {
@@ -53,13 +52,9 @@ function connectorOf(context: ProcessContext, host: Host, publish: PublishPort |
       forwardPorts: (command, path, ports) => forwardPorts(context, publish, command, path, ports),
       serveApiProxy: (options) => serveApiProxy(context, publish, options),
     },
-    access: (flags) => accessOf(flags, environment, config),
+    ...whole!.configStore(environment, config),
     transport: (access) => serverTransport(context, host, access),
     webSocket: (access, path, _protocols, headers) =>
       openChannels(serverTransport(context, host, access), path, headers),
-    config: (flags) => mergeConfigs(loadConfigs(flags, environment, config, false)),
-    configPath: (flags) => configPaths(flags, environment, config)[0]!,
-    changeConfig: async (flags, change) =>
-      changeConfigFile(configPaths(flags, environment, config)[0]!, config, change),
   }
 }

@@ -1,20 +1,23 @@
 import type { ConfigFiles } from '../../cli/kubectl/config/load.ts'
 import type { Connector } from '../../cli/kubectl/connection/factory.ts'
-import { decodeText } from '../../kernel/text-file.ts'
 import { absolutePath } from '../../node/runtime/files/path.ts'
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { openPath } from '../../node/runtime/processes/open-path.ts'
 
 type Files = Pick<Connector, 'readFile' | 'readFileNow' | 'kindOfPath' | 'listFiles' | 'plainFiles'> & {
   readonly config: ConfigFiles
 }
 
+const descriptorPath = /^\/dev\/(stdin|fd\/\d+)$/
+const pipeBytesMax = 64 * 1_048_576
 const manifestEndings = /\.(json|yaml|yml)$/
 
 /** The files of the machine that a command runs on, as it asks for them. */
 export function localFiles(context: ProcessContext): Files {
   const { files } = context
   const kindOfPath = (path: string): 'file' | 'folder' | undefined => {
+    if (descriptorPath.test(path)) return 'file'
     const inode = files.find(context.path(path))
     return inode === undefined ? undefined : inode.kind === 'directory' ? 'folder' : 'file'
   }
@@ -39,7 +42,7 @@ export function localFiles(context: ProcessContext): Files {
   return {
     config: {
       exists: (path) => files.exists(path),
-      read: (path) => decodeText(files.read(path)),
+      read: (path) => files.read(path),
       replace(path, text) {
         const folder = path.slice(0, path.lastIndexOf('/'))
         if (!files.exists(folder)) files.makeDirectory(folder, { parents: true })
@@ -50,7 +53,7 @@ export function localFiles(context: ProcessContext): Files {
     },
     kindOfPath,
     readFileNow,
-    readFile: async (path) => readFileNow(path),
+    readFile: async (path) => (descriptorPath.test(path) ? readPipe(context, path) : readFileNow(path)),
     async listFiles(path, recursive) {
       const kind = kindOfPath(path)
       if (!kind) throw new Error(`the path "${path}" does not exist`)
@@ -61,4 +64,23 @@ export function localFiles(context: ProcessContext): Files {
       return kind && { folder: kind === 'folder', paths: kind === 'file' ? [path] : below(path, false) }
     },
   }
+}
+
+/** Reads `/dev/stdin` or a process substitution to its end. */
+async function readPipe(context: ProcessContext, path: string): Promise<Uint8Array> {
+  const file = openPath(context, path, 'read')
+  const chunks: Uint8Array[] = []
+  let size = 0
+  for (let chunk = await file.read(); chunk; chunk = await file.read()) {
+    chunks.push(chunk)
+    size += chunk.length
+    if (size > pipeBytesMax) throw new Error(`read ${path}: more than 64 MiB`)
+  }
+  const bytes = new Uint8Array(size)
+  let at = 0
+  for (const chunk of chunks) {
+    bytes.set(chunk, at)
+    at += chunk.length
+  }
+  return bytes
 }

@@ -1,6 +1,6 @@
 import type { LocalMachine } from '../../cli/kubectl/local-machine.ts'
-import { decodeText } from '../../kernel/text-file.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { fetchUrl } from './fetch-url.ts'
 
 /** The other programs of the machine that kubectl runs on. */
 export function localPrograms(context: ProcessContext): LocalMachine {
@@ -14,7 +14,7 @@ export function localPrograms(context: ProcessContext): LocalMachine {
       const editor = env.get('KUBE_EDITOR') || env.get('EDITOR') || 'vi'
       const code = await context.spawn(['/bin/sh', '-c', `${editor} "$0"`, path]).wait()
       if (code !== 0) throw new Error(`there was a problem with the editor ${JSON.stringify(editor)}`)
-      return { path, text: decodeText(files.read(path)), remove: () => files.remove(path) }
+      return { path, remove: () => files.remove(path) }
     },
     async diff(differences) {
       const [live, merged, printed] = [temporary('LIVE-'), temporary('MERGED-'), temporary('diff-')]
@@ -37,6 +37,17 @@ export function localPrograms(context: ProcessContext): LocalMachine {
       for (const path of [live, merged, printed]) files.remove(path, { recursive: true })
       return { text, differs: code === 1 }
     },
+    async capture(argv, variables, interactive) {
+      const path = temporary('kubectl-output-')
+      files.write(path, '', { mode: 0o600 })
+      const script = `command -v "$1" > /dev/null || exit 127; "$@" > "$0"${interactive ? '' : ' < /dev/null'}`
+      const code = await context
+        .spawn(['/bin/sh', '-c', script, path, ...argv], { env: new Map([...env, ...Object.entries(variables)]) })
+        .wait()
+      const output = files.readText(path)
+      files.remove(path)
+      return code === 127 ? undefined : { code, output }
+    },
     plugin: async () => undefined,
     async writeFile(path, text) {
       const place = context.path(path)
@@ -44,13 +55,6 @@ export function localPrograms(context: ProcessContext): LocalMachine {
       if (folder !== '' && !files.exists(folder)) files.makeDirectory(folder, { parents: true })
       files.write(place, text)
     },
-    async fetchText(url) {
-      const path = temporary('kubectl-get-')
-      const code = await context.spawn(['curl', '-fsSL', '-o', path, url]).wait()
-      if (code !== 0) throw new Error(`unable to read URL ${JSON.stringify(url)}`)
-      const text = decodeText(files.read(path))
-      files.remove(path)
-      return text
-    },
+    download: (url) => fetchUrl(context, url),
   }
 }

@@ -17,7 +17,7 @@ export async function forwardPorts(
   path: string,
   ports: readonly ForwardedPort[],
 ): Promise<void> {
-  const stream = await factory.transport().stream({ method: 'POST', path, headers: factory.impersonation() })
+  const stream = await factory.transport().stream({ method: 'POST', path, headers: {} })
   if (stream.response.status >= 400) throw refusalOf(stream.response)
   const tunnel = openTunnel(context, stream, streams)
   const addresses = flags.list('address').flatMap((each) => (each === 'localhost' ? ['127.0.0.1', '::1'] : [each]))

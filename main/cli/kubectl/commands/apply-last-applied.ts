@@ -7,8 +7,10 @@ import { printYaml } from '../printing/go-yaml.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { patchObject } from '../resources/objects.ts'
 import { filenameFlags, missingTypesText } from '../resources/selection.ts'
-import { fetchTarget, filesGiven, visitInfos } from '../resources/visit.ts'
-import { dryRunFlag, dryRunOf, fieldManagerFlag, validateFlag } from '../settings.ts'
+import { collectInfos, fetchTarget, filesGiven, visitInfos } from '../resources/visit.ts'
+import { dryRunFlag, dryRunOf, fieldManagerFlag, validateFlag, validationOf } from '../settings.ts'
+import { recorded, recordFlag } from '../record.ts'
+import { editUntilSaved } from './edit-session.ts'
 
 /** `kubectl apply view-last-applied`. */
 export const viewLastAppliedCommand: Command = {
@@ -110,23 +112,38 @@ export const editLastAppliedCommand: Command = {
     ...filenameFlags,
     fieldManagerFlag('kubectl-client-side-apply'),
     validateFlag,
+    recordFlag,
     { name: 'windows-line-endings', type: 'bool', help: 'End lines as Windows does.' },
   ],
   async run(context) {
-    const { parseYaml } = await import('../../../api/machinery/codec/yaml.ts')
-    const print = operationPrinter(context, 'edited')
-    await visitInfos(context, context.args, { fetch: true, latest: true }, async (info) => {
-      const text = info.object.metadata?.annotations?.[lastAppliedAnnotation]
-      if (text === undefined)
-        throw new CliError(`no last-applied-configuration annotation found on resource: ${info.name}`)
-      const edited = await context.factory.connector.machine.edit(printYaml(JSON.parse(text)), '.yaml')
-      edited.remove()
-      const configuration = configurationOf(parseYaml(edited.text) as KubeObject)
-      print(
-        await patchObject(context, info, 'merge', {
-          metadata: { annotations: { [lastAppliedAnnotation]: configuration } },
-        }),
+    const { flags } = context
+    const options = { fetch: true, latest: true, all: true, missing: () => new CliError(missingTypesText) }
+    const infos = (await collectInfos(context, context.args, options)).filter(
+      ({ object }) => object.metadata?.annotations?.[lastAppliedAnnotation] !== undefined,
+    )
+    if (infos.length === 0)
+      throw new CliError(
+        'no last-applied-configuration annotation found on resources, to create the annotation, use command `kubectl apply set-last-applied --create-annotation`',
       )
+    const items = infos.map(
+      ({ object }) => JSON.parse(object.metadata.annotations![lastAppliedAnnotation]!) as KubeObject,
+    )
+    const print = operationPrinter(context, 'edited')
+    await editUntilSaved(context, {
+      infos,
+      original:
+        items.length === 1
+          ? items[0]!
+          : ({ apiVersion: 'v1', items, kind: 'List', metadata: {} } as unknown as KubeObject),
+      output: flags.text('output'),
+      async save({ object }) {
+        const info = infos.find(({ name, resource }) => name === object.metadata?.name && resource.kind === object.kind)
+        if (!info) throw new CliError('At least one of apiVersion, kind and name was changed')
+        const annotations = { [lastAppliedAnnotation]: configurationOf(recorded(context, object)) }
+        const settings = { fieldManager: flags.text('field-manager'), fieldValidation: validationOf(context) }
+        await patchObject(context, info, 'merge', { metadata: { annotations } }, settings)
+        print(object)
+      },
     })
   },
 }

@@ -1,21 +1,24 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
-import type { JsonObject } from '../../../api/machinery/json-value.ts'
+import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
 import { CliError, throwCollected, usageError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { lastAppliedAnnotation, withLastApplied } from '../last-applied.ts'
 import { asStruct, compactJson, sorted } from '../printing/go-json.ts'
-import { objectOutputFlags, objectPrinter, operationPrinter } from '../printing/output.ts'
+import { objectFormats, objectOutputFlags, objectPrinter, operationPrinter } from '../printing/output.ts'
 import { createObject, deleteObject, patchObject, type PatchKind } from '../resources/objects.ts'
 import { allowedTypes, pruneFlags, visitPruned } from '../resources/prune.ts'
 import { filenameFlags } from '../resources/selection.ts'
 import { describeTarget, fetchTarget, filesGiven, visitInfos, type Info } from '../resources/visit.ts'
-import { isMissing, watchUntil } from '../resources/watch-until.ts'
+import { isMissing, untilDeleted } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag, validateFlag, validationOf, type DryRun } from '../settings.ts'
 import { withSource, withWords } from '../status-error-text.ts'
 import { propagationOf } from './delete.ts'
 import { editLastAppliedCommand, setLastAppliedCommand, viewLastAppliedCommand } from './apply-last-applied.ts'
 import { definitionOf } from '../typed.ts'
+import { recorded, recordFlag } from '../record.ts'
+import { printYaml } from '../printing/go-yaml.ts'
+import { patchesConflict } from '../patch-conflicts.ts'
 
 const clientSideManager = 'kubectl-client-side-apply'
 const serverSideManager = 'kubectl'
@@ -31,6 +34,7 @@ export const applyCommand: Command = {
     ...filenameFlags,
     ...pruneFlags,
     dryRunFlag,
+    recordFlag,
     fieldManagerFlag(clientSideManager),
     validateFlag,
     { name: 'all', type: 'bool', help: 'Act on every object of these types in the namespace' },
@@ -117,24 +121,26 @@ async function run(context: CommandContext): Promise<void> {
   const prunes = flags.bool('prune')
   if (flags.bool('all') && flags.text('selector'))
     throw new CliError('cannot set --all and --selector at the same time')
+  if (prunes && flags.bool('force')) throw new CliError('--force cannot be used with --prune')
   if (prunes && !flags.bool('all') && !flags.text('selector'))
     throw new CliError(
       'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
     )
   if (prunes && serverSide)
     throw new CliError("--prune is in alpha and doesn't currently work on objects created by server-side apply")
+  if (flags.text('subresource') && !serverSide)
+    throw new CliError('--subresource can only be specified for --server-side')
+  const propagationPolicy = propagationOf(context)
   const allowed = prunes ? await allowedTypes(context) : []
-  const asObjects = flags.text('output') !== '' && flags.text('output') !== 'name'
-  const printObject = objectPrinter(context, undefined)
+  const asObjects = (flags.text('output') || flags.text('template')) !== '' && flags.text('output') !== 'name'
+  const printObject = objectPrinter(context, objectFormats)
   if (!asObjects) operationPrinter(context, '')
   const infos: Info[] = []
   const errors: unknown[] = []
   const validation = validationOf(context)
-  const selector = flags.text('selector')
-  const { matchesSelector, parseSelector } = await import('../../../api/machinery/labels.ts')
   try {
-    await visitInfos(context, [], { validate: validation !== 'Ignore' }, (info) => {
-      if (selector === '' || matchesSelector(parseSelector(selector), info.object.metadata?.labels)) infos.push(info)
+    await visitInfos(context, [], { validate: validation !== 'Ignore', selector: flags.text('selector') }, (info) => {
+      infos.push({ ...info, object: recorded(context, info.object) })
     })
   } catch (error) {
     errors.push(error)
@@ -142,11 +148,12 @@ async function run(context: CommandContext): Promise<void> {
   if (errors.length === 0 && infos.length === 0) throw new CliError('no objects passed to apply')
   const shown: KubeObject[] = []
   const kept = { uids: new Set<string>(), namespaces: new Set<string>() }
+  if (context.factory.namespaceIsExplicit()) kept.namespaces.add(context.factory.namespace())
   for (const info of infos) {
     try {
       const applied = serverSide
         ? await applyOnServer(context, info, dryRun, validation)
-        : await applyHere(context, info, dryRun, validation, asObjects)
+        : await applyHere(context, info, dryRun, validation, propagationPolicy)
       warnIfDeleting(context, info, applied.object)
       kept.uids.add(applied.object.metadata?.uid ?? '')
       if (info.namespace) kept.namespaces.add(info.namespace)
@@ -156,7 +163,7 @@ async function run(context: CommandContext): Promise<void> {
       errors.push(error)
     }
   }
-  if (asObjects && shown.length > 0) {
+  if (asObjects && errors.length === 0) {
     context.streams.out(printObject!(shown.length === 1 ? shown[0]! : listOf(shown)))
   }
   if (prunes && errors.length === 0) {
@@ -164,11 +171,12 @@ async function run(context: CommandContext): Promise<void> {
       const grace = flags.int('grace-period')
       if (dryRun !== 'client')
         await deleteObject(context, info, {
-          propagationPolicy: propagationOf(flags.text('cascade')),
+          propagationPolicy,
           dryRun: dryRun === 'server',
           ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),
         })
-      if (!asObjects) operationPrinter(context, 'pruned', dryRun)(info.object)
+      operationPrinter(context, 'pruned', dryRun)(info.object)
+      if (flags.bool('wait') && dryRun === 'none') await untilDeleted(context, [info], flags.duration('timeout'))
     })
   }
   throwCollected(flatten(errors))
@@ -200,7 +208,7 @@ async function applyHere(
   info: Info,
   dryRun: DryRun,
   validation: string,
-  asObjects: boolean,
+  propagationPolicy: string,
 ): Promise<Applied> {
   const { flags, streams } = context
   if (info.name === '' && (info.object.metadata as { generateName?: string } | undefined)?.generateName) {
@@ -224,27 +232,29 @@ async function applyHere(
         `retrieving current configuration of:\n${describeTarget(info)}\nfrom server for:`,
         info.source,
       )
-    if (dryRun === 'client') return { object: modified, word: 'created' }
+    const fresh = withoutNulls(modified) as KubeObject
+    if (dryRun === 'client') return { object: fresh, word: 'created' }
     try {
-      return { object: await createObject(context, info.resource, info.namespace, modified, settings), word: 'created' }
+      return { object: await createObject(context, info.resource, info.namespace, fresh, settings), word: 'created' }
     } catch (failure) {
       throw withSource(failure, 'creating', info.source)
     }
   }
   const annotated = current.metadata?.annotations?.[lastAppliedAnnotation] !== undefined
-  if (dryRun !== 'client' && !annotated) {
+  if (!annotated) {
     streams.err(
       `Warning: resource ${info.resource.plural}/${info.name} is missing the ${lastAppliedAnnotation} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`,
     )
   }
   for (let attempt = 1; ; attempt++) {
     const { kind, patch } = await threeWayPatch(current, modified)
+    if (!flags.bool('overwrite')) await checkNoConflict(info, current, patch)
     if (dryRun === 'client')
       return {
         object: await patchedHere(current, kind, patch),
         word: Object.keys(patch).length === 0 ? 'unchanged' : 'configured',
       }
-    if (Object.keys(patch).length === 0) return { object: current, word: asObjects ? 'configured' : 'unchanged' }
+    if (Object.keys(patch).length === 0) return { object: current, word: 'unchanged' }
     try {
       return { object: await patchObject(context, info, kind, compactJson(patch), settings), word: 'configured' }
     } catch (error) {
@@ -254,7 +264,10 @@ async function applyHere(
         continue
       }
       if ((reason === 'Conflict' || reason === 'Invalid') && flags.bool('force'))
-        return { object: await replaceByForce(context, info, modified, validation), word: 'configured' }
+        return {
+          object: await replaceByForce(context, { ...info, object: current }, modified, validation, propagationPolicy),
+          word: 'configured',
+        }
       throw withFor(
         withSource(error, 'patching', info.source),
         `applying patch:\n${compactJson(patch)}\nto:\n${describeTarget(info)}\nfor:`,
@@ -262,6 +275,32 @@ async function applyHere(
       )
     }
   }
+}
+
+/** A null in a manifest deletes a field, so a new object goes without it. */
+function withoutNulls(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutNulls)
+  if (!isObject(value)) return value
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([key, inner]) => (inner === null ? [] : [[key, withoutNulls(inner)]])),
+  )
+}
+
+/** --overwrite=false: refuses a patch of fields that were changed since the last apply. */
+async function checkNoConflict(info: Info, current: KubeObject, patch: JsonObject): Promise<void> {
+  const definition = definitionOf(current.apiVersion ?? '', current.kind ?? '')
+  const text = current.metadata?.annotations?.[lastAppliedAnnotation]
+  const { [lastAppliedAnnotation]: _, ...annotations } = current.metadata.annotations ?? {}
+  const live = { ...current, metadata: { ...current.metadata, annotations } } as unknown as JsonObject
+  const original = (text ? JSON.parse(text) : {}) as JsonObject
+  const { createTwoWayStrategicMergePatch } = await import('../../../api/machinery/strategic-merge-diff.ts')
+  const { createMergePatch } = await import('../../../api/machinery/merge-patch.ts')
+  const drift = definition
+    ? createTwoWayStrategicMergePatch(original, live, definition)
+    : createMergePatch(original, live)
+  if (!patchesConflict(patch, drift, definition)) return
+  const conflict = `patch:\n${printYaml(patch)}\nconflicts with changes made from original to current:\n${printYaml(drift)}`
+  throw new CliError(`error when applying patch to:\n${describeTarget(info)}\nfor: "${info.source}": ${conflict}`)
 }
 
 /** `error when <doing> "<source>": …`, with the doing on several lines. */
@@ -305,18 +344,24 @@ async function replaceByForce(
   info: Info,
   modified: KubeObject,
   validation: string,
+  propagationPolicy: string,
 ): Promise<KubeObject> {
   const { flags } = context
-  const gracePeriodSeconds = flags.int('grace-period')
-  await deleteObject(context, info, {
-    propagationPolicy: 'Background',
-    gracePeriodSeconds: gracePeriodSeconds < 0 ? 0 : gracePeriodSeconds,
-  })
-  await watchUntil(context, info, flags.duration('timeout'), (object) => (object === undefined ? 'done' : 'go on'))
-  return createObject(context, info.resource, info.namespace, modified, {
-    fieldManager: flags.text('field-manager'),
-    fieldValidation: validation,
-  })
+  const grace = flags.int('grace-period')
+  await deleteObject(context, info, { propagationPolicy, ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}) })
+  await untilDeleted(context, [info], flags.duration('timeout'))
+  const settings = { fieldManager: flags.text('field-manager'), fieldValidation: validation }
+  try {
+    return await createObject(context, info.resource, info.namespace, modified, settings)
+  } catch (error) {
+    // The manifest is invalid by itself: put the deleted object back.
+    await createObject(context, info.resource, info.namespace, info.object, settings).catch((failure: Error) => {
+      throw new CliError(
+        `An error occurred force-replacing the existing object with the newly provided one:\n\n${(error as Error).message}.\n\nAdditionally, an error occurred attempting to restore the original object:\n\n${failure.message}`,
+      )
+    })
+    throw error
+  }
 }
 
 const conflictAdvice = `
@@ -357,14 +402,14 @@ async function applyOnServer(
       ? new CliError(error.message + conflictAdvice)
       : error
   }
-  const { migratedManagers } = await import('../managed-fields.ts')
-  for (
-    let attempt = 1;
-    dryRun === 'none' && migratedManagers(object, clientSideManager, fieldManager) && attempt <= 5;
-    attempt++
-  ) {
+  const { annotationOwners, migratedManagers } = await import('../managed-fields.ts')
+  for (let attempt = 1; dryRun === 'none' && migratedManagers(object, fieldManager) && attempt <= 5; attempt++) {
     const configuration = object.metadata?.annotations?.[lastAppliedAnnotation]
-    if (configuration !== undefined) {
+    if (
+      configuration !== undefined &&
+      fieldManager === serverSideManager &&
+      annotationOwners(object, 'Apply').length === 0
+    ) {
       // The annotation gets an owner of its own, so that handing its old owner over does not remove it.
       const { apiVersion, kind } = info.object
       const annotation = {
@@ -381,7 +426,7 @@ async function applyOnServer(
         force: true,
       })
     }
-    const migrated = migratedManagers(object, clientSideManager, fieldManager)!
+    const migrated = migratedManagers(object, fieldManager)!
     try {
       await patchObject(
         context,

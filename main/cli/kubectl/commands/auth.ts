@@ -1,4 +1,4 @@
-import { CliError, usageError } from '../cli-error.ts'
+import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { objectFormats, objectOutputFlags, objectPrinter } from '../printing/output.ts'
 import { reconcileCommand } from './auth-reconcile.ts'
@@ -26,46 +26,55 @@ const canI: Command = {
   run: runCanI,
 }
 
+const resourceVerbs =
+  'get list watch create update patch delete deletecollection use bind impersonate * approve sign escalate attest'.split(
+    ' ',
+  )
+const urlVerbs = 'get put post head options delete patch *'.split(' ')
 const reviewApi = '/apis/authorization.k8s.io/v1'
 
 async function runCanI(context: CommandContext): Promise<number> {
   const { flags, args, streams, factory } = context
   if (flags.bool('list')) {
     if (args.length > 0) throw new CliError('list option must be specified with no arguments')
+    if (flags.bool('quiet') || flags.bool('all-namespaces') || flags.text('subresource'))
+      throw new CliError("list option can't be specified with neither quiet, all-namespaces nor subresource options")
     return listRules(context)
   }
-  if (args.length < 2 && !(args.length === 1 && args[0]!.startsWith('/'))) {
+  if (args.length !== 2) {
     streams.err(
       `error: you must specify two arguments: verb resource or verb resource/resourceName.\nSee '${context.path} -h' for help and examples.\n`,
     )
     return 1
   }
-  if (args.length > 3)
-    throw usageError(context.path, 'you must specify two or three arguments: verb, resource, and optional resourceName')
-  const [verb, what, third] = args as [string, string, string?]
+  const [verb, what] = args as [string, string]
+  if (what.startsWith('/') && flags.text('subresource'))
+    throw new CliError('--subresource can not be used with NonResourceURL')
+  if (flags.bool('no-headers')) throw new CliError('--no-headers cannot be set without --list specified')
   const namespace = flags.bool('all-namespaces') ? '' : factory.namespace()
   let spec: object
   if (what.startsWith('/')) spec = { nonResourceAttributes: { path: what, verb } }
   else {
-    const [type, name = third] = what.split('/') as [string, string?]
+    const [type, ...names] = what.split('/') as [string, ...string[]]
     let found = { group: '', plural: type, namespaced: true }
     if (type !== '*') {
       try {
         const resource = await factory.mapper().byName(type)
         found = { group: resource.group, plural: resource.plural, namespaced: resource.namespaced }
-        if (!resource.namespaced)
+        if (!resource.namespaced && !flags.bool('all-namespaces'))
           streams.err(
             `Warning: resource '${resource.plural}' is not namespace scoped${resource.group ? ` in group '${resource.group}'` : ''}\n\n`,
           )
       } catch (error) {
         if (!(error instanceof CliError)) throw error
         const [plural, ...group] = type.split('.')
-        found = { group: group.join('.'), plural: plural!, namespaced: true }
-        streams.err(
-          group.length > 0
-            ? `Warning: the server doesn't have a resource type '${plural}' in group '${group.join('.')}'\n\n`
-            : `Warning: the server doesn't have a resource type '${type}'\n\n`,
-        )
+        found = { group: '', plural: type, namespaced: true }
+        if (type !== 'users' && type !== 'groups')
+          streams.err(
+            group.length > 0
+              ? `Warning: the server doesn't have a resource type '${plural}' in group '${group.join('.')}'\n\n`
+              : `Warning: the server doesn't have a resource type '${type}'\n\n`,
+          )
       }
     }
     spec = {
@@ -75,10 +84,12 @@ async function runCanI(context: CommandContext): Promise<number> {
         group: found.group,
         resource: found.plural,
         subresource: flags.text('subresource'),
-        name: name ?? '',
+        name: names.join('/'),
       },
     }
   }
+  if (!(what.startsWith('/') ? urlVerbs : resourceVerbs).includes(verb))
+    streams.err(`Warning: verb '${verb}' is not a known verb\n\n`)
   const answer = await requestJson<{ status: { allowed?: boolean; reason?: string; evaluationError?: string } }>(
     context,
     'POST',

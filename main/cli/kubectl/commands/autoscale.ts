@@ -8,6 +8,8 @@ import { filenameFlags, missingTypesText } from '../resources/selection.ts'
 import { visitInfos } from '../resources/visit.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag, saveConfigFlag } from '../settings.ts'
 import { inStructOrder } from '../typed.ts'
+import { recorded, recordFlag } from '../record.ts'
+import { canonicalQuantity } from '../../../api/machinery/quantity.ts'
 
 /** `kubectl autoscale`. */
 export const autoscaleCommand: Command = {
@@ -18,6 +20,7 @@ export const autoscaleCommand: Command = {
     ...objectOutputFlags,
     ...filenameFlags,
     dryRunFlag,
+    recordFlag,
     fieldManagerFlag('kubectl-autoscale'),
     saveConfigFlag,
     {
@@ -30,6 +33,8 @@ export const autoscaleCommand: Command = {
       type: 'int',
       default: '-1',
       hidden: true,
+      deprecated:
+        "Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
       help: 'The target average CPU utilization over all the pods.',
     },
     {
@@ -53,25 +58,23 @@ export const autoscaleCommand: Command = {
     },
   ],
   async run(context) {
-    const { flags, streams, factory } = context
-    if (flags.changed('cpu-percent'))
-      streams.err(
-        "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).\n",
-      )
+    const { flags, factory } = context
     const [min, max] = [flags.int('min'), flags.int('max')]
     if (max < 1) throw new CliError(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
     if (max < min)
       throw new CliError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`)
+    if (flags.int('cpu-percent') > 0 && flags.text('cpu'))
+      throw new CliError('--cpu-percent and --cpu are mutually exclusive')
     const dryRun = dryRunOf(context)
     const print = operationPrinter(context, 'autoscaled', dryRun)
     const metrics = [
-      ...metric('cpu', flags.changed('cpu-percent') ? `${flags.int('cpu-percent')}%` : flags.text('cpu')),
+      ...metric('cpu', flags.int('cpu-percent') > 0 ? `${flags.int('cpu-percent')}%` : flags.text('cpu')),
       ...metric('memory', flags.text('memory')),
     ]
     await visitInfos(
       context,
       context.args,
-      { fetch: true, latest: true, missing: () => new CliError(missingTypesText) },
+      { fetch: true, missing: () => new CliError(missingTypesText) },
       async (info) => {
         if (!info.resource.subresources.includes('scale'))
           throw new CliError(
@@ -89,7 +92,7 @@ export const autoscaleCommand: Command = {
           },
           status: { desiredReplicas: 0, currentMetrics: null },
         } as unknown as KubeObject
-        const made = saveConfiguration(object, flags.bool('save-config'))
+        const made = saveConfiguration(recorded(context, object), flags.bool('save-config'))
         if (dryRun === 'client') return print(inStructOrder(made))
         const resource = await factory.mapper().byKind('autoscaling/v2', 'HorizontalPodAutoscaler')
         print(
@@ -107,10 +110,15 @@ export const autoscaleCommand: Command = {
 
 function metric(name: string, text: string): object[] {
   if (text === '') return []
-  const percent = /^(\d+)%$/.exec(text)?.[1]
-  const target =
-    percent === undefined
-      ? { type: 'AverageValue', averageValue: text }
-      : { type: 'Utilization', averageUtilization: Number(percent) }
+  let target: object
+  if (text.endsWith('%')) {
+    if (!/^0*[1-9]\d*%$/.test(text)) throw new CliError(`invalid percentage value: ${text}`)
+    target = { type: 'Utilization', averageUtilization: Number(text.slice(0, -1)) }
+  } else {
+    // A bare number counts millicores or mebibytes.
+    const averageValue = canonicalQuantity(/^[\d.]+$/.test(text) ? text + (name === 'cpu' ? 'm' : 'Mi') : text)
+    if (averageValue === undefined) throw new CliError(`invalid resource ${name} value: ${text}`)
+    target = { type: 'AverageValue', averageValue }
+  }
   return [{ type: 'Resource', resource: { name, target } }]
 }

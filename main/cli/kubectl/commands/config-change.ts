@@ -1,7 +1,19 @@
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
-import type { KubeConfig } from '../config/kubeconfig.ts'
+import {
+  entriesOf,
+  fieldsOf,
+  withEntry,
+  withoutEntry,
+  type ExecConfig,
+  type KubeConfig,
+  type NamedUser,
+  type Section,
+} from '../config/kubeconfig.ts'
 import { helpText } from '../help.ts'
+import { decodeBase64, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
+import { pathsOf } from '../../host-paths.ts'
+import { parseBool } from '../flags.ts'
 
 function oneName(context: CommandContext, command: Command): string {
   if (context.args.length !== 1) {
@@ -9,22 +21,6 @@ function oneName(context: CommandContext, command: Command): string {
     throw new CliError(`Unexpected args: [${context.args.join(' ')}]`)
   }
   return context.args[0]!
-}
-
-type Section = 'clusters' | 'contexts' | 'users'
-const fieldOf = { clusters: 'cluster', contexts: 'context', users: 'user' } as const
-type Entry = { name: string } & Record<string, unknown>
-
-/** The file with one entry's fields changed; a new entry when there is none of the name. */
-function withEntry(file: KubeConfig, section: Section, name: string, fields: Record<string, unknown>): KubeConfig {
-  const entries = (file[section] ?? []) as unknown as Entry[]
-  const field = fieldOf[section]
-  const known = entries.find((entry) => entry.name === name)
-  const changed = { name, [field]: { ...(known?.[field] as object | undefined), ...fields } }
-  return {
-    ...file,
-    [section]: known ? entries.map((entry) => (entry === known ? changed : entry)) : [...entries, changed],
-  }
 }
 
 export const setClusterCommand: Command = {
@@ -44,22 +40,19 @@ export const setClusterCommand: Command = {
     const { flags, streams, factory } = context
     const name = oneName(context, setClusterCommand)
     const authority = flags.text('certificate-authority')
-    const embedded =
-      authority && flags.bool('embed-certs')
-        ? { 'certificate-authority-data': await base64File(context, authority) }
-        : authority
-          ? { 'certificate-authority': authority }
-          : {}
+    const insecure = flags.bool('insecure-skip-tls-verify')
+    if (insecure && authority)
+      throw new CliError('you cannot specify a certificate authority and insecure mode at the same time')
+    if (flags.bool('embed-certs') && !authority)
+      throw new CliError('you must specify a --certificate-authority to embed')
     const fields = {
-      ...(flags.changed('server') ? { server: flags.text('server') } : {}),
-      ...(flags.changed('insecure-skip-tls-verify')
-        ? { 'insecure-skip-tls-verify': flags.bool('insecure-skip-tls-verify') }
-        : {}),
-      ...(flags.changed('tls-server-name') ? { 'tls-server-name': flags.text('tls-server-name') } : {}),
-      ...(flags.changed('proxy-url') ? { 'proxy-url': flags.text('proxy-url') } : {}),
-      ...embedded,
+      ...(flags.changed('server') ? { 'tls-server-name': undefined } : {}),
+      ...givenTexts(context, ['server', 'tls-server-name', 'proxy-url']),
+      ...(flags.changed('insecure-skip-tls-verify') || authority ? { 'insecure-skip-tls-verify': insecure } : {}),
+      ...(insecure ? { 'certificate-authority': undefined, 'certificate-authority-data': undefined } : {}),
+      ...(await fileFields(context, 'certificate-authority')),
     }
-    await factory.connector.changeConfig(flags, (file) => withEntry(file, 'clusters', name, fields))
+    factory.connector.changeConfig(flags, (config) => withEntry(config, 'clusters', name, fields))
     streams.out(`Cluster ${JSON.stringify(name)} set.\n`)
   },
 }
@@ -91,54 +84,88 @@ export const setCredentialsCommand: Command = {
   async run(context) {
     const { flags, streams, factory } = context
     const name = oneName(context, setCredentialsCommand)
-    const fields: Record<string, unknown> = {}
-    for (const key of ['token', 'username', 'password']) if (flags.changed(key)) fields[key] = flags.text(key)
-    for (const key of ['client-certificate', 'client-key']) {
-      if (!flags.changed(key)) continue
-      if (flags.bool('embed-certs')) fields[`${key}-data`] = await base64File(context, flags.text(key))
-      else fields[key] = flags.text(key)
+    const basic = flags.text('username') || flags.text('password')
+    if (flags.text('token') && basic)
+      throw new CliError(
+        'you cannot specify more than one authentication method at the same time: --token, --username/--password',
+      )
+    if (flags.bool('embed-certs') && !flags.text('client-certificate') && !flags.text('client-key'))
+      throw new CliError('you must specify a --client-certificate or --client-key to embed')
+    if (
+      flags.changed('exec-interactive-mode') &&
+      !['IfAvailable', 'Never', 'Always'].includes(flags.text('exec-interactive-mode'))
+    )
+      throw new CliError('invalid interactive mode type, can be only IfAvailable, Never, Always')
+    const fields = {
+      ...(flags.text('token') || basic ? { token: undefined } : {}),
+      ...(flags.text('token') ? { username: undefined, password: undefined } : {}),
+      ...givenTexts(context, ['token', 'username', 'password']),
+      ...(await fileFields(context, 'client-certificate')),
+      ...(await fileFields(context, 'client-key')),
     }
-    Object.assign(fields, execFields(context), providerFields(context))
-    await factory.connector.changeConfig(flags, (file) => withEntry(file, 'users', name, fields))
+    factory.connector.changeConfig(flags, (config) => {
+      const user: User = fieldsOf(config, 'users', name) ?? {}
+      return withEntry(config, 'users', name, {
+        ...fields,
+        exec: changedExec(context, user.exec),
+        'auth-provider': changedProvider(context, user['auth-provider']),
+      })
+    })
     streams.out(`User ${JSON.stringify(name)} set.\n`)
   },
 }
 
-/** A program that answers with credentials, as the flags describe it. */
-function execFields({ flags }: CommandContext): object {
-  const command = flags.text('exec-command')
-  if (command === '') return {}
-  const env = flags
-    .list('exec-env')
-    .filter((text) => !text.endsWith('-'))
-    .map((text) => ({ name: text.slice(0, text.indexOf('=')), value: text.slice(text.indexOf('=') + 1) }))
-  return {
-    exec: {
-      apiVersion: flags.text('exec-api-version') || null,
-      args: flags.list('exec-arg').length > 0 ? flags.list('exec-arg') : null,
-      command,
-      env: env.length > 0 ? env : null,
-      ...(flags.text('exec-interactive-mode') ? { interactiveMode: flags.text('exec-interactive-mode') } : {}),
-      provideClusterInfo: flags.bool('exec-provide-cluster-info'),
-    },
+type User = NamedUser['user']
+
+function givenTexts({ flags }: CommandContext, names: readonly string[]): Record<string, string> {
+  return Object.fromEntries(names.filter((name) => flags.changed(name)).map((name) => [name, flags.text(name)]))
+}
+
+/** A file flag as an absolute path, or with --embed-certs as the file's content. Either replaces the other. */
+async function fileFields({ flags, factory, environment }: CommandContext, key: string): Promise<object> {
+  const path = flags.text(key)
+  if (path === '') return flags.changed(key) ? { [key]: undefined } : {}
+  if (!flags.bool('embed-certs'))
+    return { [key]: pathsOf(environment).resolve(environment.workingFolder, path), [`${key}-data`]: undefined }
+  if (!factory.connector.kindOfPath(path))
+    throw new CliError(`could not stat ${key} file ${path}: stat ${path}: no such file or directory`)
+  return { [key]: undefined, [`${key}-data`]: encodeBase64(await factory.connector.readFile(path)) }
+}
+
+/** Applies a flag's `KEY=VALUE` and `KEY-` words. */
+function changedPairs({ flags }: CommandContext, flag: string, known: Iterable<[string, string]>): [string, string][] {
+  const pairs = new Map(known)
+  for (const word of flags.list(flag)) {
+    const at = word.indexOf('=')
+    if (at > 0) pairs.set(word.slice(0, at), word.slice(at + 1))
+    else if (word.length > 1 && word.endsWith('-')) pairs.delete(word.slice(0, -1))
+    else throw new CliError(`invalid ${flag} format: ${word}`)
   }
+  return [...pairs]
 }
 
-function providerFields({ flags }: CommandContext): object {
-  const name = flags.text('auth-provider')
-  if (name === '') return {}
-  const config = Object.fromEntries(
-    flags
-      .list('auth-provider-arg')
-      .filter((text) => text.includes('='))
-      .map((text) => [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)]),
+function changedExec(context: CommandContext, known: ExecConfig | undefined): ExecConfig | undefined {
+  const { flags } = context
+  if (!known && !flags.changed('exec-command')) return undefined
+  const exec: ExecConfig = { args: null, provideClusterInfo: false, ...known }
+  if (flags.changed('exec-command')) Object.assign(exec, { command: flags.text('exec-command'), args: null })
+  if (flags.changed('exec-api-version')) exec.apiVersion = flags.text('exec-api-version')
+  if (flags.list('exec-arg').length > 0) exec.args = flags.list('exec-arg')
+  if (flags.changed('exec-interactive-mode')) exec.interactiveMode = flags.text('exec-interactive-mode')
+  if (flags.changed('exec-provide-cluster-info')) exec.provideClusterInfo = flags.bool('exec-provide-cluster-info')
+  const env = changedPairs(
+    context,
+    'exec-env',
+    (exec.env ?? []).map(({ name, value }) => [name, value]),
   )
-  return { 'auth-provider': { name, config: Object.keys(config).length > 0 ? config : null } }
+  return { ...exec, env: env.length > 0 ? env.map(([name, value]) => ({ name, value })) : null }
 }
 
-async function base64File(context: CommandContext, path: string): Promise<string> {
-  const { encodeBase64 } = await import('../../../api/machinery/codec/base64.ts')
-  return encodeBase64(await context.factory.connector.readFile(path))
+function changedProvider(context: CommandContext, known: User['auth-provider']): User['auth-provider'] {
+  const name = context.flags.text('auth-provider') || known?.name
+  if (!name) return undefined
+  const pairs = changedPairs(context, 'auth-provider-arg', Object.entries((name === known?.name && known.config) || {}))
+  return { name, config: pairs.length > 0 ? Object.fromEntries(pairs) : null }
 }
 
 export const renameContextCommand: Command = {
@@ -158,7 +185,7 @@ export const renameContextCommand: Command = {
       throw new CliError(
         `cannot rename the context ${JSON.stringify(from)}, the context ${JSON.stringify(to)} already exists in ${factory.connector.configPath(flags)}`,
       )
-    await factory.connector.changeConfig(flags, (file) => ({
+    factory.connector.changeConfig(flags, (file) => ({
       ...file,
       contexts: (file.contexts ?? []).map((entry) => (entry.name === from ? { ...entry, name: to } : entry)),
       ...(file['current-context'] === from ? { 'current-context': to } : {}),
@@ -178,10 +205,7 @@ function deletion(name: string, section: 'clusters' | 'users', noun: string, sho
       const path = flags.text('kubeconfig') || factory.connector.configPath(flags)
       if (!factory.connector.config(flags)[section]?.some((known) => known.name === entry))
         throw new CliError(`cannot delete ${noun} ${entry}, not in ${path}`)
-      await factory.connector.changeConfig(flags, (file) => ({
-        ...file,
-        [section]: ((file[section] ?? []) as { name: string }[]).filter((known) => known.name !== entry),
-      }))
+      factory.connector.changeConfig(flags, (config) => withoutEntry(config, section, entry))
       streams.out(`deleted ${noun} ${entry} from ${path}\n`)
     },
   }
@@ -201,7 +225,7 @@ function parseProperty(
   if (section !== 'clusters' && section !== 'contexts' && section !== 'users')
     throw new CliError(`unable to parse ${property} after [] at api.Config`)
   const text = rest.join('.')
-  const known = ((config[section] ?? []) as { name: string }[])
+  const known = entriesOf(config, section)
     .map((entry) => entry.name)
     .filter((name) => text === name || text.startsWith(`${name}.`))
     .sort((a, b) => b.length - a.length)[0]
@@ -227,15 +251,48 @@ export const setPropertyCommand: Command = {
     const [property, value] = args as [string, string]
     const { section, name, field } = parseProperty(factory.connector.config(flags), property)
     if (section !== 'current-context' && !field) throw new CliError(`unable to parse ${property}`)
-    const typed =
-      value === 'true' || value === 'false' ? (field === 'insecure-skip-tls-verify' ? value === 'true' : value) : value
-    await factory.connector.changeConfig(flags, (file) =>
+    factory.connector.changeConfig(flags, (config) =>
       section === 'current-context'
-        ? { ...file, 'current-context': value }
-        : withEntry(file, section, name!, { [field!]: typed }),
+        ? { ...config, 'current-context': value }
+        : withEntry(config, section, name!, { [field!]: propertyValue(context, section, field!, value) }),
     )
     streams.out(`Property ${JSON.stringify(property)} set.\n`)
   },
+}
+
+const properties: Readonly<Record<Section, { readonly type: string; readonly fields: string }>> = {
+  clusters: {
+    type: 'Cluster',
+    fields:
+      'server tls-server-name insecure-skip-tls-verify certificate-authority certificate-authority-data proxy-url disable-compression',
+  },
+  contexts: { type: 'Context', fields: 'cluster user namespace' },
+  users: {
+    type: 'AuthInfo',
+    fields: 'client-certificate client-certificate-data client-key client-key-data token tokenFile username password',
+  },
+}
+
+function propertyValue(
+  { flags, args }: CommandContext,
+  section: Section,
+  field: string,
+  value: string,
+): string | boolean {
+  const { type, fields } = properties[section]
+  if (!fields.split(' ').includes(field)) throw new CliError(`unable to parse ${args[0]!} at api.${type}`)
+  if (field === 'insecure-skip-tls-verify' || field === 'disable-compression') {
+    const truth = parseBool(value)
+    if (truth === undefined) throw new CliError(`strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`)
+    return truth
+  }
+  if (!field.endsWith('-data')) return value
+  if (flags.bool('set-raw-bytes')) return encodeBase64(new TextEncoder().encode(value))
+  try {
+    return encodeBase64(decodeBase64(value.replace(/[\r\n]/g, '')))
+  } catch (error) {
+    throw new CliError(`error decoding input value: ${(error as Error).message}`)
+  }
 }
 
 export const unsetPropertyCommand: Command = {
@@ -247,24 +304,11 @@ export const unsetPropertyCommand: Command = {
     if (args.length !== 1) throw new CliError(`Unexpected args: [${args.join(' ')}]`)
     const property = args[0]!
     const { section, name, field } = parseProperty(factory.connector.config(flags), property)
-    await factory.connector.changeConfig(flags, (file) => {
-      if (section === 'current-context') return { ...file, 'current-context': '' }
-      const entries = (file[section] ?? []) as unknown as Entry[]
-      if (!name) return { ...file, [section]: [] }
-      if (!field) return { ...file, [section]: entries.filter((entry) => entry.name !== name) }
-      return {
-        ...file,
-        [section]: entries.map((entry) =>
-          entry.name === name
-            ? {
-                ...entry,
-                [fieldOf[section]]: Object.fromEntries(
-                  Object.entries(entry[fieldOf[section]] as object).filter(([key]) => key !== field),
-                ),
-              }
-            : entry,
-        ),
-      }
+    factory.connector.changeConfig(flags, (config) => {
+      if (section === 'current-context') return { ...config, 'current-context': '' }
+      if (!name) return { ...config, [section]: [] }
+      if (!fieldsOf(config, section, name)) throw new CliError(`current map key \`${name}\` is invalid`)
+      return field ? withEntry(config, section, name, { [field]: undefined }) : withoutEntry(config, section, name)
     })
     streams.out(`Property ${JSON.stringify(property)} unset.\n`)
   },

@@ -9,11 +9,12 @@ import {
   setPropertyCommand,
   unsetPropertyCommand,
 } from './config-change.ts'
-import type { KubeConfig } from '../config/kubeconfig.ts'
+import { canonicalConfig, entriesOf, fieldsOf, withEntry, type KubeConfig } from '../config/kubeconfig.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { asStruct } from '../printing/go-json.ts'
 import { objectFormats, objectOutputFlags, objectPrinter } from '../printing/output.ts'
 import { TabWriter } from '../printing/tab-writer.ts'
+import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 
 const redacted = 'DATA+OMITTED'
 
@@ -34,10 +35,13 @@ const view: Command = {
   ],
   async run(context) {
     const { flags, streams } = context
-    let config = context.factory.connector.config(flags)
+    if (!flags.bool('merge') && !flags.text('kubeconfig'))
+      throw new CliError('if merge==false a precise file must be specified')
+    let config = context.factory.connector.config(flags, flags.bool('flatten'))
     if (flags.bool('minify')) config = minified(config, flags.text('context') || config['current-context'] || '')
-    if (!flags.bool('raw') && !flags.bool('flatten')) config = withoutSecrets(config)
-    const shown = forPrinting(config)
+    if (flags.bool('flatten')) config = flattened(context, config)
+    else if (!flags.bool('raw')) config = withoutSecrets(config)
+    const shown = asStruct(canonicalConfig(config))
     streams.out(objectPrinter(context, objectFormats)!(shown as unknown as KubeObject))
   },
 }
@@ -63,7 +67,7 @@ const useContext: Command = {
     const config = context.factory.connector.config(context.flags)
     if (!config.contexts?.some((entry) => entry.name === name))
       throw new CliError(`no context exists with the name: "${name}"`)
-    await context.factory.connector.changeConfig(context.flags, (file) => ({ ...file, 'current-context': name }))
+    context.factory.connector.changeConfig(context.flags, (file) => ({ ...file, 'current-context': name }))
     context.streams.out(`Switched to context "${name}".\n`)
   },
 }
@@ -125,7 +129,8 @@ const getUsers: Command = {
   short: 'List kubeconfig users',
   async run({ flags, streams, factory }) {
     streams.out('NAME\n')
-    for (const { name } of factory.connector.config(flags).users ?? []) streams.out(`${name}\n`)
+    for (const name of (factory.connector.config(flags).users ?? []).map((user) => user.name).sort())
+      streams.out(`${name}\n`)
   },
 }
 
@@ -152,15 +157,11 @@ const setContext: Command = {
     if (name === '') throw new CliError('no current context is set')
     const known = config.contexts?.find((entry) => entry.name === name)
     const changed = {
-      ...known?.context,
       ...(flags.changed('cluster') ? { cluster: flags.text('cluster') } : {}),
       ...(flags.changed('user') ? { user: flags.text('user') } : {}),
       ...(flags.changed('namespace') ? { namespace: flags.text('namespace') } : {}),
     }
-    await factory.connector.changeConfig(flags, (file) => ({
-      ...file,
-      contexts: [...(file.contexts ?? []).filter((entry) => entry.name !== name), { name, context: changed }],
-    }))
+    factory.connector.changeConfig(flags, (all) => withEntry(all, 'contexts', name, changed))
     streams.out(`Context "${name}" ${known ? 'modified' : 'created'}.\n`)
   },
 }
@@ -175,7 +176,11 @@ const deleteContext: Command = {
     const path = flags.text('kubeconfig') || factory.connector.configPath(flags)
     if (!factory.connector.config(flags).contexts?.some((entry) => entry.name === name))
       throw new CliError(`cannot delete context ${name}, not in ${path}`)
-    await factory.connector.changeConfig(flags, (file) => ({
+    if (factory.connector.config(flags)['current-context'] === name)
+      streams.err(
+        'warning: this removed your active context, use "kubectl config use-context" to select a different one\n',
+      )
+    factory.connector.changeConfig(flags, (file) => ({
       ...file,
       contexts: (file.contexts ?? []).filter((entry) => entry.name !== name),
     }))
@@ -215,7 +220,9 @@ function exactlyOne(context: CommandContext): [string] {
 function minified(config: KubeConfig, contextName: string): KubeConfig {
   const context = config.contexts?.find((entry) => entry.name === contextName)
   if (!context)
-    throw new CliError(contextName === '' ? 'cannot locate context ' : `cannot locate context ${contextName}`)
+    throw new CliError(
+      contextName === '' ? 'current-context must exist in order to minify' : `cannot locate context ${contextName}`,
+    )
   return {
     ...config,
     'current-context': contextName,
@@ -242,47 +249,18 @@ function withoutSecrets(config: KubeConfig): KubeConfig {
   }
 }
 
-/** As clientcmd writes it: names sorted, empty lists as null. */
-function forPrinting(config: KubeConfig): object {
-  const list = <T extends { name: string }>(entries: readonly T[] | undefined): T[] | null =>
-    entries && entries.length > 0 ? [...entries].sort((a, b) => (a.name < b.name ? -1 : 1)) : null
-  const ordered = (fields: object, keys: readonly string[]): object =>
-    Object.fromEntries(
-      [...keys, ...Object.keys(fields).filter((key) => !keys.includes(key))]
-        .filter((key) => (fields as Record<string, unknown>)[key] !== undefined)
-        .map((key) => [key, (fields as Record<string, unknown>)[key]]),
-    )
-  return asStruct({
-    kind: 'Config',
-    apiVersion: 'v1',
-    clusters:
-      list(config.clusters)?.map(({ name, cluster }) => ({
-        name,
-        cluster: ordered(cluster, [
-          'server',
-          'tls-server-name',
-          'insecure-skip-tls-verify',
-          'certificate-authority',
-          'certificate-authority-data',
-        ]),
-      })) ?? null,
-    users:
-      list(config.users)?.map(({ name, user }) => ({
-        name,
-        user: ordered(user ?? {}, [
-          'client-certificate',
-          'client-certificate-data',
-          'client-key',
-          'client-key-data',
-          'token',
-          'tokenFile',
-        ]),
-      })) ?? null,
-    contexts:
-      list(config.contexts)?.map(({ name, context }) => ({
-        name,
-        context: ordered(context, ['cluster', 'user', 'namespace']),
-      })) ?? null,
-    'current-context': config['current-context'] ?? '',
-  })
+/** With the content of certificate and key files in place of their names. */
+function flattened({ factory }: CommandContext, given: KubeConfig): KubeConfig {
+  let config = given
+  for (const section of ['clusters', 'users'] as const) {
+    for (const { name } of entriesOf(given, section)) {
+      for (const key of ['certificate-authority', 'client-certificate', 'client-key']) {
+        const path = fieldsOf(given, section, name)?.[key]
+        if (typeof path !== 'string' || path === '') continue
+        const data = encodeBase64(factory.connector.readFileNow(path))
+        config = withEntry(config, section, name, { [key]: undefined, [`${key}-data`]: data })
+      }
+    }
+  }
+  return config
 }

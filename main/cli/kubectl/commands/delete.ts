@@ -1,18 +1,21 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError, throwCollected } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
-import { typeName } from '../resources/mapper.ts'
+import { rawPath, sendRaw } from '../resources/raw.ts'
 import { nameOf } from '../printing/output.ts'
 import { deleteObject } from '../resources/objects.ts'
 import { filenameFlags, missingTypesText } from '../resources/selection.ts'
 import { filesGiven, visitInfos, type Info } from '../resources/visit.ts'
-import { isMissing, watchUntil } from '../resources/watch-until.ts'
+import { isMissing, untilDeleted } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf } from '../settings.ts'
 import { withSource } from '../status-error-text.ts'
+import { StatusError } from '../../../api/machinery/status-error.ts'
+import { parseBool } from '../flags.ts'
 
 /** `kubectl delete`. */
 export const deleteCommand: Command = {
   name: 'delete',
+  suggestFor: ['rm'],
   use: 'delete ([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)]) [options]',
   short: 'Remove objects from the cluster',
   flags: [
@@ -89,25 +92,25 @@ export const deleteCommand: Command = {
 }
 
 /** What --cascade means to the server. */
-export function propagationOf(text: string): string {
-  const policies: Readonly<Record<string, string>> = {
-    background: 'Background',
-    true: 'Background',
-    foreground: 'Foreground',
-    orphan: 'Orphan',
-    false: 'Orphan',
-  }
-  const policy = policies[text]
-  if (!policy) throw new CliError(`invalid cascade value (${text}). Must be "background", "foreground", or "orphan"`)
-  return policy
+export function propagationOf({ flags, streams }: CommandContext): string {
+  const text = flags.text('cascade')
+  const truth = parseBool(text)
+  const policy = truth === undefined ? text : truth ? 'background' : 'orphan'
+  if (!['background', 'foreground', 'orphan'].includes(policy))
+    throw new CliError(`invalid cascade value (${text}). Must be "background", "foreground", or "orphan"`)
+  if (truth !== undefined)
+    streams.err(
+      `warning: --cascade=${text} is deprecated (boolean value) and can be replaced with --cascade=${policy}.\n`,
+    )
+  return policy[0]!.toUpperCase() + policy.slice(1)
 }
 
 async function run(context: CommandContext): Promise<void> {
   const { flags, args, streams, factory } = context
-  const propagationPolicy = propagationOf(flags.text('cascade'))
+  const propagationPolicy = propagationOf(context)
   const dryRun = dryRunOf(context)
   const force = flags.bool('force')
-  if (flags.text('raw')) return deleteRaw(context)
+  if (flags.text('raw')) return sendRaw(context, 'DELETE', rawPath(context, deleteCommand.flags!, ['filename']))
   if (args.length === 0 && !filesGiven(context)) throw new CliError(missingTypesText)
   const bySelector = flags.bool('all') || flags.text('selector') !== '' || flags.text('field-selector') !== ''
   let grace = flags.int('grace-period')
@@ -125,24 +128,25 @@ async function run(context: CommandContext): Promise<void> {
   const ignoreNotFound = flags.changed('ignore-not-found') ? flags.bool('ignore-not-found') : bySelector
   const infos: Info[] = []
   const errors: unknown[] = []
-  let warned = false
-  const warn = (): void => {
-    if (warned) return
-    warned = true
-    if (force && grace > 0) throw new CliError('--force and --grace-period greater than 0 cannot be specified together')
-    if (force && grace === 0)
-      streams.err(
-        'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n',
-      )
-  }
-  if (!filesGiven(context)) await checkNames(args, bySelector)
-  warn()
-  let warnedScope = false
+  if (!filesGiven(context) && flags.bool('all') && (args.length > 1 || args[0]!.includes('/')))
+    throw new CliError(
+      args[0]!.includes('/')
+        ? 'selectors and the all flag cannot be used when passing resource/name arguments'
+        : 'name cannot be provided when a selector is specified',
+    )
+  if (force && grace > 0) throw new CliError('--force and --grace-period greater than 0 cannot be specified together')
+  if (force && (bySelector || filesGiven(context) || args.length > 1 || args[0]!.includes('/')))
+    streams.err(
+      'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n',
+    )
+  let warnedScope = flags.bool('all-namespaces')
+  let found = 0
   const deleteOne = async (info: Info): Promise<void> => {
-    if (factory.namespaceIsExplicit() && !info.resource.namespaced && !warnedScope && !filesGiven(context)) {
+    if (factory.namespaceIsExplicit() && !info.resource.namespaced && !warnedScope) {
       warnedScope = true
       streams.err('Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n')
     }
+    found++
     let uid = info.object.metadata?.uid
     if (dryRun !== 'client') {
       try {
@@ -190,39 +194,42 @@ async function run(context: CommandContext): Promise<void> {
     streams.out(
       `You are about to delete the following ${doomed.length} resource(s):\n${doomed.map((info) => `${nameOf(info.object)}\n`).join('')}Do you want to continue? [y/N]: `,
     )
-    const answer = new TextDecoder()
-      .decode(await streams.readInput())
-      .trim()
-      .toLowerCase()
+    const answer = (await readLine(context)).trim().toLowerCase()
     if (answer !== 'y' && answer !== 'yes') {
       streams.out('deletion is cancelled\n')
       return
     }
     for (const info of doomed) await deleteOne(info)
   }
-  const { throwCollected } = await import('../cli-error.ts')
   throwCollected(errors)
-  if (infos.length === 0) {
-    if (filesGiven(context) || bySelector) streams.out('No resources found\n')
-    return
-  }
+  if (found === 0) streams.out('No resources found\n')
   if (!flags.bool('wait') || dryRun !== 'none') return
-  for (const info of infos) {
-    if (!info.resource.verbs.includes('watch')) continue
-    const gone = await watchUntil(context, info, flags.duration('timeout'), (object) =>
-      object === undefined || (info.object.metadata?.uid && object.metadata?.uid !== info.object.metadata.uid)
-        ? 'done'
-        : 'go on',
+  try {
+    await untilDeleted(
+      context,
+      infos.filter(({ resource }) => resource.verbs.includes('watch')),
+      flags.duration('timeout'),
     )
-    if (!gone) throw new CliError(`timed out waiting for the condition on ${typeName(info.resource)}/${info.name}`)
+  } catch (error) {
+    // A user who may delete but not watch has still deleted.
+    if (!(error instanceof StatusError) || (error.reason !== 'Forbidden' && error.reason !== 'MethodNotAllowed'))
+      throw error
   }
 }
 
-/** Names and selectors do not go together; said before the server is asked anything. */
-async function checkNames(args: readonly string[], bySelector: boolean): Promise<void> {
-  const named = args.length > 1 || args.some((arg) => arg.includes('/'))
-  if (bySelector && named) throw new CliError('name cannot be provided when a selector is specified')
-  if (!bySelector && !named) throw new CliError('resource(s) were provided, but no name was specified')
+/** One line of input, without waiting for the input to end. */
+function readLine({ streams }: CommandContext): Promise<string> {
+  let text = ''
+  let stop = (): void => {}
+  return new Promise<string>((resolve) => {
+    stop = streams.onInput(
+      (bytes) => {
+        text += new TextDecoder().decode(bytes)
+        if (text.includes('\n')) resolve(text.split('\n')[0]!)
+      },
+      () => resolve(text),
+    )
+  }).finally(() => stop())
 }
 
 function line(context: CommandContext, info: Info, forced: boolean, suffix: string): string {
@@ -230,12 +237,4 @@ function line(context: CommandContext, info: Info, forced: boolean, suffix: stri
   const type = info.resource.group === '' ? kind : `${kind}.${info.resource.group}`
   if (context.flags.text('output') === 'name') return `${type}/${info.name}\n`
   return `${type} "${info.name}" ${forced ? 'force deleted' : 'deleted'}${info.namespace ? ` from ${info.namespace} namespace` : ''}${suffix}\n`
-}
-
-async function deleteRaw(context: CommandContext): Promise<void> {
-  const { readBody } = await import('../resources/requests.ts')
-  const { StatusError } = await import('../../../api/machinery/status-error.ts')
-  const response = await context.factory.client().raw('DELETE', context.flags.text('raw'))
-  if (response.status >= 400) throw new StatusError(JSON.parse(readBody(response)) as never)
-  context.streams.out(readBody(response))
 }

@@ -58,10 +58,9 @@ export const diffCommand: Command = {
     const differences: Difference[] = []
     const allowed = flags.bool('prune') ? await allowedTypes(context) : []
     const kept = { uids: new Set<string>(), namespaces: new Set<string>() }
-    const selector = flags.text('selector')
-    const { matchesSelector, parseSelector } = await import('../../../api/machinery/labels.ts')
-    await visitInfos(context, [], {}, async (info) => {
-      if (selector !== '' && !matchesSelector(parseSelector(selector), info.object.metadata?.labels)) return
+    if (flags.bool('force-conflicts') && !flags.bool('server-side'))
+      throw new CliError('--force-conflicts only works with --server-side')
+    await visitInfos(context, [], { selector: flags.text('selector') }, async (info) => {
       const { live, ...found } = await difference(context, info)
       kept.uids.add(live?.metadata?.uid ?? '')
       if (info.namespace) kept.namespaces.add(info.namespace)

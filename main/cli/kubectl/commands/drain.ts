@@ -128,6 +128,10 @@ type Judgement = { readonly remove: boolean; readonly warning?: string; readonly
 
 async function judge(context: CommandContext, pod: PodObject): Promise<Judgement> {
   const { flags, factory } = context
+  const skipAfterMs = flags.int('skip-wait-for-delete-timeout') * 1000
+  const terminatingMs =
+    factory.serverTime(context.environment.now()) - Date.parse(pod.metadata?.deletionTimestamp ?? '')
+  if (skipAfterMs > 0 && terminatingMs > skipAfterMs) return { remove: false }
   if (pod.metadata?.annotations?.['kubernetes.io/config.mirror'] !== undefined) return { remove: false }
   const finished = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'
   const controller = pod.metadata?.ownerReferences?.find((owner) => owner.controller)
@@ -205,8 +209,9 @@ async function drainNode(context: CommandContext, node: Info, dryRun: DryRun): P
   )
   if (warnings.length > 0) streams.err(`Warning: ${warnings.join('; ')}\n`)
   const going = judged.filter(({ verdict }) => verdict.remove)
-  for (const { name } of going) streams.out(`evicting pod ${name}${suffix(dryRun)}\n`)
-  if (dryRun !== 'none') return []
+  if (!flags.bool('disable-eviction') || dryRun === 'client')
+    for (const { name } of going) streams.out(`evicting pod ${name}${suffix(dryRun)}\n`)
+  if (dryRun === 'client') return []
   const outcomes = await Promise.all(
     going.map(({ pod, name }) =>
       evict(context, { resource, namespace: pod.metadata?.namespace, name: pod.metadata?.name ?? '' }, pod, name),
@@ -225,11 +230,12 @@ async function evict(
   const grace = flags.int('grace-period')
   const limitMs = flags.duration('timeout')
   const end = limitMs > 0 ? environment.now() + limitMs : Infinity
-  const deleteOptions = grace >= 0 ? { deleteOptions: { gracePeriodSeconds: grace } } : { deleteOptions: {} }
+  const dryRun = dryRunOf(context) === 'server'
+  const period = grace >= 0 ? { gracePeriodSeconds: grace } : {}
+  const deleteOptions = { deleteOptions: { ...period, ...(dryRun ? { dryRun: ['All'] } : {}) } }
   for (;;) {
     try {
-      if (flags.bool('disable-eviction'))
-        await deleteObject(context, target, grace >= 0 ? { gracePeriodSeconds: grace } : {})
+      if (flags.bool('disable-eviction')) await deleteObject(context, target, { ...period, dryRun })
       else
         await requestJson(
           context,
@@ -256,6 +262,7 @@ async function evict(
       streams.out(`evicting pod ${name}\n`)
     }
   }
+  if (dryRun) return undefined
   const gone = await watchUntil(
     context,
     target,

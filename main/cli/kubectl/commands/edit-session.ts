@@ -8,6 +8,9 @@ import { printYaml } from '../printing/go-yaml.ts'
 import { printKyaml } from '../printing/kyaml.ts'
 import { parseSource, type FileObject } from '../resources/files.ts'
 import type { Info } from '../resources/visit.ts'
+import { fileLines } from '../file-text.ts'
+import { validationOf } from '../settings.ts'
+import { jsonEqual } from '../../../api/machinery/equality.ts'
 
 const preface = [
   "Please edit the object below. Lines beginning with a '#' will be ignored,",
@@ -46,7 +49,7 @@ export async function editUntilSaved(
   context: CommandContext,
   { infos, original, output, save, check }: EditSession,
 ): Promise<void> {
-  const { streams, factory } = context
+  const { flags, streams, factory } = context
   const { ending, commented, print } = editFormat(output)
   const [first] = infos as readonly [Info]
   const named = `${first.resource.plural} ${JSON.stringify(first.name)}`
@@ -59,18 +62,32 @@ export async function editUntilSaved(
           .map((line) => `#${line === '' ? '' : ` ${line}`}\n`)
           .join('')
       : ''
-    const file = await factory.connector.machine.edit(header + (failed ?? plain), ending)
+    const text = header + (failed ?? plain)
+    const file = await factory.connector.machine.edit(
+      flags.bool('windows-line-endings') ? text.replaceAll('\n', '\r\n') : text,
+      ending,
+    )
     const keep = (error: unknown): unknown => {
       streams.err(`A copy of your changes has been stored to "${file.path}"\n`)
       return error
     }
-    const bare = withoutComments(file.text)
-    if (failed !== undefined && withoutComments(failed) === bare)
+    let bare: string
+    try {
+      bare = withoutHeader(fileLines(factory.connector.readFileNow(file.path), file.path))
+    } catch (error) {
+      throw keep(error)
+    }
+    if (failed !== undefined && withoutComments(failed) === withoutComments(bare))
       throw keep(new CliError('Edit cancelled, no valid changes were saved.'))
     let edited: FileObject[]
     try {
-      edited = [...parseSource({ name: 'edited-file', text: bare }, true)]
-      if (edited.length === 0 && bare.trim() === '') throw new CliError('the file is empty')
+      edited = [
+        ...parseSource(
+          { name: 'edited-file', bytes: new TextEncoder().encode(bare) },
+          validationOf(context) !== 'Ignore',
+        ),
+      ]
+      if (edited.length === 0) throw new CliError('the file is empty')
     } catch (error) {
       if (!(error instanceof CliError)) throw error
       reasons = [`${named} was not valid:`, `* The edited file failed validation: ${error.message}`]
@@ -78,7 +95,12 @@ export async function editUntilSaved(
       streams.err(`error: ${named} is invalid\n`)
       continue
     }
-    if (withoutComments(plain) === bare) {
+    if (
+      plain === bare ||
+      (edited.length === 1 &&
+        jsonEqual(edited[0]!.object, original) &&
+        withoutComments(plain) === withoutComments(bare))
+    ) {
       file.remove()
       streams.err('Edit cancelled, no changes made.\n')
       return
@@ -141,6 +163,11 @@ async function saveAll(
     }
   }
   return { reasons, retryable, missing }
+}
+
+/** Comments further down stay, since a line of a block scalar may start with `#` too. */
+function withoutHeader(text: string): string {
+  return text.replace(/^(?:[ \t]*#.*\n)+/, '')
 }
 
 function withoutComments(text: string): string {

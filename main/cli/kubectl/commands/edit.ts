@@ -3,15 +3,16 @@ import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
-import { withLastApplied } from '../last-applied.ts'
+import { saveConfiguration } from '../last-applied.ts'
 import { compactJson } from '../printing/go-json.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { patchObject } from '../resources/objects.ts'
 import { filenameFlags, missingTypesText } from '../resources/selection.ts'
-import { collectInfos, type Info } from '../resources/visit.ts'
-import { fieldManagerFlag, saveConfigFlag, validateFlag } from '../settings.ts'
+import { collectInfos, fetchTarget, type Info } from '../resources/visit.ts'
+import { fieldManagerFlag, saveConfigFlag, validateFlag, validationOf } from '../settings.ts'
 import { editUntilSaved } from './edit-session.ts'
 import { definitionOf } from '../typed.ts'
+import { recorded, recordFlag } from '../record.ts'
 
 /** `kubectl edit`: each object in the person's editor, sent back as a patch. */
 export const editCommand: Command = {
@@ -24,6 +25,7 @@ export const editCommand: Command = {
     { name: 'windows-line-endings', type: 'bool', help: 'End lines as Windows does.' },
     fieldManagerFlag('kubectl-edit'),
     saveConfigFlag,
+    recordFlag,
     validateFlag,
     { name: 'output-patch', type: 'bool', help: 'Show the resulting patch' },
     {
@@ -36,12 +38,17 @@ export const editCommand: Command = {
     const { flags } = context
     const { args } = context
     const typed = args.length === 1 && !args[0]!.includes('/')
-    const infos = await collectInfos(context, args, {
+    const found = await collectInfos(context, args, {
       fetch: true,
       latest: true,
       all: typed,
+      categories: true,
       missing: () => new CliError(missingTypesText),
     })
+    const infos: Info[] = []
+    const subresource = flags.text('subresource')
+    for (const info of found)
+      infos.push(subresource ? { ...info, object: await fetchTarget(context, info, subresource) } : info)
     if (infos.length === 0) throw new CliError('edit cancelled, no objects found')
     const shown = infos.map(({ object }) => withoutManagers(object))
     const original =
@@ -52,7 +59,7 @@ export const editCommand: Command = {
       infos,
       original,
       output: flags.text('output'),
-      check: (edited) => checkNamespace(context, edited.object),
+      check: (edited) => checkNamespace(context, infos, edited.object),
       save: (edited) => saveEdited(context, infos, edited.object),
     })
   },
@@ -63,10 +70,10 @@ function withoutManagers(object: KubeObject): KubeObject {
   return { ...object, metadata } as unknown as KubeObject
 }
 
-function checkNamespace({ factory }: CommandContext, object: KubeObject): void {
+function checkNamespace({ factory }: CommandContext, infos: readonly Info[], object: KubeObject): void {
   const own = object.metadata?.namespace
   const wanted = factory.namespace()
-  if (own && own !== wanted)
+  if (own && !infos.some(({ namespace }) => namespace === own))
     throw new CliError(
       `the namespace from the provided object "${own}" does not match the namespace "${wanted}". You must pass '--namespace=${own}' to perform this operation.`,
     )
@@ -88,7 +95,7 @@ async function saveEdited(context: CommandContext, infos: readonly Info[], after
   const definition = definitionOf(before.apiVersion ?? '', before.kind ?? '')
   const [from, to] = [
     before as unknown as JsonObject,
-    (flags.bool('save-config') ? withLastApplied(after) : after) as unknown as JsonObject,
+    recorded(context, flags.bool('save-config') ? saveConfiguration(after, true) : after) as unknown as JsonObject,
   ]
   const patch = definition ? createTwoWayStrategicMergePatch(from, to, definition) : createMergePatch(from, to)
   if (flags.bool('output-patch')) streams.out(`Patch: ${compactJson(patch)}\n`)
@@ -96,6 +103,7 @@ async function saveEdited(context: CommandContext, infos: readonly Info[], after
     'edited',
     await patchObject(context, info, definition ? 'strategic' : 'merge', patch, {
       fieldManager: flags.text('field-manager'),
+      fieldValidation: validationOf(context),
       ...(flags.text('subresource') ? { subresource: flags.text('subresource') } : {}),
     }),
   )

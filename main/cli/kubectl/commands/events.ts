@@ -46,7 +46,10 @@ export const eventsCommand: Command = {
     if (types.some((type) => type !== 'normal' && type !== 'warning'))
       throw new CliError('valid --types are Normal or Warning')
     const namespace = flags.bool('all-namespaces') ? '' : factory.namespace()
-    const query = new URLSearchParams({ ...(fieldSelector ? { fieldSelector } : {}), limit: '500' })
+    const query = new URLSearchParams({
+      ...(fieldSelector ? { fieldSelector } : {}),
+      ...(flags.int('chunk-size') > 0 ? { limit: flags.text('chunk-size') } : {}),
+    })
     const path = namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${encodeURIComponent(namespace)}/events`
     const wanted = (event: CoreEvent): boolean => types.length === 0 || types.includes((event.type ?? '').toLowerCase())
     const table = new EventTable(context)
@@ -188,7 +191,7 @@ async function watchEvents(
     })
     stream.onEnd((error) => {
       stop()
-      if (error) reject(new CliError(error.message))
+      if (error && !error.message.includes('Client.Timeout')) reject(new CliError(error.message))
       else resolve(0)
     })
   })

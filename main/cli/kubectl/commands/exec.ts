@@ -4,7 +4,7 @@ import type { Command, CommandContext } from '../command.ts'
 import { attachablePod, namedObject } from '../pods/choose-pod.ts'
 import { containerNamed, containerOrDefault } from '../pods/containers.ts'
 import { inRawMode, ownEnds, runSession, wantsTerminal } from '../pods/session.ts'
-import { collectInfos, filesGiven, type Info } from '../resources/visit.ts'
+import { collectInfos, fetchTarget, filesGiven, type Info } from '../resources/visit.ts'
 
 /** `kubectl exec`. */
 export const execCommand: Command = {
@@ -55,9 +55,9 @@ export const execCommand: Command = {
 
 async function target(context: CommandContext, word: string): Promise<Info> {
   if (word !== '') return namedObject(context, word)
-  const infos = await collectInfos(context, [], { latest: true })
+  const infos = await collectInfos(context, [], {})
   if (infos.length !== 1) throw new CliError('cannot exec into multiple objects at a time')
-  return infos[0]!
+  return { ...infos[0]!, object: await fetchTarget(context, infos[0]!) }
 }
 
 export interface ExecOptions {

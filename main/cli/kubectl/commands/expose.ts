@@ -10,6 +10,8 @@ import { visitInfos, type Info } from '../resources/visit.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag, saveConfigFlag } from '../settings.ts'
 import { parsePairs } from './set/pairs.ts'
 import { inStructOrder } from '../typed.ts'
+import { overridden } from '../overrides.ts'
+import { recorded, recordFlag } from '../record.ts'
 
 /** `kubectl expose`: a service for the pods of something. */
 export const exposeCommand: Command = {
@@ -20,6 +22,7 @@ export const exposeCommand: Command = {
     ...objectOutputFlags,
     ...filenameFlags,
     dryRunFlag,
+    recordFlag,
     fieldManagerFlag('kubectl-expose'),
     saveConfigFlag,
     {
@@ -71,10 +74,11 @@ export const exposeCommand: Command = {
     await visitInfos(
       context,
       context.args,
-      { fetch: true, latest: true, missing: () => new CliError(missingTypesText) },
+      { fetch: true, missing: () => new CliError(missingTypesText) },
       async (info) => {
-        const service = saveConfiguration(serviceFor(context, info), context.flags.bool('save-config'))
-        if (dryRun === 'client') return print(inStructOrder(service))
+        const wanted = recorded(context, await overridden(context, serviceFor(context, info)))
+        if (dryRun === 'client') return print(inStructOrder(wanted))
+        const service = saveConfiguration(wanted, context.flags.bool('save-config'))
         const resource = await context.factory.mapper().byKind('v1', 'Service')
         print(
           inStructOrder(
@@ -126,15 +130,12 @@ function selectorOf(context: CommandContext, info: Info): Record<string, string>
         )
       return { ...labels }
     }
-    case 'Deployment':
-    case 'ReplicaSet':
+    default:
       if ((spec?.selector?.matchExpressions?.length ?? 0) > 0)
         throw new CliError(
           `couldn't retrieve selectors via --selector flag or introspection: couldn't convert expressions - "${JSON.stringify(spec?.selector?.matchExpressions)}" to map-based selector format`,
         )
-      return { ...spec?.selector?.matchLabels }
-    default:
-      throw new CliError(`cannot expose a ${kind}`)
+      return { ...(spec?.selector?.matchLabels ?? spec?.template?.metadata?.labels) }
   }
 }
 
@@ -155,6 +156,11 @@ function portsOf(info: Info): { port: number; protocol: string; name?: string }[
 function serviceFor(context: CommandContext, info: Info): KubeObject {
   const { flags } = context
   const name = flags.text('name') || info.name.slice(0, 63)
+  const { kind, group } = info.resource
+  if (!['Pod', 'Service', 'ReplicationController', 'Deployment', 'ReplicaSet'].includes(kind))
+    throw new CliError(`cannot expose a ${group ? `${kind}.${group}` : kind}`)
+  if (!['', 'None', 'ClientIP'].includes(flags.text('session-affinity')))
+    throw new CliError(`unknown session affinity: ${flags.text('session-affinity')}`)
   const selector = selectorOf(context, info)
   const given = flags.text('port')
     ? flags
@@ -166,18 +172,23 @@ function serviceFor(context: CommandContext, info: Info): KubeObject {
         })
     : undefined
   const own = portsOf(info)
-  const numbers = given ?? own.map((port) => port.port)
+  const numbers = given ?? [...new Set(own.map((port) => port.port))]
   if (numbers.length === 0 && flags.text('cluster-ip') !== 'None')
     throw new CliError("couldn't find port via --port flag or introspection")
   const target = flags.text('target-port')
-  const ports = numbers.map((port, index) => {
-    const found = own.find((candidate) => candidate.port === port)
-    return {
-      ...(numbers.length > 1 ? { name: `port-${index + 1}` } : {}),
-      protocol: flags.text('protocol') || found?.protocol || 'TCP',
+  const ports = numbers.flatMap((port, index) => {
+    const found = flags.text('protocol') ? [] : own.filter((candidate) => candidate.port === port)
+    const protocols = found.length > 0 ? found.map(({ protocol }) => protocol) : [flags.text('protocol') || 'TCP']
+    return protocols.map((protocol) => ({
+      ...(protocols.length > 1
+        ? { name: `port-${index + 1}-${protocol.toLowerCase()}` }
+        : numbers.length > 1
+          ? { name: `port-${index + 1}` }
+          : {}),
+      protocol,
       port,
       targetPort: target === '' ? port : /^\d+$/.test(target) ? Number(target) : target,
-    }
+    }))
   })
   const labels = flags.text('labels') ? parsePairs(flags.text('labels').split(',')) : info.object.metadata?.labels
   const namespace = context.factory.namespaceIsExplicit() ? { namespace: context.factory.namespace() } : {}
@@ -192,7 +203,9 @@ function serviceFor(context: CommandContext, info: Info): KubeObject {
       ...(flags.text('type') ? { type: flags.text('type') } : {}),
       ...(flags.text('external-ip') ? { externalIPs: [flags.text('external-ip')] } : {}),
       ...(flags.text('session-affinity') ? { sessionAffinity: flags.text('session-affinity') } : {}),
-      ...(flags.text('load-balancer-ip') ? { loadBalancerIP: flags.text('load-balancer-ip') } : {}),
+      ...(flags.text('load-balancer-ip') && flags.text('type') === 'LoadBalancer'
+        ? { loadBalancerIP: flags.text('load-balancer-ip') }
+        : {}),
     },
     status: { loadBalancer: {} },
   } as unknown as KubeObject

@@ -5,16 +5,18 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import type { Flag } from '../flags.ts'
-import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
+import { objectFormats, objectOutputFlags, objectPrinter, operationPrinter } from '../printing/output.ts'
 import { patchObject } from '../resources/objects.ts'
 import { filenameFlags, missingTypesText } from '../resources/selection.ts'
-import { filesGiven, visitInfos } from '../resources/visit.ts'
-import { dryRunFlag, dryRunOf, fieldManagerFlag, type DryRun } from '../settings.ts'
+import { checkAllAlone, filesGiven, impliesOneObject, visitInfos } from '../resources/visit.ts'
+import { dryRunFlag, dryRunOf, fieldManagerFlag } from '../settings.ts'
+import { changeCauseAnnotation, recorded, recordFlag } from '../record.ts'
 
 const flags: readonly Flag[] = [
   ...objectOutputFlags,
   ...filenameFlags,
   dryRunFlag,
+  recordFlag,
   { name: 'all', type: 'bool', help: 'Act on every object of these types in the namespace' },
   { name: 'all-namespaces', short: 'A', type: 'bool', help: 'Cover every namespace' },
   {
@@ -105,6 +107,16 @@ function parseChanges(words: readonly string[], what: 'label' | 'annotation'): C
 async function change(context: CommandContext, what: 'label' | 'annotation'): Promise<void> {
   const { flags: given, streams } = context
   const { resources, words } = splitArguments(context.args, what)
+  checkAllAlone(context)
+  if (given.bool('list') && given.text('output'))
+    throw new CliError('--list and --output may not be specified together')
+  const example = what === 'label' ? 'pod' : 'rsrc'
+  if (given.bool('local') && resources.length > 0)
+    throw new CliError(
+      `can only use local files by -f ${example}.yaml or --filename=${example}.json when --local=true is set`,
+    )
+  if (given.bool('local') && !filesGiven(context))
+    throw new CliError(`one or more files must be specified as -f ${example}.yaml or --filename=${example}.json`)
   if (resources.length === 0 && !filesGiven(context))
     throw new CliError(`one or more resources must be specified as <resource> <name> or <resource>/<name>`)
   if (words.length === 0 && !given.bool('list')) throw new CliError(`at least one ${what} update is required`)
@@ -112,8 +124,11 @@ async function change(context: CommandContext, what: 'label' | 'annotation'): Pr
   const dryRun = dryRunOf(context)
   const field = what === 'label' ? 'labels' : 'annotations'
   const overwrite = given.bool('overwrite')
-  operationPrinter(context, '')
-  let count = 0
+  const printObject = objectPrinter(context, objectFormats)
+  const one = impliesOneObject(context, resources)
+  const resourceVersion = given.text('resource-version')
+  if (resourceVersion && !one) throw new CliError('--resource-version may only be used with a single resource')
+  const writes = dryRun !== 'client' && !given.bool('local') && !given.bool('list')
   const selection = {
     all: given.bool('all'),
     selector: given.text('selector'),
@@ -126,15 +141,11 @@ async function change(context: CommandContext, what: 'label' | 'annotation'): Pr
     missing: () => new CliError(missingTypesText),
   }
   await visitInfos(context, resources, selection, async (info) => {
-    count++
     const before = (info.object.metadata?.[field] ?? {}) as Record<string, string>
-    if (given.bool('list') && words.length === 0) {
-      for (const key of Object.keys(before).sort()) streams.out(`${key}=${before[key]}\n`)
-      return
-    }
     const taken = Object.keys(changes.set)
       .sort()
       .filter((key) => before[key] !== undefined && before[key] !== changes.set[key])
+      .filter((key) => what === 'label' || key !== changeCauseAnnotation)
     if (!overwrite && taken.length > 0) {
       const texts = taken.map((key) => `'${key}' already has a value (${before[key]})`)
       throw new CliError(
@@ -143,54 +154,35 @@ async function change(context: CommandContext, what: 'label' | 'annotation'): Pr
           : `--overwrite is false but found the following declared annotation(s): ${texts.join('; ')}`,
       )
     }
-    if (what === 'label')
+    if (what === 'label' && writes)
       for (const key of changes.remove) if (!(key in before)) streams.out(`label ${JSON.stringify(key)} not found.\n`)
     const after: Record<string, string> = { ...before, ...changes.set }
     for (const key of changes.remove) delete after[key]
+    const { resourceVersion: _, ...unversioned } = info.object.metadata
     const changed = {
       ...info.object,
-      metadata: {
-        ...info.object.metadata,
-        [field]: after,
-        ...(given.text('resource-version') ? { resourceVersion: given.text('resource-version') } : {}),
-      },
+      metadata: { ...info.object.metadata, [field]: after, ...(resourceVersion ? { resourceVersion } : {}) },
     } as KubeObject
+    const added = Object.keys(changes.set).some((key) => before[key] !== changes.set[key])
+    const removed = changes.remove.some((key) => key in before)
     let shown = changed
-    if (dryRun !== 'client' && !given.bool('local')) {
-      const patch = createMergePatch(info.object as unknown as JsonObject, changed as unknown as JsonObject)
-      if (Object.keys(patch).length > 0 || what === 'annotation')
-        shown = await patchObject(context, info, 'merge', patch, {
-          dryRun: dryRun === 'server',
-          fieldManager: given.text('field-manager'),
-        })
+    if (writes && (added || removed || what === 'annotation')) {
+      const from = resourceVersion ? { ...info.object, metadata: unversioned } : info.object
+      const to = changeCauseAnnotation in changes.set ? changed : recorded(context, changed)
+      const patch = createMergePatch(from as unknown as JsonObject, to as unknown as JsonObject)
+      const answer = await patchObject(context, info, 'merge', patch, {
+        dryRun: dryRun === 'server',
+        fieldManager: given.text('field-manager'),
+      })
+      shown = what === 'annotation' ? answer : to
     }
     if (given.bool('list')) {
-      for (const key of Object.keys(after).sort()) streams.out(`${key}=${after[key]}\n`)
-      return
+      if (!one) streams.out(`Listing ${field} for ${info.resource.kind}.${info.resource.group}/${info.name}:\n`)
+      for (const key of Object.keys(after).sort()) streams.out(`${one ? '' : ' '}${key}=${after[key]}\n`)
+    } else if (printObject) streams.out(printObject(shown))
+    else {
+      const word = added && removed ? 'modified' : added ? 'labeled' : removed ? 'unlabeled' : 'not labeled'
+      operationPrinter(context, what === 'annotation' ? 'annotated' : word, dryRun)(shown)
     }
-    print(context, what, shown, before, after, changes, dryRun)
   })
-  if (count === 0) streams.err('No resources found\n')
-}
-
-function print(
-  context: CommandContext,
-  what: 'label' | 'annotation',
-  object: KubeObject,
-  before: object,
-  after: object,
-  changes: Changes,
-  dryRun: DryRun,
-): void {
-  if (what === 'annotation') return operationPrinter(context, 'annotated', dryRun)(object)
-  const same = JSON.stringify(sortedEntries(before)) === JSON.stringify(sortedEntries(after))
-  operationPrinter(
-    context,
-    same ? 'not labeled' : Object.keys(changes.set).length === 0 && changes.remove.length > 0 ? 'unlabeled' : 'labeled',
-    dryRun,
-  )(object)
-}
-
-function sortedEntries(map: object): [string, unknown][] {
-  return Object.entries(map).sort(([a], [b]) => (a < b ? -1 : 1))
 }

@@ -1,16 +1,18 @@
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { decodeText } from '../../../kernel/text-file.ts'
+import { StatusError } from '../../../api/machinery/status-error.ts'
 import { CliError } from '../cli-error.ts'
-import type { Command } from '../command.ts'
+import type { Command, CommandContext } from '../command.ts'
 import { compactJson } from '../printing/go-json.ts'
-import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
-import { patchObject, type PatchKind } from '../resources/objects.ts'
+import { objectFormats, objectOutputFlags, objectPrinter, operationPrinter } from '../printing/output.ts'
+import { patchObject, patchTypes, type PatchKind } from '../resources/objects.ts'
 import { filenameFlags, missingTypesText } from '../resources/selection.ts'
 import { fetchTarget, visitInfos } from '../resources/visit.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag } from '../settings.ts'
 import { definitionOf } from '../typed.ts'
+import { fileLines } from '../file-text.ts'
+import { recordFlag, recordPatch } from '../record.ts'
 
 /** `kubectl patch`. */
 export const patchCommand: Command = {
@@ -21,6 +23,7 @@ export const patchCommand: Command = {
     ...objectOutputFlags,
     ...filenameFlags,
     dryRunFlag,
+    recordFlag,
     fieldManagerFlag('kubectl-patch'),
     {
       name: 'local',
@@ -42,17 +45,19 @@ export const patchCommand: Command = {
     },
   ],
   async run(context) {
-    const { flags, factory } = context
+    const { flags } = context
     if (flags.text('patch') && flags.text('patch-file'))
       throw new CliError('cannot specify --patch and --patch-file together')
     if (!flags.text('patch') && !flags.text('patch-file'))
       throw new CliError('must specify --patch or --patch-file containing the contents of the patch')
+    if (flags.bool('local') && context.args.length > 0)
+      throw new CliError('cannot specify --local and server resources')
     const kind = flags.text('type').toLowerCase()
     if (!['json', 'merge', 'strategic'].includes(kind))
       throw new CliError(`--type must be one of [json merge strategic], not ${JSON.stringify(flags.text('type'))}`)
     const dryRun = dryRunOf(context)
-    operationPrinter(context, '')
-    const text = flags.text('patch') || decodeText(await factory.connector.readFile(flags.text('patch-file')))
+    const printObject = objectPrinter(context, objectFormats)
+    const text = flags.text('patch') || (await patchFile(context))
     const { parseYaml } = await import('../../../api/machinery/codec/yaml.ts')
     const { DecodeError } = await import('../../../api/machinery/codec/json.ts')
     let body: string
@@ -66,24 +71,44 @@ export const patchCommand: Command = {
       )
     }
     const subresource = flags.text('subresource')
-    await visitInfos(context, context.args, { missing: () => new CliError(missingTypesText) }, async (info) => {
-      const before = flags.bool('local') ? info.object : await fetchTarget(context, info, subresource)
-      const here = flags.bool('local') || dryRun === 'client'
-      const after = here
-        ? await patchedHere(before, kind as PatchKind, JSON.parse(body))
-        : await patchObject(context, info, kind as PatchKind, body, {
-            dryRun: dryRun === 'server',
-            fieldManager: flags.text('field-manager'),
-            ...(subresource ? { subresource } : {}),
+    const here = flags.bool('local') || dryRun === 'client'
+    const options = { local: flags.bool('local'), missing: () => new CliError(missingTypesText) }
+    const settings = { dryRun: dryRun === 'server', fieldManager: flags.text('field-manager'), subresource }
+    await visitInfos(context, context.args, options, async (info) => {
+      const before = info.source ? info.object : await fetchTarget(context, info, subresource)
+      let after = here
+        ? await patchedHere(before, kind as PatchKind, parseYaml(body))
+        : await patchObject(context, info, kind as PatchKind, body, settings).catch((error: unknown) => {
+            if (!(error instanceof StatusError) || error.reason !== 'UnsupportedMediaType') throw error
+            const { group, version, kind: type } = info.resource
+            throw new CliError(
+              `${patchTypes[kind as PatchKind]} is not supported by ${group}/${version}, Kind=${type}: ${error.message}`,
+            )
           })
-      operationPrinter(context, jsonEqual(before, after) ? 'patched (no change)' : 'patched', dryRun)(after)
+      const word = jsonEqual(before, after) ? 'patched (no change)' : 'patched'
+      const record = recordPatch(context)
+      if (record && !here) after = await patchObject(context, info, 'merge', record, settings)
+      if (printObject) context.streams.out(printObject(after))
+      else operationPrinter(context, word, dryRun)(after)
     })
   },
+}
+
+async function patchFile({ flags, factory }: CommandContext): Promise<string> {
+  const path = flags.text('patch-file')
+  const bytes = await factory.connector.readFile(path).catch((error: Error) => {
+    throw new CliError(`unable to read patch file: ${error.message}`)
+  })
+  return fileLines(bytes, path)
 }
 
 async function patchedHere(object: KubeObject, kind: PatchKind, patch: unknown): Promise<KubeObject> {
   if (kind === 'json') return (await import('../../../api/machinery/json-patch.ts')).applyJsonPatch(object, patch)
   const definition = definitionOf(object.apiVersion ?? '', object.kind ?? '')
+  if (kind !== 'merge' && !definition)
+    throw new CliError(
+      `strategic merge patch is not supported for ${object.apiVersion}, Kind=${object.kind} locally, try --type merge`,
+    )
   if (kind === 'merge' || !definition)
     return (await import('../../../api/machinery/merge-patch.ts')).applyMergePatch(object, patch) as KubeObject
   return (await import('../../../api/machinery/strategic-merge-patch.ts')).applyStrategicMergePatch(

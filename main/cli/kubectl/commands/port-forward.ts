@@ -41,7 +41,7 @@ export const portForwardCommand: Command = {
       import('../connection/spdy-connection.node.ts'),
     ])
     await forwardPorts({
-      tunnel: await openPortForward(factory.access(), path, factory.upgradeHeaders()),
+      tunnel: await openPortForward(await factory.credentials(), path, factory.upgradeHeaders()),
       ports: forwarded,
       addresses: flags.list('address'),
       streams,

@@ -1,14 +1,15 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError, usageError } from '../cli-error.ts'
-import type { Command } from '../command.ts'
+import { CliError, throwCollected, usageError } from '../cli-error.ts'
+import type { Command, CommandContext } from '../command.ts'
 import { saveConfiguration } from '../last-applied.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
-import { createObject, deleteObject, replaceObject } from '../resources/objects.ts'
+import { createObject, deleteObject, readObject, replaceObject } from '../resources/objects.ts'
 import { filenameFlags } from '../resources/selection.ts'
-import { collectInfos, filesGiven } from '../resources/visit.ts'
-import { isMissing, watchUntil } from '../resources/watch-until.ts'
+import { collectInfos, filesGiven, visitInfos, type Info } from '../resources/visit.ts'
+import { isMissing, untilDeleted } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag, saveConfigFlag, validateFlag, validationOf } from '../settings.ts'
-import { sendRaw } from './create/create.ts'
+import { rawPath, sendRaw } from '../resources/raw.ts'
+import { recorded, recordFlag } from '../record.ts'
 import { withSource } from '../status-error-text.ts'
 import { propagationOf } from './delete.ts'
 
@@ -21,6 +22,7 @@ export const replaceCommand: Command = {
     ...objectOutputFlags,
     ...filenameFlags,
     dryRunFlag,
+    recordFlag,
     fieldManagerFlag('kubectl-replace'),
     saveConfigFlag,
     validateFlag,
@@ -61,14 +63,17 @@ export const replaceCommand: Command = {
     },
   ],
   async run(context) {
-    const { flags, args, streams } = context
+    const { flags, args } = context
     if (args.length > 0) throw usageError(context.path, `Unexpected args: [${args.join(' ')}]`)
     const force = flags.bool('force')
     if (!force && flags.int('grace-period') >= 0) throw new CliError('--grace-period must have --force specified')
     if (!force && flags.duration('timeout') !== 0) throw new CliError('--timeout must have --force specified')
     if (!filesGiven(context)) throw new CliError('must specify one of -f and -k')
-    if (flags.text('raw')) return sendRaw(context, 'PUT')
+    if (flags.text('raw'))
+      return sendRaw(context, 'PUT', rawPath(context, replaceCommand.flags!, ['filename', 'validate']))
     const dryRun = dryRunOf(context)
+    if (force && dryRun !== 'none') throw new CliError('--dry-run can not be used when --force is set')
+    if (force && flags.text('subresource')) throw new CliError('--subresource can not be used when --force is set')
     const print = operationPrinter(context, 'replaced', dryRun)
     const validation = validationOf(context)
     const settings = {
@@ -77,41 +82,62 @@ export const replaceCommand: Command = {
       fieldValidation: validation,
       ...(flags.text('subresource') ? { subresource: flags.text('subresource') } : {}),
     }
-    const infos = await collectInfos(context, [], { validate: validation !== 'Ignore' })
-    if (infos.length === 0) throw new CliError('no objects passed to replace')
-    if (force) {
-      const grace = flags.int('grace-period')
-      for (const info of infos) {
-        if (dryRun !== 'none') continue
+    const wanted = (info: Info): KubeObject =>
+      recorded(context, saveConfiguration(info.object, flags.bool('save-config')))
+    const validate = validation !== 'Ignore'
+    if (!force) {
+      return visitInfos(context, [], { validate }, async (info) => {
         try {
-          await deleteObject(context, info, {
-            propagationPolicy: propagationOf(flags.text('cascade')),
-            gracePeriodSeconds: Math.max(grace, 0),
-          })
-          streams.out(
-            `${info.resource.kind.toLowerCase()}${info.resource.group ? `.${info.resource.group}` : ''} "${info.name}" deleted${info.namespace ? ` from ${info.namespace} namespace` : ''}\n`,
+          print(
+            dryRun === 'client'
+              ? wanted(info)
+              : await replaceObject(context, info, await withVersion(context, info, wanted(info)), settings),
           )
         } catch (error) {
-          if (!isMissing(error)) throw withSource(error, 'deleting', info.source)
+          throw withSource(error, 'replacing', info.source)
         }
-      }
-      for (const info of infos)
-        await watchUntil(context, info, flags.duration('timeout'), (object) =>
-          object === undefined ? 'done' : 'go on',
-        )
+      })
     }
+    const infos = await collectInfos(context, [], { validate })
+    if (infos.length === 0) throw new CliError('no objects passed to replace')
+    await deleteAll(context, infos)
     const errors: unknown[] = []
-    for (const info of infos) {
-      const object: KubeObject = saveConfiguration(info.object, flags.bool('save-config'))
-      try {
-        if (dryRun === 'client') print(object)
-        else if (force) print(await createObject(context, info.resource, info.namespace, object, settings))
-        else print(await replaceObject(context, info, object, settings))
-      } catch (error) {
-        errors.push(force ? error : withSource(error, 'replacing', info.source))
-      }
-    }
-    const { throwCollected } = await import('../cli-error.ts')
+    for (const info of infos)
+      await createObject(context, info.resource, info.namespace, wanted(info), settings).then(print, (error: unknown) =>
+        errors.push(error),
+      )
     throwCollected(errors)
   },
+}
+
+/** A manifest without a resourceVersion overwrites whatever is there; custom resources require one to be sent. */
+async function withVersion(context: CommandContext, info: Info, object: KubeObject): Promise<KubeObject> {
+  if (object.metadata?.resourceVersion) return object
+  const live = await readObject(context, info, context.flags.text('subresource')).catch(() => undefined)
+  const resourceVersion = live?.metadata.resourceVersion
+  return resourceVersion ? { ...object, metadata: { ...object.metadata, resourceVersion } } : object
+}
+
+async function deleteAll(context: CommandContext, infos: readonly Info[]): Promise<void> {
+  const { flags, streams } = context
+  const propagationPolicy = propagationOf(context)
+  const grace = flags.int('grace-period')
+  for (const info of infos) {
+    const { resource, name, namespace } = info
+    try {
+      await deleteObject(context, info, { propagationPolicy, ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}) })
+      const type = `${resource.kind.toLowerCase()}${resource.group ? `.${resource.group}` : ''}`
+      streams.out(
+        `${type} "${name}" ${grace === 0 ? 'force ' : ''}deleted${namespace ? ` from ${namespace} namespace` : ''}\n`,
+      )
+    } catch (error) {
+      if (!isMissing(error)) throw withSource(error, 'deleting', info.source)
+    }
+  }
+  // A manifest may carry the UID of an earlier object.
+  await untilDeleted(
+    context,
+    infos.map((info) => ({ ...info, object: { metadata: { name: info.name } } as KubeObject })),
+    flags.duration('timeout') || 300_000,
+  )
 }

@@ -8,8 +8,12 @@ import { createObject, deleteObject } from '../resources/objects.ts'
 import { filenameFlags } from '../resources/selection.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag, saveConfigFlag } from '../settings.ts'
 import { parsePairs } from './set/pairs.ts'
-import { definitionOf, inStructOrder } from '../typed.ts'
+import { inStructOrder } from '../typed.ts'
 import { attachOrShowLog, isOver, isRunningOrOver, waitForPod } from '../pods/attach-when-running.ts'
+import { overridden } from '../overrides.ts'
+import { recorded, recordFlag } from '../record.ts'
+import { propagationOf } from './delete.ts'
+import { untilDeleted } from '../resources/watch-until.ts'
 
 /** `kubectl run`: one pod, and with -i or --attach a session in it. */
 export const runCommand: Command = {
@@ -21,6 +25,7 @@ export const runCommand: Command = {
     ...objectOutputFlags,
     ...filenameFlags,
     dryRunFlag,
+    recordFlag,
     {
       name: 'attach',
       type: 'bool',
@@ -103,9 +108,17 @@ export const runCommand: Command = {
   run,
 }
 
+const imageReference =
+  /^(?:(?:[a-zA-Z0-9][a-zA-Z0-9.-]*|\[[a-fA-F0-9:]+\])(?::\d+)?\/)?[a-z0-9]+(?:(?:[._/]|__|-+)[a-z0-9]+)*(?::\w[\w.-]{0,127})?(?:@[A-Za-z][A-Za-z0-9+._-]*:[0-9a-fA-F]{32,})?$/
+
 async function run(context: CommandContext): Promise<number> {
   const { flags, args, factory } = context
   if (args.length === 0) throw usageError(context.path, 'NAME is required for run')
+  const image = flags.text('image')
+  if (image === '') throw new CliError('--image is required')
+  if (!imageReference.test(image)) throw new CliError(`Invalid image name ${quote(image)}: invalid reference format`)
+  if (!['', 'Always', 'IfNotPresent', 'Never'].includes(flags.text('image-pull-policy')))
+    throw usageError(context.path, `invalid image pull policy: ${flags.text('image-pull-policy')}`)
   const name = args[0]!
   const extra = args.slice(1)
   if (flags.text('restart') && !['Always', 'OnFailure', 'Never'].includes(flags.text('restart')))
@@ -133,7 +146,7 @@ async function run(context: CommandContext): Promise<number> {
   })
   const container = {
     name,
-    image: flags.text('image'),
+    image,
     ...(extra.length > 0 && flags.bool('command') ? { command: extra } : {}),
     ...(extra.length > 0 && !flags.bool('command') ? { args: extra } : {}),
     ...(port ? { ports: [{ containerPort: Number(port) }] } : {}),
@@ -158,7 +171,8 @@ async function run(context: CommandContext): Promise<number> {
     const named = factory.namespaceIsExplicit()
       ? { ...object, metadata: { ...object.metadata, namespace: factory.namespace() } }
       : object
-    const made = saveConfiguration(await overridden(context, named as KubeObject), flags.bool('save-config'))
+    const wanted = object.kind === 'Pod' ? await overridden(context, named as KubeObject) : (named as KubeObject)
+    const made = saveConfiguration(recorded(context, wanted), flags.bool('save-config'))
     if (dryRun === 'client') return inStructOrder(made)
     const answer = await createObject(
       context,
@@ -205,14 +219,18 @@ async function runAttached(context: CommandContext, created: readonly KubeObject
   if (flags.bool('rm')) {
     for (const object of created) {
       const kind = object.kind!
-      await deleteObject(
-        context,
-        { resource: await factory.mapper().byKind('v1', kind), namespace, name: object.metadata.name },
-        {
-          propagationPolicy: 'Background',
-          ...(flags.int('grace-period') >= 0 ? { gracePeriodSeconds: flags.int('grace-period') } : {}),
-        },
-      )
+      const target = {
+        resource: await factory.mapper().byKind('v1', kind),
+        namespace,
+        name: object.metadata.name,
+        object,
+      }
+      const grace = flags.int('grace-period')
+      await deleteObject(context, target, {
+        propagationPolicy: propagationOf(context),
+        ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),
+      })
+      if (flags.bool('wait')) await untilDeleted(context, [target], flags.duration('timeout'))
       if (!quiet)
         streams.out(
           `${kind.toLowerCase()} ${JSON.stringify(object.metadata.name)} deleted from ${namespace} namespace\n`,
@@ -227,22 +245,4 @@ async function runAttached(context: CommandContext, created: readonly KubeObject
     exitCode: terminated.exitCode,
     prefixed: false,
   })
-}
-
-async function overridden({ flags }: CommandContext, object: KubeObject): Promise<KubeObject> {
-  const text = flags.text('overrides')
-  if (!text || object.kind !== 'Pod') return object
-  const { parseYaml } = await import('../../../api/machinery/codec/yaml.ts')
-  const patch = parseYaml(text)
-  if (flags.text('override-type') === 'json')
-    return (await import('../../../api/machinery/json-patch.ts')).applyJsonPatch(object, patch)
-  if (flags.text('override-type') === 'strategic') {
-    const { applyStrategicMergePatch } = await import('../../../api/machinery/strategic-merge-patch.ts')
-    return applyStrategicMergePatch(
-      object as never,
-      patch as never,
-      definitionOf('v1', 'Pod')!,
-    ) as unknown as KubeObject
-  }
-  return (await import('../../../api/machinery/merge-patch.ts')).applyMergePatch(object, patch) as KubeObject
 }

@@ -1,13 +1,13 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { StatusError } from '../../../api/machinery/status-error.ts'
-import { CliError } from '../cli-error.ts'
-import type { Command } from '../command.ts'
+import { CliError, ManyErrors, throwCollected } from '../cli-error.ts'
+import type { Command, CommandContext } from '../command.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { patchObject, readObject } from '../resources/objects.ts'
 import { filenameFlags, missingTypesText } from '../resources/selection.ts'
-import { visitInfos } from '../resources/visit.ts'
+import { visitInfos, type Info } from '../resources/visit.ts'
 import { watchUntil } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf } from '../settings.ts'
+import { recordFlag, recordPatch } from '../record.ts'
 
 interface Scale extends KubeObject {
   readonly spec?: { readonly replicas?: number }
@@ -23,6 +23,7 @@ export const scaleCommand: Command = {
     ...objectOutputFlags,
     ...filenameFlags,
     dryRunFlag,
+    recordFlag,
     { name: 'all', type: 'bool', help: 'Act on every object of these types in the namespace' },
     {
       name: 'current-replicas',
@@ -54,59 +55,52 @@ export const scaleCommand: Command = {
     const replicas = flags.int('replicas')
     if (replicas < 0)
       throw new CliError('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0')
+    if (flags.int('current-replicas') < -1)
+      throw new CliError('The --current-replicas must specify an integer of -1 or greater')
     const dryRun = dryRunOf(context)
     const print = operationPrinter(context, 'scaled', dryRun)
-    await visitInfos(
-      context,
-      context.args,
-      {
-        fetch: true,
-        latest: true,
-        all: flags.bool('all'),
-        selector: flags.text('selector'),
-        missing: () => new CliError(missingTypesText),
-      },
-      async (info) => {
-        if (dryRun === 'client') return print(info.object)
-        if (flags.int('current-replicas') >= 0 || flags.text('resource-version')) {
-          const scale = await readObject<Scale>(context, info, 'scale')
-          if (flags.int('current-replicas') >= 0 && scale.spec?.replicas !== flags.int('current-replicas'))
-            throw new CliError(
-              `Expected replicas to be ${flags.int('current-replicas')}, was ${scale.spec?.replicas ?? 0}`,
-            )
-          if (flags.text('resource-version') && scale.metadata?.resourceVersion !== flags.text('resource-version'))
-            throw new CliError(
-              `Expected resource version to be ${flags.text('resource-version')}, was ${scale.metadata?.resourceVersion}`,
-            )
-        }
-        try {
-          await patchObject(
-            context,
-            info,
-            'merge',
-            { spec: { replicas } },
-            { subresource: 'scale', dryRun: dryRun === 'server' },
-          )
-        } catch (error) {
-          if (
-            error instanceof StatusError &&
-            error.reason === 'NotFound' &&
-            !info.resource.subresources.includes('scale')
-          )
-            throw new CliError('Error from server (NotFound): the server could not find the requested resource', {
-              prefixed: false,
-            })
-          throw error
-        }
-        if (flags.duration('timeout') > 0) {
-          const done = await watchUntil(context, info, flags.duration('timeout'), (object) => {
-            const { spec, status } = (object ?? {}) as { spec?: { replicas?: number }; status?: { replicas?: number } }
-            return (status?.replicas ?? 0) === (spec?.replicas ?? 0) ? 'done' : 'go on'
-          })
-          if (!done) throw new CliError(`timed out waiting for ${JSON.stringify(info.name)} to be synced`)
-        }
-        print(info.object)
-      },
+    const infos: Info[] = []
+    const errors: unknown[] = []
+    const options = {
+      fetch: true,
+      all: flags.bool('all'),
+      selector: flags.text('selector'),
+      categories: true,
+      missing: () => new CliError(missingTypesText),
+    }
+    await visitInfos(context, context.args, options, (info) => void infos.push(info)).catch((error: unknown) =>
+      errors.push(...(error instanceof ManyErrors ? error.errors : [error])),
     )
+    if (flags.text('resource-version') && infos.length > 1)
+      throw new CliError('cannot use --resource-version with multiple resources')
+    if (infos.length === 0 && errors.length === 0) throw new CliError('no objects passed to scale')
+    for (const info of infos) {
+      if (dryRun !== 'client') await scale(context, info, replicas, dryRun === 'server')
+      print({ ...info.object, spec: { ...(info.object.spec as object), replicas } } as KubeObject)
+    }
+    throwCollected(errors)
   },
+}
+
+async function scale(context: CommandContext, info: Info, replicas: number, dryRun: boolean): Promise<void> {
+  const { flags } = context
+  const [size, version] = [flags.int('current-replicas'), flags.text('resource-version')]
+  let precondition = {}
+  if (size >= 0 || version) {
+    const { spec, metadata } = await readObject<Scale>(context, info, 'scale')
+    if (size >= 0 && (spec?.replicas ?? 0) !== size)
+      throw new CliError(`Expected replicas to be ${size}, was ${spec?.replicas ?? 0}`)
+    if (version && metadata.resourceVersion !== version)
+      throw new CliError(`Expected resource version to be ${version}, was ${metadata.resourceVersion}`)
+    if (version) precondition = { metadata: { resourceVersion: version } }
+  }
+  await patchObject(context, info, 'merge', { ...precondition, spec: { replicas } }, { subresource: 'scale', dryRun })
+  if (flags.duration('timeout') > 0 && !dryRun) {
+    const done = await watchUntil(context, info, flags.duration('timeout'), (object?: Scale) =>
+      (object?.status?.replicas ?? 0) === (object?.spec?.replicas ?? 0) ? 'done' : 'go on',
+    )
+    if (!done) throw new CliError(`timed out waiting for ${JSON.stringify(info.name)} to be synced`)
+  }
+  const record = recordPatch(context)
+  if (record) await patchObject(context, info, 'merge', record, { dryRun })
 }

@@ -5,7 +5,7 @@ import type { Command } from '../command.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { patchObject } from '../resources/objects.ts'
 import { visitInfos } from '../resources/visit.ts'
-import { dryRunFlag, dryRunOf, fieldManagerFlag, validateFlag } from '../settings.ts'
+import { dryRunFlag, dryRunOf, fieldManagerFlag, validateFlag, validationOf } from '../settings.ts'
 
 interface Taint {
   readonly key: string
@@ -61,6 +61,15 @@ export const taintCommand: Command = {
     const [type] = resources
     const resource = await context.factory.mapper().byName(type!.split('/')[0]!)
     if (resource.kind !== 'Node') throw new CliError(`invalid resource type ${type}, only node types are supported`)
+    const both = remove.filter(({ key, effect }) =>
+      add.some((taint) => taint.key === key && (effect === '' || taint.effect === effect)),
+    )
+    if (both.length > 0)
+      throw new CliError(
+        `can not both modify and remove the following taint(s) in the same command: ${both.map(({ key, effect }) => `${key}=${effect}`).join(', ')}`,
+      )
+    if (flags.bool('all') && flags.text('selector'))
+      throw new CliError("setting 'all' parameter with a non empty selector is prohibited")
     const dryRun = dryRunOf(context)
     operationPrinter(context, '')
     await visitInfos(
@@ -73,7 +82,9 @@ export const taintCommand: Command = {
           before.some((old) => old.key === taint.key && old.effect === taint.effect),
         )
         if (clashing.length > 0 && !flags.bool('overwrite'))
-          throw new CliError(`node ${info.name} already has a taint(s) with same effect(s) and --overwrite is false`)
+          throw new CliError(
+            `node ${info.name} already has ${clashing.map(({ key }) => key).join(',')} taint(s) with same effect(s) and --overwrite is false`,
+          )
         for (const { key, effect } of remove)
           if (!before.some((old) => old.key === key && (effect === '' || old.effect === effect)))
             throw new CliError(`taint "${key}${effect ? `:${effect}` : ''}" not found`)
@@ -103,7 +114,11 @@ export const taintCommand: Command = {
             info,
             'merge',
             { spec: { taints: after.length > 0 ? after : null } },
-            { dryRun: dryRun === 'server', fieldManager: flags.text('field-manager') },
+            {
+              dryRun: dryRun === 'server',
+              fieldManager: flags.text('field-manager'),
+              fieldValidation: validationOf(context),
+            },
           ),
         )
       },

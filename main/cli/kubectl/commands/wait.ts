@@ -1,11 +1,10 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError, throwCollected } from '../cli-error.ts'
+import { CliError, ManyErrors, throwCollected } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { findAll, relaxedPath, valueText } from '../printing/json-path.ts'
-import { typeName } from '../resources/mapper.ts'
 import { filenameFlags, missingTypesText } from '../resources/selection.ts'
-import { filesGiven, visitInfos, type Info } from '../resources/visit.ts'
+import { collectInfos, visitInfos, type Info, type VisitOptions } from '../resources/visit.ts'
 import { isMissing, watchUntil } from '../resources/watch-until.ts'
 
 /** `kubectl wait`. */
@@ -86,7 +85,10 @@ function conditionOf(text: string): Condition {
     const expression = (at < 0 ? rest : rest.slice(0, at)).replace(/^'|'$/g, '')
     if (expression === '') throw new CliError('jsonpath expression cannot be empty')
     const wanted = at < 0 ? undefined : rest.slice(at + 1).replace(/^(['"])(.*)\1$/, '$2')
-    if (wanted === '') throw new CliError('jsonpath wait value cannot be empty')
+    if (wanted === '')
+      throw new CliError(
+        "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
+      )
     const path = relaxedPath(expression)
     return {
       kind: 'test',
@@ -105,7 +107,7 @@ function conditionOf(text: string): Condition {
 }
 
 async function run(context: CommandContext): Promise<void> {
-  const { flags, streams, environment } = context
+  const { flags, environment } = context
   const texts = flags.list('for')
   if (texts.length === 0) throw new CliError('unrecognized condition: []')
   const conditions = texts.map(conditionOf)
@@ -116,25 +118,24 @@ async function run(context: CommandContext): Promise<void> {
   const forDelete = conditions.some((condition) => condition.kind === 'delete')
   const forCreate = conditions.some((condition) => condition.kind === 'create')
   const print = operationPrinter(context, 'condition met')
-  const bySelector = flags.bool('all') || Boolean(flags.text('selector') || flags.text('field-selector'))
-  if (forCreate && !bySelector) await untilCreated(context, leftMs)
+  const visits = {
+    fetch: true,
+    latest: true,
+    all: flags.bool('all'),
+    selector: flags.text('selector'),
+    fieldSelector: flags.text('field-selector'),
+    allNamespaces: flags.bool('all-namespaces'),
+    categories: true,
+    missing: () => new CliError(missingTypesText),
+  }
+  if (flags.bool('local')) throw new CliError('--local cannot be used with wait, which watches the server')
+  if (forCreate) await untilCreated(context, visits, end)
   let visited = 0
   const errors: unknown[] = []
   try {
-    const visits = {
-      fetch: true,
-      latest: true,
-      all: flags.bool('all'),
-      selector: flags.text('selector'),
-      fieldSelector: flags.text('field-selector'),
-      allNamespaces: flags.bool('all-namespaces'),
-      categories: true,
-      missing: () => new CliError(missingTypesText),
-    }
     await visitInfos(context, context.args, visits, async (info) => {
       visited++
-      for (const condition of conditions) await waitFor(context, info, condition, limitMs === 0 ? 0 : leftMs())
-      print(info.object)
+      for (const condition of conditions) print(await waitFor(context, info, condition, limitMs === 0 ? 0 : leftMs()))
     })
   } catch (error) {
     errors.push(...((error as { errors?: unknown[] }).errors ?? [error]))
@@ -142,33 +143,39 @@ async function run(context: CommandContext): Promise<void> {
   const left = forDelete ? errors.filter((error) => !isMissing(error)) : errors
   throwCollected(left)
   if (visited === 0 && !forDelete && left.length === 0) throw new CliError('no matching resources found')
-  void streams
 }
 
-/** --for=create: waits until the named objects exist. */
-async function untilCreated(context: CommandContext, leftMs: () => number): Promise<void> {
-  if (filesGiven(context)) return
-  await visitInfos(context, context.args, {}, async (info) => {
-    const there = await watchUntil(context, info, leftMs(), (object) => (object ? 'done' : 'go on'))
-    if (!there) throw new CliError('timed out waiting for the condition')
-  })
+/** --for=create: polls until the named objects exist, or one matches the selector. */
+async function untilCreated(context: CommandContext, visits: VisitOptions, end: number): Promise<void> {
+  const { environment } = context
+  for (;;) {
+    try {
+      if ((await collectInfos(context, context.args, visits)).length > 0) return
+    } catch (error) {
+      if (!(error instanceof ManyErrors ? error.errors : [error]).every(isMissing)) throw error
+    }
+    if (environment.now() >= end) throw new CliError('timed out waiting for the condition')
+    await environment.sleep(Math.min(500, end - environment.now()))
+  }
 }
 
 function timedOut(info: Info): CliError {
-  return new CliError(`timed out waiting for the condition on ${typeName(info.resource)}/${info.name}`)
+  return new CliError(`timed out waiting for the condition on ${info.resource.plural}/${info.name}`)
 }
 
-async function waitFor(context: CommandContext, info: Info, condition: Condition, leftMs: number): Promise<void> {
-  if (condition.kind === 'create') return
+async function waitFor(context: CommandContext, info: Info, condition: Condition, leftMs: number): Promise<KubeObject> {
+  if (condition.kind === 'create') return info.object
   if (leftMs === 0) {
     const met = condition.kind === 'test' && condition.test(info.object)
     if (!met)
       throw condition.kind === 'delete'
-        ? new CliError(`condition not met for ${typeName(info.resource)}/${info.name}`)
+        ? new CliError(`condition not met for ${info.resource.plural}/${info.name}`)
         : timedOut(info)
-    return
+    return info.object
   }
+  let last: KubeObject = info.object
   const met = await watchUntil(context, info, leftMs, (object, type) => {
+    last = object ?? last
     if (condition.kind === 'delete')
       return object === undefined || object.metadata?.uid !== info.object.metadata?.uid ? 'done' : 'go on'
     if (object === undefined) {
@@ -178,4 +185,5 @@ async function waitFor(context: CommandContext, info: Info, condition: Condition
     return condition.test(object) ? 'done' : 'go on'
   })
   if (!met) throw timedOut(info)
+  return last
 }

@@ -73,6 +73,7 @@ async function choices(
     factory: new Factory(
       parsed.values.forConnection(globalFlags, (name) => own.some((flag) => flag.name === name)),
       streams,
+      context.environment,
       context.factory.connector,
     ),
   }

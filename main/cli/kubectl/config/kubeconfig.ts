@@ -3,6 +3,7 @@ export interface KubeConfig {
   apiVersion?: string
   kind?: string
   preferences?: object
+  extensions?: object[]
   clusters?: NamedCluster[]
   contexts?: NamedContext[]
   'current-context'?: string
@@ -34,7 +35,83 @@ export interface NamedUser {
     tokenFile?: string
     username?: string
     password?: string
-    exec?: object
+    as?: string
+    'as-uid'?: string
+    'as-groups'?: string[]
+    'as-user-extra'?: Record<string, string[]>
+    'auth-provider'?: { name: string; config: Record<string, string> | null }
+    exec?: ExecConfig
+  }
+}
+export interface ExecConfig {
+  command?: string
+  args?: string[] | null
+  env?: { name: string; value: string }[] | null
+  apiVersion?: string
+  installHint?: string
+  provideClusterInfo?: boolean
+  interactiveMode?: string
+}
+
+export const sections = { clusters: 'cluster', users: 'user', contexts: 'context' } as const
+export type Section = keyof typeof sections
+export type Entry = { name: string } & Record<string, unknown>
+
+export function entriesOf(config: KubeConfig, section: Section): Entry[] {
+  return (config[section] ?? []) as unknown as Entry[]
+}
+
+/** The fields of one entry; undefined when there is none of the name. */
+export function fieldsOf(config: KubeConfig, section: Section, name: string): Record<string, unknown> | undefined {
+  return entriesOf(config, section).find((entry) => entry.name === name)?.[sections[section]] as
+    Record<string, unknown> | undefined
+}
+
+/** A copy with one entry added or changed. Fields set to undefined, '' or false are removed. */
+export function withEntry(config: KubeConfig, section: Section, name: string, fields: object): KubeConfig {
+  const merged = Object.entries({ ...fieldsOf(config, section, name), ...fields }).filter(([, value]) => value)
+  const entry = { name, [sections[section]]: Object.fromEntries(merged) }
+  return { ...config, [section]: [...entriesOf(withoutEntry(config, section, name), section), entry] }
+}
+
+export function withoutEntry(config: KubeConfig, section: Section, name: string): KubeConfig {
+  return { ...config, [section]: entriesOf(config, section).filter((entry) => entry.name !== name) }
+}
+
+const fieldOrder: Readonly<Record<Section, readonly string[]>> = {
+  clusters: [
+    'server',
+    'tls-server-name',
+    'insecure-skip-tls-verify',
+    'certificate-authority',
+    'certificate-authority-data',
+  ],
+  users: ['client-certificate', 'client-certificate-data', 'client-key', 'client-key-data', 'token', 'tokenFile'],
+  contexts: ['cluster', 'user', 'namespace'],
+}
+const alwaysWritten = { clusters: { server: '' }, users: {}, contexts: { cluster: '', user: '' } }
+
+/** As clientcmd writes it: names sorted, fields in the order of the Go structs, empty lists as null. */
+export function canonicalConfig(config: KubeConfig): object {
+  const list = (section: Section): object[] | null => {
+    const entries = entriesOf(config, section).toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    if (entries.length === 0) return null
+    return entries.map((entry) => {
+      const fields: Record<string, unknown> = { ...alwaysWritten[section], ...(entry[sections[section]] as object) }
+      const keys = [...fieldOrder[section], ...Object.keys(fields)].filter((key) => fields[key] !== undefined)
+      return { name: entry.name, [sections[section]]: Object.fromEntries(keys.map((key) => [key, fields[key]])) }
+    })
+  }
+  const { preferences, extensions } = config
+  return {
+    kind: 'Config',
+    apiVersion: 'v1',
+    ...(preferences && Object.keys(preferences).length > 0 ? { preferences } : {}),
+    clusters: list('clusters'),
+    users: list('users'),
+    contexts: list('contexts'),
+    'current-context': config['current-context'] ?? '',
+    ...(extensions ? { extensions } : {}),
   }
 }
 
@@ -78,4 +155,13 @@ export interface ServerAccess {
   readonly insecure: boolean
   readonly serverName?: string | undefined
   readonly contextName: string
+  /** `USER:PASSWORD`. */
+  readonly basic?: string | undefined
+  /** The credential plugin, when the user has no other credentials. */
+  readonly exec?: ExecConfig | undefined
+  /** Impersonation headers; line ends separate the values of one. */
+  readonly impersonation?: Readonly<Record<string, string>>
+  /** The kubeconfig files that were read, and their fields that have no effect here. */
+  readonly files?: readonly string[]
+  readonly unsupported?: readonly string[]
 }

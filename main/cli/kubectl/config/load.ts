@@ -1,16 +1,11 @@
-import { parse, stringify } from 'yaml'
-import { base64Bytes } from '../../../api/machinery/x509/pem.ts'
-import { CliError } from '../cli-error.ts'
+import { parse } from 'yaml'
+import { quote } from '../../../api/machinery/go-text.ts'
+import { isObject } from '../../../api/machinery/json-value.ts'
 import type { Environment } from '../../streams.ts'
+import { CliError } from '../cli-error.ts'
+import { fileLines } from '../file-text.ts'
 import type { FlagValues } from '../flags.ts'
-import {
-  mergeConfigs,
-  type ConfigFile,
-  type KubeConfig,
-  type NamedCluster,
-  type NamedUser,
-  type ServerAccess,
-} from './kubeconfig.ts'
+import { entriesOf, sections, type ConfigFile, type KubeConfig, type Section } from './kubeconfig.ts'
 
 /** Small files of whatever machine kubectl runs on, and how their paths are written there. */
 export interface ConfigFiles {
@@ -18,7 +13,7 @@ export interface ConfigFiles {
   readonly delimiter?: string
   exists(path: string): boolean
   /** Throws when there is none. */
-  read(path: string): string
+  read(path: string): Uint8Array
   /** Replaces the whole file, for its owner only; folders on the way are made. */
   replace(path: string, text: string): void
   /** The path as seen from a folder. */
@@ -53,89 +48,55 @@ export function loadConfigs(
     .filter((path) => files.exists(path))
     .map((path) => {
       try {
-        return {
-          path,
-          config: absolutePaths((parse(files.read(path)) as KubeConfig | null) ?? {}, (name) =>
-            files.resolve(files.folderOf(path), name),
-          ),
-        }
+        return { path, config: checked(parse(fileLines(files.read(path), path), { logLevel: 'error' }) ?? {}) }
       } catch (error) {
+        if (error instanceof CliError) throw error
         throw new CliError(`error loading config file "${path}": ${(error as Error).message.split('\n')[0]}`)
       }
     })
 }
 
-/** Rewrites one kubeconfig file. */
-export function changeConfigFile(path: string, files: ConfigFiles, change: (file: KubeConfig) => KubeConfig): void {
-  const file = files.exists(path)
-    ? ((parse(files.read(path)) as KubeConfig | null) ?? {})
-    : { apiVersion: 'v1', kind: 'Config' }
-  files.replace(path, stringify(change(file)))
-}
+const sectionNames = Object.keys(sections) as Section[]
 
-/** What the kubeconfig and the flags say of the server to use. */
-export function accessOf(flags: FlagValues, environment: Environment, files: ConfigFiles): ServerAccess {
-  const config = mergeConfigs(loadConfigs(flags, environment, files))
-  const pem = (data: string | undefined, path: string | undefined): string | undefined =>
-    data ? new TextDecoder().decode(base64Bytes(data)) : path ? namedFile(path, files) : undefined
-  const contextName = flags.text('context') || config['current-context'] || ''
-  const context = config.contexts?.find((candidate) => candidate.name === contextName)?.context
-  if (contextName && !context)
-    throw new CliError(`Error in configuration: context was not found for specified context: ${contextName}`, {
-      prefixed: false,
-    })
-  const clusterName = flags.text('cluster') || context?.cluster || ''
-  const cluster = config.clusters?.find((candidate) => candidate.name === clusterName)?.cluster ?? {}
-  const userName = flags.text('user') || context?.user || ''
-  const user = config.users?.find((candidate) => candidate.name === userName)?.user ?? {}
-  const server = flags.text('server') || cluster.server || 'http://localhost:8080'
-  return {
-    server: /^https?:\/\//.test(server) ? server : `http://${server}`,
-    namespace: context?.namespace ?? 'default',
-    contextName,
-    certificateAuthority: pem(
-      cluster['certificate-authority-data'],
-      flags.text('certificate-authority') || cluster['certificate-authority'],
-    ),
-    clientCertificate: pem(
-      user['client-certificate-data'],
-      flags.text('client-certificate') || user['client-certificate'],
-    ),
-    clientKey: pem(user['client-key-data'], flags.text('client-key') || user['client-key']),
-    token: flags.text('token') || user.token || (user.tokenFile ? files.read(user.tokenFile).trim() : undefined),
-    insecure: flags.bool('insecure-skip-tls-verify') || cluster['insecure-skip-tls-verify'] === true,
-    serverName: flags.text('tls-server-name') || cluster['tls-server-name'],
+/** Refuses what is no kubeconfig, so that a command never rewrites some other file as one. */
+function checked(value: unknown): KubeConfig {
+  if (!isObject(value)) throw new Error("couldn't get version/kind; the file is not a YAML or JSON mapping")
+  const config = value as KubeConfig
+  const { kind = 'Config', apiVersion = 'v1' } = config
+  if (kind !== 'Config' || apiVersion !== 'v1')
+    throw new Error(
+      `no kind ${quote(String(kind))} is registered for version ${quote(String(apiVersion))} in scheme "pkg/runtime/scheme.go:110"`,
+    )
+  for (const section of sectionNames) {
+    const entries: unknown = config[section] ?? []
+    if (!Array.isArray(entries) || !entries.every(isObject)) throw new Error(`${section} must be a list of mappings`)
+    const names = new Set<unknown>()
+    for (const entry of entries) {
+      if (names.has(entry.name)) throw new Error(`duplicate name ${quote(String(entry.name))} in list of ${section}`)
+      names.add(entry.name)
+      entry[sections[section]] ??= {}
+    }
   }
+  return config
 }
 
-function namedFile(path: string, files: ConfigFiles): string {
-  try {
-    return files.read(path)
-  } catch {
-    throw new CliError(`unable to read file ${path}: open ${path}: no such file or directory`)
+/** A copy with `change` applied to every file name in it. */
+export function withFileNames(config: KubeConfig, change: (path: string) => string): KubeConfig {
+  const changed = (given: object): object => {
+    const fields: Record<string, unknown> = { ...given }
+    for (const key of ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'])
+      if (typeof fields[key] === 'string' && fields[key] !== '') fields[key] = change(fields[key])
+    const { exec } = fields
+    if (isObject(exec) && typeof exec.command === 'string' && /[/\\]/.test(exec.command))
+      fields.exec = { ...exec, command: change(exec.command) }
+    return fields
   }
-}
-
-function absolutePaths(config: KubeConfig, resolve: (path: string) => string): KubeConfig {
-  const fix = (path: string | undefined): string | undefined => (path ? resolve(path) : path)
-  const clusters = config.clusters?.map((entry: NamedCluster) => ({
-    ...entry,
-    cluster: withoutUndefined({
-      ...entry.cluster,
-      'certificate-authority': fix(entry.cluster?.['certificate-authority']),
-    }),
-  }))
-  const users = config.users?.map((entry: NamedUser) => ({
-    ...entry,
-    user: withoutUndefined({
-      ...entry.user,
-      'client-certificate': fix(entry.user?.['client-certificate']),
-      'client-key': fix(entry.user?.['client-key']),
-    }),
-  }))
-  return { ...config, ...(clusters ? { clusters } : {}), ...(users ? { users } : {}) }
-}
-
-function withoutUndefined<T extends object>(value: T): T {
-  return Object.fromEntries(Object.entries(value).filter(([, entry]) => entry !== undefined)) as T
+  const lists = sectionNames.map((section) => [
+    section,
+    entriesOf(config, section).map((entry) => ({
+      ...entry,
+      [sections[section]]: changed(entry[sections[section]] as object),
+    })),
+  ])
+  return { ...config, ...(Object.fromEntries(lists) as KubeConfig) }
 }

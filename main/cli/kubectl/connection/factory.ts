@@ -1,25 +1,30 @@
 import { labTimeHeader } from '../../../api/machinery/lab-time.ts'
-import type { HttpRequest, HttpResponse, HttpTransport } from '../../../kernel/http.ts'
+import type { HttpRequest, HttpResponse, HttpStream, HttpTransport } from '../../../kernel/http.ts'
 import { restClient } from '../../../api/client/rest-client.ts'
 import type { ApiClient } from '../../../api/client/contract.ts'
 import { kubernetesVersion } from '../../../api/machinery/kubernetes-version.ts'
-import type { Streams } from '../../streams.ts'
-import type { KubeConfig, ServerAccess } from '../config/kubeconfig.ts'
+import type { Environment, Streams } from '../../streams.ts'
+import type { ServerAccess } from '../config/kubeconfig.ts'
+import type { ConfigStore } from '../config/store.ts'
 import { CliError } from '../cli-error.ts'
 import type { FlagValues } from '../flags.ts'
 import { requestTimeoutMs } from '../global-flags.ts'
 import type { LocalMachine } from '../local-machine.ts'
 import { ResourceMapper } from '../resources/mapper.ts'
 import type { WebSocketConnection } from './web-socket.ts'
+import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
+import { klogLine } from '../klog.ts'
+import { readBody, statusErrorOf } from '../resources/requests.ts'
+import { withExecCredentials } from './exec-credentials.ts'
+import { logged, withRequestLog, type RequestLog } from './request-log.ts'
 
 /** What only the entry point can make: files, sockets. */
-export interface Connector {
+export interface Connector extends ConfigStore {
   readonly machine: LocalMachine
   /** A name for this run of kubectl, sent with each of its requests; absent: none is sent. */
   readonly session?: string
   /** Of the kubectl package, on a node. */
   readonly clientVersion?: string
-  access(flags: FlagValues): ServerAccess
   transport(access: ServerAccess): HttpTransport
   /** Opens a WebSocket with one of the subprotocols. Throws StatusError when the server refuses. */
   webSocket?(
@@ -28,11 +33,6 @@ export interface Connector {
     protocols: readonly string[],
     headers: Readonly<Record<string, string>>,
   ): Promise<WebSocketConnection>
-  /** The merged kubeconfig. */
-  config(flags: FlagValues): KubeConfig
-  /** The file that changes are written to: the first one named. */
-  configPath(flags: FlagValues): string
-  changeConfig(flags: FlagValues, change: (file: KubeConfig) => KubeConfig): Promise<void>
   readFile(path: string): Promise<Uint8Array>
   /** The same at once, for templates. Throws an Error with Go's words: `open x: no such file or directory`. */
   readFileNow(path: string): Uint8Array
@@ -51,6 +51,10 @@ export class Factory {
   readonly connector: Connector
   readonly #flags: FlagValues
   readonly #streams: Streams
+  readonly #environment: Environment
+  #input: Promise<Uint8Array> | undefined
+  #connection: Promise<HttpTransport> | undefined
+  #credentials: Promise<ServerAccess> | undefined
   #access: ServerAccess | undefined
   #transport: HttpTransport | undefined
   #client: ApiClient | undefined
@@ -62,7 +66,8 @@ export class Factory {
   warningCount = 0
 
   /** `command` is what is run, as `kubectl create deployment`. */
-  constructor(flags: FlagValues, streams: Streams, connector: Connector, command = '') {
+  constructor(flags: FlagValues, streams: Streams, environment: Environment, connector: Connector, command = '') {
+    this.#environment = environment
     this.#command = command
     this.#flags = flags
     this.#streams = streams
@@ -70,7 +75,33 @@ export class Factory {
   }
 
   access(): ServerAccess {
-    return (this.#access ??= this.connector.access(this.#flags))
+    if (!this.#access) {
+      this.#access = this.connector.access(this.#flags)
+      for (const path of this.#access.files ?? []) this.log(6, 'loader.go:407', `Config loaded from file:  ${path}`)
+    }
+    return this.#access
+  }
+
+  /** The same with what the user's credential plugin answers, if one is needed. */
+  credentials(): Promise<ServerAccess> {
+    const access = this.access()
+    if (!access.exec) return Promise.resolve(access)
+    const noInput = this.#input
+      ? 'standard input is unavailable: used by stdin resource manifest reader'
+      : this.#streams.inputIsTerminal
+        ? undefined
+        : 'standard input is not a terminal'
+    return (this.#credentials ??= withExecCredentials(access, access.exec, this.connector.machine, noInput))
+  }
+
+  /** All of standard input, which a credential plugin then cannot have. */
+  readInput(): Promise<Uint8Array> {
+    return (this.#input ??= this.#streams.readInput())
+  }
+
+  /** Writes a log line if -v is at least `level`. */
+  log(level: number, place: string, text: string): void {
+    if (this.#flags.int('v') >= level) this.#streams.err(klogLine('I', this.#environment.now(), place, text))
   }
 
   /** --namespace, or the context's, or `default`. */
@@ -79,48 +110,37 @@ export class Factory {
   }
 
   namespaceIsExplicit(): boolean {
-    return this.#flags.changed('namespace')
+    return this.#flags.text('namespace') !== ''
   }
 
   transport(): HttpTransport {
-    return (this.#transport ??= this.#watchWarnings(this.connector.transport(this.access())))
+    return (this.#transport ??= this.#makeTransport())
   }
 
   /** A WebSocket as the user whom --as names, if any. */
-  webSocket(path: string, protocols: readonly string[]): Promise<WebSocketConnection> {
-    if (!this.connector.webSocket) throw new CliError('this kubectl cannot open streams')
-    return this.connector.webSocket(this.access(), path, protocols, this.upgradeHeaders())
+  async webSocket(path: string, protocols: readonly string[]): Promise<WebSocketConnection> {
+    const { connector } = this
+    if (!connector.webSocket) throw new CliError('this kubectl cannot open streams')
+    const access = await this.credentials()
+    const headers = this.upgradeHeaders()
+    const open = (): Promise<WebSocketConnection> => connector.webSocket!(access, path, protocols, headers)
+    const log = this.#requestLog(access)
+    return log ? logged(log, { method: 'GET', path, headers }, open, () => ({ status: 101, headers: {} })) : open()
   }
 
-  /** Headers for connection upgrades, which bypass the client and the transport. */
+  /** Headers of every request. Connection upgrades need them too, as they bypass the transport. */
   upgradeHeaders(): Record<string, string> {
-    return { 'user-agent': userAgent, ...this.#commandHeaders(), ...this.impersonation() }
+    const { basic, impersonation } = this.access()
+    return {
+      'user-agent': userAgent,
+      ...this.#commandHeaders(),
+      ...(basic ? { authorization: `Basic ${encodeBase64(new TextEncoder().encode(basic))}` } : {}),
+      ...impersonation,
+    }
   }
 
   client(): ApiClient {
-    return (this.#client ??= restClient(this.transport(), {
-      userAgent,
-      headers: this.impersonation(),
-    }))
-  }
-
-  /** Headers that name the user whom --as asks to be. */
-  impersonation(): Record<string, string> {
-    const headers: Record<string, string> = {}
-    const user = this.#flags.text('as')
-    if (user) headers['impersonate-user'] = user
-    const uid = this.#flags.text('as-uid')
-    if (uid) headers['impersonate-uid'] = uid
-    // Several values of one header are kept apart by line ends.
-    const groups = this.#flags.list('as-group')
-    if (groups.length > 0) headers['impersonate-group'] = groups.join('\n')
-    for (const extra of this.#flags.list('as-user-extra')) {
-      const at = extra.indexOf('=')
-      if (at < 0) continue
-      const name = `impersonate-extra-${encodeURIComponent(extra.slice(0, at))}`.toLowerCase()
-      headers[name] = headers[name] === undefined ? extra.slice(at + 1) : `${headers[name]}\n${extra.slice(at + 1)}`
-    }
-    return headers
+    return (this.#client ??= restClient(this.transport(), { userAgent }))
   }
 
   /** The time for computing ages: the server's at its last response, if that differs, since a lab has its own clock. */
@@ -129,10 +149,33 @@ export class Factory {
   }
 
   mapper(): ResourceMapper {
-    return (this.#mapper ??= new ResourceMapper(this.client()))
+    return (this.#mapper ??= new ResourceMapper(this.client(), (text) => this.#streams.err(`Warning: ${text}\n`)))
   }
 
-  #watchWarnings(transport: HttpTransport): HttpTransport {
+  #requestLog(access: ServerAccess): RequestLog | undefined {
+    const level = this.#flags.int('v')
+    if (level < 6) return undefined
+    return { level, access, now: () => this.#environment.now(), write: (place, text) => this.log(6, place, text) }
+  }
+
+  async #connect(): Promise<HttpTransport> {
+    const access = await this.credentials()
+    for (const name of access.unsupported ?? [])
+      this.#streams.err(`Warning: the kubeconfig's ${name} is not simulated and has no effect\n`)
+    const log = this.#requestLog(access)
+    const plain = this.connector.transport(access)
+    const transport = log ? withRequestLog(plain, log) : plain
+    if (this.#flags.bool('match-server-version')) {
+      const response = await transport.request({ method: 'GET', path: '/version', headers: this.upgradeHeaders() })
+      if (response.status >= 400) throw statusErrorOf(response)
+      const { gitVersion } = JSON.parse(readBody(response)) as { gitVersion?: string }
+      const own = this.connector.clientVersion ?? kubernetesVersion
+      if (gitVersion !== own) throw new CliError(`server version (${gitVersion}) differs from client version (${own})`)
+    }
+    return transport
+  }
+
+  #makeTransport(): HttpTransport {
     const note = <R extends { headers: HttpResponse['headers'] }>(response: R): R => {
       this.#serverDate = Number(response.headers[labTimeHeader])
       for (const line of (response.headers.warning ?? '').split(/\n|, (?=299 - ")/)) {
@@ -144,16 +187,49 @@ export class Factory {
       }
       return response
     }
-    const headers = this.#commandHeaders()
+    const headers = this.upgradeHeaders()
     const timeoutMs = requestTimeoutMs(this.#flags)
     const limit = timeoutMs > 0 ? { timeoutMs } : undefined
-    const named = (request: HttpRequest): HttpRequest => ({ ...request, headers: { ...request.headers, ...headers } })
+    const timeout = timeoutMs % 1000 === 0 ? `${timeoutMs / 1000}s` : `${timeoutMs}ms`
+    const complete = (request: HttpRequest): HttpRequest => ({
+      ...request,
+      path: limit ? `${request.path}${request.path.includes('?') ? '&' : '?'}timeout=${timeout}` : request.path,
+      headers: { ...headers, ...request.headers, ...this.access().impersonation },
+    })
+    const connection = (): Promise<HttpTransport> => (this.#connection ??= this.#connect())
     return {
-      request: async (request, options) => note(await transport.request(named(request), { ...options, ...limit })),
+      request: async (request, options) =>
+        note(await (await connection()).request(complete(request), { ...options, ...limit })),
       stream: async (request, options) => {
-        const stream = await transport.stream(named(request), { ...options, ...limit })
+        const stream = await (await connection()).stream(complete(request), { ...options, ...limit })
         note(stream.response)
-        return stream
+        return limit ? this.#limited(stream, timeoutMs) : stream
+      },
+    }
+  }
+
+  /** --request-timeout covers the whole response, so it also ends a watch or a followed log. */
+  #limited(stream: HttpStream, timeoutMs: number): HttpStream {
+    let callOff = (): void => {}
+    return {
+      response: stream.response,
+      onData: (handler) => stream.onData(handler),
+      send: (data, bytes) => stream.send(data, bytes),
+      cancel() {
+        callOff()
+        stream.cancel()
+      },
+      onEnd: (handler) => {
+        let late = false
+        callOff = this.#environment.after(timeoutMs, () => {
+          late = true
+          stream.cancel()
+          handler(new Error('context deadline exceeded (Client.Timeout or context cancellation while reading body)'))
+        })
+        stream.onEnd((error) => {
+          callOff()
+          if (!late) handler(error)
+        })
       },
     }
   }

@@ -171,7 +171,11 @@ function describeVariable(
 }
 
 /** The amount in divisors, rounded up; empty for resources that have no such value. */
-function resourceValue({ resources }: Container, field: string, divisor: string | undefined): string {
+export function resourceValue(
+  { resources }: Pick<Container, 'resources'>,
+  field: string,
+  divisor: string | undefined,
+): string {
   const [which, name] = [field.slice(0, field.indexOf('.')), field.slice(field.indexOf('.') + 1)]
   const list = which === 'limits' ? resources?.limits : which === 'requests' ? resources?.requests : undefined
   if (which !== 'limits' && which !== 'requests') return ''

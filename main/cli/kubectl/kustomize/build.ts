@@ -1,7 +1,6 @@
 import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import { splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
-import { decodeText } from '../../../kernel/text-file.ts'
 import type { HostPaths } from '../../host-paths.ts'
 import { CliError } from '../cli-error.ts'
 import { hashSuffix } from '../commands/create/hash-suffix.ts'
@@ -16,6 +15,7 @@ import { applyPatch } from './patches.ts'
 import { changeAt } from './paths.ts'
 import { readYaml } from './read-yaml.ts'
 import { identitiesOf, idText, kindOf, metadataOf, typeText, withMetadata, type Resource } from './resource.ts'
+import { fileLines } from '../file-text.ts'
 
 /** The file system as a build sees it. Paths are absolute. */
 export interface BuildFiles {
@@ -95,7 +95,7 @@ class Builder {
       throw new CliError(
         `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${folder}'`,
       )
-    const text = decodeText(this.#files.read(this.#files.paths.resolve(folder, name)))
+    const text = fileLines(this.#files.read(this.#files.paths.resolve(folder, name)), name)
     if (text.trim() === '') throw new CliError('kustomization.yaml is empty')
     const kustomization = parseKustomization(text, this.#warn)
     for (const path of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])])
@@ -141,7 +141,7 @@ class Builder {
         `accumulating resources: accumulation err='accumulating resources from '${path}': ${missing}': must build at directory: not a valid directory: ${missing}`,
       )
     try {
-      for (const object of objectsIn(decodeText(this.#read(folder, path)), place))
+      for (const object of objectsIn(fileLines(this.#read(folder, path), path), place))
         this.#add(resources, { object, before: [], hashed: false }, path)
     } catch (error) {
       if (!(error instanceof CliError || error instanceof FileError)) throw error
@@ -193,7 +193,7 @@ class Builder {
   #patchText(folder: string, { path, patch }: { readonly path?: string; readonly patch?: string }): string {
     if (path === undefined) return patch ?? ''
     try {
-      return decodeText(this.#read(folder, path))
+      return fileLines(this.#read(folder, path), path)
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       throw new CliError(

@@ -1,8 +1,8 @@
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
-import { decodeText } from '../../../kernel/text-file.ts'
 import { CliError } from '../cli-error.ts'
 import { identitiesOf, kindOf, type Resource } from './resource.ts'
+import { envFileLines } from '../file-text.ts'
 
 export interface GeneratorOptions {
   readonly labels?: Readonly<Record<string, string>>
@@ -137,10 +137,7 @@ function entriesOf(
   }
   const encoder = new TextEncoder()
   for (const path of [...envs, ...(env ? [env] : [])]) {
-    for (const line of decodeText(read(path))
-      .split('\n')
-      .map((text) => text.trim())) {
-      if (line === '' || line.startsWith('#')) continue
+    for (const { line } of envFileLines(read(path), path)) {
       const at = line.indexOf('=')
       add(at < 0 ? line : line.slice(0, at), encoder.encode(at < 0 ? '' : line.slice(at + 1)))
     }

@@ -1,6 +1,5 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
-import { decodeText } from '../../../kernel/text-file.ts'
 import { CliError } from '../cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import type { Flag } from '../flags.ts'
@@ -12,6 +11,7 @@ import { alike, printJson } from './go-json.ts'
 import { printYaml } from './go-yaml.ts'
 import { printKyaml } from './kyaml.ts'
 import { compileJsonPath, printJsonPath, type JsonPathTemplate } from './json-path.ts'
+import { fileLines, fileText } from '../file-text.ts'
 
 export const objectFormats: readonly string[] = [
   'go-template',
@@ -116,7 +116,7 @@ export function objectPrinter(
       const print =
         format === 'custom-columns'
           ? customColumns(given, noHeaders)
-          : customColumnsOfFile(fileText(context, given, 'template'))
+          : customColumnsOfFile(fileLines(templateFile(context, given, 'template'), given))
       return (object) => print(itemsOf(object))
     }
   }
@@ -152,12 +152,12 @@ export function unknownFormat(output: string, known: readonly string[]): CliErro
 /** The template itself, or what its file says. */
 function templateOf(context: CommandContext, format: string, argument: string): string {
   if (argument === '') throw new CliError('template format specified but no template given')
-  return format.endsWith('file') ? fileText(context, argument, '--template') : argument
+  return format.endsWith('file') ? fileText(templateFile(context, argument, '--template'), argument) : argument
 }
 
-function fileText({ factory }: CommandContext, path: string, what: string): string {
+function templateFile({ factory }: CommandContext, path: string, what: string): Uint8Array {
   try {
-    return decodeText(factory.connector.readFileNow(path))
+    return factory.connector.readFileNow(path)
   } catch (error) {
     throw new CliError(`error reading ${what} ${path}, ${(error as Error).message}`)
   }

@@ -29,14 +29,21 @@ export class TablePrinter {
     this.#options = options
   }
 
-  /** Text of a Table's rows, under a header if none was printed yet (watches print it once). */
-  print(table: Table): string {
-    const { wide, noHeaders, showLabels, labelColumns, withNamespace, namePrefix } = this.#options
+  /** Keeps the columns, which a watch sends only once. */
+  remember(table: Table): void {
     if (table.columnDefinitions?.length) this.#columns = table.columnDefinitions
+  }
+
+  /** Text of a Table's rows, under a header if none was printed yet (watches print it once). */
+  print(table: Table, event?: string): string {
+    const { wide, noHeaders, showLabels, labelColumns, withNamespace, namePrefix } = this.#options
+    this.remember(table)
+    const nameIndex = this.#columns.findIndex(({ format }) => format === 'name')
     const shown = this.#columns.flatMap((column, index) => (wide || column.priority === 0 ? [index] : []))
     if (!noHeaders && !this.#headerPrinted) {
       const header = shown.map((index) => this.#columns[index]!.name.toUpperCase())
       this.#writer.row([
+        ...(event ? ['EVENT'] : []),
         ...(withNamespace ? ['NAMESPACE'] : []),
         ...header,
         ...labelColumns.map(labelHeader),
@@ -46,9 +53,10 @@ export class TablePrinter {
     }
     for (const row of table.rows) {
       const metadata = ((row.object as { metadata?: RowMetadata } | undefined)?.metadata ?? {}) as RowMetadata
-      const cells = shown.map((index) => cellText(row.cells[index], index === 0 ? namePrefix : undefined))
+      const cells = shown.map((index) => cellText(row.cells[index], index === nameIndex ? namePrefix : undefined))
       const labels = metadata.labels ?? {}
       this.#writer.row([
+        ...(event ? [event.padEnd('MODIFIED'.length)] : []),
         ...(withNamespace ? [metadata.namespace ?? ''] : []),
         ...cells,
         ...labelColumns.map((name) => labels[name] ?? ''),

@@ -4,8 +4,8 @@ import { ConnectionError } from '../connection/connection-error.ts'
 
 const attempts = 3
 
-/** The text at a URL. A server's own failure is tried again, as upstream does. Throws CliError or ConnectionError. */
-export async function fetchedText(url: string): Promise<string> {
+/** The content of a URL. A server's own failure is tried again, as upstream does. Throws CliError or ConnectionError. */
+export async function download(url: string): Promise<Uint8Array> {
   for (let attempt = 1; ; attempt++) {
     const response = await fetch(url).catch((error: unknown) => {
       const cause = (error as { cause?: { code?: string; message?: string } }).cause
@@ -16,7 +16,7 @@ export async function fetchedText(url: string): Promise<string> {
         )
       throw new ConnectionError(`Unable to connect to the server: ${cause?.message ?? (error as Error).message}`)
     })
-    if (response.ok) return response.text()
+    if (response.ok) return new Uint8Array(await response.arrayBuffer())
     const problem = new CliError(
       `unable to read URL "${url}", server reported ${response.status} ${response.statusText}, status code=${response.status}`,
     )

@@ -1,9 +1,10 @@
-import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
-import { parseYaml, splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
-import { decodeText } from '../../../kernel/text-file.ts'
+import { DecodeError } from '../../../api/machinery/codec/json.ts'
+import { fileLines } from '../file-text.ts'
+import { documentsOf } from './documents.ts'
+import { expandPattern } from './file-pattern.ts'
 import { compactJson } from '../printing/go-json.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError, throwCollected } from '../cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import { kustomizeText } from '../commands/kustomize.ts'
 
@@ -16,85 +17,60 @@ export interface FileObject {
 export interface FileSource {
   /** `STDIN` for standard input. */
   readonly name: string
-  readonly text: string
+  readonly bytes: Uint8Array
 }
 
 /** The texts that -f names: files, folders (their .yaml, .yml and .json), `-` for standard input. */
 export async function fileSources(context: CommandContext): Promise<FileSource[]> {
-  const { flags, streams, factory } = context
-  const sources: FileSource[] = []
+  const { flags, factory } = context
+  const { connector } = factory
+  const recursive = flags.has('recursive') && flags.bool('recursive')
+  const encoded = (text: string): Uint8Array => new TextEncoder().encode(text)
   if (flags.has('kustomize') && flags.text('kustomize')) {
     if (flags.list('filename').length > 0) throw new CliError('only one of -f or -k can be specified')
-    return [{ name: flags.text('kustomize'), text: await kustomizeText(context, flags.text('kustomize')) }]
+    if (recursive) throw new CliError("the -k flag can't be used with -f or -R")
+    return [{ name: flags.text('kustomize'), bytes: encoded(await kustomizeText(context, flags.text('kustomize'))) }]
   }
-  for (const path of flags.list('filename')) {
-    if (/^https?:\/\//.test(path)) sources.push({ name: path, text: await factory.connector.machine.fetchText(path) })
-    else if (path === '-') sources.push({ name: 'STDIN', text: decodeText(await streams.readInput()) })
-    else
-      for (const file of await factory.connector.listFiles(path, flags.has('recursive') && flags.bool('recursive')))
-        sources.push({ name: file, text: decodeText(await factory.connector.readFile(file)) })
+  const sources: FileSource[] = []
+  const errors: unknown[] = []
+  for (const given of flags.list('filename')) {
+    try {
+      if (/^https?:\/\//.test(given)) sources.push({ name: given, bytes: await connector.machine.download(given) })
+      else if (given === '-') sources.push({ name: 'STDIN', bytes: await factory.readInput() })
+      else {
+        const paths = await expandPattern(context, given)
+        for (const path of paths)
+          for (const file of await connector.listFiles(path, recursive))
+            sources.push({ name: file, bytes: await connector.readFile(file) })
+        if (sources.length === 0 && errors.length === 0)
+          throw new CliError(`error reading [${paths.join(' ')}]: recognized file extensions are [.json .yaml .yml]`)
+      }
+    } catch (error) {
+      errors.push(error)
+    }
   }
+  throwCollected(errors)
   return sources
 }
 
-/** All objects of -f. Lists are taken apart. */
-export async function objectsFromFiles(context: CommandContext): Promise<FileObject[]> {
-  const objects = (await fileSources(context)).flatMap((source) => [...parseSource(source, false)])
-  if (objects.length === 0) throw new CliError(`no objects passed to ${context.path.split(' ')[1]}`)
-  return objects
-}
-
-/** Objects of one YAML or JSON text, one by one, so that those before a mistake are found; kubectl's words for the mistake. */
-export function* parseSource({ name, text }: FileSource, validate: boolean): Generator<FileObject> {
-  for (const value of documentsOf(name, text)) {
-    if (value === null || value === undefined) continue
-    yield* objectsOf(value, name, validate)
-  }
-}
-
-function* documentsOf(name: string, text: string): Generator<unknown> {
-  for (const document of splitYamlDocuments(text)) {
-    try {
-      yield /^\s*\{/.test(document) ? parseJsonOrFlowYaml(document) : parseYaml(document, 'last wins')
-    } catch (error) {
-      if (error instanceof DecodeError) throw new CliError(`error parsing ${name}: ${error.message}`)
-      throw error
+/** The objects of one file in order, lists taken apart. `skip` gets the error of a document that is no object. */
+export function* parseSource(
+  { name, bytes }: FileSource,
+  validate: boolean,
+  skip?: (error: CliError) => void,
+): Generator<FileObject> {
+  try {
+    for (const value of documentsOf(fileLines(bytes, name))) {
+      if (value === null || value === undefined) continue
+      try {
+        yield* objectsOf(value, name, validate)
+      } catch (error) {
+        if (!skip || validate || !(error instanceof CliError)) throw error
+        skip(error)
+      }
     }
-  }
-}
-
-/** When a text is neither, kubectl reports the JSON error. */
-function parseJsonOrFlowYaml(text: string): unknown {
-  try {
-    return parseJsonStream(text)
-  } catch (jsonError) {
-    try {
-      return parseYaml(text, 'last wins')
-    } catch {
-      throw jsonError
-    }
-  }
-}
-
-function parseJsonStream(text: string): unknown {
-  try {
-    return parseJson(text)
   } catch (error) {
-    // Upstream's stream decoder meets the end of the text where json.Unmarshal would complain of its input.
-    if (error instanceof DecodeError && error.message === 'unexpected end of JSON input')
-      throw new DecodeError('unexpected EOF')
-    if (error instanceof DecodeError) throw new DecodeError(`json: offset ${syntaxOffset(text)}: ${error.message}`)
-    throw error
-  }
-}
-
-/** How many characters had been read when the mistake was met. */
-function syntaxOffset(text: string): number {
-  try {
-    JSON.parse(text)
-    return 0
-  } catch (error) {
-    return Number(/position (\d+)/.exec((error as Error).message)?.[1] ?? 0) + 1
+    throw error instanceof DecodeError ? new CliError(`error parsing ${name}: ${error.message}`) : error
   }
 }
 
@@ -120,7 +96,10 @@ function* objectsOf(value: unknown, source: string, validate: boolean): Generato
   if (!object.apiVersion)
     throw new CliError(`unable to decode "${source}": Object 'apiVersion' is missing in '${compactJson(object)}'`)
   if (object.kind.endsWith('List') && Array.isArray(object.items)) {
-    for (const item of object.items) yield* objectsOf(item, source, false)
+    // The items of a list from the API, such as a PodList, do not name their kind.
+    const type = { apiVersion: object.apiVersion, kind: object.kind.slice(0, -'List'.length) }
+    for (const item of object.items as (KubeObject | null)[])
+      yield* objectsOf(item && type.kind && !item.kind && !item.apiVersion ? { ...item, ...type } : item, source, false)
     return
   }
   yield { object, source }

@@ -54,7 +54,10 @@ export class ResourceMapper {
   readonly #client: ApiClient
   #resources: Promise<readonly ApiResource[]> | undefined
 
-  constructor(client: ApiClient) {
+  readonly #warn: (text: string) => void
+
+  constructor(client: ApiClient, warn: (text: string) => void) {
+    this.#warn = warn
     this.#client = client
   }
 
@@ -70,27 +73,36 @@ export class ResourceMapper {
     const [first, ...rest] = wanted.split('.')
     const found =
       best(resources, wanted, () => true) ??
+      (rest.length > 0 ? best(resources, first!, (resource) => resource.group === rest.join('.')) : undefined) ??
       (rest.length > 0
-        ? best(
-            resources,
-            first!,
-            (resource) => resource.group === rest.join('.') || resource.group.startsWith(`${rest.join('.')}.`),
-          )
+        ? best(resources, first!, (resource) => resource.group.startsWith(rest.join('.')))
         : undefined) ??
       (rest.length > 0
         ? best(
             resources,
             first!,
-            (resource) => resource.version === rest[0] && resource.group === rest.slice(1).join('.'),
+            (resource) =>
+              resource.version === rest[0] &&
+              (rest.length === 2 && rest[1] === ''
+                ? resource.group === ''
+                : rest.length > 1 && resource.group.startsWith(rest.slice(1).join('.'))),
           )
         : undefined)
-    if (!found) throw new CliError(`the server doesn't have a resource type "${name}"`)
+    if (!found) throw new CliError(`the server doesn't have a resource type "${name.split('.')[0]!}"`)
+    if (found.plural !== wanted && found.singular !== wanted && found.shortNames.includes(wanted)) {
+      const rivals = new Set(resources.filter(({ shortNames }) => shortNames.includes(wanted)).map(typeName))
+      rivals.delete(typeName(found))
+      for (const rival of rivals) this.#warn(`short name "${wanted}" could also match lower priority resource ${rival}`)
+    }
     return found
   }
 
   /** Resources of a category such as `all`; empty when there is no such category. */
   async byCategory(category: string): Promise<readonly ApiResource[]> {
-    return (await this.all()).filter((resource) => resource.categories.includes(category))
+    const members = (await this.all()).filter((resource) => resource.categories.includes(category))
+    return members.filter(
+      (resource, index) => members.findIndex((other) => typeName(other) === typeName(resource)) === index,
+    )
   }
 
   /** True when the server has the version, but no such kind in it. */

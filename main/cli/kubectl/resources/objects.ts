@@ -77,7 +77,7 @@ export function replaceObject<T = KubeObject>(
   )
 }
 
-const patchTypes = {
+export const patchTypes = {
   json: 'application/json-patch+json',
   merge: 'application/merge-patch+json',
   strategic: 'application/strategic-merge-patch+json',
@@ -144,7 +144,8 @@ export async function listObjects<T extends KubeObject = KubeObject>(
   const query = new URLSearchParams()
   if (settings.labelSelector) query.set('labelSelector', settings.labelSelector)
   if (settings.fieldSelector) query.set('fieldSelector', settings.fieldSelector)
-  query.set('limit', '500')
+  const limit = context.flags.has('chunk-size') ? context.flags.int('chunk-size') : 500
+  if (limit > 0) query.set('limit', String(limit))
   const items: T[] = []
   for (;;) {
     const list = await requestJson<{ items?: T[]; metadata?: { continue?: string } }>(

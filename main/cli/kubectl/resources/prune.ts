@@ -3,7 +3,7 @@ import { CliError } from '../cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import type { Flag } from '../flags.ts'
 import { lastAppliedAnnotation } from '../last-applied.ts'
-import { klogWarning } from '../settings.ts'
+import { klogLine } from '../klog.ts'
 import { listObjects } from './objects.ts'
 import type { Info } from './visit.ts'
 import { groupVersionOf, type ApiResource } from './mapper.ts'
@@ -76,7 +76,8 @@ export async function visitPruned(
   const { flags, factory, streams, environment } = context
   if (allowed.length === 0)
     streams.err(
-      klogWarning(
+      klogLine(
+        'W',
         environment.now(),
         'prune.go:71',
         'Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.',

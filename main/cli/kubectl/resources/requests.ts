@@ -12,16 +12,12 @@ export async function requestJson<T>(
   body?: object,
 ): Promise<T> {
   const response = await context.factory.client().raw(method, path, body, headers)
-  const text = readBody(response)
-  let value: unknown
+  if (response.status >= 400) throw statusErrorOf(response)
   try {
-    value = JSON.parse(text)
+    return JSON.parse(readBody(response)) as T
   } catch {
-    if (response.status >= 400) throw new CliError(`the server answered ${response.status}: ${text.trim()}`)
     throw new CliError(`the server's answer to ${method} ${path} is no JSON`)
   }
-  if (response.status >= 400) throw new StatusError(value as never)
-  return value as T
 }
 
 /** One request whose answer is shown as it is. */
@@ -29,46 +25,45 @@ export async function requestText(context: CommandContext, method: string, path:
   const response = await context.factory
     .transport()
     .request({ method, path, headers: { accept: 'application/json, */*' } })
-  const text = readBody(response)
-  return response.status < 400 ? text : throwStatus(response, text)
+  if (response.status >= 400) throw statusErrorOf(response)
+  return readBody(response)
 }
 
 /** Prints a response as it arrives, since a watch or a followed log never ends. Resolves to the exit code. */
 export async function printResponse({ factory, streams }: CommandContext, path: string): Promise<number> {
   const stream = await factory.client().rawStream('GET', path, { accept: 'application/json, */*' })
-  if (stream.response.status >= 400) throwStatus(stream.response, readBody(stream.response))
+  if (stream.response.status >= 400) throw statusErrorOf(stream.response)
   return new Promise((resolve, reject) => {
-    const decoder = new TextDecoder()
     const stop = streams.onInterrupt(() => {
       resolve(130)
       stream.cancel()
     })
-    stream.onData((chunk) =>
-      streams.out(typeof chunk === 'string' ? chunk : decoder.decode(chunk as Uint8Array, { stream: true })),
-    )
+    stream.onData((chunk) => streams.out(chunk as string | Uint8Array))
     stream.onEnd((error) => {
       stop()
-      if (error) reject(new CliError('unexpected EOF'))
+      if (error) reject(new CliError(error.message.includes('Client.Timeout') ? error.message : 'unexpected EOF'))
       else resolve(0)
     })
   })
 }
 
-function throwStatus(response: HttpResponse, text: string): never {
-  let status: unknown
+/** The error that a failed response stands for, whether or not its body is a Status. */
+export function statusErrorOf(response: HttpResponse): StatusError {
+  const text = readBody(response)
   try {
-    status = JSON.parse(text)
+    const status = JSON.parse(text) as { kind?: string }
+    if (status.kind === 'Status') return new StatusError(status as never)
   } catch {
-    throw new StatusError({
-      kind: 'Status',
-      status: 'Failure',
-      code: response.status,
-      ...(response.status === 404
-        ? { reason: 'NotFound', message: 'the server could not find the requested resource' }
-        : { message: text.trim() }),
-    } as never)
+    // Plain text, which is shown as it is.
   }
-  throw new StatusError(status as never)
+  return new StatusError({
+    kind: 'Status',
+    status: 'Failure',
+    code: response.status,
+    ...(response.status === 404
+      ? { reason: 'NotFound', message: 'the server could not find the requested resource' }
+      : { message: text.trim() }),
+  } as never)
 }
 
 export function readBody(response: HttpResponse): string {

@@ -8,6 +8,8 @@ export interface Selection {
   readonly resource: ApiResource
   /** Absent: all of the type. */
   readonly name?: string
+  /** Of an object from a file. */
+  readonly namespace?: string | undefined
 }
 
 export const missingTypesText = `You must provide one or more resources by argument or filename.

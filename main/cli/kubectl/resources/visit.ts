@@ -8,7 +8,7 @@ import { StatusError } from '../../../api/machinery/status-error.ts'
 import { readBody, requestJson } from './requests.ts'
 import { withWords } from '../status-error-text.ts'
 import type { ApiResource } from './mapper.ts'
-import { selectionsOf } from './selection.ts'
+import { selectionsOf, type Selection } from './selection.ts'
 import { fileSources, parseSource, type FileObject } from './files.ts'
 
 /** One object that a command acts on. */
@@ -26,6 +26,7 @@ export interface VisitOptions {
   readonly latest?: boolean
   /** Checks of --validate; absent: only what decoding needs. */
   readonly validate?: boolean
+  /** A type without names means all of its objects. */
   readonly all?: boolean
   readonly selector?: string
   readonly fieldSelector?: string
@@ -52,8 +53,12 @@ export async function visitInfos(
   if (filesGiven(context)) {
     if (args.length > 0)
       throw new CliError(
-        'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
+        args[0]!.includes('/')
+          ? 'resource/name arguments cannot be provided when a path is specified'
+          : 'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       )
+    // The real kubectl ignores the selector and acts on every object of the file.
+    if (options.fieldSelector) throw new CliError('--field-selector cannot be used with -f or -k')
     await visitFiles(context, options, visit, errors)
   } else await visitArguments(context, args, options, visit, errors)
   throwCollected(errors.flatMap((error) => (error instanceof ManyErrors ? error.errors : [error])))
@@ -83,13 +88,15 @@ async function visitFiles(
   visit: Visitor,
   errors: unknown[],
 ): Promise<void> {
+  const matches = await labelFilter(options.selector ?? '')
   for (const source of await fileSources(context)) {
     try {
-      for (const found of parseSource(source, options.validate ?? false)) {
+      for (const found of parseSource(source, options.validate ?? false, (error) => errors.push(error))) {
         try {
           if (options.validate) await checkKind(context, found)
-          const info = options.local ? localInfo(found) : await infoOf(context, found)
-          await visit(options.latest ? { ...info, object: await fetchTarget(context, info) } : info)
+          const read = options.local ? localInfo(found) : await infoOf(context, found, options.allNamespaces)
+          const info = options.latest ? { ...read, object: await fetchTarget(context, read) } : read
+          if (matches(info.object)) await visit(info)
         } catch (error) {
           errors.push(error)
         }
@@ -98,6 +105,46 @@ async function visitFiles(
       errors.push(error)
     }
   }
+}
+
+async function labelFilter(text: string): Promise<(object: KubeObject) => boolean> {
+  if (text.trim() === '') return () => true
+  const { matchesSelector, parseSelector } = await import('../../../api/machinery/labels.ts')
+  try {
+    const selector = parseSelector(text)
+    return (object) => matchesSelector(selector, object.metadata?.labels)
+  } catch (error) {
+    throw new CliError(`the provided selector ${quote(text)} is not valid: ${(error as Error).message}`)
+  }
+}
+
+/** Whether the command line asks for one object rather than a list that may have one item. */
+export function impliesOneObject({ flags, factory }: CommandContext, args: readonly string[]): boolean {
+  const files = flags.has('filename') ? flags.list('filename') : []
+  if (files.length > 0)
+    return files.length === 1 && files[0] !== '-' && factory.connector.kindOfPath(files[0]!) !== 'folder'
+  if (flags.has('kustomize') && flags.text('kustomize')) return true
+  return args.length === (args[0]?.includes('/') ? 1 : 2) && !args[0]!.includes(',')
+}
+
+/** Refuses --all beside a selector. */
+export function checkAllAlone({ flags }: CommandContext): void {
+  for (const name of ['selector', 'field-selector'])
+    if (flags.bool('all') && flags.has(name) && flags.text(name))
+      throw new CliError(`cannot set --all and --${name} at the same time`)
+}
+
+/** Refuses names where a selector or -A asks for a list. */
+export function checkNames(selections: readonly Selection[], args: readonly string[], options: VisitOptions): void {
+  const named = selections.filter(({ name }) => name !== undefined)
+  if (named.length > 0 && (options.selector || options.fieldSelector))
+    throw new CliError(
+      args[0]!.includes('/')
+        ? 'selectors and the all flag cannot be used when passing resource/name arguments'
+        : 'name cannot be provided when a selector is specified',
+    )
+  if (options.allNamespaces && named.some(({ resource }) => resource.namespaced))
+    throw new CliError('a resource cannot be retrieved by name across all namespaces')
 }
 
 /** Reads an object. When it is missing because its namespace is, that is said instead, as upstream's Info.Get does. */
@@ -191,7 +238,11 @@ function localInfo({ object, source }: FileObject): Info {
 }
 
 /** Finds the resource and the namespace of an object from a file. */
-export async function infoOf(context: CommandContext, { object, source }: FileObject): Promise<Info> {
+export async function infoOf(
+  context: CommandContext,
+  { object, source }: FileObject,
+  anyNamespace = false,
+): Promise<Info> {
   const { factory } = context
   const name = object.metadata?.name ?? ''
   const resource = await factory
@@ -200,7 +251,7 @@ export async function infoOf(context: CommandContext, { object, source }: FileOb
   if (!resource.namespaced) return { resource, name, object, source }
   const own = object.metadata?.namespace
   const wanted = factory.namespace()
-  if (own && own !== wanted && factory.namespaceIsExplicit()) {
+  if (own && own !== wanted && factory.namespaceIsExplicit() && !anyNamespace) {
     throw new CliError(
       `the namespace from the provided object "${own}" does not match the namespace "${wanted}". You must pass '--namespace=${own}' to perform this operation.`,
     )
@@ -226,15 +277,7 @@ async function visitArguments(
   if (args.length === 0 && options.missing) throw options.missing()
   const bySelector = Boolean(options.all || options.selector || options.fieldSelector)
   const selections = await selectionsOf(context, args, { categories: options.categories ?? false })
-  if (bySelector && selections.some((selection) => selection.name !== undefined)) {
-    throw new CliError(
-      options.selector
-        ? 'name cannot be provided when a selector is specified'
-        : options.fieldSelector
-          ? 'name cannot be provided when a field selector is specified'
-          : "setting 'all' parameter but found a non empty selector. ",
-    )
-  }
+  checkNames(selections, args, options)
   if (!bySelector && selections.some((selection) => selection.name === undefined))
     throw new CliError('resource(s) were provided, but no name was specified')
   for (const { resource, name } of selections) {
@@ -253,7 +296,9 @@ async function visitArguments(
             object: item as Info['object'],
             source: '',
           }
-          await visit(info)
+          await Promise.resolve()
+            .then(() => visit(info))
+            .catch((error: unknown) => errors.push(error))
         }
       } else {
         const target = { resource, name, namespace }

@@ -4,6 +4,7 @@ import { StatusError } from '../../../api/machinery/status-error.ts'
 import type { CommandContext } from '../command.ts'
 import { objectPath, type Target } from './objects.ts'
 import { requestJson } from './requests.ts'
+import { CliError } from '../cli-error.ts'
 
 export type Verdict = 'go on' | 'done'
 
@@ -70,6 +71,27 @@ export async function watchUntil(
     })
     if (outcome === 'done') return true
     if (outcome === 'late') return false
+  }
+}
+
+/** Waits until each object is gone or has been replaced by another of its name. The time limit covers all of them. */
+export async function untilDeleted(
+  context: CommandContext,
+  targets: readonly (Target & { readonly object: KubeObject })[],
+  timeoutMs: number,
+): Promise<void> {
+  const end = context.environment.now() + timeoutMs
+  for (const target of targets) {
+    const { uid } = target.object.metadata
+    const leftMs = timeoutMs > 0 ? Math.max(end - context.environment.now(), 1) : 0
+    const gone = await watchUntil(context, target, leftMs, (object) =>
+      object === undefined || (uid && object.metadata?.uid !== uid) ? 'done' : 'go on',
+    ).catch((error: unknown) => {
+      // Its CustomResourceDefinition has gone too.
+      if (isMissing(error)) return true
+      throw error
+    })
+    if (!gone) throw new CliError(`timed out waiting for the condition on ${target.resource.plural}/${target.name}`)
   }
 }
 

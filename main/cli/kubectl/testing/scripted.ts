@@ -72,7 +72,7 @@ export async function runScripted({
     ...(webSocket ? { webSocket: (_access, path, protocols) => webSocket(path, protocols) } : {}),
     config: () => ({}),
     configPath: () => '/config',
-    changeConfig: async () => {},
+    changeConfig: () => {},
     readFile: async (path) => {
       throw new Error(`no file ${path}`)
     },

@@ -11,7 +11,8 @@ import { dryRunFlag, dryRunOf, fieldManagerFlag, saveConfigFlag, validateFlag, v
 import { withSource } from '../../status-error-text.ts'
 import { inStructOrder } from '../../typed.ts'
 import { editUntilSaved } from '../edit-session.ts'
-import { fileSources } from '../../resources/files.ts'
+import { rawPath, sendRaw } from '../../resources/raw.ts'
+import { recorded, recordFlag } from '../../record.ts'
 
 /** Flags of every `create` subcommand. */
 export const createFlags: readonly Flag[] = [
@@ -70,93 +71,70 @@ export async function createFromFiles(context: CommandContext): Promise<void> {
   const { flags, args } = context
   if (args.length > 0) throw usageError(context.path, `Unexpected args: [${args.join(' ')}]`)
   if (!filesGiven(context)) throw new CliError('must specify one of -f and -k')
-  if (flags.text('raw')) return sendRaw(context, 'POST')
+  if (flags.text('raw')) return sendRaw(context, 'POST', rawPath(context, createFileFlags, ['filename', 'validate']))
   const dryRun = dryRunOf(context)
   const print = operationPrinter(context, 'created', dryRun)
   const fieldValidation = validationOf(context)
   if (flags.bool('edit')) return createEdited(context)
   let count = 0
-  await visitInfos(context, [], { validate: fieldValidation !== 'Ignore' }, async (info) => {
-    let object: KubeObject = saveConfiguration(info.object, flags.bool('save-config'))
-    if (dryRun !== 'client') {
-      try {
-        object = await createObject(context, info.resource, info.namespace, object, {
-          dryRun: dryRun === 'server',
-          fieldManager: flags.text('field-manager'),
-          fieldValidation,
-        })
-      } catch (error) {
-        throw withSource(error, 'creating', info.source)
+  await visitInfos(
+    context,
+    [],
+    { validate: fieldValidation !== 'Ignore', selector: flags.text('selector') },
+    async (info) => {
+      let object: KubeObject = recorded(context, saveConfiguration(info.object, flags.bool('save-config')))
+      if (dryRun !== 'client') {
+        try {
+          object = await createObject(context, info.resource, info.namespace, object, {
+            dryRun: dryRun === 'server',
+            fieldManager: flags.text('field-manager'),
+            fieldValidation,
+          })
+        } catch (error) {
+          throw withSource(error, 'creating', info.source)
+        }
       }
-    }
-    count++
-    print(object)
-  })
+      count++
+      print(object)
+    },
+  )
   if (count === 0) throw new CliError('no objects passed to create')
 }
 
 /** `create --edit`: the objects of the files in an editor, then what it leaves of them. */
 async function createEdited(context: CommandContext): Promise<void> {
   const { flags } = context
-  const infos = await collectInfos(context, [], {})
+  const infos = await collectInfos(context, [], { selector: flags.text('selector') })
   if (infos.length === 0) throw new CliError('no objects passed to create')
   const objects = infos.map(({ object }) => object as KubeObject)
   const original =
     objects.length === 1
       ? objects[0]!
       : ({ apiVersion: 'v1', items: objects, kind: 'List', metadata: {} } as unknown as KubeObject)
-  const print = operationPrinter(context, 'created')
+  const dryRun = dryRunOf(context)
+  const print = operationPrinter(context, 'created', dryRun)
   await editUntilSaved(context, {
     infos,
     original,
     output: flags.text('output'),
     save: async (edited) => {
       const info = await infoOf(context, edited)
-      print(
-        await createObject(
-          context,
-          info.resource,
-          info.namespace,
-          saveConfiguration(info.object, flags.bool('save-config')),
-          { fieldManager: flags.text('field-manager') },
-        ),
-      )
+      const object = recorded(context, saveConfiguration(info.object, flags.bool('save-config')))
+      const settings = {
+        dryRun: dryRun === 'server',
+        fieldManager: flags.text('field-manager'),
+        fieldValidation: validationOf(context),
+      }
+      print(dryRun === 'client' ? object : await createObject(context, info.resource, info.namespace, object, settings))
     },
   })
-}
-
-/** Sends the one file as it is to a path of the server, and prints the answer. */
-export async function sendRaw(context: CommandContext, method: 'POST' | 'PUT'): Promise<void> {
-  const sources = await fileSources(context)
-  if (sources.length !== 1) throw new CliError('--raw can only use a single local file or stdin')
-  const { readBody } = await import('../../resources/requests.ts')
-  const { StatusError } = await import('../../../../api/machinery/status-error.ts')
-  const response = await context.factory
-    .client()
-    .raw(method, context.flags.text('raw'), new TextEncoder().encode(sources[0]!.text), {
-      'content-type': 'application/json',
-    })
-  const text = readBody(response)
-  if (response.status >= 400)
-    throw new StatusError(
-      (/^\s*\{/.test(text)
-        ? JSON.parse(text)
-        : {
-            kind: 'Status',
-            status: 'Failure',
-            code: response.status,
-            ...(response.status === 404
-              ? { reason: 'NotFound', message: 'the server could not find the requested resource' }
-              : { message: text.trim() }),
-          }) as never,
-    )
-  context.streams.out(`${text}\n`)
 }
 
 /** Flags of `create -f` itself. */
 export const createFileFlags: readonly Flag[] = [
   ...createFlags,
   ...filenameFlags,
+  recordFlag,
   { name: 'edit', type: 'bool', help: 'Open the object in an editor first' },
   {
     name: 'raw',

@@ -1,9 +1,9 @@
 import { isConfigMapKey } from '../../../../api/machinery/names.ts'
-import { decodeText } from '../../../../kernel/text-file.ts'
 import { pathsOf } from '../../../host-paths.ts'
 import { CliError } from '../../cli-error.ts'
 import type { CommandContext } from '../../command.ts'
 import type { Flag } from '../../flags.ts'
+import { envFileLines } from '../../file-text.ts'
 
 export const dataFlags: readonly Flag[] = [
   {
@@ -76,13 +76,10 @@ export async function readEntries(
     const files = await factory.connector.plainFiles(path)
     if (!files) throw new CliError(`error reading ${path}: no such file or directory`)
     if (files.folder) throw new CliError('env config file cannot be a directory')
-    const text = decodeText(await factory.connector.readFile(path))
-    for (const [index, raw] of text.split('\n').entries()) {
-      const line = raw.replace(/\r$/, '').trimStart()
-      if (line === '' || line.startsWith('#')) continue
+    for (const { line, number } of envFileLines(await factory.connector.readFile(path), path)) {
       const at = line.indexOf('=')
       const key = at < 0 ? line : line.slice(0, at)
-      if (isConfigMapKey(key).length > 0) throw new CliError(`${path}:${index + 1}: invalid key ${key}`)
+      if (isConfigMapKey(key).length > 0) throw new CliError(`${path}:${number}: invalid key ${key}`)
       const value = at < 0 ? (context.environment.variables[key] ?? '') : line.slice(at + 1)
       add(key, new TextEncoder().encode(value))
     }

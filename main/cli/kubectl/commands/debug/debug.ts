@@ -1,7 +1,6 @@
 import type { Container, Node, Pod } from '../../../../api/generated/types.ts'
 import type { JsonObject } from '../../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
-import { decodeText } from '../../../../kernel/text-file.ts'
 import { CliError } from '../../cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
 import type { Flag } from '../../flags.ts'
@@ -14,6 +13,7 @@ import { namedObject } from '../../pods/choose-pod.ts'
 import { checkDebugFlags } from './check-flags.ts'
 import { copyForDebugging } from './pod-copy.ts'
 import { profiledContainer, profiledNodeSpec, profileNamed } from './profiles.ts'
+import { fileLines } from '../../file-text.ts'
 
 const pair = (value: string): string | undefined =>
   /^[^=]+=/.test(value) ? undefined : `${value} must be formatted as key=value`
@@ -242,7 +242,7 @@ async function customContainer({ flags, factory }: CommandContext): Promise<Json
   const { parseYaml } = await import('../../../../api/machinery/codec/yaml.ts')
   let text: string
   try {
-    text = decodeText(factory.connector.readFileNow(path))
+    text = fileLines(factory.connector.readFileNow(path), path)
   } catch (error) {
     throw new CliError(`must pass a container spec json file for custom profile: ${(error as Error).message}`)
   }

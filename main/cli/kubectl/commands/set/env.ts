@@ -12,6 +12,8 @@ import {
   type Container,
   type EnvVar,
 } from './pod-template.ts'
+import { fileLines } from '../../file-text.ts'
+import { listVariables } from './env-list.ts'
 
 export const setEnvCommand: Command = {
   name: 'env',
@@ -51,25 +53,25 @@ export const setEnvCommand: Command = {
   async run(context) {
     const { flags, streams } = context
     const { resources, changes } = splitWords(context.args, (word) => word.includes('=') || word.endsWith('-'))
-    const words = [...flags.list('env'), ...changes]
-    const from = await importedVariables(context)
-    if (flags.bool('list') && words.length === 0 && from.length === 0) {
-      await visitForSet(context, resources, (info) => {
-        for (const container of [...(podSpecOf(info).initContainers ?? []), ...(podSpecOf(info).containers ?? [])]) {
-          if (!fits(flags.text('containers'), container.name)) continue
-          streams.out(`# ${info.resource.kind} ${info.name}, container ${container.name}\n`)
-          for (const variable of container.env ?? []) streams.out(`${variableText(variable)}\n`)
-        }
+    if (flags.bool('list') && flags.text('output'))
+      throw new CliError('--list and --output may not be specified together')
+    if (flags.list('keys').length > 0 && !flags.text('from'))
+      throw new CliError('when specifying --keys, a configmap or secret must be provided with --from')
+    if (flags.list('filename').includes('-') && [...flags.list('env'), ...changes].includes('-'))
+      throw new CliError('standard input cannot be used for multiple arguments')
+    const { given, remove } = await parseWords(context, [...flags.list('env'), ...changes])
+    const wanted = [...given, ...(await importedVariables(context))].map((variable) => ({
+      ...variable,
+      name: flags.text('prefix') + variable.name,
+    }))
+    if (flags.bool('list')) {
+      return visitForSet(context, resources, async (info) => {
+        const { containers = [], initContainers = [] } = podSpecOf(info)
+        for (const container of [...containers, ...initContainers])
+          if (fits(flags.text('containers'), container.name))
+            await listVariables(context, info, withVariables(container, wanted, remove, flags.bool('overwrite')))
       })
-      return
     }
-    const set = new Map(
-      words
-        .filter((word) => word.includes('='))
-        .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]),
-    )
-    const remove = new Set(words.filter((word) => !word.includes('=')).map((word) => word.slice(0, -1)))
-    const wanted: EnvVar[] = [...from, ...[...set].map(([name, value]) => ({ name, value }))]
     await changePodSpecs(context, resources, 'env updated', (podSpec, info) => {
       const update = (list: readonly Container[]): Container[] =>
         list.map((container) =>
@@ -88,12 +90,33 @@ export const setEnvCommand: Command = {
         )
       ) {
         streams.err(
-          `warning: ${info.resource.kind}/${info.name} does not have any containers matching ${JSON.stringify(flags.text('containers'))}\n`,
+          `Warning: ${info.resource.kind}/${info.name} does not have any containers matching ${JSON.stringify(flags.text('containers'))}\n`,
         )
       }
       return changed
     })
   },
+}
+
+/** Reads `NAME=VALUE`, `NAME-`, and `-` for lines of standard input. */
+async function parseWords(
+  { factory }: CommandContext,
+  words: readonly string[],
+): Promise<{ given: EnvVar[]; remove: Set<string> }> {
+  const values = new Map<string, string>()
+  const remove = new Set<string>()
+  const add = (text: string): unknown => values.set(text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1))
+  for (const word of words) {
+    if (word === '-') {
+      const lines = fileLines(await factory.readInput(), 'STDIN').split('\n')
+      for (const line of lines.map((text) => text.split('#')[0]!)) if (line.includes('=')) add(line)
+    } else if (word.includes('=')) add(word)
+    else if (word.endsWith('-')) remove.add(word.slice(0, -1))
+    else throw new CliError(`unknown environment variable: ${word}`)
+  }
+  if ([...remove].some((name) => values.has(name)))
+    throw new CliError('can not both modify and remove the same environment variable in the same command')
+  return { given: [...values].map(([name, value]) => ({ name, ...(value ? { value } : {}) })), remove }
 }
 
 function withVariables(
@@ -103,7 +126,9 @@ function withVariables(
   overwrite: boolean,
 ): Container {
   const known = container.env ?? []
-  const clash = wanted.find(({ name }) => !overwrite && known.some((old) => old.name === name))
+  const clash = wanted.find(
+    ({ name, value }) => !overwrite && known.some((old) => old.name === name && old.value !== value),
+  )
   if (clash)
     throw new CliError(
       `'${clash.name}' already has a value (${known.find((old) => old.name === clash.name)?.value ?? ''}), and --overwrite is false`,
@@ -135,20 +160,11 @@ async function importedVariables(context: CommandContext): Promise<EnvVar[]> {
     .sort()
   return keys.map((key) => {
     const reference = { name: source.metadata?.name ?? '', key }
-    const variable = `${flags.text('prefix')}${key}`.replace(/[^A-Za-z0-9]/g, '_').toUpperCase()
+    const variable = key.replace(/[^A-Za-z0-9]/g, '_').toUpperCase()
+    if (variable !== key) context.streams.err(`Warning: key ${key} transferred to ${variable}\n`)
     return {
       name: variable,
       valueFrom: resource.kind === 'ConfigMap' ? { configMapKeyRef: reference } : { secretKeyRef: reference },
     }
   })
-}
-
-function variableText({ name, value, valueFrom }: EnvVar): string {
-  if (valueFrom?.configMapKeyRef)
-    return `# ${name} from configmap ${valueFrom.configMapKeyRef.name ?? ''}, key ${valueFrom.configMapKeyRef.key}`
-  if (valueFrom?.secretKeyRef)
-    return `# ${name} from secret ${valueFrom.secretKeyRef.name ?? ''}, key ${valueFrom.secretKeyRef.key}`
-  if (valueFrom?.fieldRef) return `# ${name} from field path ${valueFrom.fieldRef.fieldPath}`
-  if (valueFrom?.resourceFieldRef) return `# ${name} from resource ${valueFrom.resourceFieldRef.resource}`
-  return `${name}=${value ?? ''}`
 }

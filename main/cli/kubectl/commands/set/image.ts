@@ -1,12 +1,13 @@
 import { CliError } from '../../cli-error.ts'
 import type { Command } from '../../command.ts'
 import { changePodSpecs, setFlags, splitWords, type Container } from './pod-template.ts'
+import { recordFlag } from '../../record.ts'
 
 export const setImageCommand: Command = {
   name: 'image',
   use: 'set image (-f FILENAME | TYPE NAME) CONTAINER_NAME_1=CONTAINER_IMAGE_1 ... CONTAINER_NAME_N=CONTAINER_IMAGE_N [options]',
   short: 'Change container images',
-  flags: setFlags,
+  flags: [...setFlags, recordFlag],
   async run(context) {
     const { resources, changes } = splitWords(context.args, (word) => word.includes('='))
     if (changes.length === 0) throw new CliError('at least one image update is required')

@@ -3,13 +3,14 @@ import { CliError } from '../../cli-error.ts'
 import type { Command } from '../../command.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
 import { changePodSpecs, sendChange, setFlags, visitForSet } from './pod-template.ts'
+import { recordFlag } from '../../record.ts'
 
 export const setServiceAccountCommand: Command = {
   name: 'serviceaccount',
   aliases: ['sa'],
   use: 'set serviceaccount (-f FILENAME | TYPE NAME) SERVICE_ACCOUNT [options]',
   short: 'Change the ServiceAccount that pods run as',
-  flags: setFlags.filter(({ name }) => name !== 'selector'),
+  flags: [...setFlags.filter(({ name }) => name !== 'selector'), recordFlag],
   async run(context) {
     const { args } = context
     if (args.length === 0) throw new CliError('serviceaccount is required')
@@ -32,6 +33,7 @@ export const setSelectorCommand: Command = {
   use: 'set selector (-f FILENAME | TYPE NAME) EXPRESSIONS [--resource-version=version] [options]',
   short: 'Change which pods a Service selects',
   flags: [
+    recordFlag,
     ...setFlags
       .filter(({ name }) => !['selector', 'kustomize'].includes(name))
       .map((flag) => (flag.name === 'recursive' ? { ...flag, default: 'true' } : flag)),
@@ -64,7 +66,10 @@ export const setSelectorCommand: Command = {
         },
         spec: { ...spec, selector },
       } as KubeObject
-      await sendChange(context, info, after, 'selector updated', 'send')
+      // The version must be in the patch even when it is the current one.
+      const { resourceVersion: _, ...metadata } = info.object.metadata
+      const before = flags.text('resource-version') ? { ...info, object: { ...info.object, metadata } } : info
+      await sendChange(context, before, after, 'selector updated', 'send')
     })
   },
 }

@@ -7,9 +7,10 @@ import { compactJson } from '../../printing/go-json.ts'
 import { objectOutputFlags, operationPrinter } from '../../printing/output.ts'
 import { patchObject } from '../../resources/objects.ts'
 import { filenameFlags } from '../../resources/selection.ts'
-import { filesGiven, visitInfos, type Info } from '../../resources/visit.ts'
+import { checkAllAlone, filesGiven, visitInfos, type Info } from '../../resources/visit.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag } from '../../settings.ts'
 import { definitionOf } from '../../typed.ts'
+import { recorded } from '../../record.ts'
 
 export interface EnvVar {
   readonly name: string
@@ -18,7 +19,11 @@ export interface EnvVar {
     readonly configMapKeyRef?: { readonly name?: string; readonly key: string }
     readonly secretKeyRef?: { readonly name?: string; readonly key: string }
     readonly fieldRef?: { readonly fieldPath: string }
-    readonly resourceFieldRef?: { readonly resource: string }
+    readonly resourceFieldRef?: {
+      readonly resource: string
+      readonly containerName?: string
+      readonly divisor?: string
+    }
   }
 }
 export interface Container {
@@ -86,6 +91,7 @@ export async function visitForSet(
 ): Promise<void> {
   const { flags } = context
   if (words.length === 0 && !filesGiven(context) && !flags.bool('local')) throw new CliError(missing)
+  checkAllAlone(context)
   const online = !flags.bool('local')
   await visitInfos(
     context,
@@ -118,20 +124,21 @@ export async function changePodSpecs(
 export async function sendChange(
   context: CommandContext,
   info: Info,
-  after: KubeObject,
+  changed: KubeObject,
   operation: string,
   unchanged: 'skip' | 'send' = 'skip',
 ): Promise<void> {
   const { flags } = context
   const dryRun = dryRunOf(context)
   const print = operationPrinter(context, operation, dryRun)
+  const after = recorded(context, changed)
   const { createTwoWayStrategicMergePatch } = await import('../../../../api/machinery/strategic-merge-diff.ts')
   const { createMergePatch } = await import('../../../../api/machinery/merge-patch.ts')
   const definition = definitionOf(info.object.apiVersion ?? '', info.object.kind ?? '')
   const [from, to] = [info.object as unknown as JsonObject, after as unknown as JsonObject]
   const patch = definition ? createTwoWayStrategicMergePatch(from, to, definition) : createMergePatch(from, to)
-  if (flags.bool('local') || dryRun === 'client') return print(after)
   if (unchanged === 'skip' && Object.keys(patch).length === 0) return
+  if (flags.bool('local') || dryRun === 'client') return print(after)
   print(
     await patchObject(context, info, definition ? 'strategic' : 'merge', compactJson(patch), {
       dryRun: dryRun === 'server',

@@ -2,6 +2,7 @@ import { canonicalQuantity } from '../../../../api/machinery/quantity.ts'
 import { CliError } from '../../cli-error.ts'
 import type { Command } from '../../command.ts'
 import { changePodSpecs, fits, setFlags, type Container } from './pod-template.ts'
+import { recordFlag } from '../../record.ts'
 
 export const setResourcesCommand: Command = {
   name: 'resources',
@@ -9,6 +10,7 @@ export const setResourcesCommand: Command = {
   short: 'Change container requests and limits',
   flags: [
     ...setFlags,
+    recordFlag,
     {
       name: 'containers',
       short: 'c',

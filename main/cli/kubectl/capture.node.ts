@@ -1,0 +1,26 @@
+import spawn from 'cross-spawn'
+import type { Environment } from '../streams.ts'
+import { CliError } from './cli-error.ts'
+import type { Captured } from './local-machine.ts'
+
+export function capture(
+  environment: Environment,
+  [command, ...args]: readonly string[],
+  variables: Readonly<Record<string, string>>,
+  interactive: boolean,
+): Promise<Captured | undefined> {
+  return new Promise((resolve, reject) => {
+    const child = spawn(command!, args, {
+      cwd: environment.workingFolder,
+      // A program built on Electron would start as Node with the shim's variable.
+      env: { ...environment.variables, ELECTRON_RUN_AS_NODE: undefined, ...variables },
+      stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
+    })
+    let output = ''
+    child.stdout!.setEncoding('utf8').on('data', (text: string) => (output += text))
+    child.once('error', (error: NodeJS.ErrnoException) =>
+      error.code === 'ENOENT' ? resolve(undefined) : reject(new CliError(error.message)),
+    )
+    child.once('close', (code) => resolve({ code: code ?? 1, output }))
+  })
+}

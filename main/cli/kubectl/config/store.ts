@@ -1,0 +1,99 @@
+import { jsonEqual } from '../../../api/machinery/equality.ts'
+import { pathsOf } from '../../host-paths.ts'
+import type { Environment } from '../../streams.ts'
+import type { FlagValues } from '../flags.ts'
+import { printYaml } from '../printing/go-yaml.ts'
+import { accessOf } from './access.ts'
+import {
+  canonicalConfig,
+  entriesOf,
+  fieldsOf,
+  mergeConfigs,
+  sections,
+  withEntry,
+  withoutEntry,
+  type ConfigFile,
+  type KubeConfig,
+  type Section,
+  type ServerAccess,
+} from './kubeconfig.ts'
+import { configPaths, loadConfigs, withFileNames, type ConfigFiles } from './load.ts'
+
+/** The kubeconfig files that the flags and the environment name, as one. */
+export interface ConfigStore {
+  access(flags: FlagValues): ServerAccess
+  /** File names are as they were written, or with `absolute` resolved against their kubeconfig's folder. */
+  config(flags: FlagValues, absolute?: boolean): KubeConfig
+  /** The file that gets new entries. */
+  configPath(flags: FlagValues): string
+  /** Changes the merged kubeconfig. Each entry is written back to the file that it came from. */
+  changeConfig(flags: FlagValues, change: (config: KubeConfig) => KubeConfig): void
+}
+
+export function configStore(environment: Environment, files: ConfigFiles): ConfigStore {
+  const resolved = (loaded: readonly ConfigFile[]): KubeConfig =>
+    mergeConfigs(
+      loaded.map(({ path, config }) => ({
+        path,
+        config: withFileNames(config, (name) => files.resolve(files.folderOf(path), name)),
+      })),
+    )
+  const configPath = (flags: FlagValues): string => {
+    const paths = configPaths(flags, environment, files)
+    return paths.find((path) => files.exists(path)) ?? paths.at(-1)!
+  }
+  /** As clientcmd stores them: relative where the file is in the kubeconfig's folder or below it. */
+  const shortened = (config: KubeConfig, path: string): KubeConfig => {
+    const folder = files.folderOf(path)
+    return withFileNames(config, (name) => {
+      if (name !== files.resolve(folder, name) || !pathsOf(environment).contains(folder, name)) return name
+      return name.slice(folder.length).replace(/^[/\\]/, '')
+    })
+  }
+  return {
+    access(flags) {
+      const loaded = loadConfigs(flags, environment, files)
+      return { ...accessOf(resolved(loaded), flags, environment, files), files: loaded.map(({ path }) => path) }
+    },
+    config: (flags, absolute) => (absolute ? resolved : mergeConfigs)(loadConfigs(flags, environment, files, false)),
+    configPath,
+    changeConfig(flags, change) {
+      const loaded = loadConfigs(flags, environment, files, false)
+      const before = mergeConfigs(loaded)
+      const after = change(before)
+      const changed = new Map<string, KubeConfig>()
+      const edit = (
+        isOrigin: (config: KubeConfig) => unknown,
+        how: (config: KubeConfig, path: string) => KubeConfig,
+      ): void => {
+        const path = loaded.find(({ config }) => isOrigin(config))?.path ?? configPath(flags)
+        changed.set(path, how(changed.get(path) ?? loaded.find((file) => file.path === path)?.config ?? {}, path))
+      }
+      const current = after['current-context'] ?? ''
+      if (current !== before['current-context'])
+        edit(
+          (config) => current === '' && config['current-context'],
+          (config) => ({ ...config, 'current-context': current }),
+        )
+      for (const section of Object.keys(sections) as Section[]) {
+        for (const name of new Set(
+          [...entriesOf(before, section), ...entriesOf(after, section)].map((entry) => entry.name),
+        )) {
+          const fields = fieldsOf(after, section, name)
+          if (jsonEqual(fields ?? null, fieldsOf(before, section, name) ?? null)) continue
+          edit(
+            (config) => fieldsOf(config, section, name),
+            (config, path) => {
+              const rest = withoutEntry(config, section, name)
+              if (!fields) return rest
+              const stored = fieldsOf(shortened(withEntry({}, section, name, fields), path), section, name)!
+              // A plugin's bare name would be looked up on the PATH.
+              return withEntry(rest, section, name, { ...stored, exec: fields.exec })
+            },
+          )
+        }
+      }
+      for (const [path, config] of changed) files.replace(path, printYaml(canonicalConfig(config)))
+    },
+  }
+}

@@ -1,0 +1,65 @@
+import { quote } from '../../../api/machinery/go-text.ts'
+import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
+import { CliError } from '../cli-error.ts'
+import type { ExecConfig, ServerAccess } from '../config/kubeconfig.ts'
+import type { LocalMachine } from '../local-machine.ts'
+import { ConnectionError } from './connection-error.ts'
+
+interface ExecCredential {
+  readonly apiVersion?: string
+  readonly status?: {
+    readonly token?: string
+    readonly clientCertificateData?: string
+    readonly clientKeyData?: string
+  }
+}
+
+const versions = ['client.authentication.k8s.io/v1', 'client.authentication.k8s.io/v1beta1']
+
+/** Runs a kubeconfig's credential plugin. `noInput` is the reason why it cannot have standard input, if there is one. */
+export async function withExecCredentials(
+  access: ServerAccess,
+  exec: ExecConfig,
+  machine: LocalMachine,
+  noInput: string | undefined,
+): Promise<ServerAccess> {
+  const { apiVersion = '', command = '', interactiveMode } = exec
+  if (!versions.includes(apiVersion)) throw new CliError(`exec plugin: invalid apiVersion ${quote(apiVersion)}`)
+  const failure = (text: string): Error =>
+    new ConnectionError(`Unable to connect to the server: getting credentials: ${text}`)
+  if (interactiveMode === 'Always' && noInput) throw failure(`exec plugin cannot support interactive mode: ${noInput}`)
+  const interactive = interactiveMode !== 'Never' && !noInput
+  const cluster = {
+    server: access.server,
+    'tls-server-name': access.serverName,
+    'insecure-skip-tls-verify': access.insecure || undefined,
+    'certificate-authority-data':
+      access.certificateAuthority && encodeBase64(new TextEncoder().encode(access.certificateAuthority)),
+  }
+  const spec = { ...(exec.provideClusterInfo ? { cluster } : {}), interactive }
+  const variables = {
+    ...Object.fromEntries((exec.env ?? []).map(({ name, value }) => [name, value])),
+    KUBERNETES_EXEC_INFO: JSON.stringify({ kind: 'ExecCredential', apiVersion, spec }),
+  }
+  const result = await machine.capture([command, ...(exec.args ?? [])], variables, interactive)
+  if (!result)
+    throw failure(`exec: executable ${command} not found${exec.installHint ? `\n\n${exec.installHint}` : ''}`)
+  if (result.code !== 0) throw failure(`exec: executable ${command} failed with exit code ${result.code}`)
+  let answer: ExecCredential | null
+  try {
+    answer = JSON.parse(result.output) as ExecCredential | null
+  } catch {
+    // The parser's message would quote the output, which may hold a secret.
+    throw failure("decoding stdout: couldn't get version/kind; json parse error: the output is not JSON")
+  }
+  if (answer?.apiVersion !== apiVersion)
+    throw failure(
+      `exec plugin is configured to use API version ${apiVersion}, plugin returned version ${answer?.apiVersion ?? ''}`,
+    )
+  if (!answer.status) throw failure("exec plugin didn't return a status field")
+  const { token, clientCertificateData, clientKeyData } = answer.status
+  if (!token && !clientCertificateData && !clientKeyData)
+    throw failure("exec plugin didn't return a token or cert/key pair")
+  if (!clientCertificateData !== !clientKeyData) throw failure('exec plugin returned only certificate or key, not both')
+  return { ...access, token, clientCertificate: clientCertificateData, clientKey: clientKeyData }
+}

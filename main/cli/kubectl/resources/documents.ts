@@ -1,0 +1,74 @@
+import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
+import { parseYaml, splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
+
+/** The values of a stream of JSON objects or YAML documents. Throws DecodeError after those before a mistake. */
+export function* documentsOf(text: string): Generator<unknown> {
+  let at = 0
+  let count = 0
+  let jsonError: unknown
+  const start = /\S/g
+  for (;;) {
+    start.lastIndex = at
+    const next = start.exec(text)
+    if (!next) return
+    if (count === 0 && next[0] !== '{') break
+    const end = objectEnd(text, next.index)
+    let value: unknown
+    try {
+      value = parseJsonAt(text.slice(at, end), at)
+    } catch (error) {
+      // As upstream: after two JSON values the stream is JSON; before that it may be YAML in flow style.
+      if (count > 1) throw error
+      jsonError = error
+      break
+    }
+    yield value
+    count++
+    at = end
+  }
+  for (const document of splitYamlDocuments(text.slice(at))) {
+    let value: unknown
+    try {
+      value = parseYaml(document, 'last wins')
+    } catch (error) {
+      throw jsonError ?? error
+    }
+    jsonError = undefined
+    yield value
+  }
+}
+
+/** The index after the brace that closes the object at `from`, or the text's end. */
+function objectEnd(text: string, from: number): number {
+  let depth = 0
+  let quoted = false
+  for (let at = from; at < text.length; at++) {
+    const character = text[at]
+    if (quoted && character === '\\') at++
+    else if (character === '"') quoted = !quoted
+    else if (!quoted && character === '{') depth++
+    else if (!quoted && character === '}' && --depth <= 0) return at + 1
+  }
+  return text.length
+}
+
+function parseJsonAt(text: string, offset: number): unknown {
+  try {
+    return parseJson(text)
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error
+    // Upstream's stream decoder meets the end of the text where json.Unmarshal would complain of its input.
+    if (error.message === 'unexpected end of JSON input') throw new DecodeError('unexpected EOF')
+    throw new DecodeError(`json: offset ${offset + syntaxOffset(text)}: ${error.message}`)
+  }
+}
+
+/** How many characters had been read when the mistake was met. */
+function syntaxOffset(text: string): number {
+  try {
+    JSON.parse(text)
+    return 0
+  } catch (error) {
+    return Number(/position (\d+)/.exec((error as Error).message)?.[1] ?? 0) + 1
+  }
+}

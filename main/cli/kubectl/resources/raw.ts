@@ -1,0 +1,39 @@
+import { CliError } from '../cli-error.ts'
+import type { CommandContext } from '../command.ts'
+import { fileText } from '../file-text.ts'
+import { fileSources } from './files.ts'
+import { readBody, statusErrorOf } from './requests.ts'
+
+/** The path of --raw. Refuses the command's other flags, which a raw request would ignore. */
+export function rawPath(
+  { flags }: CommandContext,
+  own: readonly { readonly name: string }[],
+  allowed: readonly string[] = [],
+): string {
+  const other = own.find(({ name }) => name !== 'raw' && !allowed.includes(name) && flags.changed(name))
+  if (other)
+    throw new CliError(`--raw and --${other.name === 'selector' ? 'selector (-l)' : other.name} are mutually exclusive`)
+  const path = flags.text('raw')
+  if (/^https?:\/\//.test(path) && URL.canParse(path)) return new URL(path).pathname + new URL(path).search
+  if (!path.startsWith('/'))
+    throw new CliError(`--raw must be a valid URL path: parse ${JSON.stringify(path)}: invalid URI for request`)
+  return path
+}
+
+/** Sends the file of -f, if there is one, to a path of the server, and prints the answer. */
+export async function sendRaw(context: CommandContext, method: 'POST' | 'PUT' | 'DELETE', path: string): Promise<void> {
+  const { flags, factory, streams } = context
+  const files = flags.list('filename')
+  if (files.length > 1) throw new CliError('--raw can only use a single local file or stdin')
+  if (/^https?:\/\//.test(files[0] ?? '')) throw new CliError('--raw cannot read from a url')
+  const [source, ...more] = await fileSources(context)
+  if (more.length > 0) throw new CliError('--raw can only use a single local file or stdin')
+  const response = await factory.transport().request({
+    method,
+    path,
+    headers: { accept: 'application/json, */*', ...(source ? { 'content-type': 'application/json' } : {}) },
+    ...(source ? { body: new TextEncoder().encode(fileText(source.bytes, source.name)) } : {}),
+  })
+  if (response.status >= 400) throw statusErrorOf(response)
+  streams.out(readBody(response))
+}
