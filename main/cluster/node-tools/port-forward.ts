@@ -28,6 +28,7 @@ export async function forwardPorts(
     for (const address of addresses) {
       try {
         const at = freeEndpoint(context, address, port.local)
+        context.checkBind(at.port)
         context.scope.onClose(context.stack.listen(at.port, (client) => tunnel.relay(client, port), 'tcp', at.address))
         first ??= at
         port.local = at.port

@@ -112,7 +112,7 @@ async function read(
     const inode = find(context, path, false)
     if (!inode || (name.startsWith('.') && !flags.has('a')) || matches('I')) continue
     const target = inode.kind === 'link' ? find(context, path, true) : inode
-    if (!isDirectory({ target }) && (flags.has('d') || matches('P') === false)) continue
+    if ((flags.has('d') && !isDirectory({ target })) || (inode.kind !== 'directory' && matches('P') === false)) continue
     const children = inode.kind === 'directory' && levels > 1 ? await read(context, path, levels - 1, options) : []
     if (flags.has('2') && isDirectory({ target }) && children?.length === 0) continue
     entries.push({ name, path, inode, target, children })

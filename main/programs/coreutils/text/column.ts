@@ -85,11 +85,12 @@ function* listed(lines: readonly string[], width: number, byRows: boolean): Gene
 
 function fieldsOf(line: string, separators: string | undefined, limit: number): string[] {
   const fields: string[] = []
-  let start = 0
+  let [start, rest] = [0, 0]
   for (let at = 0; at <= line.length; at++) {
     if (at < line.length && !(separators ?? ' \t').includes(line[at]!)) continue
     if (at > start || separators !== undefined) {
-      if (fields.length + 1 === limit) return [...fields, line.slice(start)]
+      if (fields.length + 1 === limit) return [...fields, line.slice(fields.length > 0 ? rest : start)]
+      rest = at + 1
       fields.push(line.slice(start, at))
     }
     start = at + 1

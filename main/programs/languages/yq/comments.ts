@@ -8,6 +8,8 @@ export interface Comment {
 interface Entry {
   readonly offset: number
   readonly column: number
+  /** Where its flow collection closes; Infinity in a block. */
+  readonly until: number
   readonly node: YamlNode
 }
 
@@ -36,7 +38,9 @@ export function attachComments(root: YamlNode, layout: Layout, comments: readonl
   const open: Entry[] = []
   let next = 0
   for (const block of ownLineBlocks(layout, comments)) {
+    while (open.length > 0 && open.at(-1)!.until <= block.offset) open.pop()
     for (; next < entries.length && entries[next]!.offset < block.offset; next++) {
+      if (entries[next]!.until <= block.offset) continue
       while (open.length > 0 && open.at(-1)!.column > entries[next]!.column) open.pop()
       if (open.at(-1)?.column === entries[next]!.column && entries[next]!.node.isKey) open.pop()
       open.push(entries[next]!)
@@ -45,11 +49,15 @@ export function attachComments(root: YamlNode, layout: Layout, comments: readonl
     const previous = open.at(-1)
     const blankAfter = matchesAt(/\n[ \t]*\n/y, source, block.end)
     const opensValue = following && previous && following.node.parent?.items[0] === valueOf(following.node)
+    // Left of what follows, as when a line is commented out at the margin.
+    const isOutdented = following !== undefined && block.column < following.column && !block.blankBefore
     const isFoot =
       previous &&
       !opensValue &&
-      (following ? (blankAfter && !block.blankBefore) || isDeeper(block, following, previous) : !block.blankBefore)
-    const owner = isFoot ? footOwner(open, block.column) : undefined
+      (following
+        ? (blankAfter && !block.blankBefore) || isOutdented || isDeeper(block, following, previous)
+        : !block.blankBefore)
+    const owner = isFoot ? footOwner(open, isOutdented ? Infinity : block.column) : undefined
     if (owner) owner.footComment = joined(owner.footComment, block.text)
     else if (following)
       following.node.headComment = joined(following.node.headComment, block.text + (blankAfter ? '\n' : ''))

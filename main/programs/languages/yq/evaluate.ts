@@ -102,8 +102,10 @@ export function evaluate(expression: Expression, nodes: Nodes, scope: Scope): No
         return [inputs.length === 1 ? inputs[0]!.derive(list) : list]
       })
     case 'object':
-      if (nodes.length === 0 && expression.entries.length === 0) return [mapping()]
-      return nodes.flatMap((node) => objects(expression.entries, node, scope))
+      if (expression.entries.length === 0 && nodes.every((node) => node.together)) return [mapping()]
+      return nodes.flatMap((node) =>
+        objects(expression.entries, node, scope).map((map) => Object.assign(map, { origin: node.source })),
+      )
     case 'call':
       return scope.environment.operators.get(expression.name)!.run(nodes, expression.args, scope)
     case 'binary':
@@ -186,7 +188,7 @@ function binary(expression: Binary, nodes: Nodes, scope: Scope): Nodes {
         expression,
         nodes,
         scope,
-        (a, b) => b ?? a,
+        (a, b) => (a?.isTruthy ? a : (b ?? a)),
         (a) => (a?.isTruthy ? a : undefined),
       )
     case 'and':

@@ -59,7 +59,7 @@ function jsonScalar(node: YamlNode): string {
   if (node.tag === '!!int') return String(integerOf(node))
   if (node.tag !== '!!float') return JSON.stringify(node.value)
   if (!Number.isFinite(numberOf(node))) throw new YqError(`json: unsupported value: ${node.value}`)
-  return /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?$/.test(node.value) ? node.value : String(numberOf(node))
+  return String(numberOf(node))
 }
 
 export function writeProperties(root: YamlNode): string {

@@ -179,15 +179,19 @@ export function integerOf({ value }: YamlNode): bigint {
 export const numberOf = (node: YamlNode): number =>
   node.tag === '!!int' ? Number(integerOf(node)) : Number(node.value.replaceAll('_', '').replace(/\.inf/i, 'Infinity'))
 
-/** The entries that a map has, counting those of its `<<` merge keys. As in yq, the later of two wins. */
-export function mergedItems(map: YamlNode, depth = 0): YamlNode[] {
+/** The entries that a map has, counting those of its `<<` merge keys. As in yq, the later of two wins, except with
+ *  `firstWins` within one list of sources. */
+export function mergedItems(map: YamlNode, firstWins = false, depth = 0): YamlNode[] {
   spend(map.items.length / 1e5)
   if (!map.items.some((item) => item.key?.tag === '!!merge')) return map.items
   if (depth > 100) throw new YqError('alias cycle detected')
   const entries = map.items.flatMap((item) => {
     if (item.key?.tag !== '!!merge') return item
-    const sources = item.resolved.kind === 'seq' ? item.resolved.items : [item]
-    return sources.flatMap(({ resolved }) => (resolved.kind === 'map' ? mergedItems(resolved, depth + 1) : []))
+    const sources = item.resolved.kind === 'seq' ? [...item.resolved.items] : [item]
+    if (firstWins) sources.reverse()
+    return sources.flatMap(({ resolved }) =>
+      resolved.kind === 'map' ? mergedItems(resolved, firstWins, depth + 1) : [],
+    )
   })
   return [...new Map(entries.map((item) => [item.key?.value, item])).values()]
 }
@@ -199,7 +203,7 @@ export function explode(node: YamlNode, depth = 0): YamlNode {
     const { kind, tag, value, style, items } = node.resolved
     Object.assign(node, { kind, tag, value, style, target: undefined }).fill(items)
   }
-  if (node.kind === 'map' && mergedItems(node) !== node.items) node.fill(mergedItems(node))
+  if (node.kind === 'map' && mergedItems(node) !== node.items) node.fill(mergedItems(node, true))
   node.anchor = ''
   for (const item of node.items) {
     explode(item, depth + 1)

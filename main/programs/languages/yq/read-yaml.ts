@@ -85,20 +85,23 @@ function convert(parsed: ParsedNode | null, reading: Reading): YamlNode {
     node.style = styles[parsed.type ?? ''] ?? ''
     node.tag = node.style === '' ? plainTag(node.value) : '!!str'
     const isBlock = node.style === 'literal' || node.style === 'folded'
+    if (isBlock && end >= layout.source.length && !layout.source.endsWith('\n'))
+      node.value = node.value.replace(/\n$/, '')
     if (end > start) layout.lineEnds.push({ offset: isBlock ? start : end, node })
   } else {
     Object.assign(node, isMap(parsed) ? { kind: 'map', tag: '!!map' } : { kind: 'seq', tag: '!!seq' })
     if (parsed.flow) node.style = 'flow'
+    const until = parsed.flow ? end : Infinity
     if (isMap<ParsedNode | null, ParsedNode | null>(parsed))
       for (const pair of parsed.items) {
         const key = convert(pair.key, reading)
-        layout.entries.push({ offset: pair.key?.range[0] ?? start, column: key.column - 1, node: key })
+        layout.entries.push({ offset: pair.key?.range[0] ?? start, column: key.column - 1, until, node: key })
         node.adopt(convert(pair.value, reading), key)
       }
     else if (isSeq<ParsedNode>(parsed))
       for (const item of parsed.items) {
         const offset = parsed.flow ? item.range[0] : dashBefore(layout.source, item.range[0], node.column - 1)
-        const entry = { offset, column: counter.linePos(offset).col - 1, node }
+        const entry = { offset, column: counter.linePos(offset).col - 1, until, node }
         layout.entries.push(entry)
         entry.node = node.adopt(convert(item, reading))
       }

@@ -48,6 +48,8 @@ const converting = (convert: (value: string) => string): Operator =>
   each([0], (node) => styled(node, convert(stringOf(node))))
 const chomped = (value: string): YamlNode => text(value.replace(/\n$/, ''))
 
+/** Decoded from text without a final newline, and so encoded without one. */
+const oneLiners = new WeakSet<YamlNode>()
 let lastPattern: RE2JS | undefined
 
 function* matchesOf(node: YamlNode, pattern: Expression, scope: Scope): Generator<Matcher> {
@@ -195,14 +197,20 @@ export const textOperators: Readonly<Record<string, Operator>> = {
     return number
   }),
   'to_yaml @yaml': each([0, 1], (node, args, scope) =>
-    text(node.kind === 'scalar' ? `${node.value}\n` : writeYaml(node, { indent: indentOf(node, args, scope) })),
+    (oneLiners.has(node) ? chomped : text)(
+      node.kind === 'scalar' ? `${node.value}\n` : writeYaml(node, { indent: indentOf(node, args, scope) }),
+    ),
   ),
   to_json: each([0, 1], (node, args, scope) => {
     const indent = indentOf(node, args, scope)
     return (indent === 0 ? chomped : text)(writeJson(node, { indent }))
   }),
   '@json': each([0], (node) => chomped(writeJson(node, { indent: 0 }))),
-  'from_yaml @yamld': each([0], (node) => parsed(node.value)),
+  'from_yaml @yamld': each([0], ({ value }) => {
+    const node = parsed(value)
+    if (!value.endsWith('\n')) oneLiners.add(node)
+    return node
+  }),
   'from_json @jsond': each([0], (node) => parsed(node.value)),
   'to_props @props': each([0], (node) => text(writeProperties(node))),
   '@csv to_csv': each([0], (node) => chomped(writeTable(node, ','))),

@@ -133,7 +133,7 @@ class Emitter {
     if (style !== 'literal' && style !== 'folded') return this.#flow(node, false, indent) + this.#trailing(comment)
     const { value } = node
     const chomping = !value.endsWith('\n') ? '-' : value === '\n' || value.endsWith('\n\n') ? '+' : ''
-    const header = `${style === 'literal' ? '|' : '>'}${/^[ \n]/.test(value) ? this.#step : ''}${chomping}`
+    const header = `${style === 'literal' ? '|' : '>'}${/^\n* /.test(value) ? this.#step : ''}${chomping}`
     // In a folded scalar, one line break between two unindented lines would be read as a space.
     const body = style === 'folded' ? value.replace(/^([^ \t\n].*\n)(?=\n*[^ \t\n])/gm, '$1\n') : value
     const lines = body.replace(/\n$/, '').split('\n')
@@ -158,7 +158,7 @@ class Emitter {
     let out = ''
     for (const [at, item] of node.items.entries()) {
       const first = node.kind === 'map' ? item.key! : item
-      if (at > 0 && !out.endsWith(margin)) out += ' '
+      if (at > 0 && !out.endsWith(margin) && !first.headComment) out += ' '
       for (const line of commentLines(first.headComment)) out += `${out.endsWith(margin) ? '' : margin}${line}${margin}`
       if (node.kind === 'map') out += `${this.#flow(first, true, indent)}: `
       out += this.#flow(item, true, this.#deeper(indent))

@@ -100,8 +100,22 @@ async function run(context: ProcessContext): Promise<number> {
   else if (together) await process(all)
   if (on('exit-status') && !matched) throw new YqError('no matches found')
   // Only now is the file touched, so an error above leaves it as it was.
-  if (on('inplace')) save(context, paths[0]!, edited)
+  if (!on('inplace')) return 0
+  await context.work(0, edited.length * parseMs)
+  if (printer.format === 'yaml') checkReadable(paths[0]!, edited)
+  save(context, paths[0]!, edited)
   return 0
+}
+
+/** An edit can leave YAML that cannot be read, for example by deleting an anchor that an alias still uses. */
+function checkReadable(path: string, edited: string): void {
+  try {
+    Array.from(readYaml(edited))
+  } catch (error) {
+    throw error instanceof YqError
+      ? new YqError(`${path} is unchanged, as the result is not valid: ${error.message}`)
+      : error
+  }
 }
 
 function* named(filename: string, documents: Iterable<YamlNode>): Generator<YamlNode> {
