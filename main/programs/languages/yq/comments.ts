@@ -50,7 +50,12 @@ export function attachComments(root: YamlNode, layout: Layout, comments: readonl
     const blankAfter = matchesAt(/\n[ \t]*\n/y, source, block.end)
     const opensValue = following && previous && following.node.parent?.items[0] === valueOf(following.node)
     // Left of what follows, as when a line is commented out at the margin.
-    const isOutdented = following !== undefined && block.column < following.column && !block.blankBefore
+    const isOutdented =
+      following &&
+      previous &&
+      block.column < following.column &&
+      following.column < previous.column &&
+      !block.blankBefore
     const isFoot =
       previous &&
       !opensValue &&
