@@ -14,7 +14,9 @@ import { localKeys, windowShortcuts } from './shortcuts.ts'
 
 const emit = defineEmits<{ close: [] }>()
 const all = [...windowShortcuts(), ...localKeys]
-const groups = [...new Set(all.map((shortcut) => shortcut.group))].map((name) => ({
+// The longest group comes last, which balances the columns.
+const names = [...new Set(all.map(({ group }) => group))].sort((a, b) => Number(a === 'Go to') - Number(b === 'Go to'))
+const groups = names.map((name) => ({
   name,
   shortcuts: all.filter((shortcut) => shortcut.group === name),
 }))
@@ -24,7 +26,7 @@ const groups = [...new Set(all.map((shortcut) => shortcut.group))].map((name) =>
   <DialogRoot open @update:open="(open) => !open && emit('close')">
     <DialogPortal>
       <DialogOverlay class="shade" />
-      <DialogContent class="sheet">
+      <DialogContent class="sheet shortcuts">
         <header>
           <DialogTitle as="h1">Keys</DialogTitle>
           <DialogClose class="icon-button" aria-label="Close"><X :size="16" /></DialogClose>
@@ -71,6 +73,10 @@ const groups = [...new Set(all.map((shortcut) => shortcut.group))].map((name) =>
   box-shadow: var(--shadow-float);
   transform: translateX(-50%);
   overflow: auto;
+}
+.sheet.shortcuts {
+  top: 6vh;
+  max-height: 88vh;
 }
 .sheet header {
   display: flex;

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { ArrowLeft } from '@lucide/vue'
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { useShortcuts } from '../app/keys.ts'
 import { useNavigation } from '../app/navigation.ts'
@@ -27,6 +28,12 @@ watch([contents, name], () => contents.value?.querySelector('[aria-current]')?.s
 })
 useShortcuts(() => [{ keys: '/', says: 'Search the manual', group: 'Everywhere', run: () => searchBox.value?.focus() }])
 
+/** The desktop app has no browser buttons. */
+function goBack(): void {
+  if (isSearching.value) query.value = ''
+  else history.back()
+}
+
 function openFirstResult(): void {
   const [first] = results.value
   if (!first) return
@@ -38,17 +45,20 @@ function openFirstResult(): void {
 <template>
   <div class="manual">
     <div class="side">
-      <input
-        ref="searchBox"
-        v-model="query"
-        class="field"
-        type="search"
-        placeholder="Search the manual"
-        aria-label="Search the manual"
-        maxlength="200"
-        spellcheck="false"
-        @keydown.enter="openFirstResult"
-      />
+      <div class="tools">
+        <button class="icon-button" aria-label="Back" title="Back" @click="goBack"><ArrowLeft :size="15" /></button>
+        <input
+          ref="searchBox"
+          v-model="query"
+          class="field"
+          type="search"
+          placeholder="Search the manual"
+          aria-label="Search the manual"
+          maxlength="200"
+          spellcheck="false"
+          @keydown.enter="openFirstResult"
+        />
+      </div>
       <nav ref="contents" aria-label="Manual pages">
         <template v-for="group in groups" :key="group.title">
           <p class="label">{{ group.title }}</p>
@@ -95,9 +105,14 @@ function openFirstResult(): void {
   width: min(232px, 32%);
   border-right: 1px solid var(--hairline);
 }
+.tools {
+  display: flex;
+  gap: var(--space-1);
+  margin: var(--space-3) var(--space-3) var(--space-1) 6px;
+}
 .field {
-  flex: none;
-  margin: var(--space-3) var(--space-3) var(--space-1);
+  flex: 1;
+  min-width: 0;
 }
 nav {
   padding: 0 6px var(--space-3);

@@ -131,6 +131,15 @@ describe('proxies', () => {
     await expectBoth(true)
   })
 
+  test("unlike kubectl, Orrery also accepts an HTTPS proxy that only the system's store vouches for", async () => {
+    const port = await mockApiServer(chain)
+    const proxy = await mockHttpProxy(port, await issue('proxy', stranger, ['localhost']))
+    configure(port, { ...trusted, 'proxy-url': `https://me:SECRET%401@localhost:${proxy.port}` })
+    await expectBoth(false)
+    environment.SSL_CERT_FILE = save('system.pem', stranger.cert)
+    expect([await kubectl(), (await orrery().connection.retry()).status]).toEqual([false, 'connected'])
+  })
+
   test('a proxy-url of another scheme is refused', async () => {
     configure(await mockApiServer(chain), { ...trusted, 'proxy-url': 'ftp://me:SECRET@127.0.0.1:1' })
     expect(await expectBoth(false)).toBe('proxy-url in the kubeconfig is not an http, https or socks5 URL.')

@@ -1,8 +1,17 @@
 import { once } from 'node:events'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { chromiumPath } from './browser.ts'
 import { launchApp, standInArguments, type DesktopApp } from './desktop-app.ts'
 import { run } from './lab-process.ts'
@@ -153,9 +162,18 @@ describe('the Electron shell', () => {
     expect(saved('window.json')).toMatchObject({ width: 1100, height: 650 })
   })
 
-  test('when Windows announces a shutdown, the app stops its lab and does not object', async () => {
-    app = await launch()
+  test("opened from a launcher, it finds the KUBECONFIG that the login shell's profile sets", async () => {
+    writeFileSync(join(home, '.bash_profile'), 'export KUBECONFIG=~/from-profile')
+    writeFileSync(join(home, 'from-profile'), 'contexts: [{ name: profile-context }]')
+    vi.stubEnv('TERM', '').stubEnv('SHELL', '/bin/bash')
+    app = await launch().finally(() => vi.unstubAllEnvs())
     await nodesReady()
+    await app.page.getByRole('button', { name: 'Command palette' }).click()
+    await app.page.getByRole('option', { name: 'Connect to a cluster' }).click()
+    await app.page.getByText('profile-context').waitFor()
+  })
+
+  test('when Windows announces a shutdown, the app stops its lab and does not object', async () => {
     expect(await raise('querySessionEnd')).toBe(true)
     expect(await app.exited).toBe(0)
     expect(log()).toMatch(/Lab small: stopped.*\n$/)

@@ -50,7 +50,7 @@ describe('Help in the browser', () => {
     await expectAccessible(page)
     await page.getByRole('article').getByRole('link', { name: 'Objects and Editor' }).click()
     await heading('Work with objects').waitFor()
-    await page.goBack()
+    await page.getByRole('button', { name: 'Back', exact: true }).click()
     await heading('The window').waitFor()
   })
 

@@ -36,6 +36,7 @@ export async function loadCredentials(context: KubeContext, host: PluginHost): P
   const keyData = user['client-key-data'] || base64(read(user, 'client-key') || issued.clientKeyData)
   const { username, password } = user
 
+  const proxy = proxyUrl(context, host.environment)
   const config = new KubeConfig()
   config.loadFromClusterAndUser(
     {
@@ -44,7 +45,7 @@ export async function loadCredentials(context: KubeContext, host: PluginHost): P
       caData,
       skipTLSVerify: isInsecure(context),
       tlsServerName: cluster['tls-server-name'],
-      proxyUrl: proxyUrl(context, host.environment),
+      proxyUrl: proxy,
     },
     { name: 'user', token, certData, keyData, username, password },
   )
@@ -53,11 +54,13 @@ export async function loadCredentials(context: KubeContext, host: PluginHost): P
   const tls = await tlsOptions(context, options, host.environment)
   // On the agent, because Node 24 reuses no connection for a request that has its own identity check.
   Object.assign((options.agent as HttpsAgent).options, tls)
-  // Like kubectl, verify an HTTPS proxy against the same authorities.
-  Object.assign(options.agent, {
-    keepAlive: true,
-    proxyRequestOptions: { secureContext: tls.secureContext, rejectUnauthorized: !isInsecure(context) },
-  })
+  Object.assign(options.agent, { keepAlive: true })
+  if (proxy?.startsWith('https:')) {
+    // kubectl verifies a proxy against the cluster's CA alone; a company's proxy rarely has that one.
+    const ca = [...(await systemCertificates(host.environment)), Buffer.from(caData, 'base64')]
+    const proxyRequestOptions = { ca, allowPartialTrustChain: true, rejectUnauthorized: !isInsecure(context) }
+    Object.assign(options.agent, { proxyRequestOptions })
+  }
   const expiresAt = Date.parse(issued.expirationTimestamp ?? '')
   return {
     options,
