@@ -161,6 +161,11 @@ describe('an image that can run', () => {
 describe('an image that cannot run', () => {
   const settings: Step = { by: 'ENV', config: ['--config.env=MODE=demo', '--config.user=1234'] }
   const node = officialSteps('NODE_VERSION=20.11.0', ['node'])
+  let crowdedTar: Uint8Array
+  beforeAll(async () => {
+    const header = (await tarOf({ empty: '' })).subarray(0, 512)
+    crowdedTar = Buffer.concat(Array<Uint8Array>(50_001).fill(header))
+  })
   const cases: Record<string, readonly [RegExp, () => Step[]]> = {
     native: [/^\/server is a program that/, () => [...alpineSteps, copy({ server: machineCode }), command('/server')]],
     wrapped: [
@@ -177,6 +182,10 @@ describe('an image that cannot run', () => {
     ],
     npm: [/^npm is a program that/, () => [...node, command('npm', 'start')]],
     lacking: [/base lacks scanelf/, () => [...alpineSteps, command('scanelf')]],
+    crowded: [
+      /the image has more than 50000 files/,
+      () => [...alpineSteps, { by: 'COPY', tar: crowdedTar }, command('/server')],
+    ],
     large: [
       /a layer of 17 MiB was left out, because the limit is 16 MiB/,
       () => [...alpineSteps, copy({ server: { content: randomBytes(2 ** 24) } }), command('/server')],

@@ -13,15 +13,15 @@ import type { StoredImages } from './stored-images.ts'
 
 const mebibyte = 1024 ** 2
 
-export const pullLimits = {
+const pullLimits = {
   /** As downloaded. */
   layerBytes: 16 * mebibyte,
   imageBytes: 32 * mebibyte,
   /** Of one image. */
   unpackedBytes: 96 * mebibyte,
   entries: 50_000,
-  /** Of all images that a running lab holds in memory. */
-  labUnpackedBytes: 512 * mebibyte,
+  /** Of all layers that a running lab holds in memory, packed and unpacked. */
+  labBytes: 512 * mebibyte,
   /** A layer that passes `unpackedBytes` at this compression ratio is a decompression bomb. */
   bombRatio: 100,
 } as const
@@ -29,6 +29,7 @@ export const pullLimits = {
 /** Pods of one rollout share a lookup, which spares the user's rate limit. */
 const lookupValidMs = 5_000
 const indexDepthMax = 3
+const labIsFull = `this lab's images fill their ${pullLimits.labBytes / mebibyte} MiB of memory`
 
 export interface DownloaderOptions {
   readonly kernel: Kernel
@@ -48,7 +49,7 @@ export class ImageDownloader {
   readonly #pulls = new Map<string, Promise<ImageManifest>>()
   /** By `repository@digest`. */
   readonly #images = new Map<string, { readonly image: ImageManifest; readonly blobs: Blobs }>()
-  #unpackedBytes = 0
+  #heldBytes = 0
 
   constructor(options: DownloaderOptions, stored: StoredImages) {
     this.#options = options
@@ -127,7 +128,7 @@ export class ImageDownloader {
     const document = readConfig(bytes)
     const base = recogniseBase(document, manifest.layers.length)
     const layers: ImageLayer[] = manifest.layers.map((layer) => ({ digest: layer.digest, sizeBytes: layer.size }))
-    const labRoom = pullLimits.labUnpackedBytes - this.#unpackedBytes
+    const labRoom = pullLimits.labBytes - this.#heldBytes
     const used = { downloaded: 0, unpacked: 0, entries: 0 }
     let omitted: string | undefined
     // From the top down, because an application's own files come last.
@@ -137,11 +138,14 @@ export class ImageDownloader {
         bytes: Math.min(pullLimits.unpackedBytes, labRoom) - used.unpacked,
         entries: pullLimits.entries - used.entries,
       }
-      const skipped = reasonToSkip(layer, used.downloaded)
+      const skipped = labRoom < used.downloaded + layer.size ? labIsFull : reasonToSkip(layer, used.downloaded)
       if (!skipped) used.downloaded += layer.size
       const read = skipped ?? (await this.#layer(reference, layer, limits, blobs))
-      if (typeof read === 'string') omitted ??= `a layer of ${sizeText(layer.size)} was left out, because ${read}`
-      else {
+      if (typeof read === 'string') {
+        omitted ??= `a layer of ${sizeText(layer.size)} was left out, because ${read}`
+        // Unpacking has reached a limit, and could do so again for every layer below.
+        if (!skipped) break
+      } else {
         used.unpacked += read.unpackedBytes
         used.entries += read.entries.length
         layers[index] = { ...layers[index]!, entries: read.entries }
@@ -150,7 +154,7 @@ export class ImageDownloader {
     try {
       const parts = { digest, id, config: document.config, base, layers, omitted }
       const image = foreignImage(this.#options.catalogue, reference, parts)
-      this.#unpackedBytes += used.unpacked
+      this.#heldBytes += used.downloaded + used.unpacked
       return image
     } catch (error) {
       throw error instanceof LayerError
@@ -182,8 +186,8 @@ export class ImageDownloader {
     if (read.problem === 'too-many-entries') return `the image has more than ${pullLimits.entries} files`
     if (limits.bytes > pullLimits.unpackedBytes / 2 && limits.bytes > layer.size * pullLimits.bombRatio)
       throw failure(`${sizeText(layer.size)} expand to more than ${sizeText(limits.bytes)} (a decompression bomb)`)
-    return pullLimits.labUnpackedBytes - this.#unpackedBytes < pullLimits.unpackedBytes
-      ? `this lab's images fill their ${sizeText(pullLimits.labUnpackedBytes)} of memory`
+    return pullLimits.labBytes - this.#heldBytes < pullLimits.unpackedBytes
+      ? labIsFull
       : `the image unpacks to more than ${sizeText(pullLimits.unpackedBytes)}`
   }
 

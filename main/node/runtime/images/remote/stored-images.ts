@@ -11,7 +11,7 @@ const indexPath = 'index.json'
 const blobFolder = 'blobs/sha256/'
 const blobPath = (digest: string): string => blobFolder + digest.slice('sha256:'.length)
 
-export const storedBytesMax = 256 * 1024 ** 2
+const storedBytesMax = 256 * 1024 ** 2
 
 /** A lab's downloaded images, as the blobs that registries sent, and the names that run as placeholders.
  *  The disk may come from an imported lab, so readers verify every blob. */
