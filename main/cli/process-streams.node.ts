@@ -1,27 +1,31 @@
 import { homedir } from 'node:os'
 import { nativePaths } from './host-paths.node.ts'
 import type { Environment, Streams } from './streams.ts'
+import { interactiveStreams } from './windows-console.node.ts'
 
 /** The real process's streams. A reader that went away (`| head`) ends the command quietly. */
-export function processStreams(): Streams {
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+export function processStreams(argv: readonly string[] = []): Streams {
+  // Node sets standard input up on first use, which most commands never make.
+  const source = (asksForTerminal(argv) && interactiveStreams()) || process
+  const { stdout } = source
+  stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit(0)
   })
-  const terminal = process.stdout.isTTY
+  const terminal = stdout.isTTY
     ? {
         get columns() {
-          return process.stdout.columns
+          return stdout.columns
         },
         get rows() {
-          return process.stdout.rows
+          return stdout.rows
         },
         onResize(listener: (columns: number, rows: number) => void) {
-          const tell = (): void => listener(process.stdout.columns, process.stdout.rows)
-          process.stdout.on('resize', tell)
-          return () => process.stdout.off('resize', tell)
+          const tell = (): void => listener(stdout.columns, stdout.rows)
+          stdout.on('resize', tell)
+          return () => stdout.off('resize', tell)
         },
         setRaw(raw: boolean) {
-          if (process.stdin.isTTY) process.stdin.setRawMode(raw)
+          if (source.stdin.isTTY) source.stdin.setRawMode(raw)
           // Node leaves the translation of line ends on; a program in a container draws with bare ones.
           if (raw && process.platform !== 'win32')
             process.getBuiltinModule('node:child_process').spawnSync('stty', ['-opost'], { stdio: 'inherit' })
@@ -29,34 +33,39 @@ export function processStreams(): Streams {
       }
     : undefined
   return {
-    out: (text) => void process.stdout.write(text),
+    out: (text) => void stdout.write(text),
     err: (text) => void process.stderr.write(text),
     async readInput() {
       const chunks: Buffer[] = []
-      for await (const chunk of process.stdin) chunks.push(chunk as Buffer)
+      for await (const chunk of source.stdin) chunks.push(chunk as Buffer)
       return Buffer.concat(chunks)
     },
     onInput(data, end) {
       const onData = (chunk: Buffer): void => data(chunk)
-      process.stdin.on('data', onData)
-      process.stdin.once('end', end)
-      process.stdin.resume()
+      source.stdin.on('data', onData)
+      source.stdin.once('end', end)
+      source.stdin.resume()
       return () => {
-        process.stdin.off('data', onData)
-        process.stdin.off('end', end)
-        process.stdin.pause()
-        process.stdin.unref?.()
+        source.stdin.off('data', onData)
+        source.stdin.off('end', end)
+        source.stdin.pause()
+        source.stdin.unref?.()
       }
     },
     ...(terminal ? { terminal } : {}),
     get inputIsTerminal() {
-      return process.stdin.isTTY === true
+      return source.stdin.isTTY === true
     },
     onInterrupt(handler) {
       process.on('SIGINT', handler)
       return () => process.off('SIGINT', handler)
     },
   }
+}
+
+function asksForTerminal(argv: readonly string[]): boolean {
+  const flags = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv
+  return flags.some((word) => /^(-[iq]*t[iq]*|--tty(=true)?)$/.test(word))
 }
 
 export function processEnvironment(): Environment {

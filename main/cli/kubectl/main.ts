@@ -19,7 +19,7 @@ export async function main(argv: readonly string[]): Promise<number> {
   const environment = processEnvironment()
   const { connector, close } = nodeConnector(environment)
   try {
-    return await runKubectl(rootCommand, argv, processStreams(), environment, connector)
+    return await runKubectl(rootCommand, argv, processStreams(argv), environment, connector)
   } finally {
     close()
   }

@@ -256,6 +256,14 @@ describe.runIf(hasWine)('Node for Windows, under Wine', { timeout: 180_000 }, ()
       await expect.poll(() => wine.read(`${workspace}\\typed`), patience).toBe('controlplane\n')
       await shows('closed.')
     })
+
+    test('kubectl exec -it does too', async () => {
+      await kubectl('wait', '--for=condition=Ready', 'pod/web', '--timeout=90s')
+      await type(`cmd /c 'kubectl.cmd exec -it web -- sh <NUL >NUL'; Set-Content D:\\exit-code $LASTEXITCODE\r`)
+      await shows('/ #')
+      await type('test -t 0 && exit 5\r')
+      await expect.poll(() => wine.read('D:\\exit-code'), patience).toBe('5\r\n')
+    })
   })
 
   test.each(['login', `${programsFolder}\\login.cmd`])('a real cluster takes its token from %s', async (command) => {
@@ -283,15 +291,29 @@ describe.runIf(hasWine)('Node for Windows, under Wine', { timeout: 180_000 }, ()
     lab.child.kill('SIGKILL')
     await lab.exited
     await expect.poll(() => succeeds(['lab', 'list']), patience).toMatch(/standard +Stopped/)
+    // Another program gets the crashed process's ID.
+    const other = wine.start([executable, '-e', 'console.log(process.pid); setInterval(() => {}, 1000)'])
+    await expect.poll(other.stdout, patience).toMatch(/\d\n/)
+    wine.write(`${userFolder}\\.orrery\\locks\\standard.${other.stdout().trim()}.held`, '')
     await serve()
     expect(await kubectl('get', 'configmap', 'kept', '-o', 'name')).toBe('configmap/kept\n')
   })
 
-  test("Ctrl-C waits for the host tab's shell, then stops the lab and releases its lock", async () => {
+  test("renaming the open lab waits until its host tab's shell is gone", async () => {
     const { id } = await bridge.call('terminal.open', { target: { kind: 'shell' }, columns: 80, rows: 24 })
     let screen = ''
-    bridge.listen('terminal.output', { id }, (event) => (screen += event.type === 'data' ? event.data : ''))
+    const events: string[] = []
+    bridge.listen('terminal.output', { id }, (event) => {
+      if (event.type === 'data') screen += event.data
+      if (event.type === 'exit') events.push('shell exited')
+    })
     await expect.poll(() => screen, patience).toContain('computer]')
+    bridge.listen('lab.state', null, ({ phase }) => phase === 'stopping' && events.push('lab stopping'))
+    expect(await bridge.call('lab.rename', { name: 'standard', to: 'renamed' })).toMatchObject({ name: 'renamed' })
+    expect([...new Set(events)]).toEqual(['shell exited', 'lab stopping'])
+  })
+
+  test('Ctrl-C stops the lab and releases its lock', async () => {
     lab.child.kill('SIGINT')
     expect(await lab.exited).toMatchObject({ code: 0, stderr: '' })
     expect(readdirSync(wine.hostPath(`${userFolder}\\.orrery\\locks`))).toEqual([])
