@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { readLoginShell } from '../../main/lab/host/login-environment.ts'
 import { RemoteCluster } from '../../main/lab/remote/remote-cluster.ts'
@@ -168,6 +168,15 @@ describe('credential plugins', () => {
     expect(await connection.retry()).toMatchObject({ status: 'connected' })
   })
 
+  test('a plugin is not found through a relative folder of PATH', async () => {
+    const folder = dirname(save('bin/auth-plugin', `#!/bin/sh\necho '${execCredential}'\n`))
+    configure(await mockApiServer(chain), trusted, pluginUser('auth-plugin'))
+    environment.PATH = relative(process.cwd(), folder)
+    await expectBoth(false)
+    environment.PATH = folder
+    await expectBoth(true)
+  })
+
   test('a plugin without the executable bit is not run', async () => {
     writeFileSync(join(home, 'plain'), `#!/bin/sh\necho '${execCredential}'\n`)
     configure(await mockApiServer(chain), trusted, pluginUser('./plain'))
@@ -176,10 +185,8 @@ describe('credential plugins', () => {
 
   test('a device code is shown while the plugin waits for the login', async () => {
     const prompt = 'To sign in, open https://login.test/device and enter the code B24ZD6FP8 to authenticate.'
-    const plugin = save(
-      'device-login',
-      `#!/bin/sh\necho '${prompt}' >&2\nuntil [ -e ~/done ] || [ ! -d ~ ]; do sleep 0.1; done\necho '${execCredential}'\n`,
-    )
+    const wait = 'until [ -e ~/done ] || [ ! -d ~ ]; do sleep 0.1; done'
+    const plugin = save('device-login', `#!/bin/sh\necho '${prompt}' >&2\n${wait}\necho '${execCredential}'\n`)
     configure(await mockApiServer(chain), trusted, pluginUser(plugin))
     let printed = ''
     const byKubectl = kubectl('/version', (text) => (printed += text))

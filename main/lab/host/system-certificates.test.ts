@@ -8,18 +8,18 @@ import { systemCertificates } from './system-certificates.ts'
 const folder = mkdtempSync(join(tmpdir(), 'orrery-certificates-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 const pem = (body: string): string => `-----BEGIN CERTIFICATE-----\n${body}\n-----END CERTIFICATE-----`
-function saved(name: string, text: string): string {
+function saved(name: string, text: string | Buffer): string {
   writeFileSync(join(folder, name), text)
   return join(folder, name)
 }
 
 test.skipIf(process.platform === 'win32')('Linux trusts the bundle, the folders and the extra file', async () => {
   mkdirSync(join(folder, 'certs/nested'), { recursive: true })
-  saved('certs/company.pem', `${pem('AAAA')}\n${pem('CCCC')}`)
+  saved('certs/company.pem', Buffer.from(`# Société\n${pem('AAAA')}\n${pem('CCCC')}`, 'latin1'))
   const environment = {
     SSL_CERT_FILE: saved('bundle.pem', `\uFEFF# Company\n${pem('AAAA')}\n${pem('BBBB')}`.replaceAll('\n', '\r\n')),
     SSL_CERT_DIR: `${folder}/missing:${folder}/certs`,
-    NODE_EXTRA_CA_CERTS: saved('extra.pem', pem('DDDD')),
+    NODE_EXTRA_CA_CERTS: saved('extra.pem', Buffer.from(`\uFEFF${pem('DDDD')}`, 'utf16le')),
   }
   expect(await systemCertificates(environment, 'linux')).toEqual(['AAAA', 'BBBB', 'CCCC', 'DDDD'].map(pem))
 })

@@ -1,6 +1,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import tls from 'node:tls'
+import { decodeText } from '../../kernel/text-file.ts'
 
 /** The bundles of the common Linux distributions. Like Go, use the first that exists. */
 const bundles = [
@@ -56,7 +57,7 @@ async function certificatesIn(file: string | undefined): Promise<string[]> {
   try {
     const stats = file ? await stat(file) : undefined
     if (!file || !stats?.isFile() || stats.size > fileBytesMax) return []
-    const text = (await readFile(file, 'latin1')).replaceAll('\r', '')
+    const text = decodeText(await readFile(file)).replaceAll('\r', '')
     return text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []
   } catch {
     return []
