@@ -1,7 +1,7 @@
 import { listenBytes, type ByteStream } from '../network/byte-stream.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { bindAll, portNumber } from '../network/bind.ts'
 
-const port = 11_211
 const valueMax = 1_048_576
 
 interface Item {
@@ -15,17 +15,46 @@ interface Item {
 /** memcached: the text protocol, in memory until the process ends. */
 export const memcached: Program = async (context) => {
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? '1.6.39'
-  const given = context.argv.indexOf('-m')
   if (context.argv.some((word) => word === '-V' || word === '--version')) {
     await context.stdout.write(`memcached ${version}\n`)
     return 0
   }
+  const portText = optionValues(context.argv, 'p', 'port').at(-1) ?? '11211'
+  const port = portNumber(portText)
+  if (port === undefined) {
+    await context.stderr.write(`ERROR: Invalid port number ${portText}.\n`)
+    return 64
+  }
   context.useMemory(4 * 1_048_576)
-  const cache = new Cache(context, version, Number(given < 0 ? 64 : context.argv[given + 1]) * 1_048_576)
-  const stop = listenBytes(context, port, (stream) => void cache.serve(stream))
+  const limitMiB = Number(optionValues(context.argv, 'm', 'memory-limit').at(-1) ?? 64)
+  const cache = new Cache(context, version, limitMiB * 1_048_576)
+  const hosts = optionValues(context.argv, 'l', 'listen').flatMap((list) => list.split(','))
+  for (const entry of hosts.length > 0 ? hosts : ['*']) {
+    const [, host = entry, own] = /^([^:]+):(\d+)$/.exec(entry) ?? []
+    const at = Number(own ?? port)
+    const failure = bindAll(context, [host], at, (address) =>
+      listenBytes(context, at, (stream) => void cache.serve(stream), address),
+    )
+    if (!failure) continue
+    const call = { EADDRINUSE: '', EADDRNOTAVAIL: 'bind()', ENOTFOUND: 'getaddrinfo()' }[failure.code]
+    const where = hosts.length > 0 ? `one of interface(s) ${hosts.join(',')}` : `TCP port ${port}`
+    await context.stderr.write(
+      `${call && `${call}: ${failure.message}\n`}failed to listen on ${where}: ${failure.message}\n`,
+    )
+    return 71
+  }
+  if (context.argv.some((word) => word.startsWith('-vv')))
+    await context.stderr.write('<23 server listening (auto-negotiate)\n')
   await context.untilSignal('TERM', 'INT')
-  stop()
   return 0
+}
+
+/** The values of `-p 1`, `-p1`, `"-p 1"` and `--port=1`. */
+function optionValues(argv: readonly string[], short: string, long: string): string[] {
+  return argv.flatMap((word, at) => {
+    const attached = new RegExp(`^(?:-${short}\\s*|--${long}(?:=|$))(.*)$`).exec(word)?.[1]
+    return attached === undefined ? [] : [attached || (argv[at + 1] ?? '')]
+  })
 }
 
 class Cache {

@@ -10,6 +10,7 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { textResponse } from '../servers/sample-apps.ts'
 import { UntrustedServer, type TlsChoice } from '../network/tls/peers.ts'
 import { fetchWeb, parseWebAddress, type WebFailure } from '../network/http-client.ts'
+import { bindAll, type BindError } from '../network/bind.ts'
 
 /** Go's net/http as small servers use it: routes, form values, errors in its words, a client. */
 
@@ -95,13 +96,18 @@ export async function goListen(
   address?: string,
   tls?: TlsServer,
 ): Promise<boolean> {
-  try {
-    context.serveHttp(port, handler, address, tls)
-    return true
-  } catch {
-    await goLog(context, `listen tcp ${address ?? ''}:${port}: bind: address already in use`)
-    return false
-  }
+  const failure =
+    Number.isInteger(port) && port >= 0 && port <= 65_535
+      ? bindAll(context, [address ?? ''], port, (bound) => context.serveHttp(port, handler, bound, tls))
+      : 'invalid port'
+  if (failure) await goLog(context, listenError(context, address ?? '', port, failure))
+  return !failure
+}
+
+function listenError(context: ProcessContext, host: string, port: number, failure: BindError | string): string {
+  if (typeof failure === 'string') return `listen tcp: address ${port}: ${failure}`
+  if (failure.code === 'ENOTFOUND') return `listen tcp: ${noSuchHost(context, host)}`
+  return `listen tcp ${host}:${port}: bind: ${failure.message.toLowerCase()}`
 }
 
 /** A Go program that does not ask for TERM ends with 2: the runtime raises the signal again, which a first process ignores, and gives up. */
@@ -122,13 +128,16 @@ export async function goFetch(
     readonly timeoutMs?: number
     readonly form?: Readonly<Record<string, string>>
     readonly json?: object
+    readonly text?: string
     readonly headers?: Readonly<Record<string, string>>
     readonly tls?: TlsChoice
   } = {},
 ): Promise<GoReply> {
   const sent = options.form
     ? { type: 'application/x-www-form-urlencoded', text: new URLSearchParams(options.form).toString() }
-    : options.json && { type: 'application/json', text: JSON.stringify(options.json) }
+    : options.text !== undefined
+      ? { type: 'text/plain', text: options.text }
+      : options.json && { type: 'application/json', text: JSON.stringify(options.json) }
   const { method = sent ? 'POST' : 'GET' } = options
   const verb = `${method[0]!}${method.slice(1).toLowerCase()}`
   const address = parseWebAddress(url)

@@ -6,6 +6,8 @@ import { lookUp } from './name-lookup.ts'
 import { readOptions } from '../lib/options.ts'
 import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { bindAddress, BindError } from './bind.ts'
+import { publicNameNote } from './internet.ts'
 
 /** nc: connects or listens and copies bytes; -z scans, -e runs a program behind the connection. -u speaks UDP. */
 export const nc: Program = async (context) => {
@@ -23,6 +25,7 @@ export const nc: Program = async (context) => {
   if (flags.has('l'))
     return listen(
       context,
+      values.get('s') ?? (values.has('p') || options.operands.length < 2 ? '' : options.operands[0]!),
       Number(values.get('p') ?? options.operands.at(-1)),
       flags,
       command === undefined ? undefined : command.split(/\s+/),
@@ -36,7 +39,7 @@ export const nc: Program = async (context) => {
   }
   const found = await lookUp(context, host)
   if (!found.found) {
-    await context.stderr.write(`nc: bad address '${host}'\n`)
+    await context.stderr.write(`nc: bad address '${host}'\n${publicNameNote(host)}`)
     return 1
   }
   const address = found.addresses[0]!
@@ -179,6 +182,7 @@ async function connect(
 
 async function listen(
   context: ProcessContext,
+  host: string,
   port: number,
   flags: ReadonlySet<string>,
   command: readonly string[] | undefined,
@@ -192,10 +196,11 @@ async function listen(
     let stream: ByteStream
     try {
       stream = await new Promise<ByteStream>((resolve) => {
-        stop = listenBytes(context, port, resolve)
+        stop = listenBytes(context, port, resolve, bindAddress(context, host, port))
       })
-    } catch {
-      await context.stderr.write('nc: bind: Address already in use\n')
+    } catch (error) {
+      if (!(error instanceof BindError)) throw error
+      await context.stderr.write(`nc: bind: ${error.message}\n`)
       return 1
     }
     if (flags.has('v'))
@@ -257,7 +262,7 @@ export const telnet: Program = async (context) => {
   }
   const found = await lookUp(context, host)
   if (!found.found) {
-    await context.stderr.write(`telnet: bad address '${host}'\n`)
+    await context.stderr.write(`telnet: bad address '${host}'\n${publicNameNote(host)}`)
     return 1
   }
   const stream = await connect(context, found.addresses[0]!, Number(port), undefined)

@@ -9,6 +9,7 @@ import { readOptions } from '../lib/options.ts'
 import { ExecError, type ProcessContext, type Program } from '../../node/runtime/processes/program.ts'
 import { memoryFile } from '../shell/memory-file.ts'
 import { fail } from '../lib/distribution.ts'
+import { bindAll, splitHostPort } from '../network/bind.ts'
 
 /** httpd of busybox: files below a directory, CGI in `/cgi-bin`, and a log with -v. Without -f it goes to the background. */
 export const smallHttpd: Program = async (context) => {
@@ -21,17 +22,22 @@ export const smallHttpd: Program = async (context) => {
   const home = context.path(values.get('h') ?? '.')
   if (context.files.find(home)?.kind !== 'directory')
     return fail(context, `can't change directory to '${values.get('h')}': No such file or directory`)
-  const address = given.includes(':') ? given.slice(0, given.lastIndexOf(':')).replace(/^\[|\]$/g, '') : undefined
+  const [host] = splitHostPort(given)
+  const refusal = bindAll(context, [host], port, () => {})
+  if (refusal)
+    return fail(context, refusal.code === 'ENOTFOUND' ? `bad address '${given}'` : `bind: ${refusal.message}`)
   // -v tells requests, -vv answers as well.
   const verbosity = context.argv.join(' ').split('v').length - 1
   const serve: Program = async (server) => {
     server.cwd = home
-    try {
-      server.serveHttp(port, (exchange) => void answer(server, exchange, home, flags.has('v') ? verbosity : 0), address)
-    } catch {
-      await context.stderr.write('httpd: bind: Address already in use\n')
-      return 1
-    }
+    const failure = bindAll(server, [host], port, (address) =>
+      server.serveHttp(
+        port,
+        (exchange) => void answer(server, exchange, home, flags.has('v') ? verbosity : 0),
+        address,
+      ),
+    )
+    if (failure) return fail(server, `bind: ${failure.message}`)
     await server.untilSignal('TERM', 'INT', 'HUP')
     return 143
   }

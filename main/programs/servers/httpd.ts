@@ -1,15 +1,17 @@
 import type { HttpResponse, ServerExchange } from '../../kernel/http.ts'
 import { FileError } from '../../node/file-error.ts'
-import { joinPath } from '../../node/runtime/files/path.ts'
+import { absolutePath, joinPath } from '../../node/runtime/files/path.ts'
 import { bodyBytes } from '../../node/runtime/http/http1.ts'
 import { asciiTime, contentTypeOf, httpDate, logDate } from '../network/http-text.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { bindAll, portNumber, splitHostPort, type BindError } from '../network/bind.ts'
 
 const encoder = new TextEncoder()
 const mebibyte = 1_048_576
+const serverRoot = '/usr/local/apache2'
 
 interface Configuration {
-  readonly ports: readonly number[]
+  readonly listeners: readonly { readonly host: string; readonly port: number }[]
   readonly root: string
   readonly index: readonly string[]
 }
@@ -37,13 +39,12 @@ export const httpd: Program = async (context) => {
       2,
     ),
   )
-  for (const port of configuration.ports) {
-    try {
-      context.serveHttp(port, (exchange) => answer(context, exchange, configuration, version))
-    } catch {
-      await context.stderr.write(
-        `(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\nno listening sockets available, shutting down\nAH00015: Unable to open logs\n`,
-      )
+  for (const { host, port } of configuration.listeners) {
+    const failure = bindAll(context, [host], port, (bound) =>
+      context.serveHttp(port, (exchange) => answer(context, exchange, configuration, version), bound),
+    )
+    if (failure) {
+      await context.stderr.write(apacheBindFailure(failure))
       return 1
     }
   }
@@ -63,6 +64,14 @@ export const httpd: Program = async (context) => {
   return 0
 }
 
+export function apacheBindFailure({ code, errno, message, host, port }: BindError): string {
+  if (code === 'ENOTFOUND') return `${message}: AH00077: alloc_listener: failed to set up sockaddr for ${host}\n`
+  return (
+    `(${errno})${message}: AH00072: make_sock: could not bind to address ${host}:${port}\n` +
+    'no listening sockets available, shutting down\nAH00015: Unable to open logs\n'
+  )
+}
+
 function errorTime(context: ProcessContext): string {
   const text = asciiTime(context.clock.now())
   const micros = `${String(Math.floor(context.clock.now()) % 1000).padStart(3, '0')}000`
@@ -70,7 +79,8 @@ function errorTime(context: ProcessContext): string {
 }
 
 function readConfiguration(context: ProcessContext): Configuration | string {
-  const path = '/usr/local/apache2/conf/httpd.conf'
+  const valuesOf = (option: string): string[] => context.argv.filter((_, at) => context.argv[at - 1] === option)
+  const path = absolutePath(serverRoot, valuesOf('-f')[0] ?? 'conf/httpd.conf')
   let text: string
   try {
     text = context.files.readText(path)
@@ -78,22 +88,30 @@ function readConfiguration(context: ProcessContext): Configuration | string {
     if (!(error instanceof FileError)) throw error
     return `httpd: Could not open configuration file ${path}: ${error.message}`
   }
-  const ports: number[] = []
+  const listeners: { host: string; port: number }[] = []
   let root = '/usr/local/apache2/htdocs'
   let index: readonly string[] = ['index.html']
-  for (const line of text.split('\n')) {
+  for (const [at, line] of [...text.split('\n'), ...valuesOf('-C'), ...valuesOf('-c')].entries()) {
+    const syntaxError = `AH00526: Syntax error on line ${at + 1} of ${path}:\n`
     const words =
       line
         .trim()
         .match(/"[^"]*"|\S+/g)
         ?.map((word) => word.replace(/^"|"$/g, '')) ?? []
     const name = words[0]?.toLowerCase()
-    if (name === 'listen') ports.push(Number(words[1]!.split(':').at(-1)))
-    else if (name === 'documentroot') root = words[1] ?? root
-    else if (name === 'directoryindex') index = words.slice(1)
+    if (name === 'listen') {
+      const [host, given] = splitHostPort(words[1] ?? '')
+      const port = portNumber(given)
+      if (port === undefined) return `${syntaxError}Invalid address or port`
+      listeners.push({ host, port })
+    } else if (name === 'documentroot') {
+      root = absolutePath(serverRoot, words[1] ?? root)
+      if (context.files.find(root)?.kind !== 'directory')
+        return `${syntaxError}DocumentRoot '${root}' is not a directory, or is not readable`
+    } else if (name === 'directoryindex') index = words.slice(1)
   }
-  if (ports.length === 0) return 'no listening sockets available, shutting down\nAH00015: Unable to open logs'
-  return { ports, root, index }
+  if (listeners.length === 0) return 'no listening sockets available, shutting down\nAH00015: Unable to open logs'
+  return { listeners, root, index }
 }
 
 function answer(

@@ -4,6 +4,7 @@ import { bodyBytes, canonicalHeader } from '../../node/runtime/http/http1.ts'
 import { logDate } from '../network/http-text.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { redisCommand } from '../databases/redis/redis-client.ts'
+import { bindAll, portNumber, splitHostPort } from '../network/bind.ts'
 
 /** The small web servers of well-known example images: a port, a text, and what they do at the end. */
 
@@ -29,14 +30,13 @@ async function untilKilled(context: ProcessContext, code: number): Promise<numbe
   return code
 }
 
-async function serve(context: ProcessContext, port: number, handler: HttpHandler): Promise<boolean> {
-  try {
-    context.serveHttp(port, handler)
-    return true
-  } catch {
-    await context.stderr.write(`listen tcp :${port}: bind: address already in use\n`)
-    return false
-  }
+async function serve(context: ProcessContext, port: number, handler: HttpHandler, host = ''): Promise<boolean> {
+  const failure = portNumber(String(port))
+    ? bindAll(context, [host], port, (address) => context.serveHttp(port, handler, address))
+    : 'invalid port'
+  const reason = typeof failure === 'object' ? `bind: ${failure.message.toLowerCase()}` : failure
+  if (failure) await context.stderr.write(`listen tcp ${host}:${port}: ${reason}\n`)
+  return !failure
 }
 
 /** Value of a Go-style flag: `-text=x`, `--text x`. */
@@ -62,9 +62,9 @@ export const httpEcho: Program = async (context) => {
     await context.stderr.write('Missing -text option or the ECHO_TEXT environment variable\n')
     return 127
   }
-  const port = Number(listen.split(':').at(-1))
+  const [host, port] = splitHostPort(listen)
   context.useMemory(5 * 1_048_576)
-  const started = await serve(context, port, (exchange) => {
+  const handler: HttpHandler = (exchange) => {
     const { request } = exchange
     if (request.path === '/health') exchange.respond(textResponse(200, '{"status":"ok"}\n', 'application/json'))
     else
@@ -76,8 +76,8 @@ export const httpEcho: Program = async (context) => {
     void context.stdout.write(
       `${goTime(context)} ${request.headers.host ?? ''} ${exchange.source.address}:${exchange.source.port} "${request.method} ${request.path} HTTP/1.1" ${status} ${text.length + 1} "${request.headers['user-agent'] ?? ''}" 21.4µs\n`,
     )
-  })
-  if (!started) return 1
+  }
+  if (!(await serve(context, Number(port), handler, host))) return 1
   await context.stderr.write(`${goTime(context)} [INFO] server is listening on ${listen}\n`)
   await context.untilSignal('TERM', 'INT')
   await context.stderr.write(`${goTime(context)} [INFO] server shutdown complete\n`)
@@ -217,14 +217,14 @@ async function answerGuestbook(context: ProcessContext, exchange: ServerExchange
   }
 
   const parameters = new URLSearchParams(query)
-  const leader =
-    context.env.get('GET_HOSTS_FROM') === 'env'
-      ? (context.env.get('REDIS_LEADER_SERVICE_HOST') ?? 'redis-leader')
-      : 'redis-leader'
-  const follower =
-    context.env.get('GET_HOSTS_FROM') === 'env'
-      ? (context.env.get('REDIS_FOLLOWER_SERVICE_HOST') ?? 'redis-follower')
-      : 'redis-follower'
+  const hostOf = (service: string): string =>
+    (context.env.get('GET_HOSTS_FROM') === 'env' &&
+      context.env.get(`${service.toUpperCase().replace('-', '_')}_SERVICE_HOST`)) ||
+    service
+  // The Services were renamed in v5.
+  const isOld = Number(settingsOf(context).version) < 5
+  const leader = hostOf(isOld ? 'redis-master' : 'redis-leader')
+  const follower = hostOf(isOld ? 'redis-slave' : 'redis-follower')
   const key = parameters.get('key') ?? 'messages'
   if (parameters.get('cmd') === 'set') {
     const reply = await redisCommand(context, leader, ['SET', key, parameters.get('value') ?? ''])
@@ -245,10 +245,17 @@ async function answerGuestbook(context: ProcessContext, exchange: ServerExchange
 
 /** httpbin's /get, /status, /headers, /ip, /delay, /post. */
 export const httpbin: Program = async (context) => {
-  const started = await serve(context, 80, (exchange) => void answerHttpbin(context, exchange))
-  if (!started) return 1
+  const { argv, env } = context
+  const { port: own = 80 } = (context.settings ?? {}) as { readonly port?: number }
+  // gunicorn's option, or go-httpbin's.
+  const listen =
+    flagValue(argv, 'b') ??
+    flagValue(argv, 'bind') ??
+    `${flagValue(argv, 'host') ?? '0.0.0.0'}:${flagValue(argv, 'port') ?? (own === 80 ? own : (env.get('PORT') ?? own))}`
+  const [host, port] = splitHostPort(listen)
+  if (!(await serve(context, Number(port), (exchange) => void answerHttpbin(context, exchange), host))) return 1
   await context.stderr.write(
-    `[${new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')} +0000] [1] [INFO] Listening at: http://0.0.0.0:80 (1)\n`,
+    `[${new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')} +0000] [1] [INFO] Listening at: http://${listen} (1)\n`,
   )
   return untilKilled(context, 0)
 }
@@ -271,6 +278,7 @@ async function answerHttpbin(context: ProcessContext, exchange: ServerExchange):
   if (status) exchange.respond(textResponse(Number(status[1]), ''))
   else if (path === '/headers') exchange.respond(json({ headers: about.headers }))
   else if (path === '/ip') exchange.respond(json({ origin: about.origin }))
+  else if (path === '/hostname') exchange.respond(json({ hostname: context.hostname }))
   else if (path === '/uuid') exchange.respond(json({ uuid: context.random.uuid() }))
   else if (delay || ['/get', '/post', '/put', '/patch', '/delete', '/anything'].includes(path))
     exchange.respond(json(about))

@@ -4,6 +4,10 @@ import { pathAndQuery, textResponse } from './sample-apps.ts'
 import { ByteStream } from '../network/byte-stream.ts'
 import { dialServer } from '../databases/dial-server.ts'
 import { MysqlClient } from '../databases/mysql/client.ts'
+import { ifReadable } from '../../node/runtime/files/config-file.ts'
+import { prepareDataDirectory } from '../databases/data-directory.ts'
+import { bindAll, portNumber, splitHostPort } from '../network/bind.ts'
+import { apacheBindFailure } from './httpd.ts'
 
 interface WordPressSettings {
   readonly port: number
@@ -19,24 +23,48 @@ export const wordpress: Program = async (context) => {
   if (context.argv[0]?.includes('apache2') && !context.files.exists('/var/www/html/index.php')) {
     await context.stderr.write('WordPress not found in /var/www/html - copying now...\n')
     await context.sleep(400)
-    context.files.makeDirectory('/var/www/html/wp-content', { parents: true })
+    const failure = prepareDataDirectory(context, '/var/www/html/wp-content')
+    if (failure) {
+      await context.stderr.write(
+        `tar: ./wp-content: Cannot mkdir: ${failure.message}\ntar: Exiting with failure status due to previous errors\n`,
+      )
+      return 2
+    }
     context.files.write(
       '/var/www/html/index.php',
       "<?php\ndefine( 'WP_USE_THEMES', true );\nrequire __DIR__ . '/wp-blog-header.php';\n",
     )
     await context.stderr.write('Complete! WordPress has been successfully copied to /var/www/html\n')
   }
-  try {
-    context.serveHttp(settingsOf(context).port ?? 80, (exchange) => void answer(context, exchange))
-  } catch {
-    await context.stderr.write('(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:80\n')
+  const [host, given] = splitHostPort(listenAddress(context))
+  const port = portNumber(given)
+  const failure =
+    port &&
+    bindAll(context, [host], port, (address) =>
+      context.serveHttp(port, (exchange) => void answer(context, exchange), address),
+    )
+  if (!port || failure) {
+    await context.stderr.write(
+      failure ? apacheBindFailure(failure) : 'AH00526: Syntax error: Invalid address or port\n',
+    )
     return 1
   }
   await context.stderr.write(
     `AH00558: apache2: Could not reliably determine the server's fully qualified domain name, using ${context.stack.address}. Set the 'ServerName' directive globally to suppress this message\n`,
   )
+  await context.stderr.write(
+    '[mpm_prefork:notice] [pid 1] AH00163: Apache/2.4 configured -- resuming normal operations\n',
+  )
   await stopping
   return 0
+}
+
+/** Debian's ports.conf, or Bitnami's variable. */
+function listenAddress(context: ProcessContext): string {
+  const { port } = settingsOf(context)
+  if (port !== undefined) return context.env.get('APACHE_HTTP_PORT_NUMBER') || String(port)
+  const text = ifReadable(() => context.files.readText('/etc/apache2/ports.conf')) ?? ''
+  return /^\s*Listen\s+(\S+)/im.exec(text)?.[1] ?? '80'
 }
 
 const settingsOf = (context: ProcessContext): Partial<WordPressSettings> =>

@@ -67,7 +67,7 @@ export async function ingressController(context: IngressContainer): Promise<numb
     pod: context.env.get('POD_NAME') ?? context.hostname,
     access: (line) => void context.stdout.write(`${line}\n`),
   })
-  context.serveHttp(80, (exchange) => controller.answer(exchange, 80))
+  context.serveHttp(Number(flag('http-port', '80')), (exchange) => controller.answer(exchange, 80))
   const fake = ownCertificate({
     subject: [
       { type: 'O', value: 'Acme Co' },
@@ -77,7 +77,7 @@ export async function ingressController(context: IngressContainer): Promise<numb
     random: context.stack.network.kernel.random.stream(`fake certificate of ${context.hostname}`),
     now: () => context.clock.now(),
   })
-  context.serveHttp(443, (exchange) => controller.answer(exchange, 443), undefined, {
+  context.serveHttp(Number(flag('https-port', '443')), (exchange) => controller.answer(exchange, 443), undefined, {
     protocols: ['h2', 'http/1.1'],
     takesPlain: true,
     certificateFor: (serverName) => controller.certificateFor(serverName) ?? fake(),
@@ -91,13 +91,14 @@ export async function ingressController(context: IngressContainer): Promise<numb
       certificateFor: () => ({ certificate, key }),
     })
   }
-  context.serveHttp(10_254, (exchange) =>
+  const health: HttpHandler = (exchange) =>
     exchange.respond(
       exchange.request.path === '/healthz'
         ? plain(controller.ready ? 200 : 500, controller.ready ? 'ok' : 'not synced')
         : plain(404, '404 page not found\n'),
-    ),
-  )
+    )
+  context.serveHttp(Number(flag('healthz-port', '10254')), health, flag('healthz-host', '*').replace('0.0.0.0', '*'))
+  host.journal.info('Starting NGINX Ingress controller')
   await context.untilSignal('TERM', 'INT')
   return 0
 }

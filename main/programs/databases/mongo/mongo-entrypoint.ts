@@ -1,5 +1,6 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { startOrComplain } from '../../coreutils/processes/launch-tools.ts'
+import { readOptions } from './mongod.ts'
 
 const scripts = '/docker-entrypoint-initdb.d'
 /** How often the first server is asked whether it is up. */
@@ -24,8 +25,10 @@ export const mongoEntrypoint: Program = async (context) => {
     )
     return 1
   }
-  const pathOption = command.findIndex((word) => word === '--dbpath')
-  const folder = pathOption < 0 ? '/data/db' : command[pathOption + 1]!
+  const options = readOptions(context, command.slice(1))
+  // mongod says what is wrong with them.
+  if (typeof options === 'string') return startOrComplain(context, command)
+  const { folder, hosts } = options
   const isNew = !context.files.exists(`${folder}/collection.wt`)
   const initial =
     context.files.find(scripts)?.kind === 'directory'
@@ -46,6 +49,7 @@ export const mongoEntrypoint: Program = async (context) => {
       asked++
     )
       await context.sleep(askMs)
+    if (first.ended) return first.wait()
     const database = context.env.get('MONGO_INITDB_DATABASE') ?? 'test'
     if (user !== undefined)
       await run([
@@ -68,10 +72,9 @@ export const mongoEntrypoint: Program = async (context) => {
     await first.wait()
     await context.stdout.write('\nMongoDB init process complete; ready for start up.\n\n')
   }
-  const isBound = command.some((word) => /^--bind_ip/.test(word) || word === '--config' || word === '-f')
   return startOrComplain(context, [
     ...command,
     ...(user !== undefined ? ['--auth'] : []),
-    ...(isBound ? [] : ['--bind_ip_all']),
+    ...(hosts ? [] : ['--bind_ip_all']),
   ])
 }

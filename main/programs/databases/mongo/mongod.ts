@@ -18,6 +18,9 @@ import { ReplicaSetMember, type ReplicaSetConfig } from './replica-set.ts'
 import { documentBytes, keyOf, MongoStore } from './store.ts'
 import { MessageReader, writeMessage, type MongoMessage } from './wire.ts'
 import { DataMeter } from '../data-meter.ts'
+import { bindAll, isWildcard, portNumber } from '../../network/bind.ts'
+import { lookUp } from '../../network/name-lookup.ts'
+import { prepareDataDirectory } from '../data-directory.ts'
 
 /** How long written data may be in memory only: as the journal's commit interval. */
 const journalMs = 100
@@ -26,8 +29,8 @@ const memoryBytes = 160 * 1_048_576
 interface MongoOptions {
   readonly port: number
   readonly folder: string
-  /** Where it listens; '*' everywhere. */
-  readonly address: string
+  /** Where it listens; '*' everywhere. Undefined: nothing says, which means localhost. */
+  readonly hosts: readonly string[] | undefined
   readonly replicaSet: string | undefined
   readonly authorization: boolean
 }
@@ -48,9 +51,9 @@ export const mongod: Program = async (context) => {
   return new MongoServer(context, version, options).run()
 }
 
-function readOptions(context: ProcessContext): MongoOptions | string {
+/** The options of a command line and its configuration file, or why they are refused. */
+export function readOptions(context: ProcessContext, words = context.argv.slice(1)): MongoOptions | string {
   const flags = new Map<string, string>()
-  const words = context.argv.slice(1)
   const alone =
     /^(?:bind_ip_all|auth|noauth|quiet|ipv6|fork|journal|directoryperdb|shardsvr|configsvr|noscripting|enableFreeMonitoring)$/
   const short: Readonly<Record<string, string>> = { f: 'config', v: 'verbose' }
@@ -69,20 +72,29 @@ function readOptions(context: ProcessContext): MongoOptions | string {
     replication?: { replSetName?: string }
     security?: { authorization?: string }
   }
-  const addresses = (flags.get('bind_ip') ?? config.net?.bindIp ?? 'localhost').split(',')
-  const everywhere =
-    flags.has('bind_ip_all') ||
-    config.net?.bindIpAll === true ||
-    addresses.some(
-      (address) => /^(?:0\.0\.0\.0|::|\*)$/.test(address.trim()) || !/^(?:localhost|127\.)/.test(address.trim()),
-    )
+  const everywhere = flags.has('bind_ip_all') || config.net?.bindIpAll === true
+  const portText = flags.get('port') ?? String(config.net?.port ?? 27017)
+  const port = portNumber(portText)
+  if (port === undefined) return `BadValue: net.port must be a number from 1 to 65535, but is "${portText}"`
   return {
-    port: Number(flags.get('port') ?? config.net?.port ?? 27017),
-    folder: flags.get('dbpath') ?? config.storage?.dbPath ?? '/data/db',
-    address: everywhere ? '*' : '127.0.0.1',
+    port,
+    folder: context.path(flags.get('dbpath') ?? config.storage?.dbPath ?? '/data/db'),
+    hosts: everywhere ? ['*'] : (flags.get('bind_ip') ?? config.net?.bindIp)?.split(/[\s,]+/),
     replicaSet: flags.get('replSet') ?? config.replication?.replSetName,
     authorization: flags.has('auth') || flags.has('keyFile') || config.security?.authorization === 'enabled',
   }
+}
+
+function dataDirectoryProblem(context: ProcessContext, folder: string): string | undefined {
+  if (context.files.find(folder)?.kind !== 'directory')
+    return (
+      `NonExistentPath: Data directory ${folder} not found. Create the missing directory or specify another path ` +
+      "using (1) the --dbpath command line option, or (2) by adding the 'storage.dbPath' option in the " +
+      'configuration file.'
+    )
+  return prepareDataDirectory(context, folder)
+    ? `IllegalOperation: Attempted to create a lock file on a read-only directory: ${folder}`
+    : undefined
 }
 
 interface Login {
@@ -156,7 +168,7 @@ class MongoServer {
 
   async run(): Promise<number> {
     const context = this.#context
-    const { folder, port, address } = this.#options
+    const { folder, port, hosts = ['localhost'] } = this.#options
     const stopping = context.untilSignal('TERM', 'INT')
     context.useMemory(memoryBytes)
     context.load(700)
@@ -167,17 +179,9 @@ class MongoServer {
       architecture: '64-bit',
       host: context.hostname,
     })
-    if (context.files.find(folder)?.kind !== 'directory') {
-      await this.#log(
-        'CONTROL',
-        20557,
-        'initandlisten',
-        'DBException in initAndListen, terminating',
-        {
-          error: `NonExistentPath: Data directory ${folder} not found. Create the missing directory or specify another path using (1) the --dbpath command line option, or (2) by adding the 'storage.dbPath' option in the configuration file.`,
-        },
-        'E',
-      )
+    const error = dataDirectoryProblem(context, folder)
+    if (error) {
+      await this.#log('CONTROL', 20557, 'initandlisten', 'DBException in initAndListen, terminating', { error }, 'E')
       return 100
     }
     const data = `${folder}/collection.wt`
@@ -185,19 +189,22 @@ class MongoServer {
     this.#meter.measure()
     await context.sleep(700)
     context.load(8)
-    try {
-      listenBytes(context, port, (stream) => void this.#serve(stream), address)
-    } catch {
-      await this.#log(
-        'CONTROL',
-        20568,
-        'initandlisten',
-        'Error setting up listener',
-        { error: { code: 9001, codeName: 'SocketException', errmsg: 'Address already in use' } },
-        'E',
-      )
+    const addresses: string[] = []
+    for (const host of hosts) {
+      const found = isWildcard(host) ? undefined : await lookUp(context, host)
+      addresses.push(found?.found ? found.addresses[0]! : host)
+    }
+    const failure = bindAll(context, addresses, port, (address) =>
+      listenBytes(context, port, (stream) => void this.#serve(stream), address),
+    )
+    if (failure) {
+      const errmsg = `${failure.host}:${port} :: caused by :: setup bind :: caused by :: ${failure.message}`
+      const error = { code: 9001, codeName: 'SocketException', errmsg }
+      await this.#log('CONTROL', 20568, 'initandlisten', 'Error setting up listener', { error }, 'E')
       return 48
     }
+    for (const each of addresses)
+      await this.#log('NETWORK', 23015, 'listener', 'Listening on', { address: isWildcard(each) ? '0.0.0.0' : each })
     await this.#log('NETWORK', 23016, 'listener', 'Waiting for connections', { port, ssl: 'off' })
     const kept = this.#store.collection('local', 'system.replset')?.documents.values().next().value as unknown as
       ReplicaSetConfig | undefined

@@ -5,6 +5,7 @@ import { ByteStream } from '../../network/byte-stream.ts'
 import { dialServer } from '../dial-server.ts'
 import { MysqlClient, type Reply } from './client.ts'
 import { statementsOf } from './tokens.ts'
+import { portToDial } from './startup.ts'
 
 interface ClientOptions {
   host: string
@@ -69,7 +70,7 @@ async function connect(context: ProcessContext, options: ClientOptions): Promise
     if (terminal) terminal.echo = true
     await context.stderr.write('\n')
   }
-  const stream = await dialServer(context, options.host, options.port)
+  const stream = await dialServer(context, options.host, portToDial(context, options.host, options.port))
   if (!(stream instanceof ByteStream)) {
     if (stream.kind === 'unresolved')
       await context.stderr.write(`ERROR 2005 (HY000): Unknown MySQL server host '${stream.host}' (-2)\n`)
@@ -213,7 +214,7 @@ export const mysqlAdmin: Program = async (context) => {
     )
     return 1
   }
-  const stream = await dialServer(context, options.host, options.port)
+  const stream = await dialServer(context, options.host, portToDial(context, options.host, options.port))
   if (!(stream instanceof ByteStream))
     return refuse(
       `Can't connect to ${stream.host === '' ? "local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)" : `MySQL server on '${stream.host}:${options.port}' (111)`}'\nCheck that mysqld is running.`.replace(

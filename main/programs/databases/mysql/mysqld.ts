@@ -6,6 +6,8 @@ import { loadSqlite } from './connection.ts'
 import { converse, type Server } from './conversation.ts'
 import { Data } from './data.ts'
 import { errorPacket, PacketError, PacketStream } from './packets.ts'
+import { bindAll, portNumber } from '../../network/bind.ts'
+import { announceSocket, dataDirectoryRefusal, defaultPort, readServerOptions } from './startup.ts'
 
 interface MysqldSettings {
   readonly version: string
@@ -24,9 +26,8 @@ export const mysqld: Program = async (context) => {
     await context.stdout.write(`${context.argv[0]}  Ver ${version} for Linux on x86_64\n`)
     return 0
   }
-  const option = (name: string): string | undefined =>
-    context.argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)
-  const folder = option('datadir') ?? '/var/lib/mysql'
+  const options = readServerOptions(context)
+  const folder = context.path(options.get('datadir') || '/var/lib/mysql')
   const isMaria = settings.product?.includes('maria') ?? false
   const isNew = !context.files.exists(`${folder}/mysql/tables.ibd`)
   const initial = isNew ? initialFrom(context) : undefined
@@ -34,6 +35,17 @@ export const mysqld: Program = async (context) => {
     await context.stderr.write(missingPassword(context, settings))
     return 1
   }
+  const abort = async (text: string): Promise<number> => {
+    await log(context, `[ERROR] ${text}`)
+    await log(context, '[ERROR] [MY-010119] [Server] Aborting')
+    return 1
+  }
+  const portText = options.get('port') ?? context.env.get('MYSQL_TCP_PORT') ?? '0'
+  const port = portText === '0' ? defaultPort : portNumber(portText)
+  if (port === undefined) return abort(`[MY-000077] [Server] Error while setting value '${portText}' to 'port'.`)
+  const refusal = dataDirectoryRefusal(context, folder, { version, isMaria, options })
+  if (refusal) return abort(refusal)
+  if (isNew) await note(context, 'Initializing database files')
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
   context.useMemory(380 * 1_048_576)
   context.load(800)
@@ -55,7 +67,6 @@ export const mysqld: Program = async (context) => {
     }
     data.keep(data.main.schemas.keys())
   }
-  const port = Number(option('port') ?? 3306)
   const shown = isMaria ? `${version}-MariaDB` : version
   const server: Server = {
     data,
@@ -135,21 +146,24 @@ export const mysqld: Program = async (context) => {
   }
   let clients = 7
   const accept = (stream: ByteStream): void => void serve(stream, server, ++clients)
-  try {
-    if (initial && context.files.exists(scripts)) {
-      const stop = listenBytes(context, port, accept, '127.0.0.1')
-      const failed = await runScripts(context, initial.root, initial.database)
-      stop()
-      if (failed !== 0) return failed
-    }
-    listenBytes(context, port, accept)
-  } catch {
-    await log(context, "[ERROR] [MY-010262] [Server] Can't start server: Bind on TCP/IP port: Address already in use")
-    return 1
+  const stops: (() => void)[] = []
+  const listen = (address: string): unknown => stops.push(listenBytes(context, port, accept, address))
+  announceSocket(context, port)
+  if (initial && context.files.exists(scripts) && !bindAll(context, ['127.0.0.1'], port, listen)) {
+    const failed = await runScripts(context, initial.root, initial.database)
+    for (const stop of stops) stop()
+    if (failed !== 0) return failed
   }
+  if (isNew) await note(context, `${isMaria ? 'MariaDB' : 'MySQL'} init process done. Ready for start up.`)
+  const isLocalOnly = /^(?:|1|on|true)$/i.test(options.get('skip-networking') ?? 'off')
+  const failure = bindAll(context, isLocalOnly ? [] : (options.get('bind-address') ?? '*').split(','), port, listen)
+  if (failure?.code === 'ENOTFOUND') return abort("[MY-010255] [Server] Can't start server: cannot resolve hostname!")
+  if (failure) return abort(`[MY-010262] [Server] Can't start server: Bind on TCP/IP port: ${failure.message}`)
+  // Loopback stands in for the Unix socket; it fails harmlessly where the server already listens there.
+  bindAll(context, ['127.0.0.1'], port, listen)
   await log(
     context,
-    `[System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${port}  ${settings.product ?? 'MySQL Community Server - GPL'}.`,
+    `[System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${isLocalOnly ? 0 : port}  ${settings.product ?? 'MySQL Community Server - GPL'}.`,
   )
   await stopping
   await log(
@@ -173,6 +187,12 @@ async function serve(stream: ByteStream, server: Server, id: number): Promise<vo
 
 function log(context: ProcessContext, text: string): Promise<void> {
   return context.stderr.write(`${new Date(context.clock.now()).toISOString().replace('Z', '000Z')} 0 ${text}\n`)
+}
+
+/** A line of the image's entrypoint. */
+function note(context: ProcessContext, text: string): Promise<void> {
+  const time = new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')
+  return context.stdout.write(`${time}+00:00 [Note] [Entrypoint]: ${text}\n`)
 }
 
 interface Initial {
@@ -207,9 +227,7 @@ async function runScripts(context: ProcessContext, password: string, database: s
     const path = `${scripts}/${name}`
     const client = `mysql -uroot ${password === '' ? '' : '-p"$MYSQL_PWD"'} ${database ?? ''} < ${path}`
     const command = name.endsWith('.sql') ? ['bash', '-c', client] : name.endsWith('.sh') ? ['bash', path] : undefined
-    await context.stdout.write(
-      `${new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')}+00:00 [Note] [Entrypoint]: /usr/local/bin/docker-entrypoint.sh: ${command ? 'running' : 'ignoring'} ${path}\n`,
-    )
+    await note(context, `/usr/local/bin/docker-entrypoint.sh: ${command ? 'running' : 'ignoring'} ${path}`)
     if (!command) continue
     try {
       const code = await context.spawn(command, { env: new Map([...context.env, ['MYSQL_PWD', password]]) }).wait()

@@ -6,6 +6,9 @@ import { Engine } from './engine.ts'
 import { Accounts, logIn, type Door } from './login.ts'
 import { identifier, literal, message, MessageReader, ProtocolError, report, textsOf } from './messages.ts'
 import { Cancelled, Turns } from './session.ts'
+import { bindAll, isWildcard, portNumber } from '../../network/bind.ts'
+import { prepareDataDirectory } from '../data-directory.ts'
+import { dataDirectoryOf, initdbRefusal, readServerOptions, type ServerOptions } from './startup.ts'
 
 /** What the engine is, whatever the image's tag says; clients ask for catalogues by it. */
 const version = '18.3'
@@ -41,9 +44,7 @@ class PostgresServer {
 
   constructor(context: ProcessContext) {
     this.#context = context
-    const flag = context.argv.indexOf('-D')
-    this.#folder =
-      (flag > 0 ? context.argv[flag + 1] : undefined) ?? context.env.get('PGDATA') ?? '/var/lib/postgresql/data'
+    this.#folder = dataDirectoryOf(context)
     this.#isBitnami = context.env.get('BITNAMI_APP_NAME') === 'postgresql'
     this.#engine = new Engine(context, this.#folder, () => statementsFor(this.#initial))
     this.#pids = context.pid + 40
@@ -64,9 +65,24 @@ class PostgresServer {
         await context.stderr.write(missingPassword)
         return 1
       }
-      files.makeDirectory(this.#folder, { parents: true, mode: 0o700 })
+      const refusal = initdbRefusal(context, this.#folder)
+      if (refusal) {
+        await context.stderr.write(refusal)
+        return 1
+      }
       files.write(`${this.#folder}/initial.json`, JSON.stringify(initial), { mode: 0o600 })
       files.write(`${this.#folder}/PG_VERSION`, `${version.split('.')[0]}\n`, { mode: 0o600 })
+    } else
+      await context.stdout.write(
+        '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n',
+      )
+    const failure = prepareDataDirectory(context, this.#folder)
+    const options = failure
+      ? `could not create lock file "postmaster.pid": ${failure.message}`
+      : readServerOptions(context)
+    if (typeof options === 'string') {
+      await this.#log(`FATAL:  ${options}`)
+      return 1
     }
     const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
     context.useMemory(45 * 1_048_576)
@@ -87,17 +103,18 @@ class PostgresServer {
       pause: () => context.sleep(1),
       clients: new Map(),
     }
-    const port = Number(option(context, 'port', 'p') ?? context.env.get('PGPORT') ?? 5432)
     const accept = (stream: ByteStream): void => void this.#serve(stream, door)
-    try {
-      if (isNew && files.exists(scripts)) {
-        const stop = listenBytes(context, port, accept, '127.0.0.1')
-        const failed = await this.#runScripts(this.#initial)
-        stop()
-        if (failed !== 0) return failed
-      }
-      listenBytes(context, port, accept)
-    } catch {
+    if (isNew && files.exists(scripts) && files.list(scripts).length > 0) {
+      // The port that the scripts' psql dials.
+      const port = portNumber(context.env.get('PGPORT') ?? '') ?? 5432
+      const stops: (() => void)[] = []
+      bindAll(context, ['127.0.0.1'], port, (address) => stops.push(listenBytes(context, port, accept, address)))
+      const failed = await this.#runScripts(this.#initial)
+      for (const stop of stops) stop()
+      if (failed !== 0) return failed
+    }
+    if (isNew) await context.stdout.write('\nPostgreSQL init process complete; ready for start up.\n\n')
+    if (!(await this.#listen(options, accept))) {
       await this.#log('FATAL:  could not create any TCP/IP sockets')
       return 1
     }
@@ -112,6 +129,33 @@ class PostgresServer {
     this.#engine.end()
     await this.#log('LOG:  database system is shut down')
     return 0
+  }
+
+  /** One address is enough, and so is none if none was asked for. */
+  async #listen({ hosts, port }: ServerOptions, accept: (stream: ByteStream) => void): Promise<boolean> {
+    const context = this.#context
+    const bound: string[] = []
+    const listen = (address: string): void => {
+      listenBytes(context, port, accept, address)
+      bound.push(isWildcard(address) ? '0.0.0.0' : address)
+    }
+    const family = (address: string): string => (address.includes(':') ? 'IPv6' : 'IPv4')
+    for (const host of hosts.some(isWildcard) ? ['*'] : hosts) {
+      const failure = bindAll(context, [host], port, listen)
+      const address = failure?.host ?? bound.at(-1)!
+      if (!failure) await this.#log(`LOG:  listening on ${family(address)} address "${address}", port ${port}`)
+      else if (failure.code === 'ENOTFOUND')
+        await this.#log(
+          `LOG:  could not translate host name "${host}", service "${port}" to address: ${failure.message}`,
+        )
+      else await this.#log(`LOG:  could not bind ${family(address)} address "${address}": ${failure.message}`)
+      if (failure) await this.#log(`WARNING:  could not create listen socket for "${host}"`)
+    }
+    if (hosts.length > 0 && bound.length === 0) return false
+    // Loopback stands in for the Unix socket; it fails harmlessly where the server already listens there.
+    bindAll(context, ['127.0.0.1'], port, listen)
+    await this.#log(`LOG:  listening on Unix socket "/var/run/postgresql/.s.PGSQL.${port}"`)
+    return true
   }
 
   #log(words: string): Promise<void> {
@@ -222,12 +266,6 @@ async function copied(stream: ByteStream, reader: MessageReader, statement: stri
     if (next.type === 'c' || next.type === 'f') break
   }
   return data
-}
-
-function option(context: ProcessContext, long: string, short: string): string | undefined {
-  const { argv } = context
-  const at = argv.indexOf(`-${short}`)
-  return at > 0 ? argv[at + 1] : argv.find((word) => word.startsWith(`--${long}=`))?.slice(long.length + 3)
 }
 
 function initialFrom(context: ProcessContext, isBitnami: boolean): Initial | undefined {

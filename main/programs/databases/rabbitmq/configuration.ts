@@ -1,11 +1,14 @@
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { portNumber, splitHostPort } from '../../network/bind.ts'
 
 /** What a RabbitMQ goes by: its environment, and rabbitmq.conf with what lies in conf.d. */
 export interface Configuration {
   /** `rabbit@queue-0`. */
   readonly nodeName: string
   readonly folder: string
+  /** The first AMQP listener's. */
   readonly port: number
+  readonly listeners: readonly { readonly host: string; readonly port: number }[]
   readonly distributionPort: number
   readonly managementPort: number
   readonly metricsPort: number
@@ -48,11 +51,19 @@ export function readConfiguration(context: ProcessContext): Configuration {
     return Number.isInteger(value) && value > 0 ? value : otherwise
   }
   const port = Number(env.get('RABBITMQ_NODE_PORT') ?? 5672)
+  const configured = [...settings].filter(([name]) => name.startsWith('listeners.tcp.'))
+  const listeners = configured.map(([, value]) => {
+    const [host, given] = splitHostPort(value)
+    return { host, port: portNumber(given) ?? NaN }
+  })
+  if (listeners.length === 0 && settings.get('listeners.tcp') !== 'none')
+    listeners.push({ host: env.get('RABBITMQ_NODE_IP_ADDRESS') ?? '', port })
   return {
     nodeName,
+    listeners,
     folder:
       env.get('RABBITMQ_MNESIA_DIR') ?? `${env.get('RABBITMQ_MNESIA_BASE') ?? '/var/lib/rabbitmq/mnesia'}/${nodeName}`,
-    port: number('listeners.tcp.default', number('listeners.tcp.1', port)),
+    port: listeners[0]?.port ?? port,
     distributionPort: Number(env.get('RABBITMQ_DIST_PORT') ?? port + 20_000),
     managementPort: number('management.tcp.port', 15_672),
     metricsPort: number('prometheus.tcp.port', 15_692),

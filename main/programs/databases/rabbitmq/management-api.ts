@@ -509,7 +509,7 @@ function answer(server: RabbitServer, broker: Broker, request: HttpRequest): Ans
 
 /** Serves the management API; answers what ends it. */
 export function serveManagement(server: RabbitServer, broker: Broker): () => void {
-  return server.context.serveHttp(server.configuration.managementPort, (exchange: ServerExchange) => {
+  return server.serveHttp('management', server.configuration.managementPort, (exchange: ServerExchange) => {
     const { status, body } = answer(server, broker, exchange.request)
     exchange.respond({
       status,

@@ -15,6 +15,9 @@ import { Connection, type ConnectionHost } from './connection.ts'
 import { control, type ControlRequest } from './control.ts'
 import { serveManagement } from './management-api.ts'
 import { metricsText } from './metrics.ts'
+import type { HttpHandler } from '../../../kernel/http.ts'
+import { bindAddress, bindAll, BindError, isWildcard, portNumber } from '../../network/bind.ts'
+import { prepareDataDirectory } from '../data-directory.ts'
 
 const mebibyte = 1_048_576
 /** What it takes without any message. */
@@ -25,7 +28,26 @@ const startMs = 3_500
  *  several nodes, streams, policies, AMQP 1.0, MQTT and STOMP, TLS listeners. */
 export const rabbitmqServer: Program = async (context) => {
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? '4.2.1'
-  return new RabbitServer(context, version, readConfiguration(context)).run()
+  const configuration = readConfiguration(context)
+  const refusal = startRefusal(context, configuration)
+  if (!refusal) return new RabbitServer(context, version, configuration).run()
+  await context.stderr.write(`\nBOOT FAILED\n===========\n${refusal}\n`)
+  return 1
+}
+
+function startRefusal(context: ProcessContext, configuration: Configuration): string | undefined {
+  const { listeners, folder, distributionPort } = configuration
+  if (listeners.some(({ port }) => portNumber(String(port)) === undefined))
+    return 'Error during startup: {error,failed_to_prepare_configuration}: listeners.tcp has an invalid port'
+  const cookie = cookiePath(context)
+  const noCookie = cookieOf(context) === '' && prepareDataDirectory(context, cookie.replace(/\/[^/]*$/, ''))
+  if (noCookie) return `Failed to create cookie file '${cookie}': ${noCookie.code.toLowerCase()}`
+  const noFolder = prepareDataDirectory(context, folder)
+  if (noFolder)
+    return `Error during startup: {error,{cannot_create_db_dir,"${folder}/",${noFolder.code.toLowerCase()}}}`
+  if (bindAll(context, ['*'], distributionPort, () => {}))
+    return `ERROR: could not bind to distribution port ${distributionPort}, it is in use by another node`
+  return undefined
 }
 
 /** The image's entry script. */
@@ -99,7 +121,8 @@ export class RabbitServer {
     context.useMemory(baseBytes)
     context.load(800)
     listenBytes(context, configuration.distributionPort, (stream) => void this.#serveControl(stream))
-    listenBytes(context, 4369, (stream) => void this.#servePortMapper(stream))
+    // Nodes of one machine share the first port mapper.
+    bindAll(context, ['*'], 4369, () => listenBytes(context, 4369, (stream) => void this.#servePortMapper(stream)))
     this.log(
       'info',
       `Starting RabbitMQ ${version} on Erlang 27.3.4 [jit]\nCopyright (c) 2007-2025 Broadcom Inc and/or its subsidiaries\nLicensed under the MPL 2.0. Website: https://rabbitmq.com`,
@@ -171,26 +194,37 @@ export class RabbitServer {
       work: () => context.work(0.03),
     }
     try {
-      this.#stopListening = [listenBytes(context, configuration.port, (stream) => void this.#serve(stream, host))]
-      this.log('info', `started TCP listener on [::]:${configuration.port}`)
+      for (const { host: name, port } of configuration.listeners) {
+        const address = bindAddress(context, name, port)
+        this.#stopListening.push(listenBytes(context, port, (stream) => void this.#serve(stream, host), address))
+        this.log('info', `started TCP listener on ${isWildcard(address) ? '[::]' : address}:${port}`)
+      }
       this.#startPlugins(broker)
     } catch (error) {
-      this.log('error', `Failed to start Ranch listener: ${(error as Error).message} (eaddrinuse)`)
+      if (!(error instanceof BindError)) throw error
+      const reason = `${error.code.toLowerCase()} (${error.message.toLowerCase()})`
+      this.log('error', `Failed to start Ranch listener on ${error.host}:${error.port} for reason ${reason}`)
       return false
     }
     this.broker = broker
     return true
   }
 
+  /** Listens at the plugin's `tcp.ip` setting. Throws BindError. */
+  serveHttp(plugin: 'management' | 'prometheus', port: number, handler: HttpHandler): () => void {
+    const address = bindAddress(this.context, this.configuration.settings.get(`${plugin}.tcp.ip`) ?? '', port)
+    return this.context.serveHttp(port, handler, address)
+  }
+
   #startPlugins(broker: Broker): void {
-    const { context, configuration, plugins } = this
+    const { configuration, plugins } = this
     if (plugins.includes('rabbitmq_management')) {
       this.#stopPlugins.push(serveManagement(this, broker))
       this.log('info', `Management plugin: HTTP (non-TLS) listener started on port ${configuration.managementPort}`)
     }
     if (!plugins.includes('rabbitmq_prometheus')) return
     this.#stopPlugins.push(
-      context.serveHttp(configuration.metricsPort, (exchange) => {
+      this.serveHttp('prometheus', configuration.metricsPort, (exchange) => {
         const isKnown = /^\/metrics(?:[/?]|$)/.test(exchange.request.path)
         exchange.respond({
           status: isKnown ? 200 : 404,

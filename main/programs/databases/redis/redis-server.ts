@@ -7,8 +7,17 @@ import { monthNames } from '../../network/http-text.ts'
 import { Keyspace, writingCommands } from './keyspace.ts'
 import { encodeCommand, encodeReply, error, RespParser, status, type Reply } from './resp.ts'
 import { DataMeter } from '../data-meter.ts'
+import { FileError } from '../../../node/file-error.ts'
+import { bindAll, isLoopback, isWildcard } from '../../network/bind.ts'
+import { prepareDataDirectory } from '../data-directory.ts'
+import { canonical, ConfigurationError, readConfiguration, type Configuration } from './configuration.ts'
 
 const mebibyte = 1_048_576
+/** `appendfsync everysec`. */
+const appendEveryMs = 1_000
+const protectedModeText =
+  'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the ' +
+  'default user. In this mode connections are only accepted from the loopback interface.'
 
 /** redis-server: strings, lists, sets, hashes, sorted sets, expiry, publish/subscribe, transactions, AUTH, a snapshot in its
  *  directory, replication of a leader by a follower. Not modelled: scripts, streams, cluster mode, modules. */
@@ -19,11 +28,12 @@ export const redisServer: Program = async (context) => {
     await context.stdout.write(`Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64 build=0\n`)
     return 0
   }
-  const configuration = readConfiguration(context, words)
-  if (configuration === undefined) {
-    await context.stderr.write(
-      `*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\nCan't open config file '${words[0]}': No such file or directory\n`,
-    )
+  let configuration: Configuration
+  try {
+    configuration = readConfiguration(context, words, version)
+  } catch (failure) {
+    if (!(failure instanceof ConfigurationError)) throw failure
+    await context.stderr.write(`${failure.message}\n`)
     return 1
   }
   return new RedisServer(context, version, configuration).run()
@@ -38,57 +48,12 @@ export const redisEntrypoint: Program = async (context) => {
   )
 }
 
-/** The guestbook's follower image: a redis that follows `redis-leader` (or `redis-master`). */
+/** The guestbook's replica images: a Redis that follows the Service which the image names. */
 export const redisFollower: Program = (context) => {
-  const host =
-    context.env.get('GET_HOSTS_FROM') === 'env'
-      ? (context.env.get('REDIS_LEADER_SERVICE_HOST') ?? context.env.get('REDIS_MASTER_SERVICE_HOST') ?? 'redis-leader')
-      : 'redis-leader'
+  const { leader } = context.settings as { readonly leader: string }
+  const variable = `${leader.toUpperCase().replaceAll('-', '_')}_SERVICE_HOST`
+  const host = context.env.get('GET_HOSTS_FROM') === 'env' ? (context.env.get(variable) ?? leader) : leader
   return startOrComplain(context, ['redis-server', '--replicaof', host, '6379'])
-}
-
-type Configuration = Map<string, string>
-
-function readConfiguration(context: ProcessContext, words: readonly string[]): Configuration | undefined {
-  const configuration: Configuration = new Map([
-    ['port', '6379'],
-    ['dir', context.cwd],
-    ['dbfilename', 'dump.rdb'],
-    ['appendonly', 'no'],
-    ['maxmemory', '0'],
-    ['maxmemory-policy', 'noeviction'],
-    ['save', '3600 1 300 100 60 10000'],
-  ])
-  let at = 0
-  if (words[0] !== undefined && !words[0].startsWith('-')) {
-    at = 1
-    let text: string
-    try {
-      text = context.files.readText(context.path(words[0]))
-    } catch {
-      return undefined
-    }
-    for (const line of text.split('\n')) {
-      const [name, ...values] = line.trim().split(/\s+/)
-      if (name && !name.startsWith('#'))
-        configuration.set(name.toLowerCase(), canonical(name.toLowerCase(), values.join(' ').replace(/^"(.*)"$/, '$1')))
-    }
-  }
-  for (; at < words.length; at++) {
-    const name = words[at]!
-    if (!name.startsWith('--')) continue
-    const values: string[] = []
-    while (at + 1 < words.length && !words[at + 1]!.startsWith('--')) values.push(words[++at]!)
-    configuration.set(name.slice(2).toLowerCase(), canonical(name.slice(2).toLowerCase(), values.join(' ')))
-  }
-  return configuration
-}
-
-/** Amounts of memory are kept in bytes: `2mb` is 2097152, `2m` two million. */
-function canonical(name: string, value: string): string {
-  const match = name === 'maxmemory' ? /^(\d+)([kmg])(b?)$/i.exec(value) : null
-  if (!match) return value
-  return String(Number(match[1]) * (match[3] === '' ? 1000 : 1024) ** ' kmg'.indexOf(match[2]!.toLowerCase()))
 }
 
 interface Client {
@@ -110,6 +75,7 @@ class RedisServer {
   #leaderUp = false
   #commands = 0
   #startedAt = 0
+  #appending = false
 
   constructor(context: ProcessContext, version: string, configuration: Configuration) {
     this.#context = context
@@ -134,21 +100,20 @@ class RedisServer {
       await context.stdout.write(
         `${context.pid}:C ${this.#time()} # Warning: no config file specified, using the default config. In order to specify a config file use redis-server /path/to/redis.conf\n`,
       )
-    this.#load()
+    else await context.stdout.write(`${context.pid}:C ${this.#time()} * Configuration loaded\n`)
     const port = Number(this.#configuration.get('port'))
-    try {
-      listenBytes(context, port, (stream) => void this.#serve(stream))
-    } catch {
-      await context.stdout.write(
-        `${context.pid}:M ${this.#time()} # Warning: Could not create server TCP listening socket *:${port}: bind: Address already in use\n${context.pid}:M ${this.#time()} # Failed listening on port ${port} (tcp), aborting.\n`,
-      )
+    const refusal = this.#listen(port) ?? this.#checkAppendDirectory()
+    if (refusal) {
+      for (const line of refusal) await this.#warn(line)
       return 1
     }
+    const loaded = this.#load()
     context.useMemory(8 * mebibyte)
     this.#meter.measure()
     context.load(1)
     await log(`Running mode=standalone, port=${port}.`)
     await log('Server initialized')
+    if (loaded) await log(`DB loaded from ${loaded}: 0.000 seconds`)
     await log('Ready to accept connections tcp')
     const leader = (this.#configuration.get('replicaof') ?? this.#configuration.get('slaveof'))?.split(' ')
     if (leader?.[0]) {
@@ -160,13 +125,54 @@ class RedisServer {
       `${context.pid}:signal-handler (${Math.floor(context.clock.now() / 1000)}) Received ${signal === 'TERM' ? 'SIGTERM' : 'SIGINT'} scheduling shutdown...\n`,
     )
     await log('User requested shutdown...')
+    if (this.#appendsToFile && this.#keys) this.#save(this.#appendPath())
     if (this.#configuration.get('save') !== '' && this.#keys) {
       await log('Saving the final RDB snapshot before exiting.')
-      this.#save()
-      await log('DB saved on disk')
+      if (this.#save()) await log('DB saved on disk')
+      else await this.#warn('Error trying to save the DB. Exit anyway.')
     }
     await context.stdout.write(`${context.pid}:M ${this.#time()} # Redis is now ready to exit, bye bye...\n`)
     return 0
+  }
+
+  #warn(text: string): Promise<void> {
+    return this.#context.stdout.write(`${this.#context.pid}:M ${this.#time()} # ${text}\n`)
+  }
+
+  /** Returns the lines that say why it cannot. */
+  #listen(port: number): string[] | undefined {
+    const context = this.#context
+    // An address that starts with `-` may be unavailable.
+    const hosts = this.#configuration
+      .get('bind')!
+      .split(/\s+/)
+      .filter((host) => host !== '' && (!host.startsWith('-') || !bindAll(context, [host.slice(1)], port, () => {})))
+      .map((host) => host.replace(/^-/, ''))
+    if (port === 0 || hosts.length === 0) return ['Configured to not listen anywhere, exiting.']
+    const failure = bindAll(context, hosts, port, (address) =>
+      listenBytes(context, port, (stream) => void this.#serve(stream), address),
+    )
+    if (!failure) return undefined
+    const socket = `${isWildcard(failure.host) ? '*' : failure.host}:${port}`
+    const call = failure.code === 'ENOTFOUND' ? '' : 'bind: '
+    return [
+      `Warning: Could not create server TCP listening socket ${socket}: ${call}${failure.message}`,
+      `Failed listening on port ${port} (tcp), aborting.`,
+    ]
+  }
+
+  get #appendsToFile(): boolean {
+    return this.#configuration.get('appendonly') === 'yes'
+  }
+
+  #checkAppendDirectory(): string[] | undefined {
+    const failure =
+      this.#appendsToFile && prepareDataDirectory(this.#context, `${this.#configuration.get('dir')}/appendonlydir`)
+    return failure ? [`Can't open or create append-only dir appendonlydir: ${failure.message}`] : undefined
+  }
+
+  #appendPath(): string {
+    return this.#context.path(`${this.#configuration.get('dir')}/appendonlydir/appendonly.aof.1.base.rdb`)
   }
 
   #time(): string {
@@ -178,25 +184,37 @@ class RedisServer {
     return this.#context.path(`${this.#configuration.get('dir')}/${this.#configuration.get('dbfilename')}`)
   }
 
-  #load(): void {
+  /** Returns where the data came from. */
+  #load(): string | undefined {
+    const { files } = this.#context
+    const appended = this.#appendsToFile && files.exists(this.#appendPath())
     try {
-      this.#data.load(this.#context.files.readText(this.#dumpPath()))
+      this.#data.load(files.readText(appended ? this.#appendPath() : this.#dumpPath()))
+      return appended ? 'append only file' : 'disk'
     } catch {
       // No snapshot, or none of ours: the server starts empty.
-      this.#keys = undefined
+      return (this.#keys = undefined)
     }
   }
 
-  #save(): boolean {
+  #save(path = this.#dumpPath()): boolean {
     try {
-      this.#context.files.write(this.#dumpPath(), this.#data.dump())
+      this.#context.files.write(path, this.#data.dump())
       return true
-    } catch {
+    } catch (failure) {
+      if (!(failure instanceof FileError)) throw failure
+      const file = `temp-${this.#context.pid}.rdb (in server root dir ${this.#configuration.get('dir')})`
+      void this.#warn(`Failed opening the temp RDB file ${file} for saving: ${failure.message}`)
       return false
     }
   }
 
   async #serve(stream: ByteStream): Promise<void> {
+    const isProtected = this.#configuration.get('protected-mode') === 'yes' && !this.#configuration.has('requirepass')
+    if (isProtected && !isLoopback(stream.remote.address)) {
+      stream.write(encodeReply(error(protectedModeText)))
+      return stream.close()
+    }
     const client: Client = {
       stream,
       authenticated: !this.#configuration.has('requirepass'),
@@ -329,6 +347,12 @@ class RedisServer {
   #changed(words: readonly string[]): void {
     for (const client of this.#clients) if (client.isReplica) client.stream.write(encodeCommand(words))
     this.#meter.wrote(words.reduce((sum, word) => sum + word.length, 0))
+    if (!this.#appendsToFile || this.#appending) return
+    this.#appending = true
+    this.#context.clock.after(appendEveryMs, () => {
+      this.#appending = false
+      if (!this.#checkAppendDirectory()) this.#save(this.#appendPath())
+    })
   }
 
   /** Copies the leader, then applies what it does; tries again while it cannot be reached. */

@@ -16,6 +16,7 @@ import { metricsApi } from './metrics-api.ts'
 import { MetricsStorage } from './metrics-storage.ts'
 import { parseScrape } from './resource-metrics.ts'
 import type { Scrape } from './resource-metrics.ts'
+import { goListen } from '../../lib/go-http.ts'
 
 export interface MetricsServerOptions {
   /** The process as clients stand on it, and the API as its pod's service account. */
@@ -84,10 +85,11 @@ export function metricsServer(options: MetricsServerOptions): Program {
     informers.start()
     const podsOf = (namespace: string | undefined): readonly Pod[] => pods.list(namespace)
     const port = Number(flag('secure-port') ?? 443)
-    context.serveHttp(
+    const listening = await goListen(
+      context,
       port,
       metricsApi({ storage, nodes: () => nodes.list(), pods: podsOf, now: () => context.clock.now() }),
-      undefined,
+      flag('bind-address'),
       selfSignedServer({
         subject: [{ type: 'CN', value: `localhost@${Math.floor(context.clock.now() / 1000)}` }],
         names: { dnsNames: ['localhost'], ipAddresses: ['127.0.0.1'] },
@@ -95,7 +97,8 @@ export function metricsServer(options: MetricsServerOptions): Program {
         now: () => context.clock.now(),
       }),
     )
-    host.journal.info('Serving securely', { address: `[::]:${port}` })
+    if (!listening) return 1
+    host.journal.info('Serving securely', { address: `${flag('bind-address') ?? '[::]'}:${port}` })
     void informers.whenSynced().then(async () => {
       for (;;) {
         const startedAt = context.clock.now()

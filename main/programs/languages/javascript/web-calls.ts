@@ -4,6 +4,7 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { nodeTlsError } from '../../network/tls/error-texts.ts'
 import { fetchWeb, parseWebAddress, type WebFailure } from '../../network/http-client.ts'
 import type { HostCalls } from './engine.ts'
+import { bindAddress, BindError } from '../../network/bind.ts'
 
 const failures: Readonly<Record<WebFailure['kind'], string>> = {
   unresolved: 'ENOTFOUND',
@@ -12,6 +13,20 @@ const failures: Readonly<Record<WebFailure['kind'], string>> = {
   timeout: 'ETIMEDOUT',
   lost: 'ECONNRESET',
   tls: 'EPROTO',
+}
+
+/** Throws the error of a failed `listen` as Node words it. */
+function listenAddress(context: ProcessContext, host: string, port: number): string {
+  try {
+    return bindAddress(context, host, port)
+  } catch (error) {
+    if (!(error instanceof BindError)) throw error
+    const { code, errno } = error
+    const reason = code === 'EADDRINUSE' ? 'address already in use' : 'address not available'
+    const message =
+      code === 'ENOTFOUND' ? `getaddrinfo ENOTFOUND ${host}` : `listen ${code}: ${reason} ${host || '::'}:${port}`
+    throw Object.assign(new Error(message), { code, errno: -Math.abs(errno) })
+  }
 }
 
 /** Servers and clients of HTTP. `later` calls into the sandbox; what may still call is in `pending`. */
@@ -43,7 +58,7 @@ export function webCalls(
             from: exchange.source,
           })
         },
-        /^(?:|::|0\.0\.0\.0|localhost)$/.test(address) ? undefined : address,
+        listenAddress(context, address, port),
       )
       servers.set(server, stop)
       pending.add(`server ${server}`)

@@ -51,6 +51,8 @@ const errnos: Readonly<Record<string, readonly [number, string]>> = {
   EHOSTUNREACH: [113, 'OSError'],
   ETIMEDOUT: [110, 'TimeoutError'],
   EADDRINUSE: [98, 'OSError'],
+  EADDRNOTAVAIL: [99, 'OSError'],
+  ENOTFOUND: [-2, 'OSError'],
 }
 
 interface Thread {

@@ -9,6 +9,7 @@ import { raise } from './exceptions.ts'
 import { traceback } from './execute.ts'
 import type { Machine } from './machine.ts'
 import { Dict, Native, Raised, Tuple, type Value } from './values.ts'
+import { bindAddress, BindError } from '../../network/bind.ts'
 
 const texts: Readonly<Record<string, readonly [string, string]>> = {
   refused: ['ECONNREFUSED', 'Connection refused'],
@@ -16,7 +17,6 @@ const texts: Readonly<Record<string, readonly [string, string]>> = {
   timeout: ['ETIMEDOUT', 'timed out'],
   lost: ['ECONNRESET', 'Connection reset by peer'],
 }
-const anywhere = /^(?:|::|0\.0\.0\.0)$/
 
 /** Connections, servers and requests for Python's socket, http and urllib. */
 export function networkCalls(context: ProcessContext): Readonly<Record<string, Native['act']>> {
@@ -38,8 +38,7 @@ export function networkCalls(context: ProcessContext): Readonly<Record<string, N
     try {
       return act()
     } catch (error) {
-      if (error instanceof Raised) throw error
-      throw new Raised(machine.systemError('EADDRINUSE', 'Address already in use'))
+      throw error instanceof BindError ? new Raised(machine.systemError(error.code, error.message)) : error
     }
   }
   return {
@@ -61,7 +60,7 @@ export function networkCalls(context: ProcessContext): Readonly<Record<string, N
             server.waiting.push(keep(stream))
             server.wake?.()
           },
-          anywhere.test(String(address)) ? '*' : String(address),
+          bindAddress(context, String(address), Number(port)),
         ),
       )
       accepted.set(id, { waiting: [], wake: undefined, stop })
@@ -102,7 +101,7 @@ export function networkCalls(context: ProcessContext): Readonly<Record<string, N
         context.serveHttp(
           Number(port),
           (exchange) => void serveOne(machine, exchange, answer),
-          anywhere.test(String(address)) ? undefined : String(address),
+          bindAddress(context, String(address), Number(port)),
         ),
       )
       return new Native('stop', () => {

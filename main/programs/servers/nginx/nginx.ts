@@ -15,6 +15,7 @@ import { decodePath, Responder, type ServerCounters } from './respond.ts'
 import { pickLocation, pickServer, readSite, type Location, type Site, type VirtualServer } from './site.ts'
 import { SiteTls } from './tls.ts'
 import { createRuntimeFiles } from './runtime-files.ts'
+import { bindAddress, BindError } from '../../network/bind.ts'
 
 const mebibyte = 1_048_576
 const encoder = new TextEncoder()
@@ -148,10 +149,10 @@ class NginxServer {
     try {
       this.#listen(this.#site)
     } catch (error) {
-      const port = /:(\d+): bind/.exec((error as Error).message)?.[1] ?? '80'
-      const inUse = `bind() to 0.0.0.0:${port} failed (98: Address already in use)`
+      if (!(error instanceof BindError)) throw error
+      const text = bindFailure(error)
       await context.stderr.write(
-        `${logTime(context)} [emerg] ${context.pid}#${context.pid}: ${inUse}\nnginx: [emerg] ${inUse}\n`,
+        `${logTime(context)} [emerg] ${context.pid}#${context.pid}: ${text}\nnginx: [emerg] ${text}\n`,
       )
       return 1
     }
@@ -203,8 +204,8 @@ class NginxServer {
       this.#site = site
       this.#listen(site)
     } catch (error) {
-      if (!(error instanceof ConfigError)) throw error
-      this.#log('emerg', error.message)
+      if (!(error instanceof ConfigError || error instanceof BindError)) throw error
+      this.#log('emerg', error instanceof BindError ? bindFailure(error) : error.message)
       return
     }
     this.#notice('start worker processes')
@@ -261,6 +262,8 @@ class NginxServer {
   #listen(site: Site): void {
     const wanted = new Set<string>()
     for (const server of site.servers) for (const { port, address } of server.ports) wanted.add(`${address}:${port}`)
+    // One socket serves a port's wildcard and its single addresses.
+    for (const key of wanted) if (!key.startsWith('*') && wanted.has(key.replace(/^.*:/, '*:'))) wanted.delete(key)
     for (const [key, stop] of this.#listeners) {
       if (wanted.has(key)) continue
       stop()
@@ -274,7 +277,7 @@ class NginxServer {
         this.#context.serveHttp(
           port,
           (exchange) => void this.#answer(exchange, port),
-          key.slice(0, key.lastIndexOf(':')),
+          bindAddress(this.#context, key.slice(0, key.lastIndexOf(':')), port),
           this.#securityOf(port),
         ),
       )
@@ -447,3 +450,9 @@ function siteOf(
 }
 
 const workerTitle: readonly string[] = ['nginx: worker process']
+
+function bindFailure({ code, host, port, errno, message }: BindError): string {
+  return code === 'ENOTFOUND'
+    ? `host not found in "${host}:${port}" of the "listen" directive`
+    : `bind() to ${host}:${port} failed (${errno}: ${message})`
+}

@@ -34,7 +34,7 @@
         this.id = host('listen', this.port, address ?? '')
         servers.set(this.id, this)
         setImmediate(() => this.emit('listening'))
-      } catch (error) { setImmediate(() => this.emit('error', Object.assign(error, { code: 'EADDRINUSE', errno: -98, syscall: 'listen', address: address ?? '::', port: this.port }))) }
+      } catch (error) { setImmediate(() => this.emit('error', Object.assign(error, { syscall: 'listen', address: address ?? '::', port: this.port }))) }
       return this
     }
     address() { return { address: '::', family: 'IPv6', port: this.port } }

@@ -1,0 +1,14 @@
+import { FileError } from '../../node/file-error.ts'
+import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+
+/** Creates a server's data directory if it is missing. Returns why the process cannot write there. */
+export function prepareDataDirectory({ files }: ProcessContext, path: string, mode?: number): FileError | undefined {
+  try {
+    files.makeDirectory(path, { parents: true, mode })
+    if (files.isReadOnly(path)) return new FileError('EROFS', path)
+    return files.permits(files.get(path), 2) ? undefined : new FileError('EACCES', path)
+  } catch (error) {
+    if (error instanceof FileError) return error
+    throw error
+  }
+}

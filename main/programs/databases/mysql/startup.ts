@@ -1,0 +1,72 @@
+import { ifReadable } from '../../../node/runtime/files/config-file.ts'
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { prepareDataDirectory } from '../data-directory.ts'
+
+const optionFiles = ['/etc/my.cnf', '/etc/mysql/my.cnf']
+const optionFolders = ['/etc/mysql/mariadb.conf.d', '/etc/mysql/conf.d', '/etc/mysql/mysql.conf.d']
+const serverGroup = /^(?:mysqld|server|mariadbd?)$/
+const shortOptions: Readonly<Record<string, string>> = { P: 'port', h: 'datadir' }
+
+export const defaultPort = 3306
+const socketPath = '/var/run/mysqld/mysqld.sock'
+
+/** The server's options from its option files and command line, with `-` for `_` in their names. */
+export function readServerOptions(context: ProcessContext): Map<string, string> {
+  const { files, argv } = context
+  const given = new Map<string, string>()
+  for (let at = 1; at < argv.length; at++) {
+    const [, long, short, attached] = /^(?:--([\w-]+)=?|-([Ph]))(.*)$/s.exec(argv[at]!) ?? []
+    const name = long?.replaceAll('_', '-') ?? shortOptions[short ?? '']
+    if (name) given.set(name, attached || (/^[^-]/.test(argv[at + 1] ?? '') ? argv[++at]! : ''))
+  }
+  const included = optionFolders.flatMap((folder) =>
+    (ifReadable(() => files.list(folder)) ?? [])
+      .filter((name) => name.endsWith('.cnf'))
+      .sort()
+      .map((name) => `${folder}/${name}`),
+  )
+  const only = given.get('defaults-file')
+  const options = new Map<string, string>()
+  for (const path of only ? [context.path(only)] : [...optionFiles, ...included]) {
+    let applies = false
+    for (const line of (ifReadable(() => files.readText(path)) ?? '').split('\n')) {
+      const group = /^\s*\[(.*)\]/.exec(line)?.[1]
+      const [, name, value = ''] = /^\s*([\w-]+)\s*(?:=\s*["']?([^"'#\s]*))?/.exec(line) ?? []
+      if (group !== undefined) applies = serverGroup.test(group)
+      else if (applies && name) options.set(name.replaceAll('_', '-'), value)
+    }
+  }
+  return new Map([...options, ...given])
+}
+
+/** The error line of a server that cannot use its data directory. */
+export function dataDirectoryRefusal(
+  context: ProcessContext,
+  folder: string,
+  server: { readonly version: string; readonly isMaria: boolean; readonly options: ReadonlyMap<string, string> },
+): string | undefined {
+  const failure = prepareDataDirectory(context, folder)
+  if (failure) {
+    const reason = `(OS errno ${failure.code === 'EROFS' ? 30 : failure.code === 'ENOTDIR' ? 20 : 13} - ${failure.message})`
+    return `[MY-010187] [Server] Can't create/write to file '${folder}/is_writable' ${reason}`
+  }
+  const { version, isMaria, options } = server
+  if (isMaria || version.startsWith('5.6') || context.files.exists(`${folder}/mysql`)) return undefined
+  // 5.7 stops at the lost+found of a fresh disk; later versions skip it.
+  const ignored = version.startsWith('5.') ? options.get('ignore-db-dir') : 'lost+found'
+  return context.files.list(folder).some((name) => !name.startsWith('.') && name !== ignored)
+    ? '[MY-010457] [Server] --initialize specified but the data directory has files in it. Aborting.'
+    : undefined
+}
+
+/** The Unix socket is simulated by the server's loopback port, which its file names unless it is the default. */
+export function announceSocket(context: ProcessContext, port: number): void {
+  if (port !== defaultPort && !prepareDataDirectory(context, '/var/run/mysqld'))
+    context.files.write(socketPath, String(port))
+}
+
+/** The port that a client dials: `localhost` means the socket, whatever port was given. */
+export function portToDial(context: ProcessContext, host: string, port: number): number {
+  if (host !== '' && host !== 'localhost') return port
+  return Number(ifReadable(() => context.files.readText(socketPath))) || port
+}

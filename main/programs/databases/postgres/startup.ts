@@ -1,0 +1,82 @@
+import { ifReadable } from '../../../node/runtime/files/config-file.ts'
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { portNumber } from '../../network/bind.ts'
+import { prepareDataDirectory } from '../data-directory.ts'
+
+export interface ServerOptions {
+  readonly hosts: readonly string[]
+  readonly port: number
+}
+
+const shortOptions: Readonly<Record<string, string>> = { D: 'data_directory', h: 'listen_addresses', p: 'port' }
+
+/** Parameters of the command line: `-p 5433`, `-c port=5433` and `--port=5433`. */
+function parametersOf(argv: readonly string[]): Map<string, string> {
+  const parameters = new Map<string, string>()
+  for (let at = 1; at < argv.length; at++) {
+    const [, letter, attached] = /^-([-cDhp])\s*(.*)$/s.exec(argv[at]!) ?? []
+    if (letter === undefined) continue
+    const value = attached || (argv[++at] ?? '')
+    const [, name = '', assigned = ''] = /^([^=]*)=(.*)$/s.exec(value) ?? []
+    if (shortOptions[letter]) parameters.set(shortOptions[letter], value)
+    else parameters.set(name.replaceAll('-', '_').toLowerCase(), assigned.replace(/^'(.*)'$/s, '$1'))
+  }
+  return parameters
+}
+
+export function dataDirectoryOf(context: ProcessContext): string {
+  const given = parametersOf(context.argv).get('data_directory') ?? context.env.get('PGDATA')
+  return context.path(given ?? '/var/lib/postgresql/data')
+}
+
+/** Where to listen, from the command line, the configuration file and PGPORT; or the line that refuses the start. */
+export function readServerOptions(context: ProcessContext): ServerOptions | string {
+  const given = parametersOf(context.argv)
+  const named = given.get('config_file')
+  const path = context.path(named ?? `${dataDirectoryOf(context)}/postgresql.conf`)
+  const text = ifReadable(() => context.files.readText(path))
+  if (text === undefined && named !== undefined)
+    return `could not access the server configuration file "${named}": No such file or directory`
+  const fromFile = [...(text ?? '').matchAll(/^[ \t]*(\w+)[ \t]*=?[ \t]*(?:'([^'\n]*)'|([^\s#]+))/gm)].map(
+    ([, name, quoted, bare]): [string, string] => [name!.toLowerCase(), quoted ?? bare!],
+  )
+  const parameters = new Map([...fromFile, ...given])
+  const portText = parameters.get('port') ?? context.env.get('PGPORT') ?? '5432'
+  const port = portNumber(portText)
+  if (port === undefined)
+    return /^-?\d+$/.test(portText)
+      ? `${portText} is outside the valid range for parameter "port" (1 .. 65535)`
+      : `invalid value for parameter "port": "${portText}"`
+  // The image's own file says '*'; a user's file has to say so itself.
+  const hosts = parameters.get('listen_addresses') ?? (named === undefined ? '*' : 'localhost')
+  return { port, hosts: hosts.split(/[\s,]+/).filter(Boolean) }
+}
+
+/** What initdb prints when it cannot use the directory for a new cluster. */
+export function initdbRefusal(context: ProcessContext, folder: string): string | undefined {
+  const { files } = context
+  const existing = files.find(folder)
+  const failure = prepareDataDirectory(context, folder, 0o700)
+  if (failure && existing?.kind !== 'directory')
+    return `initdb: error: could not create directory "${folder}": ${failure.message}\n`
+  const names = ifReadable(() => files.list(folder)) ?? []
+  if (names.length > 0) return `initdb: error: directory "${folder}" exists but is not empty\n${advice(folder, names)}`
+  const isForeignVolume = files.mounts.has(folder) && files.uid !== 0 && existing?.uid !== files.uid
+  if (!failure && !isForeignVolume) return undefined
+  const reason = failure?.code === 'EROFS' ? failure.message : 'Operation not permitted'
+  return `initdb: error: could not change permissions of directory "${folder}": ${reason}\n`
+}
+
+function advice(folder: string, names: readonly string[]): string {
+  if (names.some((name) => name !== 'lost+found' && !name.startsWith('.')))
+    return (
+      'initdb: hint: If you want to create a new database system, either remove or empty the directory ' +
+      `"${folder}" or run initdb with an argument other than "${folder}".\n`
+    )
+  const found = names.some((name) => name.startsWith('.')) ? 'dot-prefixed/invisible file' : 'lost+found directory'
+  return (
+    `initdb: detail: It contains a ${found}, perhaps due to it being a mount point.\n` +
+    'initdb: hint: Using a mount point directly as the data directory is not recommended.\n' +
+    'Create a subdirectory under the mount point.\n'
+  )
+}

@@ -1,0 +1,86 @@
+import { FileError } from '../../../node/file-error.ts'
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+
+export type Configuration = Map<string, string>
+
+/** Why redis-server does not start, as it prints it. */
+export class ConfigurationError extends Error {}
+
+const includesMax = 16
+
+/** Reads the configuration file and then the options, which Redis appends to it. Throws ConfigurationError. */
+export function readConfiguration(context: ProcessContext, words: readonly string[], version: string): Configuration {
+  const configuration: Configuration = new Map([
+    ['bind', '* -::*'],
+    ['port', '6379'],
+    ['dir', context.cwd],
+    ['dbfilename', 'dump.rdb'],
+    ['appendonly', 'no'],
+    ['maxmemory', '0'],
+    ['maxmemory-policy', 'noeviction'],
+    // The official images are built with protected mode off.
+    ['protected-mode', 'no'],
+    ['save', '3600 1 300 100 60 10000'],
+  ])
+  let includes = 0
+  const linesOf = (path: string): string[] => {
+    try {
+      return context.files.readText(context.path(path)).split('\n')
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error
+      throw new ConfigurationError(`Fatal error, can't open config file '${path}': ${error.message}`)
+    }
+  }
+  const load = (lines: readonly string[]): void => {
+    for (const [index, line] of lines.entries()) {
+      const [first, ...rest] = line.trim().match(/"[^"]*"|'[^']*'|\S+/g) ?? []
+      if (first === undefined || first.startsWith('#')) continue
+      const name = first.toLowerCase()
+      const value = rest.map((word) => word.replace(/^(["'])(.*)\1$/, '$2')).join(' ')
+      const problem =
+        name === 'include' && ++includes > includesMax ? 'Too many includes' : problemOf(context, name, value)
+      if (problem)
+        throw new ConfigurationError(
+          `\n*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\n` +
+            `Reading the configuration file, at line ${index + 1}\n>>> '${line.trim()}'\n${problem}`,
+        )
+      if (name === 'include') load(linesOf(value))
+      else configuration.set(name, name === 'dir' ? context.path(value) : canonical(name, value))
+    }
+  }
+  const hasFile = words[0] !== undefined && !words[0].startsWith('-')
+  load(hasFile ? linesOf(words[0]!) : [])
+  for (const [index, { name, value }] of optionsOf(words).entries()) {
+    const problem = problemOf(context, name, value)
+    if (problem || name === 'include') load([...Array<string>(index + 1).fill(''), `${name} "${value}"`])
+    else configuration.set(name, name === 'dir' ? context.path(value) : canonical(name, value))
+  }
+  return configuration
+}
+
+/** `--port 6380`, and also `"--port 6380"` as one word, which manifests often have. */
+function optionsOf(words: readonly string[]): { name: string; value: string }[] {
+  const options: { name: string; values: string[] }[] = []
+  for (const word of words) {
+    const match = /^--(\S+)(?:\s+(.*))?$/s.exec(word)
+    if (match) options.push({ name: match[1]!.toLowerCase(), values: match[2] === undefined ? [] : [match[2]] })
+    else options.at(-1)?.values.push(word)
+  }
+  return options.map(({ name, values }) => ({ name, value: values.join(' ') }))
+}
+
+function problemOf(context: ProcessContext, name: string, value: string): string | undefined {
+  if (name === 'port' && !/^-?\d+$/.test(value)) return "argument couldn't be parsed into an integer"
+  if (name === 'port' && (Number(value) < 0 || Number(value) > 65_535))
+    return 'argument must be between 0 and 65535 inclusive'
+  if (name !== 'dir') return undefined
+  const kind = context.files.find(context.path(value))?.kind
+  return kind === 'directory' ? undefined : kind ? 'Not a directory' : 'No such file or directory'
+}
+
+/** Amounts of memory are kept in bytes: `2mb` is 2097152, `2m` two million. */
+export function canonical(name: string, value: string): string {
+  const match = name === 'maxmemory' ? /^(\d+)([kmg])(b?)$/i.exec(value) : null
+  if (!match) return value
+  return String(Number(match[1]) * (match[3] === '' ? 1000 : 1024) ** ' kmg'.indexOf(match[2]!.toLowerCase()))
+}

@@ -1,0 +1,76 @@
+import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { hostsEntry, isAddress } from './name-lookup.ts'
+
+const failures = {
+  EADDRINUSE: [98, 'Address already in use'],
+  EADDRNOTAVAIL: [99, 'Cannot assign requested address'],
+  ENOTFOUND: [-2, 'Name or service not known'],
+} as const
+
+/** A failed bind. `message` is the C library's text; each server puts its own words around it. */
+export class BindError extends Error {
+  readonly code: keyof typeof failures
+  readonly errno: number
+  /** As configured, with `0.0.0.0` for every address. */
+  readonly host: string
+  readonly port: number
+
+  constructor(code: BindError['code'], host: string, port: number) {
+    super(failures[code][1])
+    this.code = code
+    this.errno = failures[code][0]
+    this.host = isWildcard(host) ? '0.0.0.0' : host
+    this.port = port
+  }
+}
+
+export const isWildcard = (host: string): boolean => /^(?:|\*|0|0\.0\.0\.0|::0?|\[::\]|::\*)$/.test(host)
+
+export const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1'
+
+/** A TCP port from 1 to 65535, or undefined. */
+export function portNumber(text: string): number | undefined {
+  return /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535 ? Number(text) : undefined
+}
+
+/** Splits `host:port`, `[::1]:port`, `:port` or `port`. */
+export function splitHostPort(text: string): [host: string, port: string] {
+  const colon = text.lastIndexOf(':')
+  return [text.slice(0, Math.max(0, colon)).replace(/^\[|\]$/g, ''), text.slice(colon + 1)]
+}
+
+/** The address that `stack.listen` takes for a configured host, checked as bind(2) does. Throws BindError. */
+export function bindAddress(context: ProcessContext, host: string, port: number): string {
+  const { stack } = context
+  const address = isWildcard(host) ? '*' : isAddress(host) ? host : hostsEntry(context, host)
+  if (address === undefined) throw new BindError('ENOTFOUND', host, port)
+  if (address !== '*' && !isLoopback(address) && !stack.owns(address)) throw new BindError('EADDRNOTAVAIL', host, port)
+  const taken = stack
+    .listening()
+    .some(
+      (other) =>
+        other.protocol === 'tcp' &&
+        other.port === port &&
+        (other.address === address || other.address === '*' || address === '*'),
+    )
+  if (taken) throw new BindError('EADDRINUSE', host, port)
+  return address
+}
+
+/** Listens on all of the hosts, or returns why it listens on none. */
+export function bindAll(
+  context: ProcessContext,
+  hosts: readonly string[],
+  port: number,
+  listen: (address: string) => unknown,
+): BindError | undefined {
+  let addresses: string[]
+  try {
+    addresses = hosts.map((host) => bindAddress(context, host, port))
+  } catch (error) {
+    if (error instanceof BindError) return error
+    throw error
+  }
+  for (const address of addresses.includes('*') ? ['*'] : new Set(addresses)) listen(address)
+  return undefined
+}
