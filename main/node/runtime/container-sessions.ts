@@ -87,6 +87,7 @@ export class ContainerSessions {
       stdin: options.stdin ? stdin.reader : nullFile,
       output: (stream, bytes) => session.output(stream, bytes),
     })
+    started.process.fromExecSession = true
     if (!options.stdin) closeStdin()
     void started.process.wait().then((code) => session.ended(code))
     return session

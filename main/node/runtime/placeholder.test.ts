@@ -16,6 +16,10 @@ test('an image of which only the name is known answers where its pod says, and s
   await node.kernel.runFor(100)
   const http = new HttpClient(node.machine.process('kubelet')!, { address: ip, port: 8080 })
   expect((await node.settle(http.request({ method: 'GET', path: '/health/ready', headers: {} }))).status).toBe(200)
+  const page = await node.settle(http.request({ method: 'GET', path: '/', headers: {} }))
+  expect(new TextDecoder().decode(page.body as Uint8Array)).toBe(
+    'Placeholder for quay.io/strimzi/operator:0.49 on pod-1\n',
+  )
   const review = {
     apiVersion: 'admission.k8s.io/v1',
     kind: 'AdmissionReview',
@@ -44,6 +48,21 @@ test('an image of which only the name is known answers where its pod says, and s
   expect(await node.exec(containerId, 'echo', 'from a shell')).toEqual({ code: 0, out: 'from a shell\n', err: '' })
   await node.settle(node.client.stopContainer(containerId, 30))
   expect(await node.settle(node.client.containerStatus(containerId))).toMatchObject({ exitCode: 0 })
+})
+
+test.each([
+  ['quay.io/strimzi/operator:0.49', ['topics.sh', 'list']],
+  ['quay.io/strimzi/operator:0.49', ['sh', '-c', '(topics.sh list) && echo done']],
+  ['hashicorp/vault', ['vault', 'status']],
+])('kubectl exec in %s fails for %j', async (image, command) => {
+  const node = new NodeUnderTest()
+  const { containerId } = await node.run(image)
+  const session = await node.settle(node.client.exec(containerId, command, { stdin: false, tty: false }))
+  let output = ''
+  for (const listen of ['onStdout', 'onStderr'] as const)
+    session[listen]((bytes) => (output += new TextDecoder().decode(bytes)))
+  expect(await node.settle(new Promise((resolve) => session.onExit(resolve)))).toBe(126)
+  expect(output).toMatch(/^orrery: .* is a placeholder and cannot run "[^\n]*"\n$/)
 })
 
 test('a step without ports ends at once, a worker goes on', async () => {

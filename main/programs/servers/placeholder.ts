@@ -15,11 +15,21 @@ export interface StandInSettings {
 const steps =
   /(?:^|[\s/_-])(?:init|initialize|migrate|migration|bootstrap|certgen|genkey|keygen|create|patch|check|copy|install|setup|provision|upgrade|wait|cleanup|build-config|initial-password)(?:$|[\s_.-])/
 
-/** Runs where an image is known to exist, but nobody wrote its programs. A container's first process answers on the ports that its pod
- *  declares, so that probes pass, and lets through what it is asked to admit; it does nothing else. Without ports, a command that reads like a
- *  single step ends at once, as do all others that are started beside the first. Each says on standard error what it is. */
+/** What a shell returns for a command that it found and cannot execute. */
+const cannotExecute = 126
+
+/** Fails a command that a user ran in a placeholder, so that neither the user nor a script takes it for done. */
+export async function refuseCommand(context: ProcessContext, image = 'this image'): Promise<number> {
+  await context.stderr.write(`orrery: ${image} is a placeholder and cannot run "${context.argv.join(' ')}"\n`)
+  return cannotExecute
+}
+
+/** Stands in for the programs of an image that is not simulated. The container's own command answers on the pod's
+ *  ports and admits what it is asked to review; without ports, one that reads like a single step ends at once.
+ *  Probes and hooks succeed, so that charts install. Each run says on standard error what it is. */
 export const standIn: Program = async (context) => {
   const { image } = context.settings as StandInSettings
+  if (context.fromExecSession) return refuseCommand(context, image)
   const ports = context.expectedPorts
   const command = context.argv.join(' ')
   const say = (text: string): Promise<void> =>
@@ -40,7 +50,7 @@ export const standIn: Program = async (context) => {
 /** Answers whatever comes to a port. False where another process has it. */
 export function answerOn(context: ProcessContext, port: number): boolean {
   try {
-    context.serveHttp(port, (exchange) => exchange.respond(answer(exchange.request)), undefined, {
+    context.serveHttp(port, (exchange) => exchange.respond(answer(context, exchange.request)), undefined, {
       takesPlain: true,
       certificateFor: certificateOf(context),
     })
@@ -51,7 +61,7 @@ export function answerOn(context: ProcessContext, port: number): boolean {
 }
 
 /** What it shows to clients that speak TLS: the certificate that its command or a usual mount names, so that webhooks are believed; else one of its own. */
-function certificateOf(context: ProcessContext): () => ServerCertificate | undefined {
+export function certificateOf(context: ProcessContext): () => ServerCertificate | undefined {
   const own = ownCertificate({
     subject: [{ type: 'CN', value: context.hostname }],
     names: { dnsNames: [context.hostname] },
@@ -85,7 +95,13 @@ function keyPairPaths(argv: readonly string[]): [certificate: string, key: strin
   return certificate?.startsWith('/') && key?.startsWith('/') ? [[certificate, key], ...usualPairs] : usualPairs
 }
 
-function answer(request: HttpRequest): HttpResponse {
+function answer(context: ProcessContext, request: HttpRequest): HttpResponse {
+  if (request.path === '/grpc.health.v1.Health/Check')
+    return {
+      status: 200,
+      headers: { 'content-type': 'application/grpc', 'grpc-status': '0' },
+      body: { status: 'SERVING' },
+    }
   const review = request.method === 'POST' ? reviewed(new TextDecoder().decode(bodyBytes(request.body))) : undefined
   if (review)
     return {
@@ -96,8 +112,16 @@ function answer(request: HttpRequest): HttpResponse {
   return {
     status: 200,
     headers: { 'content-type': 'text/plain; charset=utf-8' },
-    body: new TextEncoder().encode(request.path.startsWith('/metrics') ? '' : 'ok\n'),
+    body: new TextEncoder().encode(textFor(context, request.path)),
   }
+}
+
+/** Names the image and the pod, so that rollouts and traffic splits show which one answered. */
+function textFor({ settings, hostname }: ProcessContext, path: string): string {
+  if (path.startsWith('/metrics')) return ''
+  if (/health|ready|live|ping/.test(path)) return 'ok\n'
+  const { image } = (settings ?? {}) as Partial<StandInSettings>
+  return `Placeholder${image ? ` for ${image}` : ''} on ${hostname}\n`
 }
 
 /** The answer to an AdmissionReview: allowed. */

@@ -57,6 +57,7 @@ export class ContainerProcess implements ProcessContext {
   parentPid: number
   /** Its parent has ended. */
   adopted = false
+  fromExecSession = false
   group: number
   argv: readonly string[]
   /** What `ps` shows instead of argv. */
@@ -453,6 +454,7 @@ export class ContainerProcess implements ProcessContext {
     })
     this.charge(startCostMs, startHostMs)
     child.joined = this.joined
+    child.fromExecSession = this.fromExecSession
     child.run(loaded.program)
     return child
   }
@@ -468,6 +470,7 @@ export class ContainerProcess implements ProcessContext {
     })
     child.title = options.title
     child.joined = this.joined
+    child.fromExecSession = this.fromExecSession
     this.charge(forkCostMs, startHostMs)
     child.run(program)
     return child

@@ -155,6 +155,8 @@ export interface ProcessContext extends ChildProcess {
   readonly privileged: boolean
   /** Whether this is the container's own command, which is not PID 1 in a shared PID namespace. */
   readonly isMain: boolean
+  /** Started by `kubectl exec`, directly or not. Probes and lifecycle hooks are not. */
+  readonly fromExecSession: boolean
   readonly hostPid: boolean
   /** Setuid bits do nothing. */
   readonly noNewPrivileges: boolean

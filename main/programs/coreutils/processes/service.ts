@@ -1,5 +1,5 @@
 import type { Program, ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { answerOn } from '../../servers/placeholder.ts'
+import { answerOn, refuseCommand } from '../../servers/placeholder.ts'
 import type { Signal } from '../../../node/runtime/processes/signals.ts'
 
 /** What the catalogue says of a server that is simulated by its outside only. */
@@ -27,6 +27,7 @@ export interface ServiceSettings {
 
 /** A server that listens, keeps memory, stops when asked, and does nothing else. */
 export const service: Program = async (context) => {
+  if (context.fromExecSession) return refuseCommand(context)
   const settings = (context.settings ?? {}) as ServiceSettings
   if (settings.requires && !settings.requires.anyOf.some((name) => (context.env.get(name) ?? '') !== '')) {
     await context.stderr.write(settings.requires.orElse.map((line) => `${line}\n`).join(''))
