@@ -249,7 +249,16 @@ test('every image of the catalogue can be built, and finds its own command', asy
   // The cluster gives machines these, for they need its clients.
   const given = new Map([
     ...standardPrograms,
-    ...['ingress-nginx', 'flanneld', 'gateway-controller'].map((name) => [name, () => 0] as const),
+    ...[
+      'ingress-nginx',
+      'flanneld',
+      'gateway-controller',
+      'kubectl',
+      'git',
+      'metallb-controller',
+      'metallb-speaker',
+      'calico-node',
+    ].map((name) => [name, () => 0] as const),
   ])
   for (const name of node.catalogue.repositories()) {
     const declared = node.catalogue.declaration(name)!

@@ -43,6 +43,8 @@ import { test } from './coreutils/files/test-command.ts'
 import { grep } from './coreutils/text/grep.ts'
 import { gzip } from './coreutils/archives/gzip-command.ts'
 import * as ends from './coreutils/text/head-tail.ts'
+import { demoApp } from './servers/demo-app.ts'
+import { podcli, podinfo } from './servers/podinfo.ts'
 import { httpd } from './servers/httpd.ts'
 import * as identity from './coreutils/system/identity-tools.ts'
 import * as launch from './coreutils/processes/launch-tools.ts'
@@ -160,6 +162,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['dash', shell],
   ['date', date],
   ['dd', dd],
+  ['demo-app', demoApp],
   ['df', df],
   ['diff', compare.diff],
   ['dig', dig],
@@ -242,6 +245,8 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['pidof', processesByName],
   ['ping', net.ping],
   ['pkill', processesByName],
+  ['podcli', podcli],
+  ['podinfo', podinfo],
   ['printenv', identity.printenv],
   ['printf', printf],
   ['ps', ps],

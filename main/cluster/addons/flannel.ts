@@ -2,6 +2,7 @@ import { nodeKind } from '../../api/kinds/core/node.ts'
 import { isInNetwork } from '../../api/machinery/ip.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { flagValue, textResponse } from '../../programs/servers/sample-apps.ts'
 
 const subnetPath = '/run/flannel/subnet.env'
 
@@ -15,6 +16,8 @@ export const flanneld: Program = async (context) => {
     journal.error(`Error registering network: ${(error as Error).message}`)
     return 1
   }
+  const healthPort = Number(flagValue(context.argv, 'healthz-port') ?? 0)
+  if (healthPort > 0) context.serveHttp(healthPort, (exchange) => exchange.respond(textResponse(200, 'ok')))
   journal.info(`Wrote subnet file to ${subnetPath}`)
   journal.warning('Backend settings are not simulated: packets between nodes are routed without encapsulation')
   await context.untilSignal('TERM', 'INT')

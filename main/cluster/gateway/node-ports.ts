@@ -10,13 +10,11 @@ export interface NodePort {
   readonly nodePort: number
 }
 
-/** The node ports of Services without a load balancer, as the first machine that has any knows them. */
+/** The node ports of Services, as the first machine that has any knows them. */
 export function nodePortsOf(machines: Iterable<Machine>): NodePort[] {
   for (const { stack } of machines) {
-    const found = [...rulesOf(stack).rules()].flatMap(({ name, family, protocol, nodePort, loadBalancerIps }) =>
-      family === 'IPv4' && nodePort !== 0 && protocol !== 'sctp' && loadBalancerIps.length === 0
-        ? [{ service: name, protocol, nodePort }]
-        : [],
+    const found = [...rulesOf(stack).rules()].flatMap(({ name, family, protocol, nodePort }) =>
+      family === 'IPv4' && nodePort !== 0 && protocol !== 'sctp' ? [{ service: name, protocol, nodePort }] : [],
     )
     if (found.length > 0) return found
   }

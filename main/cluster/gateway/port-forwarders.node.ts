@@ -47,7 +47,9 @@ export function openHostDoors(cluster: Cluster, log: (line: string) => void = ()
         },
       ]),
     )
+    const served = new Set(balanced.map(([, { protocol, hostPort }]) => `${protocol} ${hostPort}`))
     const plain = nodePortsOf(cluster.machines.values())
+      .filter(({ protocol, nodePort }) => !served.has(`${protocol} ${nodePort}`))
       .slice(0, nodePortsMax)
       .map((each): [string, Wanted] => [
         `${each.protocol} ${each.nodePort}`,

@@ -106,7 +106,14 @@ export class ClusterNode {
     this.#joins = lacksCredentials && state.files.exists('/etc/kubernetes/pki/ca.crt')
     // Nobody looks at the certificates before somebody logs in or speaks TLS.
     state.furnish = () => void this.host
-    const programs = programTable({ ...surroundings, machine, spec, options, host: () => this.host })
+    const programs = programTable({
+      ...surroundings,
+      machine,
+      spec,
+      options,
+      network: this.network,
+      host: () => this.host,
+    })
     const network = this.network
     if (!options.spec.bare) network.onReady(() => installDefaultCni(state, network.podCidrs, options.epoch))
     this.systemd = new Systemd(machine, [

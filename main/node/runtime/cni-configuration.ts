@@ -68,6 +68,12 @@ export class ConfiguredNetwork implements ContainerNetwork {
     const lease = '/run/flannel/subnet.env'
     if (plugins.some(({ type }) => type === 'flannel') && !this.#options.files.exists(lease))
       throw new Error(`plugin type="flannel" failed (add): open ${lease}: no such file or directory`)
+    const nodeName = '/var/lib/calico/nodename'
+    if (plugins.some(({ type }) => type === 'calico') && !this.#options.files.exists(nodeName))
+      throw new Error(
+        `plugin type="calico" failed (add): stat ${nodeName}: no such file or directory: ` +
+          'check that the calico/node container is running and has mounted /var/lib/calico/',
+      )
     const mapsPorts = plugins.some(({ capabilities }) => capabilities?.portMappings)
     return network.add(mapsPorts ? request : { ...request, portMappings: [] })
   }

@@ -51,6 +51,7 @@ export function nodeFiles(hostname: string, kept: KeptByRuntime, random: Random)
     'home',
     'proc',
     'sys/class',
+    'sys/fs/bpf',
   ]) {
     root.plant(path, new DirectoryInode())
   }

@@ -12,8 +12,9 @@ import { component, type NodeContext, type ProgramEntry } from './node-context.t
 import { settingWarnings } from '../setting-warnings.ts'
 import { flanneld } from '../../addons/flannel.ts'
 import { lazyProgram } from '../lazy-program.ts'
+import { calicoNode } from '../../addons/calico.ts'
 
-export function addonPrograms({ machine }: NodeContext): ProgramEntry[] {
+export function addonPrograms({ machine, network, options }: NodeContext): ProgramEntry[] {
   return [
     ...csiSidecars(machine),
     [
@@ -23,7 +24,22 @@ export function addonPrograms({ machine }: NodeContext): ProgramEntry[] {
         async () => (await import('../../../node/network/gateway-api/gateway-controller.ts')).gatewayController,
       ),
     ],
+    [
+      'metallb-controller',
+      lazyProgram(
+        machine.kernel,
+        async () => (await import('../../../node/network/metallb/controller.ts')).metallbController,
+      ),
+    ],
+    [
+      'metallb-speaker',
+      lazyProgram(
+        machine.kernel,
+        async () => (await import('../../../node/network/metallb/speaker.ts')).metallbSpeaker,
+      ),
+    ],
     ['flanneld', flanneld],
+    ['calico-node', calicoNode(network, options.spec)],
     ['dra-example-kubeletplugin', draExampleDriver(machine)],
     ['sample-apiserver', podProgram(machine, 'sample-apiserver', sampleApiServer)],
     [

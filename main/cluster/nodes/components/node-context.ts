@@ -5,12 +5,14 @@ import type { ClusterOptions } from '../../cluster-options.ts'
 import { componentProgram } from '../component-programs.ts'
 import type { MachineSpec } from '../../spec/spec.ts'
 import type { NodeSurroundings } from '../cluster-node.ts'
+import type { NodePodNetwork } from '../../../node/network/pod-network.ts'
 
 /** What a component's program needs from the node it runs on. */
 export interface NodeContext extends NodeSurroundings {
   readonly machine: Machine
   readonly spec: MachineSpec
   readonly options: ClusterOptions
+  readonly network: NodePodNetwork
   /** Creates the node's host on first use, which also writes its certificates. */
   readonly host: () => Host
 }

@@ -10,6 +10,9 @@ import { kubeProxyPrograms } from './kube-proxy.ts'
 import { addonPrograms } from './addons.ts'
 import type { NodeContext } from './node-context.ts'
 import { asComponentBinary } from './component-binary.ts'
+import { machineKubectl } from '../../node-tools/kubectl.ts'
+import { jq } from '../../../programs/languages/jq/jq.ts'
+import { lazyProgram } from '../lazy-program.ts'
 
 /** Every program that a container on this node can run. */
 export function programTable(node: NodeContext): ProgramLookup {
@@ -18,6 +21,9 @@ export function programTable(node: NodeContext): ProgramLookup {
   )
   const own: ProgramLookup = new Map([
     ['nsenter', nsenter(node.host)],
+    ['kubectl', machineKubectl(node.host)],
+    ['git', lazyProgram(node.machine.kernel, async () => (await import('../../node-tools/git/git.ts')).git)],
+    ['jq', jq()],
     ['chroot', chroot(node.host)],
     ...components.map((entry) => asComponentBinary(node, entry)),
     ...addonPrograms(node),

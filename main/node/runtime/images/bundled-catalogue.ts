@@ -2,7 +2,9 @@ import bases from '../../../../resources/images/bases.json' with { type: 'json' 
 import bitnami from '../../../../resources/images/bitnami.json' with { type: 'json' }
 import courses from '../../../../resources/images/courses.json' with { type: 'json' }
 import databases from '../../../../resources/images/databases.json' with { type: 'json' }
+import demos from '../../../../resources/images/demos.json' with { type: 'json' }
 import known from '../../../../resources/images/known.json' with { type: 'json' }
+import kubectl from '../../../../resources/images/kubectl.json' with { type: 'json' }
 import samples from '../../../../resources/images/samples.json' with { type: 'json' }
 import system from '../../../../resources/images/system.json' with { type: 'json' }
 import tests from '../../../../resources/images/tests.json' with { type: 'json' }
@@ -16,7 +18,7 @@ import { inherited, type WrittenRepository } from './inherit.ts'
 export const bundledImages: CatalogueData = {
   bases,
   repositories: inherited(
-    [web, tools, system, databases, bitnami, samples, courses, tests].flatMap(
+    [web, tools, system, databases, bitnami, samples, courses, demos, kubectl, tests].flatMap(
       (file) => file.repositories as unknown as readonly WrittenRepository[],
     ),
   ).map(ofThisRelease),
