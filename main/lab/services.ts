@@ -9,6 +9,7 @@ import type {
   StreamName,
   Streams,
 } from '../../preload/contract/services.ts'
+import { addonCalls } from './addons/requests.ts'
 import { checkpointCalls } from './checkpoints/calls.ts'
 import type { CurrentLab } from './current-lab.ts'
 import { downloadServices } from './downloads/services.ts'
@@ -88,6 +89,7 @@ export function labServices(
       'terminal.resize': ({ id, columns, rows }) => (terminals().resize(id, columns, rows), null),
       'terminal.acknowledge': ({ id, viewer, characters }) => (terminals().acknowledge(id, viewer, characters), null),
       'terminal.close': ({ id }) => (terminals().close(id), null),
+      ...addonCalls(() => current.lab),
       ...checkpointCalls(current),
       'forward.start': (target) => (forwards.start(thread(), target), null),
       'forward.stop': ({ id }) => (forwards.stop(id), null),

@@ -92,7 +92,7 @@ function operands<Names extends string[]>(
 async function send(store: LabStore, lab: string, request: CheckpointRequest): Promise<string[]> {
   const folder = store.folderOf(lab)
   const holder = lockHolder(homeFolder(), lab)
-  if (holder !== undefined) return askHolder(folder, lab, holder, request)
+  if (holder !== undefined) return (await askHolder(folder, lab, holder, request)).skipped
   const release = lockLab(homeFolder(), lab)
   return perform(new Checkpoints(folder), request).finally(release)
 }

@@ -7,6 +7,7 @@ Usage:
   orrery serve [flags]          start a lab and serve its window on 127.0.0.1 (orrery serve --help lists the flags)
   orrery connect [flags]        show a real cluster from your kubeconfig, read-only (orrery connect --help)
   orrery lab …                  manage stored labs and their checkpoints (orrery lab help)
+  orrery addon …                list, enable and disable the add-ons of a lab (orrery addon help)
   orrery lesson list|new|test   list, create and test lessons
   orrery kubectl …              the terminal's kubectl; likewise etcdctl, systemctl, journalctl, crictl, ssh
   orrery version                print the version
@@ -24,6 +25,8 @@ async function main(argv: readonly string[]): Promise<number> {
       return (await import('./connect.ts')).connect(rest)
     case 'lab':
       return (await import('./lab-command.ts')).labCommand(rest)
+    case 'addon':
+      return (await import('./addon-command.ts')).addonCommand(rest)
     case 'lesson':
       return (await import('./lesson-command.ts')).lessonCommand(rest)
     case undefined:

@@ -1,3 +1,4 @@
+import type { AddonCalls } from './addons.ts'
 import type { ApiCalls, ApiStreams } from './api.ts'
 import type { CheckpointCalls } from './checkpoints.ts'
 import type { DownloadCalls, DownloadStreams } from './downloads.ts'
@@ -19,6 +20,7 @@ import type { WorkspaceCalls } from './workspace.ts'
 /** Every call by name: what it takes and what it promises. */
 export interface Calls
   extends
+    AddonCalls,
     ApiCalls,
     DownloadCalls,
     EtcdCalls,

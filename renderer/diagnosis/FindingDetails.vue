@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useImages } from '../app/images.ts'
+import AddonRemedy from '../addons/AddonRemedy.vue'
+import { useLab } from '../app/lab.ts'
 import { call } from '../bridge/bridge.ts'
 import { isPast } from '../timeline/past.ts'
 import CommandHint from '../design/CommandHint.vue'
@@ -9,6 +11,7 @@ import ImageRemedies from './ImageRemedies.vue'
 import { logPath } from './log-path.ts'
 
 const props = defineProps<{ finding: Finding }>()
+const lab = useLab()
 
 const images = useImages()
 const missing = computed(() =>
@@ -50,6 +53,7 @@ watch(
     </div>
     <div>
       <h3>Next step</h3>
+      <AddonRemedy v-if="finding.addon && !isPast && lab.can('simulation')" :name="finding.addon" />
       <ImageRemedies v-if="missing" :missing="missing" class="remedies" />
       <p class="second">{{ finding.next.purpose }}:</p>
       <CommandHint :command="finding.next.command" wrap class="command" />

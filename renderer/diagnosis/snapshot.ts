@@ -20,6 +20,7 @@ export const snapshotKinds = {
   Job: ['batch', 'jobs'],
   CronJob: ['batch', 'cronjobs'],
   Ingress: ['networking.k8s.io', 'ingresses'],
+  IngressClass: ['networking.k8s.io', 'ingressclasses'],
   StorageClass: ['storage.k8s.io', 'storageclasses'],
   Lease: ['coordination.k8s.io', 'leases'],
 } as const

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import AddonSettings from '../addons/AddonSettings.vue'
 import { call } from '../bridge/bridge.ts'
 import { useLab } from '../app/lab.ts'
 import { useSettings } from '../app/settings.ts'
@@ -145,6 +146,7 @@ const motions = [
           </span>
         </div>
       </Panel>
+      <AddonSettings v-if="!lab.remote" class="wide" />
       <DownloadSettings v-if="!lab.remote" class="wide" />
     </div>
   </Dashboard>

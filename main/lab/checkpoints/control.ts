@@ -10,6 +10,8 @@ import type { Lab } from '../lab.ts'
 import { writePrivate } from '../store/lab-file.ts'
 import { LabUsageError } from '../usage-error.ts'
 import { performOnCurrent, type CheckpointRequest } from './requests.ts'
+import type { AddonState } from '../../../preload/contract/addons.ts'
+import { performAddonRequest, type AddonRequest } from '../addons/requests.ts'
 
 const controlFile = 'control.json'
 
@@ -19,14 +21,23 @@ interface Control {
   readonly token: string
 }
 
-type Reply = { readonly skipped: string[] } | { readonly error: string; readonly usage: boolean }
+interface Answer {
+  readonly skipped: string[]
+  readonly addons?: AddonState[]
+}
 
-/** Lets `orrery lab` reach the process that has a lab open. Returns the function that stops listening. */
+type Reply = Answer | { readonly error: string; readonly usage: boolean }
+
+/** Lets `orrery lab` and `orrery addon` reach the process that has a lab open. Returns how to stop listening. */
 export function serveControl(current: CurrentLab<Lab>): () => void {
   const token = randomBytes(24).toString('hex')
   const answer = async (incoming: IncomingMessage): Promise<Reply> => {
     try {
-      const { lab, request } = (await json(incoming)) as { lab: string; request: CheckpointRequest }
+      const { lab, request } = (await json(incoming)) as { lab: string; request: CheckpointRequest | AddonRequest }
+      if ('addon' in request) {
+        if (current.own.state.name !== lab) throw new LabUsageError(`lab "${lab}" was closed; try again`)
+        return { skipped: [], addons: await performAddonRequest(current.own, request) }
+      }
       return { skipped: await performOnCurrent(current, lab, request) }
     } catch (error) {
       return { error: (error as Error).message, usage: error instanceof LabUsageError }
@@ -60,8 +71,8 @@ export async function askHolder(
   folder: string,
   lab: string,
   pid: number,
-  request: CheckpointRequest,
-): Promise<string[]> {
+  request: CheckpointRequest | AddonRequest,
+): Promise<Answer> {
   const control = readControl(folder)
   if (control?.pid !== pid) throw new LabUsageError(`lab "${lab}" is in use by process ${pid} and has not started`)
   const headers = { authorization: control.token }
@@ -71,11 +82,12 @@ export async function askHolder(
     const [response] = (await once(sent.end(JSON.stringify({ lab, request })), 'response')) as [IncomingMessage]
     reply = (await json(response)) as Reply
   } catch (cause) {
+    if ('addon' in request) throw new Error(`lab "${lab}" (process ${pid}) stopped; run the command again`, { cause })
     const problem = `lab "${lab}" (process ${pid}) stopped before it confirmed the ${request.action}`
     throw new Error(`${problem}; ${afterInterruption(lab, request)}`, { cause })
   }
   if ('error' in reply) throw reply.usage ? new LabUsageError(reply.error) : new Error(reply.error)
-  return reply.skipped
+  return reply
 }
 
 function afterInterruption(lab: string, { action }: CheckpointRequest): string {

@@ -17,6 +17,9 @@ import type { Snapshot, Stored } from '../snapshot.ts'
 
 type Service = Stored<'Service'>
 
+/** A controller that exists shows itself within this time. */
+const unclaimedSeconds = 10
+
 export function hasSelector({ spec }: Service): boolean {
   return spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0
 }
@@ -31,15 +34,14 @@ export function diagnoseService(service: Service, context: Context): Verdict {
   if (!service.spec?.publishNotReadyAddresses && !pods.some((pod) => condition(pod, 'Ready', 'True')))
     return causedBy(context, pods, 'The Service has no ready endpoints.')
   if (service.spec?.type !== 'LoadBalancer' || service.status?.loadBalancer?.ingress?.length) return undefined
-  if (snapshot.secondsSince(service.metadata.creationTimestamp) < 60) return undefined
+  const [event] = snapshot.events(service, /LoadBalancer|AllocationFailed/)
+  if (snapshot.secondsSince(service.metadata.creationTimestamp) < (event ? 60 : unclaimedSeconds)) return undefined
   return {
     reason: 'External IP pending',
     warning: true,
     cause: 'No cloud provider or load balancer controller has given the Service an external address.',
-    evidence: [
-      ...evidence('status.loadBalancer', 'empty'),
-      ...eventEvidence(snapshot.events(service, /LoadBalancer/)[0]),
-    ],
+    evidence: [...evidence('status.loadBalancer', 'empty'), ...eventEvidence(event)],
+    addon: service.spec.loadBalancerClass ? undefined : 'load-balancer',
     next: kubectl('describe', service, 'Read its events and find its node port'),
   }
 }
@@ -200,11 +202,16 @@ export function diagnoseIngress(ingress: Stored<'Ingress'>, context: Context): V
 }
 
 function noAddress({ metadata, spec, status }: Stored<'Ingress'>, snapshot: Snapshot): Verdict {
-  if (status?.loadBalancer?.ingress?.length || snapshot.secondsSince(metadata.creationTimestamp) < 60) return undefined
+  if (status?.loadBalancer?.ingress?.length) return undefined
+  const hasNoClass = snapshot.knows('IngressClass') && snapshot.list('IngressClass').length === 0
+  if (snapshot.secondsSince(metadata.creationTimestamp) < (hasNoClass ? unclaimedSeconds : 60)) return undefined
   return {
     reason: 'No address',
     warning: true,
-    cause: 'No Ingress controller has published an address for the Ingress.',
+    cause: hasNoClass
+      ? 'The cluster has no IngressClass, and no Ingress controller serves the Ingress.'
+      : 'No Ingress controller has published an address for the Ingress.',
+    addon: (spec?.ingressClassName ?? 'nginx') === 'nginx' ? 'ingress' : undefined,
     evidence: [
       ...evidence('status.loadBalancer', 'empty'),
       ...evidence('spec.ingressClassName', spec?.ingressClassName ?? 'not set'),

@@ -1,0 +1,98 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseAllDocuments } from 'yaml'
+import type { AddonName, AddonState, AddonStatus } from '../../../preload/contract/addons.ts'
+import type { DaemonSet, Deployment } from '../../api/generated/types.ts'
+import type { KubeObject } from '../../api/machinery/object.ts'
+import type { ClusterSpec } from '../../cluster/spec/spec.ts'
+import { LabUsageError } from '../usage-error.ts'
+import { addons } from './catalogue.ts'
+import type { ObjectClient } from './object-client.ts'
+
+const ownerLabel = 'orrery.example/addon'
+/** Deleting these would delete the user's objects too. */
+const keptKinds = ['CustomResourceDefinition', 'Namespace']
+const names = Object.keys(addons) as AddonName[]
+const manifests = new Map<string, readonly KubeObject[]>()
+
+export function addonName(text: string): AddonName {
+  if (Object.hasOwn(addons, text)) return text as AddonName
+  throw new LabUsageError(`unknown add-on ${JSON.stringify(text)}; the add-ons are ${names.join(', ')}`)
+}
+
+/** Installs and removes the add-ons of one cluster. Only objects that an add-on created carry its label. */
+export class Addons {
+  readonly #client: ObjectClient
+  readonly #product: string
+  readonly #spec: ClusterSpec
+
+  constructor(client: ObjectClient, product: string, spec: ClusterSpec) {
+    this.#client = client
+    this.#product = product
+    this.#spec = spec
+  }
+
+  list(): Promise<AddonState[]> {
+    return Promise.all(
+      names.map(async (name) => {
+        const addon = addons[name]
+        const summary = addon.unavailable?.(this.#spec) ?? addon.summary
+        return { name, title: addon.title, summary, status: await this.#status(name) }
+      }),
+    )
+  }
+
+  async enable(name: AddonName): Promise<void> {
+    const status = await this.#status(name)
+    if (status === 'unavailable') throw new LabUsageError(addons[name].unavailable!(this.#spec))
+    if (status === 'installed') throw new LabUsageError(`${name} is already installed, from a manifest or a chart`)
+    for (const object of this.#objects(name)) {
+      const labels = { ...object.metadata.labels, [ownerLabel]: name }
+      await this.#client.create({ ...object, metadata: { ...object.metadata, labels } })
+    }
+  }
+
+  async disable(name: AddonName): Promise<void> {
+    if ((await this.#status(name)) === 'installed')
+      throw new LabUsageError(`${name} was installed from a manifest or a chart; remove it the same way`)
+    const found = await Promise.all(this.#objects(name).map((object) => this.#client.get(object)))
+    const own = found.filter(
+      (object): object is KubeObject =>
+        object?.metadata.labels?.[ownerLabel] === name && !keptKinds.includes(object.kind!),
+    )
+    if (own.length === 0) return
+    const reason = await addons[name].inUse?.(this.#client)
+    if (reason) throw new LabUsageError(reason)
+    for (const object of own.reverse()) await this.#client.delete(object)
+    await addons[name].cleanUp?.(this.#client)
+  }
+
+  async #status(name: AddonName): Promise<AddonStatus> {
+    if (addons[name].unavailable?.(this.#spec)) return 'unavailable'
+    const wanted = this.#objects(name).filter(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')
+    const found = (await Promise.all(wanted.map((object) => this.#client.get(object)))).filter((each) => !!each)
+    if (found.length < wanted.length) return 'disabled'
+    if (!found.some(({ metadata }) => metadata.labels?.[ownerLabel] === name)) return 'installed'
+    return found.every(isAvailable) ? 'enabled' : 'starting'
+  }
+
+  #objects(name: AddonName): KubeObject[] {
+    const addon = addons[name]
+    return addon.files
+      .flatMap((file) => readManifest(join(this.#product, 'resources', file)))
+      .map((object) => addon.adjust?.(object) ?? object)
+  }
+}
+
+function isAvailable(workload: KubeObject): boolean {
+  return Boolean((workload as Deployment).status?.availableReplicas ?? (workload as DaemonSet).status?.numberAvailable)
+}
+
+function readManifest(path: string): readonly KubeObject[] {
+  if (!manifests.has(path))
+    manifests.set(
+      path,
+      parseAllDocuments(readFileSync(path, 'utf8')).map((document) => document.toJS() as KubeObject),
+    )
+  return manifests.get(path)!
+}

@@ -1,0 +1,73 @@
+import { parseArgs } from 'node:util'
+import type { AddonState } from '../../preload/contract/addons.ts'
+import { addonName } from '../lab/addons/addons.ts'
+import { performAddonRequest, type AddonRequest } from '../lab/addons/requests.ts'
+import { askHolder } from '../lab/checkpoints/control.ts'
+import { labOptionsOf, parseServeFlags, type ServeFlags } from '../lab/flags.ts'
+import { Lab } from '../lab/lab.ts'
+import { homeFolder } from '../lab/paths.ts'
+import { LabStore } from '../lab/store/lab-store.ts'
+import { lockHolder } from '../lab/store/lock.ts'
+import { LabUsageError } from '../lab/usage-error.ts'
+import { formatTable } from './table.ts'
+
+const usage = `Manage the add-ons of a lab. A stopped lab is started for a moment.
+
+Usage:
+  orrery addon list LAB [--json]
+  orrery addon enable LAB NAME
+  orrery addon disable LAB NAME    keeps its namespace, its CustomResourceDefinitions and your objects
+
+Add-ons: ingress, gateway-api, load-balancer, volume-snapshots
+`
+
+/** `orrery addon`. Exit codes: 0 done, 1 the lab or its API server failed, 2 invalid request. */
+export async function addonCommand(argv: readonly string[]): Promise<number> {
+  try {
+    process.stdout.write(await run(argv))
+    return 0
+  } catch (error) {
+    const { message, code } = error as NodeJS.ErrnoException
+    process.stderr.write(`orrery addon: ${message.split('\n')[0]!.replace(/\.? To specify .*$/, '')}\n`)
+    return error instanceof LabUsageError || code?.startsWith('ERR_PARSE_ARGS') ? 2 : 1
+  }
+}
+
+async function run(argv: readonly string[]): Promise<string> {
+  const [verb = 'help', ...args] = argv
+  if (verb === 'help' || argv.includes('--help') || argv.includes('-h')) return usage
+  if (verb !== 'list' && verb !== 'enable' && verb !== 'disable')
+    throw new LabUsageError(`unknown command ${JSON.stringify(verb)}; "orrery addon help" lists the commands`)
+  const { values, positionals } = parseArgs({
+    args,
+    allowPositionals: true,
+    options: verb === 'list' ? { json: { type: 'boolean' } } : {},
+  })
+  if (positionals.length !== (verb === 'list' ? 1 : 2))
+    throw new LabUsageError(`usage: orrery addon ${verb} LAB${verb === 'list' ? '' : ' NAME'}`)
+  const [lab, name] = positionals as [string, string]
+  if (verb !== 'list') {
+    await send(lab, { addon: verb, name: addonName(name) })
+    return `add-on "${name}" ${verb}d in lab "${lab}"\n`
+  }
+  const addons = await send(lab, { addon: verb })
+  if ('json' in values) return `${JSON.stringify(addons, null, 2)}\n`
+  return formatTable(
+    ['NAME', 'STATUS', 'DESCRIPTION'],
+    addons.map((each) => [each.name, each.status, each.summary]),
+  )
+}
+
+async function send(name: string, request: AddonRequest): Promise<AddonState[]> {
+  const folder = new LabStore(homeFolder()).folderOf(name)
+  const holder = lockHolder(homeFolder(), name)
+  if (holder !== undefined) return (await askHolder(folder, name, holder, request)).addons ?? []
+  const flags = (await parseServeFlags([`--lab=${name}`, '--headless'])) as ServeFlags
+  const lab = new Lab(labOptionsOf(flags, 'server', Date.now()))
+  try {
+    await lab.start()
+    return await performAddonRequest(lab, request)
+  } finally {
+    await lab.dispose()
+  }
+}

@@ -1,0 +1,75 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { AddonState } from '../../preload/contract/addons.ts'
+import { expectAccessible } from './accessibility.ts'
+import { launchBrowser } from './browser.ts'
+import { eventually, orrery, startLab, type LabProcess } from './lab-process.ts'
+
+const home = mkdtempSync(join(tmpdir(), 'orrery-addons-'))
+let lab: LabProcess
+let browser: Browser
+let page: Page
+
+async function kubectl(command: string): Promise<string> {
+  const outcome = await orrery(['kubectl', ...command.split(' ')], { KUBECONFIG: lab.facts.kubeconfig })
+  expect(outcome).toMatchObject({ code: 0 })
+  return outcome.stdout
+}
+const addon = (...args: string[]) => orrery(['addon', ...args], { ORRERY_HOME: home })
+async function installed(): Promise<string[]> {
+  const addons = JSON.parse((await addon('list', 'demo', '--json')).stdout) as AddonState[]
+  return addons.filter(({ status }) => status !== 'disabled').map(({ name }) => name)
+}
+
+beforeAll(async () => {
+  const flags = ['--lab', 'demo', '--spec', 'single', '--speed', '10', '--no-open']
+  ;[lab, browser] = await Promise.all([startLab(flags, { home }), launchBrowser()])
+  await kubectl('run web --image=registry.k8s.io/serve_hostname')
+  await kubectl('expose pod web --port=80 --target-port=9376 --type=LoadBalancer')
+  await kubectl('create ingress web --rule=shop.test/=web:80')
+  page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' })
+  await page.goto(lab.facts.window!)
+})
+afterAll(async () => {
+  await browser?.close()
+  await lab?.stop()
+  rmSync(home, { recursive: true, force: true })
+})
+
+test('Problems offers the add-ons that a LoadBalancer Service and an Ingress lack', async () => {
+  await page.evaluate(() => (location.hash = '#/problems'))
+  for (const title of ['LoadBalancer addresses', 'Ingress']) {
+    const button = page.getByRole('button', { name: `Enable the ${title} add-on` })
+    await button.waitFor()
+    await expectAccessible(page, 'main')
+    await button.click()
+  }
+  await page.getByText('No problems found').waitFor()
+  expect(await kubectl('get service web')).toContain('172.30.255.1')
+  const nodePort = await kubectl('get service web -o jsonpath={.spec.ports[0].nodePort}')
+  const answer = () => fetch(`http://127.0.0.1:${nodePort}`).then((response) => response.text(), String)
+  await eventually('the node port on the host', 20_000, async () => (await answer()) === 'web')
+})
+
+test('Settings and the command show and change the same add-ons', async () => {
+  await page.evaluate(() => (location.hash = '#/settings'))
+  await page.getByRole('button', { name: 'Disable Ingress' }).click()
+  await page.getByRole('button', { name: 'Enable Ingress' }).waitFor()
+  await expectAccessible(page, 'main')
+  expect(await addon('enable', 'demo', 'gateway-api')).toMatchObject({ code: 0 })
+  await page.getByRole('button', { name: 'Disable Gateway API' }).waitFor()
+  expect(await installed()).toEqual(['gateway-api', 'load-balancer'])
+})
+
+test('the command refuses wrong names, and changes a stopped lab', async () => {
+  const { code, stderr } = await addon('enable', 'demo', 'constructor')
+  expect([code, stderr]).toEqual([2, expect.stringContaining('unknown add-on')])
+  expect(await addon('list', 'none')).toMatchObject({ code: 2 })
+  await page.close()
+  await lab.stop()
+  expect(await addon('disable', 'demo', 'gateway-api')).toMatchObject({ code: 0 })
+  expect(await installed()).toEqual(['load-balancer'])
+})
