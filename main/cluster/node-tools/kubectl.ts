@@ -11,6 +11,7 @@ import { openChannels, serverTransport } from './server-connection.ts'
 import { contextStreams, environmentOf } from './streams.ts'
 import type * as Whole from '../../cli/kubectl/whole.ts'
 import { installedVersion } from '../../programs/node/package-commands.ts'
+import { inClusterAccess } from './in-cluster-access.ts'
 
 /** How long kubectl takes from its start to its first request. */
 const startMs = 5
@@ -42,9 +43,10 @@ export function machineKubectl(host: () => Host, publish?: PublishPort): Program
 function connectorOf(context: ProcessContext, host: Host, publish: PublishPort | undefined): Connector {
   const environment = environmentOf(context)
   const { config, ...files } = localFiles(context)
+  const store = whole!.configStore(environment, config)
   return {
     ...files,
-    clientVersion: installedVersion(context.files, 'kubectl'),
+    clientVersion: imageVersion(context) ?? installedVersion(context.files, 'kubectl'),
     session: context.random.uuid(),
     machine: {
       ...localPrograms(context),
@@ -52,9 +54,16 @@ function connectorOf(context: ProcessContext, host: Host, publish: PublishPort |
       forwardPorts: (command, path, ports) => forwardPorts(context, publish, command, path, ports),
       serveApiProxy: (options) => serveApiProxy(context, publish, options),
     },
-    ...whole!.configStore(environment, config),
+    ...store,
+    access: (flags) => inClusterAccess(context, flags, store.access(flags)),
     transport: (access) => serverTransport(context, host, access),
     webSocket: (access, path, _protocols, headers) =>
       openChannels(serverTransport(context, host, access), path, headers),
   }
+}
+
+/** In a kubectl image, the version that its tag names. */
+function imageVersion({ settings }: ProcessContext): string | undefined {
+  const { version = '' } = (settings ?? {}) as { readonly version?: string }
+  return /^1\.\d+$/.test(version) ? `v${version}.0` : /^1\.\d+\.\d+$/.test(version) ? `v${version}` : undefined
 }
