@@ -155,6 +155,13 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
       icon: FlaskConical,
       run: () => showLabs(),
     },
+    {
+      id: 'add-ons',
+      title: 'Enable or disable add-ons',
+      hint: 'lab',
+      icon: Boxes,
+      run: () => navigation.go('settings'),
+    },
     { id: 'new lab', title: 'New lab', hint: 'lab', icon: FlaskConical, run: () => showLabs('standard') },
     {
       id: 'restart',
