@@ -103,6 +103,8 @@ webhooks:
     expect(await status('ingress')).toBe('installed')
     await expect(lab.settle(addons.enable('ingress'))).rejects.toThrow('already installed')
     await expect(lab.settle(addons.disable('ingress'))).rejects.toThrow('remove it the same way')
+    await ok('kubectl -n metallb-system get deployment controller -o yaml | kubectl apply -f -')
+    expect(await status('load-balancer')).toBe('installed')
   })
 
   test('a Gateway is programmed, and outlives the add-on', async () => {

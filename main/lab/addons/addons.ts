@@ -10,6 +10,8 @@ import { addons } from './catalogue.ts'
 import type { ObjectClient } from './object-client.ts'
 
 const ownerLabel = 'orrery.example/addon'
+/** The user has applied a manifest on top, which may have added objects that depend on the add-on's. */
+const applied = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Deleting these would delete the user's objects too. */
 const keptKinds = ['CustomResourceDefinition', 'Namespace']
 const names = Object.keys(addons) as AddonName[]
@@ -72,7 +74,8 @@ export class Addons {
     const wanted = this.#objects(name).filter(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')
     const found = (await Promise.all(wanted.map((object) => this.#client.get(object)))).filter((each) => !!each)
     if (found.length < wanted.length) return 'disabled'
-    if (!found.some(({ metadata }) => metadata.labels?.[ownerLabel] === name)) return 'installed'
+    if (!found.some(({ metadata }) => metadata.labels?.[ownerLabel] === name && !metadata.annotations?.[applied]))
+      return 'installed'
     return found.every(isAvailable) ? 'enabled' : 'starting'
   }
 

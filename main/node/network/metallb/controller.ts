@@ -22,10 +22,16 @@ export async function metallbController(context: IngressContainer): Promise<numb
   const namespace = namespaceOf(context)
   const informers = new InformerSet(host, client)
   const services = informers.of(serviceKind)
-  const namespaces = informers.of(namespaceKind)
+  // Older releases have no namespace selectors, and no right to list namespaces.
+  const lateInformers = new InformerSet(host, client)
+  const namespaces = lateInformers.of(namespaceKind)
   const pools = informers.of(poolKind, { namespace })
   let reported = new Map<string | undefined, string>()
   syncOnChange(host, informers, [services, namespaces, pools], async () => {
+    if (pools.list().some(({ spec }) => spec.serviceAllocation?.namespaceSelectors)) {
+      lateInformers.start()
+      await lateInformers.whenSynced()
+    }
     const labelsOf = (name: string) => namespaces.get(undefined, name)?.metadata.labels
     const failures = new Map<string | undefined, string>()
     for (const [service, allocation] of allocate(balancedServices(context, services), pools.list(), labelsOf)) {
