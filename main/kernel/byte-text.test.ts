@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ByteDecoder, decodeBytes, encodeBytes, fromByteString, hasRawBytes, toByteString } from './byte-text.ts'
+import { ByteDecoder, decodeBytes, encodeBytes, hasRawBytes, normalizeBytes, splitBytes } from './byte-text.ts'
 
 /** Every boundary of UTF-8: lead bytes, overlong forms, surrogates, the last code point, a BOM and U+FFFD. */
 const edges = [
@@ -14,7 +14,7 @@ test('any bytes survive decoding and encoding, whole or in chunks', () => {
     const bytes = Uint8Array.from({ length: below(12) }, () => edges[below(edges.length)]!)
     const text = decodeBytes(bytes)
     expect(encodeBytes(text).join()).toBe(bytes.join())
-    expect(fromByteString(toByteString(text))).toBe(text)
+    expect([splitBytes(text).length, normalizeBytes(splitBytes(text))]).toEqual([bytes.length, text])
     const decoder = new ByteDecoder()
     const cut = below(bytes.length + 1)
     expect(decoder.decode(bytes.subarray(0, cut)) + decoder.decode(bytes.subarray(cut)) + decoder.end()).toBe(text)

@@ -55,19 +55,18 @@ export function encodeBytes(text: string): Uint8Array {
   return bytes.slice(0, to)
 }
 
-/** Joins escaped bytes that form UTF-8 together, as those of `\xc3\xa9` do. */
+/** Joins escaped bytes that form UTF-8 together, as those of `\xc3\xa9` do. The inverse of `splitBytes`. */
 export function normalizeBytes(text: string): string {
   return hasRawBytes(text) ? decodeBytes(encodeBytes(text)) : text
 }
 
-/** One character (U+0000 to U+00FF) for each byte of the text, for tools that count or compare bytes. */
-export function toByteString(text: string): string {
-  return /[\u0080-\uffff]/.test(text) ? fromCodes(encodeBytes(text)) : text
-}
-
-export function fromByteString(text: string): string {
+/** One character for each byte of the text, for tools that count or compare bytes. It encodes to the same bytes. */
+export function splitBytes(text: string): string {
   if (!/[\u0080-\uffff]/.test(text)) return text
-  return decodeBytes(Uint8Array.from({ length: text.length }, (_, index) => text.charCodeAt(index)))
+  const bytes = encodeBytes(text)
+  const units = new Uint16Array(bytes)
+  for (let at = 0; at < bytes.length; at++) if (bytes[at]! >= 0x80) units[at] = escapeBase + bytes[at]!
+  return fromCodes(units)
 }
 
 /** `decodeBytes` for a stream, whose chunks may end inside a character. */
@@ -119,7 +118,7 @@ function unfinishedLength(bytes: Uint8Array): number {
   return 0
 }
 
-function fromCodes(codes: Uint8Array | Uint16Array): string {
+function fromCodes(codes: Uint16Array): string {
   let text = ''
   for (let at = 0; at < codes.length; at += 8192)
     text += Reflect.apply(String.fromCharCode, undefined, codes.subarray(at, at + 8192)) as string

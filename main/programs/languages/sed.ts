@@ -1,10 +1,12 @@
+import { encodeBytes, normalizeBytes, splitBytes } from '../../kernel/byte-text.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
 import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
 import { readOptions } from '../lib/options.ts'
-import { posixPattern, regexComplaint } from '../lib/posix-pattern.ts'
+import { posixPattern, regexComplaint, withEscapesResolved } from '../lib/posix-pattern.ts'
 import type { ByteReader, ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { fail, hint, isBusybox } from '../lib/distribution.ts'
+import { localeView } from '../lib/locale.ts'
 import { complain, linesOf, nameOf, openInput } from '../lib/text-input.ts'
 import { MeteredRegExp } from '../lib/regexp/metered-regexp.ts'
 import { checkItemCount, checkTextLength } from '../../node/runtime/processes/budget/limits.ts'
@@ -73,7 +75,8 @@ export const sed: Program = async (context) => {
       )
     scripts.push(
       context.files
-        .readText(context.path(path))
+        .readExact(context.path(path))
+        .replace(/^\ufeff/, '')
         .replace(/^#!.*\n/, '')
         .replace(/\n$/, ''),
     )
@@ -90,8 +93,9 @@ export const sed: Program = async (context) => {
     }
     scripts.push(script)
   }
-  const script = scripts.join('\n')
-  const parser = new SedParser(script, flags.has('E') || flags.has('r'), busybox)
+  const view = localeView(context)
+  const script = view(scripts.join('\n'))
+  const parser = new SedParser(script, flags.has('E') || flags.has('r'), busybox, view)
   let commands: SedCommand[]
   try {
     commands = parser.parse()
@@ -132,6 +136,7 @@ export const sed: Program = async (context) => {
     }
   }
   if (!flags.has('i')) {
+    if (!flags.has('u')) context.bufferOutput()
     const readers: ByteReader[] = []
     for (const path of operands.length > 0 ? operands : ['-']) {
       const reader = await open(path)
@@ -153,12 +158,17 @@ export const sed: Program = async (context) => {
     })
     const absolute = context.files.realPath(context.path(path))
     const suffix = options.values.get('i') ?? ''
-    if (suffix !== '')
-      context.files.write(
-        suffix.includes('*') ? absolute.replace(/[^/]*$/, (name) => suffix.replace('*', name)) : absolute + suffix,
-        context.files.read(absolute).slice(),
-      )
-    context.files.write(absolute, result)
+    try {
+      if (suffix !== '')
+        context.files.write(
+          suffix.includes('*') ? absolute.replace(/[^/]*$/, (name) => suffix.replace('*', name)) : absolute + suffix,
+          context.files.read(absolute).slice(),
+        )
+      context.files.write(absolute, result)
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error
+      return fail(context, `couldn't edit ${path}: ${error.message}`, `${path}: ${error.message}`, 4)
+    }
     context.growHeap(-result.length)
     if (status !== undefined) return status
   }
@@ -195,23 +205,39 @@ class StreamEditor {
     let file = this.#outputs.get(path)
     if (!file) this.#outputs.set(path, (file = openPath(this.#context, path, 'write')))
     this.#context.charge(0.002 + text.length / 500_000)
-    await file.write(new TextEncoder().encode(text))
+    await file.write(encodeBytes(text))
   }
 
   /** Edits some inputs as one; the exit code if the script ended it. */
-  async run(readers: readonly ByteReader[], write: (text: string) => Promise<void>): Promise<number | undefined> {
+  async run(readers: readonly ByteReader[], output: (text: string) => Promise<void>): Promise<number | undefined> {
     const end = this.#separator
+    /** A last line without an end gets one if more is written. */
+    let owesEnd = false
+    const write = (text: string): Promise<void> => {
+      const before = owesEnd ? end : ''
+      owesEnd = false
+      return output(before + text)
+    }
+    const view = localeView(this.#context)
     async function* all(): AsyncGenerator<Line> {
-      for (const reader of readers) yield* linesOf(reader, end)
+      for (const reader of readers)
+        for await (const { text, ended } of linesOf(reader, end)) yield { text: view(text), ended }
     }
     const input = all()
+    // Only what depends on the last line makes sed read ahead, which would hold back the output of a slow input.
+    const readsAhead = this.#commands.some(
+      ({ from, to, name }) => from?.kind === 'last' || to?.kind === 'last' || name === 'n' || name === 'N',
+    )
     let next = await input.next()
+    let stale = false
     let number = 0
     for (const command of this.#commands) command.inRange = false
     const advance = async (): Promise<Line | undefined> => {
+      if (stale) next = await input.next()
       if (next.done) return undefined
       const line = next.value
-      next = await input.next()
+      stale = line.ended && !readsAhead
+      if (!stale) next = await input.next()
       number++
       return line
     }
@@ -231,7 +257,10 @@ class StreamEditor {
       let deleted = false
       let replaced = false
       let appended: string[] = []
-      const put = (text: string): Promise<void> => write(text + (ended || !next.done ? end : ''))
+      const put = async (text: string): Promise<void> => {
+        await write(text + (ended || !next.done ? end : ''))
+        owesEnd = !ended && next.done === true
+      }
       const finish = async (): Promise<void> => {
         if (!this.#quiet && !deleted) await put(space)
         for (const text of appended) await write(text)
@@ -310,7 +339,7 @@ class StreamEditor {
             if (!changed) break
             replaced = true
             if (command.print) await put(space)
-            if (command.text !== '') await this.#writeTo(command.text, `${space}\n`)
+            if (command.text !== '') await this.#writeTo(command.text, ended ? space + end : space)
             break
           }
           case 'b':
@@ -377,11 +406,12 @@ class StreamEditor {
           case 'r': {
             const path = this.#context.path(command.text)
             const inode = this.#context.files.find(path)
-            if (inode?.kind === 'file') appended.push(this.#context.files.readText(path))
+            const text = inode?.kind === 'file' ? this.#context.files.readExact(path) : ''
+            if (text !== '') appended.push(isBusybox(this.#context) && !text.endsWith('\n') ? `${text}\n` : text)
             break
           }
           case 'w':
-            await this.#writeTo(command.text, `${space}\n`)
+            await this.#writeTo(command.text, ended ? space + end : space)
             break
           case 'y':
             space = [...space].map((char) => command.replacement[command.text.indexOf(char)] ?? char).join('')
@@ -413,12 +443,12 @@ class StreamEditor {
 
 /** What l shows of a line: no character that cannot be seen. */
 const visible = (text: string): string =>
-  text.replace(
-    /[\\\x00-\x1f\x7f]/g,
+  splitBytes(text).replace(
+    /[^ -[\]-~]/g,
     (char) =>
       ({ '\\': '\\\\', '\n': '\\n', '\t': '\\t', '\r': '\\r', '\x07': '\\a', '\b': '\\b', '\f': '\\f', '\v': '\\v' })[
         char
-      ] ?? `\\${char.charCodeAt(0).toString(8).padStart(3, '0')}`,
+      ] ?? `\\${(char.charCodeAt(0) & 0xff).toString(8).padStart(3, '0')}`,
   )
 
 /** Puts groups in, and changes case as \U, \L, \u, \l and \E ask; with `plain` they ask for nothing. */
@@ -453,11 +483,13 @@ class SedParser {
   readonly #script: string
   readonly #extended: boolean
   readonly #busybox: boolean
+  readonly #view: (text: string) => string
   at = 0
   /** The pattern that was read last, for complaints. */
   pattern = ''
 
-  constructor(script: string, extended: boolean, busybox: boolean) {
+  constructor(script: string, extended: boolean, busybox: boolean, view: (text: string) => string) {
+    this.#view = view
     this.#script = script
     this.#extended = extended
     this.#busybox = busybox
@@ -559,8 +591,8 @@ class SedParser {
     if (name === 's') {
       const delimiter = script[this.at++]
       if (delimiter === undefined) throw new Bad("unterminated `s' command", 'bad substitution expression')
-      const source = this.#until(delimiter, true)
-      const replacement = this.#until(delimiter, false)
+      const source = this.#resolved(this.#until(delimiter, true), '\\.*[]^$')
+      const replacement = this.#resolved(this.#until(delimiter, false), '\\&')
       const flags = rest(/^[gpiIMm\d]*/)[0]
       const file = script[this.at] === 'w' ? rest(/^w[ \t]*([^\n]*)/)[1]! : ''
       const next = /^[ \t]*(?:[;}#\n]|$)/.exec(script.slice(this.at))
@@ -585,8 +617,7 @@ class SedParser {
     }
     if (name === 'y') {
       const delimiter = script[this.at++]!
-      const plain = (text: string): string =>
-        text.replace(/\\([nt\\])/g, (_, char: string) => ({ n: '\n', t: '\t', '\\': '\\' })[char]!)
+      const plain = (text: string): string => this.#resolved(text, '\\').replaceAll('\\\\', '\\')
       const text = plain(this.#until(delimiter, true))
       const replacement = plain(this.#until(delimiter, false))
       if ([...text].length !== [...replacement].length)
@@ -641,7 +672,7 @@ class SedParser {
     if (!rest.startsWith('/') && !rest.startsWith('\\')) return undefined
     const delimiter = rest.startsWith('/') ? '/' : rest[1]!
     this.at += delimiter === '/' ? 1 : 2
-    const text = this.#until(delimiter, true, 'unterminated address regex')
+    const text = this.#resolved(this.#until(delimiter, true, 'unterminated address regex'), '\\.*[]^$')
     const flags = /^[IM]*/.exec(this.#script.slice(this.at))![0]
     this.at += flags.length
     this.pattern = text
@@ -652,6 +683,10 @@ class SedParser {
           ? undefined
           : posixPattern(text, this.#extended, (flags.includes('I') ? 'i' : '') + (flags.includes('M') ? 'm' : '')),
     }
+  }
+
+  #resolved(text: string, special: string): string {
+    return this.#view(normalizeBytes(withEscapesResolved(text, 'o', special)))
   }
 
   /** The text up to a delimiter; in a pattern, brackets hide it. */

@@ -1,3 +1,4 @@
+import { byteCharacter } from '../../kernel/byte-text.ts'
 import { characterClasses } from '../shell/glob.ts'
 import { MeteredRegExp } from './regexp/metered-regexp.ts'
 
@@ -41,6 +42,8 @@ function translate(pattern: string, extended: boolean): string {
     )
       result += '\\$'
     else if (char === '{' && extended && !/^\{\d*,?\d*\}/.test(pattern.slice(index))) result += '\\{'
+    // JavaScript's dot stops at a carriage return.
+    else if (char === '.') result += '[\\s\\S]'
     else if (char === '/') result += '\\/'
     else result += char
   }
@@ -66,4 +69,17 @@ export function regexComplaint({ message }: Error): string {
   if (/Unmatched \[|Unterminated character class/.test(message)) return 'Invalid regular expression'
   if (/Range out of order/.test(message)) return 'Invalid range end'
   return /^Invalid/.test(message) ? 'Invalid regular expression' : message
+}
+
+const controls: Readonly<Record<string, string>> = { a: '\x07', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' }
+
+/** Replaces the escapes that sed and awk add to patterns (`\r`, `\xef`, and `\357` after `octalPrefix`) by what they
+ *  stand for, in brackets too. `special` lists the characters that then need a backslash. */
+export function withEscapesResolved(text: string, octalPrefix: 'o' | '', special: string): string {
+  const escape = new RegExp(`\\\\(?:x([\\da-fA-F]{1,2})|${octalPrefix}([0-7]{1,3})|([\\s\\S]))`, 'g')
+  return text.replace(escape, (whole, hex?: string, octal?: string, letter?: string) => {
+    if (letter !== undefined) return controls[letter] ?? whole
+    const character = byteCharacter((hex === undefined ? parseInt(octal!, 8) : parseInt(hex, 16)) & 0xff)
+    return special.includes(character) ? `\\${character}` : character
+  })
 }

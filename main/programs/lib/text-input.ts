@@ -1,4 +1,4 @@
-import { ByteDecoder, decodeBytes } from '../../kernel/byte-text.ts'
+import { ByteDecoder, decodeBytes, splitBytes } from '../../kernel/byte-text.ts'
 import { isSameFile } from '../../node/runtime/files/shared-folder.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
@@ -72,6 +72,11 @@ export async function* linesOf(
   reader.owner?.growHeap(-rest.length)
   rest += decoder.end()
   if (rest !== '') yield { text: rest, ended: false }
+}
+
+/** `linesOf` with one character for each byte. */
+export async function* byteLinesOf(reader: ByteReader, separator = '\n'): ReturnType<typeof linesOf> {
+  for await (const { text, ended } of linesOf(reader, separator)) yield { text: splitBytes(text), ended }
 }
 
 /** `linesOf` for a program that keeps every line: they count as its memory until it ends. */

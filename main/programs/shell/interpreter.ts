@@ -436,7 +436,8 @@ export class Interpreter {
       case 'Subshell':
         return this.#guard(async () => {
           const child = this.fork((shell) => shell.#last(node), undefined, this.state.interactive)
-          this.state.status = (await waitForeground(this, [child], [this.#textOf(node)]))[0]!
+          this.command = this.#textOf(node)
+          this.state.status = (await waitForeground(this, [child], [this.command]))[0]!
           this.position.offset = node.end
         })
       case 'Function':
@@ -623,7 +624,7 @@ export class Interpreter {
   async failed(error: unknown, fatal = !this.state.interactive): Promise<void> {
     if (!(error instanceof ShellError)) throw error
     await this.complain(error.message)
-    this.state.status = error.statusOf(this.state.flavour)
+    this.state.status = error.statusOf(this.state)
     if (fatal) throw new ShellExit(this.state.status)
   }
 

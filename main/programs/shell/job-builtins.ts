@@ -71,6 +71,8 @@ export const jobs: Builtin = async (shell, words) => {
   if (unknown) return complain(shell, words, `-${unknown}: invalid option`, 2)
   const named = words.slice(1).filter((word) => !word.startsWith('-'))
   const table = shell.jobs.shown
+  // The user has seen the stopped jobs, so an `exit` that follows is meant.
+  if (shell.state.flavour === 'bash') shell.jobs.warnedAt = shell.state.commandCount
   let chosen = named.length === 0 ? table.listed().filter((job) => !job.awaited) : []
   for (const word of named) {
     const job = await findJob(shell, words, word)

@@ -56,6 +56,7 @@ export class LineBuffer {
   insert(text: string, alone = false): void {
     if (alone) this.#runOpen = false
     this.replace(this.cursor, this.cursor, text)
+    if (alone) this.#runOpen = false
   }
 
   /** False when there is nothing left to undo. */

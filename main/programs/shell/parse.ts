@@ -44,17 +44,8 @@ export function isIncomplete(text: string, script: ParsedScript): boolean {
   return text.includes('<<') && !hereDocumentsClosed(text)
 }
 
+/** A further line is a command of its own, unless a here-document takes it in. */
 function hereDocumentsClosed(text: string): boolean {
-  const lines = text.split('\n')
-  for (let index = 0; index < lines.length; index++) {
-    const match = /(?:^|[^<])<<(-?)\s*(["']?)(\w+)\2/.exec(lines[index]!)
-    if (!match) continue
-    const [, dash, , delimiter] = match
-    const end = lines.findIndex(
-      (line, at) => at > index && (dash === '-' ? line.replace(/^\t+/, '') : line) === delimiter,
-    )
-    if (end < 0) return false
-    index = end
-  }
-  return true
+  const { commands, errors } = parse(`${text}\n:`)
+  return Boolean(errors?.length) || (commands.at(-1)?.pos ?? 0) > text.length
 }

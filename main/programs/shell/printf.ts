@@ -1,4 +1,4 @@
-import { byteCharacter, fromByteString, normalizeBytes, toByteString } from '../../kernel/byte-text.ts'
+import { byteCharacter, normalizeBytes, splitBytes } from '../../kernel/byte-text.ts'
 import { checkTextLength } from '../../node/runtime/processes/budget/limits.ts'
 
 /** Whose words and habits: a shell's builtin, or GNU's program. */
@@ -128,7 +128,7 @@ export function formatPrintf(
         piece =
           flags.includes('0') && !flags.includes('-') ? sign + digits.padStart(width - sign.length, '0') : sign + digits
       }
-      const padding = width === 0 ? '' : ' '.repeat(Math.max(0, Math.abs(width) - toByteString(piece).length))
+      const padding = width === 0 ? '' : ' '.repeat(Math.max(0, Math.abs(width) - splitBytes(piece).length))
       text += flags.includes('-') || width < 0 ? piece + padding : padding + piece
     }
     return used
@@ -140,7 +140,7 @@ export function formatPrintf(
 }
 
 function firstBytes(text: string, count: number | undefined): string {
-  return count === undefined ? text : fromByteString(toByteString(text).slice(0, count))
+  return count === undefined ? text : splitBytes(text).slice(0, count)
 }
 
 function invalidFormat(format: string, index: number, whose: PrintfKind): string {

@@ -251,8 +251,10 @@ export class ShellError extends Error {
     this.#bashStatus = bashStatus
   }
 
-  statusOf(flavour: ShellFlavour): number {
-    return flavour === 'bash' ? this.#bashStatus : this.status
+  statusOf({ flavour, runsArgument }: ShellState): number {
+    const status = flavour === 'bash' ? this.#bashStatus : this.status
+    // Only `bash -c` itself exits with 127 for an unset variable.
+    return status === 127 && !runsArgument ? 1 : status
   }
 }
 

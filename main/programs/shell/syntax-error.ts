@@ -21,9 +21,10 @@ export async function reportSyntaxError(shell: Interpreter, error: ParseError): 
     const quoted = text.includes('near') ? `${prefix}\`${source.text.slice(start).split('\n', 1)[0]}'\n` : ''
     await context.stderr.write(`${prefix}${text}\n${quoted}`)
   }
-  state.status = 2
+  // After an open quote, bash keeps the status of a command that has failed.
+  state.status = (text.includes('looking for matching') && state.status) || 2
   const survives = bash && (source.kind === 'eval' || source.kind === 'file' || source.kind === 'trap')
-  if (!state.interactive && !survives) throw new ShellExit(2)
+  if (!state.interactive && !survives) throw new ShellExit(state.status)
 }
 
 /** A parse error in the words of each shell. */

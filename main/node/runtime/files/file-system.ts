@@ -313,8 +313,9 @@ export class FileSystem {
     source.directory.mtime = place.directory.mtime = this.now()
   }
 
-  symbolicLink(target: string, path: string): void {
-    if (this.find(path, false)) throw new FileError('EEXIST', path)
+  /** With `replace`, the link takes the place of a file, which stays if that fails. */
+  symbolicLink(target: string, path: string, replace = false): void {
+    this.#requireFree(path, replace)
     const place = this.#placeForChange(path)
     place.directory.set(
       place.name,
@@ -322,15 +323,30 @@ export class FileSystem {
     )
   }
 
-  hardLink(existing: string, path: string): void {
+  hardLink(existing: string, path: string, replace = false): void {
     const found = this.#walk(existing, true, 0)
     if (!found) throw new FileError('ENOENT', existing)
     if (found.inode.kind === 'directory') throw new FileError('EPERM', existing)
-    if (this.find(path, false)) throw new FileError('EEXIST', path)
+    this.#requireFree(path, replace)
     const inode = found.inode.shared && !found.readOnly ? this.#own(found.path) : found.inode
     const place = this.#placeForChange(path)
     if (inSharedFolder(inode) || inSharedFolder(place.directory)) throw new FileError('EXDEV', path)
     place.directory.set(place.name, inode)
+  }
+
+  #requireFree(path: string, replace: boolean): void {
+    const found = this.#walk(path, false, 0)
+    if (!found) return
+    if (!replace) throw new FileError('EEXIST', path)
+    if (found.inode.kind === 'directory') throw new FileError('EISDIR', path)
+    if (this.mounts.has(found.path)) throw new FileError('EBUSY', path)
+  }
+
+  /** Whether two paths lead to one file, through links too. */
+  isSameFile(one: string, other: string): boolean {
+    const [a, b] = [this.#walk(one, true, 0), this.#walk(other, true, 0)]
+    // Image files with equal contents may share an inode.
+    return a !== undefined && b !== undefined && (a.path === b.path || (!a.inode.shared && a.inode === b.inode))
   }
 
   /** Puts a file or directory that lies in no other tree at a path, in place of what is there. */

@@ -80,7 +80,7 @@ function processDirectory(process: ContainerProcess, processes: PidNamespace, vi
     status: () =>
       new FileInode(
         () =>
-          `Name:\t${name}\nUmask:\t0022\nState:\tS (sleeping)\nTgid:\t${process.pid}\nPid:\t${process.pid}\nPPid:\t${process.parentPid}\nUid:\t${process.userId}\t${process.userId}\t${process.userId}\t${process.userId}\nGid:\t${process.groupId}\t${process.groupId}\t${process.groupId}\t${process.groupId}\nGroups:\t${process.groupId} \nVmRSS:\t${Math.round(process.memoryBytes / 1024)} kB\nThreads:\t1\n${capabilityStatus(files.capabilities, files.uid)}NoNewPrivs:\t${process.noNewPrivileges ? 1 : 0}\nSeccomp:\t${processes.rights.seccomp ? 2 : 0}\nSeccomp_filters:\t${processes.rights.seccomp ? 1 : 0}\nCpus_allowed_list:\t${allowedCpus(processes.limits)}\nMems_allowed_list:\t0\n`,
+          `Name:\t${name}\nUmask:\t0022\nState:\t${process.stoppedBy ? 'T (stopped)' : 'S (sleeping)'}\nTgid:\t${process.pid}\nPid:\t${process.pid}\nPPid:\t${process.parentPid}\nUid:\t${process.userId}\t${process.userId}\t${process.userId}\t${process.userId}\nGid:\t${process.groupId}\t${process.groupId}\t${process.groupId}\t${process.groupId}\nGroups:\t${process.groupId} \nVmRSS:\t${Math.round(process.memoryBytes / 1024)} kB\nThreads:\t1\n${capabilityStatus(files.capabilities, files.uid)}NoNewPrivs:\t${process.noNewPrivileges ? 1 : 0}\nSeccomp:\t${processes.rights.seccomp ? 2 : 0}\nSeccomp_filters:\t${processes.rights.seccomp ? 1 : 0}\nCpus_allowed_list:\t${allowedCpus(processes.limits)}\nMems_allowed_list:\t0\n`,
         { mode: 0o444 },
       ),
     stat: () =>
@@ -121,7 +121,7 @@ export function entryDirectory(entry: ProcessEntry): DirectoryInode {
   directory.set(
     'status',
     new FileInode(
-      `Name:\t${name}\nState:\tS (sleeping)\nPid:\t${entry.pid}\nPPid:\t${entry.parentPid}\nVmRSS:\t${Math.round(entry.memoryBytes / 1_024)} kB\n`,
+      `Name:\t${name}\nState:\t${entry.stopped ? 'T (stopped)' : 'S (sleeping)'}\nPid:\t${entry.pid}\nPPid:\t${entry.parentPid}\nVmRSS:\t${Math.round(entry.memoryBytes / 1_024)} kB\n`,
       { mode: 0o444 },
     ),
   )

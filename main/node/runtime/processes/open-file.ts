@@ -42,6 +42,8 @@ export interface OpenFile {
   readonly terminal?: Terminal
   /** A regular file's position, for those that have one. */
   readonly seekable?: boolean
+  /** Moves a regular file's position back, over bytes that were read but not used. */
+  unread?(count: number): void
   /** The regular file that is open. */
   readonly inode?: FileInode
   /** CPU time of one write, ms: what the kernel and whoever is behind it need. */

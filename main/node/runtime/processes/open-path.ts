@@ -67,6 +67,7 @@ function fileHandle(context: ProcessContext, inode: FileInode, append: boolean, 
   return {
     seekable: true,
     inode,
+    unread: (count) => void (position = Math.max(0, position - count)),
     read: (limit = chunkBytes, reader) => {
       // A program that read its own output would never end.
       const output = reader?.descriptors?.[1]?.inode

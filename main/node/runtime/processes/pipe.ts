@@ -63,15 +63,32 @@ export class Pipe {
       await new Promise<void>((resolve) => this.#waitingReaders.push(resolve))
       if (reader?.ended) return undefined
     }
-    const first = this.#chunks[0]!
-    let result = first
-    if (first.length > limit) {
-      result = first.subarray(0, limit)
-      this.#chunks[0] = first.subarray(limit)
-    } else this.#chunks.shift()
+    const result = this.#take(limit)
     this.#buffered -= result.length
     if (this.#buffered < capacityBytes) for (const writer of this.#waitingWriters.splice(0)) writer.resolve()
     return result
+  }
+
+  /** As from a real pipe, one read returns what several writes have left. */
+  #take(limit: number): Uint8Array {
+    const first = this.#chunks[0]!
+    if (first.length > limit) {
+      this.#chunks[0] = first.subarray(limit)
+      return first.subarray(0, limit)
+    }
+    const room = Math.min(limit, capacityBytes)
+    let [count, length] = [1, first.length]
+    while (count < this.#chunks.length && length + this.#chunks[count]!.length <= room)
+      length += this.#chunks[count++]!.length
+    const parts = this.#chunks.splice(0, count)
+    if (count === 1) return first
+    const joined = new Uint8Array(length)
+    let at = 0
+    for (const part of parts) {
+      joined.set(part, at)
+      at += part.length
+    }
+    return joined
   }
 
   async #write(bytes: Uint8Array): Promise<void> {

@@ -1,4 +1,4 @@
-import { encodeBytes } from '../../../kernel/byte-text.ts'
+import { encodeBytes, normalizeBytes } from '../../../kernel/byte-text.ts'
 import { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
@@ -246,7 +246,7 @@ export class ContainerProcess implements ProcessContext {
     // Stands for the lookup that follows, whose cost grows with the depth.
     this.charge(0, 0.004 + (this.cwd.length + path.length) / 2_000)
     // All processes share one view of the files; only this link differs.
-    return absolutePath(this.cwd, path).replace(/^\/proc\/self(?=\/|$)/, `/proc/${this.pid}`)
+    return absolutePath(this.cwd, normalizeBytes(path)).replace(/^\/proc\/self(?=\/|$)/, `/proc/${this.pid}`)
   }
 
   sleep(delayMs: number): Promise<void> {

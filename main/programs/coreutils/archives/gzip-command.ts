@@ -107,6 +107,10 @@ export const gzip: Program = async (context) => {
       const target = unpacks
         ? path.replace(/\.tgz$/i, '.tar').replace(/\.(?:gz|z)$/i, '')
         : path + (options.values.get('S') ?? '.gz')
+      if (target === path) {
+        await say("invalid suffix ''")
+        return 1
+      }
       if (context.files.exists(context.path(target)) && !flags.has('f')) {
         await say(busybox ? `can't open '${target}': File exists` : `${target} already exists;\tnot overwritten`)
         code = busybox ? 1 : 2

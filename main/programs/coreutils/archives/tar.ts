@@ -1,3 +1,5 @@
+import { inSharedFolder } from '../../../node/runtime/files/shared-folder.ts'
+import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
 import { joinBytes } from '../../../kernel/bytes.ts'
 import { FileError } from '../../../node/file-error.ts'
 import type { Inode } from '../../../node/runtime/files/inode.ts'
@@ -13,8 +15,6 @@ import { complain, openInput, readAll } from '../../lib/text-input.ts'
 
 const block = 512
 const unzippedMax = 256 * 1024 * 1024
-const encoder = new TextEncoder()
-const decoder = new TextDecoder()
 
 /** tar, also gzipped: c, r, x, t with f, z, a, C, v, m, k, O, -T, --exclude, --strip-components; what `kubectl cp` needs. */
 export const tar: Program = async (context) => {
@@ -153,8 +153,7 @@ function hasHeader(data: Uint8Array, at: number): boolean {
   for (let index = 0; index < block; index++) sum += index >= 148 && index < 156 ? 32 : data[at + index]!
   return (
     parseInt(
-      decoder
-        .decode(data.subarray(at + 148, at + 156))
+      decodeBytes(data.subarray(at + 148, at + 156))
         .replace(/\0/g, ' ')
         .trim(),
       8,
@@ -166,8 +165,7 @@ function hasHeader(data: Uint8Array, at: number): boolean {
 function endOfMembers(data: Uint8Array): number {
   let at = 0
   while (at + block <= data.length && data[at] !== 0)
-    at +=
-      block + Math.ceil((parseInt(decoder.decode(data.subarray(at + 124, at + 135)).trim(), 8) || 0) / block) * block
+    at += block + Math.ceil((parseInt(decodeBytes(data.subarray(at + 124, at + 135)).trim(), 8) || 0) / block) * block
   return at
 }
 
@@ -267,8 +265,8 @@ function entry(context: ProcessContext, name: string, inode: Inode): Uint8Array[
         : new Uint8Array(0)
       : new Uint8Array(0)
   const parts: Uint8Array[] = []
-  if (encoder.encode(shown).length > 100) {
-    const long = encoder.encode(`${shown}\0`)
+  if (encodeBytes(shown).length > 100) {
+    const long = encodeBytes(`${shown}\0`)
     parts.push(header('././@LongLink', { mode: 0o644, uid: 0, gid: 0, mtime: 0 }, long.length, 'L', ''), padded(long))
   }
   const kind = inode.kind === 'directory' ? '5' : inode.kind === 'link' ? '2' : '0'
@@ -302,7 +300,7 @@ function header(
 ): Uint8Array {
   const bytes = new Uint8Array(block)
   const text = (at: number, value: string, length: number): void =>
-    bytes.set(encoder.encode(value).subarray(0, length), at)
+    bytes.set(encodeBytes(value).subarray(0, length), at)
   const octal = (at: number, value: number, length: number): void =>
     text(
       at,
@@ -348,7 +346,7 @@ async function unpack(
   let code = 0
   let longName: string | undefined
   const field = (offset: number, length: number): string =>
-    decoder.decode(data.subarray(at + offset, at + offset + length)).replace(/\0[\s\S]*$/, '')
+    decodeBytes(data.subarray(at + offset, at + offset + length)).replace(/\0[\s\S]*$/, '')
   while (at + block <= data.length && data[at] !== 0) {
     const size = parseInt(field(124, 12).trim() || '0', 8)
     const kind = field(156, 1)
@@ -361,11 +359,11 @@ async function unpack(
     longName = undefined
     at += block + Math.ceil(size / block) * block
     if (kind === 'L') {
-      longName = decoder.decode(content).replace(/\0[\s\S]*$/, '')
+      longName = decodeBytes(content).replace(/\0[\s\S]*$/, '')
       continue
     }
     if (kind === 'x' || kind === 'g') {
-      const path = /\d+ path=([^\n]*)\n/.exec(decoder.decode(content))?.[1]
+      const path = /\d+ path=([^\n]*)\n/.exec(decodeBytes(content))?.[1]
       if (path !== undefined) longName = path
       continue
     }
@@ -446,8 +444,9 @@ function extract(
     return
   }
   const existing = files.find(path, false)
-  if (existing && existing.kind !== 'directory') files.remove(path)
-  if (kind === '2') files.symbolicLink(target, path)
+  // A workspace file is replaced in one step, so that a failure leaves it.
+  if (existing && existing.kind !== 'directory' && !inSharedFolder(existing)) files.remove(path)
+  if (kind === '2') files.symbolicLink(target, path, true)
   else if (kind === '1') files.hardLink(context.path(target), path)
   else {
     files.write(path, content, { mode })

@@ -1,6 +1,6 @@
 import { FileError } from '../../../node/file-error.ts'
 import type { Inode } from '../../../node/runtime/files/inode.ts'
-import { baseName, directoryName, joinPath } from '../../../node/runtime/files/path.ts'
+import { absolutePath, baseName, directoryName, joinPath } from '../../../node/runtime/files/path.ts'
 import { agrees, each } from '../../lib/file-operands.ts'
 import { relativePath } from './file-tools.ts'
 import { changedMode } from './mode-tools.ts'
@@ -48,12 +48,10 @@ async function copyTree(
           how,
         )
     }
-  } else if (how.symbolic) files.symbolicLink(shown[0], target)
-  else if (how.hard) files.hardLink(source, target)
-  else if (inode.kind === 'link') {
-    if (files.find(target, false)) files.remove(target)
-    files.symbolicLink(inode.target, target)
-  } else if (inode.kind === 'file') {
+  } else if (how.symbolic) files.symbolicLink(shown[0], target, true)
+  else if (how.hard) files.hardLink(source, target, true)
+  else if (inode.kind === 'link') files.symbolicLink(inode.target, target, true)
+  else if (inode.kind === 'file') {
     if (inode.program !== undefined) files.place(target, inode.copy())
     else {
       const fresh = !files.exists(target)
@@ -146,10 +144,7 @@ export const cp: Program = async (context) => {
         return false
       if (flags.has('i') && !(await agrees(context, `cp: overwrite '${shown}'? `))) return false
       if (flags.has('b')) context.files.rename(path, `${path}~`)
-      else if (flags.has('s') || flags.has('l')) {
-        if (!flags.has('f')) throw new FileError('EEXIST', path)
-        context.files.remove(path)
-      }
+      else if ((flags.has('s') || flags.has('l')) && !flags.has('f')) throw new FileError('EEXIST', path)
       return true
     },
   }
@@ -183,7 +178,7 @@ export const cp: Program = async (context) => {
         context.files.makeDirectory(directoryName(joinPath(context.path(target), operand)), { parents: true })
       const shown = into && !contents ? joinPath(target, name) : target
       const place = context.path(shown)
-      if (context.files.find(place, false) !== undefined && place === path && inode.kind !== 'directory') {
+      if (inode.kind !== 'directory' && overwritesItself(context, path, place, inode.kind !== 'link')) {
         await complain(context, `'${operand}' and '${shown}' are the same file`)
         throw new SaidAlready()
       }
@@ -199,6 +194,14 @@ export const cp: Program = async (context) => {
       await copyTree(context, inode, path, place, [operand, shown], how)
     },
   ).catch(saidAlready)
+}
+
+/** Whether putting `source` at `target` would destroy it, as when it is a link to `target`. With `follows`, a link at
+ *  `target` is written through. */
+function overwritesItself({ files }: ProcessContext, source: string, target: string, follows: boolean): boolean {
+  const there = files.find(target, false)
+  if (!there) return false
+  return source === target || ((follows || there.kind !== 'link') && files.isSameFile(source, target))
 }
 
 /** Something failed and has been reported. */
@@ -243,8 +246,8 @@ export const mv: Program = async (context) => {
       const to = context.path(shown)
       const there = context.files.find(to, false)
       const moved = context.files.get(from, false)
-      if (there && from === to) {
-        if (busybox) return
+      if (overwritesItself(context, from, to, false)) {
+        if (busybox && moved.kind !== 'link') return
         await complain(context, `'${operand}' and '${shown}' are the same file`)
         throw new SaidAlready()
       }
@@ -293,22 +296,30 @@ export const ln: Program = async (context) => {
     async (target) => {
       const name = nameFor(target)
       const path = context.path(name)
+      const pointsAt =
+        flags.has('s') && !flags.has('r') ? absolutePath(directoryName(path), target) : context.path(target)
+      const there = context.files.find(path, false)
       if (
         flags.has('f') &&
-        context.files.find(path, false) &&
-        (flags.has('s') || context.files.exists(context.path(target)))
-      )
-        context.files.remove(path)
+        there?.kind === 'file' &&
+        context.files.exists(pointsAt) &&
+        context.files.realPath(pointsAt) === context.files.realPath(path)
+      ) {
+        await complain(context, `'${target}' and '${name}' are the same file`)
+        throw new SaidAlready()
+      }
+      if (there && flags.has('b')) context.files.rename(path, path + (options.values.get('S') ?? '~'))
       if (flags.has('s'))
         context.files.symbolicLink(
           flags.has('r') ? relativePath(context.files.realPath(directoryName(path)), context.path(target)) : target,
           path,
+          flags.has('f'),
         )
-      else context.files.hardLink(context.path(target), path)
+      else context.files.hardLink(context.path(target), path, flags.has('f'))
       if (flags.has('v'))
         await context.stdout.write(`'${name}' ${flags.has('s') || busybox ? '->' : '=>'} '${target}'\n`)
     },
-  )
+  ).catch(saidAlready)
 }
 
 /** link: one more name for a file, and nothing else. */
@@ -395,6 +406,11 @@ export const install: Program = async (context) => {
       const inode = context.files.get(path)
       if (inode.kind === 'directory') return complain(context, `omitting directory '${operand}'`)
       const place = context.path(into ? joinPath(target, baseName(operand)) : target)
+      if (!isBusybox(context) && overwritesItself(context, path, place, false))
+        return fail(
+          context,
+          `'${operand}' and '${into ? joinPath(target, baseName(operand)) : target}' are the same file`,
+        )
       await copyTree(context, inode, path, place, [operand, place], {
         preserve: flags.has('p'),
         verbose: flags.has('v'),

@@ -102,7 +102,7 @@ export const crontab: Program = async (context) => {
   if (flags.has('l')) {
     if (!context.files.exists(path))
       return fail(context, `no crontab for ${user}`, `can't open '${user}': No such file or directory`)
-    await context.stdout.write(context.files.readText(path))
+    await context.stdout.write(context.files.read(path).slice())
     return 0
   }
   if (flags.has('r') || flags.has('d')) {

@@ -1,4 +1,4 @@
-import { parseSignal, signalNumbers } from '../../../node/runtime/processes/signals.ts'
+import { parseSignal, type Signal } from '../../../node/runtime/processes/signals.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { readOptions } from '../../lib/options.ts'
 import {
@@ -8,6 +8,7 @@ import {
   type Program,
 } from '../../../node/runtime/processes/program.ts'
 import { fail, hint, isBusybox, misuse } from '../../lib/distribution.ts'
+import { sendSignal } from '../../lib/send-signal.ts'
 import { complain, nameOf } from '../../lib/text-input.ts'
 
 /** Programs that run another one: env, nice, nohup, setsid, timeout, time, taskset, chrt, ionice, flock, run-parts. */
@@ -152,6 +153,13 @@ export const timeout: Program = async (context) => {
     )
     return error.reason === 'not-found' ? 127 : 126
   }
+  // GNU's signals its whole process group, so that what the command has started ends too.
+  const pass = (sent: Signal): void => {
+    const pids = busybox || flags.has('f') ? [child.pid] : withDescendants(context, child.pid)
+    for (const each of [sent, 'CONT'] as const) for (const pid of pids) context.find(pid)?.kill(each)
+  }
+  // Ctrl-C reaches the command directly, since it stays in this process group.
+  for (const each of ['TERM', 'HUP'] as const) if (!context.ignores(each)) context.onSignal(each, pass)
   let timedOut = false
   let killed = signal === 'KILL'
   const timers = []
@@ -160,12 +168,12 @@ export const timeout: Program = async (context) => {
       context.clock.after(ms, () => {
         timedOut = true
         if (flags.has('v')) void complain(context, `sending signal ${signal} to command '${command[0]}'`)
-        child.kill(signal)
+        pass(signal)
         if (killAfterMs > 0) {
           timers.push(
             context.clock.after(killAfterMs, () => {
               killed = true
-              child.kill('KILL')
+              pass('KILL')
             }),
           )
         }
@@ -176,8 +184,18 @@ export const timeout: Program = async (context) => {
   for (const timer of timers) timer.cancel()
   if (!timedOut) return code
   // Busybox's becomes the command, and a signal ends it as any other.
-  if (busybox) context.kill(killed ? 'KILL' : signal)
-  return busybox || flags.has('p') ? (killed ? 137 : 128 + signalNumbers[signal]) : killed ? 137 : 124
+  if (busybox && child.endSignal) {
+    context.onSignal(signal, 'default')
+    context.kill(killed ? 'KILL' : signal)
+  }
+  return busybox || flags.has('p') ? code : killed ? 137 : 124
+}
+
+function withDescendants(context: ProcessContext, root: number): number[] {
+  const entries = context.processes()
+  const pids = [root]
+  for (const parent of pids) pids.push(...entries.filter((entry) => entry.parentPid === parent).map(({ pid }) => pid))
+  return pids
 }
 
 export const time: Program = async (context) => {
@@ -368,13 +386,18 @@ export const runParts: Program = async (context) => {
   return code
 }
 
-/** stdbuf: nothing here is buffered, so only the command runs. */
+/** stdbuf: passes the mode in the environment, as GNU's does. Only standard output is ever buffered. */
 export const stdbuf: Program = async (context) => {
   const options = await readOptions(context, 'i:o:e:', { input: 'i', output: 'o', error: 'e' }, true)
   if (!options) return 125
+  const mode = options.values.get('o')
   return options.operands.length === 0
     ? misuse(context, 'missing operand', 125)
-    : startOrComplain(context, options.operands)
+    : startOrComplain(
+        context,
+        options.operands,
+        mode === undefined ? context.env : new Map([...context.env, ['_STDBUF_O', mode]]),
+      )
 }
 
 /** kill as a program: busybox's, or that of procps. */
@@ -412,14 +435,11 @@ export const kill: Program = async (context) => {
   }
   let code = 0
   for (const word of words) {
-    const process = context.find(Number(word))
-    if (process?.denied) {
+    const result = /^-?\d+$/.test(word) ? sendSignal(context, Number(word), signal) : 'absent'
+    if (result === 'sent') continue
+    if (result === 'denied') {
       code = 1
       await complain(context, `(${word}): Operation not permitted`)
-      continue
-    }
-    if (process) {
-      if (signal) process.kill(signal)
       continue
     }
     code = 1

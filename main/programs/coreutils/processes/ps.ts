@@ -33,7 +33,7 @@ const psColumns: Readonly<Record<string, PsColumn>> = {
   },
   rss: { title: 'RSS', width: 5, right: true, of: (entry) => kib(entry.memoryBytes) },
   vsz: { title: 'VSZ', width: 6, right: true, of: (entry) => kib(entry.memoryBytes * 2.5) },
-  stat: { title: 'STAT', width: 4, right: false, of: () => 'S' },
+  stat: { title: 'STAT', width: 4, right: false, of: (entry) => (entry.stopped ? 'T' : 'S') },
   pcpu: { title: '%CPU', width: 4, right: true, of: (entry, context) => cpuShare(context, entry) },
   pmem: {
     title: '%MEM',
@@ -223,7 +223,7 @@ export const ps: Program = async (context) => {
       'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND',
       entries.map(
         (entry) =>
-          `${entry.user.padEnd(8)} ${String(entry.pid).padStart(7)} ${cpuShare(context, entry).padStart(4)} ${((entry.memoryBytes / memory) * 100).toFixed(1).padStart(4)} ${kib(entry.memoryBytes * 2.5).padStart(6)} ${kib(entry.memoryBytes).padStart(5)} ${'?'.padEnd(8)} ${'S'.padEnd(4)} ${startTime(entry)} ${cpuTime(entry).trim().padStart(6)} ${commandText(entry)}`,
+          `${entry.user.padEnd(8)} ${String(entry.pid).padStart(7)} ${cpuShare(context, entry).padStart(4)} ${((entry.memoryBytes / memory) * 100).toFixed(1).padStart(4)} ${kib(entry.memoryBytes * 2.5).padStart(6)} ${kib(entry.memoryBytes).padStart(5)} ${'?'.padEnd(8)} ${(entry.stopped ? 'T' : 'S').padEnd(4)} ${startTime(entry)} ${cpuTime(entry).trim().padStart(6)} ${commandText(entry)}`,
       ),
     )
   }

@@ -7,7 +7,7 @@ import { nameOf } from '../../lib/text-input.ts'
 
 const rowsOf = (context: ProcessContext, path: string): string[][] =>
   context.files
-    .readText(path)
+    .readExact(path)
     .split('\n')
     .filter((line) => line !== '')
     .map((line) => line.split(':'))

@@ -1,7 +1,9 @@
+import { splitBytes } from '../../../kernel/byte-text.ts'
 import { readOptions } from '../../lib/options.ts'
-import type { Program } from '../../../node/runtime/processes/program.ts'
+import type { ByteReader, Program } from '../../../node/runtime/processes/program.ts'
 import { isBusybox } from '../../lib/distribution.ts'
-import { forEachInput, keptLinesOf, linesOf } from '../../lib/text-input.ts'
+import { localeView } from '../../lib/locale.ts'
+import { complain, forEachInput, isOwnOutput, keptLinesOf, linesOf } from '../../lib/text-input.ts'
 
 export const cat: Program = async (context) => {
   const options = await readOptions(
@@ -25,8 +27,17 @@ export const cat: Program = async (context) => {
   const ends = flags.has('e') || flags.has('E') || flags.has('A')
   const tabs = flags.has('t') || flags.has('T') || flags.has('A')
   const seen = ['v', 'A', 'e', 't'].some((flag) => flags.has(flag))
+  let refused = false
+  const each = async (copy: (reader: ByteReader) => Promise<void>): Promise<number> => {
+    const code = await forEachInput(context, options.operands, async (reader, path) => {
+      if (isBusybox(context) || !isOwnOutput(context, path)) return copy(reader)
+      refused = true
+      await complain(context, `${path}: input file is output file`)
+    })
+    return refused ? 1 : code
+  }
   if (!numbers && !ends && !tabs && !seen && !flags.has('s')) {
-    return forEachInput(context, options.operands, async (reader) => {
+    return each(async (reader) => {
       for (;;) {
         const bytes = await reader.read()
         if (!bytes) return
@@ -36,21 +47,27 @@ export const cat: Program = async (context) => {
   }
   let number = 0
   let blank = false
-  return forEachInput(context, options.operands, async (reader) => {
+  const endsLastLine = numbers && !seen && isBusybox(context)
+  return each(async (reader) => {
     for await (const line of linesOf(reader)) {
       if (flags.has('s') && line.text === '' && blank) continue
       blank = line.text === ''
       const shown = numbers && !(flags.has('b') && blank) ? `${String(++number).padStart(6)}\t` : ''
-      // Bytes above 127 are not told apart here: text is shown as text.
-      const shownText = seen
-        ? line.text.replace(
-            /[\x00-\x08\x0b-\x1f\x7f]/g,
-            (char) => `^${char === '\x7f' ? '?' : String.fromCharCode(char.charCodeAt(0) + 64)}`,
-          )
-        : line.text
+      const endsInReturn = ends && line.ended && line.text.endsWith('\r')
+      const shownText = seen ? caretNotation(line.text) : endsInReturn ? `${line.text.slice(0, -1)}^M` : line.text
       const text = tabs ? shownText.replaceAll('\t', '^I') : shownText
-      await context.stdout.write(`${shown}${text}${ends && line.ended ? '$' : ''}${line.ended ? '\n' : ''}`)
+      await context.stdout.write(
+        `${shown}${text}${ends && line.ended ? '$' : ''}${line.ended || endsLastLine ? '\n' : ''}`,
+      )
     }
+  })
+}
+
+function caretNotation(text: string): string {
+  return splitBytes(text).replace(/[^\t -~]/g, (character) => {
+    const code = character.charCodeAt(0) & 0x7f
+    const shown = code < 32 || code === 127 ? `^${String.fromCharCode(code ^ 64)}` : String.fromCharCode(code)
+    return character > '\x7f' ? `M-${shown}` : shown
   })
 }
 
@@ -62,8 +79,11 @@ export const tac: Program = (context) =>
     await context.stdout.write(lines.reverse().join(''))
   })
 
-export const rev: Program = (context) =>
-  forEachInput(context, context.argv.slice(1), async (reader) => {
+export const rev: Program = (context) => {
+  const view = localeView(context)
+  context.bufferOutput()
+  return forEachInput(context, context.argv.slice(1), async (reader) => {
     for await (const line of linesOf(reader))
-      await context.stdout.write(`${[...line.text].reverse().join('')}${line.ended ? '\n' : ''}`)
+      await context.stdout.write(`${[...view(line.text)].reverse().join('')}${line.ended ? '\n' : ''}`)
   })
+}

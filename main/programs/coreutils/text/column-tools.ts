@@ -1,7 +1,8 @@
+import { splitBytes } from '../../../kernel/byte-text.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, misuse } from '../../lib/distribution.ts'
-import { forEachInput, linesOf, openInput } from '../../lib/text-input.ts'
+import { byteLinesOf, forEachInput, linesOf, openInput } from '../../lib/text-input.ts'
 
 /** Columns of lines: cut, paste, fold. */
 
@@ -25,7 +26,7 @@ export const cut: Program = async (context) => {
   }
   if (lists.length > 1) return misuse(context, 'only one list may be specified')
   const byFields = lists[0] === 'f'
-  const given = options.values.get('d') ?? '\t'
+  const given = splitBytes(options.values.get('d') ?? '\t')
   if (!busybox && [...given].length > 1) return misuse(context, 'the delimiter must be a single character')
   const delimiter = given === '' ? '\0' : [...given][0]!
   const ranges: (readonly [number, number])[] = []
@@ -53,8 +54,9 @@ export const cut: Program = async (context) => {
   const chosen = (index: number): boolean => ranges.some(([from, to]) => index >= from && index <= to) !== complement
   const joint = options.values.get('O') ?? (byFields ? delimiter : '')
   const end = options.flags.has('z') ? '\0' : '\n'
+  context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
-    for await (const { text } of linesOf(reader, end)) {
+    for await (const { text } of byteLinesOf(reader, end)) {
       if (!byFields) {
         await context.stdout.write([...text].filter((_, index) => chosen(index + 1)).join(joint) + end)
         continue
@@ -79,6 +81,7 @@ export const paste: Program = async (context) => {
   const between = (index: number): string => (delimiters.length === 0 ? '' : delimiters[index % delimiters.length]!)
   const joined = (cells: readonly string[]): string =>
     cells.reduce((text, cell, index) => text + (index === 0 ? '' : between(index - 1)) + cell, '')
+  context.bufferOutput()
   // `-` several times reads on where the column before has stopped.
   const input = linesOf(context.stdin)
   const columns: (typeof input)[] = []
@@ -119,16 +122,30 @@ export const fold: Program = async (context) => {
       `invalid number of columns: '${options.values.get('w')}'`,
       `invalid number '${options.values.get('w')}'`,
     )
+  context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
-    for await (const line of linesOf(reader)) {
-      let rest = line.text
-      while (rest.length > width) {
-        const blank = options.flags.has('s') ? rest.slice(0, width).lastIndexOf(' ') : -1
-        const cutAt = blank >= 0 ? blank + 1 : width
-        await context.stdout.write(`${rest.slice(0, cutAt)}\n`)
-        rest = rest.slice(cutAt)
-      }
-      await context.stdout.write(rest + (line.ended ? '\n' : ''))
+    for await (const line of byteLinesOf(reader)) {
+      const rows = folded(line.text, width, options.flags.has('s'), options.flags.has('b'))
+      await context.stdout.write(rows.join('\n') + (line.ended ? '\n' : ''))
     }
   })
+}
+
+function folded(text: string, width: number, atBlanks: boolean, countsBytes: boolean): string[] {
+  const advance = (column: number, character: string): number => {
+    if (countsBytes || character >= ' ') return column + 1
+    if (character === '\t') return column + 8 - (column % 8)
+    return character === '\r' ? 0 : character === '\b' ? Math.max(0, column - 1) : column + 1
+  }
+  const rows: string[] = []
+  let [start, column, afterBlank] = [0, 0, 0]
+  for (let at = 0; at < text.length; at++) {
+    column = advance(column, text[at]!)
+    if (column > width && at > start) {
+      const end = atBlanks && afterBlank > start ? afterBlank : at
+      rows.push(text.slice(start, end))
+      ;[start, at, column] = [end, end - 1, 0]
+    } else if (text[at] === ' ' || text[at] === '\t') afterBlank = at + 1
+  }
+  return [...rows, text.slice(start)]
 }

@@ -1,3 +1,4 @@
+import { splitBytes } from '../../../kernel/byte-text.ts'
 import { diffArrays } from 'diff'
 import { FileError } from '../../../node/file-error.ts'
 import { formatDate } from '../../lib/date-text.ts'
@@ -97,7 +98,7 @@ async function compare(
   }
   const [a, b] = sides as [Side, Side]
   const keyOf = (line: string, last: boolean): string => {
-    let key = line
+    let key = splitBytes(line)
     if (flags.has('w')) key = key.replace(/\s+/g, '')
     else if (flags.has('b')) key = key.replace(/\s+/g, ' ').trimEnd()
     if (flags.has('i')) key = key.toLowerCase()

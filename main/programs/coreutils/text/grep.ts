@@ -1,11 +1,13 @@
+import { hasRawBytes, splitBytes } from '../../../kernel/byte-text.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { joinPath } from '../../../node/runtime/files/path.ts'
 import { readOptions } from '../../lib/options.ts'
 import { posixPattern, regexComplaint } from '../../lib/posix-pattern.ts'
-import type { Program } from '../../../node/runtime/processes/program.ts'
+import type { ByteReader, Program } from '../../../node/runtime/processes/program.ts'
 import { escapeRegExp, matchGlob } from '../../shell/glob.ts'
 import { fail, hint, isBusybox } from '../../lib/distribution.ts'
-import { complain, keptLinesOf, linesOf, nameOf, openInput } from '../../lib/text-input.ts'
+import { isUtf8Locale, localeView } from '../../lib/locale.ts'
+import { complain, isOwnOutput, keptLinesOf, linesOf, nameOf, openInput } from '../../lib/text-input.ts'
 import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
 
 const long = {
@@ -26,7 +28,8 @@ const long = {
   'line-regexp': 'x',
   'files-with-matches': 'l',
   'files-without-match': 'L',
-  'line-buffered': 'U',
+  'line-buffered': 'Λ',
+  'binary-files': 'Β',
   'max-count': 'm',
   'no-messages': 's',
   regexp: 'e',
@@ -49,12 +52,19 @@ const long = {
 }
 const red = (text: string): string => `\x1b[01;31m\x1b[K${text}\x1b[m\x1b[K`
 
+/** In the C locale, `\xe9` is that byte, as in the search for non-ASCII text `[^\x00-\x7f]`. */
+function perlPattern(pattern: string, utf8: boolean): string {
+  return utf8
+    ? pattern
+    : pattern.replace(/\\(?:x([89a-f][\da-f])|.)/gi, (whole, hex?: string) => (hex ? `\\udc${hex}` : whole))
+}
+
 export const grep: Program = async (context) => {
   const busybox = isBusybox(context)
   const words = context.argv
     .slice(1)
     .flatMap((word) => (/^-\d+$/.test(word) && !busybox ? ['-C', word.slice(1)] : [word]))
-  const letters = busybox ? 'EFivnclLqrRhHowxse:f:m:A:B:C:aΧ%' : 'EFGPivnclLqrRhHowxse:f:m:A:B:C:azbZTyUΙ:Ε:Δ:Χ%'
+  const letters = busybox ? 'EFivnclLqrRhHowxse:f:m:A:B:C:aΧ%' : 'EFGPivnclLqrRhHowxse:f:m:A:B:C:azbZTyUIΛΒ:Ι:Ε:Δ:Χ%'
   const options = await readOptions(context, letters, busybox ? { color: 'Χ' } : long, false, words)
   if (!options) return 2
   const { flags, values } = options
@@ -81,11 +91,22 @@ export const grep: Program = async (context) => {
   const extended = flags.has('E') || nameOf(context) === 'egrep'
   const fixed = flags.has('F') || nameOf(context) === 'fgrep'
   const insensitive = flags.has('i') || flags.has('y')
+  const view = localeView(context)
+  const binaryFiles = flags.has('I') ? 'without-match' : flags.has('a') || busybox ? 'text' : values.get('Β')
+  const checksEncoding = binaryFiles !== 'text' && isUtf8Locale(context)
+  const printsLines = !['q', 'l', 'L', 'c'].some((letter) => flags.has(letter))
+  if (!flags.has('Λ')) context.bufferOutput()
   let matcher: RegExp
   try {
-    const sources = patterns.map((pattern) =>
-      fixed ? escapeRegExp(pattern) : flags.has('P') ? pattern : posixPattern(pattern, extended).source,
-    )
+    const sources = patterns
+      .map(view)
+      .map((pattern) =>
+        fixed
+          ? escapeRegExp(pattern)
+          : flags.has('P')
+            ? perlPattern(pattern, isUtf8Locale(context))
+            : posixPattern(pattern, extended).source,
+      )
     let source = sources.length === 1 ? sources[0]! : sources.map((each) => `(?:${each})`).join('|')
     if (flags.has('w')) source = `(?<!\\w)(?:${source})(?!\\w)`
     if (flags.has('x')) source = `^(?:${source})$`
@@ -136,6 +157,22 @@ export const grep: Program = async (context) => {
     const label = path === '-' ? '(standard input)' : path
     if (busybox && path !== '-' && context.files.find(context.path(path))?.kind === 'directory') continue
     try {
+      if (!busybox && printsLines && limit > 1 && isOwnOutput(context, path)) {
+        if (!flags.has('s')) await complain(context, `${label}: input file is also the output`)
+        failed = true
+        continue
+      }
+      const input = openInput(context, path)
+      let binary = false
+      let withheld = false
+      const reader: ByteReader = {
+        owner: context,
+        read: async () => {
+          const bytes = await input.read()
+          binary ||= binaryFiles !== 'text' && !flags.has('z') && bytes?.includes(0) === true
+          return bytes
+        },
+      }
       let count = 0
       let number = 0
       let offset = 0
@@ -146,28 +183,35 @@ export const grep: Program = async (context) => {
       const prefix = (mark: string, line: number, at: number): string =>
         `${named ? `${label}${mark}` : ''}${flags.has('n') ? `${line}${mark}` : ''}${flags.has('b') ? `${at}${mark}` : ''}`
       const show = async (text: string, line: number, mark: string, at: number): Promise<void> => {
+        if (checksEncoding && hasRawBytes(text)) return void (withheld = true)
         if (grouped && (!busybox || before + after > 0) && wrote && line !== lastShown + 1)
           await context.stdout.write('--\n')
         wrote = true
         lastShown = line
         await context.stdout.write(`${prefix(mark, line, at)}${text}${end}`)
       }
-      for await (const { text } of linesOf(openInput(context, path), end)) {
+      for await (const line of linesOf(reader, end)) {
+        if (binary && binaryFiles === 'without-match') break
+        const text = view(line.text)
         number++
         if (matches(text) !== flags.has('v')) {
           count++
           matched = true
           if (flags.has('q')) return 0
           if (flags.has('l') || flags.has('L')) break
+          if (binary && printsLines) {
+            withheld = true
+            break
+          }
           if (!flags.has('c')) {
-            for (const line of kept.splice(0)) await show(line.text, line.number, '-', 0)
+            for (const each of kept.splice(0)) await show(each.text, each.number, '-', 0)
             if (flags.has('o')) {
               matcher.lastIndex = 0
               if (!flags.has('v'))
                 for (const found of text.matchAll(matcher))
                   if (found[0] !== '')
                     await context.stdout.write(
-                      `${prefix(':', number, offset + found.index)}${colours ? red(found[0]) : found[0]}\n`,
+                      `${prefix(':', number, offset + splitBytes(flags.has('b') ? text.slice(0, found.index) : '').length)}${colours ? red(found[0]) : found[0]}\n`,
                     )
             } else {
               matcher.lastIndex = 0
@@ -188,15 +232,16 @@ export const grep: Program = async (context) => {
           kept.push({ text, number })
           if (kept.length > before) kept.shift()
         }
-        offset += new TextEncoder().encode(text).length + 1
+        if (flags.has('b')) offset += splitBytes(text).length + 1
       }
+      if (withheld && binaryFiles !== 'without-match') await complain(context, `${label}: binary file matches`)
       const ending = flags.has('Z') ? '\0' : '\n'
       if (flags.has('c') && !flags.has('l') && !flags.has('L'))
         await context.stdout.write(`${named ? `${label}:` : ''}${count}\n`)
       if (flags.has('l') && count > 0) await context.stdout.write(label + ending)
       if (flags.has('L') && count === 0) await context.stdout.write(label + ending)
     } catch (error) {
-      if (!(error instanceof FileError)) throw error
+      if (!(error instanceof FileError) || error.code === 'ENOSPC') throw error
       if (!flags.has('s')) await complain(context, `${path === '' ? "''" : path}: ${error.message}`)
       failed = true
     }

@@ -63,7 +63,9 @@ export const head: Program = async (context) => {
     byBytes === undefined ? 'lines' : 'bytes',
   )
   const titled = (options.operands.length > 1 && !options.flags.has('q')) || options.flags.has('v')
+  const separator = options.flags.has('z') ? '\0' : '\n'
   let first = true
+  context.bufferOutput()
   return forEachInput(context, options.operands, async (reader, path) => {
     if (titled) await context.stdout.write(`${first ? '' : '\n'}==> ${path === '-' ? 'standard input' : path} <==\n`)
     first = false
@@ -83,15 +85,19 @@ export const head: Program = async (context) => {
     }
     if (sign === '-') {
       const all: string[] = []
-      for await (const line of keptLinesOf(reader)) all.push(line.text + (line.ended ? '\n' : ''))
+      for await (const line of keptLinesOf(reader, separator)) all.push(line.text + (line.ended ? separator : ''))
       await context.stdout.write(all.slice(0, Math.max(0, all.length - count)).join(''))
       return
     }
-    let left = count
-    if (left === 0) return
-    for await (const line of linesOf(reader)) {
-      await context.stdout.write(line.text + (line.ended ? '\n' : ''))
-      if (--left === 0) return
+    for (let left = count; left > 0;) {
+      const bytes = await reader.read()
+      if (!bytes) return
+      let end = 0
+      for (; left > 0 && end < bytes.length; end++) if (bytes[end] === separator.charCodeAt(0)) left--
+      context.charge(0, end / 200_000)
+      await context.stdout.write(bytes.subarray(0, end))
+      // The next command reads on from here, if the input is a file.
+      if (path === '-' && !isBusybox(context)) context.descriptors[0]?.unread?.(bytes.length - end)
     }
   })
 }
@@ -112,6 +118,7 @@ export const tail: Program = async (context) => {
     byBytes === undefined ? 'lines' : 'bytes',
   )
   const fromStart = sign === '+'
+  const separator = options.flags.has('z') ? '\0' : '\n'
   const follows = options.flags.has('f') || options.flags.has('F')
   const missing = new Set<string>()
   if (isBusybox(context))
@@ -133,15 +140,15 @@ export const tail: Program = async (context) => {
     if (path !== '-' && context.files.find(context.path(path))?.kind === 'device') return
     if (fromStart) {
       let number = 0
-      for await (const line of linesOf(reader))
-        if (++number >= count) await context.stdout.write(line.text + (line.ended ? '\n' : ''))
+      for await (const line of linesOf(reader, separator))
+        if (++number >= count) await context.stdout.write(line.text + (line.ended ? separator : ''))
       return
     }
     const kept: string[] = []
     const heap = new HeapMeter(context, () => kept)
-    for await (const line of linesOf(reader)) {
+    for await (const line of linesOf(reader, separator)) {
       heap.allocate(line.text.length + 32)
-      kept.push(line.text + (line.ended ? '\n' : ''))
+      kept.push(line.text + (line.ended ? separator : ''))
       if (kept.length > 2 * count) kept.splice(0, kept.length - count)
     }
     if (count > 0) await context.stdout.write(kept.slice(-count).join(''))

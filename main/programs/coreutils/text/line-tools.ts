@@ -2,7 +2,7 @@ import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { posixPattern } from '../../lib/posix-pattern.ts'
 import { isBusybox } from '../../lib/distribution.ts'
-import { complain, forEachInput, linesOf } from '../../lib/text-input.ts'
+import { complain, byteLinesOf, forEachInput, linesOf } from '../../lib/text-input.ts'
 
 /** Lines with numbers and with other blanks: nl, expand, unexpand, dos2unix. */
 
@@ -32,6 +32,7 @@ export const nl: Program = async (context) => {
   const start = Number(values.get('v') ?? 1)
   let number = start
   let part: keyof typeof styles = 'body'
+  context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
     for await (const { text } of linesOf(reader)) {
       const section = isBusybox(context) ? -1 : sections.indexOf(text)
@@ -68,8 +69,9 @@ export const expand: Program = async (context) => {
   const options = await readOptions(context, 'it:', { initial: 'i', tabs: 't' })
   if (!options) return 1
   const next = tabStops(options.values.get('t'))
+  context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
-    for await (const line of linesOf(reader)) {
+    for await (const line of byteLinesOf(reader)) {
       let result = ''
       let leading = true
       for (const char of line.text) {
@@ -87,8 +89,9 @@ export const unexpand: Program = async (context) => {
   if (!options) return 1
   const next = tabStops(options.values.get('t'))
   const everywhere = (options.flags.has('a') || options.values.has('t')) && !options.flags.has('f')
+  context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
-    for await (const line of linesOf(reader)) {
+    for await (const line of byteLinesOf(reader)) {
       let result = ''
       let column = 0
       let blanks = ''
@@ -130,7 +133,7 @@ export const lineEnds =
     }
     for (const operand of options.operands) {
       const path = context.path(operand)
-      context.files.write(path, changed(context.files.readText(path)))
+      context.files.write(path, changed(context.files.readExact(path)))
     }
     return 0
   }

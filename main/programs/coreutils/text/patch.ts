@@ -33,8 +33,9 @@ function patchesOf(text: string, reverse: boolean): FilePatch[] {
     while (removed > 0 || added > 0) {
       const line = lines[++at]
       if (line === undefined) break
-      const body = line.slice(1)
       if (line.startsWith('\\')) continue
+      // A backslash starts the note that the line before has no end.
+      const body = line.slice(1) + (lines[at + 1]?.startsWith('\\') ? '' : '\n')
       if (!line.startsWith('+')) {
         before.push(body)
         removed--
@@ -69,6 +70,7 @@ export const patch: Program = async (context) => {
       silent: 's',
       force: 'f',
       backup: 'b',
+      output: 'o',
     },
     false,
     context.argv.slice(1).filter((word) => word !== '--dry-run'),
@@ -101,8 +103,8 @@ export const patch: Program = async (context) => {
     const deletes = each.fresh === '/dev/null'
     const name = operands[0] ?? strip(deletes ? each.old : each.fresh)
     const path = context.path(name)
-    const text = context.files.exists(path) ? context.files.readText(path) : ''
-    const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n')
+    const text = context.files.exists(path) ? context.files.readExact(path) : ''
+    const lines = text === '' ? [] : text.split(/(?<=\n)/)
     if (!flags.has('s')) await context.stdout.write(`${dry && !creates ? 'checking' : 'patching'} file ${name}\n`)
     let shift = 0
     let failed = 0
@@ -126,8 +128,12 @@ export const patch: Program = async (context) => {
     failures += failed
     if (dry || failed === each.hunks.length) continue
     if (flags.has('b')) context.files.write(`${path}.orig`, text)
-    if (deletes && lines.length === 0) context.files.remove(path)
-    else context.files.write(path, lines.map((line) => `${line}\n`).join(''))
+    const output = values.get('o')
+    if (output === '-') await context.stdout.write(lines.join(''))
+    else if (output !== undefined)
+      context.files.write(context.path(output), lines.join(''), { append: each !== patches[0] })
+    else if (deletes && lines.length === 0) context.files.remove(path)
+    else context.files.write(path, lines.join(''))
   }
   return failures > 0 ? 1 : 0
 }

@@ -1,3 +1,4 @@
+import { splitBytes } from '../../../kernel/byte-text.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
@@ -23,8 +24,8 @@ export const uniq: Program = async (context) => {
   if (operands.length > 2 && !isBusybox(context)) return misuse(context, `extra operand '${operands[2]}'`)
   const end = flags.has('z') ? '\0' : '\n'
   const keyOf = (line: string): string => {
-    let key = line
-    for (let fields = Number(values.get('f') ?? 0); fields > 0; fields--) key = key.replace(/^\s*\S*/, '')
+    let key = splitBytes(line)
+    for (let fields = Number(values.get('f') ?? 0); fields > 0; fields--) key = key.replace(/^[ \t]*[^ \t]*/, '')
     key = key.slice(
       Number(values.get('s') ?? 0),
       values.has('w') ? Number(values.get('s') ?? 0) + Number(values.get('w')) : undefined,
@@ -32,6 +33,7 @@ export const uniq: Program = async (context) => {
     return flags.has('i') ? key.toLowerCase() : key
   }
   const target = operands[1]
+  context.bufferOutput()
   let kept = ''
   const put = async (text: string): Promise<void> => {
     if (target === undefined) await context.stdout.write(text)
@@ -64,7 +66,7 @@ export const uniq: Program = async (context) => {
 async function linesOfFile(context: ProcessContext, path: string): Promise<string[]> {
   const lines: string[] = []
   try {
-    for await (const { text } of keptLinesOf(openInput(context, path))) lines.push(text)
+    for await (const { text } of keptLinesOf(openInput(context, path))) lines.push(splitBytes(text))
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     return fail(context, `${path}: ${error.message}`)
@@ -85,6 +87,7 @@ export const comm: Program = async (context) => {
           ? `missing operand after '${operands[0]}'`
           : `extra operand '${operands[2]}'`,
     )
+  context.bufferOutput()
   const a = await linesOfFile(context, operands[0]!)
   const b = await linesOfFile(context, operands[1]!)
   const tabs = ['', flags.has('1') ? '' : '\t', (flags.has('1') ? '' : '\t') + (flags.has('2') ? '' : '\t')]
@@ -113,7 +116,7 @@ export const join: Program = async (context) => {
     return misuse(context, operands.length === 0 ? 'missing operand' : `missing operand after '${operands[0]}'`)
   const separator = values.get('t')
   const fields = (line: string): string[] =>
-    separator === undefined ? line.trim().split(/\s+/) : line.split(separator)
+    separator === undefined ? line.replace(/^[ \t]+/, '').split(/[ \t]+/) : line.split(separator)
   const places = [values.get('1') ?? values.get('j') ?? '1', values.get('2') ?? values.get('j') ?? '1'].map(
     (text) => Number(text) - 1,
   )

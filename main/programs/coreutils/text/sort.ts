@@ -1,3 +1,4 @@
+import { splitBytes } from '../../../kernel/byte-text.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
@@ -31,6 +32,9 @@ function keyOf(text: string): Key | string {
   }
 }
 
+const isBlank = (character: string | undefined): boolean =>
+  character === ' ' || character === '\t' || character === '\n'
+
 /** Where a field begins; blanks before a word belong to it when no separator is given. */
 function fieldStart(line: string, field: number, separator: string | undefined): number {
   let at = 0
@@ -39,8 +43,8 @@ function fieldStart(line: string, field: number, separator: string | undefined):
       const next = line.indexOf(separator, at)
       at = next < 0 ? line.length : next + 1
     } else {
-      while (at < line.length && /\s/.test(line[at]!)) at++
-      while (at < line.length && !/\s/.test(line[at]!)) at++
+      while (at < line.length && isBlank(line[at])) at++
+      while (at < line.length && !isBlank(line[at])) at++
     }
   }
   return at
@@ -48,7 +52,7 @@ function fieldStart(line: string, field: number, separator: string | undefined):
 
 function keyText(line: string, key: Key, separator: string | undefined): string {
   const blanks = (at: number): number => {
-    while (at < line.length && /\s/.test(line[at]!)) at++
+    while (at < line.length && isBlank(line[at])) at++
     return at
   }
   let start = fieldStart(line, key.from.field, separator)
@@ -65,7 +69,7 @@ function keyText(line: string, key: Key, separator: string | undefined): string 
   return line.slice(start, Math.max(start, end))
 }
 
-const numberOf = (text: string): number => Number(/^\s*(-?(?:\d+\.?\d*|\.\d+))/.exec(text)?.[1] ?? 0)
+const numberOf = (text: string): number => Number(/^[ \t]*(-?(?:\d+\.?\d*|\.\d+))/.exec(text)?.[1] ?? 0)
 
 /** Numbers of versions, digits by value and the rest by letters. */
 function versionOrder(a: string, b: string): number {
@@ -96,8 +100,8 @@ function order(a: string, b: string, letters: string, chance: (text: string) => 
   if (letters.includes('V')) return versionOrder(a, b)
   if (letters.includes('R')) return chance(a) - chance(b)
   const plain = (text: string): string => {
-    let result = letters.includes('b') ? text.trimStart() : text
-    if (letters.includes('d')) result = result.replace(/[^A-Za-z0-9\s]/g, '')
+    let result = letters.includes('b') ? text.replace(/^[ \t]+/, '') : text
+    if (letters.includes('d')) result = result.replace(/[^A-Za-z0-9 \t]/g, '')
     if (letters.includes('i')) result = result.replace(/[^ -~]/g, '')
     return letters.includes('f') ? result.toUpperCase() : result
   }
@@ -170,7 +174,7 @@ export const sort: Program = async (context) => {
   for (const path of options.operands.length > 0 ? options.operands : ['-']) {
     const lines: string[] = []
     try {
-      for await (const { text } of keptLinesOf(openInput(context, path), end)) lines.push(text)
+      for await (const { text } of keptLinesOf(openInput(context, path), end)) lines.push(splitBytes(text))
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       if (busybox && error.code === 'EISDIR') continue
@@ -214,6 +218,13 @@ export const sort: Program = async (context) => {
   const text = sorted.map((line) => line + end).join('')
   const output = values.get('o')
   if (output === undefined) await context.stdout.write(text)
-  else context.files.write(context.path(output), text)
+  else {
+    try {
+      context.files.write(context.path(output), text)
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error
+      return fail(context, `write failed: ${output}: ${error.message}`, `${output}: ${error.message}`, 2, 2)
+    }
+  }
   return 0
 }

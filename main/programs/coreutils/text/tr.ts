@@ -1,3 +1,4 @@
+import { encodeBytes } from '../../../kernel/byte-text.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, misuse } from '../../lib/distribution.ts'
@@ -26,13 +27,13 @@ class BadSet extends Error {}
 
 /** The bytes that a set of tr stands for; a repetition `[x*]` is filled up to `length`. Throws BadSet. */
 function bytesOf(text: string, strict: boolean, length: number): number[] {
-  const source = new TextEncoder().encode(text)
+  const source = encodeBytes(text)
   const char = (at: number): string => String.fromCharCode(source[at] ?? 0)
   const result: number[] = []
   let at = 0
   const one = (): number => {
     if (char(at) !== '\\' || at + 1 >= source.length) return source[at++]!
-    const octal = /^[0-7]{1,3}/.exec(text.slice(at + 1))?.[0]
+    const octal = /^[0-7]{1,3}/.exec(char(at + 1) + char(at + 2) + char(at + 3))?.[0]
     if (octal !== undefined) {
       at += 1 + octal.length
       return parseInt(octal, 8) & 0xff
@@ -124,6 +125,7 @@ export const tr: Program = async (context) => {
     })
   }
   if (squeezes) for (const code of second ?? first) squeezed[code] = 1
+  if (!busybox) context.bufferOutput()
   let last = -1
   for (;;) {
     const bytes = await context.stdin.read()

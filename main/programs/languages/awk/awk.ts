@@ -1,19 +1,22 @@
+import { splitBytes } from '../../../kernel/byte-text.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, hint, isBusybox } from '../../lib/distribution.ts'
+import { withEscapesResolved } from '../../lib/posix-pattern.ts'
+import { scriptText } from '../../shell/source.ts'
 import { complain } from '../../lib/text-input.ts'
 import { AwkMachine } from './machine.ts'
 import { parseAwk, type AwkProgram } from './parse.ts'
 
-const unescaped = (text: string): string =>
-  text.replace(/\\([nt\\"/])/g, (_, char: string) => ({ n: '\n', t: '\t' })[char] ?? char)
+const unescaped = (text: string): string => withEscapesResolved(text, '', '\\').replace(/\\([\\"/])/g, '$1')
 
 /** awk, as POSIX has it. */
 export const awk: Program = async (context) => {
   const busybox = isBusybox(context)
-  const words = context.argv.slice(1)
+  const words = context.argv.slice(1).map(splitBytes)
   const variables: [string, string][] = []
   const sources: string[] = []
   let separator = ' '
+  let buffers = !busybox
   let at = 0
   for (; at < words.length && words[at]!.startsWith('-') && words[at] !== '-'; at++) {
     const word = words[at]!
@@ -35,9 +38,12 @@ export const awk: Program = async (context) => {
           `can't open '${path}': No such file or directory`,
           2,
         )
-      sources.push(context.files.readText(context.path(path)))
+      sources.push(splitBytes(scriptText(context.files.read(context.path(path)))))
     } else if (word.startsWith('-e') && busybox) sources.push(value())
-    else if (word === '--version' || word === '-W') {
+    else if (word.startsWith('-W') && /^i/.test(word.length > 2 ? word.slice(2) : (words[at + 1] ?? ''))) {
+      value()
+      buffers = false
+    } else if (word === '--version' || word === '-W') {
       await context.stdout.write('mawk 1.3.4 20200120\n')
       return 0
     } else return fail(context, `not an option: ${word}`, `invalid option -- '${word[1]}'`, 2)
@@ -64,6 +70,7 @@ export const awk: Program = async (context) => {
     )
     return busybox ? 1 : 2
   }
+  if (buffers) context.bufferOutput()
   const machine = new AwkMachine(context, program, [context.argv[0] ?? 'awk', ...words.slice(at)])
   machine.set('FS', separator === 't' ? '\t' : separator)
   for (const [name, value] of variables) machine.set(name, { loose: value })

@@ -1,3 +1,4 @@
+import { encodeBytes, normalizeBytes, splitBytes } from '../../../kernel/byte-text.ts'
 import { FileError } from '../../../node/file-error.ts'
 import type { OpenFile } from '../../../node/runtime/processes/open-file.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
@@ -59,6 +60,7 @@ export class AwkMachine {
   readonly #inputs = new Map<string, RecordReader>()
   readonly #patterns = new Map<string, RegExp>()
   readonly #wholeMax: number
+  readonly #word: RegExp
   #frame: Map<string, Cell> | undefined
   readonly #callers: (Map<string, Cell> | undefined)[] = []
   readonly #heap: HeapMeter
@@ -75,6 +77,7 @@ export class AwkMachine {
     this.#context = context
     this.#program = program
     this.#heap = new HeapMeter(context, () => [this.#globals, this.#frame, this.#callers, this.#fields, this.#pipes])
+    this.#word = isBusybox(context) ? /[^ \t-\r]+/g : /[^ \t\n]+/g
     // mawk writes whole numbers beyond its integers as it does fractions.
     this.#wholeMax = isBusybox(context) ? 2 ** 53 : 2 ** 31 - 1
     for (const [name, value] of [
@@ -94,7 +97,9 @@ export class AwkMachine {
       ['ARGC', words.length],
     ] as const)
       this.#globals.set(name, { value })
-    this.#globals.set('ENVIRON', { array: new Map([...context.env].map(([name, value]) => [name, { loose: value }])) })
+    this.#globals.set('ENVIRON', {
+      array: new Map([...context.env].map(([name, value]) => [name, { loose: splitBytes(value) }])),
+    })
     this.#globals.set('ARGV', { array: new Map(words.map((word, index) => [String(index), { loose: word }])) })
   }
 
@@ -125,7 +130,6 @@ export class AwkMachine {
           }
           const pause = this.#context.work(0.003)
           if (pause) await pause
-          // Somebody may be watching what comes out of a slow input.
           if (this.#output !== '') await this.#flush()
         }
       }
@@ -217,12 +221,13 @@ export class AwkMachine {
     captures: boolean,
   ): Promise<{ readonly code: number; readonly text: Uint8Array }> {
     await this.#flush()
+    await this.#context.flushOutput()
     const files = [...this.#context.descriptors]
     if (input !== undefined) files[0] = memoryFile(input)
     const pipe = new Pipe()
     pipe.reader.retain()
     if (captures) files[1] = pipe.writer
-    const child = this.#context.spawn(['sh', '-c', command], { files })
+    const child = this.#context.spawn(['sh', '-c', normalizeBytes(command)], { files })
     try {
       const text = await readAll({ read: async (limit) => pipe.reader.read(limit), owner: this.#context }, 'text')
       return { code: await child.wait(), text }
@@ -265,7 +270,7 @@ export class AwkMachine {
   #pieces(text: string, separator: string): string[] {
     if (text === '') return []
     spend(text.length / 30_000)
-    if (separator === ' ') return text.trim() === '' ? [] : text.trim().split(/[ \t\n]+/)
+    if (separator === ' ') return text.match(this.#word) ?? []
     if (separator === '') return [...text]
     const pieces =
       separator.length === 1 && separator !== '\\'
@@ -421,7 +426,7 @@ export class AwkMachine {
       }
       this.#outputs.set(to, file)
     }
-    const room = file.write(new TextEncoder().encode(text))
+    const room = file.write(encodeBytes(text))
     if (room) yield room
   }
 
@@ -690,7 +695,7 @@ export class AwkMachine {
         return found ? found.index + 1 : 0
       }
       case 'sprintf':
-        return formatted(text(0), values.slice(1))
+        return splitBytes(formatted(text(0), values.slice(1)))
       case 'tolower':
         return text(0).toLowerCase()
       case 'toupper':
@@ -725,6 +730,7 @@ export class AwkMachine {
         return (yield this.#close(text(0))) as number
       case 'fflush':
         yield this.#flush()
+        yield this.#context.flushOutput()
         return 0
       case 'systime':
         return Math.floor(this.#context.clock.now() / 1000)

@@ -1,3 +1,4 @@
+import { withEscapesResolved } from '../../lib/posix-pattern.ts'
 /** Syntax of awk programs. */
 
 export type Expression =
@@ -160,7 +161,7 @@ function tokenize(source: string): Token[] {
         before.text === '$')
     const pattern = mayDivide ? null : /^\/((?:\\.|\[(?:\\.|[^\]\\])*\]|[^/\\\n])*)\//.exec(rest)
     if (pattern) {
-      tokens.push({ kind: 'pattern', text: pattern[1]!.replaceAll('\\/', '/') })
+      tokens.push({ kind: 'pattern', text: withEscapesResolved(pattern[1]!, '', '\\.*[]^$').replaceAll('\\/', '/') })
       at += pattern[0].length
       continue
     }
@@ -188,7 +189,7 @@ function tokenize(source: string): Token[] {
 }
 
 function unescape(text: string): string {
-  return text.replace(
+  return withEscapesResolved(text, '', '\\').replace(
     /\\([\s\S])/g,
     (whole, char: string) =>
       ({ n: '\n', t: '\t', r: '\r', '\\': '\\', '"': '"', '/': '/', a: '\x07', b: '\b', f: '\f', v: '\v' })[char] ??

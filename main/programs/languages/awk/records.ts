@@ -1,3 +1,4 @@
+import { ByteDecoder, splitBytes } from '../../../kernel/byte-text.ts'
 import { posixPattern } from '../../lib/posix-pattern.ts'
 import type { ByteReader } from '../../../node/runtime/processes/program.ts'
 import { checkTextLength } from '../../../node/runtime/processes/budget/limits.ts'
@@ -5,7 +6,7 @@ import { checkTextLength } from '../../../node/runtime/processes/budget/limits.t
 /** Cuts an input into records, by whatever RS is at the moment. */
 export class RecordReader {
   readonly #reader: ByteReader
-  readonly #decoder = new TextDecoder()
+  readonly #decoder = new ByteDecoder()
   #held = ''
   #ended = false
 
@@ -16,8 +17,9 @@ export class RecordReader {
   async #more(): Promise<boolean> {
     if (this.#ended) return false
     const bytes = await this.#reader.read()
-    if (bytes) this.#held += this.#decoder.decode(bytes, { stream: true })
-    else this.#ended = true
+    // mawk and BusyBox's awk know only bytes.
+    this.#held += splitBytes(bytes ? this.#decoder.decode(bytes) : this.#decoder.end())
+    this.#ended = !bytes
     checkTextLength(this.#held.length)
     this.#reader.owner?.charge(this.#held.length / 1_000_000)
     return !this.#ended

@@ -1,3 +1,4 @@
+import { byteCharacter } from '../../../kernel/byte-text.ts'
 import { formatPrintf } from '../../shell/printf.ts'
 
 /** A text that came from outside compares as a number when it looks like one. */
@@ -67,7 +68,7 @@ export function formatted(format: string, given: readonly Value[]): string {
       if (kind === 'c')
         words.push(
           typeof value === 'number' || (typeof value === 'object' && value.loose !== '' && isNumeric(value))
-            ? String.fromCodePoint(Math.trunc(numberOf(value)) & 0x1fffff)
+            ? byteCharacter(Math.trunc(numberOf(value)) & 0xff)
             : textOf(value).slice(0, 1),
         )
       else if (kind === 's') words.push(textOf(value))
