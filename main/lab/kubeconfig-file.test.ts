@@ -112,3 +112,9 @@ test('the kubeadm names are taken over from a file that 0.1.0 wrote, whose lab s
   merge('a')
   expect(contexts()).toEqual([`${admin} a key-a`, `orrery-port.4000 ${server} key-old`, '*orrery-a a key-a'])
 })
+
+test('a file with CR line ends keeps its contexts', () => {
+  fs.writeFileSync(path, `# my clusters\n${config('real')}`.replaceAll('\n', '\r'))
+  merge('a')
+  expect(contexts()).toEqual([`${admin} real key-real`, '*orrery-a a key-a'])
+})

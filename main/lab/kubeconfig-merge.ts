@@ -71,7 +71,7 @@ export function mergeKubeconfig(existing: string, labKubeconfig: string, lab: st
 }
 
 function parseKubeconfig(text: string): Document {
-  const document: Document = parseDocument(text.replaceAll('\r\n', '\n'))
+  const document: Document = parseDocument(text.replace(/\r\n?/g, '\n'))
   const [error] = document.errors
   // The rest of the message quotes the file, which holds credentials.
   if (error) throw new Error(`invalid YAML: ${error.message.split(/:?\n/)[0]}`)

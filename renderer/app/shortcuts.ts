@@ -106,6 +106,12 @@ export const localKeys: readonly { readonly keys: string; readonly says: string;
     { keys: 'Enter', says: 'Open in the inspector', group: 'Tables and map' },
     { keys: '/', says: 'Search in the table or the manual', group: 'Tables and map' },
     { keys: isMac ? 'mod+f' : 'mod+shift+f', says: 'Search in the terminal', group: 'Inspector and terminal' },
+    ...(isMac
+      ? []
+      : ([
+          { keys: 'mod+shift+k', says: 'Command palette, from the terminal', group: 'Inspector and terminal' },
+          { keys: 'mod+shift+j', says: 'Hide the terminal, from inside it', group: 'Inspector and terminal' },
+        ] as const)),
     { keys: 'mod+a', says: 'Select all rows in Objects', group: 'Tables and map' },
     { keys: 'mod+Enter', says: 'Review and apply the edited YAML', group: 'Inspector and terminal' },
   ]

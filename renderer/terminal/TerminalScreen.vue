@@ -14,7 +14,7 @@ import { labelOf, useTerminals } from '../app/terminals.ts'
 import { useToasts } from '../app/toasts.ts'
 import { call } from '../bridge/bridge.ts'
 import { useConnection } from './connection.ts'
-import { actionOf, type TerminalAction } from './keys.ts'
+import { actionOf, isWindowKey, type TerminalAction } from './keys.ts'
 import TerminalMenu from './TerminalMenu.vue'
 import TerminalSearch from './TerminalSearch.vue'
 import { terminalTheme } from './theme.ts'
@@ -65,8 +65,7 @@ terminal.attachCustomKeyEventHandler((event) => {
     event.preventDefault()
     actions[action]()
   }
-  const mod = isMac ? event.metaKey : event.ctrlKey
-  return !action && !(mod && (event.key === 'k' || event.key === 'j') && !event.altKey && !event.shiftKey)
+  return !action && !isWindowKey(event, isMac)
 })
 
 const clipboardFailed = (error: unknown): void => void toasts.failure('The clipboard could not be used', error)

@@ -8,3 +8,9 @@ export function actionOf(event: KeyboardEvent, mac: boolean): TerminalAction | u
   if (event.ctrlKey && event.shiftKey && event.code === 'Digit5') return 'split'
   return (mac ? event.metaKey : event.ctrlKey && event.shiftKey) ? byLetter[event.key.toLowerCase()] : undefined
 }
+
+/** The window's own shortcuts, for the palette and the panel. Ctrl+K and Ctrl+J are the shell's, so they need Shift. */
+export function isWindowKey(event: KeyboardEvent, mac: boolean): boolean {
+  const modified = mac ? event.metaKey : event.ctrlKey && event.shiftKey
+  return modified && !event.altKey && ['k', 'j'].includes(event.key.toLowerCase())
+}

@@ -71,6 +71,39 @@ describe('the terminal in a browser', { timeout: 120_000 }, () => {
     }
   })
 
+  test('keeps the keys of a shell, job control included', async () => {
+    const press = async (...keys: string[]) => {
+      for (const key of keys) await page.keyboard.press(key)
+    }
+    await enter('clear; : last-word')
+    await page.keyboard.insertText('echo kept cut')
+    await press('Alt+b', 'Control+k', 'Alt+.', 'Control+j')
+    await shows(/^kept last-word$/m)
+    await enter('cat')
+    await enter('ping')
+    await shows(/ping\s+ping/)
+    await press('Control+z')
+    await shows(/\[1\]\+ +Stopped +cat/)
+    await enter('fg')
+    await enter('pong')
+    await shows(/pong\s+pong/)
+    await press('Control+c')
+    await shows(/#$/)
+
+    // Electron offers a key to its menu only if the page has not taken it.
+    await page.evaluate(`window.leaked = []; addEventListener('keydown', (event) => {
+      if (event.key.length === 1 && !event.defaultPrevented) leaked.push(event.key)
+    })`)
+    await press(...[...'abefghklnpqrstuvwxyz_c'].map((key) => `Control+${key}`))
+    await press(...[...'bfdtulcy.ehv'].map((key) => `Alt+${key}`), 'Control+c')
+    expect(await page.evaluate('leaked')).toEqual([])
+    expect(await page.getByRole('dialog').count()).toBe(0)
+    await press('Control+Shift+K')
+    await page.getByRole('dialog').waitFor()
+    await press('Escape')
+    await page.getByRole('dialog').waitFor({ state: 'detached' })
+  })
+
   test('its commands are traced as the user’s own', async () => {
     let names: string[] = []
     const stop = bridge.listen('observe.traces', { limit: 100, userOnly: true }, (traces) => {

@@ -52,6 +52,33 @@ test('changes show on the other side at once', async () => {
   await refused('ssh worker-1 ls workspace', 'No such file')
 })
 
+test('sed -i keeps the bytes and the mode of a Windows-1252 file', async () => {
+  fs.writeFileSync(at('app'), 'caf\xe9\r\nport=1\r\n', { encoding: 'latin1', mode: 0o750 })
+  const { mode } = fs.statSync(at('app'))
+  await ok('sed -i s/port=1/port=2/ app')
+  expect([fs.readFileSync(at('app'), 'latin1'), fs.statSync(at('app')).mode]).toEqual(['caf\xe9\r\nport=2\r\n', mode])
+  expect(fs.readdirSync(root).sort()).toEqual(['app', 'note'])
+})
+
+test.each([
+  'sed -i "r /tmp/large" note',
+  'sort -o note /tmp/large',
+  'cp /tmp/large note',
+  'mv /tmp/large note',
+  'mv /tmp/large new',
+  'cat /tmp/large >note',
+  'tee note </tmp/large >/dev/null',
+  'dd if=/tmp/large of=note bs=64k',
+  'mkdir -p /tmp/t; cp /tmp/large /tmp/t/note; tar cf - -C /tmp/t note | tar xf -',
+  'ln -sf /tmp/large note',
+  'ln -f /tmp/large note',
+  'cat note >>note',
+])('a failed write leaves the file as it was: %s', async (line) => {
+  await ok('yes $(printf %0999d 0) | head -n 1100 >/tmp/large')
+  expect((await run(line)).code).not.toBe(0)
+  expect([fs.readdirSync(root), read('note')]).toEqual([['note'], 'host\n'])
+})
+
 test('recursive commands on the home directory include the workspace', async () => {
   expect(await ok('find ~ -name note; grep -rl ^host$ ~')).toBe('/root/workspace/note\n'.repeat(2))
   expect(await ok('cp -r ~ /tmp/home && cat /tmp/home/workspace/note')).toBe('host\n')

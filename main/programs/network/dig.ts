@@ -1,6 +1,6 @@
 import { publicNameNote } from './internet.ts'
 import { asciiTime } from './http-text.ts'
-import { askServer, candidates, readResolvConf } from './name-lookup.ts'
+import { askWithTries, candidates, readResolvConf } from './name-lookup.ts'
 import { reverseOf } from './nslookup.ts'
 import type { DnsRecord, Program } from '../../node/runtime/processes/program.ts'
 
@@ -26,6 +26,7 @@ export const dig: Program = async (context) => {
   }
   let server = conf.servers[0] ?? '127.0.0.1'
   let waitMs = timeoutMs
+  let tries = 3
   let type: string | undefined
   let name: string | undefined
   for (let at = 0; at < words.length; at++) {
@@ -35,7 +36,9 @@ export const dig: Program = async (context) => {
     else if (word.startsWith('+')) {
       const off = option!.startsWith('no') && option !== 'noall'
       if (option === 'all' || option === 'noall') for (const section of sections) shown[section] = option === 'all'
-      else if (option === 'time' || option === 'timeout') waitMs = Number(value) * 1000
+      else if (option === 'time' || option === 'timeout') waitMs = Math.max(1, Number(value) || 1) * 1000
+      else if (option === 'tries') tries = Math.max(1, Number(value) || 1)
+      else if (option === 'retry') tries = 1 + Math.max(0, Number(value) || 0)
       else shown[off ? option!.slice(2) : option!] = !off
     } else if (word === '-x') {
       name = reverseOf(words[++at] ?? '')
@@ -53,14 +56,13 @@ export const dig: Program = async (context) => {
   let reply
   for (const candidate of shown.search ? candidates(name ?? '.', conf) : [asked]) {
     asked = candidate
-    reply = await askServer(context, server, candidate, asking, waitMs)
+    reply = await askWithTries(context, server, { name: candidate, type: asking }, tries, waitMs)
     if (!reply || reply.answers.length > 0) break
   }
   if (!reply) {
-    const first = `;; communications error to ${server}#53: timed out\n`
-    await context.stdout.write(
-      `${first.repeat(3)}\n; <<>> DiG ${version} <<>> ${words.join(' ')}\n;; global options: +cmd\n;; no servers could be reached\n`,
-    )
+    const head =
+      shown.cmd && !shown.short ? `\n; <<>> DiG ${version} <<>> ${words.join(' ')}\n;; global options: +cmd\n` : ''
+    await context.stdout.write(`${head};; no servers could be reached\n`)
     return 9
   }
   if (reply.status === 'NXDOMAIN') await context.stderr.write(publicNameNote(asked))

@@ -28,16 +28,22 @@ export function readResolvConf(context: ProcessContext): ResolvConf {
   } catch {
     // No file: no servers.
   }
-  for (const line of text.split('\n')) {
+  const { env } = context
+  const overrides = [
+    env.has('LOCALDOMAIN') ? `search ${env.get('LOCALDOMAIN')}` : '',
+    `options ${env.get('RES_OPTIONS') ?? ''}`,
+  ]
+  for (const line of [...text.split('\n'), ...overrides]) {
     const [keyword, ...values] = line.trim().split(/\s+/)
-    if (keyword === 'nameserver' && values[0]) servers.push(values[0])
+    if (keyword === 'nameserver' && values[0] && isAddress(values[0])) servers.push(values[0])
     else if (keyword === 'search' || keyword === 'domain') searches = values
     else if (keyword === 'options') {
       for (const option of values) {
         const [name, value] = option.split(':')
-        if (name === 'ndots') ndots = Number(value)
-        if (name === 'timeout') timeoutMs = Number(value) * 1000
-        if (name === 'attempts') attempts = Number(value)
+        const number = parseInt(value ?? '') || 0
+        if (name === 'ndots') ndots = Math.min(number, 15)
+        if (name === 'timeout') timeoutMs = Math.min(Math.max(number, 1), 30) * 1000
+        if (name === 'attempts') attempts = Math.min(number, 5)
       }
     }
   }
@@ -52,7 +58,7 @@ export function isAddress(text: string): boolean {
 export function candidates(name: string, conf: ResolvConf): string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)]
   const dots = name.split('.').length - 1
-  const searched = conf.searches.map((domain) => `${name}.${domain}`)
+  const searched = conf.searches.map((domain) => `${name}.${domain}`.replace(/\.+$/, ''))
   return dots >= conf.ndots ? [name, ...searched] : [...searched, name]
 }
 
@@ -67,16 +73,27 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
   // With dnsPolicy Default, the kubelet leaves out the node's name server.
   if (conf.servers.length === 0 && nameKind(name) !== 'cluster') return { found: false, reason, upstream: true }
   let upstream = false
-  for (const candidate of candidates(name, conf)) {
-    const reply = await ask(context, conf, candidate, 'A')
-    if (reply === undefined) {
+  const musl = usesMusl(context)
+  const asTyped = name.replace(/\.$/, '')
+  const all = candidates(name, conf)
+  // musl does not search for a name that has enough dots.
+  const names = musl && all[0] === asTyped ? [asTyped] : all
+  let searching = true
+  for (const candidate of names) {
+    if (!searching && candidate !== asTyped) continue
+    const reply = await askServers(context, conf, candidate, 'A')
+    if (typeof reply === 'string') {
       reason = 'try-again'
-      break
+      if (musl || (reply === 'refused' && candidate !== asTyped)) break
+      // glibc gives up the search list, but still tries the name as it is.
+      if (candidate !== asTyped) searching = false
+      continue
     }
     const addresses = addressesIn(reply)
     if (addresses.length > 0) return { found: true, name: candidate, addresses }
     if (candidate === name.replace(/\.$/, '')) upstream = 'upstream' in reply
-    if (reply.status === 'SERVFAIL') reason = 'try-again'
+    if (isFailure(reply)) reason = 'try-again'
+    if (reply.status === 'REFUSED' && candidate !== asTyped) searching = false
     // A name that exists may have addresses of the other family.
     if (reply.status !== 'NOERROR' || !hasIpv6(context)) continue
     const others = await ask(context, conf, candidate, 'AAAA')
@@ -94,48 +111,104 @@ function hasIpv6({ stack }: ProcessContext): boolean {
   return stack.addresses.some((address) => address.includes(':'))
 }
 
-/** Asks the configured servers in turn; undefined when none of them answers. */
+export type NoReply = 'timeout' | 'refused'
+
+const isFailure = ({ status }: DnsReply): boolean => status === 'SERVFAIL' || status === 'REFUSED'
+const usesMusl = ({ files }: ProcessContext): boolean => files.exists('/etc/alpine-release')
+
+/** Asks the configured servers as the C library does; undefined when none of them answers. */
 export async function ask(
   context: ProcessContext,
   conf: ResolvConf,
   name: string,
   type: string,
 ): Promise<DnsReply | undefined> {
-  for (let attempt = 0; attempt < conf.attempts; attempt++) {
-    for (const server of conf.servers) {
-      const reply = await askServer(context, server, name, type, conf.timeoutMs)
-      if (reply) return reply
-    }
-  }
-  return undefined
+  const reply = await askServers(context, conf, name, type)
+  return typeof reply === 'string' ? undefined : reply
 }
 
-/** Asks one server once; undefined when no answer came in time. */
-export function askServer(
+async function askServers(
+  context: ProcessContext,
+  conf: ResolvConf,
+  name: string,
+  type: string,
+): Promise<DnsReply | NoReply> {
+  const { servers, timeoutMs, attempts } = conf
+  const musl = usesMusl(context)
+  let outcome: DnsReply | NoReply = 'refused'
+  for (let attempt = 0; attempt < attempts && servers.length > 0; attempt++) {
+    if (musl) {
+      // musl asks all servers at once, and its time-out covers all attempts.
+      const replies = servers.map((server) => askServer(context, server, name, type, timeoutMs / attempts))
+      const first = await Promise.race(replies)
+      if (first && !isFailure(first)) return first
+      const answered = (await Promise.all(replies)).find((reply) => reply && !isFailure(reply))
+      if (answered) return answered
+      outcome = 'timeout'
+      continue
+    }
+    for (const [index, server] of servers.entries()) {
+      const seconds = index === 0 ? timeoutMs / 1000 : Math.floor(((timeoutMs / 1000) << index) / servers.length)
+      const reply = await exchange(context, server, name, type, Math.max(1, seconds) * 1000)
+      if (typeof reply !== 'string' && !isFailure(reply)) return reply
+      if (typeof reply !== 'string' || outcome === 'refused') outcome = reply
+    }
+  }
+  return outcome
+}
+
+/** Asks one server once, without noticing a refusal; undefined when no answer came in time. */
+export async function askServer(
   context: ProcessContext,
   server: string,
   name: string,
   type: string,
   timeoutMs: number,
 ): Promise<DnsReply | undefined> {
-  const resolver = context.resolver
-  if (!resolver) return context.sleep(timeoutMs).then(() => undefined)
-  const askedAt = context.clock.now()
+  const deadline = context.clock.now() + timeoutMs
+  const reply = await exchange(context, server, name, type, timeoutMs)
+  if (reply === 'refused') await context.sleep(Math.max(0, deadline - context.clock.now()))
+  return typeof reply === 'string' ? undefined : reply
+}
+
+/** Asks one server as BIND's tools do, which report each failed try on standard output. */
+export async function askWithTries(
+  context: ProcessContext,
+  server: string,
+  question: { readonly name: string; readonly type: string },
+  tries: number,
+  timeoutMs = 5_000,
+): Promise<DnsReply | undefined> {
+  for (let left = tries; left > 0; left--) {
+    const reply = await exchange(context, server, question.name, question.type, timeoutMs)
+    if (typeof reply !== 'string') return reply
+    const why = reply === 'refused' ? 'connection refused' : 'timed out'
+    await context.stdout.write(`;; communications error to ${server}#53: ${why}\n`)
+  }
+  return undefined
+}
+
+/** A Service without endpoints refuses at once, whereas a network policy makes the question time out. */
+function exchange(
+  context: ProcessContext,
+  server: string,
+  name: string,
+  type: string,
+  timeoutMs: number,
+): Promise<DnsReply | NoReply> {
   return new Promise((resolve) => {
-    const timer = context.clock.after(timeoutMs, () => resolve(undefined))
-    const settle = (reply: DnsReply | undefined): void => {
+    const timer = context.clock.after(timeoutMs, () => resolve('timeout'))
+    const settle = (reply: DnsReply | NoReply): void => {
       timer.cancel()
       context.clock.after(0, () => resolve(reply))
     }
-    resolver.query(context.stack, server, { name, type }).then(settle, () => {
-      // A refused packet is noticed at once, but the library waits before it tries elsewhere.
-      timer.cancel()
-      context.clock.after(Math.max(0, timeoutMs - (context.clock.now() - askedAt)), () => resolve(undefined))
+    context.resolver?.query(context.stack, server, { name, type }).then(settle, (error: Error) => {
+      if (error.message.endsWith('connection refused')) settle('refused')
     })
   })
 }
 
-export function hostsEntry(context: ProcessContext, name: string): string | undefined {
+function hostsEntry(context: ProcessContext, name: string): string | undefined {
   let text = ''
   try {
     text = context.files.readText('/etc/hosts')
@@ -144,7 +217,8 @@ export function hostsEntry(context: ProcessContext, name: string): string | unde
   }
   for (const line of text.split('\n')) {
     const [address, ...names] = line.split('#')[0]!.trim().split(/\s+/)
-    if (address !== undefined && isAddress(address) && names.includes(name)) return address
+    if (address !== undefined && isAddress(address) && names.some((each) => each.toLowerCase() === name.toLowerCase()))
+      return address
   }
   return undefined
 }

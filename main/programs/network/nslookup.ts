@@ -2,7 +2,7 @@ import { publicNameNote } from './internet.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
 import { reverseName } from '../../api/machinery/reverse-name.ts'
 import type { ToolSettings } from '../../node/runtime/images/catalogue.ts'
-import { ask, askServer, candidates, isAddress, lookUp, readResolvConf } from './name-lookup.ts'
+import { ask, askServer, askWithTries, candidates, isAddress, lookUp, readResolvConf } from './name-lookup.ts'
 import type { DnsRecord, ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { nameOf } from '../lib/text-input.ts'
 
@@ -53,7 +53,11 @@ export const nslookup: Program = async (context) => {
   let heard = false
   const failures: string[] = []
   for (const each of names) {
-    const reply = await askServer(context, asked, each, reverse ? 'PTR' : type, conf.timeoutMs)
+    const question = { name: each, type: reverse ? 'PTR' : type }
+    // Neither takes its time-out from resolv.conf.
+    const reply = await (busybox
+      ? askServer(context, asked, each, question.type, 5_000)
+      : askWithTries(context, asked, question, 3))
     if (!reply) {
       if (!heard) break
       continue
@@ -69,9 +73,7 @@ export const nslookup: Program = async (context) => {
   }
   if (!heard) {
     await context.stdout.write(
-      busybox
-        ? ';; connection timed out; no servers could be reached\n\n'
-        : `;; communications error to ${asked}#53: timed out\n;; no servers could be reached\n\n`,
+      busybox ? ';; connection timed out; no servers could be reached\n\n' : ';; no servers could be reached\n\n',
     )
     return 1
   }
@@ -136,12 +138,10 @@ export const host: Program = async (context: ProcessContext) => {
   const conf = readResolvConf(context)
   const reverse = isAddress(name)
   for (const each of reverse ? [reverseOf(name)] : candidates(name, conf)) {
-    const reply =
-      server === undefined
-        ? await ask(context, conf, each, reverse ? 'PTR' : 'A')
-        : await askServer(context, server, each, reverse ? 'PTR' : 'A', 5000)
+    const asked = server ?? conf.servers[0] ?? '127.0.0.1'
+    const reply = await askWithTries(context, asked, { name: each, type: reverse ? 'PTR' : 'A' }, 2)
     if (!reply) {
-      await context.stdout.write(';; connection timed out; no servers could be reached\n')
+      await context.stdout.write(';; no servers could be reached\n')
       return 1
     }
     if (reply.answers.length === 0) continue

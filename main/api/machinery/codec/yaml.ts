@@ -11,8 +11,10 @@ import { resolvePlain } from './yaml-scalar.ts'
 /** Parses one document; JSON is read as JSON. Empty text is null. kubectl's reader lets a repeated key's last value win. Throws DecodeError. */
 export function parseYaml(text: string, repeatedKeys: 'refused' | 'last wins' = 'refused'): unknown {
   if (looksLikeJson(text)) return parseJson(text)
-  checkYamlDepth(text)
-  return toJson(parseDocument(text, options), text, repeatedKeys === 'refused')
+  // go-yaml takes a lone CR for a line break, and the package does not.
+  const lines = text.replace(/\r(?!\n)/g, '\n')
+  checkYamlDepth(lines)
+  return toJson(parseDocument(lines, options), lines, repeatedKeys === 'refused')
 }
 
 /** Parses every document that is not empty; documents of comments only are left out. Throws DecodeError. */

@@ -29,6 +29,7 @@ export class NodeUnderTest {
   readonly client: RuntimeClient
   readonly catalogue = bundledCatalogue()
   names: Readonly<Record<string, string>> = {}
+  readonly resolver: Resolver
   #pods = 0
   readonly #options
 
@@ -49,7 +50,7 @@ export class NodeUnderTest {
         this.stacks.delete(id)
       },
     }
-    const resolver: Resolver = {
+    this.resolver = {
       query: async (_stack, _server, question) => {
         const address = this.names[question.name]
         return address && question.type === 'A'
@@ -62,7 +63,7 @@ export class NodeUnderTest {
       registries: catalogueRegistries({ catalogue: this.catalogue }),
       programs: standardPrograms,
       placeholder: standIn,
-      resolver,
+      resolver: this.resolver,
     }
     this.runtimeProcess = this.machine.start('containerd', containerRuntime(this.#options))
     const kubelet = this.machine.start('kubelet', () => ({}))
