@@ -1,3 +1,4 @@
+import { apk } from './system/apk.ts'
 import { nameOf, readAll, complain } from '../lib/text-input.ts'
 import { startOrComplain } from './processes/launch-tools.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
@@ -86,16 +87,9 @@ export const absent =
     return code
   }
 
-/** apk and dpkg: there is no mirror of Alpine's packages in the simulated world. */
+/** apk, and dpkg, which does nothing. */
 export const packageManager: Program = async (context) => {
-  const name = nameOf(context)
-  if (name === 'apk') {
-    await context.sleep(400)
-    await context.stderr.write(
-      'fetch https://dl-cdn.alpinelinux.org/alpine/v3.22/main/x86_64/APKINDEX.tar.gz\nWARNING: fetching https://dl-cdn.alpinelinux.org/alpine/v3.22/main: temporary error (try again later)\nERROR: unable to select packages\n',
-    )
-    return 1
-  }
+  if (nameOf(context) === 'apk') return apk(context)
   await context.stderr.write('dpkg: error: need an action option\n')
   return 2
 }

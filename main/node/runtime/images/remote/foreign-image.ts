@@ -98,16 +98,17 @@ function simulatedPrograms(
   image: string,
 ): (entry: LayerEntry) => LayerEntry {
   const packaged = new Map([...debianPackages.keys()].flatMap(executablesOf).map(([at, file]) => [baseName(at), file]))
-  const systems = [base, find(catalogue, 'debian'), find(catalogue, 'alpine')].flatMap((system) =>
-    system ? [new FileSystem({ root: system.root(), now: () => 0 })] : [],
-  )
+  const systems = [base, find(catalogue, 'debian'), find(catalogue, 'alpine')].filter((system) => system !== undefined)
   return (entry) => {
     if (entry.type !== 'program') return entry
     const name = baseName(entry.path)
     const candidates = binaryPath.test(entry.path)
       ? [
           packaged.get(name),
-          ...systems.flatMap((files) => [`/usr/bin/${name}`, `/bin/${name}`].map((at) => files.find(at))),
+          ...systems.flatMap((system) => {
+            const files = new FileSystem({ root: system.root(), now: () => 0 })
+            return [files.find(`/usr/bin/${name}`), files.find(`/bin/${name}`)]
+          }),
         ]
       : []
     for (const file of candidates)

@@ -13,7 +13,9 @@ export const readLayer: LayerReader = async (blob, digest, limits) => {
   if (`sha256:${createHash('sha256').update(blob).digest('hex')}` !== digest) return { problem: 'digest' }
   try {
     const isGzip = blob[0] === 0x1f && blob[1] === 0x8b
-    const tar = isGzip ? await promisify(gunzip)(blob, { maxOutputLength: Math.max(1, limits.bytes) }) : blob
+    // Each chunk is a round trip to the thread pool.
+    const options = { maxOutputLength: Math.max(1, limits.bytes), chunkSize: 2 ** 20 }
+    const tar = isGzip ? await promisify(gunzip)(blob, options) : blob
     if (tar.length > limits.bytes) return { problem: 'too-large' }
     const entries: LayerEntry[] = []
     let count = 0
