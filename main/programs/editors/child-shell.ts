@@ -1,3 +1,4 @@
+import { ByteDecoder, encodeBytes } from '../../kernel/byte-text.ts'
 import { nullFile } from '../../node/runtime/processes/open-file.ts'
 import { Pipe } from '../../node/runtime/processes/pipe.ts'
 import { ExecError, type ProcessContext } from '../../node/runtime/processes/program.ts'
@@ -28,12 +29,12 @@ export async function filterThrough(context: ProcessContext, command: string, in
   try {
     const child = context.spawn(['sh', '-c', command], { files: [into.reader, from.writer, from.writer] })
     into.reader.release()
-    if (input !== '') into.push(new TextEncoder().encode(input))
+    if (input !== '') into.push(encodeBytes(input))
     into.writer.retain()
     into.writer.release()
-    const decoder = new TextDecoder()
-    for (let bytes = await from.reader.read(); bytes; bytes = await from.reader.read())
-      output += decoder.decode(bytes, { stream: true })
+    const decoder = new ByteDecoder()
+    for (let bytes = await from.reader.read(); bytes; bytes = await from.reader.read()) output += decoder.decode(bytes)
+    output += decoder.end()
     await child.wait()
   } catch (error) {
     if (!(error instanceof ExecError)) throw error

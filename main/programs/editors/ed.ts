@@ -1,3 +1,4 @@
+import { encodeBytes } from '../../kernel/byte-text.ts'
 import { readOptions } from '../lib/options.ts'
 import { posixPattern } from '../lib/posix-pattern.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
@@ -17,7 +18,7 @@ export const ed: Program = async (context) => {
   let changed = false
   let pattern: RegExp | undefined
   const marks = new Map<string, string>()
-  const size = (): number => new TextEncoder().encode(lines.map((line) => `${line}\n`).join('')).length
+  const size = (): number => encodeBytes(lines.map((line) => `${line}\n`).join('')).length
   const read = async (path: string, at: number): Promise<void> => {
     if (!context.files.exists(context.path(path))) {
       await complain(
@@ -26,11 +27,11 @@ export const ed: Program = async (context) => {
       )
       return
     }
-    const text = context.files.readText(context.path(path))
+    const text = context.files.readExact(context.path(path))
     const added = text === '' ? [] : text.replace(/\n$/, '').split('\n')
     lines.splice(at, 0, ...added)
     current = at + added.length
-    if (!options.flags.has('s') || busybox) await stdout.write(`${new TextEncoder().encode(text).length}\n`)
+    if (!options.flags.has('s') || busybox) await stdout.write(`${encodeBytes(text).length}\n`)
   }
   if (name !== '') await read(name, 0)
   const input = linesOf(context.stdin)
@@ -188,7 +189,7 @@ export const ed: Program = async (context) => {
       const text = part.map((each) => `${each}\n`).join('')
       context.files.write(context.path(path || name), text)
       if (!options.flags.has('s') || busybox)
-        await stdout.write(`${from === undefined ? size() : new TextEncoder().encode(text).length}\n`)
+        await stdout.write(`${from === undefined ? size() : encodeBytes(text).length}\n`)
       changed = false
       if (quits) return 0
     } else if (command === 'q' || command === 'Q') {

@@ -24,6 +24,8 @@ const names: Readonly<Record<string, string>> = {
   '\x1b[6~': 'PageDown',
   '\x1b[3~': 'Delete',
   '\x1b[2~': 'Insert',
+  '\x1b[200~': 'PasteStart',
+  '\x1b[201~': 'PasteEnd',
   '\x7f': 'Backspace',
   '\b': 'Backspace',
   '\x1b': 'Escape',
@@ -37,6 +39,7 @@ export class Keyboard {
   readonly #terminal: Terminal
   readonly #reader: { readonly ended: boolean }
   readonly #decoder = new TextDecoder()
+  /** The next key is the last. */
   #pending: string[] = []
 
   constructor(terminal: Terminal, reader: { readonly ended: boolean }) {
@@ -55,14 +58,9 @@ export class Keyboard {
       const bytes = await this.#terminal.file.read(undefined, this.#reader)
       if (this.#reader.ended) return new Promise(() => {})
       if (!bytes) return undefined
-      this.#pending = this.#decoder.decode(bytes, { stream: true }).match(keyPattern) ?? []
+      this.#pending = (this.#decoder.decode(bytes, { stream: true }).match(keyPattern) ?? []).toReversed()
     }
-    const key = this.#pending.shift()!
+    const key = this.#pending.pop()!
     return names[key] ?? key
-  }
-
-  /** Puts keys before those that are still to come. */
-  unread(keys: readonly string[]): void {
-    this.#pending.unshift(...keys)
   }
 }

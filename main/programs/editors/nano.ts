@@ -1,7 +1,7 @@
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { encodeFile } from './file-format.ts'
 import { Keyboard } from './keyboard.ts'
-import { motionOf } from './motions.ts'
 import { columnOf, Screen, visible } from './screen.ts'
 import { loadFile, TextBuffer } from './text-buffer.ts'
 
@@ -197,13 +197,15 @@ class Nano {
     } else if (key === 'Left' && buffer.column === 0 && buffer.row > 0) {
       buffer.row--
       buffer.column = buffer.line.length
+    } else if (key === 'Up' || key === 'Down') {
+      buffer.row += key === 'Up' ? -1 : 1
+      buffer.column = this.#wanted
+      return buffer.clamp(true)
     } else {
-      const motion = motionOf(buffer, key, 1, false)
-      if (!motion) return
-      buffer.row = motion.to.row
-      buffer.column = key === 'End' ? buffer.line.length : motion.lines ? this.#wanted : motion.to.column
+      const column = { Left: buffer.column - 1, Right: buffer.column + 1, Home: 0, End: Infinity }[key]
+      if (column === undefined) return
+      buffer.column = column
       buffer.clamp(true)
-      if (motion.lines) return
     }
     this.#wanted = buffer.column
   }
@@ -242,8 +244,13 @@ class Nano {
   }
 
   #save(path: string): boolean {
+    const bytes = encodeFile(this.#buffer.text, this.#buffer.format)
+    if (!bytes) {
+      this.#message = `Error writing ${path}: the file is not UTF-8, and its encoding lacks a character`
+      return false
+    }
     try {
-      this.#context.files.write(this.#context.path(path), this.#buffer.text)
+      this.#context.files.write(this.#context.path(path), bytes)
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       this.#message = `Error writing ${path}: ${error.message}`

@@ -209,6 +209,10 @@ class Less {
           this.#options = { ...this.#options, ignoreCase: !this.#options.ignoreCase }
         return
       }
+      case '\x1a':
+        await this.#screen.close()
+        await this.#context.suspend()
+        return this.#screen.open()
       case '\x0c':
       case 'r':
         return this.#screen.clear()

@@ -5,9 +5,13 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 export class Screen {
   readonly #context: ProcessContext
   readonly #terminal: Terminal
+  readonly #bracketedPaste: boolean
   #shown: string[] = []
+  isOpen = false
 
-  constructor(context: ProcessContext, terminal: Terminal) {
+  /** With `bracketedPaste`, the terminal marks the start and end of pasted text. */
+  constructor(context: ProcessContext, terminal: Terminal, { bracketedPaste = false } = {}) {
+    this.#bracketedPaste = bracketedPaste
     this.#context = context
     this.#terminal = terminal
   }
@@ -24,12 +28,14 @@ export class Screen {
   async open(): Promise<void> {
     this.#terminal.raw = true
     this.#shown = []
-    await this.#write('\x1b[?1049h\x1b[H\x1b[2J')
+    this.isOpen = true
+    await this.#write(`\x1b[?1049h\x1b[H\x1b[2J${this.#bracketedPaste ? '\x1b[?2004h' : ''}`)
   }
 
   /** Gives the terminal back as it was. */
   async close(): Promise<void> {
-    await this.#write(`\x1b[${this.rows};1H\x1b[K\x1b[?1049l`)
+    this.isOpen = false
+    await this.#write(`${this.#bracketedPaste ? '\x1b[?2004l' : ''}\x1b[${this.rows};1H\x1b[K\x1b[?1049l`)
     this.#terminal.raw = false
   }
 
@@ -49,7 +55,7 @@ export class Screen {
         this.#shown[row] = wanted
         continue
       }
-      text += `\x1b[${row + 1};1H${wanted}\x1b[K`
+      text += `\x1b[${row + 1};1H\x1b[K${wanted}`
       this.#shown[row] = wanted
     }
     this.#shown.length = Math.min(this.#shown.length, this.rows)

@@ -1,5 +1,6 @@
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { decodeFile, plainFormat } from './file-format.ts'
 
 const undoMax = 200
 
@@ -23,6 +24,7 @@ export class TextBuffer {
   modified = false
   /** Whether the last line ends with a line end, as those of text files do. */
   endsWithNewline = true
+  format = plainFormat
   #undo: Snapshot[] = []
   #redo: Snapshot[] = []
 
@@ -141,6 +143,10 @@ export function loadFile(context: ProcessContext, buffer: TextBuffer, path: stri
     return false
   }
   if (inode.kind === 'directory') throw new FileError('EISDIR', path)
-  buffer.text = context.files.readText(context.path(path))
+  const bytes = context.files.read(context.path(path))
+  const isMac = bytes.includes(0x0d) && !bytes.includes(0x0a)
+  const { text, format } = decodeFile(bytes, isMac ? 'mac' : undefined)
+  buffer.text = text
+  buffer.format = format
   return true
 }

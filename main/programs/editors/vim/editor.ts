@@ -1,0 +1,157 @@
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import type { Screen } from '../screen.ts'
+import type { Position } from '../text-buffer.ts'
+import { Buffer } from './buffer.ts'
+import { charAt, charWidth, columnAt, firstNonBlank, indexAt, lastIndex } from './columns.ts'
+import type { Input } from './input.ts'
+import { defaultOptions } from './options.ts'
+import { Registers, type RegionKind } from './registers.ts'
+
+export interface Selection {
+  kind: RegionKind
+  anchor: Position
+}
+
+/** How much a visual command covered, so that `.` can cover as much. */
+export interface SelectionSize {
+  readonly kind: RegionKind
+  readonly rows: number
+  /** The width; for several lines of characters, the last column. Infinity after `$`. */
+  readonly columns: number
+}
+
+/** What `.` repeats. */
+export interface Repeatable {
+  readonly register?: string
+  readonly count?: number
+  readonly keys: readonly string[]
+  readonly size?: SelectionSize
+}
+
+/** The state that vim's commands share. */
+export class Editor {
+  readonly context: ProcessContext
+  readonly input: Input
+  readonly screen: Screen
+  readonly buffer = new Buffer()
+  readonly options = defaultOptions()
+  readonly registers = new Registers()
+  /** Runs an Ex command line, and one Normal mode command. Modes call each other through these. */
+  readonly ex: (line: string) => Promise<void>
+  readonly normal: () => Promise<void>
+
+  file = ''
+  files: string[] = []
+  fileIndex = 0
+  warnedOfFiles = false
+  viewOnly = false
+  exitCode: number | undefined
+  /** What is running now, to stop recursion. */
+  readonly sourcing = new Set<string>()
+  nesting = 0
+  inGlobal = false
+  readonly filetypes = { detect: false, plugin: false, indent: false, syntax: false }
+  /** The commands of `autocmd FileType yaml`. */
+  readonly yamlCommands: string[] = []
+
+  mode: 'normal' | 'insert' | 'replace' = 'normal'
+  selection: Selection | undefined
+  lastSelection: { kind: RegionKind; reversed: boolean; toLineEnd: boolean } | undefined
+  commandLine: { readonly prompt: string; text: string; index: number } | undefined
+  readonly history = { command: [] as string[], search: [] as string[] }
+  message = ''
+  isError = false
+  /** Lines that stay over the text until a key is pressed. */
+  output: string[] = []
+  /** The first row on the screen, and without `wrap` the first column. */
+  top = 0
+  left = 0
+
+  /** The screen column that vertical motions aim for. Undefined: the cursor's. */
+  wantedColumn: number | undefined
+  lastChange: Repeatable | undefined
+  lastFind: { readonly key: string; readonly char: string } | undefined
+  lastMacro: string | undefined
+  lastSubstitution: { readonly pattern: string; readonly replacement: string; readonly flags: string } | undefined
+  readonly search = { pattern: '', forward: true, smartCase: true, highlighted: false, offset: '' }
+
+  constructor(
+    context: ProcessContext,
+    input: Input,
+    screen: Screen,
+    modes: { ex(editor: Editor, line: string): Promise<void>; normal(editor: Editor): Promise<void> },
+  ) {
+    this.context = context
+    this.input = input
+    this.screen = screen
+    this.ex = (line) => modes.ex(this, line)
+    this.normal = () => modes.normal(this)
+  }
+
+  get shiftWidth(): number {
+    return this.options.shiftwidth || this.options.tabstop
+  }
+
+  /** Rows of the screen that show text. */
+  get height(): number {
+    return Math.max(1, this.screen.rows - 1)
+  }
+
+  say(message: string, isError = false): void {
+    this.message = message
+    this.isError = isError
+  }
+
+  print(lines: readonly string[]): void {
+    this.output = [...this.output, ...lines].slice(-this.screen.rows)
+  }
+
+  /** Reports a change of more than two lines. */
+  report(lines: number, what: string): void {
+    if (lines > 2) this.say(`${lines} ${what}`)
+  }
+
+  screenColumn({ row, column }: Position): number {
+    return columnAt(this.buffer.lines[row]!, column, this.options.tabstop)
+  }
+
+  /** The screen column after the character at a position. */
+  screenColumnAfter(position: Position): number {
+    const start = this.screenColumn(position)
+    const char = charAt(this.buffer.lines[position.row]!, position.column) || ' '
+    return start + charWidth(char, start, this.options.tabstop)
+  }
+
+  /** In Normal mode the cursor stands at the end of a tab. */
+  cursorColumn(): number {
+    const { buffer, selection } = this
+    const { anchor } = selection ?? {}
+    const atStart = anchor && (buffer.row - anchor.row || buffer.column - anchor.column) <= 0
+    const onTabEnd = buffer.line[buffer.column] === '\t' && this.mode === 'normal' && !this.options.list && !atStart
+    return onTabEnd ? this.screenColumnAfter(buffer) - 1 : this.screenColumn(buffer)
+  }
+
+  /** The place in a row that is nearest to the wanted column. */
+  positionInRow(row: number): Position {
+    this.wantedColumn ??= this.cursorColumn()
+    return this.inside({ row, column: indexAt(this.buffer.lines[row]!, this.wantedColumn, this.options.tabstop) })
+  }
+
+  startOfRow(row: number): Position {
+    const inside = Math.max(0, Math.min(row, this.buffer.lastRow))
+    return { row: inside, column: firstNonBlank(this.buffer.lines[inside]!) }
+  }
+
+  /** Only Insert and Visual mode allow the place after a line's last character. */
+  inside(position: Position): Position {
+    const row = Math.max(0, Math.min(position.row, this.buffer.lastRow))
+    const line = this.buffer.lines[row]!
+    const max = this.mode !== 'normal' || this.selection ? line.length : lastIndex(line)
+    return { row, column: Math.max(0, Math.min(position.column, max)) }
+  }
+
+  moveTo(position: Position): void {
+    this.buffer.cursor = position
+    this.wantedColumn = undefined
+  }
+}
