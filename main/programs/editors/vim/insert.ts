@@ -41,7 +41,7 @@ class InsertMode {
     this.#start = editor.buffer.cursor
   }
 
-  /** Whether automatic indenting and tab options are off. */
+  /** Whether the file type's indenting and comments are off. */
   get #literal(): boolean {
     return this.#pasting || this.#editor.options.paste
   }
@@ -52,7 +52,7 @@ class InsertMode {
     editor.mode = replace ? 'replace' : 'insert'
     try {
       if (open) this.#openLine(open)
-      if (emptied) this.#onlyIndent = this.#reindent() || (options.autoindent && !this.#literal)
+      if (emptied) this.#onlyIndent = this.#reindent() || options.autoindent
       this.#start = buffer.cursor
       let firstKey = input.command.length
       for (let key = await input.next(); !isCancel(key); key = await input.next()) {
@@ -187,7 +187,7 @@ class InsertMode {
     const editor = this.#editor
     const { buffer, options } = editor
     const { row, line } = buffer
-    const indents = (options.autoindent && !this.#literal) || this.#smart
+    const indents = (options.autoindent && !this.#pasting) || this.#smart
     let head = where === 'split' ? line.slice(0, buffer.column) : line
     let tail = line.slice(head.length)
     const continuesComment =
@@ -199,7 +199,7 @@ class InsertMode {
       if (opens.test(head)) width += editor.shiftWidth
     }
     const prefix = leader ?? whitespace(0, width, options)
-    if (indents || leader !== undefined) tail = tail.slice(indentOf(tail).length)
+    if (indents) tail = tail.slice(indentOf(tail).length)
     if (this.#onlyIndent) head = head.replace(/[ \t]+$/, '')
     if (where === 'split') buffer.replace(row, 1, [head, prefix + tail])
     else buffer.replace(row + Number(where === 'below'), 0, [prefix])
@@ -222,7 +222,6 @@ class InsertMode {
   /** The distance between the stops that Tab and Backspace use, if that is not simply a tab character. */
   get #softStop(): number {
     const { buffer, options, shiftWidth } = this.#editor
-    if (this.#literal) return 0
     if (options.smarttab && buffer.column <= indentOf(buffer.line).length) return shiftWidth
     return options.softtabstop < 0 ? shiftWidth : options.softtabstop
   }
@@ -231,11 +230,11 @@ class InsertMode {
     const editor = this.#editor
     const { buffer, options } = editor
     const stop = this.#softStop
-    if (this.#literal || (stop === 0 && !options.expandtab)) return this.#put('\t')
+    if (stop === 0 && !options.expandtab) return this.#put('\t')
     const column = editor.screenColumn(buffer)
     const width = stop || options.tabstop
     const target = column + width - (column % width)
-    if (options.expandtab || editor.mode === 'replace') return this.#put(' '.repeat(target - column))
+    if (options.expandtab || editor.mode === 'replace') return this.#put(whitespace(column, target, options))
     const from = buffer.line.slice(0, buffer.column).search(/[ \t]*$/)
     this.#splice(
       from,

@@ -98,6 +98,8 @@ async function dispatch(command: Command): Promise<void> {
     }
     if (operators.includes(key)) return onMotion(command)
     const change = simpleChanges.get(key)
+    // Vim repeats these even after they found no number.
+    if (key === '\x01' || key === '\x18') remember(command)
     if (change) return remember(command, await change(command))
   }
   await (actions.get(key) ?? notSimulated(`The key ${keyName(key)}`))(command)
@@ -120,7 +122,7 @@ function move(editor: Editor, motion: Motion): void {
 /** Keeps the command's keys for `.`. */
 function remember(
   { editor, key, count, hasCount, register }: Command,
-  whole: boolean | void,
+  whole?: boolean | void,
   size?: SelectionSize,
 ): void {
   if (key === 'y') return

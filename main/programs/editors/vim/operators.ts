@@ -1,3 +1,4 @@
+import type { Position } from '../text-buffer.ts'
 import { checkSize } from './buffer.ts'
 import { charWidth, columnAt, indentOf, indexAt, nextIndex, whitespace } from './columns.ts'
 import type { Editor } from './editor.ts'
@@ -27,7 +28,7 @@ export function remove(editor: Editor, region: Region, register?: string, keepLi
     buffer.column = partsOf(editor, region, start.row)[0].length
     mapRegion(editor, region, () => '')
   } else if (keepLine) {
-    const indent = editor.options.autoindent && !editor.options.paste ? indentOf(buffer.line) : ''
+    const indent = editor.options.autoindent ? indentOf(buffer.line) : ''
     buffer.replace(start.row, count, [indent])
     buffer.column = indent.length
   } else {
@@ -86,7 +87,7 @@ export function shift(editor: Editor, region: Region, steps: number): void {
   for (const row of rows) {
     const line = buffer.lines[row]!
     // With `smartindent`, vim takes a comment for a preprocessor line.
-    const pinned = options.smartindent && !options.paste && line.startsWith('#')
+    const pinned = options.smartindent && line.startsWith('#')
     if (line === '' || (pinned && region.kind !== 'block')) buffer.setLine(row, line)
     else if (region.kind === 'block') shiftBlockLine(editor, row, region.left, steps)
     else shiftLine(editor, row, steps)
@@ -125,16 +126,23 @@ export function join(editor: Editor, first: number, last: number, withSpaces: bo
   let text = buffer.lines[first]!
   let previous = text
   let column = 0
-  for (const line of buffer.lines.slice(first + 1, last + 1)) {
+  const moved: [string, Position][] = []
+  for (let row = first + 1; row <= last; row++) {
+    const line = buffer.lines[row]!
     const next = withSpaces ? line.slice(indentOf(line).length) : line
     column = text.length
     if (withSpaces && text !== '' && /^[^)]/s.test(next) && !previous.endsWith('\t')) {
       if (!previous.endsWith(' ')) text += ' '
       if (editor.options.joinspaces && /[.?!] ?$/.test(previous)) text += ' '
     }
+    for (const [name, mark] of buffer.marks) {
+      const offset = mark.column - (line.length - next.length)
+      if (mark.row === row) moved.push([name, { row: first, column: Math.max(column, text.length + offset) }])
+    }
     text += previous = next
   }
   buffer.replace(first, last - first + 1, [text])
+  for (const [name, mark] of moved) buffer.marks.set(name, mark)
   editor.moveTo({ row: first, column })
 }
 

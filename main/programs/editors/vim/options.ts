@@ -126,8 +126,20 @@ export function setOption(options: Options, word: string): string | undefined {
   else if (typeof current === 'number') value = numberFor(name, current, operator, text, word)
   else value = textFor(name, current, operator, text)
   if (simulatedValues[name]?.test(String(value)) === false) notSimulated(`:set ${word}`)
+  if (name === 'paste' && value !== current) togglePaste(options)
   Object.assign(options, { [name]: value })
   return undefined
+}
+
+const offWhilePasting = { autoindent: false, expandtab: false, smartindent: false, smarttab: false, softtabstop: 0 }
+const beforePaste = new WeakMap<Options, Partial<Options>>()
+
+/** `paste` switches the indenting options off, and `nopaste` brings them back. */
+function togglePaste(options: Options): void {
+  if (options.paste) return void Object.assign(options, beforePaste.get(options))
+  const names = Object.keys(offWhilePasting) as Name[]
+  beforePaste.set(options, Object.fromEntries(names.map((name) => [name, options[name]])))
+  Object.assign(options, offWhilePasting)
 }
 
 function numberFor(name: Name, current: number, operator: string, text: string, word: string): number {

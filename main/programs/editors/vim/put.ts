@@ -65,4 +65,18 @@ export function putOver(editor: Editor, region: Region, text: Register, count: n
     }
     editor.moveTo({ row: first.row, column: first.column + lastIndex(text.lines[0]!.repeat(count)) })
   } else put(editor, text, false, count)
+  // `gv` then selects what was put.
+  const rows = text.kind === 'block' && kind !== 'line' ? text.lines.length : text.lines.length * count
+  const asLines = kind === 'line' || text.kind === 'line'
+  const row = buffer.row + (asLines || text.kind === 'block' ? rows - 1 : (text.lines.length - 1) * count)
+  const width = text.lines.at(-1)!.length
+  const column = asLines
+    ? lastIndex(buffer.lines[row]!)
+    : text.kind === 'block'
+      ? buffer.column + width - 1
+      : row > buffer.row
+        ? width - 1
+        : buffer.column
+  const from = asLines ? { row: buffer.row, column: 0 } : start
+  buffer.marks.set('<', from).set('>', { row, column: Math.max(0, column) })
 }
