@@ -13,6 +13,21 @@ export interface LessonSummary {
   readonly completed: boolean
 }
 
+/** A folder of lessons or of further courses. */
+export interface Course {
+  readonly folder: string
+  readonly title: string
+  readonly description: string
+  readonly items: readonly CourseItem[]
+}
+
+export interface CourseItem extends Omit<Course, 'items'> {
+  readonly isCourse: boolean
+  readonly completed: boolean
+  /** Why it cannot be opened. */
+  readonly error?: string
+}
+
 export interface CheckResult {
   readonly passed: boolean
   /** The script's `ok - …` and `not ok - …` lines. */
@@ -45,6 +60,8 @@ export interface LessonState {
   readonly phase: 'starting' | 'preparing' | 'ready' | 'failed'
   /** Why it failed, or why progress was not saved. */
   readonly error?: string
+  /** How the cluster differs from the one that the lesson was written for. */
+  readonly notes?: readonly string[]
   readonly pageIndex: number
   readonly pageCount: number
   readonly page: LessonPage
@@ -68,6 +85,12 @@ export interface LessonCalls {
   }
   /** Shows a new ephemeral lab; the user's keeps running. `lesson.state` says when it is ready. */
   'lesson.open': Action<{ readonly id: string } | { readonly folder: string }>
+  /** Null if the folder is not a course. */
+  'lesson.course': { readonly argument: { readonly folder: string }; readonly result: Course | null }
+  /** A picture that the open page names, as a `data:` URL. */
+  'lesson.picture': { readonly argument: { readonly source: string }; readonly result: string }
+  /** Publishes a port of the lesson's node number `host` (from 1) on this computer. */
+  'lesson.trafficUrl': { readonly argument: { readonly host: number; readonly port: number }; readonly result: string }
   'lesson.openDrill': Action<{ readonly seed: number }>
   'exam.start': Action<ExamOptions>
   /** Grades the open step, and opens the next step or task. */

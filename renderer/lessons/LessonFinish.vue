@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { shallowRef } from 'vue'
+import { computed, shallowRef } from 'vue'
 import type { LessonState, LessonSummary } from '../../preload/contract/lessons.ts'
 import { useNavigation } from '../app/navigation.ts'
 import { useToasts } from '../app/toasts.ts'
@@ -11,6 +11,9 @@ const lesson = useLesson()
 const navigation = useNavigation()
 const toasts = useToasts()
 const next = shallowRef<LessonSummary>()
+const nextInCourse = computed(() =>
+  lesson.course?.items.find((_, index, all) => all[index - 1]?.folder === props.state.id),
+)
 call('lesson.list', null).then(
   ({ lessons }) => (next.value = lessons.find((_, index) => lessons[index - 1]?.id === props.state.id)),
   (error: unknown) => toasts.failure('The lessons were not listed', error),
@@ -25,6 +28,13 @@ call('lesson.list', null).then(
   </p>
   <button v-if="next" class="button primary" @click="lesson.open(next.id)">
     <span class="clip">Next: {{ next.title }}</span>
+  </button>
+  <button
+    v-if="nextInCourse && !nextInCourse.isCourse"
+    class="button primary"
+    @click="lesson.openCourseItem(nextInCourse)"
+  >
+    <span class="clip">Next: {{ nextInCourse.title }}</span>
   </button>
   <button v-if="state.id.startsWith('drills/')" class="button primary" @click="lesson.openDrill()">
     Another drill

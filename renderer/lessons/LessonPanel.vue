@@ -87,6 +87,7 @@ async function skipMinute(): Promise<void> {
       <pre v-if="state.error" class="error selectable" role="alert">{{ state.error }}</pre>
       <pre v-if="page.setup?.error" class="error selectable" role="alert">
 Setup is incomplete: {{ page.setup.error }}</pre>
+      <p v-for="note in state.notes" :key="note" class="note" role="note">{{ note }}</p>
       <h3 v-if="exam">
         Task {{ exam.taskNumber }} of {{ exam.taskCount
         }}<template v-if="ready && state.pageCount > 3"> · {{ page.label }}</template>
@@ -184,6 +185,11 @@ pre {
   border-radius: var(--radius);
   background: var(--danger-quiet);
   overflow: auto;
+}
+.note {
+  padding: var(--space-2);
+  border-radius: var(--radius);
+  background: var(--depth-chosen);
 }
 footer {
   display: grid;

@@ -1,24 +1,59 @@
 <script setup lang="ts">
-import { useTemplateRef, watchPostEffect } from 'vue'
+import { ref, useTemplateRef, watchPostEffect } from 'vue'
 import { useTerminals } from '../app/terminals.ts'
 import { useToasts } from '../app/toasts.ts'
 import { call } from '../bridge/bridge.ts'
-import { renderMarkdown } from './markdown.ts'
+import { renderMarkdown, trafficTarget } from './markdown.ts'
+import TrafficSelector from './TrafficSelector.vue'
 
 const props = defineProps<{ markdown: string }>()
 const root = useTemplateRef('root')
 const terminals = useTerminals()
 const toasts = useToasts()
-watchPostEffect(() => root.value?.replaceChildren(renderMarkdown(props.markdown)))
+const choosingPort = ref(false)
+watchPostEffect(() => {
+  const text = renderMarkdown(props.markdown)
+  for (const picture of text.querySelectorAll('img')) void showPicture(picture)
+  root.value?.replaceChildren(text)
+})
+
+/** A picture on the web becomes a link, since opening a page must not download anything. */
+async function showPicture(picture: HTMLImageElement): Promise<void> {
+  const source = picture.dataset['source'] ?? ''
+  const name = picture.alt || source.split('/').at(-1)
+  const replace = (tag: string, properties: object): void =>
+    picture.replaceWith(Object.assign(document.createElement(tag), properties))
+  if (/^https?:\/\//.test(source)) return replace('a', { href: source, textContent: `Picture: ${name}` })
+  try {
+    picture.src = source.startsWith('data:image/') ? source : await call('lesson.picture', { source })
+    picture.setAttribute('alt', picture.alt)
+  } catch (error) {
+    replace('em', { textContent: `(Picture ${name} is not shown: ${(error as Error).message})` })
+  }
+}
+
+async function openPort(host: number, port: number, path: string = '/'): Promise<void> {
+  try {
+    await call('lab.openExternal', { url: (await call('lesson.trafficUrl', { host, port })) + path })
+  } catch (error) {
+    toasts.failure('The port did not open', error)
+  }
+}
 
 async function onClick(event: MouseEvent): Promise<void> {
-  const target = (event.target as Element).closest<HTMLElement>('a[href], button[data-action]')
-  if (!target) return
+  const clicked = event.target as Element
+  const target =
+    clicked.closest<HTMLElement>('a[href]') ?? clicked.closest<HTMLElement>(':is(button, code)[data-action]')
+  // Selecting part of inline code does not copy all of it.
+  if (!target || (target.tagName === 'CODE' && getSelection()?.isCollapsed === false)) return
   event.preventDefault()
+  const traffic = target instanceof HTMLAnchorElement ? trafficTarget(target.href) : undefined
+  if (traffic?.host) return openPort(traffic.host, traffic.port!, traffic.path)
+  if (traffic) return void (choosingPort.value = !choosingPort.value)
   const { action } = target.dataset
   try {
     if (target instanceof HTMLAnchorElement) await call('lab.openExternal', { url: target.href })
-    else if (action === 'copy')
+    else if (action === 'copy' || target.tagName === 'CODE')
       await navigator.clipboard.writeText(target.textContent).then(() => toasts.note('Copied'))
     else await terminals.run(target.textContent, action === 'interrupt')
   } catch (error) {
@@ -28,7 +63,10 @@ async function onClick(event: MouseEvent): Promise<void> {
 </script>
 
 <template>
-  <div ref="root" class="text selectable" @click="onClick" />
+  <div :hidden="markdown.trim() === ''">
+    <div ref="root" class="text selectable" @click="onClick" />
+    <TrafficSelector v-if="choosingPort" class="selector" @open="openPort" />
+  </div>
 </template>
 
 <style scoped>
@@ -36,8 +74,18 @@ async function onClick(event: MouseEvent): Promise<void> {
   line-height: 1.55;
   overflow-wrap: anywhere;
 }
-.text:empty {
-  display: none;
+.selector {
+  margin-top: 10px;
+}
+.text :deep(img) {
+  max-width: 100%;
+  height: auto;
+}
+.text :deep(code[data-action]) {
+  cursor: copy;
+}
+.text :deep(code[data-action]:hover) {
+  background: var(--depth-hover);
 }
 .text :deep(:is(p, ul, ol, pre, table, details, blockquote, h1, h2, h3, h4)) {
   margin: 0 0 10px;

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { CircleCheck } from '@lucide/vue'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { LessonCalls } from '../../preload/contract/lessons.ts'
 import { useLab } from '../app/lab.ts'
 import { useNavigation } from '../app/navigation.ts'
 import { call } from '../bridge/bridge.ts'
 import Dashboard from '../design/Dashboard.vue'
+import CourseList from './CourseList.vue'
+import LessonCard from './LessonCard.vue'
 import OpenFolder from './OpenFolder.vue'
 import Practice from './Practice.vue'
 import { useLesson } from './store.ts'
@@ -57,34 +58,38 @@ function showTab(name: string): void {
     </template>
     <OpenFolder v-if="choosingFolder" />
     <p v-for="warning in list?.warnings" :key="warning" class="warning selectable" role="alert">{{ warning }}</p>
-    <div class="tabs" role="group" aria-label="Kind of lesson">
-      <button
-        v-for="(title, kind) in kinds"
-        :key="kind"
-        class="button"
-        :aria-pressed="tab === kind"
-        @click="showTab(kind)"
-      >
-        {{ title }} <span v-if="tally(kind)" class="second">{{ tally(kind) }}</span>
-      </button>
-    </div>
-    <Practice v-if="tab === 'drill' || tab === 'exam'" :mode="tab" :last-exam="list?.lastExam" />
-    <p v-else-if="shown?.length === 0" class="second">No lessons match.</p>
-    <ul>
-      <li v-for="(each, index) in shown" :key="each.id">
-        <button class="card" :disabled="each.id === lesson.state?.id" @click="lesson.open(each.id)">
-          <strong>
-            {{ tab === 'tour' ? `${index + 1}. ` : '' }}{{ each.title }}
-            <CircleCheck v-if="each.completed" :size="16" role="img" aria-label="Completed" />
-          </strong>
-          <span class="second">{{ each.description }}</span>
-          <span v-if="each.topics.length > 0" class="label">{{ each.topics.join(' · ') }}</span>
-          <span v-if="each.passedSteps && !each.completed" class="label"
-            >Best attempt: {{ each.passedSteps }} of {{ each.checkedSteps }} steps</span
-          >
+    <CourseList v-if="lesson.course" :course="lesson.course" :search="search" />
+    <template v-else>
+      <div class="tabs" role="group" aria-label="Kind of lesson">
+        <button
+          v-for="(title, kind) in kinds"
+          :key="kind"
+          class="button"
+          :aria-pressed="tab === kind"
+          @click="showTab(kind)"
+        >
+          {{ title }} <span v-if="tally(kind)" class="second">{{ tally(kind) }}</span>
         </button>
-      </li>
-    </ul>
+      </div>
+      <Practice v-if="tab === 'drill' || tab === 'exam'" :mode="tab" :last-exam="list?.lastExam" />
+      <p v-else-if="shown?.length === 0" class="second">No lessons match.</p>
+      <ul class="lesson-cards">
+        <li v-for="(each, index) in shown" :key="each.id">
+          <LessonCard
+            :title="`${tab === 'tour' ? `${index + 1}. ` : ''}${each.title}`"
+            :description="each.description"
+            :completed="each.completed"
+            :disabled="each.id === lesson.state?.id"
+            @click="lesson.open(each.id)"
+          >
+            <span v-if="each.topics.length > 0" class="label">{{ each.topics.join(' · ') }}</span>
+            <span v-if="each.passedSteps && !each.completed" class="label"
+              >Best attempt: {{ each.passedSteps }} of {{ each.checkedSteps }} steps</span
+            >
+          </LessonCard>
+        </li>
+      </ul>
+    </template>
   </Dashboard>
 </template>
 
@@ -97,38 +102,8 @@ function showTab(name: string): void {
   flex-wrap: wrap;
   gap: var(--space-2);
 }
-ul {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(250px, 1fr));
-  gap: var(--space-2);
-}
-.card {
-  display: flex;
-  flex-direction: column;
-  gap: var(--space-1);
-  width: 100%;
-  height: 100%;
-  padding: var(--space-3);
-  border: 1px solid var(--hairline);
-  border-radius: var(--radius-large);
-  background: var(--depth-1);
-}
-.card:hover {
-  background: var(--depth-hover);
-}
-.card:disabled,
 [aria-pressed='true'] {
   border-color: var(--accent);
   background: var(--depth-chosen);
-}
-strong {
-  display: flex;
-  justify-content: space-between;
-  gap: var(--space-2);
-  font-weight: 600;
-}
-svg {
-  flex: none;
-  color: var(--added);
 }
 </style>

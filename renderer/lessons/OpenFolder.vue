@@ -3,8 +3,10 @@ import { ref } from 'vue'
 import { useLab } from '../app/lab.ts'
 import { call } from '../bridge/bridge.ts'
 import { vFocus } from '../labs/labs.ts'
+import { useLesson } from './store.ts'
 
 const lab = useLab()
+const lesson = useLesson()
 const folder = ref('')
 const error = ref('')
 
@@ -14,7 +16,7 @@ async function open(path: Promise<string | null> | string): Promise<void> {
     const chosen = await path
     if (chosen === null) return
     folder.value = chosen
-    await call('lesson.open', { folder: chosen })
+    await lesson.openFolder(chosen)
   } catch (failure) {
     error.value = (failure as Error).message
   }
@@ -28,7 +30,7 @@ async function open(path: Promise<string | null> | string): Promise<void> {
       v-focus
       class="field"
       aria-label="Lesson folder"
-      placeholder="Path of a Killercoda scenario: a folder with an index.json"
+      placeholder="Folder of a Killercoda scenario (index.json) or course (structure.json)"
       spellcheck="false"
       required
     />

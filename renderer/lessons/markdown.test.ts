@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { markdownToHtml } from './markdown.ts'
+import { markdownToHtml, trafficTarget } from './markdown.ts'
 
 test.each([
   ['Run `ls` or `cat <a>`{{exec}}.', [['exec', 'cat <a>']]],
@@ -20,4 +20,49 @@ test.each([
   const buttons = [...root.querySelectorAll('button')]
   expect(buttons.map((button) => [button.dataset['action'], button.textContent])).toEqual(expected)
   expect(root.innerHTML).not.toContain('{{')
+})
+
+function parsed(markdown: string) {
+  const root = document.createElement('div')
+  root.innerHTML = markdownToHtml(markdown)
+  return root
+}
+
+test.each([
+  'Run kubectl logs <pod-name> -n <namespace>.',
+  '<POD_NAME>\nis the name',
+  'Use <your name> or <label>, then <path>.',
+])('placeholders stay text: %j', (markdown) => {
+  expect(parsed(markdown).textContent.trim()).toBe(markdown)
+})
+
+test('real tags are not taken for placeholders', () => {
+  expect(parsed('a<br><span>b</span> <font color="red">c</font>').textContent.trim()).toBe('ab c')
+})
+
+test('inline code copies unless it is marked not to', () => {
+  const copying = [...parsed('`a <b>` `c`{{}}').querySelectorAll('[data-action=copy]')]
+  expect(copying.map((code) => code.textContent)).toEqual(['a <b>'])
+})
+
+test.each([
+  ['[Shop]({{TRAFFIC_HOST2_30080}}/cart?a=1)', { host: 2, port: 30_080, path: '/cart?a=1' }],
+  ['See {{TRAFFIC_HOST1_80}} now', { host: 1, port: 80, path: '/' }],
+  ['<a href="{{TRAFFIC_HOST1_81}}">x</a>', { host: 1, port: 81, path: '/' }],
+  ['[Ports]({{TRAFFIC_SELECTOR}})', { path: '/' }],
+  ['[Docs](https://example.com/)', undefined],
+])('the traffic target of %j', (markdown, target) => {
+  expect(trafficTarget(parsed(markdown).querySelector('a')!.href)).toEqual(target)
+})
+
+test('in a command, a traffic variable names the node', () => {
+  expect(parsed('`curl {{TRAFFIC_HOST2_80}}`{{exec}}').textContent.trim()).toBe('curl http://node01:80')
+})
+
+test('pictures do not load by themselves', () => {
+  const pictures = [...parsed('![a](./a.png) <IMG width="5" SRC="https://example.com/b.png">').querySelectorAll('img')]
+  expect(pictures.map((picture) => [picture.getAttribute('src'), picture.dataset['source']])).toEqual([
+    [null, './a.png'],
+    [null, 'https://example.com/b.png'],
+  ])
 })

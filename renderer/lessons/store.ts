@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia'
-import { computed, watch } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import type { ExamOptions } from '../../preload/contract/exam.ts'
+import type { Course, CourseItem } from '../../preload/contract/lessons.ts'
 import { useSettings } from '../app/settings.ts'
 import { useToasts } from '../app/toasts.ts'
 import { call } from '../bridge/bridge.ts'
@@ -8,6 +9,9 @@ import { useLatest } from '../bridge/stream.ts'
 import { useDiagnosisVisibility, type DiagnosisMode } from '../diagnosis/visibility.ts'
 
 const randomSeed = (): number => 1 + Math.floor(Math.random() * 999_999)
+
+/** The open course, after those that contain it. Stores end with their lab; this has to outlast each lesson's. */
+const courses = shallowRef<readonly Course[]>([])
 
 /** The open lesson, if any. */
 export const useLesson = defineStore('lesson', () => {
@@ -30,8 +34,27 @@ export const useLesson = defineStore('lesson', () => {
   const attempt = (failure: string, action: Promise<unknown>): Promise<unknown> =>
     action.catch((error: unknown) => toasts.failure(failure, error))
 
+  async function openFolder(folder: string, within: readonly Course[] = []): Promise<void> {
+    const course = await call('lesson.course', { folder })
+    if (!course) await call('lesson.open', { folder })
+    courses.value = course ? [...within, course] : within
+  }
+  watch(
+    () => state.value?.completed,
+    (completed) => {
+      if (!completed) return
+      const marked = (item: CourseItem): CourseItem => (item.folder === state.value?.id ? { ...item, completed } : item)
+      courses.value = courses.value.map((course) => ({ ...course, items: course.items.map(marked) }))
+    },
+  )
+
   return {
     state,
+    course: computed(() => courses.value.at(-1)),
+    openFolder,
+    openCourseItem: ({ folder, error }: CourseItem) =>
+      attempt('The lesson did not open', error ? Promise.reject(new Error(error)) : openFolder(folder, courses.value)),
+    leaveCourse: () => void (courses.value = courses.value.slice(0, -1)),
     /** A login opened during setup would miss what the lesson adds to ~/.bashrc. */
     terminalAllowed: computed(() => state.value !== undefined && state.value?.phase !== 'starting'),
     showWelcome: computed(() => state.value === null && settings.loaded && settings.all.welcomed !== true),

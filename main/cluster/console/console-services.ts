@@ -1,5 +1,7 @@
 import type { Cluster } from '../cluster.ts'
+import type { PublishPort } from '../node-tools/listening.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput, type ConsoleOpen } from './console-sessions.ts'
+import { portPublisher, type NodePort } from './published-ports.ts'
 import { commandRunner, type CommandResult, type NodeCommand } from './run-command.ts'
 
 export type LoginEvent =
@@ -13,6 +15,7 @@ export type LoginInput = Exclude<ConsoleInput, ConsoleOpen>
 export interface ConsoleBridge {
   call(name: 'console.input', input: LoginInput): Promise<unknown>
   call(name: 'console.run', command: NodeCommand): Promise<CommandResult>
+  call(name: 'console.publish', target: NodePort): Promise<number>
   listen(name: 'console.login', open: ConsoleOpen, onEvent: (event: LoginEvent) => void, onEnd: () => void): () => void
 }
 
@@ -22,7 +25,7 @@ interface Services {
 }
 
 /** Adds the logins of terminal tabs to the services of the cluster thread. */
-export function withConsoleServices(cluster: Cluster, services: Services): Services {
+export function withConsoleServices(cluster: Cluster, services: Services, publish: PublishPort): Services {
   const sessions = new ConsoleSessions(cluster)
   const enter = (input: LoginInput): void => cluster.gateway.enter(consoleLabel, input, () => sessions.apply(input))
   const login = (open: ConsoleOpen, emit: (event: LoginEvent) => void): (() => void) => {
@@ -40,7 +43,12 @@ export function withConsoleServices(cluster: Cluster, services: Services): Servi
     return () => enter({ type: 'close', id: open.id })
   }
   return {
-    calls: { ...services.calls, 'console.input': enter, 'console.run': commandRunner(cluster, sessions) },
+    calls: {
+      ...services.calls,
+      'console.input': enter,
+      'console.run': commandRunner(cluster, sessions),
+      'console.publish': portPublisher(cluster, publish),
+    },
     streams: { ...services.streams, 'console.login': login },
   }
 }

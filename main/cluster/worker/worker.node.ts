@@ -12,6 +12,7 @@ import { Cluster } from '../cluster.ts'
 import { openConsole, type Console } from '../console/console.node.ts'
 import { withConsoleServices } from '../console/console-services.ts'
 import { publishPort } from '../gateway/port-forwarder.node.ts'
+import type { PublishPort } from '../node-tools/listening.ts'
 import { openHostDoors, type HostDoors } from '../gateway/port-forwarders.node.ts'
 import { imageCatalogue } from '../spec/image-catalogue.ts'
 import { openEdge, type Edge } from '../gateway/api-listener.node.ts'
@@ -56,6 +57,7 @@ async function run(): Promise<void> {
   const pki = options.pki ? renewKeyPairs(options.pki, epoch) : createPki({ now: Date.now() })
   const outside = httpsPerformer()
   const downloads = threadDownloads(tell)
+  const publish: PublishPort = (machine, to) => publishPort(cluster, machine, to)
   const cluster: Cluster = new Cluster({
     spec: options.spec,
     host: nodeHost,
@@ -67,7 +69,7 @@ async function run(): Promise<void> {
     keyPairs: pki,
     images: imageCatalogue,
     unknownImages: options.unknownImages,
-    publishPort: (machine, to) => publishPort(cluster, machine, to),
+    publishPort: publish,
     ...(options.workspace === undefined ? {} : { workspace: new WorkspaceFolder(options.workspace) }),
     download: downloads.download,
     ...storageOptions(options.disks, options.untrustedLesson ? refuseLessonCall : outside.perform, warn),
@@ -90,7 +92,7 @@ async function run(): Promise<void> {
   }
   const console = await openConsole(cluster)
   const doors = openHostDoors(cluster, (line) => process.stderr.write(`orrery: ${line}\n`))
-  const services = withConsoleServices(cluster, withStorageCalls(cluster, threadServices(cluster)))
+  const services = withConsoleServices(cluster, withStorageCalls(cluster, threadServices(cluster)), publish)
   const window = serveWindow(services as LabServices, (frame) => tell({ type: 'frame', frame }))
   const receive = (message: ToThread): void => {
     if (message.type === 'frame') window.receive(message.frame)

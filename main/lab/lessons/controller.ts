@@ -1,12 +1,13 @@
 import { homedir } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import type { ExamOptions } from '../../../preload/contract/exam.ts'
-import type { LessonCalls, LessonState } from '../../../preload/contract/lessons.ts'
+import type { Course, LessonCalls, LessonState } from '../../../preload/contract/lessons.ts'
 import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
 import type { CurrentLab } from '../current-lab.ts'
 import { Lab } from '../lab.ts'
 import { LabUsageError } from '../usage-error.ts'
 import { builtInIds, builtInLesson } from './catalogue.ts'
+import { readCourse } from './course.ts'
 import { drill } from './drill.ts'
 import { planExam } from './exam-plan.ts'
 import { Exam } from './exam.ts'
@@ -58,14 +59,31 @@ export class LessonController {
   }
 
   openFolder(typed: string): Promise<void> {
-    if (typeof typed !== 'string' || !typed.trim()) throw new LabUsageError('enter the path of a lesson folder')
-    // Windows' "Copy as path" adds quotes.
-    const path = typed
-      .trim()
-      .replace(/^"(.*)"$/, '$1')
-      .replace(/^~(?=[\\/])/, homedir)
-      .replace(/[\\/]index\.json$/, '')
-    return this.open(() => loadLesson(resolve(path)))
+    const path = folderPath(typed)
+    return this.open(() => loadLesson(path))
+  }
+
+  course(typed: string): Course | null {
+    let attempts: ReturnType<ProgressFile['read']>['lessons'] = {}
+    try {
+      attempts = this.#progress.read().lessons
+    } catch {
+      // The list of lessons warns of an unreadable progress file.
+    }
+    return readCourse(folderPath(typed), (id) => attempts[id]?.completed ?? false) ?? null
+  }
+
+  picture(source: string): string {
+    return this.#attempt().session.picture(String(source))
+  }
+
+  /** The URL on this computer of a port of the lesson's first, second, … node. */
+  async trafficUrl(host: number, port: number): Promise<string> {
+    const machine = this.#attempt().session.lesson.spec.machines[host - 1]?.name
+    if (!machine) throw new LabUsageError(`this lesson has no node number ${host}`)
+    if (!Number.isInteger(port) || port < 1 || port > 65_535)
+      throw new LabUsageError('the port must be from 1 to 65535')
+    return `http://127.0.0.1:${await consoleOf(this.#current.lab).call('console.publish', { machine, port })}`
   }
 
   openDrill(seed: number): Promise<void> {
@@ -143,11 +161,25 @@ export class LessonController {
   }
 }
 
+function folderPath(typed: string): string {
+  if (typeof typed !== 'string' || !typed.trim()) throw new LabUsageError('enter the path of a lesson folder')
+  // Windows' "Copy as path" adds quotes.
+  const path = typed
+    .trim()
+    .replace(/^"(.*)"$/, '$1')
+    .replace(/^~(?=[\\/])/, homedir)
+    .replace(/[\\/](index|structure)\.json$/, '')
+  return resolve(path)
+}
+
+function consoleOf({ bridge, state }: Lab): ConsoleBridge {
+  if (!bridge) throw new Error(`the lesson's lab is ${state.phase}`)
+  return bridge as unknown as ConsoleBridge
+}
+
 function runnerOf(lab: Lab): LessonRunner {
   return new LessonRunner(async (command) => {
-    const { bridge } = lab
-    if (!bridge) throw new Error(`the lesson's lab is ${lab.state.phase}`)
-    if (command.fast) await bridge.call('time.resume', null)
-    return (bridge as unknown as ConsoleBridge).call('console.run', command)
+    if (command.fast) await lab.bridge?.call('time.resume', null)
+    return consoleOf(lab).call('console.run', command)
   })
 }

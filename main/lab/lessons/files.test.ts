@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { builtInIds, builtInLesson } from './catalogue.ts'
+import { readCourse } from './course.ts'
 import { loadLesson } from './load.ts'
+import { readPicture } from './pictures.ts'
 import { ProgressFile } from './progress-file.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'orrery-lessons-'))
@@ -73,4 +75,61 @@ test.each([
   writeFileSync(path, text)
   expect(() => new ProgressFile(path).record('a', { passedSteps: 1, completed: true })).toThrow(message)
   expect(readFileSync(path, 'utf8')).toBe(text)
+})
+
+test.each([
+  ['kubernetes-k3s-1node', 1, /k3s/],
+  ['kubernetes-kubeadm-2nodes-ubuntu20.04', 2, /Ubuntu 20.04/],
+])('the back end %s runs on kubeadm, with a note', (imageid, nodes, note) => {
+  const lesson = load({ backend: { imageid } })
+  expect([lesson.spec.machines.length, lesson.notes]).toEqual([nodes, [expect.stringMatching(note)]])
+})
+
+function folderWith(files: Record<string, object | string | Buffer>) {
+  const folder = mkdtempSync(join(root, 'course'))
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    const isText = typeof content === 'string' || Buffer.isBuffer(content)
+    writeFileSync(join(folder, name), isText ? content : JSON.stringify(content))
+  }
+  return folder
+}
+const scenario = (title: string, imageid = 'kubernetes-kubeadm-1node') => ({ title, backend: { imageid } })
+
+test('a course keeps the order and titles of its structure.json, and says which items cannot open', () => {
+  const items = [{ path: 'b', title: 'Renamed' }, { path: 'a' }, { path: 'more' }, { path: 'linux' }, { path: '..' }]
+  const folder = folderWith({
+    'structure.json': Buffer.from(`\ufeff${JSON.stringify({ title: 'Café', items })}`, 'utf16le'),
+    'a/index.json': scenario('A'),
+    'b/index.json': scenario('B'),
+    'unlisted/index.json': scenario('U'),
+    'linux/index.json': scenario('L', 'ubuntu'),
+    'more/c/index.json': scenario('C'),
+  })
+  expect(readCourse(folder, (id) => id === join(folder, 'a'))).toMatchObject({
+    title: 'Café',
+    items: [
+      { title: 'Renamed', isCourse: false, completed: false },
+      { title: 'A', completed: true },
+      { title: 'more', isCourse: true },
+      { error: expect.stringContaining('"ubuntu" is not simulated') },
+      { error: expect.stringContaining('items[4].path: ".." is outside') },
+    ],
+  })
+  expect(readCourse(join(folder, 'more'), () => false)).toMatchObject({ items: [{ title: 'C' }] })
+  expect(readCourse(join(folder, 'a'), () => false)).toBeUndefined()
+  expect(() => readCourse(folderWith({ 'structure.json': { items: [{}] } }), () => false)).toThrow(
+    'structure.json: items[0].path: is required',
+  )
+})
+
+test("pictures come from the lesson's folder or the one above, and are nothing else", () => {
+  const folder = folderWith({ 'a/step/x y.png': 'x', 'logo.GIF': 'y', 'a/key': '', 'a/big.png': Buffer.alloc(6e6) })
+  writeFileSync(join(root, 'outside.png'), '')
+  const read = (source: string) => () => readPicture(join(folder, 'a'), 'step/text.md', source)
+  expect(read('./x%20y.png?raw=true')()).toBe('data:image/png;base64,eA==')
+  expect(read('../../logo.GIF')()).toBe('data:image/gif;base64,eQ==')
+  expect(read('../../../outside.png')).toThrow('is outside')
+  expect(read('../key')).toThrow('not a PNG')
+  expect(read('../big.png')).toThrow('larger than 5 MiB')
 })

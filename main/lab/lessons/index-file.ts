@@ -39,7 +39,7 @@ const asset = v.object({ file: string, target: string, chmod: optionalString })
 const imageid = v.pipe(
   string,
   v.regex(
-    /^kubernetes-kubeadm-(1node|2nodes)(-4GB)?(-rapid)?$/i,
+    /^kubernetes-(kubeadm|k3s)-(1node|2nodes)(-4GB)?(-rapid|-ubuntu20\.04)?$/i,
     ({ received }) => `${received} is not simulated; use kubernetes-kubeadm-1node or kubernetes-kubeadm-2nodes`,
   ),
 )
@@ -66,11 +66,5 @@ export type IndexPage = v.InferOutput<typeof page>
 
 /** Reads and validates `index.json`. */
 export function readIndex(folder: LessonFolder): IndexFile {
-  const text = folder.text('index.json', '')
-  const json = folder.inField('invalid JSON', (): unknown => JSON.parse(text))
-  const result = v.safeParse(index, json, { abortEarly: true, message: 'must be an object' })
-  if (result.success) return result.output
-  const [issue] = result.issues
-  const field = v.getDotPath(issue)?.replace(/\.(\d+)/g, '[$1]') ?? ''
-  throw folder.error(field, issue.input === undefined ? 'is required' : issue.message)
+  return folder.json(index)
 }

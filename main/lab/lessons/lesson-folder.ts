@@ -1,22 +1,25 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { isAbsolute, join, relative, sep } from 'node:path'
+import * as v from 'valibot'
 import { decodeText } from '../../kernel/text-file.ts'
 import { LabUsageError } from '../usage-error.ts'
 
 const mebibyte = 2 ** 20
 const assetsMax = 1_000
 
-/** Reads a lesson's files, and none outside its folder. Errors name `index.json` and the field. */
+/** Reads a lesson's files, and none outside its folder. Errors name the index file and the field. */
 export class LessonFolder {
   readonly #path: string
+  readonly #index: string
   #bytesRead = 0
 
-  constructor(path: string) {
+  constructor(path: string, index: string = 'index.json') {
+    this.#index = index
     this.#path = path
   }
 
   error(field: string, message: string): LabUsageError {
-    return new LabUsageError([join(this.#path, 'index.json'), field, message].filter(Boolean).join(': '))
+    return new LabUsageError([join(this.#path, this.#index), field, message].filter(Boolean).join(': '))
   }
 
   inField<T>(field: string, work: () => T): T {
@@ -29,7 +32,7 @@ export class LessonFolder {
 
   bytes(name: string, field: string): Buffer {
     return this.inField(field, () => {
-      const path = this.#resolve(name)
+      const path = this.resolve(name)
       const stats = statSync(path)
       if (!stats.isFile()) throw new Error(`"${name}" is not a file`)
       if (stats.size > mebibyte) throw new Error(`"${name}" is larger than 1 MiB`)
@@ -43,18 +46,30 @@ export class LessonFolder {
     return decodeText(this.bytes(name, field)).replace(/\r\n?/g, '\n')
   }
 
+  /** Reads and validates the index file. */
+  json<T extends v.GenericSchema>(schema: T): v.InferOutput<T> {
+    const text = this.text(this.#index, '')
+    const json = this.inField('invalid JSON', (): unknown => JSON.parse(text))
+    const result = v.safeParse(schema, json, { abortEarly: true, message: 'must be an object' })
+    if (result.success) return result.output
+    const [issue] = result.issues
+    const field = v.getDotPath(issue)?.replace(/\.(\d+)/g, '[$1]') ?? ''
+    throw this.error(field, issue.input === undefined ? 'is required' : issue.message)
+  }
+
   /** The files below `assets`, relative to it. */
   assetNames(): string[] {
     let entries = 0
     const walk = (prefix: string): string[] =>
-      readdirSync(this.#resolve(`assets/${prefix}`), { withFileTypes: true }).flatMap((entry) => {
+      readdirSync(this.resolve(`assets/${prefix}`), { withFileTypes: true }).flatMap((entry) => {
         if (++entries > assetsMax) throw new Error(`"assets" has more than ${assetsMax} entries`)
         return entry.isDirectory() ? walk(`${prefix}${entry.name}/`) : [prefix + entry.name]
       })
     return existsSync(join(this.#path, 'assets')) ? this.inField('details.assets', () => walk('')) : []
   }
 
-  #resolve(name: string): string {
+  /** The real path of a name. Throws if it is missing or outside the folder. */
+  resolve(name: string): string {
     if (!existsSync(join(this.#path, name))) throw new Error(`"${name}" does not exist`)
     const path = realpathSync(join(this.#path, name))
     const inside = relative(realpathSync(this.#path), path)

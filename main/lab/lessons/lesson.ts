@@ -8,6 +8,8 @@ export interface Page {
   readonly title?: string
   /** Markdown. */
   readonly text: string
+  /** The Markdown's file in the lesson's folder, which pictures are relative to. */
+  readonly file?: string
   readonly background?: string
   readonly foreground?: string
   /** A view and its path, such as `nodes/node01`. */
@@ -42,6 +44,11 @@ export interface Lesson {
   readonly topics: readonly Topic[]
   readonly spec: ClusterSpec
   readonly assets: readonly Asset[]
+  readonly folder?: string
+  /** Written for Killercoda, so it expects that cluster. */
+  readonly isScenario?: boolean
+  /** Shown above each page. */
+  readonly notes?: readonly string[]
   readonly intro?: Page
   readonly steps: readonly Step[]
   readonly finish?: Page

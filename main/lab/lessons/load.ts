@@ -6,6 +6,7 @@ import { productFolder } from '../paths.ts'
 import { readIndex, type IndexFile, type IndexPage } from './index-file.ts'
 import { LessonFolder } from './lesson-folder.ts'
 import { lessonSpec, type Asset, type Lesson, type Page, type Step } from './lesson.ts'
+import { scenarioNotes } from './scenario-notes.ts'
 
 /** Loads a folder in Killercoda's scenario format. Throws LabUsageError with the file and field. */
 export function loadLesson(path: string, id: string = resolve(path)): Lesson {
@@ -16,6 +17,7 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
   const pageOf = (page: IndexPage, field: string): Page => ({
     title: page.title,
     view: page.view,
+    file: page.text,
     text: read(page, field, 'text') ?? '',
     background: read(page, field, 'background') ?? read(page, field, 'courseData'),
     foreground: read(page, field, 'foreground') ?? read(page, field, 'code'),
@@ -34,14 +36,21 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
   })
   const spec = folder.inField('backend.spec', () => lessonSpec(/2nodes/i.test(backend.imageid) ? 1 : 0, backend.spec))
   const samples = folder.inField('details.samples', () => details.samples.map(sampleAsset))
+  const [intro, finish] = [
+    details.intro && pageOf(details.intro, 'intro'),
+    details.finish && pageOf(details.finish, 'finish'),
+  ]
   return {
     id,
     ...summary,
     spec,
     assets: [...samples, ...assetsOf(folder, details.assets, spec)],
-    intro: details.intro && pageOf(details.intro, 'intro'),
+    folder: resolve(path),
+    isScenario: summary.kind === undefined && backend.spec === undefined,
+    notes: scenarioNotes(backend.imageid, [intro, ...steps, finish]),
+    intro,
     steps,
-    finish: details.finish && pageOf(details.finish, 'finish'),
+    finish,
   }
 }
 

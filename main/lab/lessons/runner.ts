@@ -25,6 +25,9 @@ export class LessonRunner {
     const assets = [{ machine: '', path: '/opt/orrery/lesson.sh', content }, ...lesson.assets]
     for (const asset of assets) await this.#copy(asset)
     await this.script('kubectl -n kube-system rollout status deployment/coredns --timeout=60s')
+    if (!lesson.isScenario) return
+    const { exitCode, output } = await this.script(readFileSync(join(builtInFolder(), 'killercoda.sh'), 'utf8'))
+    if (exitCode !== 0) throw new Error(`the cluster could not be prepared for a Killercoda scenario\n${output}`)
   }
 
   /** Runs a page's two scripts side by side, since one often waits for the other. */

@@ -26,15 +26,15 @@ export function lessonServices(
     const module = await import('./controller.ts')
     return (controller ??= new module.LessonController(current, () => listeners.forEach((listener) => listener())))
   }
-  const act = async (action: (lessons: LessonController) => Promise<void>): Promise<null> => {
+  const ask = async <T>(question: (lessons: LessonController) => T | Promise<T>): Promise<T> => {
     try {
-      await action(await load())
-      return null
+      return await question(await load())
     } catch (error) {
       const code = error instanceof LabUsageError ? 'invalid' : 'unavailable'
       throw new BridgeError({ code, message: (error as Error).message })
     }
   }
+  const act = (action: (lessons: LessonController) => Promise<void>): Promise<null> => ask(action).then(() => null)
   // A restarted ephemeral lab is empty, so the lesson has to be set up again.
   const restart = (): Promise<LabState> => act((lessons) => lessons.restart()).then(() => current.ready())
   return {
@@ -42,6 +42,9 @@ export function lessonServices(
       'lesson.list': async () => (await load()).list(),
       'lesson.open': (from) =>
         act((lessons) => ('id' in from ? lessons.openBuiltIn(from.id) : lessons.openFolder(from.folder))),
+      'lesson.course': ({ folder }) => ask((lessons) => lessons.course(folder)),
+      'lesson.picture': ({ source }) => ask((lessons) => lessons.picture(source)),
+      'lesson.trafficUrl': ({ host, port }) => ask((lessons) => lessons.trafficUrl(host, port)),
       'lesson.openDrill': ({ seed }) => act((lessons) => lessons.openDrill(seed)),
       'exam.start': (options) => act((lessons) => lessons.startExam(options)),
       'exam.submit': () => act((lessons) => lessons.exam().submit()),

@@ -1,6 +1,7 @@
 import type { LessonPage, LessonState } from '../../../preload/contract/lessons.ts'
 import { LabUsageError } from '../usage-error.ts'
 import type { Lesson, Step } from './lesson.ts'
+import { readPicture } from './pictures.ts'
 import type { LessonProgress } from './progress-file.ts'
 import type { LessonRunner } from './runner.ts'
 
@@ -49,11 +50,19 @@ export class LessonSession {
       title: this.lesson.title,
       phase: this.#phase,
       error: this.#error,
+      notes: this.lesson.notes,
       pageIndex: this.#index,
       pageCount: this.#pages.length,
       page: { label, title, text, hints, solution, view, result, setup, check },
       completed: this.#progress().completed,
     }
+  }
+
+  /** A picture of the open page, as a `data:` URL. */
+  picture(source: string): string {
+    const { folder } = this.lesson
+    if (!folder) throw new LabUsageError('this lesson has no folder')
+    return readPicture(folder, this.#pages[this.#index]!.file ?? '', source)
   }
 
   /** Reports a failure through `state`. */

@@ -179,7 +179,12 @@ class InsertMode {
   #reindent(): boolean {
     const editor = this.#editor
     if (editor.options.indentexpr === '' || this.#literal) return false
-    setIndent(editor, editor.buffer.row, yamlIndent(editor, editor.buffer.row))
+    const { buffer, options } = editor
+    // A cursor inside the indent keeps its distance from the text.
+    const distance = indentWidth(editor, buffer.row) - editor.screenColumn(buffer)
+    const width = yamlIndent(editor, buffer.row)
+    setIndent(editor, buffer.row, width)
+    if (distance > 0) buffer.column = indexAt(buffer.line, width - distance, options.tabstop)
     return true
   }
 
@@ -207,10 +212,7 @@ class InsertMode {
     if (editor.mode === 'replace') this.#overwritten.push('\n', ...[...prefix].map(() => ''))
     this.#ownIndent = false
     this.#onlyIndent = indents || leader !== undefined
-    if (this.#reindent()) {
-      buffer.column = Math.max(buffer.column, indentOf(buffer.line).length)
-      this.#onlyIndent ||= buffer.line.trim() === ''
-    }
+    if (this.#reindent()) this.#onlyIndent ||= buffer.line.trim() === ''
   }
 
   #dropUnusedIndent(): void {
