@@ -9,6 +9,8 @@ import { Lab } from '../../main/lab/lab.ts'
 import { singleSpec } from '../../main/lab/specs.ts'
 import { copy, nginxSteps, TestRegistry } from '../support/image-registry.ts'
 
+type Cost = Record<'wall' | 'CPU', number>
+
 const runs = 7
 const median = (values: number[]): number => Math.round(values.sort((a, b) => a - b)[values.length >> 1]!)
 
@@ -27,21 +29,22 @@ const lab = new Lab({
   downloads: { mirrors: { 'docker.io': registry.url } },
 })
 
-/** Wall ms, with the clock at full speed, so that the simulated download costs next to nothing. */
-async function pull(image: string): Promise<number> {
-  const startedAt = performance.now()
+/** With the clock at full speed, so that the simulated download costs next to nothing. */
+async function pull(image: string): Promise<Cost> {
+  const [startedAt, usage] = [performance.now(), process.cpuUsage()]
   const command = { machine: '', argv: ['crictl', 'pull', image], fast: true }
   const { exitCode, output } = await (lab.bridge as unknown as ConsoleBridge).call('console.run', command)
   if (exitCode !== 0) throw new Error(output)
-  return performance.now() - startedAt
+  const { user, system } = process.cpuUsage(usage)
+  return { wall: performance.now() - startedAt, CPU: (user + system) / 1_000 }
 }
 
 try {
   const pages = Array.from({ length: 200 }, (_, index) => [`srv/${index}.html`, randomBytes(5_000).toString('hex')])
   await registry.push('course/web:v1', [...nginxSteps, copy(Object.fromEntries(pages) as Record<string, string>)])
   await lab.start()
-  const first = await pull('course/web:v1')
-  const [builtIn, cached] = [[], []] as [number[], number[]]
+  await pull('course/web:v1')
+  const [builtIn, cached] = [[], []] as [Cost[], Cost[]]
   for (let run = 0; run < runs; run++) {
     await lab.stop()
     await lab.start()
@@ -50,9 +53,11 @@ try {
     builtIn.push(await pull('alpine'))
     cached.push(await pull('course/web:v1'))
   }
-  const [base, stored] = [median(builtIn), median(cached)]
-  console.log(`first download ${Math.round(first)} ms; catalogue ${base} ms, cached ${stored} ms (medians of ${runs})`)
-  console.log(`a cached pull adds ${stored - base} ms: ratio ${(stored / base).toFixed(2)}`)
+  for (const kind of ['wall', 'CPU'] as const) {
+    const [base, stored] = [builtIn, cached].map((costs) => median(costs.map((cost) => cost[kind]))) as [number, number]
+    const result = `adds ${stored - base} ms, ratio ${(stored / base).toFixed(2)}`
+    console.log(`${kind}: catalogue ${base} ms, cached ${stored} ms: ${result} (medians of ${runs})`)
+  }
 } finally {
   await lab.dispose()
   await registry.stop()

@@ -136,6 +136,14 @@ describe('an image that can run', () => {
     expect(await ok('kubectl exec node -- id -u')).toBe('1000')
   })
 
+  test('runs a flattened image on the built-in BusyBox', async () => {
+    const link = { type: 'symlink', linkname: 'busybox' } as const
+    const files = { './bin/busybox': machineCode, './bin/sh': link, './bin/sleep': link }
+    await registry.push('course/flat:v1', [copy(files), command('sh', '-c', 'echo flat; sleep 1d')])
+    await run('flat')
+    expect([await ok('kubectl logs flat'), placeholderReason('flat')]).toEqual(['flat', undefined])
+  })
+
   test('takes linux/amd64 from an index, by tag or digest', async () => {
     const arm64 = await registry.push('course/multi:arm', page('arm'))
     const amd64 = await registry.push('course/multi:amd', page('amd'))
