@@ -1,6 +1,7 @@
 import { addAccount, removeAccount } from './coreutils/system/account-tools.ts'
 import { agnhost } from './kubernetes/agnhost/agnhost.ts'
 import { effectiveUser } from './kubernetes/agnhost/facts.ts'
+import { apk } from './coreutils/system/apk.ts'
 import { apt } from './coreutils/system/apt.ts'
 import { argocd } from './kubernetes/argocd.ts'
 import { awk } from './languages/awk/awk.ts'
@@ -132,7 +133,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['csi-liveness-probe', csiLivenessProbe],
   ['csi-node-driver-registrar', nodeDriverRegistrar],
   ['sample-device-plugin', sampleDevicePlugin],
-  ['apk', simple.packageManager],
+  ['apk', apk],
   ['amqp-consume', amqp.amqpConsume],
   ['amqp-declare-queue', amqp.amqpDeclareQueue],
   ['amqp-delete-queue', amqp.amqpDeleteQueue],
@@ -168,7 +169,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['dig', dig],
   ['dirname', file.dirname],
   ['dmesg', silent],
-  ['dpkg', simple.packageManager],
+  ['dpkg', simple.dpkg],
   ['du', du],
   ['echo', echo],
   ['echoserver', servers.echoServer],

@@ -55,7 +55,7 @@ watch(
       <h3>Next step</h3>
       <AddonRemedy v-if="finding.addon && !isPast && lab.can('simulation')" :name="finding.addon" />
       <ImageRemedies v-if="missing" :missing="missing" class="remedies" />
-      <p class="second">{{ finding.next.purpose }}:</p>
+      <p class="second">{{ missing ? 'If the image name is wrong' : finding.next.purpose }}:</p>
       <CommandHint :command="finding.next.command" wrap class="command" />
     </div>
   </div>

@@ -1,4 +1,3 @@
-import { apk } from './system/apk.ts'
 import { nameOf, readAll, complain } from '../lib/text-input.ts'
 import { startOrComplain } from './processes/launch-tools.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
@@ -87,9 +86,7 @@ export const absent =
     return code
   }
 
-/** apk, and dpkg, which does nothing. */
-export const packageManager: Program = async (context) => {
-  if (nameOf(context) === 'apk') return apk(context)
+export const dpkg: Program = async (context) => {
   await context.stderr.write('dpkg: error: need an action option\n')
   return 2
 }
