@@ -208,7 +208,7 @@ function exchange(
   })
 }
 
-function hostsEntry(context: ProcessContext, name: string): string | undefined {
+export function hostsEntry(context: ProcessContext, name: string): string | undefined {
   let text = ''
   try {
     text = context.files.readText('/etc/hosts')
