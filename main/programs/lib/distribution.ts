@@ -24,9 +24,9 @@ export function hint(context: ProcessContext): string {
 }
 
 /** What `--help` answers, in brief. */
-export async function showHelp(context: ProcessContext): Promise<never> {
+export async function showHelp(context: ProcessContext, options = ''): Promise<never> {
   if (isBusybox(context)) await context.stderr.write(hint(context))
-  else await context.stdout.write(`Usage: ${nameOf(context)} [OPTION]... [ARGUMENT]...\n`)
+  else await context.stdout.write(`Usage: ${nameOf(context)} [OPTION]... [ARGUMENT]...\n${options}`)
   throw new ProgramExit(0)
 }
 

@@ -47,7 +47,7 @@ export async function readOptions(
       const equals = word.indexOf('=')
       const name = equals < 0 ? word.slice(2) : word.slice(2, equals)
       const busybox = isBusybox(context)
-      if (name === 'help' && long.help === undefined) return showHelp(context)
+      if (name === 'help' && long.help === undefined) return showHelp(context, optionList(letters, long))
       const letter =
         busybox && shortOnly.has(nameOf(context))
           ? undefined
@@ -108,6 +108,17 @@ export async function readOptions(
     }
   }
   return { flags, values, all, operands }
+}
+
+/** One line for each option that `readOptions` accepts. Digits and signs stand for options that have only a long name. */
+function optionList(letters: string, long: Readonly<Record<string, string>>): string {
+  const lines = [...letters.matchAll(/([^:?%])([:?%]?)/g)].flatMap(([, letter = '', takes]) => {
+    const longNames = Object.keys(long).filter((name) => long[name] === letter)
+    const isShort = /[a-z]/i.test(letter) || (longNames.length === 0 && /\d/.test(letter))
+    const names = [...(isShort ? [`-${letter}`] : []), ...longNames.map((name) => `--${name}`)]
+    return names.length > 0 ? `  ${names.join(', ')}${takes === ':' ? ' VALUE' : takes ? '[=VALUE]' : ''}\n` : []
+  })
+  return lines.length > 0 ? `\nOptions:\n${lines.join('')}` : ''
 }
 
 async function reject(context: ProcessContext, text: string): Promise<undefined> {

@@ -19,6 +19,16 @@ const optionAliases: Readonly<Record<string, string>> = {
 const knownOptions = `-a -q -s -y --allow-change-held-packages --allow-downgrades --installed --no-install-recommends
   --only-upgrade --upgradable`.split(/\s+/)
 
+const help = `Usage: apt-get [options] update|upgrade|install [PACKAGE[=VERSION]...]
+       apt list|show|policy|madison [PACKAGE...]
+A node has only the packages that "apt list" shows. kubeadm, kubelet and kubectl come in several versions.
+
+Options: ${knownOptions
+  .join(' ')
+  .replace(/(.{1,70})(?: |$)/g, '$1\n         ')
+  .trimEnd()}
+`
+
 /** apt, apt-get and apt-cache on a node. */
 export const apt: Program = async (context) => {
   const words = context.argv.slice(1).filter((_, at) => context.argv[at] !== '-o')
@@ -26,6 +36,10 @@ export const apt: Program = async (context) => {
   const options = words
     .filter((word) => word.startsWith('-'))
     .flatMap((word) => (word.startsWith('--') ? (optionAliases[word] ?? word) : [...word.slice(1)].map((c) => `-${c}`)))
+  if (words.length === 0 || options.includes('--help') || options.includes('-h')) {
+    await context.stdout.write(help)
+    return words.length === 0 ? 1 : 0
+  }
   try {
     const unknown = options.find((option) => !knownOptions.includes(option))
     if (unknown) await context.stderr.write(`W: Option ${unknown} is not simulated\n`)

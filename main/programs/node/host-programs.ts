@@ -12,6 +12,7 @@ import { yq } from '../languages/yq/yq.ts'
 import { gpg } from './gpg.ts'
 import { ip } from './ip.ts'
 import { lsns } from './lsns.ts'
+import { man } from './man.ts'
 import { nodeNsenter } from './node-nsenter.ts'
 import { lsof, netstat, ss } from './socket-commands.ts'
 import { sshKeygen } from './ssh-keygen/ssh-keygen.ts'
@@ -61,6 +62,7 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['lsmod', lsmod],
     ['lsns', lsns(host)],
     ['lsof', lsof(host)],
+    ['man', man],
     ['mkswap', mkswap(host)],
     ['modprobe', modprobe],
     ['netstat', netstat(host)],

@@ -5,7 +5,7 @@ import { DirectoryInode, FileInode, LinkInode, type Inode } from '../../node/run
 import { kubernetesSourceList } from './apt-repository.ts'
 
 const userTools =
-  '[ apt apt-cache apt-get apt-mark awk base64 basename bash cat chmod chown clear cmp column comm cp crictl curl cut dash date dd df diff dig dirname dmesg dpkg du echo egrep env envsubst expr fallocate false fgrep find fold free getent git gpg grep groups gunzip gzip head helm hexdump host hostname id install journalctl jq k k9s kill killall kubeadm kubectl kubelet less ln ls lscpu lsns lsof md5sum mkdir mkfifo mknod mktemp more mount mv nano nc netstat nice nohup nproc nsenter nslookup od openssl paste perl pgrep pidof ping pkill printenv printf ps pstree pwd readlink realpath renice reset rev rm rmdir scp sed seq sh sha1sum sha256sum sha512sum shuf sleep sort split ss ssh ssh-keygen stat stty su sudo sync systemctl tac tail tar tee telnet test time timeout top touch tr traceroute tree true truncate tty umount uname uniq unlink uptime uuidgen vi view vim watch wc wget which whoami xargs xxd yes yq'
+  '[ apt apt-cache apt-get apt-mark awk base64 basename bash cat chmod chown clear cmp column comm cp crictl curl cut dash date dd df diff dig dirname dmesg dpkg du echo egrep env envsubst expr fallocate false fgrep find fold free getent git gpg grep groups gunzip gzip head helm hexdump host hostname id install journalctl jq k k9s kill killall kubeadm kubectl kubelet less ln ls lscpu lsns lsof man md5sum mkdir mkfifo mknod mktemp more mount mv nano nc netstat nice nohup nproc nsenter nslookup od openssl paste perl pgrep pidof ping pkill printenv printf ps pstree pwd readlink realpath renice reset rev rm rmdir scp sed seq sh sha1sum sha256sum sha512sum shuf sleep sort split ss ssh ssh-keygen stat stty su sudo sync systemctl tac tail tar tee telnet test time timeout top touch tr traceroute tree true truncate tty umount uname uniq unlink uptime uuidgen vi view vim watch wc wget which whoami xargs xxd yes yq'
 const systemTools =
   'aa-status apparmor_parser apparmor_status arp conntrack ifconfig ip iptables iptables-save ipvsadm losetup lsmod mkfs mkfs.ext4 mkfs.xfs mkswap modprobe nft packet-trace poweroff reboot route runc service shutdown swapoff swapon sysctl'
 /** Commands that are one program under several names. */
@@ -23,6 +23,7 @@ const texts: Readonly<Record<string, string>> = {
     'root:x:0:0:root:/root:/bin/bash\ndaemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin\nbin:x:2:2:bin:/bin:/usr/sbin/nologin\nsys:x:3:3:sys:/dev:/usr/sbin/nologin\nmail:x:8:8:mail:/var/mail:/usr/sbin/nologin\nwww-data:x:33:33:www-data:/var/www:/usr/sbin/nologin\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n',
   'etc/group': 'root:x:0:\ndaemon:x:1:\nbin:x:2:\nsys:x:3:\nsudo:x:27:\nwww-data:x:33:\nnogroup:x:65534:\n',
   'etc/apt/sources.list.d/kubernetes.list': kubernetesSourceList,
+  'usr/share/bash-completion/bash_completion': '# Completion is built into this shell.\n_init_completion() { :; }\n',
   'etc/debian_version': '12.12\n',
   'etc/profile': loginProfile,
   'etc/shells': '/bin/sh\n/bin/bash\n/bin/dash\n',

@@ -1,5 +1,6 @@
 import { formatTime } from '../../api/machinery/time.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
+import { readOptions } from '../lib/options.ts'
 import type { Host } from './host.ts'
 
 /** What becomes of a machine that goes down. */
@@ -24,7 +25,10 @@ export async function goDown(host: Host, context: Parameters<Program>[0], way: W
 
 /** `reboot` and `poweroff`. */
 export function powerCommand(host: Host, way: Way): Program {
-  return (context) => goDown(host, context, way, saysForce(context.argv))
+  return async (context) => {
+    const options = await readOptions(context, 'fn', { force: 'f', 'no-sync': 'n' })
+    return options ? goDown(host, context, way, options.flags.has('f')) : 1
+  }
 }
 
 /** `shutdown [-h|-P|-r] [now|+minutes]`, `shutdown -c`; a minute from now unless told otherwise. Not modelled: times of day, messages. */
