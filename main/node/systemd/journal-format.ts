@@ -17,7 +17,6 @@ const shortTime = (time: number): string =>
   `${months[new Date(time).getUTCMonth()]} ${iso(time).slice(8, 19).replace('T', ' ')}`
 const fraction = (time: number): string => `${iso(time).slice(19, 23)}000`
 
-/** `pid` is 0 when the unit no longer runs. */
 export function entryOf(host: string, unit: UnitDeclaration, pid: number, { time, level, text }: LogLine): Entry {
   const own = systemdLine(text)
   const klog = `${level[0]!.toUpperCase()}${iso(time).slice(5, 19).replace('-', '').replace('T', ' ')}${fraction(time)}`

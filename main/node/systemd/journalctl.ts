@@ -42,6 +42,8 @@ Output:
 Commands:
      --list-boots         List the boots
      --disk-usage         Show the size of the logs
+     --vacuum-size=SIZE   Not simulated
+     --vacuum-time=TIME   Not simulated
   -N --fields             List the field names
   -F --field=FIELD        List the values of a field
   -h --help               Show this help
@@ -70,6 +72,8 @@ function query(machine: Machine, systemd: Systemd, given: Arguments): Pick<Journ
     stdout: [...texts].map((text) => `${text}\n`).join(''),
   })
   if (options.has('help') || options.has('version')) return { stdout: options.has('help') ? help : systemdVersion }
+  if (options.has('vacuum-size') || options.has('vacuum-time'))
+    throw new CommandError('Vacuuming is not simulated: the journal keeps only its newest lines.')
   if (options.has('list-boots')) return lines(bootList(machine, systemd))
   const format = outputFormats.get(last('output') ?? 'short')
   if (!format) throw new CommandError(`Unknown output format '${last('output')}'.`)
@@ -80,8 +84,8 @@ function query(machine: Machine, systemd: Systemd, given: Arguments): Pick<Journ
     tests.every((test) => test(entry)) && (pattern?.test(entry.MESSAGE) ?? true)
   const units = systemd.names().filter((name) => options.get('unit')?.some((unit) => namesUnit(unit, name)) ?? true)
   const entry = (unit: string, line: LogLine): Entry => {
-    const { declaration, mainPid } = systemd.status(unit)
-    return entryOf(machine.name, declaration, mainPid, line)
+    const { declaration, pidAt } = systemd.status(unit)
+    return entryOf(machine.name, declaration, pidAt(line.time), line)
   }
   const entries = units
     .flatMap((unit) =>

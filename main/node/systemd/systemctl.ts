@@ -197,15 +197,8 @@ function list(invocation: Invocation, verb: string, units: readonly UnitStatus[]
         ? row.slice(1, -1).some((cell) => states.includes(cell))
         : row[2] !== 'inactive' || options.has('all'),
     )
-  const [header, widths] = isFiles
-    ? [
-        ['UNIT FILE', 'STATE', 'PRESET'],
-        [20, 8],
-      ]
-    : [
-        ['UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'],
-        [22, 6, 10, 12],
-      ]
+  const header = isFiles ? ['UNIT FILE', 'STATE', 'PRESET'] : ['UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION']
+  const widths = header.slice(0, -1).map((_, at) => Math.max(...[header, ...rows].map((row) => row[at]!.length)))
   const margin = isFiles || options.has('plain') ? '' : '  '
   const line = (row: readonly string[]): string =>
     `${margin}${row.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join(' ')}\n`

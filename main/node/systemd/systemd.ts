@@ -50,6 +50,8 @@ export interface UnitStatus {
   /** How the main process last ended: `code=exited, status=1/FAILURE`. */
   readonly ended: string | undefined
   readonly restarts: number
+  /** The main process's PID at a time; 0 if that is no longer known. */
+  readonly pidAt: (time: number) => number
 }
 
 interface Unit {
@@ -66,8 +68,10 @@ interface Unit {
   enabled: boolean
   ended: string | undefined
   restarts: number
+  readonly launches: { readonly time: number; readonly pid: number }[]
 }
 
+const launchesMax = 500
 const exitNames: Readonly<Record<number, string>> = { 0: 'SUCCESS', 1: 'FAILURE', 2: 'INVALIDARGUMENT', 203: 'EXEC' }
 
 /** Starts a machine's services at boot, starts them again when they die, and stops them when asked. Follows systemd's
@@ -96,6 +100,7 @@ export class Systemd {
         enabled: declaration.enabled,
         ended: undefined,
         restarts: 0,
+        launches: [],
       })
     }
     machine.onEvent((event) => {
@@ -117,8 +122,10 @@ export class Systemd {
 
   /** Throws systemd's words for a unit that does not exist. */
   status(name: string): UnitStatus {
-    const { declaration, state, subState, since, mainPid, journal, enabled, ended, restarts } = this.#unit(name)
-    return { declaration, state, subState, since, mainPid, journal, enabled, ended, restarts }
+    const { declaration, state, subState, since, mainPid, journal, enabled, ended, restarts, launches } =
+      this.#unit(name)
+    const pidAt = (time: number): number => launches.findLast((launch) => launch.time <= time)?.pid ?? 0
+    return { declaration, state, subState, since, mainPid, journal, enabled, ended, restarts, pidAt }
   }
 
   /** Whether the unit starts at boot; answers whether that was a change. */
@@ -157,6 +164,7 @@ export class Systemd {
   #launch(unit: Unit): void {
     const { declaration, journal } = unit
     unit.mainPid = this.#nextPid += 7
+    if (unit.launches.push({ time: this.#machine.kernel.now(), pid: unit.mainPid }) > launchesMax) unit.launches.shift()
     journal.info(`Started ${declaration.name}.service - ${declaration.description}.`)
     unit.process = this.#machine.start(processOf(declaration), declaration.program, { journal })
     this.#enter(unit, 'active', 'running')

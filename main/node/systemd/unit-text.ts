@@ -37,7 +37,7 @@ export function statusText(
   const log = journal
     .lines()
     .slice(Math.max(0, journal.lines().length - logLines))
-    .map((line) => print(entryOf(machine.name, declaration, mainPid, line)))
+    .map((line) => print(entryOf(machine.name, declaration, status.pidAt(line.time), line)))
   return `${lines.join('\n')}\n${log.length > 0 ? `\n${log.join('\n')}\n` : ''}`
 }
 

@@ -75,6 +75,7 @@ export class HostProcesses implements PidTable {
 
   /** The machine's number of a container's first process; 0 when it does not run. */
   pidOf(container: Container): number {
+    this.#numberSandboxes()
     return container.processes ? this.#offset(container.processes) + container.processes.mainPid : 0
   }
 
@@ -184,6 +185,7 @@ export class HostProcesses implements PidTable {
   }
 
   locate(hostPid: number): ReturnType<PidTable['locate']> {
+    this.#numberSandboxes()
     for (const { processes } of this.#state.containers.values()) {
       if (!processes) continue
       const pid = hostPid - this.#offset(processes)
@@ -191,6 +193,11 @@ export class HostProcesses implements PidTable {
         return { container: processes, pid }
     }
     return undefined
+  }
+
+  /** A pause process is older than its pod's containers, so it gets the lower PID. */
+  #numberSandboxes(): void {
+    for (const sandbox of this.#state.sandboxes.values()) this.pausePidOf(sandbox)
   }
 
   /** What turns a container's PIDs into the node's. */

@@ -162,11 +162,12 @@ async function run(host: Host, context: ProcessContext): Promise<string> {
   let { stack } = context
   while (words[0]?.startsWith('-')) {
     const word = words.shift()!.replace(/^--/, '-')
-    const option = ['-oneline', '-netns', '-color', '-help', '-4', '-brief'].find((name) =>
+    const option = ['-oneline', '-netns', '-color', '-help', '-4', '-brief', '-details', '-stats'].find((name) =>
       name.startsWith(word.split('=')[0]!),
     )
     if (!option) throw new IpError(`Option "${word}" is not simulated, try "ip -help".`, 255)
     if (option === '-netns') stack = podStack(host, words.shift())
+    if (option === '-details' || option === '-stats') await context.stderr.write(`ip: ${option} is not simulated\n`)
     options.add(option)
   }
   const [given, ...rest] = words
@@ -177,7 +178,12 @@ async function run(host: Host, context: ProcessContext): Promise<string> {
   if (object === 'netns') return netns(host, context, rest)
   if (object === 'route' && rest[0] && 'get'.startsWith(rest[0])) return routeTo(routesOf(host, stack), stack, rest[1])
   if (rest[0] && !['show', 'list', 'lst'].some((verb) => verb.startsWith(rest[0]!))) throw unsupported(object, rest[0])
-  const filter = rest.slice(1).filter((word) => word !== 'dev' && word !== 'up')
+  const filter =
+    rest
+      .slice(1)
+      .join(' ')
+      .replace(/\b(dev|up|table (main|all)|scope global)\b/g, '')
+      .match(/\S+/g) ?? []
   if (object === 'route')
     return routesOf(host, stack)
       .filter((line) => filter.every((word) => line.split(' ').includes(word)))
@@ -189,6 +195,7 @@ async function run(host: Host, context: ProcessContext): Promise<string> {
   const links = linksOf(host, stack).filter(({ name, peer }) =>
     filter[0] === 'type' ? peer && filter[1] === 'veth' : (filter[0] ?? name) === name,
   )
+  if (rest.includes('global') && links[0] === loopback) links.shift()
   if (links.length === 0 && filter[0] !== 'type') throw new IpError(`Device "${filter[0]}" does not exist.`)
   const oneLine = (link: Link): string =>
     object === 'address'

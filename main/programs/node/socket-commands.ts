@@ -2,6 +2,7 @@ import { hostPort, type Endpoint } from '../../kernel/network.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { fail } from '../lib/distribution.ts'
 import { readOptions } from '../lib/options.ts'
+import { complain } from '../lib/text-input.ts'
 import { alignedRows } from './aligned-rows.ts'
 import type { Host } from './host.ts'
 import { socketsOf, type Socket } from './sockets.ts'
@@ -66,11 +67,17 @@ async function printed(context: ProcessContext, text: string): Promise<number> {
   return 0
 }
 
+/** These options only add columns, so the rest is still worth showing. */
+async function warnOfDetails(context: ProcessContext, flags: ReadonlySet<string>, letters: string): Promise<void> {
+  for (const letter of letters) if (flags.has(letter)) await complain(context, `-${letter} is not simulated`)
+}
+
 export function ss(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'latupnH46wh', longOptions)
+    const options = await readOptions(context, 'latupnH46wheoimr', longOptions)
     if (!options) return 255
     if (options.flags.has('h')) return printed(context, ssHelp)
+    await warnOfDetails(context, options.flags, 'eoimr')
     const filter = options.operands.join(' ').replace(/[()]/g, ' ').trim()
     const parts = /^(?:state (listening|established))? *(?:(sport|dport|src|dst) *(?:==?|eq)? *:(\d+))?$/.exec(filter)
     if (!parts) return fail(context, `the filter '${filter}' is not simulated; see ss --help`)
@@ -103,10 +110,11 @@ export function ss(host: Host): Program {
 
 export function netstat(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'latupnr46Wh', longOptions)
+    const options = await readOptions(context, 'latupnr46Wheov', longOptions)
     if (!options) return 1
     const { flags } = options
     if (flags.has('h')) return printed(context, netstatHelp)
+    await warnOfDetails(context, flags, 'eov')
     if (flags.has('r')) return context.replace(['route', '-n'])
     const line = (start: string, local: string, peer: string, state: string, owner: string): string =>
       `${start} ${local.padEnd(23)} ${peer.padEnd(23)} ${state.padEnd(11)} ${flags.has('p') ? owner.slice(0, 19).padEnd(20) : ''}\n`

@@ -60,7 +60,7 @@ export function socketsOf(host: Host, stack: NetworkStack): Socket[] {
     })
   const counts = new Map<number | undefined, number>()
   return [...listeners, ...connections]
-    .map((socket) => {
+    .map((socket): Socket => {
       const descriptor = (counts.get(socket.owner?.pid) ?? 2) + 1
       counts.set(socket.owner?.pid, descriptor)
       return { ...socket, descriptor }

@@ -4,9 +4,7 @@ import { CriError } from '../../../node/cri.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { RuntimeClient } from '../../../node/runtime/runtime-client.ts'
 import type { Host } from '../host.ts'
-
-/** Executes a Go template. Throws an Error that says what is wrong with it. */
-export type RenderTemplate = (template: string, data: unknown) => string
+import { renderTemplate } from './template.ts'
 
 export interface Words {
   readonly flags: ReadonlyMap<string, string>
@@ -20,7 +18,6 @@ export interface Crictl {
   readonly context: ProcessContext
   readonly client: RuntimeClient
   readonly words: Words
-  readonly renderTemplate: RenderTemplate
   print(text: string): Promise<void>
 }
 
@@ -96,11 +93,7 @@ export function readWords(command: Command, words: readonly string[]): Words {
 }
 
 /** Prints as JSON or YAML when that is asked for; answers whether it was. */
-export async function structured(
-  { words, print, renderTemplate }: Crictl,
-  value: () => object,
-  otherwise?: 'json',
-): Promise<boolean> {
+export async function structured({ words, print }: Crictl, value: () => object, otherwise?: 'json'): Promise<boolean> {
   const output = words.flags.get('output') ?? otherwise ?? 'table'
   if (output === 'json') await print(`${JSON.stringify(value(), null, 2)}\n`)
   else if (output === 'yaml') await print(formatYaml(value()))

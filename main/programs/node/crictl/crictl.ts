@@ -1,16 +1,7 @@
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { RuntimeClient } from '../../../node/runtime/runtime-client.ts'
 import type { Host } from '../host.ts'
-import {
-  Fatal,
-  must,
-  readWords,
-  rpcText,
-  structured,
-  type Command,
-  type Crictl,
-  type RenderTemplate,
-} from './command.ts'
+import { Fatal, must, readWords, rpcText, structured, type Command, type Crictl } from './command.ts'
 import { Config } from './config.ts'
 import { exec, inspect, logs, ps, rm, stats, stop } from './containers.ts'
 import { imagefsinfo, images, inspecti, pull, rmi } from './images.ts'
@@ -24,15 +15,10 @@ const notSimulated: Readonly<Record<string, string>> = {
 }
 
 /** crictl of cri-tools, for the node's runtime. */
-export function crictl(
-  host: Host,
-  renderTemplate: RenderTemplate = () => {
-    throw new Error('use -o json')
-  },
-): Program {
+export function crictl(host: Host): Program {
   return async (context) => {
     try {
-      return await run(host, context, renderTemplate)
+      return await run(host, context)
     } catch (error) {
       if (!(error instanceof Fatal)) throw error
       const message = error.message
@@ -47,7 +33,7 @@ export function crictl(
   }
 }
 
-async function run(host: Host, context: ProcessContext, renderTemplate: RenderTemplate): Promise<number> {
+async function run(host: Host, context: ProcessContext): Promise<number> {
   const print = (text: string): Promise<void> => context.stdout.write(text)
   const printed = (text: string): Promise<number> => print(text).then(() => 0)
   const global = readWords(globalOptions, context.argv.slice(1))
@@ -93,7 +79,7 @@ async function run(host: Host, context: ProcessContext, renderTemplate: RenderTe
       )
     }
   }
-  return command.run({ host, context, client, words, renderTemplate, print })
+  return command.run({ host, context, client, words, print })
 }
 
 async function version({ client, print }: Crictl): Promise<number> {
@@ -195,7 +181,7 @@ const commands: readonly Command[] = [
     booleans: `all|a resolve-image-path|r ${listFlags}`,
     run: ps,
   },
-  { names: ['pull'], usage: 'IMAGE  Pull an image', values: 'creds', operands: 1, run: pull },
+  { names: ['pull'], usage: 'IMAGE  Pull an image', values: 'creds auth', operands: 1, run: pull },
   { names: ['rm'], usage: 'CONTAINER-ID...  Remove containers', booleans: 'all|a force|f keep-logs|k', run: rm },
   { names: ['rmi'], usage: 'IMAGE...  Remove images', booleans: 'all|a prune|q', run: rmi },
   { names: ['rmp'], usage: 'POD-ID...  Remove pods', booleans: 'all|a force|f', run: rmp },

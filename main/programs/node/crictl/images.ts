@@ -1,3 +1,5 @@
+import { base64Bytes } from '../../../api/machinery/x509/pem.ts'
+import { decodeText } from '../../../kernel/text-file.ts'
 import type { ImageStatus } from '../../../node/cri.ts'
 import { decimalSize, shortId, table } from '../crictl-text.ts'
 import { Fatal, must, rpcText, structured, verboseBlock, type Crictl } from './command.ts'
@@ -72,7 +74,10 @@ export async function inspecti(crictl: Crictl): Promise<number> {
 
 export async function pull(crictl: Crictl): Promise<number> {
   const image = crictl.words.operands[0]!
-  const [username, password] = (crictl.words.flags.get('creds') ?? '').split(/:(.*)/)
+  const { flags } = crictl.words
+  const auth = base64Bytes(flags.get('auth') ?? '')
+  if (!auth) throw new Fatal('--auth must be USERNAME:PASSWORD in base64')
+  const [username, password] = (flags.get('creds') ?? decodeText(auth)).split(/:(.*)/)
   try {
     const reference = await crictl.client.pullImage(
       image,

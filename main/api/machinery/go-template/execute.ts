@@ -1,4 +1,4 @@
-import { quote } from '../../../api/machinery/go-text.ts'
+import { quote } from '../go-text.ts'
 import { builtInFunctions, type TemplateFunction } from './functions.ts'
 import {
   commandText,

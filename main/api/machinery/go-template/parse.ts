@@ -1,4 +1,4 @@
-import { quote } from '../../../api/machinery/go-text.ts'
+import { quote } from '../go-text.ts'
 import type { Node, Pipe, Term } from './nodes.ts'
 import { tokenText, tokensOf, type Token, type TokenType } from './tokens.ts'
 

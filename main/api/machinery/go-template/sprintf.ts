@@ -1,4 +1,4 @@
-import { quote } from '../../../api/machinery/go-text.ts'
+import { quote } from '../go-text.ts'
 import { absent, floatText, isMap, sortedKeys, typeText, valueText } from './values.ts'
 
 interface Format {

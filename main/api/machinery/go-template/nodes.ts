@@ -1,4 +1,4 @@
-import { quote } from '../../../api/machinery/go-text.ts'
+import { quote } from '../go-text.ts'
 
 /** What an action is made of. `at` is the offset that errors point to. */
 export type Term =
