@@ -67,9 +67,11 @@ webhooks:
     sideEffects: None
     clientConfig: { service: { name: metallb-webhook-service, namespace: metallb-system } }
     rules: [{ apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE], resources: [ipaddresspools] }]`) +
-        `kubectl create clusterrolebinding metallb --clusterrole=cluster-admin --group=system:serviceaccounts:metallb-system
+        `kubectl create clusterrolebinding metallb --clusterrole=cluster-admin \\
+          --group=system:serviceaccounts:metallb-system
         ${inSystem} expose deployment controller --name=metallb-webhook-service --port=443 --target-port=9443
-        ${inSystem} patch deployment controller --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/args"}]'
+        ${inSystem} patch deployment controller --type=json \\
+          -p '[{"op":"remove","path":"/spec/template/spec/containers/0/args"}]'
         ${inSystem} run speaker --image=quay.io/metallb/speaker:v0.16.1 --env METALLB_NODE_NAME=worker-1
         ${inSystem} rollout status deployment/controller; sleep 10`,
     )
@@ -126,7 +128,8 @@ webhooks:
   spec: { storageClassName: disk, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }
 ---
 { apiVersion: v1, kind: Pod, metadata: { name: user }, spec: { containers: [{ name: c, image: nginx,
-  volumeMounts: [{ name: data, mountPath: /data }] }], volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }] } }
+  volumeMounts: [{ name: data, mountPath: /data }] }],
+  volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }] } }
 ---
 { apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, metadata: { name: data },
   spec: { source: { persistentVolumeClaimName: data } } }`),
@@ -167,7 +170,7 @@ spec:
       volumes:
         - { name: root, hostPath: { path: / } }
         - { name: state, hostPath: { path: /var/lib/calico, type: DirectoryOrCreate } }`) +
-      'for each in daemonset/calico deployment/coredns; do kubectl -n kube-system rollout status $each --timeout=2m; done',
+      'for each in ds/calico deploy/coredns; do kubectl -n kube-system rollout status $each --timeout=2m; done',
   )
   expect(await ok('kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide')).toContain(' 10.244.0.')
 })

@@ -62,7 +62,7 @@ export const addons: Readonly<Record<AddonName, Addon>> = {
       const own = volumes.filter(({ spec }) => spec?.csi?.driver === 'disk.csi.orrery')
       const snapshots = await client.list('snapshot.storage.k8s.io/v1', 'VolumeSnapshot')
       if (own.length + snapshots.length === 0) return undefined
-      return 'volumes or snapshots still need its driver; delete the VolumeSnapshots and the claims of class "disk" first'
+      return 'volumes or snapshots still need its driver; first delete all snapshots and claims of class "disk"'
     },
   },
 }

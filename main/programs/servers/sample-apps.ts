@@ -248,10 +248,11 @@ export const httpbin: Program = async (context) => {
   const { argv, env } = context
   const { port: own = 80 } = (context.settings ?? {}) as { readonly port?: number }
   // gunicorn's option, or go-httpbin's.
+  const otherwise = own === 80 ? own : (env.get('PORT') ?? own)
   const listen =
     flagValue(argv, 'b') ??
     flagValue(argv, 'bind') ??
-    `${flagValue(argv, 'host') ?? '0.0.0.0'}:${flagValue(argv, 'port') ?? (own === 80 ? own : (env.get('PORT') ?? own))}`
+    `${flagValue(argv, 'host') ?? '0.0.0.0'}:${flagValue(argv, 'port') ?? otherwise}`
   const [host, port] = splitHostPort(listen)
   if (!(await serve(context, Number(port), (exchange) => void answerHttpbin(context, exchange), host))) return 1
   await context.stderr.write(

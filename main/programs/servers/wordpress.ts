@@ -26,7 +26,8 @@ export const wordpress: Program = async (context) => {
     const failure = prepareDataDirectory(context, '/var/www/html/wp-content')
     if (failure) {
       await context.stderr.write(
-        `tar: ./wp-content: Cannot mkdir: ${failure.message}\ntar: Exiting with failure status due to previous errors\n`,
+        `tar: ./wp-content: Cannot mkdir: ${failure.message}\n` +
+          `tar: Exiting with failure status due to previous errors\n`,
       )
       return 2
     }

@@ -47,7 +47,8 @@ export function dataDirectoryRefusal(
 ): string | undefined {
   const failure = prepareDataDirectory(context, folder)
   if (failure) {
-    const reason = `(OS errno ${failure.code === 'EROFS' ? 30 : failure.code === 'ENOTDIR' ? 20 : 13} - ${failure.message})`
+    const errno = failure.code === 'EROFS' ? 30 : failure.code === 'ENOTDIR' ? 20 : 13
+    const reason = `(OS errno ${errno} - ${failure.message})`
     return `[MY-010187] [Server] Can't create/write to file '${folder}/is_writable' ${reason}`
   }
   const { version, isMaria, options } = server
