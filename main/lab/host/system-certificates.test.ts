@@ -15,7 +15,7 @@ function saved(name: string, text: string | Buffer): string {
 
 test.skipIf(process.platform === 'win32')('Linux trusts the bundle, the folders and the extra file', async () => {
   mkdirSync(join(folder, 'certs/nested'), { recursive: true })
-  saved('certs/company.pem', Buffer.from(`# Société\n${pem('AAAA')}\n${pem('CCCC')}`, 'latin1'))
+  saved('certs/company.pem', Buffer.from(`# Société\n${pem('AAAA')}\n${pem('CCCC').replaceAll('\n', '\r')}`, 'latin1'))
   const environment = {
     SSL_CERT_FILE: saved('bundle.pem', `\uFEFF# Company\n${pem('AAAA')}\n${pem('BBBB')}`.replaceAll('\n', '\r\n')),
     SSL_CERT_DIR: `${folder}/missing:${folder}/certs`,

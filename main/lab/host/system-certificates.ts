@@ -57,7 +57,7 @@ async function certificatesIn(file: string | undefined): Promise<string[]> {
   try {
     const stats = file ? await stat(file) : undefined
     if (!file || !stats?.isFile() || stats.size > fileBytesMax) return []
-    const text = decodeText(await readFile(file)).replaceAll('\r', '')
+    const text = decodeText(await readFile(file)).replace(/\r\n?/g, '\n')
     return text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []
   } catch {
     return []
