@@ -24,6 +24,7 @@ const files = {
 
 Read the logs of <pod-name> with \`kubectl logs web\`. Open [the page]({{TRAFFIC_HOST2_30080}}) or [a port]({{TRAFFIC_SELECTOR}}).`,
   'web/setup.sh': `set -e
+ip -4 addr show enp1s0 | grep 'inet 192.168.64.10/'
 kubectl drain node01 --ignore-daemonsets --timeout=120s
 kubectl uncordon node01
 echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},

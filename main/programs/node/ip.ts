@@ -30,6 +30,8 @@ class IpError extends Error {
 interface Link {
   readonly index: number
   readonly name: string
+  /** A virtual machine's interface also answers to its predictable name. */
+  readonly altName?: string
   /** The index of a veth's other end, and where that is. */
   readonly peer?: { readonly index: number; readonly namespace: string; readonly address: string }
   readonly hardware: string
@@ -58,7 +60,8 @@ function linksOf(host: Host, stack: NetworkStack): Link[] {
     }
   })
   const eth0 = { index: 2, name: 'eth0', address, bits: 24 }
-  if (stack === machine.stack) return [loopback, { ...eth0, hardware: hardwareAddress(address) }, ...veths]
+  if (stack === machine.stack)
+    return [loopback, { ...eth0, altName: 'enp1s0', hardware: hardwareAddress(address) }, ...veths]
   const index = veths.find(({ peer }) => peer?.address === address)?.index ?? 0
   const peer = { index, namespace: 'link-netnsid 0', address: inSubnet(address, 1) }
   return [loopback, { ...eth0, hardware: `0a:58:${octets(address).join(':')}`, peer }]
@@ -79,6 +82,7 @@ function linkText(link: Link, withAddress: boolean, brief: boolean): string {
     isLoopback
       ? `    link/loopback ${hardware} brd ${hardware}`
       : `    link/ether ${hardware} brd ff:ff:ff:ff:ff:ff${peer ? ` ${peer.namespace}` : ''}`,
+    ...(link.altName ? [`    altname ${link.altName}`] : []),
     ...(withAddress ? addressLines(link) : []),
   ]
   return `${lines.join('\n')}\n`
@@ -192,8 +196,8 @@ async function run(host: Host, context: ProcessContext): Promise<string> {
   const gateway = inSubnet(stack.address, 1)
   if (object.startsWith('neigh')) return `${gateway} dev eth0 lladdr ${hardwareAddress(gateway)} REACHABLE \n`
   if (filter.length > 1 && filter[0] !== 'type') throw unsupported(object, filter.join(' '))
-  const links = linksOf(host, stack).filter(({ name, peer }) =>
-    filter[0] === 'type' ? peer && filter[1] === 'veth' : (filter[0] ?? name) === name,
+  const links = linksOf(host, stack).filter(({ name, altName, peer }) =>
+    filter[0] === 'type' ? peer && filter[1] === 'veth' : [name, altName].includes(filter[0] ?? name),
   )
   if (rest.includes('global') && links[0] === loopback) links.shift()
   if (links.length === 0 && filter[0] !== 'type') throw new IpError(`Device "${filter[0]}" does not exist.`)

@@ -1,5 +1,5 @@
 import type { Container } from '../../node/runtime/container.ts'
-import { DirectoryInode, DynamicDirectory, FileInode } from '../../node/runtime/files/inode.ts'
+import { DynamicDirectory, FileInode, type DirectoryInode } from '../../node/runtime/files/inode.ts'
 import type { Sandbox } from '../../node/runtime/sandbox.ts'
 import type { Host } from './host.ts'
 

@@ -18,6 +18,7 @@ const ssHelp = `Usage: ss [options] [state listening|established] [sport|dport =
 Show sockets; without -l or -a, the connected ones.
 
 ${selectionHelp}  -H   no header
+  -s   only count them
 `
 const netstatHelp = `Usage: netstat [options]
 Show sockets; without -l or -a, the connected ones.
@@ -44,6 +45,7 @@ const longOptions = {
   programs: 'p',
   'no-header': 'H',
   route: 'r',
+  summary: 's',
   help: 'h',
 }
 const services = new Map(Object.entries({ ssh: 22, domain: 53, http: 80, https: 443, 'http-alt': 8080 }))
@@ -72,11 +74,18 @@ async function warnOfDetails(context: ProcessContext, flags: ReadonlySet<string>
   for (const letter of letters) if (flags.has(letter)) await complain(context, `-${letter} is not simulated`)
 }
 
+function summary(sockets: readonly Socket[]): string {
+  const tcp = sockets.filter(({ protocol }) => protocol === 'tcp')
+  const established = tcp.filter(({ peer }) => peer).length
+  return `Total: ${sockets.length}\nTCP:   ${tcp.length} (estab ${established})\nUDP:   ${sockets.length - tcp.length}\n`
+}
+
 export function ss(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'latupnH46wheoimr', longOptions)
+    const options = await readOptions(context, 'latupnHs46wheoimr', longOptions)
     if (!options) return 255
     if (options.flags.has('h')) return printed(context, ssHelp)
+    if (options.flags.has('s')) return printed(context, summary(socketsOf(host, context.stack)))
     await warnOfDetails(context, options.flags, 'eoimr')
     const filter = options.operands.join(' ').replace(/[()]/g, ' ').trim()
     const parts = /^(?:state (listening|established))? *(?:(sport|dport|src|dst) *(?:==?|eq)? *:(\d+))?$/.exec(filter)

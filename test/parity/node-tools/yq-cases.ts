@@ -142,6 +142,7 @@ N=3 S=true yq -n '.a = env(N) | .b = strenv(S) | .c = ("$N-$S" | envsubst) | .d 
 yq -n '1 + 2 * 3, 7 / 2, 7 % 4, 10 - 2 - 3, 1.5 * 2, "a" * 2, [1, 2] - [1], {"a": 1} + {"b": 2}, null + 1'
 yq -n '.a = {"b": [1]} | .j = (.a | to_json(0)) | .y = (.a | to_yaml) | .k = (.j | from_json)'
 yq -n '["", "1", "1.0", "true", "null", "yes", "a: b", "a #b", "- a", "*", " a", "a\nb", "a\n", "é", "😀", "it'"'"'s", "@", "a\tb", "1:20", "0o7", "2026-01-02", "~", "a:", "{a}"]'
+yq '.backup = .metadata | .metadata = .metadata.labels' web.yaml; yq -n '.a.b = 1 | .a |= {"c": .} | .a.c.b |= [.]'
 yq -n '.a = ["x:y", "a,b", "", "u/v", "q?"] | .a style="flow"'
 echo '.kind' > query.yq; yq --from-file query.yq all.yaml; yq -C '.metadata' web.yaml | tr -d '\033' | sed 's/[[][0-9;]*m//g'
 printf '\xef\xbb\xbfa: 1\r\nb:\r\n- é\r\n' > w.yaml; yq -i '.a = 2' w.yaml; cat w.yaml

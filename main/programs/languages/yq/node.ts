@@ -125,9 +125,10 @@ export class YamlNode {
     if (other === this) return
     if ((this.kind !== 'scalar' && this.items.length === 0) || this.tag !== other.tag || this.style === '')
       this.style = other.style
-    this.kind = other.kind
-    this.value = other.value
-    this.fill(other.items)
+    // Copied first, because `other` may contain this node.
+    const { kind, value, items } = other.copy()
+    Object.assign(this, { kind, value, items })
+    for (const item of items) item.parent = item.key!.parent = this
     this.assignAttributes(other)
   }
 

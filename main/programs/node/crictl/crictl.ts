@@ -54,8 +54,8 @@ async function run(host: Host, context: ProcessContext): Promise<number> {
   if (!command.run) return printed(config.run(words))
   if (words.operands.length < (command.operands ?? 0))
     throw new Fatal(name === 'pull' ? 'image name cannot be empty' : 'ID cannot be empty')
-  if (name.startsWith('inspect') && words.operands.length === 0 && words.flags.size === 0)
-    throw new Fatal('ID cannot be empty')
+  const filters = [...words.flags.keys()].filter((flag) => !['output', 'template', 'quiet'].includes(flag))
+  if (name.startsWith('inspect') && words.operands.length + filters.length === 0) throw new Fatal('ID cannot be empty')
 
   const own = `unix://${host.state.identity.socketPath}`
   const endpoint = (kind: string, variable: string): string =>
