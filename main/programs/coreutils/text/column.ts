@@ -26,7 +26,7 @@ const longOptions = Object.fromEntries(
   [...help.matchAll(/-(\w), --([\w-]+)/g)].map(([, short, long]) => [long!, short!]),
 )
 
-const wide = /[\p{Script=Han}\p{Emoji_Presentation}\u3000-\u30ff\uac00-\ud7a3\uff01-\uff60]/gu
+const wide = /[\p{Script=Han}\p{Emoji_Presentation}\u3000-\u33ff\uac00-\ud7a3\uff01-\uff60]/gu
 
 /** Terminal cells. */
 const widthOf = (text: string): number =>
