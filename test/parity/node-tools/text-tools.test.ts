@@ -15,6 +15,7 @@ column -t -s, -N A,B,C csv; column -t -s, -N A,B,C -d -R C,1 csv; column -t -s, 
 column -J -s, -N A,B,C -n rows csv
 seq 30 | column; seq 1000 1020 | column -c 40; seq 1000 1020 | column -x -c 40; column table; column -c 5 csv
 printf 'a b\r\ncc d\r\n' | column -t; printf 'caf\xe9 b\ncc d' | column -t; printf '\xef\xbb\xbfa b\ncc d\n' | column -t
+printf 'a\033[31mb c\nddd㎡ e\n' | column -t
 column -t < /dev/null; echo $?; column -t absent; echo $?; column -N A csv; echo $?; column -t -R X csv; echo $?; column -Z`)
   expect(await differences(scripts, files)).toEqual([])
 })

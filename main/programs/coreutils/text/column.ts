@@ -28,9 +28,11 @@ const longOptions = Object.fromEntries(
 
 const wide = /[\p{Script=Han}\p{Emoji_Presentation}\u3000-\u33ff\uac00-\ud7a3\uff01-\uff60]/gu
 
-/** Terminal cells. */
+/** Terminal cells; colour codes take none. */
 const widthOf = (text: string): number =>
-  /^[ -~]*$/.test(text) ? text.length : [...text.replace(/[\p{Mn}\p{Cc}\p{Cf}]/gu, '').replace(wide, '  ')].length
+  /^[ -~]*$/.test(text)
+    ? text.length
+    : [...text.replace(/\p{Cc}\[[\d;]*m|[\p{Mn}\p{Cc}\p{Cf}]/gu, '').replace(wide, '  ')].length
 
 const widest = (texts: readonly string[]): number => texts.reduce((most, text) => Math.max(most, widthOf(text)), 0)
 
