@@ -27,6 +27,7 @@ import { normalise } from './normalise.ts'
 import { maskDescriptions, type ParityCase } from './parity-case.ts'
 import { startParityLab, type ParityLab } from './parity-lab.ts'
 import { runOurs, runReal, wordsOf, type Invocation, type Outcome } from './tools.ts'
+import { scriptingCases } from './cases/scripting.ts'
 
 /** Every command line is run by the real kubectl and by ours against one server, each in a namespace of its own; what they print
  *  and answer must be the same, but for what differs from run to run. */
@@ -44,6 +45,7 @@ const topics: Readonly<Record<string, readonly ParityCase[]>> = {
   kustomize: kustomizeCases,
   more: moreCases,
   revisions: revisionCases,
+  scripting: scriptingCases,
   sessions: sessionCases,
   change: changeCases,
   delete: deleteCases,
@@ -112,6 +114,9 @@ async function play({ steps, files }: ParityCase): Promise<string[]> {
           })
           const shown = (text: string) =>
             normalise(step.help ? maskDescriptions(text) : text, side.namespace, side.folder)
+              .split('\n')
+              .filter((line) => step.only?.test(line) ?? true)
+              .join('\n')
           return {
             code: outcome.code,
             err: shown(outcome.err),

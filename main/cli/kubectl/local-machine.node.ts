@@ -8,7 +8,7 @@ export function localMachine(environment: Environment): LocalMachine {
     randomSuffix,
     edit: async (text, ending) => (await import('./editor.node.ts')).editInFile(environment, text, ending),
     diff: async (differences) => (await import('./differ.node.ts')).runDiff(environment, differences),
-    plugin: async (words) => (await import('./plugins.node.ts')).runPlugin(words, environment.variables),
+    plugin: async (words, least) => (await import('./plugins.node.ts')).runPlugin(words, environment.variables, least),
     capture: async (...given) => (await import('./capture.node.ts')).capture(environment, ...given),
     writeFile: async (path, text) =>
       (await import('./local-file.node.ts')).writeFile(environment.workingFolder, path, text),

@@ -44,7 +44,7 @@ export interface LocalMachine {
   /** Runs `diff -u -N` (or KUBECTL_EXTERNAL_DIFF) over two folders with the texts. */
   diff(differences: readonly Difference[]): Promise<{ readonly text: string; readonly differs: boolean }>
   /** Runs the plugin that most of the first words name; undefined when there is none. Its exit code. */
-  plugin(words: readonly string[]): Promise<number | undefined>
+  plugin(words: readonly string[], leastWords: number): Promise<number | undefined>
   /** Runs a program with more variables and collects its standard output; undefined when there is no such program. */
   capture(
     argv: readonly string[],

@@ -55,6 +55,7 @@ function isExecutable(path: string): boolean {
 export async function runPlugin(
   words: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
+  leastWords = 1,
 ): Promise<number | undefined> {
   const named: string[] = []
   for (const word of words) {
@@ -62,7 +63,7 @@ export async function runPlugin(
     named.push(word.replaceAll('-', '_'))
   }
   const plugins = pluginsOnPath(environment.PATH ?? '')
-  for (let count = named.length; count > 0; count--) {
+  for (let count = named.length; count >= leastWords; count--) {
     const plugin = plugins.find(
       ({ command, executable }) => executable && command === `kubectl-${named.slice(0, count).join('-')}`,
     )

@@ -99,15 +99,13 @@ function printHelp(root: Command, words: readonly string[], streams: Streams): n
 
 /** The exit code of the plugin that the first word names, if no command of ours has that name and such a plugin exists. */
 async function pluginCode(root: Command, argv: readonly string[], { machine }: Connector): Promise<number | undefined> {
-  const [first] = argv
-  if (
-    first === undefined ||
-    first.startsWith('-') ||
-    first === 'help' ||
-    root.subcommands?.some(({ name, aliases }) => name === first || aliases?.includes(first))
-  )
-    return undefined
-  return machine.plugin(argv)
+  const [first, second = '-'] = argv
+  if (first === undefined || first.startsWith('-') || first === 'help') return undefined
+  const own = root.subcommands?.find(({ name, aliases }) => name === first || aliases?.includes(first))
+  if (!own) return machine.plugin(argv, 1)
+  // Plugins may add subcommands to `create` alone.
+  const isBuiltIn = own.subcommands?.some(({ name, aliases }) => name === second || aliases?.includes(second))
+  return first === 'create' && !second.startsWith('-') && !isBuiltIn ? machine.plugin(argv, 2) : undefined
 }
 
 /** Finds the command that the words name, looking past flags; what is left are its flags and arguments. */

@@ -35,6 +35,8 @@ export const viewLastAppliedCommand: Command = {
       throw new CliError(
         `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json\nSee 'kubectl apply view-last-applied -h' for help and examples`,
       )
+    if (flags.bool('all') && (args.length > 1 || args[0]?.includes('/')))
+      throw new CliError('name cannot be provided when a selector is specified')
     await visitInfos(
       context,
       args,

@@ -290,8 +290,7 @@ function withoutNulls(value: unknown): unknown {
 async function checkNoConflict(info: Info, current: KubeObject, patch: JsonObject): Promise<void> {
   const definition = definitionOf(current.apiVersion ?? '', current.kind ?? '')
   const text = current.metadata?.annotations?.[lastAppliedAnnotation]
-  const { [lastAppliedAnnotation]: _, ...annotations } = current.metadata.annotations ?? {}
-  const live = { ...current, metadata: { ...current.metadata, annotations } } as unknown as JsonObject
+  const live = current as unknown as JsonObject
   const original = (text ? JSON.parse(text) : {}) as JsonObject
   const { createTwoWayStrategicMergePatch } = await import('../../../api/machinery/strategic-merge-diff.ts')
   const { createMergePatch } = await import('../../../api/machinery/merge-patch.ts')
@@ -403,7 +402,11 @@ async function applyOnServer(
       : error
   }
   const { annotationOwners, migratedManagers } = await import('../managed-fields.ts')
-  for (let attempt = 1; dryRun === 'none' && migratedManagers(object, fieldManager) && attempt <= 5; attempt++) {
+  for (
+    let attempt = 1;
+    dryRun === 'none' && !settings.subresource && migratedManagers(object, fieldManager) && attempt <= 5;
+    attempt++
+  ) {
     const configuration = object.metadata?.annotations?.[lastAppliedAnnotation]
     if (
       configuration !== undefined &&

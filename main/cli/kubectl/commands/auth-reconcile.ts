@@ -6,7 +6,7 @@ import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { createObject, deleteObject, objectPath } from '../resources/objects.ts'
 import { requestJson } from '../resources/requests.ts'
 import { filenameFlags } from '../resources/selection.ts'
-import { fetchTarget, filesGiven, visitInfos, type Info } from '../resources/visit.ts'
+import { fetchTarget, filesGiven, infoOf, visitInfos, type Info } from '../resources/visit.ts'
 import { isMissing } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf } from '../settings.ts'
 
@@ -51,8 +51,11 @@ export const reconcileCommand: Command = {
     const dryRun = dryRunHere(context)
     const print = operationPrinter(context, 'reconciled', dryRun)
     const detailed = ['', 'name'].includes(context.flags.text('output'))
-    await visitInfos(context, [], {}, async (info) => {
-      if (info.resource.group !== 'rbac.authorization.k8s.io') return
+    await visitInfos(context, [], { local: true }, async (read) => {
+      const { group, version, kind } = read.resource
+      if (group !== 'rbac.authorization.k8s.io') return
+      if (version !== 'v1') throw new CliError(`only ${group}/v1 is supported: not *${version}.${kind}`)
+      const info = await infoOf(context, read)
       const result = await reconcile(context, info, dryRun !== 'none', dryRun === 'server')
       print(result.object)
       if (detailed) context.streams.err(result.details)
@@ -147,7 +150,13 @@ async function written(
       object,
     )
   if (operation === 'recreate') await deleteObject(context, info, { dryRun })
-  return createObject(context, info.resource, info.namespace, object, { dryRun })
+  const create = (): Promise<KubeObject> => createObject(context, info.resource, info.namespace, object, { dryRun })
+  return create().catch(async (error: unknown) => {
+    if (!isMissing(error) || !info.namespace || dryRun) throw error
+    const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: info.namespace } }
+    await requestJson(context, 'POST', '/api/v1/namespaces', {}, namespace)
+    return create()
+  })
 }
 
 /** Rules of `rules` that `owner` does not grant, one permission at a time judged, whole rules answered. */

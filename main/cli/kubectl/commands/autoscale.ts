@@ -9,7 +9,7 @@ import { visitInfos } from '../resources/visit.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag, saveConfigFlag } from '../settings.ts'
 import { inStructOrder } from '../typed.ts'
 import { recorded, recordFlag } from '../record.ts'
-import { canonicalQuantity } from '../../../api/machinery/quantity.ts'
+import { canonicalQuantity, parseQuantity } from '../../../api/machinery/quantity.ts'
 
 /** `kubectl autoscale`. */
 export const autoscaleCommand: Command = {
@@ -66,7 +66,7 @@ export const autoscaleCommand: Command = {
     if (flags.int('cpu-percent') > 0 && flags.text('cpu'))
       throw new CliError('--cpu-percent and --cpu are mutually exclusive')
     const dryRun = dryRunOf(context)
-    const print = operationPrinter(context, 'autoscaled', dryRun)
+    const print = operationPrinter(context, dryRun === 'client' ? 'created' : 'autoscaled', dryRun)
     const metrics = [
       ...metric('cpu', flags.int('cpu-percent') > 0 ? `${flags.int('cpu-percent')}%` : flags.text('cpu')),
       ...metric('memory', flags.text('memory')),
@@ -117,7 +117,7 @@ function metric(name: string, text: string): object[] {
   } else {
     // A bare number counts millicores or mebibytes.
     const averageValue = canonicalQuantity(/^[\d.]+$/.test(text) ? text + (name === 'cpu' ? 'm' : 'Mi') : text)
-    if (averageValue === undefined) throw new CliError(`invalid resource ${name} value: ${text}`)
+    if (!parseQuantity(averageValue)) throw new CliError(`invalid resource ${name} value: ${text}`)
     target = { type: 'AverageValue', averageValue }
   }
   return [{ type: 'Resource', resource: { name, target } }]

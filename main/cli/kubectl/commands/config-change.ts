@@ -146,7 +146,6 @@ function changedPairs({ flags }: CommandContext, flag: string, known: Iterable<[
 
 function changedExec(context: CommandContext, known: ExecConfig | undefined): ExecConfig | undefined {
   const { flags } = context
-  if (!known && !flags.changed('exec-command')) return undefined
   const exec: ExecConfig = { args: null, provideClusterInfo: false, ...known }
   if (flags.changed('exec-command')) Object.assign(exec, { command: flags.text('exec-command'), args: null })
   if (flags.changed('exec-api-version')) exec.apiVersion = flags.text('exec-api-version')
@@ -158,14 +157,18 @@ function changedExec(context: CommandContext, known: ExecConfig | undefined): Ex
     'exec-env',
     (exec.env ?? []).map(({ name, value }) => [name, value]),
   )
+  if (!known && !flags.changed('exec-command')) return undefined
   return { ...exec, env: env.length > 0 ? env.map(([name, value]) => ({ name, value })) : null }
 }
 
 function changedProvider(context: CommandContext, known: User['auth-provider']): User['auth-provider'] {
   const name = context.flags.text('auth-provider') || known?.name
-  if (!name) return undefined
-  const pairs = changedPairs(context, 'auth-provider-arg', Object.entries((name === known?.name && known.config) || {}))
-  return { name, config: pairs.length > 0 ? Object.fromEntries(pairs) : null }
+  const pairs = changedPairs(
+    context,
+    'auth-provider-arg',
+    Object.entries((name === known?.name && known?.config) || {}),
+  )
+  return name ? { name, config: Object.fromEntries(pairs) } : undefined
 }
 
 export const renameContextCommand: Command = {

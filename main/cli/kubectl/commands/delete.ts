@@ -192,7 +192,7 @@ async function run(context: CommandContext): Promise<void> {
   }
   if (flags.bool('interactive') && doomed.length > 0) {
     streams.out(
-      `You are about to delete the following ${doomed.length} resource(s):\n${doomed.map((info) => `${nameOf(info.object)}\n`).join('')}Do you want to continue? [y/N]: `,
+      `You are about to delete the following ${doomed.length} resource(s):\n${doomed.map((info) => `${nameOf(info.object)}\n`).join('')}Do you want to continue? (y/N): `,
     )
     const answer = (await readLine(context)).trim().toLowerCase()
     if (answer !== 'y' && answer !== 'yes') {

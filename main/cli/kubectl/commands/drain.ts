@@ -8,6 +8,7 @@ import { requestJson } from '../resources/requests.ts'
 import { visitInfos, type Info } from '../resources/visit.ts'
 import { isMissing, watchUntil } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf, type DryRun } from '../settings.ts'
+import { missingTypesText } from '../resources/selection.ts'
 
 const selectorFlag: Flag = {
   name: 'selector',
@@ -81,13 +82,19 @@ export const drainCommand: Command = {
 
 async function nodesOf(context: CommandContext): Promise<Info[]> {
   const { flags, args } = context
-  if (args.length === 0 && !flags.text('selector'))
+  if (args.length === 0 && !flags.changed('selector'))
     throw usageError(context.path, `USAGE: ${context.path.split(' ')[1]} NODE [flags]`)
   if (args.length > 0 && flags.text('selector'))
     throw usageError(context.path, 'cannot specify both a node name and a --selector option')
+  if (args.length === 0 && !flags.text('selector')) throw new CliError(missingTypesText)
   const nodes: Info[] = []
   const words = args.length > 0 ? (args.some((arg) => arg.includes('/')) ? args : ['nodes', ...args]) : ['nodes']
   await visitInfos(context, words, { fetch: true, selector: flags.text('selector') }, (info) => void nodes.push(info))
+  const other = nodes.find(({ resource }) => resource.kind !== 'Node')?.resource
+  if (other)
+    throw new CliError(
+      `expected resource of type node, got "${other.group}/${other.version}, Resource=${other.plural}"`,
+    )
   return nodes
 }
 
@@ -126,12 +133,17 @@ interface PodObject extends KubeObject {
 /** What stands in the way of removing a pod, or what is said when it goes (or stays) nevertheless. */
 type Judgement = { readonly remove: boolean; readonly warning?: string; readonly error?: string }
 
+/** Whether a pod has been terminating for longer than --skip-wait-for-delete-timeout. */
+function isOverdue({ flags, factory, environment }: CommandContext, pod: KubeObject): boolean {
+  const limitMs = flags.int('skip-wait-for-delete-timeout') * 1000
+  return (
+    limitMs > 0 && factory.serverTime(environment.now()) - Date.parse(pod.metadata?.deletionTimestamp ?? '') > limitMs
+  )
+}
+
 async function judge(context: CommandContext, pod: PodObject): Promise<Judgement> {
   const { flags, factory } = context
-  const skipAfterMs = flags.int('skip-wait-for-delete-timeout') * 1000
-  const terminatingMs =
-    factory.serverTime(context.environment.now()) - Date.parse(pod.metadata?.deletionTimestamp ?? '')
-  if (skipAfterMs > 0 && terminatingMs > skipAfterMs) return { remove: false }
+  if (isOverdue(context, pod)) return { remove: false }
   if (pod.metadata?.annotations?.['kubernetes.io/config.mirror'] !== undefined) return { remove: false }
   const finished = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'
   const controller = pod.metadata?.ownerReferences?.find((owner) => owner.controller)
@@ -263,12 +275,23 @@ async function evict(
     }
   }
   if (dryRun) return undefined
-  const gone = await watchUntil(
-    context,
-    target,
-    end === Infinity ? 0 : Math.max(end - environment.now(), 1),
-    (object) => (object === undefined || object.metadata?.uid !== pod.metadata?.uid ? 'done' : 'go on'),
-  )
+  // A pod becomes overdue without an event, so that is checked every second.
+  const sliceMs = flags.int('skip-wait-for-delete-timeout') > 0 ? 1000 : Infinity
+  let overdue = false
+  let gone: boolean
+  do {
+    const waitMs = Math.max(Math.min(end - environment.now(), sliceMs), 1)
+    gone = await watchUntil(context, target, waitMs, (object) => {
+      if (object === undefined || object.metadata?.uid !== pod.metadata?.uid) return 'done'
+      overdue = isOverdue(context, object)
+      return overdue ? 'done' : 'go on'
+    })
+  } while (!gone && environment.now() < end)
+  if (overdue) {
+    const seconds = flags.int('skip-wait-for-delete-timeout')
+    streams.out(`pod ${JSON.stringify(target.name)} has DeletionTimestamp older than ${seconds} seconds, skipping\n`)
+    return undefined
+  }
   if (!gone)
     return `error when waiting for pod ${JSON.stringify(target.name)} in namespace ${JSON.stringify(target.namespace)} to terminate: global timeout reached: ${flags.text('timeout')}`
   streams.out(`pod/${target.name} ${flags.bool('disable-eviction') ? 'deleted' : 'evicted'}\n`)

@@ -89,7 +89,7 @@ async function saveEdited(context: CommandContext, infos: readonly Info[], after
   if (!info) throw new CliError('At least one of apiVersion, kind and name was changed')
   const before = withoutManagers(info.object)
   const print = (word: string, object: KubeObject): void => operationPrinter(context, word)(object)
-  if (jsonEqual(before, after)) return print('skipped', info.object)
+  if (jsonEqual(before, after) && !flags.bool('save-config')) return print('skipped', info.object)
   const { createTwoWayStrategicMergePatch } = await import('../../../api/machinery/strategic-merge-diff.ts')
   const { createMergePatch } = await import('../../../api/machinery/merge-patch.ts')
   const definition = definitionOf(before.apiVersion ?? '', before.kind ?? '')

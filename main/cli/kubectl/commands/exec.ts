@@ -54,8 +54,8 @@ export const execCommand: Command = {
 }
 
 async function target(context: CommandContext, word: string): Promise<Info> {
-  if (word !== '') return namedObject(context, word)
-  const infos = await collectInfos(context, [], {})
+  if (!filesGiven(context)) return namedObject(context, word)
+  const infos = await collectInfos(context, word === '' ? [] : [word], {})
   if (infos.length !== 1) throw new CliError('cannot exec into multiple objects at a time')
   return { ...infos[0]!, object: await fetchTarget(context, infos[0]!) }
 }

@@ -135,7 +135,11 @@ function selectorOf(context: CommandContext, info: Info): Record<string, string>
         throw new CliError(
           `couldn't retrieve selectors via --selector flag or introspection: couldn't convert expressions - "${JSON.stringify(spec?.selector?.matchExpressions)}" to map-based selector format`,
         )
-      return { ...(spec?.selector?.matchLabels ?? spec?.template?.metadata?.labels) }
+      if (Object.keys(spec?.selector?.matchLabels ?? {}).length === 0)
+        throw new CliError(
+          `couldn't retrieve selectors via --selector flag or introspection: invalid ${kind.toLowerCase()}: no selectors, therefore cannot be exposed`,
+        )
+      return { ...spec?.selector?.matchLabels }
   }
 }
 

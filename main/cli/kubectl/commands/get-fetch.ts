@@ -30,7 +30,7 @@ type Page = KubeObject & Partial<Pick<Table, 'rows' | 'columnDefinitions'>> & { 
 
 /** One object, or the chunks of a list. */
 async function fetchPages(context: CommandContext, selection: Selection, accept: string, extra = {}): Promise<Page[]> {
-  const size = context.flags.int('chunk-size')
+  const size = context.flags.text('sort-by') ? 0 : context.flags.int('chunk-size')
   const limit = selection.name === undefined && size > 0 ? String(size) : ''
   const pages: Page[] = []
   let next = ''

@@ -22,7 +22,7 @@ export async function watchSelection(
         ? 'warning: --watch requested, --sort-by will be ignored for watch events received\n'
         : 'warning: --watch-only requested, --sort-by will be ignored\n',
     )
-  if (new Set(selections.map(({ resource }) => resource)).size > 1)
+  if (context.args.length > 0 && new Set(selections.map(({ resource }) => resource)).size > 1)
     throw new CliError('you may only specify a single resource type')
   if (selections.length !== 1)
     throw new CliError(
@@ -43,7 +43,10 @@ export async function watchSelection(
     if (print) {
       const list = await fetchObjects(context, selection)
       version = list.version
-      if (!flags.bool('watch-only')) for (const item of list.items) show('ADDED', item)
+      // Columns are aligned over the whole list.
+      const together = flags.text('output').startsWith('custom-columns') && !withEvents && list.items.length > 0
+      const first = together ? [{ kind: 'List', items: list.items } as unknown as KubeObject] : list.items
+      if (!flags.bool('watch-only')) for (const item of first) show('ADDED', item)
     } else {
       const list = await fetchTable(context, selection)
       version = list.metadata?.resourceVersion ?? ''

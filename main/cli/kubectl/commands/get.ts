@@ -107,13 +107,16 @@ export const getCommand: Command = {
 
 async function run(context: CommandContext): Promise<number | void> {
   const { flags, args } = context
+  const watches = flags.bool('watch') || flags.bool('watch-only')
+  if (flags.bool('output-watch-events') && !watches)
+    throw new CliError('--output-watch-events option can only be used with --watch or --watch-only')
   if (flags.text('raw')) {
     if (args.length > 0) throw new CliError('arguments may not be passed when --raw is specified')
-    if (flags.bool('watch') || flags.bool('watch-only') || flags.text('selector'))
+    if (watches || flags.text('selector'))
       throw new CliError(
         '--raw may not be specified with other flags that filter the server request or alter the output',
       )
-    return printResponse(context, rawPath(context, getCommand.flags!))
+    return printResponse(context, rawPath(context, [{ name: 'output' }]))
   }
   if (args.length === 0 && !filesGiven(context)) {
     throw new CliError(
@@ -124,9 +127,6 @@ async function run(context: CommandContext): Promise<number | void> {
   const output = flags.text('output')
   if (flags.bool('show-labels') && output !== '' && output !== 'wide')
     throw new CliError(`--show-labels option cannot be used with ${output} printer`)
-  const watches = flags.bool('watch') || flags.bool('watch-only')
-  if (flags.bool('output-watch-events') && !watches)
-    throw new CliError('--output-watch-events option can only be used with --watch or --watch-only')
   const errors: unknown[] = []
   const selections = await selected(context, errors)
   const printer = objectPrinter(context)

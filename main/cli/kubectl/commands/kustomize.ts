@@ -44,12 +44,16 @@ export const kustomizeCommand: Command = {
 
 /** The objects of a folder's kustomization as YAML. Warnings go to the error stream. */
 export async function kustomizeText(
-  { factory, streams, environment }: CommandContext,
+  { factory, flags, streams, environment }: CommandContext,
   folder: string,
 ): Promise<string> {
   const { buildKustomization } = await import('../kustomize/build.ts')
   const { connector } = factory
-  const paths = pathsOf(environment)
+  const restrictors = ['LoadRestrictionsRootOnly', 'LoadRestrictionsNone']
+  const restrictor = flags.has('load-restrictor') ? flags.text('load-restrictor') : restrictors[0]!
+  if (!restrictors.includes(restrictor))
+    throw new CliError(`illegal flag value --load-restrictor ${restrictor}; legal values: [${restrictors.join(' ')}]`)
+  const paths = restrictor === restrictors[0] ? pathsOf(environment) : { ...pathsOf(environment), contains: () => true }
   return buildKustomization(
     { paths, read: (file) => connector.readFileNow(file), kindOf: (file) => connector.kindOfPath(file) },
     paths.resolve(environment.workingFolder, folder),

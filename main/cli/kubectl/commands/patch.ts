@@ -1,5 +1,5 @@
 import { jsonEqual } from '../../../api/machinery/equality.ts'
-import type { JsonObject } from '../../../api/machinery/json-value.ts'
+import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
 import { CliError } from '../cli-error.ts'
@@ -89,7 +89,7 @@ export const patchCommand: Command = {
       const record = recordPatch(context)
       if (record && !here) after = await patchObject(context, info, 'merge', record, settings)
       if (printObject) context.streams.out(printObject(after))
-      else operationPrinter(context, word, dryRun)(after)
+      else operationPrinter(context, word)(after)
     })
   },
 }
@@ -104,6 +104,7 @@ async function patchFile({ flags, factory }: CommandContext): Promise<string> {
 
 async function patchedHere(object: KubeObject, kind: PatchKind, patch: unknown): Promise<KubeObject> {
   if (kind === 'json') return (await import('../../../api/machinery/json-patch.ts')).applyJsonPatch(object, patch)
+  if (!isObject(patch)) throw new CliError('the patch is empty or not an object')
   const definition = definitionOf(object.apiVersion ?? '', object.kind ?? '')
   if (kind !== 'merge' && !definition)
     throw new CliError(
@@ -113,7 +114,7 @@ async function patchedHere(object: KubeObject, kind: PatchKind, patch: unknown):
     return (await import('../../../api/machinery/merge-patch.ts')).applyMergePatch(object, patch) as KubeObject
   return (await import('../../../api/machinery/strategic-merge-patch.ts')).applyStrategicMergePatch(
     object as unknown as JsonObject,
-    patch as JsonObject,
+    patch,
     definition,
   ) as unknown as KubeObject
 }

@@ -9,7 +9,6 @@ import { collectInfos, filesGiven, visitInfos, type Info } from '../resources/vi
 import { isMissing, untilDeleted } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag, saveConfigFlag, validateFlag, validationOf } from '../settings.ts'
 import { rawPath, sendRaw } from '../resources/raw.ts'
-import { recorded, recordFlag } from '../record.ts'
 import { withSource } from '../status-error-text.ts'
 import { propagationOf } from './delete.ts'
 
@@ -22,7 +21,6 @@ export const replaceCommand: Command = {
     ...objectOutputFlags,
     ...filenameFlags,
     dryRunFlag,
-    recordFlag,
     fieldManagerFlag('kubectl-replace'),
     saveConfigFlag,
     validateFlag,
@@ -82,8 +80,7 @@ export const replaceCommand: Command = {
       fieldValidation: validation,
       ...(flags.text('subresource') ? { subresource: flags.text('subresource') } : {}),
     }
-    const wanted = (info: Info): KubeObject =>
-      recorded(context, saveConfiguration(info.object, flags.bool('save-config')))
+    const wanted = (info: Info): KubeObject => saveConfiguration(info.object, flags.bool('save-config'))
     const validate = validation !== 'Ignore'
     if (!force) {
       return visitInfos(context, [], { validate }, async (info) => {

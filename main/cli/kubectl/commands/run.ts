@@ -14,6 +14,7 @@ import { overridden } from '../overrides.ts'
 import { recorded, recordFlag } from '../record.ts'
 import { propagationOf } from './delete.ts'
 import { untilDeleted } from '../resources/watch-until.ts'
+import { isImageName } from './debug/check-flags.ts'
 
 /** `kubectl run`: one pod, and with -i or --attach a session in it. */
 export const runCommand: Command = {
@@ -108,15 +109,12 @@ export const runCommand: Command = {
   run,
 }
 
-const imageReference =
-  /^(?:(?:[a-zA-Z0-9][a-zA-Z0-9.-]*|\[[a-fA-F0-9:]+\])(?::\d+)?\/)?[a-z0-9]+(?:(?:[._/]|__|-+)[a-z0-9]+)*(?::\w[\w.-]{0,127})?(?:@[A-Za-z][A-Za-z0-9+._-]*:[0-9a-fA-F]{32,})?$/
-
 async function run(context: CommandContext): Promise<number> {
   const { flags, args, factory } = context
   if (args.length === 0) throw usageError(context.path, 'NAME is required for run')
   const image = flags.text('image')
   if (image === '') throw new CliError('--image is required')
-  if (!imageReference.test(image)) throw new CliError(`Invalid image name ${quote(image)}: invalid reference format`)
+  if (!isImageName(image)) throw new CliError(`Invalid image name ${quote(image)}: invalid reference format`)
   if (!['', 'Always', 'IfNotPresent', 'Never'].includes(flags.text('image-pull-policy')))
     throw usageError(context.path, `invalid image pull policy: ${flags.text('image-pull-policy')}`)
   const name = args[0]!
@@ -172,8 +170,8 @@ async function run(context: CommandContext): Promise<number> {
       ? { ...object, metadata: { ...object.metadata, namespace: factory.namespace() } }
       : object
     const wanted = object.kind === 'Pod' ? await overridden(context, named as KubeObject) : (named as KubeObject)
+    if (dryRun === 'client') return inStructOrder(recorded(context, wanted))
     const made = saveConfiguration(recorded(context, wanted), flags.bool('save-config'))
-    if (dryRun === 'client') return inStructOrder(made)
     const answer = await createObject(
       context,
       await factory.mapper().byKind('v1', made.kind!),

@@ -70,6 +70,9 @@ export const taintCommand: Command = {
       )
     if (flags.bool('all') && flags.text('selector'))
       throw new CliError("setting 'all' parameter with a non empty selector is prohibited")
+    // The real kubectl ignores the name and taints every node.
+    if (flags.bool('all') && (resources.length > 1 || type!.includes('/')))
+      throw new CliError('a node name cannot be given with --all')
     const dryRun = dryRunOf(context)
     operationPrinter(context, '')
     await visitInfos(

@@ -81,7 +81,7 @@ function conditionOf(text: string): Condition {
   }
   if (text.startsWith('jsonpath=')) {
     const rest = text.slice('jsonpath='.length)
-    const at = rest.startsWith('{') ? rest.indexOf('=', rest.lastIndexOf('}')) : rest.indexOf('=')
+    const at = rest.search(/(?<![=!<>])=(?!=)/)
     const expression = (at < 0 ? rest : rest.slice(0, at)).replace(/^'|'$/g, '')
     if (expression === '') throw new CliError('jsonpath expression cannot be empty')
     const wanted = at < 0 ? undefined : rest.slice(at + 1).replace(/^(['"])(.*)\1$/, '$2')

@@ -224,7 +224,7 @@ export class Factory {
         callOff = this.#environment.after(timeoutMs, () => {
           late = true
           stream.cancel()
-          handler(new Error('context deadline exceeded (Client.Timeout or context cancellation while reading body)'))
+          handler(new Error('net/http: request canceled (Client.Timeout or context cancellation while reading body)'))
         })
         stream.onEnd((error) => {
           callOff()

@@ -77,7 +77,8 @@ export async function readLog(
     stream.onData((data) => lines.add(typeof data === 'string' ? new TextEncoder().encode(data) : (data as Uint8Array)))
     stream.onEnd((error) => {
       open.delete(cancel)
-      if (error && !cancelled) reject(new CliError('unexpected EOF'))
+      if (error && !cancelled)
+        reject(new CliError(error.message.includes('Client.Timeout') ? error.message : 'unexpected EOF'))
       else resolve()
     })
   })

@@ -39,9 +39,10 @@ interface Column {
 }
 
 function printerOf(columns: readonly Column[], noHeaders: boolean): (objects: readonly KubeObject[]) => string {
+  const writer = new TabWriter()
+  // A watch prints many times, under one header.
+  if (!noHeaders) writer.row(columns.map((column) => column.header))
   return (objects) => {
-    const writer = new TabWriter()
-    if (!noHeaders) writer.row(columns.map((column) => column.header))
     for (const object of objects) {
       writer.row(
         columns.map(({ path }) => {

@@ -74,7 +74,8 @@ export function objectPrinter(
   known: readonly string[] = tableFormats,
 ): ((object: KubeObject) => string) | undefined {
   const { flags } = context
-  const output = flags.text('output') || (flags.has('template') && flags.text('template') ? 'go-template' : '')
+  const template = flags.has('template') && flags.text('template') !== ''
+  const output = template && !(flags.changed('output') && flags.text('output')) ? 'go-template' : flags.text('output')
   if (output === '' || (output === 'wide' && known.includes('wide'))) return undefined
   const at = output.indexOf('=')
   const takesArgument = at < 0 || templated.test(output)

@@ -3,6 +3,8 @@
 export class TabWriter {
   readonly #padding: number
   readonly #minWidth: number
+  /** A column never narrows again, so the rows of a watch stay under their header. */
+  readonly #widths: number[] = []
   #lines: (readonly string[])[] = []
 
   constructor(options: { readonly minWidth?: number; readonly padding?: number } = {}) {
@@ -18,12 +20,17 @@ export class TabWriter {
   flush(): string {
     const lines = this.#lines
     this.#lines = []
-    return align(lines, this.#minWidth, this.#padding)
+    return align(lines, this.#minWidth, this.#padding, this.#widths)
   }
 }
 
 /** A column is a run of consecutive lines that have a cell there which is not their last: as text/tabwriter defines it. */
-export function align(lines: readonly (readonly string[])[], minWidth: number, padding: number): string {
+export function align(
+  lines: readonly (readonly string[])[],
+  minWidth: number,
+  padding: number,
+  remembered?: number[],
+): string {
   const widths: number[][] = lines.map((cells) => new Array<number>(cells.length).fill(0))
   const deepest = Math.max(0, ...lines.map((cells) => cells.length))
   for (let column = 0; column < deepest; column++) {
@@ -40,7 +47,8 @@ export function align(lines: readonly (readonly string[])[], minWidth: number, p
         if (length > 0) width = Math.max(width, length + padding)
         end++
       }
-      width = Math.max(width, minWidth)
+      width = Math.max(width, minWidth, remembered?.[column] ?? 0)
+      if (remembered) remembered[column] = width
       for (let index = start; index < end; index++) widths[index]![column] = width
       start = end
     }

@@ -148,6 +148,7 @@ export async function listObjects<T extends KubeObject = KubeObject>(
   if (limit > 0) query.set('limit', String(limit))
   const items: T[] = []
   for (;;) {
+    query.sort()
     const list = await requestJson<{ items?: T[]; metadata?: { continue?: string } }>(
       context,
       'GET',

@@ -4,7 +4,7 @@ import { fileText } from '../file-text.ts'
 import { fileSources } from './files.ts'
 import { readBody, statusErrorOf } from './requests.ts'
 
-/** The path of --raw. Refuses the command's other flags, which a raw request would ignore. */
+/** The path of --raw. Refuses the flags of `own` but not `allowed`, which a raw request would ignore. */
 export function rawPath(
   { flags }: CommandContext,
   own: readonly { readonly name: string }[],

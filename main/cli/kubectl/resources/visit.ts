@@ -256,6 +256,10 @@ export async function infoOf(
       `the namespace from the provided object "${own}" does not match the namespace "${wanted}". You must pass '--namespace=${own}' to perform this operation.`,
     )
   }
+  if (!own && anyNamespace)
+    throw new CliError(
+      `no namespace set on resource ${resource.group}/${resource.version}, Resource=${resource.plural} ${quote(name)}`,
+    )
   const namespace = own || wanted
   return {
     resource,

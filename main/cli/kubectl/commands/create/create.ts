@@ -101,33 +101,31 @@ export async function createFromFiles(context: CommandContext): Promise<void> {
   if (count === 0) throw new CliError('no objects passed to create')
 }
 
-/** `create --edit`: the objects of the files in an editor, then what it leaves of them. */
+/** `create --edit`: each object of the files in an editor, then what it leaves of it. */
 async function createEdited(context: CommandContext): Promise<void> {
   const { flags } = context
   const infos = await collectInfos(context, [], { selector: flags.text('selector') })
   if (infos.length === 0) throw new CliError('no objects passed to create')
-  const objects = infos.map(({ object }) => object as KubeObject)
-  const original =
-    objects.length === 1
-      ? objects[0]!
-      : ({ apiVersion: 'v1', items: objects, kind: 'List', metadata: {} } as unknown as KubeObject)
   const dryRun = dryRunOf(context)
   const print = operationPrinter(context, 'created', dryRun)
-  await editUntilSaved(context, {
-    infos,
-    original,
-    output: flags.text('output'),
-    save: async (edited) => {
-      const info = await infoOf(context, edited)
-      const object = recorded(context, saveConfiguration(info.object, flags.bool('save-config')))
-      const settings = {
-        dryRun: dryRun === 'server',
-        fieldManager: flags.text('field-manager'),
-        fieldValidation: validationOf(context),
-      }
-      print(dryRun === 'client' ? object : await createObject(context, info.resource, info.namespace, object, settings))
-    },
-  })
+  for (const one of infos)
+    await editUntilSaved(context, {
+      infos: [one],
+      original: one.object,
+      output: flags.text('output'),
+      save: async (edited) => {
+        const info = await infoOf(context, edited)
+        const object = recorded(context, saveConfiguration(info.object, flags.bool('save-config')))
+        const settings = {
+          dryRun: dryRun === 'server',
+          fieldManager: flags.text('field-manager'),
+          fieldValidation: validationOf(context),
+        }
+        print(
+          dryRun === 'client' ? object : await createObject(context, info.resource, info.namespace, object, settings),
+        )
+      },
+    })
 }
 
 /** Flags of `create -f` itself. */

@@ -16,16 +16,16 @@ export const dataFlags: readonly Flag[] = [
   { name: 'append-hash', type: 'bool', help: 'Append a hash of the object to its name.' },
 ]
 
-/** The entries that --from-file, --from-literal and --from-env-file name, for a configmap or a secret. */
+/** The entries that --from-file, --from-literal and --from-env-file name, for a configmap or a secret.
+ *  `fileKey` is the key of a file that is given without one, in place of its name. */
 export async function readEntries(
   context: CommandContext,
   what: 'ConfigMap' | 'Secret',
+  fileKey?: string,
 ): Promise<Map<string, Uint8Array>> {
   const { flags, factory } = context
-  if (
-    flags.list('from-env-file').length > 0 &&
-    (flags.list('from-file').length > 0 || flags.list('from-literal').length > 0)
-  ) {
+  const list = (name: string): string[] => (flags.has(name) ? flags.list(name) : [])
+  if (list('from-env-file').length > 0 && (flags.list('from-file').length > 0 || list('from-literal').length > 0)) {
     throw new CliError('from-env-file cannot be combined with from-file or from-literal')
   }
   const entries = new Map<string, Uint8Array>()
@@ -41,7 +41,7 @@ export async function readEntries(
       )
     entries.set(key, value)
   }
-  for (const literal of flags.list('from-literal')) {
+  for (const literal of list('from-literal')) {
     const at = literal.indexOf('=')
     if (at <= 0)
       throw new CliError(
@@ -56,7 +56,7 @@ export async function readEntries(
     )
   }
   for (const source of flags.list('from-file')) {
-    const parts = source.split('=')
+    const parts = fileKey && !source.includes('=') ? [fileKey, source] : source.split('=')
     if (parts.length > 2) throw new CliError("key names or file paths cannot contain '='")
     if (parts.length === 2 && (parts[0] === '' || parts[1] === ''))
       throw new CliError(
@@ -72,7 +72,7 @@ export async function readEntries(
       add(key, await factory.connector.readFile(file))
     }
   }
-  for (const path of flags.list('from-env-file')) {
+  for (const path of list('from-env-file')) {
     const files = await factory.connector.plainFiles(path)
     if (!files) throw new CliError(`error reading ${path}: no such file or directory`)
     if (files.folder) throw new CliError('env config file cannot be a directory')

@@ -98,6 +98,13 @@ const dockerRegistry: Command = {
   async run(context) {
     const { flags } = context
     const name = nameArgument(context)
+    if (flags.list('from-file').length > 0)
+      return createSecret(
+        context,
+        name,
+        await readEntries(context, 'Secret', '.dockerconfigjson'),
+        'kubernetes.io/dockerconfigjson',
+      )
     if (!flags.text('docker-username') || !flags.text('docker-password') || !flags.text('docker-server')) {
       throw new CliError(
         'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',

@@ -39,7 +39,7 @@ export function checkDebugFlags(context: CommandContext, names: readonly string[
 }
 
 /** An image reference: registry and path, tag, digest. */
-function isImageName(text: string): boolean {
+export function isImageName(text: string): boolean {
   const part = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*'
   const host =
     '(?:[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?)(?:\\.[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?)*(?::[0-9]+)?'

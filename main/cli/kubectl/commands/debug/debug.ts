@@ -1,5 +1,5 @@
 import type { Container, Node, Pod } from '../../../../api/generated/types.ts'
-import type { JsonObject } from '../../../../api/machinery/json-value.ts'
+import { isObject, type JsonObject } from '../../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
 import { CliError } from '../../cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
@@ -14,6 +14,8 @@ import { checkDebugFlags } from './check-flags.ts'
 import { copyForDebugging } from './pod-copy.ts'
 import { profiledContainer, profiledNodeSpec, profileNamed } from './profiles.ts'
 import { fileLines } from '../../file-text.ts'
+import { schemaOf } from '../../../../api/machinery/schema.ts'
+import { applyStrategicMergePatch } from '../../../../api/machinery/strategic-merge-patch.ts'
 
 const pair = (value: string): string | undefined =>
   /^[^=]+=/.test(value) ? undefined : `${value} must be formatted as key=value`
@@ -116,11 +118,23 @@ async function debug(
   const needsName = context.flags.text('container') === '' && context.flags.text('image') !== ''
   const name = needsName ? await newName(context, pod) : context.flags.text('container')
   const { copy, container } = copyForDebugging(context, pod, command, (made) => customized(made, custom), name)
+  warnOfNonRoot(
+    context,
+    copy,
+    copy.spec?.containers.find((one) => one.name === container),
+  )
+  const made = await createObject(context, info.resource, info.namespace, copy as unknown as KubeObject)
+  // Only now, so that a copy which is refused does not cost the original.
   if (context.flags.bool('replace')) await deleteObject(context, info, { gracePeriodSeconds: 0 })
-  return {
-    pod: (await createObject(context, info.resource, info.namespace, copy as unknown as KubeObject)) as unknown as Pod,
-    container,
-  }
+  return { pod: made as unknown as Pod, container }
+}
+
+function warnOfNonRoot({ streams }: CommandContext, pod: Pod, container: Container | undefined): void {
+  const { runAsUser, privileged, capabilities } = container?.securityContext ?? {}
+  if (!pod.spec?.securityContext?.runAsUser || runAsUser === 0 || (!privileged && !capabilities?.add?.length)) return
+  streams.err(
+    'Warning: Non-root user is configured for the entire target Pod, and some capabilities granted by debug profile may not work. Please consider using "--custom" with a custom profile that specifies "securityContext.runAsUser: 0".\n',
+  )
 }
 
 /** The debugging container as the flags describe it. */
@@ -158,6 +172,7 @@ async function debugInPlace(
     profiledContainer(describedContainer(context, name, command), profileNamed(flags.text('profile')), 'ephemeral'),
     custom,
   )
+  warnOfNonRoot(context, pod, container)
   const changed = {
     ...pod,
     spec: {
@@ -246,7 +261,13 @@ async function customContainer({ flags, factory }: CommandContext): Promise<Json
   } catch (error) {
     throw new CliError(`must pass a container spec json file for custom profile: ${(error as Error).message}`)
   }
-  const partial = parseYaml(text) as JsonObject
+  let partial: unknown
+  try {
+    partial = parseYaml(text)
+  } catch (error) {
+    throw new CliError(`${path} does not contain a valid container spec: ${(error as Error).message}`)
+  }
+  if (!isObject(partial)) throw new CliError(`${path} does not contain a valid container spec`)
   for (const field of ['name', 'command', 'image', 'lifecycle', 'volumeDevices']) {
     if (partial[field] !== undefined)
       throw new CliError(`${field === 'name' ? 'name' : field} can not be modified via custom profile`)
@@ -257,15 +278,11 @@ async function customContainer({ flags, factory }: CommandContext): Promise<Json
 /** What --custom says is merged over the container. */
 function customized(container: Container, custom: JsonObject | undefined): Container {
   if (!custom) return container
-  const lists = Object.fromEntries(
-    Object.entries(custom).map(([key, value]) => [
-      key,
-      Array.isArray(value) && Array.isArray((container as unknown as JsonObject)[key])
-        ? [...((container as unknown as JsonObject)[key] as unknown[]), ...value]
-        : value,
-    ]),
-  )
-  return { ...container, ...lists } as Container
+  return applyStrategicMergePatch(
+    container as unknown as JsonObject,
+    custom,
+    schemaOf('io.k8s.api.core.v1.Container')!,
+  ) as unknown as Container
 }
 
 async function attachTo(context: CommandContext, { pod, container }: Debugged): Promise<void> {

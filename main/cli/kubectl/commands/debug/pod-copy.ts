@@ -33,20 +33,7 @@ export function copyForDebugging(
     metadata: { name: flags.text('copy-to'), ...(labels ? { labels } : {}), ...(annotations ? { annotations } : {}) },
     spec,
   } as Pod
-  const existing = containers.find((one) => one.name === flags.text('container'))
-  if (!existing && flags.text('image') === '') {
-    if (images.size > 0) return { copy, container: '' }
-    throw new CliError('you must specify image when creating new container')
-  }
   const profile = profileNamed(flags.text('profile'))
-  const made = customize(
-    profiledContainer(
-      changedContainer(context, existing ?? ({ name, terminationMessagePolicy: 'File' } as Container), command),
-      profile,
-      'copy',
-    ),
-  )
-  const all = existing ? containers.map((one) => (one === existing ? made : one)) : [...containers, made]
   const keep = {
     labels: flags.bool('keep-labels'),
     annotations: flags.bool('keep-annotations'),
@@ -55,6 +42,19 @@ export function copyForDebugging(
     startup: flags.bool('keep-startup'),
     initContainers: flags.bool('keep-init-containers'),
   }
+  const existing = containers.find((one) => one.name === flags.text('container'))
+  if (!existing && flags.text('image') === '') {
+    if (images.size > 0) return { copy: profiledCopy(copy, profile, keep), container: '' }
+    throw new CliError('you must specify image when creating new container')
+  }
+  const made = customize(
+    profiledContainer(
+      changedContainer(context, existing ?? ({ name, terminationMessagePolicy: 'File' } as Container), command),
+      profile,
+      'copy',
+    ),
+  )
+  const all = existing ? containers.map((one) => (one === existing ? made : one)) : [...containers, made]
   return {
     copy: profiledCopy({ ...copy, spec: { ...spec, containers: all } as PodSpec }, profile, keep),
     container: made.name,

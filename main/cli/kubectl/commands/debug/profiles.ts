@@ -66,21 +66,8 @@ export function profiledContainer(container: Container, profile: ProfileName, st
 /** A copy of a pod as the profile has it: without labels and probes unless they are kept, its processes shared. */
 export function profiledCopy(copy: Pod, profile: ProfileName, keep: KeepOptions): Pod {
   const spec = copy.spec as PodSpec
-  if (profile === 'legacy') {
-    const { labels: _labels, annotations: _annotations, ...metadata } = copy.metadata
-    return {
-      ...copy,
-      metadata,
-      spec: {
-        ...spec,
-        containers: spec.containers.map((one) =>
-          withoutProbes(one, { ...keep, liveness: false, readiness: false, startup: false }),
-        ),
-        shareProcessNamespace: spec.shareProcessNamespace ?? true,
-      } as PodSpec,
-    }
-  }
   const { labels, annotations, ...metadata } = copy.metadata
+  if (profile === 'legacy') return { ...copy, metadata: { ...metadata, ...(annotations ? { annotations } : {}) } }
   const { initContainers, ...others } = spec
   return {
     ...copy,

@@ -102,11 +102,14 @@ const history: Command = {
       if (revision < 0) throw new CliError(`revision must be a positive integer: ${revision}`)
       const revisions = await historyOf(context, info, 'history viewer', 'history')
       const print = objectPrinter(context, objectFormats)
-      if (print) {
+      if (print && flags.text('output') !== '') {
+        if (revision > 0 && !revisions.some(({ number }) => number === revision))
+          throw new CliError('unable to find the specified revision')
         for (const { number, object, shown = object } of revisions)
           if (revision === 0 || number === revision) streams.out(print(shown))
         return
       }
+      if (print) return streams.out(print(info.object))
       if (revision === 0) {
         streams.out(`${nameOf(info.object)} \n${historyTable(revisions)}\n`)
         return

@@ -22,7 +22,7 @@ export const setImageCommand: Command = {
         (name) =>
           name !== '*' && ![...containers, ...(initContainers ?? [])].some((container) => container.name === name),
       )
-      if (missing.length > 0) throw new CliError(`unable to find container named ${JSON.stringify(missing[0])}`)
+      if (missing.length > 0) throw new CliError(`error: unable to find container named ${JSON.stringify(missing[0])}`)
       const update = (list: readonly Container[]): Container[] =>
         list.map((container) => {
           const image = images.get(container.name) ?? images.get('*')

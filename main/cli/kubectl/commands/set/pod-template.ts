@@ -92,6 +92,7 @@ export async function visitForSet(
   const { flags } = context
   if (words.length === 0 && !filesGiven(context) && !flags.bool('local')) throw new CliError(missing)
   checkAllAlone(context)
+  dryRunOf(context)
   const online = !flags.bool('local')
   await visitInfos(
     context,

@@ -1,4 +1,4 @@
-import { canonicalQuantity } from '../../../../api/machinery/quantity.ts'
+import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quantity.ts'
 import { CliError } from '../../cli-error.ts'
 import type { Command } from '../../command.ts'
 import { changePodSpecs, fits, setFlags, type Container } from './pod-template.ts'
@@ -40,7 +40,7 @@ export const setResourcesCommand: Command = {
       if (
         ![...containers, ...(initContainers ?? [])].some((container) => fits(flags.text('containers'), container.name))
       )
-        throw new CliError(`unable to find container named ${flags.text('containers')}`)
+        throw new CliError(`error: unable to find container named ${flags.text('containers')}`)
       const update = (list: readonly Container[]): Container[] =>
         list.map((container) => {
           if (!fits(flags.text('containers'), container.name)) return container
@@ -66,9 +66,9 @@ function quantities(text: string): Record<string, string> | undefined {
   for (const pair of text.split(',')) {
     const [name, value, ...more] = pair.split('=')
     if (value === undefined || more.length > 0)
-      throw new CliError(`invalid argument syntax ${pair}, expected <resource>=<value>`)
+      throw new CliError(`Invalid argument syntax ${pair}, expected <resource>=<value>`)
     const canonical = canonicalQuantity(value)
-    if (canonical === undefined)
+    if (!parseQuantity(value))
       throw new CliError("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'")
     result[name!] = canonical
   }
