@@ -1,4 +1,5 @@
 import type { Environment, Streams } from '../../cli/streams.ts'
+import { encodeBytes } from '../../kernel/byte-text.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
 /** A simulated process's inputs and outputs as commands use them. `flushed` resolves when all that was written has gone out. */
@@ -10,7 +11,7 @@ export function contextStreams(context: ProcessContext): {
   const write = (descriptor: number, data: string | Uint8Array): void => {
     const file = context.descriptors[descriptor]
     // Commands cannot wait for a blocked terminal, and a queue here would have no limit.
-    if (file?.terminal) void file.write(typeof data === 'string' ? new TextEncoder().encode(data) : data)
+    if (file?.terminal && !context.stoppedBy) void file.write(typeof data === 'string' ? encodeBytes(data) : data)
     else writing = writing.then(() => context.write(descriptor, data))
   }
   const terminal = context.descriptors[1]?.terminal

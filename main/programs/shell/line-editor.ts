@@ -142,6 +142,14 @@ export class LineEditor {
         await this.#write('\x1b[H\x1b[2J')
         await this.#redraw()
         break
+      case 'suspend':
+        // A shell ignores it, and a client such as redis-cli stops.
+        if (this.#context.ignores('TSTP')) break
+        await this.#context.suspend()
+        this.#terminal.raw = true
+        this.#display.reset()
+        await this.#redraw()
+        break
       case 'quoted-insert':
         line.insert((await this.#keys.character()) ?? '')
         await this.#redraw()

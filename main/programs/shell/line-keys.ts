@@ -2,6 +2,7 @@
 const bindings = {
   'accept-line': ['\r', '\n'],
   interrupt: ['\x03'],
+  suspend: ['\x1a'],
   'end-of-file': ['\x04'],
   abort: ['\x07'],
   complete: ['\t'],

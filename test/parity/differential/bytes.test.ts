@@ -123,6 +123,11 @@ grep -ao 'caf.' a
 
 const gnuOnly = lines(String.raw`
 split -l 2 a
+xargs -n 1 echo <a
+xargs -I{} echo [{}] <a
+diff <(head -n 1 a) <(head -n 1 b)
+unexpand -a a
+sort a >c; join c c
 paste a b
 sed '1s/^\xEF\xBB\xBF//' a
 sed 's/\xe9/e/g' a
@@ -174,4 +179,10 @@ test('BusyBox: patch and dos2unix change only what they are asked to', async () 
       scripts.map((script) => ({ script, files })),
     ),
   ).toEqual([])
+})
+
+test.each([gnu, dash, busybox])('$name: a carriage return in a script is an ordinary character', async (system) => {
+  const body = ['x=1', 'echo "$x" two', '# comment', 'echo three']
+  const cases = ['\r\n', '\r'].map((end) => ({ script: `${system.shell} s`, files: { s: body.join(end) + end } }))
+  expect(await differences(system, cases)).toEqual([])
 })

@@ -90,6 +90,11 @@ test('BusyBox stops and continues a job', async () => {
   expect(await lastOutput('busybox', 'sh', 'cat\r', '\x1a', 'fg\r', 'back\r')).toBe('back\nback\n')
 })
 
+test('top stops at Ctrl-Z, and quits after fg', async () => {
+  expect(await lastOutput('busybox', 'sh', 'top\r', '\x1a')).toContain('Stopped')
+  expect(await lastOutput('busybox', 'sh', 'top\r', '\x1a', 'fg\r', 'q', 'echo $?\r')).toContain('\n0\n')
+})
+
 test('Ctrl-Z does nothing to a command that no shell has started', async () => {
   expect(await lastOutput('debian', 'cat', '\x1a', 'on\r')).toBe('on\non\n')
 })

@@ -1,4 +1,5 @@
 import { parseSignal } from '../../../node/runtime/processes/signals.ts'
+import { TopKeys } from './top-keys.ts'
 import type { ProcessContext, ProcessEntry, Program } from '../../../node/runtime/processes/program.ts'
 import { formatDate } from '../../lib/date-text.ts'
 import { fail, hint, isBusybox, misuse, showHelp } from '../../lib/distribution.ts'
@@ -286,28 +287,14 @@ export const top: Program = async (context) => {
   const countAt = words.findIndex((word) => /^-\w*n$/.test(word))
   const inline = words.map((word) => /^-\w*n(\d+)$/.exec(word)?.[1]).find((value) => value !== undefined)
   const count = inline !== undefined ? Number(inline) : countAt >= 0 ? Number(words[countAt + 1]) : Infinity
-  let quit = false
   const { terminal } = context
-  if (!batch && terminal) {
-    terminal.raw = true
-    context.onSignal('INT', () => {
-      quit = true
-    })
-    void (async () => {
-      for (;;) {
-        const bytes = await context.read(0)
-        if (!bytes || bytes.includes(0x71) || bytes.includes(3)) {
-          quit = true
-          terminal.raw = false
-          await context.stdout.write('\n')
-          context.kill('KILL')
-          return
-        }
-      }
-    })()
-  }
-  for (let page = 0; page < count && !quit; page++) {
-    if (page > 0) await context.sleep(5000)
+  const keys = batch || !terminal ? undefined : new TopKeys(context, terminal)
+  for (let page = 0; page < count; page++) {
+    if (page > 0) await (keys?.pause(5000) ?? context.sleep(5000))
+    if (keys?.quit) {
+      await context.stdout.write('\n')
+      break
+    }
     const entries = [...context.processes()].sort((a, b) => b.cpuMs - a.cpuMs)
     const total = Math.round(context.limits.machineMemoryBytes / 1024)
     const used = Math.round(total * 0.38)
@@ -320,7 +307,7 @@ export const top: Program = async (context) => {
       : `Mem: ${used}K used, ${total - used}K free, 1204K shrd, 21480K buff, ${Math.round(total * 0.17)}K cached\nCPU:   2% usr   1% sys   0% nic  97% idle   0% io   0% irq   0% sirq\nLoad average: 0.08 0.06 0.01 1/214 ${context.pid}\n  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n${rows.join('\n')}\n`
     await context.stdout.write(batch || !terminal ? text : `\x1b[H\x1b[J${text}`)
   }
-  if (terminal) terminal.raw = false
+  if (keys && terminal) terminal.raw = false
   return 0
 }
 

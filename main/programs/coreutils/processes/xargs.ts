@@ -16,7 +16,7 @@ function quotedWords(text: string): { readonly words: string[]; readonly open?: 
       if (end < 0 || (line >= 0 && line < end)) return { words, open: char === '"' ? 'double' : 'single' }
       word = (word ?? '') + text.slice(at + 1, end)
       at = end
-    } else if (/\s/.test(char)) {
+    } else if (/[ \t\n]/.test(char)) {
       if (word !== undefined) words.push(word)
       word = undefined
     } else word = (word ?? '') + char
@@ -69,7 +69,7 @@ export const xargs: Program = async (context) => {
   else if (replace !== undefined)
     items = text
       .split('\n')
-      .map((line) => line.trimStart())
+      .map((line) => line.replace(/^[ \t]+/, ''))
       .filter((line) => line !== '')
       .map((line) => (quotedWords(line).words.length === 1 ? quotedWords(line).words[0]! : line))
   else {

@@ -1,3 +1,4 @@
+import { decodeBytes } from '../../../kernel/byte-text.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { linesOf } from '../../lib/text-input.ts'
 import { raise } from './exceptions.ts'
@@ -36,7 +37,7 @@ class Output {
   *#write(machine: Machine, value: Value, keeps: 'nothing' | 'lines' | 'much'): Steps {
     const text =
       value instanceof Uint8Array
-        ? new TextDecoder().decode(value)
+        ? decodeBytes(value)
         : typeof value === 'string'
           ? value
           : raise('TypeError', `write() argument must be str, not ${machine.typeName(value)}`)
