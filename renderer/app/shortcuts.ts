@@ -109,8 +109,8 @@ export const localKeys: readonly { readonly keys: string; readonly says: string;
     ...(isMac
       ? []
       : ([
-          { keys: 'mod+shift+k', says: 'Command palette, from the terminal', group: 'Inspector and terminal' },
-          { keys: 'mod+shift+j', says: 'Hide the terminal, from inside it', group: 'Inspector and terminal' },
+          { keys: 'mod+shift+k', says: 'Palette from the terminal', group: 'Inspector and terminal' },
+          { keys: 'mod+shift+j', says: 'Hide the focused terminal', group: 'Inspector and terminal' },
         ] as const)),
     { keys: 'mod+a', says: 'Select all rows in Objects', group: 'Tables and map' },
     { keys: 'mod+Enter', says: 'Review and apply the edited YAML', group: 'Inspector and terminal' },

@@ -2,7 +2,7 @@ import { splitBytes } from '../../kernel/byte-text.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { isBusybox } from './distribution.ts'
 
-/** Whether a tool that follows the locale reads UTF-8. In the C locale, which most images have, a character is a byte. */
+/** Whether tools that follow the locale read UTF-8. In the C locale of most images, a character is a byte. */
 export function isUtf8Locale(context: ProcessContext): boolean {
   const { env, files } = context
   // musl has UTF-8 by default, and the busybox image has no locales.

@@ -42,8 +42,10 @@ export class Position {
   /** What precedes an error message. `builtin` is the one that reports it. */
   prefix({ flavour, name, interactive, runsFile }: ShellState, builtin?: string): string {
     const shell = name.replace(/^-/, '')
-    if (flavour === 'bash')
-      return `${interactive ? shell : `${this.source.file ?? shell}: line ${this.line}`}: ${builtin ? `${builtin}: ` : ''}`
+    if (flavour === 'bash') {
+      const place = interactive ? shell : `${this.source.file ?? shell}: line ${this.line}`
+      return `${place}: ${builtin ? `${builtin}: ` : ''}`
+    }
     const label = builtin ?? this.label
     const named = label === undefined ? '' : `${label}: `
     if (flavour === 'dash') return `${shell}: ${this.line}: ${named}`

@@ -110,7 +110,7 @@ printf 'echo caf\351\n' >s; sh s; . ./s; sh <s
 eval "cat <<'E'$(printf '\n%s' "$(cat a)"; printf '\nE')"
 `)
 
-/** Not for invalid UTF-8 in a UTF-8 locale: there a real dot matches no such byte, and bash's read may lose a line end. */
+/** Not for invalid bytes in a UTF-8 locale: there a real dot matches none, and bash's read may lose a line end. */
 const byLocale = lines(String.raw`
 grep -ac 'a.*$' a
 while read -r one rest; do printf '%s|%s\n' "$rest" "$one"; done <a

@@ -33,7 +33,7 @@ true | (exit 5) & wait $!; echo $?
 mkfifo f; (trap 'echo stop; exit 2' TERM; echo >f; while :; do :; done) & read -r _ <f; kill $!; wait $!; echo $?
 mkfifo f; (echo >f; exec sleep 30) & read -r _ <f; kill -STOP $!; kill $!; kill -CONT $!; wait $! 2>/dev/null; echo $?
 mkfifo f g; { read -r _ <f; echo child; } & kill -STOP $!; echo parent; kill -CONT $!; echo >f; wait
-trap 'hit=1' USR1; sleep 30 & s=$!; (while kill -USR1 $$; do sleep 0.05; done) & wait $s; c=$?; kill -9 $! $s; exec echo $c
+trap : USR1; sleep 30 & s=$!; (while kill -USR1 $$; do sleep 0.05; done) & wait $s; c=$?; kill -9 $! $s; exec echo $c
 { timeout 0.05 sleep 30; } 2>/dev/null; echo $?
 kill %3; fg; bg; :
 `
