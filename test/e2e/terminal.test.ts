@@ -77,7 +77,7 @@ describe('the terminal in a browser', { timeout: 120_000 }, () => {
     }
     await enter('clear; : last-word')
     await page.keyboard.insertText('echo kept cut')
-    await press('Alt+b', 'Control+k', 'Alt+.', 'Control+j')
+    await press('Control+u', 'Control+Shift+_', 'Alt+b', 'Control+k', 'Alt+.', 'Control+j')
     await shows(/^kept last-word$/m)
     await enter('cat')
     await enter('ping')
@@ -94,7 +94,7 @@ describe('the terminal in a browser', { timeout: 120_000 }, () => {
     await page.evaluate(`window.leaked = []; addEventListener('keydown', (event) => {
       if (event.key.length === 1 && !event.defaultPrevented) leaked.push(event.key)
     })`)
-    await press(...[...'abefghklnpqrstuvwxyz_c'].map((key) => `Control+${key}`))
+    await press(...[...'abefghklnpqrstuvwxyzc'].map((key) => `Control+${key}`))
     await press(...[...'bfdtulcy.ehv'].map((key) => `Alt+${key}`), 'Control+c')
     expect(await page.evaluate('leaked')).toEqual([])
     expect(await page.getByRole('dialog').count()).toBe(0)
