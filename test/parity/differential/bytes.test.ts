@@ -4,7 +4,7 @@ import { busybox, dash, differences, gnu, gnuUtf8, rounds, seed, type Case, type
 
 /** Text tools and shells on files as people save them. */
 
-const words = ['name', 'port=1', 'a:b', 'café', 'É', 'naïve', '12', '3', 'x y', 'a\tb', ' lead', '€5', '\u00a0', '']
+const words = ['name', 'port=1', 'a:b', 'café', 'É', 'naïve', '12', '3', 'x y', 'a\tb', ' lead', '5€', '\u00a0', '']
 const encodings: Readonly<Record<string, (text: string) => Buffer>> = {
   utf8: (text) => Buffer.from(text),
   bom: (text) => Buffer.from(`\ufeff${text}`),
@@ -182,7 +182,7 @@ test('BusyBox: patch and dos2unix change only what they are asked to', async () 
 })
 
 test.each([gnu, dash, busybox])('$name: a carriage return in a script is an ordinary character', async (system) => {
-  const body = ['x=1', 'echo "$x" two', '# comment', 'echo three']
+  const body = ['echo one', 'x=1', '# comment', 'echo "$x" two']
   const cases = ['\r\n', '\r'].map((end) => ({ script: `${system.shell} s`, files: { s: body.join(end) + end } }))
   expect(await differences(system, cases)).toEqual([])
 })
