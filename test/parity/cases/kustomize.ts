@@ -243,6 +243,43 @@ patches:
     'first in, first out',
     'resources: [d.yaml]\nconfigMapGenerator: [{name: a, literals: [x=y]}]\nsortOptions: {order: fifo}\n',
   ),
+  {
+    name: 'vars',
+    files: {
+      'base/all.yaml': `apiVersion: v1
+kind: Service
+metadata: {name: db, annotations: {a: $(NAME)}}
+spec: {ports: [{port: 5432, targetPort: $(PORT)}]}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, labels: {db: $(NAME)}}
+spec:
+  template:
+    metadata: {labels: {kept: $(NAME)}, annotations: {a: $(NAME)}}
+    spec:
+      containers:
+      - name: web
+        image: $(NAME)
+        command: [start, "--host=$(NAME):$(PORT)", $(OTHER), $$(NAME), $NAME, $(NAME]
+        env: [{name: $(NAME), value: $(NAME)}]
+`,
+      'base/kustomization.yaml': `resources: [all.yaml]
+namePrefix: a-
+vars:
+- {name: NAME, objref: {apiVersion: v1, kind: Service, name: db}}
+- {name: PORT, objref: {apiVersion: v1, kind: Service, name: db}, fieldref: {fieldpath: "spec.ports[0].port"}}
+`,
+      'top/kustomization.yaml': 'resources: [../base]\nnameSuffix: -z\n',
+    },
+    steps: [bare('kustomize $FILES/base'), bare('kustomize $FILES/top')],
+  },
+  build('var of nothing', 'resources: [d.yaml]\nvars: [{name: A, objref: {apiVersion: v1, kind: Pod, name: x}}]\n'),
+  build(
+    'var of a missing field',
+    'resources: [d.yaml]\nvars: [{name: A, objref: {apiVersion: apps/v1, kind: Deployment, name: web}, fieldref: {fieldPath: spec.x}}]\n',
+  ),
+  build('fields in another case', 'Resources: [d.yaml]\nnameprefix: a-\n'),
   build('missing resource', 'resources: [nope.yaml]\n'),
   build('unknown field', 'foo: [nope.yaml]\n'),
   build('missing patch', 'resources: [d.yaml]\npatches: [{path: nope.yaml}]\n'),

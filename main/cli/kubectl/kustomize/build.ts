@@ -15,6 +15,7 @@ import { applyPatch } from './patches.ts'
 import { changeAt } from './paths.ts'
 import { readYaml } from './read-yaml.ts'
 import { identitiesOf, idText, kindOf, metadataOf, typeText, withMetadata, type Resource } from './resource.ts'
+import { Vars } from './vars.ts'
 import { fileLines } from '../file-text.ts'
 
 /** The file system as a build sees it. Paths are absolute. */
@@ -26,7 +27,7 @@ export interface BuildFiles {
 }
 
 /** Builds a folder as `kustomize build` does: everything that its kustomization names, changed as it says, as one YAML stream.
- *  Follows kustomize 5; left out are replacements, vars, plugins, functions, Helm charts and what lies elsewhere than on disk. */
+ *  Follows kustomize 5; left out are replacements, plugins, functions, Helm charts and what lies elsewhere than on disk. */
 export function buildKustomization(
   files: BuildFiles,
   folder: string,
@@ -53,9 +54,11 @@ export function buildResources(
     )
   if (kind === 'file') throw new CliError(`must build at directory: '${shown}': file is not directory`)
   const resources: Resource[] = []
-  const order = new Builder(files, warn).folder(folder, resources, [])
+  const builder = new Builder(files, warn)
+  const order = builder.folder(folder, resources, [])
   for (const resource of resources) if (resource.hashed) addHash(resource)
   fixReferences(resources)
+  builder.vars.apply(resources)
   return (order === 'fifo' ? resources : inLegacyOrder(resources)).map(({ object }) => object)
 }
 
@@ -74,6 +77,7 @@ function addHash(resource: Resource): void {
 const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 
 class Builder {
+  readonly vars = new Vars()
   readonly #files: BuildFiles
   readonly #warn: (line: string) => void
 
@@ -115,6 +119,7 @@ class Builder {
     for (const path of kustomization.components ?? [])
       this.folder(this.#files.paths.resolve(folder, path), resources, [...within, folder])
     this.#transform(folder, kustomization, resources)
+    this.vars.add(kustomization.vars ?? [], resources)
     return kustomization.sortOptions?.order ?? 'legacy'
   }
 

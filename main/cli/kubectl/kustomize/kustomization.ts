@@ -5,6 +5,7 @@ import { CliError } from '../cli-error.ts'
 import type { Generator, GeneratorOptions } from './generators.ts'
 import type { ImageChange } from './images.ts'
 import type { Patch } from './patches.ts'
+import type { Var } from './vars.ts'
 
 /** What a kustomization file says, of what is built here. */
 export interface Kustomization {
@@ -29,6 +30,7 @@ export interface Kustomization {
   readonly configMapGenerator?: readonly Generator[]
   readonly secretGenerator?: readonly Generator[]
   readonly generatorOptions?: GeneratorOptions
+  readonly vars?: readonly Var[]
   readonly sortOptions?: { readonly order?: string }
 }
 
@@ -54,11 +56,11 @@ const known = new Set([
   'secretGenerator',
   'generatorOptions',
   'sortOptions',
+  'vars',
   'buildMetadata',
 ])
 const unbuilt = new Set([
   'replacements',
-  'vars',
   'generators',
   'transformers',
   'validators',
@@ -81,14 +83,18 @@ const deprecated: Readonly<Record<string, string>> = {
 
 /** Reads a kustomization's text; old fields are told to `warn`. Throws CliError. */
 export function parseKustomization(text: string, warn: (line: string) => void): Kustomization {
-  let value: unknown
+  let parsed: unknown
   try {
-    value = readYaml(text)
+    parsed = readYaml(text)
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
     throw new CliError(`invalid Kustomization: ${error.message.replace('error converting YAML to JSON: ', '')}`)
   }
-  if (!isObject(value)) throw new CliError('kustomization.yaml is empty')
+  if (!isObject(parsed)) throw new CliError('kustomization.yaml is empty')
+  // Go's JSON decoder matches field names in any case.
+  const fieldOf = (key: string): string =>
+    [...known, ...unbuilt].find((field) => field.toLowerCase() === key.toLowerCase()) ?? key
+  const value = Object.fromEntries(Object.entries(parsed).map(([key, each]) => [fieldOf(key), each]))
   for (const field of Object.keys(value)) {
     if (unbuilt.has(field)) throw new CliError(`the field ${field} of a kustomization is not supported by this kubectl`)
     if (!known.has(field)) throw new CliError(`invalid Kustomization: json: unknown field ${JSON.stringify(field)}`)
