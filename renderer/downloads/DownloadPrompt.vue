@@ -38,11 +38,10 @@ function answer(choice: DownloadAnswer): void {
     <Download :size="18" class="icon" aria-hidden="true" />
     <div role="alert" class="words">
       <p class="title">
-        Allow downloads from <span class="fact">{{ prompt.origin }}</span
-        >?
+        Allow downloads from <span class="fact">{{ prompt.origin }}</span>?
         <span v-if="downloads.prompts.length > 1" class="second more">1 of {{ downloads.prompts.length }}</span>
       </p>
-      <p class="second clip" :title="prompt.url">
+      <p class="second request" :title="prompt.url">
         {{ prompt.requester }} is waiting for <span class="fact selectable">{{ prompt.url }}</span>
       </p>
       <p v-if="prompt.redirectedFrom" class="second note">Redirected from {{ prompt.redirectedFrom }}.</p>
@@ -93,6 +92,13 @@ function answer(choice: DownloadAnswer): void {
 .title {
   font-weight: 600;
   overflow-wrap: anywhere;
+}
+.request {
+  display: -webkit-box;
+  overflow: hidden;
+  overflow-wrap: anywhere;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 4;
 }
 .more {
   font-weight: normal;

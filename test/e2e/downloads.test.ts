@@ -69,6 +69,7 @@ beforeAll(async () => {
   vi.unstubAllEnvs()
   ;[lab, browser] = await Promise.all([starting, launchBrowser()])
   page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' })
+  page.setDefaultTimeout(60_000)
   await page.goto(lab.facts.window!)
 })
 afterAll(async () => {
@@ -137,7 +138,7 @@ test("a lesson from a folder asks again, and cannot call the webhook that the us
   writeFileSync(join(home, 'intro.md'), 'Welcome.')
   writeFileSync(join(home, 'setup.sh'), `kubectl apply -f ${origin}/lesson.yaml`)
   await (await connectBridge(lab.facts.window!)).call('lesson.open', { folder: home })
-  await button('Allow in this lab').click({ trial: true, timeout: 60_000 })
+  await button('Allow in this lab').click({ trial: true })
   await review('lesson', '.download-prompt')
   expect(requests).toEqual([])
   await button('Allow in this lab').click()

@@ -46,16 +46,17 @@ describe('downloads in a lab', () => {
 
   test('curl and wget name a file after the URL that was typed', async () => {
     const url = 'https://github.com/a/b/releases/download/v1/map.yaml'
-    expect(await run(`cd /tmp; curl -sLO ${url}; wget -q -P dir ${url} 2>/dev/null; cat map.yaml dir/map.yaml`)).toBe(
+    expect(await run(`cd /tmp; curl -sLO ${url}; wget -q -P dir ${url}; cat map.yaml dir/map.yaml`)).toBe(
       `${manifest}${manifest}exit 0`,
     )
+    expect(await run('wget -qO /tmp/both example.com 93.184.215.14; cat /tmp/both')).toBe('hello\nby address\nexit 0')
     expect(await run(`curl -s -w '%{http_code}' ${url}`)).toBe('302exit 0')
     expect(await run('curl -s https://example.org/binary | od -An -tx1')).toBe(' 00 ff 80\nexit 0')
   })
 
   test.each([
     ['curl -sS https://example.net', 'curl: (6) Could not resolve host: example.net', 6],
-    ['wget -q --no-check-certificate https://example.net', "wget: bad address 'example.net'", 1],
+    ['wget -q https://example.net', "wget: bad address 'example.net'", 1],
     [
       'kubectl apply -f https://example.net/a.yaml',
       'Unable to connect to the server: dial tcp: lookup example.net on 192.168.64.1:53: no such host',
@@ -75,6 +76,7 @@ describe('downloads in a lab', () => {
     ['-X DELETE', 'only GET and HEAD'],
     ['-X GET -d a=b', 'only GET and HEAD'],
     ['-u me:secret', '"authorization" header'],
+    ['-r 0-1', '"range" header'],
     ['-b a=b', '"cookie" header'],
     ['-H "Host: other"', '"host" header'],
   ])('curl %s does not leave the lab', async (flags, reason) => {

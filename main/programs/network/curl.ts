@@ -28,6 +28,7 @@ const long: Readonly<Record<string, string>> = {
   'show-error': 'S',
   output: 'o',
   'remote-name': 'O',
+  'remote-name-all': 'O',
   verbose: 'v',
   include: 'i',
   head: 'I',
@@ -167,6 +168,7 @@ async function transfer(
   const user = values.get('u')
   if (user !== undefined) headers.authorization = `Basic ${btoa(user)}`
   if (values.has('e')) headers.referer = values.get('e')!
+  if (values.has('r')) headers.range = `bytes=${values.get('r')}`
   if (values.has('b')) headers.cookie = values.get('b')!
   let body: Uint8Array | undefined
   const data = [...(all.get('d') ?? []), ...(all.get('7') ?? [])]

@@ -31,7 +31,7 @@ export function urlOf(address: WebAddress): string {
 /** For tools that need a real address, which the lab never learns. Empty for a name that may be the cluster's. */
 export function publicNameNote(name: string): string {
   if (nameKind(name) !== 'public') return ''
-  return `orrery: public names have no address in a lab; use curl or wget to reach ${name} (docs/downloads.md)\n`
+  return `orrery: public names have no address in a lab; use curl or wget to reach ${name}\n`
 }
 
 /** Undefined if the gate has nothing to say about the name, which is then simply unknown. */

@@ -4,7 +4,7 @@ import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
 import { canonicalHeader, statusText } from '../../node/runtime/http/http1.ts'
 import { humanSize, readOptions } from '../lib/options.ts'
-import type { Program } from '../../node/runtime/processes/program.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { urlOf } from './internet.ts'
 import { UntrustedServer } from './tls/peers.ts'
 import { defaultPort, fetchWithin, parseWebAddress, redirectTarget } from './http-client.ts'
@@ -26,14 +26,27 @@ export const wget: Program = async (context) => {
     'directory-prefix': 'P',
   })
   if (!options) return 1
-  const { flags, values } = options
-  const url = options.operands[0]
-  if (url === undefined) {
+  if (options.operands.length === 0) {
     await context.stderr.write(
       'BusyBox v1.37.0 () multi-call binary.\n\nUsage: wget [-cqS] [--spider] [-O FILE] [-T SEC] [--header STR] [--post-data STR] URL...\n',
     )
     return 1
   }
+  for (const [index, url] of options.operands.entries()) {
+    const code = await retrieve(context, url, options, index > 0)
+    if (code !== 0) return code
+  }
+  return 0
+}
+
+/** `isLater`: with -O, it follows the earlier URLs in the same file. */
+async function retrieve(
+  context: ProcessContext,
+  url: string,
+  options: NonNullable<Awaited<ReturnType<typeof readOptions>>>,
+  isLater: boolean,
+): Promise<number> {
+  const { flags, values } = options
   const say = async (text: string): Promise<void> => {
     if (!flags.has('q')) await context.stderr.write(text)
   }
@@ -61,10 +74,12 @@ export const wget: Program = async (context) => {
     }
     // busybox' own TLS believes anybody; Alpine's helper verifies.
     const verifies = context.files.exists('/etc/alpine-release') && !flags.has('4')
-    if (address.scheme === 'https' && !verifies && !flags.has('4'))
-      await context.stderr.write('wget: note: TLS certificate validation not implemented\n')
     const webOptions = { timeoutMs, tls: { insecure: !verifies }, referrer }
     const result = await fetchWithin(context, address, request, webOptions, timeoutMs)
+    // The gate verifies certificates for downloads.
+    const isDownload = result !== 'timeout' && (result.ok ? result.downloaded : result.refusal)
+    if (address.scheme === 'https' && !verifies && !flags.has('4') && !isDownload)
+      await context.stderr.write('wget: note: TLS certificate validation not implemented\n')
     if (result === 'timeout') return fail('download timed out')
     if (!result.ok) {
       const { failure } = result
@@ -132,7 +147,7 @@ export const wget: Program = async (context) => {
         if (!values.has('O') && context.files.exists(context.path(name)))
           return await fail(`can't open '${name}': File exists`)
         if (values.has('P')) context.files.makeDirectory(context.path(values.get('P')!), { parents: true })
-        await openPath(context, name, 'write').write(bytes)
+        await openPath(context, name, isLater && values.has('O') ? 'append' : 'write').write(bytes)
       }
     } catch (error) {
       if (!(error instanceof FileError)) throw error
