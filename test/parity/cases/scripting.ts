@@ -77,7 +77,7 @@ export const scriptingCases: readonly ParityCase[] = [
     steps: [
       quietly('apply -f a.yaml'),
       quietly('label configmap a role=z --overwrite'),
-      { run: 'apply -f b.yaml --overwrite=false', only: /conflicts with|configured/ },
+      { run: 'apply -f b.yaml --overwrite=false', only: /configured/ },
       'label configmap a role=w --overwrite --list',
       'get configmap a -o jsonpath={.metadata.labels}',
       'replace -f a.yaml --force --dry-run=client',

@@ -9,7 +9,7 @@ export interface RecordingProxy {
   close(): void
 }
 
-/** Serves a lab that never changes: writes become dry runs, equal requests get equal answers, and streams end at once. */
+/** Serves a lab that never changes: writes become dry runs, answers are cached, and streams end at once. */
 export async function startRecordingProxy(lab: HttpTransport): Promise<RecordingProxy> {
   let requests: string[] = []
   const deleted = new Set<string>()

@@ -158,7 +158,10 @@ function changedExec(context: CommandContext, known: ExecConfig | undefined): Ex
     (exec.env ?? []).map(({ name, value }) => [name, value]),
   )
   if (!known && !flags.changed('exec-command')) return undefined
-  return { ...exec, env: env.length > 0 ? env.map(([name, value]) => ({ name, value })) : null }
+  return {
+    ...exec,
+    env: env.length > 0 || flags.changed('exec-env') ? env.map(([name, value]) => ({ name, value })) : null,
+  }
 }
 
 function changedProvider(context: CommandContext, known: User['auth-provider']): User['auth-provider'] {
