@@ -9,9 +9,8 @@ it('kubectl warns of flags that it ignores, and gives up after --request-timeout
     /^namespace\/default\n0/,
   )
   const secret = 'kubectl create secret generic s --dry-run=client -o jsonpath={.data}'
-  expect(await run(`echo -n a | ${secret} --from-file=a=/dev/stdin --from-file=b=<(echo -n b)`)).toBe(
-    '{"a":"YQ==","b":"Yg=="}',
-  )
+  expect(await run(`echo -n a | ${secret} --from-file=a=/dev/stdin`)).toBe('{"a":"YQ=="}')
+  expect(await run(`${secret} --from-env-file <(echo b=b)`)).toBe('{"b":"Yg=="}')
   expect(await run('kubectl config set-credentials a --username=a')).not.toContain('Warning')
   expect(await run('kubectl get --raw /readyz --request-timeout=2')).toBe('ok')
 
