@@ -41,7 +41,12 @@ afterAll(async () => {
 
 test('Problems offers the add-ons that a LoadBalancer Service and an Ingress lack', async () => {
   await page.evaluate(() => (location.hash = '#/problems'))
-  for (const title of ['LoadBalancer addresses', 'Ingress']) {
+  for (const [reason, title] of [
+    [/External IP pending/, 'LoadBalancer addresses'],
+    [/No address/, 'Ingress'],
+  ] as const) {
+    const entry = page.locator('main').getByRole('button', { name: reason })
+    if ((await entry.getAttribute('aria-expanded')) === 'false') await entry.click()
     const button = page.getByRole('button', { name: `Enable the ${title} add-on` })
     await button.waitFor()
     await expectAccessible(page, 'main')

@@ -15,7 +15,10 @@ export function calicoNode(network: NodePodNetwork, spec: ClusterSpec): Program 
     if (argv.length > 1) return helper(context)
     const { journal } = hosted(context, 'calico-node')
     const name = env.get('NODENAME') ?? hostname
-    const node = await inClusterClient(context, 'calico-node').get(nodeKind, name)
+    const node = await inClusterClient(context, 'calico-node')
+      .get(nodeKind, name)
+      .catch((err: unknown) => journal.error('Unable to query node configuration', { err }))
+    if (!node) return 1
     // Calico has its own IPAM, so it also works where kubeadm was given no pod network.
     if (!node.spec?.podCIDR) network.usePodCidrs(blockOf(spec, context.stack.machine))
     files.makeDirectory('/var/lib/calico', { parents: true })

@@ -54,7 +54,12 @@ export async function metallbController(context: IngressContainer): Promise<numb
     syncOnChange(host, own, [own.of(validatingWebhookConfigurationKind)], () => publishCertificate(client))
   }
   const secret = context.env.get('METALLB_ML_SECRET_NAME')
-  if (secret) await createMemberlistSecret(context, client, secret, namespace)
+  try {
+    if (secret) await createMemberlistSecret(context, client, secret, namespace)
+  } catch (err) {
+    host.journal.error('failed to create memberlist secret', { err })
+    return 1
+  }
   serveHealth(context)
   host.journal.info('MetalLB controller starting')
   await context.untilSignal('TERM', 'INT')
