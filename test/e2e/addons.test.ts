@@ -35,7 +35,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await browser?.close()
-  await lab?.stop()
+  if (lab?.child.exitCode === null) await lab.stop()
   rmSync(home, { recursive: true, force: true })
 })
 

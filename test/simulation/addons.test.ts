@@ -8,6 +8,8 @@ import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 
 let lab: SimulatedLab
 const { ok, fails, eventually } = adminShell(() => lab)
+/** Retries a command until it succeeds, and returns its output. */
+const soon = (command: string) => eventually(command).then(() => ok(command))
 const externalIp = (name: string) => `kubectl get service ${name} -o 'jsonpath={.status.loadBalancer.ingress[0].ip}'`
 
 describe('add-ons', { timeout: 120_000 }, () => {
@@ -38,11 +40,11 @@ describe('add-ons', { timeout: 120_000 }, () => {
   test('a LoadBalancer Service gets an address that works, and loses it with the add-on', async () => {
     expect(await status('load-balancer')).toBe('disabled')
     await enable('load-balancer')
-    expect(await eventually(`curl -sSm 1 $(${externalIp('web')})`)).toBe('web')
+    expect(await soon(`curl -sSm 1 $(${externalIp('web')})`)).toBe('web')
     await lab.settle(addons.disable('load-balancer'))
     expect([await status('load-balancer'), await ok(`sleep 5; ${externalIp('web')}`)]).toEqual(['disabled', ''])
     await enable('load-balancer')
-    expect(await eventually(`${externalIp('web')} | grep .`)).toBe('172.30.255.1')
+    expect(await soon(`${externalIp('web')} | grep .`)).toBe('172.30.255.1')
   })
 
   test("MetalLB's webhook validates pools, and its speaker announces advertised addresses", async () => {
@@ -88,14 +90,14 @@ webhooks:
     const announced = `kubectl get events | grep -o 'announcing from node.*'`
     await fails(announced)
     await ok(object('L2Advertisement', ''))
-    expect(await eventually(announced)).toBe('announcing from node "worker-1" with protocol "layer2"')
+    expect(await soon(announced)).toBe('announcing from node "worker-1" with protocol "layer2"')
   })
 
   test("an Ingress without a class is served on the node's port 80", async () => {
     await ok(`kubectl create ingress web --rule='shop.test/=web:80'`)
     await enable('ingress')
     const address = `$(kubectl get ingress web -o 'jsonpath={.status.loadBalancer.ingress[0].ip}')`
-    expect(await eventually(`curl -fsSm 1 -H 'Host: shop.test' ${address}`)).toBe('web')
+    expect(await soon(`curl -fsSm 1 -H 'Host: shop.test' ${address}`)).toBe('web')
     await lab.settle(addons.disable('ingress'))
     expect(await ok(`sleep 40; echo ${address}`)).toBe('')
   })

@@ -24,7 +24,7 @@ const noAddress = { status: { loadBalancer: { ingress: null } } }
 export const addons: Readonly<Record<AddonName, Addon>> = {
   ingress: {
     title: 'Ingress',
-    summary: 'ingress-nginx as the default class, on ports 80 and 443 of its node.',
+    summary: 'Runs ingress-nginx as the default class, on ports 80 and 443 of its node.',
     files: ['manifests/ingress-nginx.yaml'],
     adjust: adjustIngress,
     async cleanUp(client) {
@@ -35,7 +35,7 @@ export const addons: Readonly<Record<AddonName, Addon>> = {
   },
   'gateway-api': {
     title: 'Gateway API',
-    summary: 'Gateway and HTTPRoute, with a controller for the GatewayClass "orrery".',
+    summary: 'Adds Gateway and HTTPRoute, with a controller for the GatewayClass "orrery".',
     files: ['manifests/gateway-api.yaml', 'addons/gateway-class.yaml'],
   },
   'load-balancer': {
@@ -55,7 +55,7 @@ export const addons: Readonly<Record<AddonName, Addon>> = {
   },
   'volume-snapshots': {
     title: 'Volume snapshots',
-    summary: 'VolumeSnapshot, its controller, and a CSI driver with the StorageClass "disk".',
+    summary: 'Adds VolumeSnapshot, its controller, and a CSI driver with the StorageClass "disk".',
     files: ['manifests/volume-snapshots.yaml', 'manifests/csi-disk.yaml'],
     async inUse(client) {
       const volumes = await client.list<PersistentVolume>('v1', 'PersistentVolume')

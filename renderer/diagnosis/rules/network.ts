@@ -209,7 +209,7 @@ function noAddress({ metadata, spec, status }: Stored<'Ingress'>, snapshot: Snap
     reason: 'No address',
     warning: true,
     cause: hasNoClass
-      ? 'The cluster has no IngressClass, and no Ingress controller serves the Ingress.'
+      ? 'No Ingress controller serves the Ingress, and the cluster has no IngressClass.'
       : 'No Ingress controller has published an address for the Ingress.',
     addon: (spec?.ingressClassName ?? 'nginx') === 'nginx' ? 'ingress' : undefined,
     evidence: [

@@ -47,3 +47,8 @@ spec:
     - host: shop.example
       http:
         paths: [{ path: /, pathType: Prefix, backend: { service: { name: catalog, port: { number: 80 } } } }]
+---
+apiVersion: networking.k8s.io/v1
+kind: IngressClass
+metadata: { name: nginx }
+spec: { controller: k8s.io/ingress-nginx }
