@@ -44,6 +44,8 @@ beforeAll(async () => {
   git('init -q -b trunk')
   mkdirSync(join(folder, 'app'))
   writeFileSync(join(folder, 'app', 'pod.yaml'), 'old\n')
+  const generator = 'configMapGenerator: [{name: c, files: [pod.yaml], options: {disableNameSuffixHash: true}}]\n'
+  writeFileSync(join(folder, 'app', 'kustomization.yaml'), generator)
   git('add -A')
   git('commit -qm first')
   git('tag -a v1 -m v1')
@@ -76,8 +78,8 @@ test('clones the default branch with modes and links, and again offline', async 
 })
 
 test.each([
-  [`git clone -q --depth=1 --branch v1 ${url} here; cat here/app/*`, 'old\n'],
-  [`git clone -q ${url} -b trunk .; cat app/*`, 'new\n'],
+  [`git clone -q --depth=1 --branch v1 ${url} here; cat here/app/pod.yaml`, 'old\n'],
+  [`git clone -q ${url} -b trunk .; cat app/pod.yaml`, 'new\n'],
   ['git clone -q https://github.com/course/renamed/; cat renamed/link', 'new\n'],
   [`git clone -q -b none ${url}; ls`, 'fatal: Remote branch none not found in upstream origin\n'],
   [`touch a; git clone ${url} .`, "fatal: destination path '.' already exists and is not an empty directory.\n"],
@@ -85,6 +87,12 @@ test.each([
   ['git clone -q https://github.com/course/private', /401\norrery: the repository is private/],
   ['git clone -q https://github.com/course/page', /^fatal: .*\n$/],
   ['git clone git@github.com:course/samples.git', /only public repositories/],
+  [`kubectl kustomize '${url}/app?ref=v1'; ls /tmp | grep kustomize`, /pod.yaml: \|\n +old\n[^]*name: c\n$/],
+  ['kubectl apply -k github.com/course/renamed/app', 'configmap/c created\n'],
+  ['kubectl kustomize https://github.com/course/renamed//app', /pod.yaml: \|\n +new\n/],
+  [`kubectl kustomize '${url}/app?ref=none'`, /Remote branch none not found.*\nerror: failed to run 'git clone/],
+  [`kubectl kustomize ${url}//../..`, /^error: .* is not supported; write https/],
+  [`echo 'resources: ["${url}/app"]' > kustomization.yaml; kubectl kustomize`, /remote resource .* is not supported/],
   ['git push; echo $?', /^1\norrery: "git push" is not simulated/],
 ])('%s', async (command, expected) => {
   const output = await run(command)

@@ -55,6 +55,8 @@ export interface LocalMachine {
   writeFile(path: string, text: string): Promise<void>
   /** The content of a URL. */
   download(url: string): Promise<Uint8Array>
+  /** Clones a public repository into a temporary folder. Only a simulated node can. */
+  readonly clone?: (url: string, ref: string | undefined) => Promise<{ readonly path: string; remove(): void }>
   /** A simulated node supplies these three; without them kubectl uses the real files and sockets. */
   readonly tree?: LocalTree
   readonly forwardPorts?: (command: CommandContext, path: string, ports: readonly ForwardedPort[]) => Promise<void>

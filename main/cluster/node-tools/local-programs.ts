@@ -1,3 +1,4 @@
+import { CliError } from '../../cli/kubectl/cli-error.ts'
 import type { LocalMachine } from '../../cli/kubectl/local-machine.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { fetchUrl } from './fetch-url.ts'
@@ -56,5 +57,14 @@ export function localPrograms(context: ProcessContext): LocalMachine {
       files.write(place, text)
     },
     download: (url) => fetchUrl(context, url),
+    async clone(url, ref) {
+      if (!context.which('git')) throw new CliError("no 'git' program on path")
+      const path = temporary('kustomize-')
+      const remove = (): void => void (files.exists(path) && files.remove(path, { recursive: true }))
+      const code = await context.spawn(['git', 'clone', '-q', ...(ref ? ['-b', ref] : []), url, path]).wait()
+      if (code === 0) return { path, remove }
+      remove()
+      throw new CliError(`failed to run 'git clone ${url}': exit status ${code}`)
+    },
   }
 }

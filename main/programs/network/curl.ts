@@ -1,5 +1,6 @@
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { belongsTo, parsePrivateKey } from '../../api/machinery/x509/keys.ts'
+import { decodeBytes, encodeBytes } from '../../kernel/byte-text.ts'
 import { refusalLine } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
@@ -176,13 +177,13 @@ async function transfer(
     const parts: string[] = []
     for (const part of data) {
       if (!part.startsWith('@')) parts.push(part)
-      else if (part === '@-') parts.push(new TextDecoder().decode(await readAll(context.stdin)))
-      else parts.push(context.files.readText(context.path(part.slice(1))).replace(/\n/g, ''))
+      else if (part === '@-') parts.push(decodeBytes(await readAll(context.stdin)))
+      else parts.push(decodeBytes(context.files.read(context.path(part.slice(1)))).replace(/\n/g, ''))
     }
     if (flags.has('G'))
       address = { ...address, path: `${address.path}${address.path.includes('?') ? '&' : '?'}${parts.join('&')}` }
     else {
-      body = new TextEncoder().encode(parts.join('&'))
+      body = encodeBytes(parts.join('&'))
       headers['content-type'] ??= all.has('7') ? 'application/json' : 'application/x-www-form-urlencoded'
       headers['content-length'] = String(body.length)
     }

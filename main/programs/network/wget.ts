@@ -1,4 +1,5 @@
 import { openSslTrustError } from '../../api/machinery/x509/trust.ts'
+import { encodeBytes } from '../../kernel/byte-text.ts'
 import { refusalLine } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
@@ -70,7 +71,7 @@ async function retrieve(
     const request = {
       method: post === undefined ? (flags.has('1') ? 'HEAD' : 'GET') : 'POST',
       headers: post === undefined ? headers : { 'content-type': 'application/x-www-form-urlencoded', ...headers },
-      ...(post === undefined ? {} : { body: new TextEncoder().encode(post) }),
+      ...(post === undefined ? {} : { body: encodeBytes(post) }),
     }
     // busybox' own TLS believes anybody; Alpine's helper verifies.
     const verifies = context.files.exists('/etc/alpine-release') && !flags.has('4')

@@ -1,6 +1,7 @@
 import { pathsOf } from '../../host-paths.ts'
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
+import { isRemote, parseRemote } from '../kustomize/remote.ts'
 
 /** `kubectl kustomize`, and -k of other commands. */
 export const kustomizeCommand: Command = {
@@ -54,10 +55,23 @@ export async function kustomizeText(
   if (!restrictors.includes(restrictor))
     throw new CliError(`illegal flag value --load-restrictor ${restrictor}; legal values: [${restrictors.join(' ')}]`)
   const paths = restrictor === restrictors[0] ? pathsOf(environment) : { ...pathsOf(environment), contains: () => true }
-  return buildKustomization(
-    { paths, read: (file) => connector.readFileNow(file), kindOf: (file) => connector.kindOfPath(file) },
-    paths.resolve(environment.workingFolder, folder),
-    folder,
-    (line) => streams.err(line),
-  )
+  const build = (path: string): string =>
+    buildKustomization(
+      { paths, read: (file) => connector.readFileNow(file), kindOf: (file) => connector.kindOfPath(file) },
+      path,
+      folder,
+      (line) => streams.err(line),
+    )
+  const local = paths.resolve(environment.workingFolder, folder)
+  if (!isRemote(folder) || connector.kindOfPath(local)) return build(local)
+  const remote = parseRemote(folder)
+  if (!remote) throw new CliError(`${folder} is not supported; write https://HOST/OWNER/REPO/DIR?ref=TAG`)
+  if (!connector.machine.clone)
+    throw new CliError('this kubectl builds a remote kustomization only on a node; clone the repository first')
+  const clone = await connector.machine.clone(remote.url, remote.ref)
+  try {
+    return build(paths.resolve(clone.path, `./${remote.directory}`))
+  } finally {
+    clone.remove()
+  }
 }

@@ -14,6 +14,7 @@ import { inLegacyOrder } from './order.ts'
 import { applyPatch } from './patches.ts'
 import { changeAt } from './paths.ts'
 import { readYaml } from './read-yaml.ts'
+import { isRemote } from './remote.ts'
 import { identitiesOf, idText, kindOf, metadataOf, typeText, withMetadata, type Resource } from './resource.ts'
 import { Vars } from './vars.ts'
 import { fileLines } from '../file-text.ts'
@@ -140,6 +141,8 @@ class Builder {
       for (const resource of inner) this.#add(resources, resource, path)
       return
     }
+    if (kind === undefined && isRemote(path))
+      throw new CliError(`the remote resource ${path} is not supported by this kubectl; download it and name the copy`)
     const missing = `evalsymlink failure on '${place}' : lstat ${place}: no such file or directory`
     if (kind === undefined)
       throw new CliError(
