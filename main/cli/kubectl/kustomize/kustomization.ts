@@ -102,7 +102,7 @@ export function parseKustomization(text: string, warn: (line: string) => void): 
   for (const [field, instead] of Object.entries(deprecated).sort(([a], [b]) => (a < b ? -1 : 1))) {
     if (value[field] !== undefined)
       warn(
-        `# Warning: '${field}' is deprecated. Please use '${instead}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.\n`,
+        `# Warning: '${field}' is deprecated. Please use '${instead}' instead. ${field === 'vars' ? '[EXPERIMENTAL] ' : ''}Run 'kustomize edit fix' to update your Kustomization automatically.\n`,
       )
   }
   const content = Object.keys(value).filter((field) => !['apiVersion', 'kind', 'metadata'].includes(field))
