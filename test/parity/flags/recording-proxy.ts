@@ -24,7 +24,9 @@ export async function startRecordingProxy(lab: HttpTransport): Promise<Recording
     const { method = 'GET', headers } = request
     const url = new URL(request.url!, 'http://proxy')
     const { pathname, searchParams: query } = url
-    if (!/^\/(apis?$|openapi|version)/.test(pathname))
+    // The real kubectl's informers send a varying number of requests, with random time limits.
+    const isInformer = query.has('allowWatchBookmarks') || (query.has('resourceVersion') && !query.has('watch'))
+    if (!isInformer && !/^\/(apis?$|openapi|version)/.test(pathname))
       requests.push(`${method} ${request.url} ${body.toString()}`.trim())
     const watched = /^metadata\.name=(.*)/.exec(query.get('fieldSelector') ?? '')?.[1]
     if (query.has('watch'))
