@@ -69,7 +69,9 @@ const isDown = (name: string): boolean => !props.machine?.processes.some((proces
 const isStatic = (pod: ApiObject): boolean => pod.metadata.name.endsWith(`-${props.box.name}`)
 const isPlaceholder = (pod: ApiObject): boolean => images.placeholdersOf(pod).length > 0
 const podLabel = (pod: ApiObject): string =>
-  `Pod ${pod.metadata.namespace}/${pod.metadata.name}: ${cluster.health(pod).sentence}${isPlaceholder(pod) ? ' It runs a placeholder.' : ''}${props.off ? ' That is what the API server last heard: its machine is off.' : ''}`
+  `Pod ${pod.metadata.namespace}/${pod.metadata.name}: ${cluster.health(pod).sentence}` +
+  (isPlaceholder(pod) ? ' It runs a placeholder.' : '') +
+  (props.off ? ' That is what the API server last heard: its machine is off.' : '')
 </script>
 
 <template>

@@ -133,8 +133,9 @@ export class LabRegistries implements Registries {
       this.#missing.set(asked, { image: asked, ...(origin === undefined ? {} : { origin }) })
       const { code, resolving, reading, resolved } =
         refusal && (known || policy === 'hint') ? offline : runtimeWords(reference, failure)
+      const subject = known ? 'this tag' : 'this image'
       const note = refusal
-        ? ` (orrery: ${known ? 'this tag' : 'this image'} is not in Orrery's offline catalogue${remedy(refusal.message, origin, known)})`
+        ? ` (orrery: ${subject} is not in Orrery's offline catalogue${remedy(refusal.message, origin, known)})`
         : auth && failure.kind === 'missing'
           ? ' (orrery: imagePullSecrets are never sent to a real registry, so private images cannot be downloaded)'
           : ''

@@ -154,7 +154,8 @@ export class RegistryClient {
 }
 
 export function digestMismatch(expected: string): PullFailure {
-  const message = `failed commit on ref "${expected}": unexpected commit digest, expected ${expected}: failed precondition`
+  const cause = `unexpected commit digest, expected ${expected}: failed precondition`
+  const message = `failed commit on ref "${expected}": ${cause}`
   return new PullFailure('invalid', message, { code: 'FailedPrecondition' })
 }
 
