@@ -44,7 +44,8 @@ export function copyForDebugging(
   }
   const existing = containers.find((one) => one.name === flags.text('container'))
   if (!existing && flags.text('image') === '') {
-    if (images.size > 0) return { copy: profiledCopy(copy, profile, keep), container: '' }
+    // As upstream, no profile applies when only images change, so this copy keeps its labels.
+    if (images.size > 0) return { copy, container: '' }
     throw new CliError('you must specify image when creating new container')
   }
   const made = customize(
