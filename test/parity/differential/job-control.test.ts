@@ -5,10 +5,10 @@ import { realSession, simulatedSession, type Step } from './terminal.ts'
 
 const prompt = /\$ $/
 const enter = (line: string): Step => [`${line}\r`, prompt]
-/** Starts or resumes a `cat`. Once that has answered, it has the terminal. */
+/** Starts or resumes a command that turns ping into pong. Once that has answered, it has the terminal. */
 const start = (line: string): Step[] => [
   [`${line}\r`, /\n/],
-  ['ping\n', /ping\r\n[^]*ping\r\n$/],
+  ['ping\n', /pong\r\n/],
 ]
 const suspend: Step = ['\x1a', prompt]
 const interrupt: Step = ['\x03', prompt]
@@ -17,9 +17,9 @@ const interrupt: Step = ['\x03', prompt]
 const lines = (outputs: readonly string[]): string[] =>
   outputs
     .join('')
-    .replace(/\^[CZ]/g, '')
+    .replace(/\^[CZ]|ping\r\n/g, '')
     .split(/\r\n|\$ /)
-    .filter((line) => line !== '' && line !== 'ping')
+    .filter((line) => line !== '')
 
 async function expectSame(shell: string, steps: readonly Step[]): Promise<void> {
   expect(lines(await simulatedSession('debian', shell, steps))).toEqual(lines(await realSession(shell, steps)))
@@ -27,7 +27,7 @@ async function expectSame(shell: string, steps: readonly Step[]): Promise<void> 
 
 test.each(['bash --norc', 'dash'])('%s: Ctrl-Z, jobs and fg in generated orders', async (shell) => {
   const random = new Random(seed)
-  const commands = ['cat', 'cat -', 'cat -u | cat']
+  const commands = ['sed s/i/o/', 'sed -u s/i/o/', 'cat | sed s/i/o/']
   const steps: Step[] = []
   for (let round = 0; round < rounds(4); round++) {
     const count = 1 + random.below(3)
@@ -42,11 +42,11 @@ test.each(['bash --norc', 'dash'])('%s: Ctrl-Z, jobs and fg in generated orders'
 test('bash: bg, job specifications, loops and exit', async () => {
   await expectSame('bash --norc', [
     ...[enter('fg'), enter('bg %2'), enter('kill %1')],
-    ...start("sh -c 'head -n 1; exec sleep 100'"),
+    ...start("sh -c 'sed -e s/i/o/ -e q; exec sleep 100'"),
     ...[suspend, enter('bg'), enter('bg'), enter('jobs')],
-    ...start('for i in 1 2; do cat; echo no; done; echo after'),
-    ...[suspend, enter('jobs -r'), enter('jobs -s'), enter('jobs %?head %ca'), enter(':'), enter('exit')],
-    ...start('%cat'),
+    ...start('for i in 1 2; do sed s/i/o/; echo no; done; echo after'),
+    ...[suspend, enter('jobs -r'), enter('jobs -s'), enter('jobs %?sleep %se'), enter(':'), enter('exit')],
+    ...start('%sed'),
     ...[interrupt, enter('jobs')],
   ])
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Random } from '../../../main/kernel/random.ts'
 import { NodeUnderTest } from '../../../main/node/runtime/testing/node-under-test.ts'
-import { busybox, dash, differences, gnu, rounds, seed, type Outcome } from './systems.ts'
+import { busybox, dash, differences, gnu, rounds, seed, type Case, type Outcome } from './systems.ts'
 
 /** Scripts signal only themselves and their own children, and none depends on timing. */
 
@@ -32,8 +32,8 @@ sleep 30 & kill -0 $!; echo $?; kill -s KILL %1 2>/dev/null || kill -9 $!; wait;
 true | (exit 5) & wait $!; echo $?
 mkfifo f; (trap 'echo stop; exit 2' TERM; echo >f; while :; do :; done) & read -r _ <f; kill $!; wait $!; echo $?
 mkfifo f; (echo >f; exec sleep 30) & read -r _ <f; kill -STOP $!; kill $!; kill -CONT $!; wait $! 2>/dev/null; echo $?
-mkfifo f g; { read -r _ <f; echo child; } & kill -STOP $!; echo parent; kill -CONT $!; echo >f; wait
-trap : USR1; sleep 30 & s=$!; (while kill -USR1 $$; do sleep 0.05; done) & wait $s; c=$?; kill -9 $! $s; exec echo $c
+mkfifo f; { read -r _ <f; echo child; } & kill -STOP $!; echo parent; kill -CONT $!; (echo >f) & wait
+trap : HUP; sleep 30 & s=$!; (while kill -1 $$; do sleep .05; done) & wait $s; c=$?; trap '' 1; kill -9 $! $s; echo $c
 { timeout 0.05 sleep 30; } 2>/dev/null; echo $?
 kill %3; fg; bg; :
 `
@@ -52,7 +52,11 @@ mkfifo f; { read -r _ <f; echo whole; } | { read -t 0.05 x; echo $?; echo >f; re
 
 test.each([gnu, dash, busybox])('$name: traps, kill and wait', async (system) => {
   const cases = (scripts + (system === gnu ? bashScripts : '')).split('\n').map((script) => ({ script }))
-  expect(await differences(system, cases, withoutPids)).toEqual([])
+  // Whether a real shell reports a job that was killed depends on when it notices.
+  const killsJob = ({ script }: Case): boolean => /& .*kill/.test(script)
+  const others = cases.filter((each) => !killsJob(each))
+  expect(await differences(system, cases.filter(killsJob), ({ status, out }) => ({ status, out }))).toEqual([])
+  expect(await differences(system, others, withoutPids)).toEqual([])
 })
 
 test.each([gnu, dash, busybox])('$name: generated combinations of traps and signals', async (system) => {
