@@ -25,7 +25,7 @@ export interface DownloadRequest {
   readonly prompt?: boolean
   /** False: a redirect is returned as it is. Default true. */
   readonly followRedirects?: boolean
-  /** The URL or origin that named this URL, such as a registry its token service. Treated like a redirect from there. */
+  /** The URL that named this one, as a registry names its token service. Treated like a redirect from there. */
   readonly referrer?: string
   /** "Allow once" covers all requests with the same number. See `Downloads.newCommand`. */
   readonly command?: number

@@ -49,7 +49,9 @@ describe('consent', () => {
       ok: false,
       reason: 'no-consent',
       origin: site,
-      message: `downloads from ${site} are not allowed; allow them in Settings > Downloads, or start Orrery with --allow-downloads ${site}`,
+      message:
+        `downloads from ${site} are not allowed; allow them in Settings > Downloads, ` +
+        `or start Orrery with --allow-downloads ${site}`,
     })
     expect([sent, resolved]).toEqual([[], []])
   })
