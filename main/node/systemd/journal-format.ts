@@ -42,7 +42,8 @@ type Format = (entry: Entry, withHost: boolean) => string
 const syslog =
   (stamp: (time: number) => string, source = 'SYSLOG_IDENTIFIER'): Format =>
   (entry, withHost) =>
-    `${stamp(timeOfEntry(entry))} ${withHost ? `${entry._HOSTNAME} ` : ''}${entry[source]}[${entry._PID}]: ${entry.MESSAGE}`
+    `${stamp(timeOfEntry(entry))} ${withHost ? `${entry._HOSTNAME} ` : ''}` +
+    `${entry[source]}[${entry._PID}]: ${entry.MESSAGE}`
 
 export const outputFormats: ReadonlyMap<string, Format> = new Map<string, Format>([
   ['short', syslog(shortTime)],

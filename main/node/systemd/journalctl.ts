@@ -172,12 +172,13 @@ function filters({ options, operands }: Arguments, { boots }: Systemd, now: numb
 function bootList(machine: Machine, { boots }: Systemd): string[] {
   const rows = boots.map((start, at) => {
     const id = sha256(new TextEncoder().encode(`${machine.name} ${start}`)).slice(0, 32)
-    return `${String(at + 1 - boots.length).padStart(3)} ${id} ${longTime(start)} ${longTime(boots[at + 1] ?? machine.kernel.now())}`
+    const end = boots[at + 1] ?? machine.kernel.now()
+    return `${String(at + 1 - boots.length).padStart(3)} ${id} ${longTime(start)} ${longTime(end)}`
   })
   return [`IDX ${'BOOT ID'.padEnd(32)} ${'FIRST ENTRY'.padEnd(27)} LAST ENTRY`, ...rows]
 }
 
-/** As systemd reads times: `2026-11-23 04:58:01`, `04:58`, `today`, `-1h`, `5 min ago`, `@1700000000`. NaN when it is none. */
+/** Reads `2026-11-23 04:58:01`, `04:58`, `today`, `-1h`, `5 min ago` or `@1700000000`; NaN for anything else. */
 function timeOf(text: string, now: number): number {
   const midnight = now - (now % 86_400_000)
   if (text === 'now') return now

@@ -59,10 +59,8 @@ const notSimulated: Readonly<Record<string, string>> = {
   'list-sockets': 'the only units are services',
 }
 
-const unitVerbs =
-  'status show cat is-active is-enabled is-failed start stop restart try-restart reload reload-or-restart kill enable disable'.split(
-    ' ',
-  )
+const unitVerbs = `status show cat is-active is-enabled is-failed start stop restart try-restart reload
+  reload-or-restart kill enable disable`.split(/\s+/)
 
 interface Invocation extends Arguments {
   readonly machine: Machine
@@ -205,5 +203,6 @@ function list(invocation: Invocation, verb: string, units: readonly UnitStatus[]
   if (options.has('no-legend') || options.has('quiet')) return rows.map(line).join('')
   const hint =
     isFiles || states.length > 0 || options.has('all') ? '' : ' Pass --all to see loaded but inactive units, too.'
-  return `${[header, ...rows].map(line).join('')}\n${rows.length} ${isFiles ? 'unit files' : 'loaded units'} listed.${hint}\n`
+  const count = `${rows.length} ${isFiles ? 'unit files' : 'loaded units'} listed.`
+  return `${[header, ...rows].map(line).join('')}\n${count}${hint}\n`
 }

@@ -78,7 +78,8 @@ function linkText(link: Link, withAddress: boolean, brief: boolean): string {
     return `${shown.padEnd(16)} ${state.padEnd(14)} ${withAddress ? `${address}/${bits}` : `${hardware} ${flags}`} \n`
   const queue = isLoopback || peer ? 'noqueue' : 'fq_codel'
   const lines = [
-    `${index}: ${shown}: ${flags} mtu ${isLoopback ? 65_536 : 1_500} qdisc ${queue} state ${state} ${withAddress ? '' : 'mode DEFAULT '}group default qlen 1000`,
+    `${index}: ${shown}: ${flags} mtu ${isLoopback ? 65_536 : 1_500} qdisc ${queue} ` +
+      `state ${state} ${withAddress ? '' : 'mode DEFAULT '}group default qlen 1000`,
     isLoopback
       ? `    link/loopback ${hardware} brd ${hardware}`
       : `    link/ether ${hardware} brd ff:ff:ff:ff:ff:ff${peer ? ` ${peer.namespace}` : ''}`,
@@ -89,7 +90,8 @@ function linkText(link: Link, withAddress: boolean, brief: boolean): string {
 }
 
 const addressLines = ({ name, address, bits }: Link): string[] => [
-  `    inet ${address}/${bits} ${bits === 24 ? `brd ${inSubnet(address, 255)} ` : ''}scope ${name === 'lo' ? 'host' : 'global'} ${name}`,
+  `    inet ${address}/${bits} ${bits === 24 ? `brd ${inSubnet(address, 255)} ` : ''}` +
+    `scope ${name === 'lo' ? 'host' : 'global'} ${name}`,
   '       valid_lft forever preferred_lft forever',
 ]
 

@@ -77,7 +77,10 @@ async function warnOfDetails(context: ProcessContext, flags: ReadonlySet<string>
 function summary(sockets: readonly Socket[]): string {
   const tcp = sockets.filter(({ protocol }) => protocol === 'tcp')
   const established = tcp.filter(({ peer }) => peer).length
-  return `Total: ${sockets.length}\nTCP:   ${tcp.length} (estab ${established})\nUDP:   ${sockets.length - tcp.length}\n`
+  return (
+    `Total: ${sockets.length}\nTCP:   ${tcp.length} (estab ${established})\n` +
+    `UDP:   ${sockets.length - tcp.length}\n`
+  )
 }
 
 export function ss(host: Host): Program {
@@ -126,7 +129,8 @@ export function netstat(host: Host): Program {
     await warnOfDetails(context, flags, 'eov')
     if (flags.has('r')) return context.replace(['route', '-n'])
     const line = (start: string, local: string, peer: string, state: string, owner: string): string =>
-      `${start} ${local.padEnd(23)} ${peer.padEnd(23)} ${state.padEnd(11)} ${flags.has('p') ? owner.slice(0, 19).padEnd(20) : ''}\n`
+      `${start} ${local.padEnd(23)} ${peer.padEnd(23)} ${state.padEnd(11)} ` +
+      `${flags.has('p') ? owner.slice(0, 19).padEnd(20) : ''}\n`
     const rows = selected(host, context, flags).map(({ protocol, local, peer, owner }) => {
       const state = peer ? 'ESTABLISHED' : protocol === 'tcp' ? 'LISTEN' : ''
       return line(

@@ -8,7 +8,9 @@ export function* readJson(source: string): Generator<YamlNode> {
   const take = (): string => pattern.exec(source)?.[1] ?? ''
   const invalid = (token: string): YqError =>
     new YqError(
-      `json: ${token ? `invalid character '${token[0]}' at offset ${pattern.lastIndex}` : 'unexpected end of JSON input'}`,
+      token
+        ? `json: invalid character '${token[0]}' at offset ${pattern.lastIndex}`
+        : 'json: unexpected end of JSON input',
     )
   const scalar = (token: string): YamlNode => {
     let value: unknown

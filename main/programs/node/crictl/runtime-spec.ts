@@ -3,7 +3,7 @@ import type { Sandbox } from '../../../node/runtime/sandbox.ts'
 import type { Host } from '../host.ts'
 import { networkName } from '../namespaces.ts'
 
-/** The parts of the OCI runtime spec that lead to a container's process and namespaces. Without a container: the pod's. */
+/** The process, mounts and namespaces of a container's OCI runtime spec, or without a container of its pod's. */
 export function runtimeSpec(host: Host, sandbox: Sandbox | undefined, container?: Container): object {
   const pause = sandbox ? host.processes.pausePidOf(sandbox) : 0
   const name = networkName(host, sandbox?.id)

@@ -65,7 +65,8 @@ export function privateKeyText(key: SshKey, comment: string, check: number): str
   const section = joinBytes([uint32(check), uint32(check), secret, fields(comment)])
   const padding = Uint8Array.from({ length: -section.length & 7 }, (_, at) => at + 1)
   const whole = joinBytes([magic, fields('none', 'none', ''), uint32(1), fields(blob, joinBytes([section, padding]))])
-  return `-----BEGIN ${privateLabel}-----\n${encodeBase64(whole).replace(/.{1,70}/g, '$&\n')}-----END ${privateLabel}-----\n`
+  const body = encodeBase64(whole).replace(/.{1,70}/g, '$&\n')
+  return `-----BEGIN ${privateLabel}-----\n${body}-----END ${privateLabel}-----\n`
 }
 
 /** The public half of a private key file in OpenSSH's format or PEM. */
