@@ -536,8 +536,11 @@ export class Interpreter {
     if (!node.name) return words
     words.push(...(await this.expansion.fields(node.name)))
     const declares = declarations.has(words[0] ?? '')
-    for (const argument of node.args) {
-      if (argument.type === 'Word') for (const field of await this.expansion.fields(argument)) words.push(field)
+    for (const [index, argument] of node.args.entries()) {
+      // The parser ends a word at `<(`, as in `--from-file=<(command)`, and bash does not.
+      if (argument.type === 'Word' && argument.pos === node.args[index - 1]?.end && words.length > 1)
+        words.push(words.pop()! + (await this.expansion.text(argument)))
+      else if (argument.type === 'Word') for (const field of await this.expansion.fields(argument)) words.push(field)
       else if (argument.value.type === 'ArrayValue' || (declares && argument.index)) words.push(argument.text)
       else words.push(`${argument.name}${argument.append ? '+=' : '='}${await this.expansion.text(argument.value)}`)
     }
@@ -573,6 +576,8 @@ export class Interpreter {
     this.#depth++
     this.#callers.push(positional)
     const caller = this.position.save()
+    // Process substitutions among its arguments stay open until it returns.
+    const substituted = this.#substituted.splice(0)
     this.position.source = source
     try {
       if (body.type === 'CompoundList') await this.list(body)
@@ -584,6 +589,7 @@ export class Interpreter {
       this.#depth--
       this.#callers.pop()
       this.position.moveTo(caller)
+      this.#substituted.push(...substituted)
       this.state.leaveFunction()
       this.state.positional = positional
     }

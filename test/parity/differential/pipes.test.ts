@@ -49,3 +49,8 @@ test.each([gnu, dash, busybox])('$name: readers share a pipe', async (system) =>
     ).join('\n'),
   ).toBe('')
 })
+
+test('bash: a process substitution stays part of its word', async () => {
+  const script = 'f() { echo $#; cat "${1#*=}" "$2"; }; f --file=<(echo one) <(echo two)'
+  expect(await differences(gnu, [{ script }])).toEqual([])
+})
