@@ -35,7 +35,13 @@ export function cachedChunks(): Plugin {
     name: 'cached-chunks',
     transform: {
       filter: { code: /^export let /m },
-      handler(_, id) {
+      handler(code, id) {
+        // Some libraries declare a constant this way.
+        const names = [...code.matchAll(/^export let (\w+)/gm)].map(([, name]) => name!)
+        const isConstant = (name: string): boolean =>
+          code.includes(`export let ${name} =`) &&
+          code.split(new RegExp(`\\b${name}\\s*(?:[-+*/|&?]*=[^=]|\\+\\+|--)`)).length === 2
+        if (id.includes('node_modules') && names.every(isConstant)) return
         this.error(`${id}: other chunks would not see changes to an exported "let"; export a function`)
       },
     },

@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -51,7 +52,7 @@ describe('commands at the prompt', () => {
     ['kubectl apply -f nginx-deployment.yaml', /nginx-deployment created$/],
     ['journalctl -u kubelet -n 3', /controlplane kubelet\[/],
     ['sudo crictl ps', /Running +kube-apiserver/],
-    ['helm list; echo $?', /"This computer" tab.*\n127$/],
+    ['k9s; echo $?', /"This computer" tab.*\n127$/],
     ['k9s', /"This computer" tab/],
     ['end', /end: command not found/],
     ['source <(kubectl completion bash) && complete -o default -F __start_kubectl k; echo $?', /^0$/],
@@ -71,7 +72,7 @@ describe('commands at the prompt', () => {
 
   test('kubectl edit opens vi', async () => {
     await enter('k create configmap paint --from-literal=colour=green')
-    expect(await terminal.type('k edit cm paint\r')).toContain('colour: green')
+    expect(stripVTControlCharacters(await terminal.type('k edit cm paint\r'))).toContain('colour: green')
     expect(await terminal.type(':%s/green/blue/\r:wq\r')).toContain('configmap/paint edited')
     expect((await run('k get cm paint -o jsonpath={.data.colour}')).out).toBe('blue')
   })

@@ -30,7 +30,7 @@ export async function fetchUrl(context: ProcessContext, url: string): Promise<Ui
   }
 }
 
-function failureText(context: ProcessContext, failure: WebFailure): string {
+export function failureText(context: ProcessContext, failure: WebFailure): string {
   const prefix = 'Unable to connect to the server:'
   if (failure.kind === 'unresolved') {
     const [server = routerAddress] = readResolvConf(context).servers

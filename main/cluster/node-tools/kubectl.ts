@@ -33,17 +33,22 @@ export function machineKubectl(host: () => Host, publish?: PublishPort): Program
       context.argv.slice(1),
       streams,
       environmentOf(context),
-      connectorOf(context, host(), publish),
+      connectorOf(context, host(), publish, whole!.configStore),
     )
     await flushed()
     return code
   }
 }
 
-function connectorOf(context: ProcessContext, host: Host, publish: PublishPort | undefined): Connector {
+export function connectorOf(
+  context: ProcessContext,
+  host: Host,
+  publish: PublishPort | undefined,
+  configStore: typeof Whole.configStore,
+): Connector {
   const environment = environmentOf(context)
   const { config, ...files } = localFiles(context)
-  const store = whole!.configStore(environment, config)
+  const store = configStore(environment, config)
   return {
     ...files,
     clientVersion: imageVersion(context) ?? installedVersion(context.files, 'kubectl'),

@@ -184,6 +184,10 @@ export class ClusterNode {
         ['etcdctl', machineEtcdctl(machine.kernel)],
         ['etcdutl', etcdutl],
         ['git', lazyProgram(machine.kernel, async () => (await import('../node-tools/git/git.ts')).git)],
+        [
+          'helm',
+          lazyProgram(machine.kernel, async () => (await import('../node-tools/helm.ts')).machineHelm(() => this.host)),
+        ],
         ['kubectl', machineKubectl(() => this.host, this.#options.publishPort)],
         [
           'kubeadm',

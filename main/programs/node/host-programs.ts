@@ -48,7 +48,6 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['dpkg', dpkg],
     ['free', free(host)],
     ['gpg', gpg],
-    ['helm', hostOnly('helm')],
     ['ip', ip(host)],
     ['iptables', iptables(host)],
     ['conntrack', conntrack(host)],

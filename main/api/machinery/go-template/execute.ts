@@ -10,54 +10,91 @@ import {
   type TemplateCall,
   type Term,
 } from './nodes.ts'
-import { parseTemplate, type TemplateSet } from './parse.ts'
-import { absent, isMap, isTrue, sortedKeys, typeText, valueText } from './values.ts'
+import { parseTemplate } from './parse.ts'
+import { absent, isMap, isTrue, methodsKey, sortedKeys, typeText, valueText } from './values.ts'
 
-/** A template of Go's text/template over JSON values. Follows its language, its functions and the words of its errors; methods
- *  and struct fields do not occur, for JSON has none. */
+export interface TemplateOptions {
+  readonly functions?: Readonly<Record<string, TemplateFunction>>
+  /** Go's `missingkey` option. */
+  readonly missingKey?: 'invalid' | 'zero' | 'error'
+  /** Called for each action and loop turn. What it throws ends the run. */
+  readonly onStep?: () => void
+}
+
+interface Tree {
+  /** The file that defined it, for error positions. */
+  readonly file: string
+  readonly text: string
+  readonly nodes: readonly Node[]
+}
+
+/** Templates of Go's text/template that can call each other, over JSON values. */
+export class GoTemplates {
+  readonly #trees = new Map<string, Tree>()
+  readonly #parent: GoTemplates | undefined
+  readonly #options: TemplateOptions
+  readonly #functions: Readonly<Record<string, TemplateFunction>>
+  readonly #functionNames: ReadonlySet<string>
+
+  /** Given another set, it starts as a copy of that. */
+  constructor(from: TemplateOptions | GoTemplates = {}) {
+    const parent = from instanceof GoTemplates ? from : undefined
+    this.#parent = parent
+    this.#options = parent ? parent.#options : (from as TemplateOptions)
+    this.#functions = parent ? parent.#functions : { ...builtInFunctions, ...this.#options.functions }
+    this.#functionNames = parent ? parent.#functionNames : new Set(Object.keys(this.#functions))
+  }
+
+  /** Adds a file and what it defines. Throws an Error that says where it is wrong. */
+  parse(file: string, text: string): this {
+    for (const [name, nodes] of parseTemplate(file, text, this.#functionNames)) {
+      const isBlank = nodes.every((node) => node.type === 'text' && node.text.trim() === '')
+      if (name === file || !isBlank || !this.#find(name)) this.#trees.set(name, { file, text, nodes })
+    }
+    return this
+  }
+
+  has(name: string): boolean {
+    return this.#find(name) !== undefined
+  }
+
+  /** Writes piece by piece, so what came before an error stays written. Throws an Error. */
+  execute(name: string, data: unknown, write: (text: string) => void): void {
+    const { missingKey = 'invalid', onStep } = this.#options
+    new Run({ find: (other) => this.#find(other), functions: this.#functions, missingKey, onStep, write }).tree(
+      name,
+      data,
+    )
+  }
+
+  #find(name: string): Tree | undefined {
+    return this.#trees.get(name) ?? (this.#parent && this.#parent.#find(name))
+  }
+}
+
+/** A single template. */
 export class GoTemplate {
   readonly #name: string
-  readonly #text: string
-  readonly #trees: TemplateSet
-  readonly #functions: Readonly<Record<string, TemplateFunction>>
-  readonly #missingIsError: boolean
+  readonly #set: GoTemplates
 
   /** Throws an Error that says where the template is wrong. */
   constructor(
     name: string,
     text: string,
-    options: {
-      readonly functions?: Readonly<Record<string, TemplateFunction>>
-      readonly missingIsError?: boolean
-    } = {},
+    { functions, missingIsError }: Pick<TemplateOptions, 'functions'> & { readonly missingIsError?: boolean } = {},
   ) {
     this.#name = name
-    this.#text = text
-    this.#functions = { ...builtInFunctions, ...options.functions }
-    this.#missingIsError = options.missingIsError ?? false
-    this.#trees = parseTemplate(name, text, new Set(Object.keys(this.#functions)))
+    this.#set = new GoTemplates({ functions, missingKey: missingIsError ? 'error' : 'invalid' }).parse(name, text)
   }
 
-  /** Writes what the template makes of the data, piece by piece: what came before a mistake stays written. Throws an Error. */
   execute(data: unknown, write: (text: string) => void): void {
-    const run = new Run({
-      name: this.#name,
-      text: this.#text,
-      trees: this.#trees,
-      functions: this.#functions,
-      missingIsError: this.#missingIsError,
-      write,
-    })
-    run.tree(this.#name, data)
+    this.#set.execute(this.#name, data, write)
   }
 }
 
-interface Setting {
-  readonly name: string
-  readonly text: string
-  readonly trees: TemplateSet
+interface Setting extends TemplateOptions {
+  readonly find: (name: string) => Tree | undefined
   readonly functions: Readonly<Record<string, TemplateFunction>>
-  readonly missingIsError: boolean
   readonly write: (text: string) => void
 }
 
@@ -65,6 +102,17 @@ interface Setting {
 interface Seen {
   readonly value: unknown
   readonly boxed: boolean
+}
+
+/** A command: its first term names the function or method, and `last` is what was piped in. */
+interface Call {
+  readonly terms: readonly Term[]
+  readonly dot: Seen
+  readonly last: Seen | undefined
+}
+
+export interface WithMethods {
+  readonly [methodsKey]?: ReadonlyMap<string, TemplateFunction>
 }
 
 const nothing: Seen = { value: absent, boxed: false }
@@ -92,17 +140,18 @@ class Run {
     const outer = { name: this.#treeName, variables: this.#variables }
     this.#treeName = name
     this.#variables = [{ name: '$', value: { value: data, boxed: false } }]
-    this.#list(this.#setting.trees.get(name)!, { value: data, boxed: false })
+    this.#list(this.#setting.find(name)!.nodes, { value: data, boxed: false })
     this.#treeName = outer.name
     this.#variables = outer.variables
   }
 
   #fail(at: number, context: string, message: string): Error {
-    const before = this.#setting.text.slice(0, at)
+    const { file, text } = this.#setting.find(this.#treeName)!
+    const before = text.slice(0, at)
     const line = before.split('\n').length
     const column = new TextEncoder().encode(before.slice(before.lastIndexOf('\n') + 1)).length
     return new Error(
-      `template: ${this.#setting.name}:${line}:${column}: executing ${quote(this.#treeName)} at <${context}>: ${message}`,
+      `template: ${file}:${line}:${column}: executing ${quote(this.#treeName)} at <${context}>: ${message}`,
     )
   }
 
@@ -115,13 +164,15 @@ class Run {
   }
 
   #node(node: Node, dot: Seen): void {
+    this.#setting.onStep?.()
     switch (node.type) {
       case 'text':
         this.#setting.write(node.text)
         return
       case 'action': {
         const { value } = this.#pipe(node.pipe, dot)
-        if (node.pipe.variables.length === 0) this.#setting.write(valueText(value))
+        const asString = (value as WithMethods | null | undefined)?.[methodsKey]?.get('String')
+        if (node.pipe.variables.length === 0) this.#setting.write(valueText(asString ? asString.call() : value))
         return
       }
       case 'if':
@@ -146,8 +197,7 @@ class Run {
   }
 
   #template({ at, name, pipe }: TemplateCall, dot: Seen): void {
-    if (!this.#setting.trees.has(name))
-      throw this.#fail(at, templateText(name, pipe), `template ${quote(name)} not defined`)
+    if (!this.#setting.find(name)) throw this.#fail(at, templateText(name, pipe), `template ${quote(name)} not defined`)
     if (this.#depth >= depthMax)
       throw this.#fail(at, templateText(name, pipe), `exceeded maximum template depth (100000)`)
     const data = pipe ? this.#pipe(pipe, dot) : nothing
@@ -160,6 +210,7 @@ class Run {
     const mark = this.#variables.length
     const { value } = this.#pipe({ ...pipe, variables: [] }, dot)
     const turn = (key: unknown, item: Seen): boolean => {
+      this.#setting.onStep?.()
       const [first, second] = pipe.variables
       if (pipe.assigns) {
         if (first !== undefined) this.#assign(first, second === undefined ? item : { value: key, boxed: false })
@@ -180,6 +231,10 @@ class Run {
         this.#variables.length = Math.min(inside, mark)
       }
     }
+    if (typeof value === 'bigint' && value > 0n) {
+      for (let index = 0n; index < value && turn(index, { value: index, boxed: false });) index++
+      return
+    }
     const items = this.#items(value, pipe)
     if (items.length === 0) {
       if (otherwise) this.#list(otherwise, dot)
@@ -192,11 +247,7 @@ class Run {
     if (Array.isArray(value))
       return value.map((item, index) => [BigInt(index), { value: item as unknown, boxed: true }] as const)
     if (isMap(value)) return sortedKeys(value).map((key) => [key, { value: value[key], boxed: true }] as const)
-    if (typeof value === 'bigint')
-      return Array.from(
-        { length: Math.max(0, Number(value)) },
-        (_, index) => [BigInt(index), { value: BigInt(index), boxed: false }] as const,
-      )
+    if (typeof value === 'bigint') return []
     throw this.#failAt(lastTerm(pipe), `range can't iterate over ${valueText(value)}`)
   }
 
@@ -225,19 +276,20 @@ class Run {
   #command(terms: readonly Term[], dot: Seen, last: Seen | undefined): Seen {
     const first = terms[0]!
     const hasArguments = terms.length > 1 || last !== undefined
+    const call = { terms, dot, last }
     switch (first.type) {
       case 'field':
-        return this.#fields(first, first.names, dot, hasArguments)
+        return this.#fields(first, first.names, dot, call)
       case 'chain':
-        return this.#fields(first, first.names, this.#chained(first, dot), hasArguments)
+        return this.#fields(first, first.names, this.#chained(first, dot), call)
       case 'variable':
         if (first.names.length === 1) {
           if (hasArguments) throw this.#failAt(first, `can't give argument to non-function ${termText(first)}`)
           return this.#variable(first.names[0]!)
         }
-        return this.#fields(first, first.names.slice(1), this.#variable(first.names[0]!), hasArguments)
+        return this.#fields(first, first.names.slice(1), this.#variable(first.names[0]!), call)
       case 'function':
-        return this.#call(first.name, first, terms.slice(1), dot, last, commandText(terms))
+        return this.#call(first.name, this.#setting.functions[first.name]!, call)
       default:
         if (hasArguments) throw this.#failAt(first, `can't give argument to non-function ${termText(first)}`)
         if (first.type === 'nil') throw this.#failAt(first, 'nil is not a command')
@@ -271,16 +323,19 @@ class Run {
     return this.#variables.findLast((variable) => variable.name === name)?.value ?? nothing
   }
 
-  #fields(term: Term, names: readonly string[], start: Seen, hasArguments: boolean): Seen {
-    return names.reduce(
-      (seen, name, index) => this.#field(term, name, seen, hasArguments && index === names.length - 1),
-      start,
-    )
+  #fields(term: Term, names: readonly string[], start: Seen, call: Call): Seen {
+    const hasArguments = call.terms.length > 1 || call.last !== undefined
+    return names.reduce((seen, name, index) => {
+      const isLast = index === names.length - 1
+      const method = (seen.value as WithMethods | null | undefined)?.[methodsKey]?.get(name)
+      if (method) return this.#call(name, method, isLast ? call : { terms: [term], dot: call.dot, last: undefined })
+      return this.#field(term, name, seen, hasArguments && isLast)
+    }, start)
   }
 
   #field(term: Term, name: string, { value, boxed }: Seen, hasArguments: boolean): Seen {
     if (value === absent) {
-      if (this.#setting.missingIsError) throw this.#failAt(term, `nil data; no entry for key ${quote(name)}`)
+      if (this.#setting.missingKey === 'error') throw this.#failAt(term, `nil data; no entry for key ${quote(name)}`)
       return nothing
     }
     const type = boxed ? 'interface {}' : typeText(value)
@@ -289,12 +344,12 @@ class Run {
     if (!isMap(value)) throw this.#failAt(term, `can't evaluate field ${name} in type ${type}`)
     if (hasArguments) throw this.#failAt(term, `${name} is not a method but has arguments`)
     if (Object.hasOwn(value, name)) return { value: value[name], boxed: true }
-    if (this.#setting.missingIsError) throw this.#failAt(term, `map has no entry for key ${quote(name)}`)
-    return nothing
+    if (this.#setting.missingKey === 'error') throw this.#failAt(term, `map has no entry for key ${quote(name)}`)
+    return this.#setting.missingKey === 'zero' ? { value: null, boxed: true } : nothing
   }
 
-  #call(name: string, term: Term, terms: readonly Term[], dot: Seen, last: Seen | undefined, command: string): Seen {
-    const { least, most, texts = [], call } = this.#setting.functions[name]!
+  #call(name: string, { least, most, texts = [], call }: TemplateFunction, { terms: all, dot, last }: Call): Seen {
+    const [term, terms] = [all[0]!, all.slice(1)]
     const count = terms.length + (last === undefined ? 0 : 1)
     if (count < least && most === Infinity)
       throw this.#failAt(term, `wrong number of args for ${name}: want at least ${least} got ${count}`)
@@ -311,7 +366,7 @@ class Run {
     try {
       result = call(...values)
     } catch (error) {
-      throw this.#fail(term.at, command, `error calling ${name}: ${(error as Error).message}`)
+      throw this.#fail(term.at, commandText(all), `error calling ${name}: ${(error as Error).message}`)
     }
     return { value: result ?? null, boxed: name === 'index' || result === null || result === undefined }
   }

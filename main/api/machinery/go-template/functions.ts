@@ -149,9 +149,9 @@ function equal(a: unknown, b: unknown): boolean {
     if (kind !== basicKind(y)) throw new Error(`incompatible types for comparison: ${typeText(x)} and ${typeText(y)}`)
     return x === y
   }
+  if (x === null || y === null) return x === y
   for (const value of [x, y])
-    if (typeof value === 'object' && value !== null)
-      throw new Error(`non-comparable type ${valueText(value)}: ${typeText(value)}`)
+    if (typeof value === 'object') throw new Error(`non-comparable type ${valueText(value)}: ${typeText(value)}`)
   return x === y
 }
 

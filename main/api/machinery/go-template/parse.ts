@@ -103,8 +103,7 @@ class Parser {
 
   #atDefinition(): boolean {
     if (this.#peek().type !== 'left') return false
-    const rest = this.#tokens.slice(this.#next + 1)
-    const first = rest.find(({ type }) => type !== 'space')
+    const first = this.#tokens.slice(this.#next + 1, this.#next + 3).find(({ type }) => type !== 'space')
     return first !== undefined && this.#isKeyword(first, 'define')
   }
 
@@ -351,6 +350,8 @@ class Parser {
     const digits = plain.replace(/^[-+]/, '')
     if (/^(0[xX][\da-fA-F]+|0[oO][0-7]+|0[bB][01]+|\d+)$/.test(digits))
       return sign * BigInt(/^0\d/.test(digits) ? `0o${digits.slice(1)}` : digits)
+    const [, whole, fraction = '', power] = /^0x([\da-f]*)(?:\.([\da-f]*))?p([-+]?\d+)$/i.exec(digits) ?? []
+    if (power) return Number(sign) * parseInt(whole! + fraction, 16) * 2 ** (Number(power) - 4 * fraction.length)
     const value = Number(plain)
     if (Number.isNaN(value)) throw this.#error(`illegal number syntax: ${quote(text)}`, token)
     return value

@@ -1,5 +1,5 @@
 import { quote } from '../go-text.ts'
-import { absent, floatText, isMap, sortedKeys, typeText, valueText } from './values.ts'
+import { absent, floatText, isMap, sortedKeys, stringOf, typeText, valueText } from './values.ts'
 
 interface Format {
   readonly flags: string
@@ -35,7 +35,7 @@ export function sprintf(format: string, values: readonly unknown[]): string {
 }
 
 function verbText(verb: string, given: unknown, format: Format): string {
-  const value = given === absent ? null : given
+  const value = given === absent ? null : (stringOf(given) ?? given)
   if (verb === 'T') return padded(typeText(value), format)
   if (verb === 'v')
     return composed(value, format, (inner) => scalarValue(inner, format)) ?? padded(scalarValue(value, format), format)

@@ -3,11 +3,20 @@
 /** Absent: reflect's invalid Value, which prints as `<no value>`. */
 export const absent = Symbol('no value')
 
+/** Keys of a list or map that stands for one of Go's own types: its methods, and the result of its `String()`. */
+export const methodsKey = Symbol('methods')
+export const stringKey = Symbol('String')
+
+export function stringOf(value: unknown): string | undefined {
+  return typeof value === 'object' ? (value as { [stringKey]?: string } | null)?.[stringKey] : undefined
+}
+
 /** How `%v` writes a value. */
 export function valueText(value: unknown): string {
   if (value === absent) return '<no value>'
   if (value === null || value === undefined) return '<nil>'
   if (typeof value === 'number') return floatText(value)
+  if (stringOf(value) !== undefined) return stringOf(value)!
   if (Array.isArray(value)) return `[${value.map(valueText).join(' ')}]`
   if (typeof value === 'object')
     return `map[${sortedKeys(value)
@@ -18,7 +27,9 @@ export function valueText(value: unknown): string {
 
 /** Keys in Go's order: by bytes, which is by code points. */
 export function sortedKeys(value: object): string[] {
-  return Object.keys(value).sort((a, b) => {
+  const keys = Object.keys(value)
+  if (!keys.some((key) => /[\ud800-\udfff]/.test(key))) return keys.sort()
+  return keys.sort((a, b) => {
     const [x, y] = [Array.from(a), Array.from(b)]
     for (let index = 0; index < Math.min(x.length, y.length); index++) {
       const difference = x[index]!.codePointAt(0)! - y[index]!.codePointAt(0)!

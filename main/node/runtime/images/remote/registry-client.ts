@@ -56,6 +56,12 @@ export class RegistryClient {
     return isDigest(digest) ? digest : undefined
   }
 
+  async tags(reference: ImageReference): Promise<string[]> {
+    const { body } = await this.#request(reference, 'tags/list?n=10000', { accept: 'application/json' })
+    const { tags } = jsonFields(body)
+    return Array.isArray(tags) ? tags.map(String) : []
+  }
+
   /** The manifest or index with this digest; without one, the one that the tag names. */
   async manifest(reference: ImageReference, digest: string | undefined): Promise<Uint8Array> {
     if (digest !== undefined && !isDigest(digest)) throw new PullFailure('invalid', 'unsupported digest algorithm')

@@ -1,0 +1,49 @@
+import { gzipSync } from 'fflate'
+import { readTar, writeTar } from '../../kubectl/pods/tar-archive.ts'
+import { cleanPath } from '../functions/strings.ts'
+import type { HelmMachine } from '../machine.ts'
+import type { ChartFiles } from './chart.ts'
+
+/** Helm's own limits. The first covers a chart with all its subcharts. */
+export const chartBytesMax = 100 * 2 ** 20
+export const fileBytesMax = 5 * 2 ** 20
+
+/** Unpacks a chart's archives in memory, within one size limit for them all. */
+export function archiveReader({ gunzip }: Pick<HelmMachine, 'gunzip'>): (archive: Uint8Array) => ChartFiles {
+  let bytesLeft = chartBytesMax
+  return (archive) => {
+    if (archive[0] !== 0x1f || archive[1] !== 0x8b) throw new Error('file does not appear to be a gzipped archive')
+    const tar = gunzip(archive, bytesLeft)
+    if (!tar)
+      throw new Error(
+        `the chart archive is damaged, or larger than the maximum size ${chartBytesMax} when decompressed`,
+      )
+    bytesLeft -= tar.length
+    const files = new Map<string, Uint8Array>()
+    for (const { name, type, bytes } of readTar(tar)) {
+      if (type !== 'file') continue
+      const [top, ...parts] = name.replaceAll('\\', '/').split('/')
+      const path = cleanPath(parts.join('/'))
+      if (top === 'Chart.yaml') throw new Error('chart yaml not in base directory')
+      if (path.startsWith('/') || /^[a-z]:\//i.test(path)) throw new Error('chart illegally contains absolute paths')
+      if (path === '.') throw new Error(`chart illegally contains content outside the base directory: "${name}"`)
+      if (path.startsWith('..')) throw new Error('chart illegally references parent directory')
+      if (bytes.length > fileBytesMax)
+        throw new Error(`decompressed chart file "${name}" is larger than the maximum file size ${fileBytesMax}`)
+      files.set(path, bytes)
+    }
+    if (files.size === 0) throw new Error('no files in chart archive')
+    return files
+  }
+}
+
+export function writeArchive(name: string, files: ChartFiles, modifiedMs: number): Uint8Array {
+  const entries = [...files].map(([path, bytes]) => ({
+    name: `${name}/${path}`,
+    type: 'file' as const,
+    mode: 0o644,
+    modifiedMs,
+    bytes,
+  }))
+  return gzipSync(writeTar(entries), { mtime: 0 })
+}

@@ -1,0 +1,139 @@
+import { sha256 } from '../../../api/machinery/sha256.ts'
+import { escapeHtml } from '../../../api/machinery/go-text.ts'
+import { encodeBytes } from '../../../kernel/byte-text.ts'
+import { writeArchive } from '../chart/archive.ts'
+import type { Dependency } from '../chart/chart.ts'
+import { chartFromArchive, loadChart, readValuesFile } from '../chart/load.ts'
+import { bool, type Helm, type HelmCommand } from '../helm.ts'
+import { table } from '../output.ts'
+import { downloadChart } from '../repository/locate.ts'
+import { repositories } from '../repository/repositories.ts'
+import { satisfies } from '../semver.ts'
+import { toYaml } from '../values.ts'
+
+/** Helm hashes its own JSON of both lists, so the fields' order matters. */
+function lockDigest(wanted: readonly Dependency[], locked: readonly Dependency[]): string {
+  const ordered = ({
+    name,
+    version,
+    repository = '',
+    condition,
+    tags,
+    enabled,
+    alias,
+    ...rest
+  }: Dependency): object => ({
+    ...{ name, version: version || undefined, repository, condition, tags, enabled: enabled || undefined },
+    'import-values': rest['import-values'],
+    alias,
+  })
+  return `sha256:${sha256(encodeBytes(escapeHtml(JSON.stringify([wanted.map(ordered), locked.map(ordered)]))))}`
+}
+
+/** A repository may be named as `@name` or `alias:name`. */
+function withUrl(helm: Helm, dependency: Dependency): Dependency {
+  const name = /^(?:@|alias:)(.*)/.exec(dependency.repository ?? '')?.[1]
+  if (name === undefined) return dependency
+  const url = repositories(helm).find((each) => each.name === name)?.url
+  if (!url)
+    throw new Error(`no repository definition for ${dependency.repository}. Please add them via 'helm repo add'`)
+  return { ...dependency, repository: url }
+}
+
+async function fetchDependency(
+  helm: Helm,
+  folder: string,
+  { name, version = '', repository = '' }: Dependency,
+): Promise<Uint8Array> {
+  if (repository.startsWith('file://')) {
+    const path = repository.slice('file://'.length)
+    const chart = loadChart(helm, path.startsWith('/') ? path : `${folder}/${path}`)
+    if (!satisfies(chart.metadata.version, version || '*'))
+      throw new Error(`can't get a valid version for dependency ${name}`)
+    return writeArchive(chart.metadata.name, chart.raw, helm.environment.now())
+  }
+  helm.print(`Downloading ${name} from repo ${repository}`)
+  const isRegistry = repository.startsWith('oci://')
+  return downloadChart(
+    helm,
+    isRegistry ? `${repository.replace(/\/$/, '')}/${name}` : name,
+    version,
+    isRegistry ? '' : repository,
+  )
+}
+
+/** Fills `charts/`. With `fromLock`, the versions are those of the lock file, if there is one. */
+export async function updateDependencies(helm: Helm, folder: string, fromLock: boolean): Promise<void> {
+  const { machine, connector } = helm
+  if (connector.kindOfPath(folder) !== 'folder') throw new Error('only unpacked charts can be updated')
+  const chart = loadChart(helm, folder)
+  const wanted = (chart.metadata.dependencies ?? []).map((each) => withUrl(helm, each))
+  if (wanted.length === 0) return
+  const lockName = chart.metadata.apiVersion === 'v1' ? 'requirements.lock' : 'Chart.lock'
+  const lock = chart.raw.has(lockName) ? readValuesFile(chart.raw.get(lockName)!, lockName) : undefined
+  const pinned = fromLock ? (lock?.['dependencies'] as Dependency[] | undefined) : undefined
+  if (pinned && lock!['digest'] !== lockDigest(wanted, pinned))
+    throw new Error(
+      `the lock file (${lockName}) is out of sync with the dependencies file (Chart.yaml). Please update the dependencies`,
+    )
+  helm.print(`Saving ${wanted.length} charts`)
+  const archives = new Map<string, Uint8Array>()
+  const locked: Dependency[] = []
+  for (const dependency of pinned ?? wanted) {
+    const { name, repository } = dependency
+    let { version } = dependency
+    if (repository) {
+      const bytes = await fetchDependency(helm, folder, dependency)
+      const { metadata } = chartFromArchive(helm, bytes)
+      version = metadata.version
+      archives.set(`${metadata.name}-${version}.tgz`, bytes)
+    } else if (!connector.kindOfPath(`${folder}/charts/${name}`))
+      throw new Error(`directory ${folder}/charts/${name} not found`)
+    locked.push({ name, repository, version })
+  }
+  // Nothing changes until every download has succeeded.
+  for (const [name, bytes] of archives) machine.write(`${folder}/charts/${name}`, bytes)
+  helm.print('Deleting outdated charts')
+  for (const name of machine.list(`${folder}/charts`))
+    if (name.endsWith('.tgz') && !archives.has(name)) machine.remove(`${folder}/charts/${name}`)
+  const digest = lockDigest(wanted, locked)
+  if (digest !== lock?.['digest'])
+    machine.write(`${folder}/${lockName}`, toYaml({ dependencies: locked, digest, generated: helm.timestamp() }))
+}
+
+function list(helm: Helm): void {
+  const [folder = '.'] = helm.args
+  const { metadata, subcharts, raw } = loadChart(helm, folder)
+  if (!metadata.dependencies)
+    return helm.print(`WARNING: no dependencies at ${folder.replace(/^\.$|\/$/, '')}${folder === '.' ? '' : '/'}charts`)
+  const rows = metadata.dependencies.map(({ name, version = '', repository = '' }) => {
+    const found = subcharts.find((sub) => sub.metadata.name === name)?.metadata
+    const fits = found && (found.version === version || satisfies(found.version, version))
+    return [
+      name,
+      version,
+      repository,
+      !found ? 'missing' : !fits ? 'wrong version' : raw.has(`charts/${name}/Chart.yaml`) ? 'unpacked' : 'ok',
+    ]
+  })
+  helm.print(table([['NAME', 'VERSION', 'REPOSITORY', 'STATUS'], ...rows], 80))
+}
+
+const fetcher = (use: string, short: string, fromLock: boolean): HelmCommand => ({
+  use,
+  short,
+  args: [0, 1],
+  flags: [bool('skip-refresh', "leave the added repositories' cached indexes alone, as is always done here")],
+  run: (helm) => updateDependencies(helm, helm.args[0] ?? '.', fromLock),
+})
+
+export const dependencyCommand: HelmCommand = {
+  use: 'dependency',
+  aliases: ['dep', 'dependencies'],
+  short: "manage a chart's dependencies",
+  subcommands: [
+    fetcher('build CHART', 'rebuild the charts/ directory based on the Chart.lock file', true),
+    { use: 'list CHART', aliases: ['ls'], short: 'list the dependencies for the given chart', args: [0, 1], run: list },
+    { ...fetcher('update CHART', 'update charts/ based on the contents of Chart.yaml', false), aliases: ['up'] },
+  ],
+}

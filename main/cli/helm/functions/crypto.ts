@@ -1,0 +1,138 @@
+import { sha1 } from '@noble/hashes/legacy.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { encodeBase64 as bcryptBase64, hashSync } from 'bcryptjs'
+import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
+import { sha256 } from '../../../api/machinery/sha256.ts'
+import { sha512 } from '../../../api/machinery/sha512.ts'
+import { certificatesOf, keyUsageBit } from '../../../api/machinery/x509/certificate.ts'
+import { p256 } from '../../../api/machinery/x509/ecdsa.ts'
+import { extendedUse, extension, issueCertificate, signerOf } from '../../../api/machinery/x509/issue.ts'
+import { generateKey, parsePrivateKey, publicKeyInfo, traditionalKeyPem } from '../../../api/machinery/x509/keys.ts'
+import type { RandomSource } from '../../../api/machinery/x509/numbers.ts'
+import { base64Bytes } from '../../../api/machinery/x509/pem.ts'
+import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
+import type { Values } from '../values.ts'
+import { checkSize, fn, textOf, type Functions } from './define.ts'
+import { textsOf } from './strings.ts'
+
+const digits = '0123456789'
+const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
+const ascii = String.fromCharCode(...Array.from({ length: 95 }, (_, at) => 32 + at))
+
+interface CertificateRequest {
+  readonly name: string
+  readonly days: number
+  readonly addresses?: unknown
+  readonly hosts?: unknown
+  readonly isAuthority?: boolean
+  readonly authority?: Values
+  readonly key?: string
+}
+
+/** `spend` charges template steps for work that takes long. */
+export function cryptoFunctions(random: RandomSource, now: number, spend: (steps: number) => void): Functions {
+  const bytes = (length: number): Uint8Array => (
+    checkSize(0, length),
+    Uint8Array.from({ length }, () => random.uint32())
+  )
+  const pick = (alphabet: string) =>
+    fn(
+      'i',
+      (length) => (
+        checkSize(0, length),
+        Array.from({ length }, () => alphabet[random.uint32() % alphabet.length]).join('')
+      ),
+    )
+  const readKey = (pem: unknown) => parsePrivateKey(textOf(pem)) ?? invalid('private key')
+  const bcrypt = (password: string): string => {
+    spend(200_000)
+    return hashSync(password, `$2a$10$${bcryptBase64(bytes(16), 16)}`)
+  }
+  // Helm makes RSA keys here, which would hold up the lab for seconds.
+  const certificate = ({
+    name,
+    days,
+    addresses,
+    hosts,
+    isAuthority = false,
+    authority,
+    key: given,
+  }: CertificateRequest) => {
+    spend(20_000)
+    const key = given === undefined ? generateKey(random, { curve: p256 }) : readKey(given)
+    const names = { dnsNames: textsOf(hosts ?? null), ipAddresses: textsOf(addresses ?? null) }
+    const usage =
+      keyUsageBit.digitalSignature | keyUsageBit.keyEncipherment | (isAuthority ? keyUsageBit.certificateSign : 0)
+    const extensions = [
+      extension.keyUsage(usage),
+      extension.extendedKeyUsage(extendedUse.server, extendedUse.client),
+      extension.authority(isAuthority),
+      ...(names.dnsNames.length + names.ipAddresses.length > 0 ? [extension.alternativeNames(names)] : []),
+    ]
+    const subject = [{ type: 'CN', value: name }]
+    const validity = { notBefore: now, notAfter: now + days * 86_400_000 }
+    const issuer = authority && (certificatesOf(textOf(authority['Cert']))[0] ?? invalid('certificate')).subject
+    const facts = {
+      subject,
+      publicKeyInfo: publicKeyInfo(key),
+      serial: Uint8Array.of(1, ...bytes(15)),
+      ...validity,
+      extensions,
+    }
+    const signer = signerOf(authority ? readKey(authority['Key']) : key)
+    return { Cert: issueCertificate(facts, signer, issuer), Key: traditionalKeyPem(key) }
+  }
+  const decoded = (text: string, what: string): string => decodeBytes(base64Bytes(text) ?? invalid(what))
+  return {
+    adler32sum: fn('s', (text) => {
+      let [low, high] = [1, 0]
+      for (const byte of encodeBytes(text)) high = (high + (low = (low + byte) % 65_521)) % 65_521
+      return String(high * 65_536 + low)
+    }),
+    bcrypt: fn('s', bcrypt),
+    buildCustomCert: fn('ss', (cert, key) => ({
+      Cert: decoded(cert, 'certificate'),
+      Key: decoded(key, 'private key'),
+    })),
+    genCA: fn('si', (name, days) => certificate({ name, days, isAuthority: true })),
+    genCAWithKey: fn('sis', (name, days, key) => certificate({ name, days, key, isAuthority: true })),
+    genPrivateKey: fn('s', (type) => {
+      if (!['', 'rsa', 'ecdsa'].includes(type)) throw new Error(`keys of type ${type} are not simulated`)
+      spend(type === 'ecdsa' ? 20_000 : 500_000)
+      return traditionalKeyPem(generateKey(random, type === 'ecdsa' ? { curve: p256 } : { rsaBits: 2_048 }))
+    }),
+    genSelfSignedCert: fn('saai', (name, addresses, hosts, days) => certificate({ name, addresses, hosts, days })),
+    genSelfSignedCertWithKey: fn('saais', (name, addresses, hosts, days, key) =>
+      certificate({ name, addresses, hosts, days, key }),
+    ),
+    genSignedCert: fn('saaim', (name, addresses, hosts, days, authority) =>
+      certificate({ name, addresses, hosts, days, authority }),
+    ),
+    genSignedCertWithKey: fn('saaims', (name, addresses, hosts, days, authority, key) =>
+      certificate({ name, addresses, hosts, days, authority, key }),
+    ),
+    htpasswd: fn('ss', (user, password) =>
+      user.includes(':') ? `invalid username: ${user}` : `${user}:${bcrypt(password)}`,
+    ),
+    randAlpha: pick(letters),
+    randAlphaNum: pick(letters + digits),
+    randAscii: pick(ascii),
+    randBytes: fn('i', (length) => encodeBase64(bytes(length))),
+    randInt: fn('ii', (min, max) => BigInt(min + (random.uint32() % (max - min)))),
+    randNumeric: pick(digits),
+    sha1sum: fn('s', (text) => bytesToHex(sha1(encodeBytes(text)))),
+    sha256sum: fn('s', (text) => sha256(encodeBytes(text))),
+    sha512sum: fn('s', sha512),
+    shuffle: fn('s', (text) =>
+      Array.from(text, (char) => ({ char, place: random.uint32() }))
+        .sort((a, b) => a.place - b.place)
+        .map(({ char }) => char)
+        .join(''),
+    ),
+    uuidv4: fn('', () => bytesToHex(bytes(15)).replace(/(.{8})(.{4})(.{3})(.{3})(.{12})/, '$1-$2-4$3-8$4-$5')),
+  }
+}
+
+function invalid(what: string): never {
+  throw new Error(`error parsing ${what}`)
+}

@@ -1,0 +1,81 @@
+import type { Connector, Factory } from '../kubectl/connection/factory.ts'
+import type { Flag, FlagValues } from '../kubectl/flags.ts'
+import type { Environment, Streams } from '../streams.ts'
+import type { HelmMachine } from './machine.ts'
+import { Cluster } from './release/cluster.ts'
+import { ReleaseStorage } from './release/storage.ts'
+import { formatTime, layouts } from './time.ts'
+
+/** One run of `helm`: its command line, its node and its cluster. */
+export class Helm {
+  readonly flags: FlagValues
+  readonly args: readonly string[]
+  readonly streams: Streams
+  readonly environment: Environment
+  readonly connector: Connector
+  readonly machine: HelmMachine
+  readonly cluster: Cluster
+  readonly storage: ReleaseStorage
+  readonly #factory: Factory
+
+  constructor(parts: Pick<Helm, 'flags' | 'args' | 'streams' | 'environment' | 'machine'>, factory: Factory) {
+    this.flags = parts.flags
+    this.args = parts.args
+    this.streams = parts.streams
+    this.environment = parts.environment
+    this.machine = parts.machine
+    this.connector = factory.connector
+    this.#factory = factory
+    this.cluster = new Cluster(factory)
+    this.storage = new ReleaseStorage(this)
+  }
+
+  get namespace(): string {
+    try {
+      return this.#factory.namespace()
+    } catch {
+      // `helm template` needs no kubeconfig; other commands report it with their first request.
+      return 'default'
+    }
+  }
+
+  /** Helm's folder for `CONFIG` or `CACHE`. */
+  home(kind: 'CONFIG' | 'CACHE'): string {
+    const { variables, homeFolder } = this.environment
+    return (
+      variables[`HELM_${kind}_HOME`] ||
+      `${variables[`XDG_${kind}_HOME`] || `${homeFolder}/.${kind.toLowerCase()}`}/helm`
+    )
+  }
+
+  timestamp(): string {
+    return formatTime(this.environment.now(), layouts.rfc3339)
+  }
+
+  print(line: string): void {
+    this.streams.out(`${line}\n`)
+  }
+}
+
+export interface HelmCommand {
+  /** The name, then its arguments: `status RELEASE_NAME`. */
+  readonly use: string
+  readonly aliases?: readonly string[]
+  readonly short: string
+  /** The fewest and most arguments. */
+  readonly args?: readonly [number, number]
+  readonly flags?: readonly Flag[]
+  readonly subcommands?: readonly HelmCommand[]
+  readonly run?: (helm: Helm) => void | Promise<void>
+}
+
+export const bool = (name: string, help: string, short?: string): Flag => ({ name, short, type: 'bool', help })
+export const text = (name: string, help: string, more: Partial<Flag> = {}): Flag => ({
+  name,
+  type: 'string',
+  help,
+  ...more,
+})
+export const oneOf = (...values: string[]): Pick<Flag, 'check'> => ({
+  check: (value) => (values.includes(value) ? undefined : `must be one of ${values.join(', ')}`),
+})

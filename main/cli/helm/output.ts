@@ -1,0 +1,71 @@
+import { oneOf, text, type Helm } from './helm.ts'
+import type { Release } from './release/release.ts'
+import { withSource } from './release/manifests.ts'
+import { formatTime, layouts } from './time.ts'
+import { asJson, toYaml } from './values.ts'
+
+export const outputFlag = text('output', 'output format: table, json or yaml', {
+  short: 'o',
+  default: 'table',
+  ...oneOf('table', 'json', 'yaml'),
+})
+
+/** Helm's tables pad every cell, and put a tab between them. */
+export function table(rows: readonly (readonly string[])[], widthMax = Infinity): string {
+  const cells = rows.map((row) =>
+    row.map((cell) => (cell.length > widthMax ? `${cell.slice(0, widthMax - 3)}...` : cell)),
+  )
+  const widths = cells[0]!.map((_, column) => cells.reduce((most, row) => Math.max(most, row[column]!.length), 0))
+  return cells.map((row) => `${row.map((cell, column) => cell.padEnd(widths[column]!)).join('\t')}\n`).join('')
+}
+
+/** Prints the data, or with the default format, the text. */
+export function printAs({ flags, streams }: Helm, data: unknown, asText: () => string): void {
+  const format = flags.text('output')
+  streams.out(format === 'json' ? `${JSON.stringify(asJson(data))}\n` : format === 'yaml' ? toYaml(data) : asText())
+}
+
+export function timeText(timestamp: string | undefined, layout: string = layouts.ansic): string {
+  if (!timestamp) return '-'
+  // The real Helm stores nanoseconds, which a Date loses.
+  const parts = layout.split('.999999999').map((part) => formatTime(Date.parse(timestamp), part))
+  return parts.join(/\.\d+/.exec(timestamp)?.[0] ?? '')
+}
+
+export const hooksText = ({ hooks = [] }: Release): string =>
+  hooks.map(({ path, manifest }) => withSource(path, manifest)).join('')
+
+export interface StatusParts {
+  readonly chart?: boolean
+  readonly resources?: string
+  /** The user's and the computed values, as text. */
+  readonly values?: string
+  readonly manifests?: boolean
+  readonly hideNotes?: boolean
+}
+
+export function statusText(release: Release, parts: StatusParts = {}): string {
+  const { info, chart, hooks = [] } = release
+  const { name, version, appVersion = '' } = chart.metadata
+  const tests = hooks.filter(({ events }) => events.includes('test'))
+  const lines = [
+    `NAME: ${release.name}`,
+    `LAST DEPLOYED: ${timeText(info.last_deployed)}`,
+    `NAMESPACE: ${release.namespace}`,
+    `STATUS: ${info.status}`,
+    `REVISION: ${release.version}`,
+    parts.chart && `CHART: ${name}\nVERSION: ${version}\nAPP_VERSION: ${appVersion}`,
+    `DESCRIPTION: ${info.description ?? ''}`,
+    parts.resources && `RESOURCES:\n${parts.resources}`,
+    tests.length === 0 && 'TEST SUITE: None',
+    ...tests.map(
+      ({ name: test, last_run: run }) =>
+        run.started_at &&
+        `TEST SUITE:     ${test}\nLast Started:   ${timeText(run.started_at)}\nLast Completed: ${timeText(run.completed_at)}\nPhase:          ${run.phase}`,
+    ),
+    parts.values,
+    parts.manifests && `HOOKS:\n${hooksText(release)}MANIFEST:\n${release.manifest ?? ''}`,
+    !parts.hideNotes && info.notes && `NOTES:\n${info.notes.trim()}`,
+  ]
+  return `${lines.filter(Boolean).join('\n')}\n`
+}

@@ -1,0 +1,100 @@
+import type { Capabilities } from '../chart/built-in-objects.ts'
+import type { Chart } from '../chart/chart.ts'
+import { computeValues } from '../chart/coalesce.ts'
+import { renderTemplates } from '../chart/engine.ts'
+import { checkSchemas } from '../chart/schema.ts'
+import type { Helm } from '../helm.ts'
+import { satisfies } from '../semver.ts'
+import type { Values } from '../values.ts'
+import { InvalidYaml, sortManifests, withSource, type Manifest } from './manifests.ts'
+import type { Hook } from './release.ts'
+
+const lookupRoundsMax = 10
+
+export interface RenderRequest {
+  /** With only its enabled subcharts. */
+  readonly chart: Chart
+  readonly values: Values
+  readonly name: string
+  readonly revision: number
+  readonly isUpgrade: boolean
+  readonly capabilities: Capabilities
+  /** Whether `lookup` asks the cluster. */
+  readonly online: boolean
+  readonly skipSchema?: boolean
+  readonly subchartNotes?: boolean
+  readonly lenient?: boolean
+}
+
+export interface Rendered {
+  readonly manifests: readonly Manifest[]
+  readonly hooks: Hook[]
+  readonly notes: string
+}
+
+export async function render(helm: Helm, request: RenderRequest): Promise<Rendered> {
+  const { chart, capabilities } = request
+  const { kubeVersion, name } = chart.metadata
+  if (kubeVersion && !satisfies(capabilities.kubeVersion.replace(/[-+].*/, ''), kubeVersion))
+    throw new Error(
+      `chart requires kubeVersion: ${kubeVersion} which is incompatible with Kubernetes ${capabilities.kubeVersion}`,
+    )
+  if (!request.skipSchema) checkSchemas(chart, computeValues(chart, request.values))
+  const outputs = await renderWithLookups(helm, request)
+  const notes: string[] = []
+  for (const [path, text] of [...outputs].filter(([each]) => each.endsWith('NOTES.txt'))) {
+    if (request.subchartNotes || path === `${name}/templates/NOTES.txt`) notes.unshift(text)
+    outputs.delete(path)
+  }
+  try {
+    return { ...sortManifests(outputs), notes: notes.join('\n') }
+  } catch (error) {
+    if (error instanceof InvalidYaml)
+      error.output = [...outputs]
+        .filter(([, text]) => text.trim() !== '')
+        .map(([path, text]) => withSource(path, text))
+        .join('')
+    throw error
+  }
+}
+
+/** Templates cannot wait for the cluster. So they run again, with the answers, until they ask nothing new. */
+async function renderWithLookups(helm: Helm, request: RenderRequest): Promise<Map<string, string>> {
+  const { chart, values, isUpgrade, capabilities, lenient } = request
+  const answers = new Map<string, Values>()
+  for (let round = 1; round <= lookupRoundsMax; round++) {
+    const questions = new Map<string, [string, string, string, string]>()
+    const lookup = (...question: [string, string, string, string]): Values => {
+      const key = JSON.stringify(question)
+      if (!answers.has(key)) questions.set(key, question)
+      return structuredClone(answers.get(key) ?? {})
+    }
+    const release = {
+      Name: request.name,
+      Namespace: helm.namespace,
+      Revision: BigInt(request.revision),
+      IsInstall: !isUpgrade,
+      IsUpgrade: isUpgrade,
+      Service: 'Helm',
+    }
+    const meter = { steps: 0 }
+    const options = { release, capabilities, random: helm.machine.random, now: helm.environment.now(), lenient, meter }
+    let outcome: Map<string, string> | Error
+    try {
+      outcome = renderTemplates(chart, computeValues(chart, values), { ...options, ...(request.online && { lookup }) })
+    } catch (error) {
+      outcome = error as Error
+    }
+    await helm.machine.pay(meter.steps / 1_000)
+    let foundAny = false
+    for (const [key, question] of questions) {
+      const answer = await helm.cluster.lookup(...question)
+      foundAny ||= Object.keys(answer).length > 0
+      answers.set(key, answer)
+    }
+    if (foundAny) continue
+    if (outcome instanceof Error) throw outcome
+    return outcome
+  }
+  throw new Error(`the templates' lookups depend on each other more than ${lookupRoundsMax} deep`)
+}

@@ -1,0 +1,80 @@
+import { parseYaml } from '../../api/machinery/codec/yaml.ts'
+import { formatYaml } from '../../api/machinery/codec/yaml-format.ts'
+import { absent, isMap, sortedKeys, stringOf } from '../../api/machinery/go-template/values.ts'
+import { escapeHtml } from '../../api/machinery/go-text.ts'
+
+/** Values as templates see them: a `number` is Go's float64, and a `bigint` is an integer. */
+export type Values = Record<string, unknown>
+
+export const own = (map: Values, key: string): unknown => (Object.hasOwn(map, key) ? map[key] : undefined)
+
+/** A key such as `__proto__` is an ordinary key. */
+export function put(map: Values, key: string, value: unknown): Values {
+  if (key === '__proto__')
+    Object.defineProperty(map, key, { value, enumerable: true, writable: true, configurable: true })
+  else map[key] = value
+  return map
+}
+
+const depthMax = 200
+const itemsMax = 1_000_000
+
+/** Shared parts count each time, so that a small value cannot expand without end. */
+function mapDeep(value: unknown, leaf: (value: unknown) => unknown, depth = 0, budget = { items: itemsMax }): unknown {
+  if (depth > depthMax || --budget.items < 0) throw new Error('the value is too large, or contains itself')
+  if (stringOf(value) !== undefined) return leaf(value)
+  if (Array.isArray(value)) return value.map((item) => mapDeep(item, leaf, depth + 1, budget))
+  if (!isMap(value)) return leaf(value)
+  const copy: Values = {}
+  for (const key of Object.keys(value)) put(copy, key, mapDeep(value[key], leaf, depth + 1, budget))
+  return copy
+}
+
+export const deepCopy = <T>(value: T): T => mapDeep(value, (leaf) => leaf) as T
+
+export const asJson = (value: unknown): unknown =>
+  mapDeep(value, (leaf) =>
+    typeof leaf === 'bigint' ? Number(leaf) : leaf === absent ? null : (stringOf(leaf) ?? leaf),
+  )
+
+export const toYaml = (value: unknown): string => formatYaml(asJson(value) ?? null)
+
+/** As Go's encoding/json: keys in byte order, which a JavaScript object cannot keep for numeric ones. */
+export function toJson(value: unknown, { indent = '', raw = false } = {}): string {
+  const text = (item: unknown, margin: string): string => {
+    if (typeof item !== 'object' || item === null) return JSON.stringify(item ?? null)
+    const inner = margin + indent
+    const parts = isMap(item)
+      ? sortedKeys(item)
+          .filter((key) => item[key] !== undefined)
+          .map((key) => `${JSON.stringify(key)}:${indent && ' '}${text(item[key], inner)}`)
+      : (item as unknown[]).map((each) => text(each, inner))
+    const body = indent && parts.length > 0 ? `\n${inner}${parts.join(`,\n${inner}`)}\n${margin}` : parts.join(',')
+    return isMap(item) ? `{${body}}` : `[${body}]`
+  }
+  const json = text(asJson(value), '')
+  return raw ? json : escapeHtml(json)
+}
+
+export function parseValues(text: string): Values {
+  const value = parseYaml(text, 'last wins') ?? {}
+  if (isMap(value)) return value
+  const type = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value
+  throw new Error(
+    `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${type} into Go value of type map[string]interface {}`,
+  )
+}
+
+export function valueAt(values: unknown, path: string): unknown {
+  return path.split('.').reduce((value, key) => (isMap(value) ? own(value, key) : undefined), values)
+}
+
+/** Later values files override earlier ones, map by map. */
+export function overlay(base: Values, over: Values): Values {
+  const result = { ...base }
+  for (const [key, value] of Object.entries(over)) {
+    const below = own(result, key)
+    put(result, key, isMap(value) && isMap(below) ? overlay(below, value) : value)
+  }
+  return result
+}
