@@ -14,10 +14,10 @@ const volumes = [{ name: 'a' }, { name: 'b' }, { name: 'secret', secret: { secre
 const mount = (mountPath: string, subPath?: string) => ({ volumeMounts: [{ name: 'secret', mountPath, subPath }] })
 
 let count = 0
-async function create(container: object, fields = {}) {
+async function create(container: object, fields = {}, annotations = {}) {
   const name = `p${count++}`
   const spec = { nodeName: 'controlplane', volumes, containers: [{ ...busybox, ...container }], ...fields }
-  const pod = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec })
+  const pod = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name, annotations }, spec })
   expect(await lab.run(`echo '${pod}' | kubectl create -f -`)).toContain('created')
   return name
 }
@@ -112,6 +112,15 @@ it.each([
   await lab.eventually(`kubectl describe pod ${pod}`, /CreateContainerError[^]*profile.*mine/)
   await lab.run(install)
   await running(pod)
+})
+
+it('the deprecated annotation names an AppArmor profile too', async () => {
+  const pod = await create(
+    { name: 'a' },
+    {},
+    { 'container.apparmor.security.beta.kubernetes.io/a': 'localhost/absent' },
+  )
+  await lab.eventually(`kubectl describe pod ${pod}`, /CreateContainerError[^]*profile not found absent/)
 })
 
 it.each([

@@ -82,10 +82,15 @@ export function containerConfig(
   }
 }
 
-function isolation({ spec }: Pod, container: EphemeralContainer): Partial<ContainerConfig> {
+function isolation({ spec, metadata }: Pod, container: EphemeralContainer): Partial<ContainerConfig> {
   const { securityContext: own, targetContainerName: target } = container
   const seccomp = (own?.seccompProfile ?? spec?.securityContext?.seccompProfile)?.localhostProfile
-  const appArmorProfile = (own?.appArmorProfile ?? spec?.securityContext?.appArmorProfile)?.localhostProfile
+  // The deprecated annotation ranks between the container's field and the pod's.
+  const annotation = metadata.annotations?.[`container.apparmor.security.beta.kubernetes.io/${container.name}`]
+  const annotated =
+    annotation === undefined ? undefined : { localhostProfile: /^localhost\/(.+)/.exec(annotation)?.[1] }
+  const appArmorProfile = (own?.appArmorProfile ?? annotated ?? spec?.securityContext?.appArmorProfile)
+    ?.localhostProfile
   const pidNamespace = spec?.hostPID ? 'node' : spec?.shareProcessNamespace ? 'pod' : target && { target }
   return {
     ...(own?.capabilities ? { capabilities: own.capabilities } : {}),
