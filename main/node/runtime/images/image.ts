@@ -37,6 +37,8 @@ export interface ImageManifest {
   readonly standInReason?: string
   /** Made for real machines, so its programs may need more than the simulation has. */
   readonly foreign?: boolean
+  /** The catalogue image under its layers, or `scratch`. Absent in the catalogue's own images. */
+  readonly builtInBase?: string
   /** The image's files, built when first asked for and shared by all its containers. */
   root(): DirectoryInode
 }

@@ -1,3 +1,4 @@
+import { parseReference, repositoryOf } from '../reference.ts'
 import type { HistoryStep, OciConfig } from './oci-documents.ts'
 
 /** The built-in image that stands for the lower layers of a pulled one. */
@@ -7,6 +8,8 @@ export interface RecognisedBase {
   readonly tags: readonly string[]
   /** How many layers it stands for. */
   readonly layers: number
+  /** The image was built in a lab, on exactly this base. */
+  readonly exact?: boolean
 }
 
 interface Application {
@@ -38,7 +41,12 @@ const commandOf = ({ createdBy }: HistoryStep): string | undefined =>
   /^(?:\/bin\/sh -c #\(nop\) +)?CMD \["([^"]*)"/.exec(createdBy)?.[1]
 
 /** Undefined if the history shows no known base, or does not describe the image's `layerCount` layers. */
-export function recogniseBase({ config, history }: OciConfig, layerCount: number): RecognisedBase | undefined {
+export function recogniseBase(
+  { config, history, builtInBase }: OciConfig,
+  layerCount: number,
+): RecognisedBase | undefined {
+  const named = builtInBase === undefined ? undefined : parseReference(builtInBase)
+  if (named?.tag) return { repository: repositoryOf(named), tags: [named.tag], layers: 1, exact: true }
   const layersThrough = (index: number): number => history.slice(0, index + 1).filter((step) => step.hasLayer).length
   if (layersThrough(history.length) !== layerCount) return undefined
   const system = systemOf(history)

@@ -2,9 +2,10 @@ import { FileSystem } from '../../files/file-system.ts'
 import type { DirectoryInode } from '../../files/inode.ts'
 import { baseName } from '../../files/path.ts'
 import { userOf } from '../../image-users.ts'
+import { restoreProgram } from '../built-in-base.ts'
 import type { ImageCatalogue } from '../catalogue.ts'
 import { assembleImage, type ImageConfig, type ImageLayer, type ImageManifest } from '../image.ts'
-import { applyLayers, nativeProgram, type LayerEntry } from '../layers.ts'
+import { applyLayers, LayerError, nativeProgram, type LayerEntry } from '../layers.ts'
 import { debianPackages, executablesOf } from '../packages.ts'
 import { canonicalReference, parseReference, repositoryOf, type ImageReference } from '../reference.ts'
 import type { RecognisedBase } from './base-recognition.ts'
@@ -38,7 +39,10 @@ export function foreignImage(catalogue: ImageCatalogue, reference: ImageReferenc
   const recognised = parts.base?.tags.map((tag) => find(catalogue, `${parts.base?.repository}:${tag}`)).find(Boolean)
   // What was left out may have been the operating system.
   const base = recognised ?? (omitted === undefined ? undefined : find(catalogue, 'debian'))
-  const lacking = (unsimulated[base?.repository ?? ''] ?? []).map((tool): LayerEntry => ({
+  const exact = parts.base?.exact === true
+  if (exact && !recognised && parts.base?.repository !== 'docker.io/library/scratch')
+    throw new LayerError(`this lab lacks the base image ${parts.base?.repository}:${parts.base?.tags[0]}`)
+  const lacking = (exact ? [] : (unsimulated[base?.repository ?? ''] ?? [])).map((tool): LayerEntry => ({
     type: 'program',
     path: `/usr/local/bin/${tool}`,
     program: nativeProgram,
@@ -46,9 +50,10 @@ export function foreignImage(catalogue: ImageCatalogue, reference: ImageReferenc
   const simulate = simulatedPrograms(catalogue, base, name)
   let root = applyLayers(
     base?.root() ?? catalogue.emptyRoot(),
-    [lacking, ...layers.map(({ entries = [] }) => entries)].map((entries) => entries.map(simulate)),
+    [lacking, ...layers.map(({ entries = [] }) => entries)].map((entries) => entries.map(simulate).map(restoreProgram)),
   )
-  if (base && userOf(config.user, root).uid < 0) root = applyLayers(root, [accountEntries(config.user, root)])
+  const isNative = (entry: LayerEntry): boolean => entry.type === 'program' && entry.program === nativeProgram
+  if (base && !exact && userOf(config.user, root).uid < 0) root = applyLayers(root, [accountEntries(config.user, root)])
   return {
     repository: repositoryOf(reference),
     tag: reference.tag ?? '',
@@ -58,8 +63,10 @@ export function foreignImage(catalogue: ImageCatalogue, reference: ImageReferenc
     layers,
     sizeBytes: layers.reduce((sum, layer) => sum + layer.sizeBytes, 0),
     config,
-    foreign: true,
-    standIn: omitted !== undefined,
+    // The failures of an image that was built in a lab are its own.
+    foreign: !exact || layers.some(({ entries = [] }) => entries.map(restoreProgram).some(isNative)),
+    builtInBase: base ? `${base.repository}:${base.tag}` : 'scratch',
+    standIn: omitted !== undefined || (exact && base?.standIn === true),
     ...(omitted === undefined ? {} : { standInReason: omitted }),
     root: () => root,
   }

@@ -1,4 +1,5 @@
 /** Reads the JSON documents of the OCI image format, and Docker's equivalents. They are untrusted. */
+import { baseLabel } from '../built-in-base.ts'
 import type { ImageConfig } from '../image.ts'
 import { PullFailure } from './pull-failure.ts'
 
@@ -21,6 +22,8 @@ export interface HistoryStep {
 export interface OciConfig {
   readonly config: ImageConfig
   readonly history: readonly HistoryStep[]
+  /** Set in images that were built in a lab. */
+  readonly builtInBase?: string
 }
 
 export const manifestMediaTypes = [
@@ -96,10 +99,12 @@ export function readConfig(bytes: Uint8Array): OciConfig {
   const document = jsonFields(bytes)
   if (typeof document.os !== 'string') throw new PullFailure('invalid', 'invalid image config: it names no platform')
   if (document.os !== 'linux') throw noPlatform()
-  const { Entrypoint, Cmd, Env, WorkingDir, User, StopSignal, ExposedPorts } = fieldsOf(document.config)
+  const { Entrypoint, Cmd, Env, WorkingDir, User, StopSignal, ExposedPorts, Labels } = fieldsOf(document.config)
+  const builtInBase = textOf(fieldsOf(Labels)[baseLabel])
   const env = textsOf(Env).filter((pair) => pair.includes('='))
   const ports = Object.keys(fieldsOf(ExposedPorts)).map((port) => Number(/^(\d+)(?:\/tcp)?$/.exec(port)?.[1]))
   return {
+    ...(builtInBase ? { builtInBase } : {}),
     config: {
       entrypoint: textsOf(Entrypoint),
       cmd: textsOf(Cmd),
