@@ -14,6 +14,7 @@ export const viewNames = [
   'nodes',
   'network',
   'storage',
+  'helm',
   'objects',
   'editor',
   'traces',

@@ -12,6 +12,7 @@ import {
   Map as MapIcon,
   Server,
   Settings2,
+  ShipWheel,
   Split,
   Stethoscope,
   Waypoints,
@@ -126,6 +127,14 @@ export const views: readonly View[] = [
     icon: HardDrive,
     key: 'd',
     component: later(() => import('../storage/Storage.vue')),
+  },
+  {
+    name: 'helm',
+    title: 'Helm',
+    icon: ShipWheel,
+    key: 'i',
+    needs: 'simulation',
+    component: later(() => import('../helm/Helm.vue')),
   },
   {
     name: 'objects',

@@ -9,7 +9,8 @@ import NotRunning from '../design/NotRunning.vue'
 import Panel from '../design/Panel.vue'
 import { bytesText, countText, counted } from '../format/number.ts'
 import { clockText, durationText } from '../format/time.ts'
-import type { CriCall, CriContainer, CriImage, CriView } from './node-views.ts'
+import ImagesPanel from './ImagesPanel.vue'
+import type { CriCall, CriContainer, CriView } from './node-views.ts'
 
 /** The container runtime: sandboxes with their containers, images, and the calls that the kubelet made. */
 const props = defineProps<{ machine: string }>()
@@ -65,10 +66,6 @@ const callColumns: readonly DataColumn<CriCall & { readonly key: string }>[] = [
   },
   { title: 'Duration', text: (row) => durationText(row.durationMs), sort: (row) => row.durationMs, align: 'right' },
 ]
-const imageColumns: readonly DataColumn<CriImage>[] = [
-  { title: 'Image', text: (row) => row.repoTags[0] ?? row.id.slice(0, 19), grows: true },
-  { title: 'Size', text: (row) => bytesText(row.sizeBytes), sort: (row) => row.sizeBytes, align: 'right' },
-]
 const calls = computed(() =>
   (view.value?.calls ?? []).map((call, index) => ({ ...call, key: `${call.time} ${index} ${call.method}` })).reverse(),
 )
@@ -101,9 +98,7 @@ function openPod(row: ContainerRow): void {
       <Panel title="CRI calls" :note="`${countText(view.total)} total, ${view.failed} failed`" fill
         ><DataTable label="CRI calls" :columns="callColumns" :rows="calls" :row-key="(row) => row.key"
       /></Panel>
-      <Panel title="Images" :note="String(view.images.length)" fill
-        ><DataTable label="Images" :columns="imageColumns" :rows="view.images" :row-key="(row) => row.id"
-      /></Panel>
+      <ImagesPanel :images="view.images" />
     </div>
   </template>
 </template>
@@ -116,7 +111,7 @@ function openPod(row: ContainerRow): void {
 .pair {
   display: grid;
   flex: 1;
-  grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+  grid-template-columns: minmax(0, 5fr) minmax(0, 4fr);
   gap: var(--space-3);
   min-height: 150px;
 }

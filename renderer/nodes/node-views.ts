@@ -84,6 +84,16 @@ export interface CriImage {
   readonly id: string
   readonly repoTags: readonly string[]
   readonly sizeBytes: number
+  readonly origin: 'catalogue' | 'spec' | 'registry' | 'imported' | 'placeholder'
+  readonly layers: readonly CriLayer[]
+}
+
+export interface CriLayer {
+  readonly digest: string
+  readonly sizeBytes: number
+  /** Absent where the built-in base stands for it. */
+  readonly entries?: number
+  readonly users: number
 }
 
 export function podMark(pod: KubeletPod): HealthMark {

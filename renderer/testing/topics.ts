@@ -299,7 +299,11 @@ function cri(cluster: FakeCluster, machine: string): CriView {
       { id: 'sha256:aa', repoTags: ['docker.io/library/nginx:1.14.2'], sizeBytes: 44_710_000 },
       { id: 'sha256:bb', repoTags: ['registry.k8s.io/pause:3.10.1'], sizeBytes: 320_000 },
       { id: 'sha256:cc', repoTags: ['registry.k8s.io/kube-proxy:v1.36.2'], sizeBytes: 29_100_000 },
-    ],
+    ].map((image) => ({
+      ...image,
+      origin: 'catalogue' as const,
+      layers: [{ digest: image.id, sizeBytes: image.sizeBytes, users: 1 }],
+    })),
   }
 }
 

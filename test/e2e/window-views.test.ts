@@ -15,6 +15,7 @@ const views = [
   'network',
   'network/trace/web.default/80/tcp',
   'storage',
+  'helm',
   'storage/devices',
   'objects/pods',
   'traces',

@@ -105,3 +105,9 @@ test('says when it has dropped object versions', () => {
   observer.traces.listenExplanation([id], (sent) => (partial = sent.partial))()
   expect(partial).toBe(true)
 })
+
+test('follows a Helm install from its release Secret to running pods', async () => {
+  const steps = titles(await explained('cd; helm create shop; helm install shop ./shop'))
+  expect(steps.slice(0, 2)).toEqual([expect.stringMatching(/^helm: \d × Request sent$/), 'API server: Secret stored'])
+  expect(steps).toEqual(expect.arrayContaining(['API server: Deployment stored', 'kubelet: Container started']))
+})

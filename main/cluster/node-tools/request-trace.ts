@@ -12,7 +12,28 @@ export function traceUserRequest({ trace }: Kernel, machine: string, request: Ht
   const { method, headers } = request
   const path = shortText(request.path, shownPathMax)
   const attributes = { user: true, method, path, ...commandFacts(headers) }
-  trace.end(trace.start(`kubectl@${machine}`, `kubectl: ${method} ${path}`, attributes, 0))
+  const client = headers['kubectl-command']?.startsWith('helm') ? 'helm' : 'kubectl'
+  trace.end(trace.start(`${client}@${machine}`, `${client}: ${method} ${path}`, attributes, 0))
+}
+
+/** Work that a command does on its node, without the API server. */
+export interface LocalStep {
+  /** Such as `docker build`. */
+  readonly command: string
+  /** The same for all steps of one run. */
+  readonly session: string
+  /** Steps with the same title fold into one. */
+  readonly title: string
+  readonly sentence: string
+  readonly failed?: boolean
+}
+
+/** Records a step for Explain. */
+export function traceLocalStep({ trace }: Kernel, machine: string, step: LocalStep): void {
+  const { command, session, failed = false } = step
+  const [client, title] = [command.split(' ')[0]!, shortText(step.title, 80)]
+  const attributes = { user: true, command, session, step: title, sentence: shortText(step.sentence, 500), failed }
+  trace.end(trace.start(`${client}@${machine}`, `${client}: ${title}`, attributes, 0))
 }
 
 /** kubectl says which command a request belongs to, and gives all requests of one run the same session. */

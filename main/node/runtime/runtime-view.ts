@@ -31,6 +31,6 @@ export function runtimeView(identity: RuntimeIdentity, state: RuntimeState, call
       memoryBytes: container.processes?.memoryBytes ?? 0,
       processes: container.processes?.entries().slice(0, processesMax) ?? [],
     })),
-    images: state.images.list(),
+    images: state.images.details(),
   }
 }

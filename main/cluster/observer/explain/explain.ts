@@ -29,6 +29,7 @@ export function explain(traces: readonly RecordedTrace[]): Explanation {
 }
 
 function actionsOf(trace: RecordedTrace): Action[] {
+  if ('step' in trace.root.attributes) return [localStep(trace.root)]
   const index = new TraceIndex(trace)
   const own = trace.spans.find(isRequest)
   if (!own) return [unanswered(trace.root)]
@@ -38,6 +39,18 @@ function actionsOf(trace: RecordedTrace): Action[] {
     return 'webhook' in span.attributes ? [webhookCall(span)] : nodeActions(index, span)
   })
   return [...effects, ...clientActions(index, own)]
+}
+
+function localStep(root: Span): Action {
+  return {
+    span: root,
+    actor: processOf(root.where),
+    title: attribute(root, 'step'),
+    subject: String(root.id),
+    failed: root.attributes.failed === true,
+    sentence: () => attribute(root, 'sentence'),
+    hops: [],
+  }
 }
 
 function unanswered(root: Span): Action {

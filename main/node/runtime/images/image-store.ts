@@ -5,6 +5,7 @@ import { canonicalReference, parseReference } from './reference.ts'
 
 interface StoredImage {
   readonly manifest: ImageManifest
+  readonly imported: boolean
   readonly tags: Set<string>
   readonly digests: Set<string>
 }
@@ -22,11 +23,11 @@ export class ImageStore {
     return sum
   }
 
-  /** Takes an image in, under the name that was asked for. */
-  add(manifest: ImageManifest, name: string): void {
+  /** Takes an image in, under the name that was asked for. `imported`: from an archive, and not by a pull. */
+  add(manifest: ImageManifest, name: string, imported = false): void {
     let image = this.#images.get(manifest.id)
     if (!image) {
-      this.#images.set(manifest.id, (image = { manifest, tags: new Set(), digests: new Set() }))
+      this.#images.set(manifest.id, (image = { manifest, imported, tags: new Set(), digests: new Set() }))
       for (const layer of manifest.layers) {
         const known = this.#layers.get(layer.digest)
         if (known) known.users++
@@ -56,6 +57,20 @@ export class ImageStore {
 
   list(): ImageStatus[] {
     return [...this.#images.values()].map(statusOf)
+  }
+
+  /** For the dashboard: each image with its origin and layers. */
+  details(): object[] {
+    return [...this.#images.values()].map((stored) => ({
+      ...statusOf(stored),
+      origin: originOf(stored),
+      layers: stored.manifest.layers.map(({ digest, sizeBytes, entries }) => ({
+        digest,
+        sizeBytes,
+        entries: entries?.length,
+        users: this.#layers.get(digest)!.users,
+      })),
+    }))
   }
 
   /** Forgets an image with all its names. */
@@ -88,6 +103,13 @@ export class ImageStore {
     const id = this.#byName.get(canonicalReference(reference))
     return id === undefined ? undefined : this.#images.get(id)
   }
+}
+
+function originOf({ manifest, imported }: StoredImage): string {
+  if (imported) return 'imported'
+  if (manifest.standIn) return 'placeholder'
+  if (manifest.foreign) return 'registry'
+  return manifest.layers.some(({ entries }) => entries) ? 'spec' : 'catalogue'
 }
 
 function statusOf(stored: StoredImage): ImageStatus {
