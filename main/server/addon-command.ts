@@ -16,9 +16,9 @@ const usage = `Manage the add-ons of a lab. A stopped lab is started for a momen
 Usage:
   orrery addon list LAB [--json]
   orrery addon enable LAB NAME
-  orrery addon disable LAB NAME    keeps its namespace, its CustomResourceDefinitions and your objects
+  orrery addon disable LAB NAME    keeps its namespace, claims, CustomResourceDefinitions and your objects
 
-Add-ons: ingress, gateway-api, load-balancer, volume-snapshots
+Add-ons: ingress, gateway-api, load-balancer, volume-snapshots, registry, private-registry
 `
 
 /** `orrery addon`. Exit codes: 0 done, 1 the lab or its API server failed, 2 invalid request. */

@@ -1,4 +1,5 @@
-export type AddonName = 'ingress' | 'gateway-api' | 'load-balancer' | 'volume-snapshots'
+export type AddonName =
+  'ingress' | 'gateway-api' | 'load-balancer' | 'volume-snapshots' | 'registry' | 'private-registry'
 
 /** `installed`: the user installed the same thing by other means. `unavailable`: this lab does not need it. */
 export type AddonStatus = 'disabled' | 'starting' | 'enabled' | 'installed' | 'unavailable'

@@ -1,9 +1,8 @@
-import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { bareSpec, standardSpec } from '../../main/cluster/spec/spec.ts'
-import { Addons } from '../../main/lab/addons/addons.ts'
-import { ObjectClient } from '../../main/lab/addons/object-client.ts'
+import type { Addons } from '../../main/lab/addons/addons.ts'
 import { adminShell, apply, sample } from './admin-shell.ts'
+import { addonsOf, enableAddon } from './lab-addons.ts'
 import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 
 let lab: SimulatedLab
@@ -15,24 +14,12 @@ const externalIp = (name: string) => `kubectl get service ${name} -o 'jsonpath={
 describe('add-ons', { timeout: 120_000 }, () => {
   let addons: Addons
   const status = async (name: string) => (await lab.settle(addons.list())).find((each) => each.name === name)?.status
-  const enable = async (name: Parameters<Addons['enable']>[0]): Promise<void> => {
-    await lab.settle(addons.enable(name))
-    await lab.until(async () => (await addons.list()).some((each) => each.name === name && each.status === 'enabled'))
-  }
+  const enable = (name: Parameters<Addons['enable']>[0]) => enableAddon(lab, addons, name)
 
   beforeAll(async () => {
     const spec = standardSpec('test', 1, 1)
     lab = await bootedLab({ spec })
-    const client = new ObjectClient(
-      async ({ method, path, headers, body }) => {
-        const response = await lab.client.raw(method, path, body ? (JSON.parse(body) as object) : undefined, headers)
-        const text =
-          response.body instanceof Uint8Array ? new TextDecoder().decode(response.body) : JSON.stringify(response.body)
-        return { status: response.status, headers: {}, body: text }
-      },
-      () => new Promise<void>((resolve) => lab.cluster.kernel.schedule(200, resolve)),
-    )
-    addons = new Addons(client, join(import.meta.dirname, '../..'), spec)
+    addons = addonsOf(lab, spec)
     await ok(`kubectl run web --image=registry.k8s.io/serve_hostname
       kubectl expose pod web --port=80 --target-port=9376 --type=LoadBalancer`)
   }, 120_000)

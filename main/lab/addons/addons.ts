@@ -12,8 +12,8 @@ import type { ObjectClient } from './object-client.ts'
 const ownerLabel = 'orrery.example/addon'
 /** The user has applied a manifest on top, which may have added objects that depend on the add-on's. */
 const applied = 'kubectl.kubernetes.io/last-applied-configuration'
-/** Deleting these would delete the user's objects too. */
-const keptKinds = ['CustomResourceDefinition', 'Namespace']
+/** Deleting these would delete the user's objects or images too. */
+const keptKinds = ['CustomResourceDefinition', 'Namespace', 'PersistentVolumeClaim']
 const names = Object.keys(addons) as AddonName[]
 const manifests = new Map<string, readonly KubeObject[]>()
 

@@ -3,6 +3,7 @@ import type { Deployment, Ingress, PersistentVolume, Service } from '../../api/g
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { pathOf, type ObjectClient } from './object-client.ts'
+import { privateRegistry } from './private-registry.ts'
 
 export interface Addon {
   readonly title: string
@@ -64,6 +65,17 @@ export const addons: Readonly<Record<AddonName, Addon>> = {
       if (own.length + snapshots.length === 0) return undefined
       return 'volumes or snapshots still need its driver; first delete all snapshots and claims of class "disk"'
     },
+  },
+  registry: {
+    title: 'Image registry',
+    summary: 'Stores the images that you push to localhost:5000, for every node to pull.',
+    files: ['addons/registry.yaml'],
+  },
+  'private-registry': {
+    title: 'Private image registry',
+    summary: 'A registry at localhost:5001 for the user "orrery" with the password "orrery-password".',
+    files: ['addons/registry.yaml', 'addons/registry-password.yaml'],
+    adjust: privateRegistry,
   },
 }
 

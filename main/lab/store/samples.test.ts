@@ -14,7 +14,8 @@ const start = (): string[] => {
 beforeEach(() => {
   product = mkdtempSync(join(tmpdir(), 'orrery-samples-'))
   lab = join(product, 'lab')
-  for (const folder of ['lab/workspace', 'resources/manifests']) mkdirSync(join(product, folder), { recursive: true })
+  for (const folder of ['lab/workspace', 'resources/manifests', 'resources/applications'])
+    mkdirSync(join(product, folder), { recursive: true })
   for (const name of ['a.yaml', 'b.yaml']) release(name)
   return () => rmSync(product, { recursive: true })
 })
@@ -31,6 +32,13 @@ test("a user's file is never replaced", () => {
   writeFileSync(join(lab, 'workspace/a.yaml'), 'mine')
   start()
   expect(readFileSync(join(lab, 'workspace/a.yaml'), 'utf8')).toBe('mine')
+})
+
+test('an application arrives with its files', () => {
+  mkdirSync(join(product, 'resources/applications/app'))
+  writeFileSync(join(product, 'resources/applications/app/Dockerfile'), 'FROM nginx')
+  expect(start()).toEqual(['a.yaml', 'app', 'b.yaml'])
+  expect(readFileSync(join(lab, 'workspace/app/Dockerfile'), 'utf8')).toBe('FROM nginx')
 })
 
 test('an imported workspace stays as it is, and a missing one starts again', () => {

@@ -5,27 +5,40 @@ import { writePrivate } from './lab-file.ts'
 
 /** Names the samples that a lab has received, one to a line. */
 const recordOf = (lab: string): string => join(lab, 'samples')
-const samplesFolder = (product: string): string => join(product, 'resources', 'manifests')
 
-/** Copies each sample manifest into the workspace once: a deleted one stays away, and a later release's arrives. */
+/** The path of each sample, by its name in the workspace. */
+function samplesOf(product: string): Map<string, string> {
+  const folders = ['manifests', 'applications'].map((name) => join(product, 'resources', name))
+  return new Map(folders.flatMap((folder) => readdirSync(folder).map((name) => [name, join(folder, name)] as const)))
+}
+
+/** Copies each sample into the workspace once: a deleted one stays away, and a later release's arrives. */
 export function addSamples(lab: string, product: string): void {
   const workspace = join(lab, 'workspace')
   const known = existsSync(workspace) && existsSync(recordOf(lab))
   const received = known ? readTextFile(recordOf(lab)).split(/\r?\n/).filter(Boolean) : []
-  const added = readdirSync(samplesFolder(product)).filter((name) => !received.includes(name))
+  const samples = samplesOf(product)
+  const added = [...samples.keys()].filter((name) => !received.includes(name))
   if (added.length === 0) return
   mkdirSync(workspace, { recursive: true })
   for (const name of added) {
     const target = join(workspace, name)
     if (lstatSync(target, { throwIfNoEntry: false })) continue
-    writeFileSync(target, readFileSync(join(samplesFolder(product), name)))
+    copy(samples.get(name)!, target)
   }
   record(lab, [...received, ...added])
 }
 
 /** Keeps a workspace as it is, as for an imported lab. */
 export function declineSamples(lab: string, product: string): void {
-  record(lab, readdirSync(samplesFolder(product)))
+  record(lab, [...samplesOf(product).keys()])
+}
+
+/** Unlike `cpSync`, this reads from Electron's archive and does not copy a read-only installation's modes. */
+function copy(from: string, to: string): void {
+  if (!lstatSync(from).isDirectory()) return writeFileSync(to, readFileSync(from))
+  mkdirSync(to)
+  for (const name of readdirSync(from)) copy(join(from, name), join(to, name))
 }
 
 function record(lab: string, names: readonly string[]): void {

@@ -6,6 +6,7 @@ import { BackOff } from './back-off.ts'
 import { registryCredentials } from './registry-credentials.ts'
 import { parseImageName, withDefaultTag } from './image-name.ts'
 import type { KubeletMetrics } from './kubelet-metrics.ts'
+import { PullRecords } from './pull-records.ts'
 import { StartError } from './start-error.ts'
 
 /** Tells of an event. */
@@ -27,6 +28,7 @@ export class ImagePuller {
   readonly #metrics: KubeletMetrics
   readonly #backOff = new BackOff(10_000, 300_000)
   readonly #previousErrors = new Map<string, string>()
+  readonly #records = new PullRecords()
   #turn: Promise<unknown> = idle
 
   constructor(process: Process, runtime: ContainerRuntime, metrics: KubeletMetrics) {
@@ -52,12 +54,13 @@ export class ImagePuller {
       say('Warning', 'InspectFailed', message)
       throw new StartError('ImageInspectError', message)
     })
-    if (policy === 'Never' && !present) {
+    const usable = present && this.#records.permits(present.id, image, () => registryCredentials(image, secrets))
+    if (policy === 'Never' && !usable) {
       const message = `Container image ${JSON.stringify(asked)} is not present with pull policy of Never`
       say('Warning', 'ErrImageNeverPull', message)
       throw new StartError('ErrImageNeverPull', message)
     }
-    if (present && policy !== 'Always') {
+    if (usable && policy !== 'Always') {
       say(
         'Normal',
         'Pulled',
@@ -124,11 +127,12 @@ export class ImagePuller {
 
   async #pullWithCredentials(image: string, secrets: readonly Secret[]): Promise<string> {
     const credentials = registryCredentials(image, secrets)
-    if (credentials.length === 0) return this.#runtime.pullImage(image)
     let failure: unknown
-    for (const credential of credentials) {
+    for (const credential of credentials.length > 0 ? credentials : [undefined]) {
       try {
-        return await this.#runtime.pullImage(image, credential)
+        const id = await this.#runtime.pullImage(image, credential)
+        this.#records.add(id, image, credential)
+        return id
       } catch (error) {
         failure = error
       }

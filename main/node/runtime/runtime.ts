@@ -532,7 +532,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
   ): Promise<ImageManifest> {
     const { registries } = this.#options
     try {
-      return await (registries.pull?.(reference, auth, asked) ?? registries.resolve(reference, auth))
+      return await (registries.pull?.(reference, auth, asked, this.#process) ?? registries.resolve(reference, auth))
     } catch (error) {
       if (error instanceof PullRefusal) throw this.identity.failedPull(error)
       throw error

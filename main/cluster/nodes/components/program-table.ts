@@ -23,6 +23,13 @@ export function programTable(node: NodeContext): ProgramLookup {
     ['nsenter', nsenter(node.host)],
     ['kubectl', machineKubectl(node.host)],
     ['git', lazyProgram(node.machine.kernel, async () => (await import('../../node-tools/git/git.ts')).git)],
+    [
+      'registry',
+      lazyProgram(
+        node.machine.kernel,
+        async () => (await import('../../../programs/servers/registry/registry.ts')).registry,
+      ),
+    ],
     ['jq', jq()],
     ['chroot', chroot(node.host)],
     ...components.map((entry) => asComponentBinary(node, entry)),

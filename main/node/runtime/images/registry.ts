@@ -1,3 +1,6 @@
+import type { Clock } from '../../../kernel/clock.ts'
+import type { NetworkStack } from '../../../kernel/network.ts'
+import type { Scope } from '../../../kernel/scope.ts'
 import type { ImageCatalogue } from './catalogue.ts'
 import type { ImageManifest } from './image.ts'
 import { canonicalReference, repositoryOf, type ImageReference } from './reference.ts'
@@ -29,12 +32,25 @@ export interface RegistryAuth {
   readonly password: string
 }
 
+/** A process on a node: the container runtime, or a command of a login. */
+export interface RegistryCaller {
+  readonly stack: NetworkStack
+  readonly clock: Clock
+  readonly scope: Scope
+}
+
 /** The registries of the world outside, as nodes see them. */
 export interface Registries {
   /** The catalogue's image of that name. Throws PullRefusal. */
   resolve(reference: ImageReference, auth?: RegistryAuth): ImageManifest
-  /** Like `resolve`, but also looks beyond the catalogue. `asked` is the name as the client wrote it. */
-  pull?(reference: ImageReference, auth: RegistryAuth | undefined, asked: string): Promise<ImageManifest>
+  /** Like `resolve`, but also looks beyond the catalogue. `asked` is the name as the client wrote it.
+   *  Registries in the lab are reached from `caller`. */
+  pull?(
+    reference: ImageReference,
+    auth: RegistryAuth | undefined,
+    asked: string,
+    caller?: RegistryCaller,
+  ): Promise<ImageManifest>
   /** Images that nodes have without pulling them. */
   readonly preloaded: readonly string[]
   /** Ms from asking until the manifest is known. */

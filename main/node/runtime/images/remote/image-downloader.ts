@@ -41,14 +41,19 @@ export interface DownloaderOptions {
 /** One pull's blobs by digest. They are stored only if the whole image is valid. */
 type Blobs = Map<string, Uint8Array>
 
-/** Pulls images from real registries for all nodes of a lab. */
+interface UnpackedImage {
+  readonly image: ImageManifest
+  readonly blobs: Blobs
+}
+
+/** Pulls images from registries for all nodes of a lab. */
 export class ImageDownloader {
   readonly #options: DownloaderOptions
   readonly #client: RegistryClient
   readonly #stored: StoredImages
   readonly #pulls = new Map<string, Promise<ImageManifest>>()
   /** By `repository@digest`. */
-  readonly #images = new Map<string, { readonly image: ImageManifest; readonly blobs: Blobs }>()
+  readonly #images = new Map<string, UnpackedImage>()
   #heldBytes = 0
 
   constructor(options: DownloaderOptions, stored: StoredImages) {
@@ -69,6 +74,16 @@ export class ImageDownloader {
     return pull
   }
 
+  /** Pulls from a registry in the lab, which is asked every time: it checks the password, and its tags move.
+   *  Its volume keeps the blobs, so only the name is stored. Rejects with PullFailure. */
+  async pullFromLab(client: RegistryClient, reference: ImageReference): Promise<ImageManifest> {
+    const top = await client.manifest(reference, reference.digest)
+    const digest = sha256Digest(top)
+    const { image } = await this.#unpacked(client, reference, digest, top, new Map())
+    this.#stored.add(repositoryOf(reference), digest, new Map())
+    return image
+  }
+
   async #pull(reference: ImageReference, name: string): Promise<ImageManifest> {
     const stored = this.#stored.digestOf(name)
     if (reference.digest !== undefined || stored === undefined) return this.#image(reference, reference.digest)
@@ -84,25 +99,41 @@ export class ImageDownloader {
 
   async #image(reference: ImageReference, wanted: string | undefined): Promise<ImageManifest> {
     const blobs: Blobs = new Map()
-    const top = await this.#manifest(reference, wanted, blobs)
+    const top = await this.#manifest(this.#client, reference, wanted, blobs)
     const digest = wanted ?? sha256Digest(top)
+    const known = await this.#unpacked(this.#client, reference, digest, top, blobs)
+    this.#stored.add(canonicalReference(reference), digest, known.blobs)
+    return known.image
+  }
+
+  async #unpacked(
+    client: RegistryClient,
+    reference: ImageReference,
+    digest: string,
+    top: Uint8Array,
+    blobs: Blobs,
+  ): Promise<UnpackedImage> {
     const key = `${repositoryOf(reference)}@${digest}`
     let known = this.#images.get(key)
     if (!known) {
       let manifest = readManifest(top)
       for (let depth = 0; 'digest' in manifest; depth++) {
         if (depth === indexDepthMax) throw new PullFailure('invalid', 'invalid manifest: indexes are nested too deeply')
-        manifest = readManifest(await this.#manifest(reference, manifest.digest, blobs))
+        manifest = readManifest(await this.#manifest(client, reference, manifest.digest, blobs))
       }
-      known = { image: await this.#assemble(reference, digest, manifest, blobs), blobs }
+      known = { image: await this.#assemble(client, reference, digest, manifest, blobs), blobs }
       this.#images.set(key, known)
     }
-    this.#stored.add(canonicalReference(reference), digest, known.blobs)
-    return known.image
+    return known
   }
 
-  async #manifest(reference: ImageReference, digest: string | undefined, blobs: Blobs): Promise<Uint8Array> {
-    const bytes = (digest && this.#storedDocument(digest)) || (await this.#client.manifest(reference, digest))
+  async #manifest(
+    client: RegistryClient,
+    reference: ImageReference,
+    digest: string | undefined,
+    blobs: Blobs,
+  ): Promise<Uint8Array> {
+    const bytes = (digest && this.#storedDocument(digest)) || (await client.manifest(reference, digest))
     blobs.set(digest ?? sha256Digest(bytes), bytes)
     return bytes
   }
@@ -115,6 +146,7 @@ export class ImageDownloader {
   }
 
   async #assemble(
+    client: RegistryClient,
     reference: ImageReference,
     digest: string,
     manifest: OciManifest,
@@ -122,7 +154,7 @@ export class ImageDownloader {
   ): Promise<ImageManifest> {
     const id = manifest.config.digest
     if (manifest.config.size > documentBytesMax) throw new PullFailure('invalid', 'invalid image config: too large')
-    const bytes = this.#storedDocument(id) ?? (await this.#client.blob(reference, manifest.config))
+    const bytes = this.#storedDocument(id) ?? (await client.blob(reference, manifest.config))
     if (sha256Digest(bytes) !== id) throw digestMismatch(id)
     blobs.set(id, bytes)
     const document = readConfig(bytes)
@@ -140,7 +172,7 @@ export class ImageDownloader {
       }
       const skipped = labRoom < used.downloaded + layer.size ? labIsFull : reasonToSkip(layer, used.downloaded)
       if (!skipped) used.downloaded += layer.size
-      const read = skipped ?? (await this.#layer(reference, layer, limits, blobs))
+      const read = skipped ?? (await this.#layer(client, reference, layer, limits, blobs))
       if (typeof read === 'string') {
         omitted ??= `a layer of ${sizeText(layer.size)} was left out, because ${read}`
         // Unpacking has reached a limit, and could do so again for every layer below.
@@ -165,13 +197,14 @@ export class ImageDownloader {
 
   /** The layer's entries, or why it is left out. */
   async #layer(
+    client: RegistryClient,
     reference: ImageReference,
     layer: Descriptor,
     limits: LayerLimits,
     blobs: Blobs,
   ): Promise<Extract<ReadLayer, { entries: unknown }> | string> {
     const stored = this.#stored.blob(layer.digest)
-    const blob = stored ?? (await this.#client.blob(reference, layer))
+    const blob = stored ?? (await client.blob(reference, layer))
     const read = await this.#onHost(this.#options.readLayer(blob, layer.digest, limits))
     blobs.set(layer.digest, blob)
     if (!('problem' in read)) return read
@@ -181,7 +214,7 @@ export class ImageDownloader {
     if (read.problem === 'digest') {
       if (!stored) throw digestMismatch(layer.digest)
       this.#stored.discard(layer.digest)
-      return this.#layer(reference, layer, limits, blobs)
+      return this.#layer(client, reference, layer, limits, blobs)
     }
     if (read.problem === 'too-many-entries') return `the image has more than ${pullLimits.entries} files`
     if (limits.bytes > pullLimits.unpackedBytes / 2 && limits.bytes > layer.size * pullLimits.bombRatio)

@@ -1,9 +1,17 @@
 import type { Disk } from '../../../../kernel/disk.ts'
 import type { ImageManifest } from '../image.ts'
 import { canonicalReference, parseReference, repositoryOf, type ImageReference } from '../reference.ts'
-import { catalogueRegistries, PullRefusal, type Registries, type RegistryAuth } from '../registry.ts'
+import {
+  catalogueRegistries,
+  PullRefusal,
+  type Registries,
+  type RegistryAuth,
+  type RegistryCaller,
+} from '../registry.ts'
 import { placeholderImage } from './foreign-image.ts'
 import { ImageDownloader, type DownloaderOptions } from './image-downloader.ts'
+import { labRegistryClient } from './lab-registry-client.ts'
+import { isLabRegistry } from './lab-registry.ts'
 import { PullFailure } from './pull-failure.ts'
 import { registryOrigin } from './registry-client.ts'
 import { StoredImages } from './stored-images.ts'
@@ -31,7 +39,7 @@ export interface LabRegistriesOptions extends DownloaderOptions {
 
 const missingMax = 500
 
-/** The catalogue, and behind it real registries and placeholders. */
+/** The catalogue, and behind it registries in the lab, real registries and placeholders. */
 export class LabRegistries implements Registries {
   readonly preloaded: readonly string[]
   readonly resolveMs: number
@@ -54,15 +62,24 @@ export class LabRegistries implements Registries {
     return this.#offline.resolve(reference, auth)
   }
 
-  async pull(reference: ImageReference, auth: RegistryAuth | undefined, asked: string): Promise<ImageManifest> {
+  async pull(
+    reference: ImageReference,
+    auth: RegistryAuth | undefined,
+    asked: string,
+    caller?: RegistryCaller,
+  ): Promise<ImageManifest> {
     const { catalogue, policy } = this.#options
     try {
       return this.resolve(reference, auth)
     } catch (error) {
       const { credentials, layers } = catalogue.declaration(repositoryOf(reference)) ?? {}
       // No registry has the lab's own images.
-      if (!(error instanceof PullRefusal) || policy === 'fail' || credentials || layers) throw error
-      const image = await this.#pullUnknown(reference, auth, asked, error)
+      if (!(error instanceof PullRefusal) || credentials || layers) throw error
+      const inLab = caller && isLabRegistry(reference.host)
+      if (!inLab && policy === 'fail') throw error
+      const image = inLab
+        ? await this.#pullFromLab(reference, auth, asked, caller)
+        : await this.#pullUnknown(reference, auth, asked, error)
       this.#missing.delete(asked)
       return image
     }
@@ -111,6 +128,35 @@ export class LabRegistries implements Registries {
     return image
   }
 
+  #noteMissing(missing: MissingImage): void {
+    if (this.#missing.size >= missingMax) this.#missing.delete(this.#missing.keys().next().value!)
+    this.#missing.set(missing.image, missing)
+  }
+
+  async #pullFromLab(
+    reference: ImageReference,
+    auth: RegistryAuth | undefined,
+    asked: string,
+    caller: RegistryCaller,
+  ): Promise<ImageManifest> {
+    const { policy } = this.#options
+    const { stored, downloader } = this.#open()
+    if (stored.isPlaceholder(this.#choiceName(reference))) return this.#placeholder(reference)
+    this.#missing.delete(asked)
+    try {
+      return await downloader.pullFromLab(labRegistryClient(caller, reference, auth), reference)
+    } catch (failure) {
+      if (!(failure instanceof PullFailure)) throw failure
+      // A registry that has served this repository is only down, as just after the lab starts.
+      const absent = failure.kind === 'unreachable' && policy !== 'fail' && !stored.digestOf(repositoryOf(reference))
+      if (absent && policy === 'placeholder') return this.#placeholder(reference)
+      if (absent) this.#noteMissing({ image: asked })
+      const note = absent ? ' (orrery: the registry add-on serves localhost:5000; enable it and push the image)' : ''
+      const { code, resolving, reading, resolved } = runtimeWords(reference, failure)
+      throw new PullRefusal(code, canonicalReference(reference), resolving + note, reading + note, resolved)
+    }
+  }
+
   async #pullUnknown(
     reference: ImageReference,
     auth: RegistryAuth | undefined,
@@ -129,8 +175,7 @@ export class LabRegistries implements Registries {
       if (policy === 'placeholder' && !known && failure.kind !== 'invalid') return this.#placeholder(reference)
       const { refusal } = failure
       const origin = refusal?.reason === 'no-consent' || refusal?.reason === 'denied' ? refusal.origin : undefined
-      if (this.#missing.size >= missingMax) this.#missing.delete(this.#missing.keys().next().value!)
-      this.#missing.set(asked, { image: asked, ...(origin === undefined ? {} : { origin }) })
+      this.#noteMissing({ image: asked, ...(origin === undefined ? {} : { origin }) })
       const { code, resolving, reading, resolved } =
         refusal && (known || policy === 'hint') ? offline : runtimeWords(reference, failure)
       const subject = known ? 'this tag' : 'this image'

@@ -1,15 +1,5 @@
 import { HttpClient, type HttpRequest } from '../../../../kernel/http.ts'
-import type { Clock } from '../../../../kernel/clock.ts'
-import type { NetworkStack } from '../../../../kernel/network.ts'
-import type { Scope } from '../../../../kernel/scope.ts'
-import type { RegistryAuth } from '../registry.ts'
-
-/** A process on a node: the container runtime, or a command of a login. */
-export interface RegistryCaller {
-  readonly stack: NetworkStack
-  readonly clock: Clock
-  readonly scope: Scope
-}
+import type { RegistryAuth, RegistryCaller } from '../registry.ts'
 
 export interface LabRegistryRequest extends Pick<HttpRequest, 'method' | 'path'> {
   readonly headers?: HttpRequest['headers']

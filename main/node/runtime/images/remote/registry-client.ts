@@ -6,6 +6,7 @@ import type {
 } from '../../../../kernel/downloads.ts'
 import { sha256Digest } from '../image.ts'
 import { canonicalReference, type ImageReference } from '../reference.ts'
+import { isLabRegistry } from './lab-registry.ts'
 import {
   documentBytesMax,
   fieldsOf,
@@ -33,7 +34,7 @@ const statusTexts: Readonly<Record<number, string>> = {
 }
 
 export const registryOrigin = ({ host }: ImageReference): string =>
-  `https://${host === 'docker.io' ? 'registry-1.docker.io' : host}`
+  isLabRegistry(host) ? `http://${host}` : `https://${host === 'docker.io' ? 'registry-1.docker.io' : host}`
 
 /** An anonymous client of the OCI distribution API. Its methods reject with PullFailure. */
 export class RegistryClient {

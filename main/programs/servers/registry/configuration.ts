@@ -1,0 +1,48 @@
+import { parse } from 'yaml'
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+
+export interface RegistryConfiguration {
+  readonly address: string
+  readonly rootDirectory: string
+  readonly deletes: boolean
+  readonly htpasswd?: { readonly realm: string; readonly path: string }
+  /** Settings that have no effect here. */
+  readonly ignored: readonly string[]
+}
+
+const simulated =
+  /^(?:version|http\.addr|storage\.(?:filesystem\.rootdirectory|delete\.enabled)|auth(?:\.htpasswd\.(?:realm|path))?)$/
+/** Running without these would serve something else than was asked for. */
+const refused = /^(?:http\.(?:tls|prefix)|proxy|auth\.(?:token|silly)|storage\.(?:s3|gcs|azure|inmemory))(?:\.|$)/
+const sections = /^REGISTRY_(?:AUTH|HEALTH|HTTP|LOG|MIDDLEWARE|NOTIFICATIONS|PROXY|REDIS|STORAGE|VALIDATION)(?:_|$)/
+
+/** Reads the file, and the `REGISTRY_` variables that override it. Throws what is wrong with them. */
+export function readConfiguration(context: ProcessContext, path: string): RegistryConfiguration {
+  const settings = new Map(flatten(parse(context.files.readText(context.path(path))), []))
+  for (const [name, value] of context.env)
+    if (sections.test(name)) settings.set(name.slice('REGISTRY_'.length).toLowerCase().replaceAll('_', '.'), value)
+  const keys = [...settings].filter(([, value]) => value !== '').map(([key]) => key)
+  const unsupported = keys.find((key) => refused.test(key))
+  if (unsupported) throw new Error(`${unsupported} is not simulated`)
+  const required = (key: string): string => {
+    const value = settings.get(key)
+    if (!value) throw new Error(`${key} must be set`)
+    return value
+  }
+  const htpasswd = keys.some((key) => key.startsWith('auth'))
+    ? { realm: required('auth.htpasswd.realm'), path: context.path(required('auth.htpasswd.path')) }
+    : undefined
+  return {
+    address: required('http.addr'),
+    rootDirectory: context.path(settings.get('storage.filesystem.rootdirectory') || '/var/lib/registry'),
+    deletes: settings.get('storage.delete.enabled') === 'true',
+    htpasswd,
+    ignored: keys.filter((key) => !simulated.test(key)),
+  }
+}
+
+function flatten(value: unknown, path: readonly string[]): [key: string, value: string][] {
+  if (value === null) return []
+  if (typeof value !== 'object') return [[path.join('.'), typeof value === 'string' ? value : JSON.stringify(value)]]
+  return Object.entries(value).flatMap(([key, each]) => flatten(each, [...path, key]))
+}
