@@ -255,6 +255,7 @@ test('every image of the catalogue can be built, and finds its own command', asy
       'gateway-controller',
       'kubectl',
       'git',
+      'registry',
       'metallb-controller',
       'metallb-speaker',
       'calico-node',
