@@ -163,7 +163,7 @@ describe('the registry add-ons', { timeout: 120_000 }, () => {
 })
 
 test.each([
-  ['ask', 'the registry add-on serves localhost:5000'],
+  ['ask', 'enable a registry add-on'],
   ['placeholder', undefined],
 ] as const)('the policy %s decides only while there is no registry', { timeout: 120_000 }, async (policy, hint) => {
   const spec = standardSpec('test', 1, 1)

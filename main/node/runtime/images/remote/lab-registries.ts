@@ -151,7 +151,7 @@ export class LabRegistries implements Registries {
       const absent = failure.kind === 'unreachable' && policy !== 'fail' && !stored.digestOf(repositoryOf(reference))
       if (absent && policy === 'placeholder') return this.#placeholder(reference)
       if (absent) this.#noteMissing({ image: asked })
-      const note = absent ? ' (orrery: the registry add-on serves localhost:5000; enable it and push the image)' : ''
+      const note = absent ? ' (orrery: enable a registry add-on, and push the image to it)' : ''
       const { code, resolving, reading, resolved } = runtimeWords(reference, failure)
       throw new PullRefusal(code, canonicalReference(reference), resolving + note, reading + note, resolved)
     }

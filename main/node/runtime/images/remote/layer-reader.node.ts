@@ -6,6 +6,7 @@ import { nativeProgram, type LayerEntry } from '../layers.ts'
 import type { LayerReader } from './layer-reader.ts'
 
 const pathLengthMax = 4_096
+const blockBytes = 512
 const whiteoutPrefix = '.wh.'
 const opaqueName = '.wh..wh..opq'
 
@@ -20,14 +21,20 @@ export const readLayer: LayerReader = async (blob, digest, limits) => {
     const entries: LayerEntry[] = []
     let count = 0
     const archive = extract()
-    archive.end(tar)
+    // `umoci insert` does not pad its last file, and Go's reader accepts that.
+    const unpadded = tar.length % blockBytes
+    let lastBytes = 0
+    archive.write(tar)
+    archive.end(Buffer.alloc(unpadded && blockBytes - unpadded))
     for await (const stream of archive) {
       if (++count > limits.entries) return { problem: 'too-many-entries' }
+      lastBytes = stream.header.size
       const chunks: Uint8Array[] = []
       for await (const chunk of stream) chunks.push(chunk as Uint8Array)
       const entry = entryOf(stream.header, chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks))
       if (entry) entries.push(entry)
     }
+    if (unpadded > 0 && unpadded !== lastBytes % blockBytes) throw new Error('Unexpected end of data')
     return { entries, unpackedBytes: tar.length }
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
