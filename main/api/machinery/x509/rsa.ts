@@ -56,8 +56,17 @@ export function signRsa(
 const publicExponent = 65_537n
 
 export function generateRsa(random: RandomSource, bits: number): RsaPrivateKey {
+  const generation = rsaGeneration(random, bits)
   for (;;) {
-    const primes = [prime(random, Math.ceil(bits / 2)), prime(random, Math.floor(bits / 2))] as const
+    const step = generation.next()
+    if (step.done) return step.value
+  }
+}
+
+/** Yields before each primality test, so that a caller can let other work run. */
+export function* rsaGeneration(random: RandomSource, bits: number): Generator<void, RsaPrivateKey> {
+  for (;;) {
+    const primes = [yield* prime(random, Math.ceil(bits / 2)), yield* prime(random, Math.floor(bits / 2))] as const
     const phi = (primes[0] - 1n) * (primes[1] - 1n)
     const modulus = primes[0] * primes[1]
     if (primes[0] === primes[1] || phi % publicExponent === 0n || modulus.toString(2).length !== bits) continue
@@ -67,7 +76,7 @@ export function generateRsa(random: RandomSource, bits: number): RsaPrivateKey {
 
 let smallPrimes: readonly number[] | undefined
 
-function prime(random: RandomSource, bits: number): bigint {
+function* prime(random: RandomSource, bits: number): Generator<void, bigint> {
   smallPrimes ??= Array.from({ length: 2_000 }, (_, index) => index + 3).filter((candidate) => {
     for (let divisor = 2; divisor * divisor <= candidate; divisor++) if (candidate % divisor === 0) return false
     return true
@@ -78,6 +87,7 @@ function prime(random: RandomSource, bits: number): bigint {
   for (let step = 0; ; step += 2) {
     if (smallPrimes.some((divisor, index) => (rests[index]! + step) % divisor === 0)) continue
     const candidate = start + BigInt(step)
+    yield
     if (isPrime(candidate)) return candidate
   }
 }

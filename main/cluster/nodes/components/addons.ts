@@ -38,6 +38,12 @@ export function addonPrograms({ machine, network, options }: NodeContext): Progr
         async () => (await import('../../../node/network/metallb/speaker.ts')).metallbSpeaker,
       ),
     ],
+    ...['controller', 'cainjector', 'webhook', 'startupapicheck'].map((image): ProgramEntry => [
+      `cert-manager-${image}`,
+      lazyProgram(machine.kernel, async () =>
+        (await import('../../addons/cert-manager/programs.ts')).certManagerProgram(machine, image),
+      ),
+    ]),
     ['flanneld', flanneld],
     ['calico-node', calicoNode(network, options.spec)],
     ['dra-example-kubeletplugin', draExampleDriver(machine)],

@@ -18,6 +18,9 @@ const spellings: Readonly<Record<string, string>> = {
   'pvc protection': 'PVC protection',
   'pv protection': 'PV protection',
   'root ca cert publisher': 'root CA publisher',
+  'cert manager': 'cert-manager controller',
+  'cert manager cainjector': 'cert-manager cainjector',
+  'cert manager webhook': 'cert-manager webhook',
   'generic garbage collector': 'garbage collector',
 }
 
