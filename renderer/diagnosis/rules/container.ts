@@ -55,6 +55,11 @@ const pullCauses: readonly (readonly [RegExp, string])[] = [
   [/no such host|dial tcp|i\/o timeout/, 'the node cannot reach the registry'],
 ]
 
+const registryAddons = [
+  [5000, 'registry'],
+  [5001, 'private-registry'],
+] as const
+
 function imageFailure({ pod, spec, status, event, snapshot }: Subject): Finding | undefined {
   const { reason = '', message } = status.state?.waiting ?? {}
   if (!reason.includes('Image')) return undefined
@@ -73,6 +78,7 @@ function imageFailure({ pod, spec, status, event, snapshot }: Subject): Finding 
     ],
     next: editImage(pod, snapshot),
     image: pull ? spec.image : undefined,
+    addon: registryAddons.find(([port]) => error?.includes(`127.0.0.1:${port}: connect: connection refused`))?.[1],
   }
 }
 
