@@ -135,7 +135,8 @@ describe('cert-manager', { timeout: 120_000 }, () => {
 
   test("an Ingress's annotations manage a Certificate", async () => {
     await ok(`kubectl create ingress shop --rule='shop.test/=web:80,tls=shop' \\
-      --annotation cert-manager.io/cluster-issuer=root --annotation cert-manager.io/private-key-algorithm=ECDSA; sleep 2`)
+      --annotation cert-manager.io/cluster-issuer=root --annotation cert-manager.io/private-key-algorithm=ECDSA
+      sleep 2`)
     await revision('shop', 1)
     expect((await issued('shop')).leaf.subjectAltName).toBe('DNS:shop.test')
     await ok('kubectl annotate ingress shop cert-manager.io/common-name=shop.test')
@@ -146,6 +147,17 @@ describe('cert-manager', { timeout: 120_000 }, () => {
     expect(await reasons('shop')).toEqual(
       expect.arrayContaining(['UpdateCertificate', 'BadConfig', 'DeleteCertificate']),
     )
+  })
+
+  test('a failed request is retried later, or at once when the spec changes', async () => {
+    const issuerRef = { name: 'outside', group: 'example.com' }
+    const denied = '{"status":{"conditions":[{"type":"Denied","status":"True","reason":"Policy","message":"no"}]}}'
+    await ok(`${certificate('denied', { issuerRef })}sleep 2
+      kubectl patch certificaterequest denied-1 --subresource=status --type=merge -p '${denied}'`)
+    expect(await condition('certificate/denied', 'Issuing')).toContain('failed to complete and will be retried: no')
+    await ok(certificate('denied'))
+    await revision('denied', 1)
+    expect(await reasons('denied')).toContain('Policy')
   })
 
   test('two Certificates do not fight over one Secret', async () => {

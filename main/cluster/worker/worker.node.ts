@@ -1,7 +1,9 @@
+import { checkPrimeSync } from 'node:crypto'
 import { parentPort } from 'node:worker_threads'
 import { serveWindow } from '../../../preload/contract/serve.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import { useNativeCurves } from '../../api/machinery/x509/ecdsa.ts'
+import { usePrimalityTest } from '../../api/machinery/x509/rsa.ts'
 import { nativeCurves } from '../../api/machinery/x509/native-curves.node.ts'
 import { nodeHost } from '../../kernel/host.node.ts'
 import { createPki } from '../../control-plane/apiserver/pki/pki.node.ts'
@@ -53,6 +55,7 @@ async function run(): Promise<void> {
   const options = early.shift() as ThreadOptions
   if (options.disks !== undefined) clock = new StoredClock(options.disks, warn)
   useNativeCurves(nativeCurves)
+  usePrimalityTest(checkPrimeSync)
   const epoch = Math.max(Date.now() - bootMs, clock?.bound ?? 0)
   const pki = options.pki ? renewKeyPairs(options.pki, epoch) : createPki({ now: Date.now() })
   const outside = httpsPerformer()

@@ -74,6 +74,13 @@ export function* rsaGeneration(random: RandomSource, bits: number): Generator<vo
   }
 }
 
+let primalityTest: (candidate: bigint) => boolean = isPrime
+
+/** Swaps in the host's faster test, which finds the same primes. Undefined restores the built-in one. */
+export function usePrimalityTest(test: typeof primalityTest | undefined): void {
+  primalityTest = test ?? isPrime
+}
+
 let smallPrimes: readonly number[] | undefined
 
 function* prime(random: RandomSource, bits: number): Generator<void, bigint> {
@@ -88,7 +95,7 @@ function* prime(random: RandomSource, bits: number): Generator<void, bigint> {
     if (smallPrimes.some((divisor, index) => (rests[index]! + step) % divisor === 0)) continue
     const candidate = start + BigInt(step)
     yield
-    if (isPrime(candidate)) return candidate
+    if (primalityTest(candidate)) return candidate
   }
 }
 

@@ -1,6 +1,7 @@
 import type { ControllerDefinition } from '../../../api/client/controller.ts'
 import type { Ingress } from '../../../api/generated/types.ts'
 import { ingressKind } from '../../../api/kinds/networking/ingress.ts'
+import { fieldErrorsText } from '../../../api/machinery/field-error.ts'
 import { canonicalJson } from '../../../api/machinery/hash.ts'
 import { parseIp } from '../../../api/machinery/ip.ts'
 import { controllerReference, isBeingDeleted, isControlledBy, splitKey } from '../../../api/machinery/object.ts'
@@ -16,7 +17,6 @@ import { getLive, remove } from './secrets.ts'
 import { defaultUsages, subjectFields } from './signing.ts'
 import { validateCertificate } from './validation.ts'
 import { enqueueOn, ownerKeys } from './watches.ts'
-import { fieldErrorsText } from '../../../api/machinery/field-error.ts'
 
 /** Creates a Certificate for each TLS block of an annotated Ingress. */
 export function ingressShim(defaultIssuer: IssuerReference): ControllerDefinition {

@@ -125,7 +125,8 @@ function resultOf(context: ControllerContext, request: CertificateRequest, clust
     return failed('ErrorKeyMatch', 'Error generating certificate template: CSR not signed by referenced private key')
   if (csr.subject.length === 0) {
     const message =
-      'Certificate will be issued with an empty Issuer DN, which contravenes RFC 5280 and could break some strict clients'
+      'Certificate will be issued with an empty Issuer DN, which contravenes RFC 5280 ' +
+      'and could break some strict clients'
     events.event(request, 'Warning', 'BadConfig', message)
   }
   return { state: 'Issued', event, signed: sign(process, csr, spec, { key, chain: [] }, selfSigned) }

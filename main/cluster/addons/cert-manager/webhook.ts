@@ -9,7 +9,14 @@ import type { HttpHandler } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { ServerCertificate } from '../../../kernel/tls.ts'
 import { parseRequest } from '../../../programs/network/openssl/signing-request.ts'
-import { prefixed, type Certificate, type CertificateRequest, type CertificateSpec, type Issuer } from './kinds.ts'
+import {
+  annotationOf,
+  prefixed,
+  type Certificate,
+  type CertificateRequest,
+  type CertificateSpec,
+  type Issuer,
+} from './kinds.ts'
 import { unsimulatedFields } from './policies.ts'
 import { encode } from './secrets.ts'
 import { authorityIn, csrFor, hourMs, sign, type Authority } from './signing.ts'
@@ -56,6 +63,7 @@ function validate({ kind: { kind }, object, oldObject }: AdmissionRequest): obje
   if (kind === 'Certificate') {
     errors = validateCertificate((object as Certificate).spec)
     unsimulated = unsimulatedFields((object as Certificate).spec)
+    if (annotationOf(object, 'issue-temporary-certificate') === 'true') unsimulated.push('a temporary certificate')
   } else if (kind === 'CertificateRequest') {
     errors = validateRequest(object as CertificateRequest, (oldObject ?? undefined) as CertificateRequest | undefined)
   } else if (kind.endsWith('Issuer')) {
