@@ -12,7 +12,8 @@ export interface ManualPage {
 const contents: Readonly<Record<string, string>> = {
   Start: 'getting-started install lessons differences',
   'The window': 'window map objects diagnosis time terminal node-shell vim helm workspace',
-  'Labs and clusters': 'labs checkpoints recovery images downloads addons real-clusters cli kubeconfig testing',
+  'Labs and clusters':
+    'labs checkpoints recovery images building-images downloads addons real-clusters cli kubeconfig testing',
   Administration: 'administration component-configuration settings etcd node-setup container-security',
   Reference: 'curriculum writing-lessons killercoda program-limits performance conformance storage-format',
 }

@@ -22,6 +22,8 @@ import { machineEtcdctl } from '../node-tools/etcdctl.ts'
 import { etcdutl } from '../node-tools/etcdutl.ts'
 import { machineKubectl } from '../node-tools/kubectl.ts'
 import { policyAgentCertificate } from '../addons/network-policy.ts'
+import type { ProgramTable } from '../../node/runtime/processes/program.ts'
+import { lazyContainerTools } from './lazy-container-tools.ts'
 import { lazyProgram } from './lazy-program.ts'
 import { kubeletCommand } from '../../node/kubelet/config/settings.ts'
 import { ManifestFolder } from './manifest-folder.ts'
@@ -73,6 +75,7 @@ export class ClusterNode {
   readonly network: NodePodNetwork
   readonly #options: ClusterOptions
   readonly #surroundings: NodeSurroundings
+  readonly #containerTools: ProgramTable
   #host: Host | undefined
   /** Whether the machine is new: it has yet to join the cluster. */
   #joins: boolean
@@ -116,16 +119,18 @@ export class ClusterNode {
     })
     const network = this.network
     if (!options.spec.bare) network.onReady(() => installDefaultCni(state, network.podCidrs, options.epoch))
+    const runtime = {
+      network,
+      registries: surroundings.registries,
+      programs,
+      placeholder: standIn,
+      resolver: dnsResolver,
+      machineCpus: spec.cpuMillis / 1_000,
+      machineMemoryBytes: spec.memoryBytes,
+    }
+    this.#containerTools = lazyContainerTools({ machine, runtime, images: options.images, host: () => this.host })
     this.systemd = new Systemd(machine, [
-      ...runtimeUnits(spec.containerRuntime, {
-        network,
-        registries: surroundings.registries,
-        programs,
-        placeholder: standIn,
-        resolver: dnsResolver,
-        machineCpus: spec.cpuMillis / 1_000,
-        machineMemoryBytes: spec.memoryBytes,
-      }),
+      ...runtimeUnits(spec.containerRuntime, runtime),
       {
         name: 'kubelet',
         description: 'kubelet: The Kubernetes Node Agent',
@@ -181,6 +186,7 @@ export class ClusterNode {
       podRoutes: this.#surroundings.podRoutes,
       interfaces: () => this.network.interfaces(),
       programs: new Map([
+        ...this.#containerTools,
         ['etcdctl', machineEtcdctl(machine.kernel)],
         ['etcdutl', etcdutl],
         ['git', lazyProgram(machine.kernel, async () => (await import('../node-tools/git/git.ts')).git)],

@@ -48,7 +48,7 @@ export function sinceTime(text: string, now: number): number {
 
 /** Writes what a container has said, and goes on while it is asked to. */
 export async function printLog(
-  client: RuntimeClient,
+  client: Pick<RuntimeClient, 'readLog' | 'followLog'>,
   { status, container }: { readonly status: ContainerStatus; readonly container: Container | undefined },
   context: ProcessContext,
   options: LogOptions,

@@ -1,15 +1,22 @@
-import type { Program } from '../../node/runtime/processes/program.ts'
+import type { ImageStatus } from '../../node/cri.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from './host.ts'
 
-/** `ctr -n k8s.io containers|tasks|images ls`, and what namespaces there are: containerd's own view. Not modelled: changing anything. */
-export function ctr(host: Host): Program {
+/** The images of containerd's namespaces. The kubelet sees only those of k8s.io. */
+export interface NamespaceImages {
+  list(namespace: string): readonly ImageStatus[]
+  importImages(context: ProcessContext, namespace: string, words: readonly string[]): Promise<number>
+}
+
+/** containerd's client: lists containers, tasks, images and namespaces, and imports images. */
+export function ctr(host: Host, images: NamespaceImages): Program {
   return async (context) => {
     const words = context.argv.slice(1)
     let namespace = context.env.get('CONTAINERD_NAMESPACE') ?? 'default'
     while (words[0]?.startsWith('-')) {
       const word = words.shift()!
       if (word === '-n' || word === '--namespace') namespace = words.shift() ?? ''
-      else if (word.startsWith('--namespace=')) namespace = word.slice('--namespace='.length)
+      else if (/^(?:-n|--namespace)=/.test(word)) namespace = word.slice(word.indexOf('=') + 1)
     }
     const [object = '', verb = ''] = words
     const quiet = words.includes('-q')
@@ -19,7 +26,10 @@ export function ctr(host: Host): Program {
       )
       return 1
     }
-    const rows = rowsOf(host, object, namespace === 'k8s.io')
+    if (['images', 'image', 'i'].includes(object) && verb === 'import')
+      return images.importImages(context, namespace, words.slice(2))
+    const kubernetes = namespace === 'k8s.io'
+    const rows = rowsOf(host, object, kubernetes, kubernetes ? host.state.images.list() : images.list(namespace))
     if (!rows || !['ls', 'list'].includes(verb)) {
       await context.stderr.write(`No help topic for '${rows ? verb : object}'\n`)
       return 3
@@ -36,7 +46,12 @@ export function ctr(host: Host): Program {
   }
 }
 
-function rowsOf(host: Host, object: string, kubernetes: boolean): string[][] | undefined {
+function rowsOf(
+  host: Host,
+  object: string,
+  kubernetes: boolean,
+  stored: readonly ImageStatus[],
+): string[][] | undefined {
   const { state, processes } = host
   if (['namespaces', 'namespace', 'ns'].includes(object))
     return [
@@ -63,19 +78,17 @@ function rowsOf(host: Host, object: string, kubernetes: boolean): string[][] | u
     return [['TASK', 'PID', 'STATUS'], ...(kubernetes ? running.sort() : [])]
   }
   if (['images', 'image', 'i'].includes(object)) {
-    const images = state.images
-      .list()
-      .flatMap((image) =>
-        [...image.repoTags, ...image.repoDigests].map((name) => [
-          name,
-          'application/vnd.oci.image.index.v1+json',
-          image.repoDigests[0]?.split('@')[1] ?? image.id,
-          `${(image.sizeBytes / 1_048_576).toFixed(1)} MiB`,
-          'linux/amd64',
-          'io.cri-containerd.image=managed',
-        ]),
-      )
-    return [['REF', 'TYPE', 'DIGEST', 'SIZE', 'PLATFORMS', 'LABELS'], ...(kubernetes ? images.sort() : [])]
+    const images = stored.flatMap((image) =>
+      [...image.repoTags, ...image.repoDigests].map((name) => [
+        name,
+        'application/vnd.oci.image.index.v1+json',
+        image.repoDigests[0]?.split('@')[1] ?? image.id,
+        `${(image.sizeBytes / 1_048_576).toFixed(1)} MiB`,
+        'linux/amd64',
+        'io.cri-containerd.image=managed',
+      ]),
+    )
+    return [['REF', 'TYPE', 'DIGEST', 'SIZE', 'PLATFORMS', 'LABELS'], ...images.sort()]
   }
   return undefined
 }

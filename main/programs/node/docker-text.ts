@@ -87,16 +87,6 @@ export function listed(
   }
 }
 
-/** Images with each of their names. */
-export function dockerImages({ state }: Host): { readonly name: string; readonly image: ImageStatus }[] {
-  return state.images.list().flatMap((image) =>
-    (image.repoTags.length > 0 ? image.repoTags : ['<none>:<none>']).map((name) => ({
-      name: familiarName(name),
-      image,
-    })),
-  )
-}
-
 /** A row of `docker images`, by column. */
 export function listedImage(
   { name, image }: { readonly name: string; readonly image: ImageStatus },

@@ -1,19 +1,9 @@
-import { LinearRegExp } from '../../api/machinery/linear-regexp.ts'
 import { CriError, type ContainerStatus } from '../../node/cri.ts'
-import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { RuntimeClient } from '../../node/runtime/runtime-client.ts'
 import { lendTo, printLog } from './container-io.ts'
 import { decimalSize } from './crictl-text.ts'
-import {
-  dockerContainers,
-  dockerImages,
-  dockerTable,
-  inspected,
-  inspectedImage,
-  listed,
-  listedImage,
-  type DockerContainer,
-} from './docker-text.ts'
+import { dockerContainers, dockerTable, type DockerContainer } from './docker-text.ts'
 import type { Host } from './host.ts'
 
 interface Docker {
@@ -36,52 +26,29 @@ interface Command {
 /** A refusal in the client's own words. */
 class Refusal extends Error {}
 
-/** `docker` on a machine whose kubelet uses cri-dockerd: looks at what runs there, and acts on it. Not modelled: making containers and images
- *  (run, create, build, tag, push), networks, volumes, contexts, compose. */
-export function docker(host: Host): Program {
-  return async (context) => {
-    let words = context.argv.slice(1)
-    if (words[0] === '--version' || words[0] === '-v') {
-      await context.stdout.write(`Docker version ${host.state.identity.version}, build fbf3ed2\n`)
-      return 0
-    }
-    // `docker container ls` is `docker ps`; `docker container stop`, `docker stop`.
-    if (words[0] === 'container' || words[0] === 'image') {
-      const [group, verb = ''] = words
-      const old =
-        group === 'image'
-          ? { ls: 'images', list: 'images', rm: 'rmi', inspect: 'inspect', pull: 'pull' }[verb]
-          : { ls: 'ps', list: 'ps' }[verb]
-      words = [old ?? verb, ...words.slice(2)]
-    }
-    const command = commands.find(({ names }) => names.includes(words[0] ?? ''))
-    if (!command) {
-      await context.stderr.write(
-        words[0] === undefined
-          ? `Usage:  docker [OPTIONS] COMMAND\n\nCommands:\n${commands.map(({ names }) => `  ${names[0]}\n`).join('')}`
-          : `docker: unknown command: docker ${words[0]}\n\nRun 'docker --help' for more information\n`,
+/** The docker commands for the kubelet's containers and the daemon, on a node with cri-dockerd. */
+export async function kubeletDocker(host: Host, context: ProcessContext, words: readonly string[]): Promise<number> {
+  const command = commands.find(({ names }) => names.includes(words[0] ?? ''))!
+  const process = host.facts.machine.start(`docker-${context.pid}`, () => ({}))
+  context.scope.onClose(() => process.crash())
+  try {
+    const { flags, operands } = read(command, words.slice(1))
+    if (operands.length < command.operands)
+      throw new Refusal(
+        `docker: 'docker ${words[0]}' requires at least ${command.operands} argument${command.operands > 1 ? 's' : ''}\n\nUsage:  docker ${words[0]} [OPTIONS]\n\nSee 'docker ${words[0]} --help' for more information`,
       )
-      return words[0] === undefined ? 0 : 1
-    }
-    const process = host.facts.machine.start(`docker-${context.pid}`, () => ({}))
-    context.scope.onClose(() => process.crash())
-    try {
-      const { flags, operands } = read(command, words.slice(1))
-      if (operands.length < command.operands)
-        throw new Refusal(
-          `docker: 'docker ${words[0]}' requires at least ${command.operands} argument${command.operands > 1 ? 's' : ''}\n\nUsage:  docker ${words[0]} [OPTIONS]\n\nSee 'docker ${words[0]} --help' for more information`,
-        )
-      const socket = host.state.identity.engineSocketPath!
-      const client = new RuntimeClient(process, socket)
-      await client.version().catch(() => {
-        throw new Refusal(`Cannot connect to the Docker daemon at unix://${socket}. Is the docker daemon running?`)
-      })
-      return await command.run({ host, context, client, flags, operands, print: (text) => context.stdout.write(text) })
-    } catch (error) {
-      if (!(error instanceof Refusal) && !(error instanceof CriError)) throw error
-      await context.stderr.write(`${error.message}\n`)
-      return 1
-    }
+    const socket = host.state.identity.engineSocketPath!
+    const client = new RuntimeClient(process, socket)
+    await client.version().catch(() => {
+      throw new Refusal(`Cannot connect to the Docker daemon at unix://${socket}. Is the docker daemon running?`)
+    })
+    return await command.run({ host, context, client, flags, operands, print: (text) => context.stdout.write(text) })
+  } catch (error) {
+    if (!(error instanceof Refusal) && !(error instanceof CriError)) throw error
+    await context.stderr.write(`${error.message}\n`)
+    return 1
+  } finally {
+    process.crash()
   }
 }
 
@@ -127,48 +94,6 @@ function workload(docker: Docker, name: string): ContainerStatus {
   return container.status()
 }
 
-async function ps(docker: Docker): Promise<number> {
-  const { host, flags, context } = docker
-  const filters = (flags.get('filter') ?? '').split('=')
-  const all = dockerContainers(host).filter(
-    ({ state, name, labels }) =>
-      (flags.has('all') || flags.has('last') || flags.has('latest') || state === 'running') &&
-      (filters[0] !== 'name' || new LinearRegExp(filters[1] ?? '').test(name)) &&
-      (filters[0] !== 'status' || state === filters[1]) &&
-      (filters[0] !== 'label' ||
-        (labels[filters[1] ?? ''] === (filters[2] ?? labels[filters[1] ?? '']) &&
-          labels[filters[1] ?? ''] !== undefined)),
-  )
-  const shown = flags.has('latest')
-    ? all.slice(0, 1)
-    : flags.has('last')
-      ? all.slice(0, Number(flags.get('last')))
-      : all
-  await docker.print(
-    flags.has('quiet')
-      ? shown.map(({ id }) => `${flags.has('no-trunc') ? id : id.slice(0, 12)}\n`).join('')
-      : dockerTable(
-          shown.map((each) => listed(each, context.clock.now(), flags.has('no-trunc'))),
-          flags.get('format'),
-        ),
-  )
-  return 0
-}
-
-async function images(docker: Docker): Promise<number> {
-  const { host, flags, operands } = docker
-  const rows = dockerImages(host)
-    .map((image) => listedImage(image, flags.has('no-trunc')))
-    .filter(
-      ({ REPOSITORY, TAG }) =>
-        operands[0] === undefined || operands[0] === REPOSITORY || operands[0] === `${REPOSITORY}:${TAG}`,
-    )
-  await docker.print(
-    flags.has('quiet') ? rows.map((row) => `${row['IMAGE ID']}\n`).join('') : dockerTable(rows, flags.get('format')),
-  )
-  return 0
-}
-
 async function exec(docker: Docker): Promise<number> {
   const { client, context, flags, operands } = docker
   const [name, ...command] = operands
@@ -191,38 +116,6 @@ async function logs(docker: Docker): Promise<number> {
   return 0
 }
 
-async function inspect(docker: Docker): Promise<number> {
-  const { host, operands } = docker
-  const found = operands.map((name) => {
-    const container = dockerContainers(host).find(({ id, name: own }) => own === name || id.startsWith(name))
-    const image = container ? undefined : host.state.images.status(name)
-    if (!container && !image) throw new Refusal(`[]\nerror: no such object: ${name}`)
-    return container
-      ? inspected(container, container.container ? host.processes.pidOf(container.container) : 0)
-      : inspectedImage(image!)
-  })
-  const format = docker.flags.get('format')
-  if (format === undefined) await docker.print(`${JSON.stringify(found, null, 4)}\n`)
-  else
-    for (const each of found)
-      await docker.print(
-        `${format.replace(/\{\{\s*(json\s+)?([\w.]+)\s*\}\}/g, (_, json: string | undefined, path: string) => shown(at(each, path), json !== undefined))}\n`,
-      )
-  return 0
-}
-
-function at(value: unknown, path: string): unknown {
-  return path
-    .split('.')
-    .filter((part) => part !== '')
-    .reduce<unknown>((from, part) => (from as Record<string, unknown> | undefined)?.[part], value)
-}
-
-function shown(value: unknown, json: boolean): string {
-  if (value === undefined) return '<no value>'
-  return typeof value === 'object' || json ? JSON.stringify(value) : String(value as string)
-}
-
 const onEach =
   (act: (docker: Docker, status: ContainerStatus) => Promise<void>) =>
   async (docker: Docker): Promise<number> => {
@@ -240,33 +133,6 @@ const remove = onEach(async ({ client, flags }, { id, state, config }) => {
     )
   await client.removeContainer(id)
 })
-
-async function pull(docker: Docker): Promise<number> {
-  const [name = ''] = docker.operands
-  if (!/:[^/]+$|@/.test(name)) await docker.print('Using default tag: latest\n')
-  await docker.client.pullImage(name)
-  const { repoTags, repoDigests } = docker.host.state.images.status(name)!
-  const tag = repoTags[0] ?? name
-  await docker.print(
-    `${tag.slice(tag.lastIndexOf(':') + 1)}: Pulling from ${tag.slice(tag.indexOf('/') + 1, tag.lastIndexOf(':'))}\nDigest: ${repoDigests[0]?.split('@')[1]}\nStatus: Downloaded newer image for ${name.includes(':') ? name : `${name}:latest`}\n${tag}\n`,
-  )
-  return 0
-}
-
-async function rmi(docker: Docker): Promise<number> {
-  for (const name of docker.operands) {
-    const image = docker.host.state.images.status(name)
-    if (!image) throw new Refusal(`Error response from daemon: No such image: ${name}`)
-    const user = [...docker.host.state.containers.values()].find((each) => each.image.id === image.id)
-    if (user && !docker.flags.has('force'))
-      throw new Refusal(
-        `Error response from daemon: conflict: unable to delete ${name} (must be forced) - container ${user.id.slice(0, 12)} is using its referenced image ${image.id.slice(7, 19)}`,
-      )
-    await docker.client.removeImage(image.id)
-    await docker.print(`${image.repoTags.map((tag) => `Untagged: ${tag}\n`).join('')}Deleted: ${image.id}\n`)
-  }
-  return 0
-}
 
 async function stats(docker: Docker): Promise<number> {
   const { host, client, print } = docker
@@ -368,11 +234,8 @@ async function diskUse({ host, print }: Docker): Promise<number> {
 }
 
 const commands: readonly Command[] = [
-  { names: ['ps'], flags: 'all|a quiet|q no-trunc latest|l size|s last|n= filter|f= format=', operands: 0, run: ps },
-  { names: ['images'], flags: 'all|a quiet|q no-trunc digests format= filter|f=', operands: 0, run: images },
   { names: ['exec'], flags: 'interactive|i tty|t detach|d user|u= workdir|w= env|e=', operands: 2, run: exec },
   { names: ['logs'], flags: 'follow|f timestamps|t details since= until= tail|n=', operands: 1, run: logs },
-  { names: ['inspect'], flags: 'format|f= size|s type=', operands: 1, run: inspect },
   {
     names: ['stop'],
     flags: 'time|timeout|t= signal|s=',
@@ -386,8 +249,6 @@ const commands: readonly Command[] = [
     run: onEach(({ client }, { id }) => client.stopContainer(id, 0)),
   },
   { names: ['rm'], flags: 'force|f volumes|v link|l', operands: 1, run: remove },
-  { names: ['pull'], flags: 'quiet|q all-tags|a platform=', operands: 1, run: pull },
-  { names: ['rmi'], flags: 'force|f no-prune', operands: 1, run: rmi },
   { names: ['stats'], flags: 'all|a no-stream no-trunc format=', operands: 0, run: stats },
   { names: ['top'], flags: '', operands: 1, run: top },
   { names: ['version'], flags: 'format|f=', operands: 0, run: version },

@@ -2,8 +2,6 @@ import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from './host.ts'
 import { conntrack } from './conntrack.ts'
 import { crictl } from './crictl/crictl.ts'
-import { ctr } from './ctr.ts'
-import { docker } from './docker.ts'
 import { df, free, uptime } from './machine-commands.ts'
 import { iptables, iptablesSave } from './network-commands.ts'
 import { column } from '../coreutils/text/column.ts'
@@ -42,8 +40,6 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['containerd', containerd(host.state.identity.version)],
     ['column', column],
     ['crictl', crictl(host)],
-    ['ctr', ctr(host)],
-    ['docker', docker(host)],
     ['df', df(host)],
     ['dpkg', dpkg],
     ['free', free(host)],

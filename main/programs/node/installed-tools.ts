@@ -39,7 +39,7 @@ export function installTools(root: DirectoryInode, runtime: RuntimeIdentity): vo
   const plant = (path: string, make: () => Inode): void => {
     if (!at(root, path)) root.plant(path, make())
   }
-  for (const name of [...userTools.split(' '), ...runtime.tools])
+  for (const name of [...userTools.split(' '), 'docker', 'podman', ...runtime.tools])
     plant(`usr/bin/${name}`, () => new FileInode('', { program: programNames[name] ?? name }))
   for (const name of systemTools.split(' '))
     plant(`usr/sbin/${name}`, () => new FileInode('', { program: programNames[name] ?? name }))

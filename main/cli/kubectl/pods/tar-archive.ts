@@ -7,6 +7,8 @@ export interface TarEntry {
   readonly type: 'file' | 'folder' | 'link'
   /** Permission bits. */
   readonly mode: number
+  readonly uid?: number
+  readonly gid?: number
   readonly modifiedMs: number
   readonly bytes: Uint8Array
   /** Where a link leads. */
@@ -21,8 +23,10 @@ const typeFlags = { file: '0', folder: '5', link: '2' } as const
 export function writeTar(entries: readonly TarEntry[]): Uint8Array {
   const blocks = entries.flatMap((entry) => {
     const name = encoder.encode(entry.name)
+    const target = encoder.encode(entry.target)
     return [
-      ...(name.length > 100 ? longName(name) : []),
+      ...(name.length > 100 ? longName(name, 'L') : []),
+      ...(target.length > 100 ? longName(target, 'K') : []),
       header(name.subarray(0, 100), entry, typeFlags[entry.type]),
       padded(entry.bytes),
     ]
@@ -31,21 +35,23 @@ export function writeTar(entries: readonly TarEntry[]): Uint8Array {
 }
 
 /** GNU's way: the whole name as an entry of its own before. */
-function longName(name: Uint8Array): Uint8Array[] {
+function longName(name: Uint8Array, flag: 'L' | 'K'): Uint8Array[] {
   const bytes = joinBytes([name, new Uint8Array(1)])
   return [
-    header(encoder.encode('././@LongLink'), { name: '', type: 'file', mode: 0o644, modifiedMs: 0, bytes }, 'L'),
+    header(encoder.encode('././@LongLink'), { name: '', type: 'file', mode: 0o644, modifiedMs: 0, bytes }, flag),
     padded(bytes),
   ]
 }
 
-function header(name: Uint8Array, { mode, modifiedMs, bytes, target = '' }: TarEntry, flag: string): Uint8Array {
+function header(name: Uint8Array, entry: TarEntry, flag: string): Uint8Array {
+  const { mode, uid = 0, gid = 0, modifiedMs, bytes, target = '' } = entry
   const block = new Uint8Array(blockBytes)
   const put = (at: number, text: string): void => block.set(encoder.encode(text), at)
   const octal = (value: number, digits: number): string => value.toString(8).padStart(digits, '0')
   block.set(name, 0)
   put(100, `${octal(mode & 0o7777, 7)}\0`)
-  put(108, `${octal(0, 7)}\0${octal(0, 7)}\0`)
+  put(108, `${octal(uid, 7)}\0`)
+  put(116, `${octal(gid, 7)}\0`)
   put(124, `${octal(bytes.length, 11)}\0`)
   put(136, `${octal(Math.max(0, Math.floor(modifiedMs / 1000)), 11)}\0`)
   put(148, '        ')

@@ -1,0 +1,19 @@
+import type { ProgramTable } from '../../node/runtime/processes/program.ts'
+import { runtimeState } from '../../node/runtime/state.ts'
+import type { ContainerTools, ContainerToolsOptions } from '../node-tools/docker/container-tools.ts'
+import { lazyProgram } from './lazy-program.ts'
+
+const directory = '/var/lib/local-images'
+
+/** docker, podman and ctr. They load on first use, or at once if the kubelet needs images that the node has kept. */
+export function lazyContainerTools(options: Omit<ContainerToolsOptions, 'directory'>): ProgramTable {
+  const { machine } = options
+  let tools: Promise<ContainerTools> | undefined
+  const load = (): Promise<ContainerTools> =>
+    (tools ??= import('../node-tools/docker/container-tools.ts').then(({ containerTools }) =>
+      containerTools({ ...options, directory }),
+    ))
+  if (runtimeState(machine).files.exists(`${directory}/runtime`)) machine.kernel.hold(load())
+  const names = ['docker', 'podman', 'ctr'] as const
+  return new Map(names.map((name) => [name, lazyProgram(machine.kernel, async () => (await load())[name])]))
+}
