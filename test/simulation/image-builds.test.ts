@@ -4,13 +4,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseSpec } from '../../main/cluster/spec/spec.ts'
+import { FileBacking } from '../../main/kernel/disk.node.ts'
 import { addonsOf, enableAddon } from './lab-addons.ts'
 import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 import { runOnMachine } from './test-terminal.ts'
 
 const spec = parseSpec({}, 'test', 1)
 let lab: SimulatedLab
-const sh = async (script: string): Promise<string> => (await runOnMachine(lab, `{\n${script}\n} 2>&1`)).out
+const sh = async (script: string): Promise<string> =>
+  (await runOnMachine(lab, `{\n${script}\n} 2>&1`, 'controlplane')).out
 const dockerfile = (text: string): string => `cat > Dockerfile <<'END'\n${text}\nEND\n`
 /** What a pod prints on the node that builds. */
 const podOutput = (name: string, image: string, policy: string): Promise<string> =>
@@ -132,4 +134,24 @@ test.each([
 test('names an unsupported flag and a bad archive', async () => {
   expect(await sh('docker run --gpus all app')).toBe('unknown flag, or not simulated: --gpus\n')
   expect(await sh('docker load -i /etc/passwd')).toContain('image archive')
+})
+
+test('a reopened lab has its built and imported images', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-images-'))
+  const backingOf = (name: string): FileBacking =>
+    new FileBacking(join(folder, name), { report: expect.fail, quarantine: join(folder, 'damaged') })
+  const session = async (script: string): Promise<string> => {
+    const own = await bootedLab({ workers: 0, backingOf })
+    const { out } = await runOnMachine(own, script, 'controlplane')
+    own.cluster.saveFiles()
+    await own.cluster.stop()
+    return out
+  }
+  try {
+    await session(`printf 'FROM alpine\\nRUN echo kept > /file' | docker build -t kept -
+      docker save kept | ctr -n k8s.io images import -`)
+    expect(await session('crictl images | grep -c kept; docker run --rm kept cat /file')).toBe('1\nkept\n')
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
 })
