@@ -20,7 +20,7 @@ conntrack: show tracked connections: -L|-C
 containerd: container runtime, started by systemd: --version | config default
 cp: copy files
 crictl: inspect containers through the CRI
-ctr: containerd's own client: [-n NAMESPACE] containers|images|namespaces|tasks list
+ctr: containerd's own client: [-n NAMESPACE] containers|images|namespaces|tasks list | images import FILE
 curl: transfer a URL
 cut: select fields or characters of lines
 date: print the date and time
@@ -29,6 +29,7 @@ df: show free disk space
 diff: compare files line by line
 dig: query DNS: [@SERVER] NAME [TYPE] [+short] [+search] | -x ADDRESS
 dirname: strip the last part from a path
+docker podman: build and run images
 dpkg: list installed packages: -l|-s [PACKAGE...]
 du: show the disk space that files use
 echo: print a line: [-neE] [TEXT...]
