@@ -41,7 +41,8 @@ note
 EOF
 ENV A="b c" D=\${E:-f}
 USER app
-CMD cat /data/index.html /data/list /data/note; echo $A $D $(stat -c %U /data/list); which curl; test ! -e /etc/os-release`)}`)
+CMD cat /data/index.html /data/list /data/note; echo $A $D $(stat -c %U /data/list); \\
+    which curl; test ! -e /etc/os-release`)}`)
 })
 afterAll(() => lab.cluster.stop())
 
