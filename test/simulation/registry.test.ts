@@ -15,7 +15,9 @@ const functions = String.raw`cd /tmp
   digest() { echo sha256:$(sha256sum "$1" | cut -c-64); }
   code() { curl -s -o /dev/null -w '%{http_code} ' "$@"; }
   header() { name=$1; shift; curl -fsS -i "$@" | tr -d '\r' | grep -i "^$name:" | cut -d' ' -f2-; }
-  descriptor() { echo "{\"mediaType\":\"application/vnd.oci.image.$2\",\"digest\":\"$(digest $1)\",\"size\":$(wc -c <$1)}"; }
+  descriptor() {
+    echo "{\"mediaType\":\"application/vnd.oci.image.$2\",\"digest\":\"$(digest $1)\",\"size\":$(wc -c <$1)}"
+  }
 `
 
 /** Pushes an image whose command is a native binary, which runs as a placeholder. Returns its digest. */
