@@ -191,7 +191,9 @@ test("an author's folder is tested, opened and sanitised", async () => {
   writeFileSync(join(folder, 'intro.md'), `${html}\n\n${commands}`)
   await button('Open').click()
   await shows('Introduction')
-  expect(await panel().locator('.text p').first().innerHTML()).toBe('<b>Bold</b> <a>link</a>')
+  expect(await panel().locator('.text p').first().innerHTML()).toBe(
+    '<b>Bold</b><em>(Picture x is not shown: "my lesson/x" does not exist)</em> <a>link</a>',
+  )
   await button('sleep 999').click()
   await terminalShows('# sleep 999')
   await button(/^cat <<END/).click()
