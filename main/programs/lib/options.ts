@@ -7,6 +7,8 @@ export interface ParsedOptions {
   readonly values: ReadonlyMap<string, string>
   /** Every value of options that may come more than once, in order. */
   readonly all: ReadonlyMap<string, readonly string[]>
+  /** Letters and their values, in the order of the command line. */
+  readonly given: readonly (readonly [string, string])[]
   readonly operands: readonly string[]
 }
 
@@ -29,10 +31,12 @@ export async function readOptions(
   const flags = new Set<string>()
   const values = new Map<string, string>()
   const all = new Map<string, string[]>()
+  const given: [string, string][] = []
   const operands: string[] = []
   const give = (letter: string, value: string): void => {
     flags.add(letter)
     values.set(letter, value)
+    given.push([letter, value])
     const list = all.get(letter)
     if (list) list.push(value)
     else all.set(letter, [value])
@@ -107,7 +111,7 @@ export async function readOptions(
       break
     }
   }
-  return { flags, values, all, operands }
+  return { flags, values, all, given, operands }
 }
 
 /** One line for each option that `readOptions` accepts. Digits and signs stand for options that have only a long name. */

@@ -1,6 +1,7 @@
+import { encodeBase64 } from '../../api/machinery/codec/base64.ts'
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { belongsTo, parsePrivateKey } from '../../api/machinery/x509/keys.ts'
-import { decodeBytes, encodeBytes } from '../../kernel/byte-text.ts'
+import { encodeBytes } from '../../kernel/byte-text.ts'
 import { refusalLine } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
@@ -11,6 +12,7 @@ import { isAddress } from './name-lookup.ts'
 import { readOptions } from '../lib/options.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { readAll } from '../lib/text-input.ts'
+import { dataLetters, readData } from './curl-data.ts'
 import { connectionLines, handshakeLines, requestLines } from './curl-verbose.ts'
 import { curlTlsError } from './tls/error-texts.ts'
 import type { TlsChoice } from './tls/peers.ts'
@@ -35,9 +37,10 @@ const long: Readonly<Record<string, string>> = {
   head: 'I',
   request: 'X',
   data: 'd',
-  'data-raw': 'd',
-  'data-binary': 'd',
-  'data-urlencode': 'd',
+  'data-raw': dataLetters.raw,
+  'data-binary': dataLetters.binary,
+  'data-urlencode': dataLetters.urlencode,
+  'dump-header': 'D',
   header: 'H',
   insecure: 'k',
   location: 'L',
@@ -54,7 +57,7 @@ const long: Readonly<Record<string, string>> = {
   cacert: '5',
   cert: 'E',
   key: 'P',
-  json: '7',
+  json: dataLetters.json,
   'no-progress-meter': '8',
   'fail-with-body': 'f',
   resolve: '9',
@@ -79,14 +82,14 @@ const long: Readonly<Record<string, string>> = {
   disable: 'q',
   interface: 'B',
   'max-redirs': 'C',
-  noproxy: 'D',
+  noproxy: '0',
   'connect-to': 'J',
   range: 'r',
   'http1.0': 'Y',
   'tlsv1.2': 'Y',
   'tlsv1.3': 'Y',
   'path-as-is': 'Y',
-  'keepalive-time': 'D',
+  'keepalive-time': '0',
   'fail-early': 'Y',
   parallel: 'Y',
   'tcp-nodelay': 'Y',
@@ -96,7 +99,7 @@ const long: Readonly<Record<string, string>> = {
 export const curl: Program = async (context) => {
   const options = await readOptions(
     context,
-    'sSo:OviIX:d:H:kLm:1:w:fu:A:2:3:4E:5:67:89:J:P:GZYe:b:#gVW:Nx:T:F:U:jqB:C:D:r:',
+    `sSo:OviIX:H:kLm:1:w:fu:A:2:3:4E:5:689:J:P:GZYe:b:#gVW:Nx:T:F:U:jqB:C:D:r:0:${Object.values(dataLetters).join(':')}:`,
     long,
   )
   if (!options) {
@@ -167,24 +170,18 @@ async function transfer(
     if (colon > 0) headers[header.slice(0, colon).toLowerCase()] = header.slice(colon + 1).trim()
   }
   const user = values.get('u')
-  if (user !== undefined) headers.authorization = `Basic ${btoa(user)}`
+  if (user !== undefined) headers.authorization = `Basic ${encodeBase64(encodeBytes(user))}`
   if (values.has('e')) headers.referer = values.get('e')!
   if (values.has('r')) headers.range = `bytes=${values.get('r')}`
   if (values.has('b')) headers.cookie = values.get('b')!
   let body: Uint8Array | undefined
-  const data = [...(all.get('d') ?? []), ...(all.get('7') ?? [])]
-  if (data.length > 0) {
-    const parts: string[] = []
-    for (const part of data) {
-      if (!part.startsWith('@')) parts.push(part)
-      else if (part === '@-') parts.push(decodeBytes(await readAll(context.stdin)))
-      else parts.push(decodeBytes(context.files.read(context.path(part.slice(1)))).replace(/\n/g, ''))
-    }
+  const parts = await readData(context, options)
+  if (parts.length > 0) {
     if (flags.has('G'))
       address = { ...address, path: `${address.path}${address.path.includes('?') ? '&' : '?'}${parts.join('&')}` }
     else {
       body = encodeBytes(parts.join('&'))
-      headers['content-type'] ??= all.has('7') ? 'application/json' : 'application/x-www-form-urlencoded'
+      headers['content-type'] ??= all.has(dataLetters.json) ? 'application/json' : 'application/x-www-form-urlencoded'
       headers['content-length'] = String(body.length)
     }
   }
@@ -287,6 +284,16 @@ async function transfer(
           .map((line) => `< ${line}\n`)
           .join(''),
       )
+    const dump = values.get('D')
+    if (dump === '-') await context.stdout.write(head)
+    else if (dump !== undefined) {
+      try {
+        await openPath(context, dump, 'write').write(encodeBytes(head))
+      } catch (error) {
+        if (!(error instanceof FileError)) throw error
+        return say(23, `Failed to open ${dump}`)
+      }
+    }
     if (response.status >= 400 && flags.has('f')) {
       if (values.has('w'))
         await context.stdout.write(

@@ -1,0 +1,35 @@
+import { decodeBytes, encodeBytes } from '../../kernel/byte-text.ts'
+import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import type { ParsedOptions } from '../lib/options.ts'
+import { readAll } from '../lib/text-input.ts'
+
+/** The option letters of curl's request data. Only `d` is a real short option. */
+export const dataLetters = { text: 'd', json: '7', raw: '=', binary: '@', urlencode: '+' } as const
+
+function urlEncode(text: string): string {
+  const encoded = (byte: number): string => {
+    const character = String.fromCharCode(byte)
+    if (/[\w.~-]/.test(character)) return character
+    return character === ' ' ? '+' : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`
+  }
+  return Array.from(encodeBytes(text), encoded).join('')
+}
+
+/** The parts of a request's data, in the order given. */
+export async function readData(context: ProcessContext, { given }: ParsedOptions): Promise<string[]> {
+  const read = async (path: string): Promise<string> =>
+    decodeBytes(path === '-' ? await readAll(context.stdin) : context.files.read(context.path(path)))
+  const parts: string[] = []
+  for (const [letter, value] of given) {
+    const path = value.startsWith('@') ? value.slice(1) : undefined
+    if (letter === dataLetters.raw) parts.push(value)
+    else if (letter === dataLetters.text) parts.push(path ? (await read(path)).replace(/[\r\n]/g, '') : value)
+    else if (letter === dataLetters.binary || letter === dataLetters.json) parts.push(path ? await read(path) : value)
+    else if (letter === dataLetters.urlencode) {
+      const at = value.includes('=') ? value.indexOf('=') : value.indexOf('@')
+      const rest = value.slice(at + 1)
+      parts.push(`${at > 0 ? `${value.slice(0, at)}=` : ''}${urlEncode(value[at] === '@' ? await read(rest) : rest)}`)
+    }
+  }
+  return parts
+}
