@@ -33,6 +33,7 @@ export async function lendTo(
 export interface LogOptions {
   /** `5m`, or a time. */
   readonly since?: string | undefined
+  readonly until?: string | undefined
   readonly tail?: string | undefined
   readonly limitBytes?: number | undefined
   readonly timestamps: boolean
@@ -64,12 +65,14 @@ export async function printLog(
     return context.write(line.stream === 'stderr' ? 2 : 1, bytes)
   }
   const from = since === undefined ? -Infinity : sinceTime(since, context.clock.now())
-  const lines = client.readLog(path).filter((line) => line.time >= from)
+  const to = options.until === undefined ? Infinity : sinceTime(options.until, context.clock.now())
+  const lines = client.readLog(path).filter((line) => line.time >= from && line.time <= to)
   const count = tail === 'all' || Number(tail) < 0 ? lines.length : Number(tail)
   for (const line of count === 0 ? [] : lines.slice(-count)) await write(line)
-  if (!follow) return
+  if (!follow || to <= context.clock.now()) return
   await new Promise<void>((resolve) => {
     client.followLog(path, (line) => void write(line))
+    if (to < Infinity) context.clock.after(to - context.clock.now(), resolve)
     if (status.state !== 'running') resolve()
     else container?.onExit.push(() => context.clock.after(100, resolve))
   })

@@ -100,7 +100,8 @@ async function exec(docker: Docker): Promise<number> {
   const options = { stdin: flags.has('interactive'), tty: flags.has('tty') }
   const { id, state } = workload(docker, name!)
   if (state !== 'running') throw new Refusal(`Error response from daemon: container ${id} is not running`)
-  return lendTo(await client.exec(id, command, options), context, options)
+  const session = await client.exec(id, command, options)
+  return flags.has('detach') ? 0 : lendTo(session, context, options)
 }
 
 async function logs(docker: Docker): Promise<number> {
@@ -109,6 +110,7 @@ async function logs(docker: Docker): Promise<number> {
   if (container)
     await printLog(client, { status: container.status(), container }, context, {
       since: flags.get('since'),
+      until: flags.get('until'),
       tail: flags.get('tail'),
       timestamps: flags.has('timestamps'),
       follow: flags.has('follow'),

@@ -1,5 +1,6 @@
 import { LinearRegExp } from '../../../../api/machinery/linear-regexp.ts'
 import { DockerError } from '../../../../cli/docker/docker-error.ts'
+import { userOf } from '../../../../node/runtime/image-users.ts'
 import { parseSignal } from '../../../../node/runtime/processes/signals.ts'
 import { lendTo, printLog, sinceTime } from '../../../../programs/node/container-io.ts'
 import { dockerContainers, inspected, listed, type DockerContainer } from '../../../../programs/node/docker-text.ts'
@@ -28,6 +29,9 @@ function summaryOf({ container }: LocalContainer): DockerContainer {
 
 const kubeletContainers = ({ engine, host }: Invocation): DockerContainer[] =>
   engine.servesKubelet ? dockerContainers(host) : []
+
+const findKubeletContainer = (invocation: Invocation, name: string): DockerContainer | undefined =>
+  kubeletContainers(invocation).find((each) => each.name === name || each.id.startsWith(name))
 
 function requireContainer({ engine }: Invocation, name: string): LocalContainer {
   const local = engine.containers.find(name)
@@ -78,16 +82,18 @@ export const ps: Command = {
 export const logs: Command = {
   usage: 'CONTAINER',
   summary: 'Show the output of a container',
-  flags: 'follow|f timestamps|t since= tail|n=',
+  // --details adds the attributes of --log-opt, and no container has any.
+  flags: 'follow|f timestamps|t since= until= tail|n= details',
   operands: [1, 1],
   async run(invocation) {
     const { context, flag, operands } = invocation
     const name = operands[0]!
-    const passed = flagWords(invocation, 'follow', 'timestamps', 'since', 'tail')
+    const passed = flagWords(invocation, 'follow', 'timestamps', 'since', 'until', 'tail')
+    for (const bound of ['since', 'until'])
+      if (Number.isNaN(sinceTime(flag(bound) ?? '0s', 0))) throw new DockerError(`invalid --${bound} ${flag(bound)}`)
     const kubelet = forKubelet(invocation, name, ['logs', ...passed, name])
     if (kubelet) return kubelet
     const { container } = requireContainer(invocation, name)
-    if (Number.isNaN(sinceTime(flag('since') ?? '0s', 0))) throw new DockerError(`invalid --since ${flag('since')}`)
     const source: Parameters<typeof printLog>[0] = {
       readLog: () => container.log.lines(),
       followLog(_, onLine) {
@@ -96,21 +102,31 @@ export const logs: Command = {
         return { cancel }
       },
     }
-    const options = { since: flag('since'), tail: flag('tail'), timestamps: !!flag('timestamps') }
+    const options = { since: flag('since'), until: flag('until'), tail: flag('tail'), timestamps: !!flag('timestamps') }
     await printLog(source, { status: container.status(), container }, context, { ...options, follow: !!flag('follow') })
     return 0
   },
 }
 
+function requireOwnUser(invocation: Invocation, name: string): void {
+  const user = invocation.flag('user')
+  const { container } = invocation.engine.containers.find(name) ?? findKubeletContainer(invocation, name) ?? {}
+  if (user === undefined || !container) return
+  const { image, config } = container
+  if (userOf(user, image.root()).uid !== userOf(config.user ?? image.config.user, image.root()).uid)
+    throw new DockerError("exec as another user than the container's is not simulated", 125)
+}
+
 export const exec: Command = {
   usage: 'CONTAINER COMMAND [ARG...]',
   summary: 'Run a command in a running container',
-  flags: 'interactive|i tty|t env|e= workdir|w=',
+  flags: 'interactive|i tty|t detach|d env|e= workdir|w= user|u=',
   operands: [2, Infinity],
   commandFollows: true,
   async run(invocation) {
     const { engine, context, flag, values, operands } = invocation
     const [name = '', ...given] = operands
+    requireOwnUser(invocation, name)
     const env = [...pairsOf(values('env'), context.env)].map(([key, value]) => `${key}=${value}`)
     const command = [
       ...(flag('workdir') ? ['sh', '-c', 'cd "$0" && exec "$@"', flag('workdir')!] : []),
@@ -119,7 +135,7 @@ export const exec: Command = {
     ]
     const kubelet = forKubelet(invocation, name, [
       'exec',
-      ...flagWords(invocation, 'interactive', 'tty'),
+      ...flagWords(invocation, 'interactive', 'tty', 'detach'),
       name,
       ...command,
     ])
@@ -127,7 +143,8 @@ export const exec: Command = {
     const { id, state } = requireContainer(invocation, name).container
     if (state !== 'running') throw daemonError(engine, `container ${id} is not running`)
     const options = { stdin: !!flag('interactive'), tty: !!flag('tty') }
-    return lendTo(await engine.containers.sessions.exec(id, command, options), context, options)
+    const session = await engine.containers.sessions.exec(id, command, options)
+    return flag('detach') ? 0 : lendTo(session, context, options)
   },
 }
 
@@ -184,7 +201,7 @@ export const rm = onContainers('rm', 'Remove containers', 'force|f volumes|v', (
 function containerDetails(invocation: Invocation, name: string): object | undefined {
   const local = invocation.engine.containers.find(name)
   if (!local) {
-    const found = kubeletContainers(invocation).find((each) => each.name === name || each.id.startsWith(name))
+    const found = findKubeletContainer(invocation, name)
     return found && inspected(found, found.container ? invocation.host.processes.pidOf(found.container) : 0)
   }
   const { ips, config } = local.sandbox

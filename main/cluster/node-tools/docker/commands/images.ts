@@ -35,6 +35,9 @@ function describe({ images }: Engine, image: ImageManifest): ConfigDocument {
   }
 }
 
+export const imageLabels = (engine: Engine, image: ImageManifest): Readonly<Record<string, string>> =>
+  describe(engine, image).config.Labels ?? {}
+
 export function imageDetails(engine: Engine, image: ImageManifest): object {
   const { created, author = '', config, rootfs } = describe(engine, image)
   const status = engine.images.store.status(image.id)!

@@ -5,6 +5,7 @@ import type { ImageManifest } from '../../../../node/runtime/images/image.ts'
 import { lendTo } from '../../../../programs/node/container-io.ts'
 import type { ContainerRequest, LocalContainer, PortMapping } from '../containers.ts'
 import { daemonError, findImage, pairsOf, requirePlatform, type Command, type Invocation } from '../invocation.ts'
+import { imageLabels } from './images.ts'
 import { pullImage } from './registry.ts'
 
 const adjectives = 'amber brisk calm eager gentle keen lucid merry quiet vivid'.split(' ')
@@ -104,7 +105,7 @@ function requestOf(invocation: Invocation, image: ImageManifest): ContainerReque
       workingDir: flag('workdir') ?? '',
       user: flag('user'),
       env: [...pairsOf([...fromFiles, ...values('env')], context.env)].map(([name, value]) => ({ name, value })),
-      labels: Object.fromEntries(pairsOf(values('label'))),
+      labels: { ...imageLabels(invocation.engine, image), ...Object.fromEntries(pairsOf(values('label'))) },
       mounts: values('volume').map((volume) => mountOf(invocation, volume)),
       likelyPorts: ports.map(({ containerPort }) => containerPort),
       stdin: !!flag('interactive'),
