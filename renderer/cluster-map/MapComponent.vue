@@ -164,4 +164,12 @@ const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slic
     padding: 8px 4px 0 5px;
   }
 }
+@container (max-width: 135px) {
+  .title {
+    font-size: var(--size-1);
+  }
+  .hub .title {
+    white-space: normal;
+  }
+}
 </style>

@@ -153,6 +153,8 @@ test.each(['--nodes 0', '--cloud', '--spec ha --cloud'])('shows whole titles at 
     expect(await cutTitles(opened)).toEqual([])
     await opened.getByRole('button', { name: 'Paths' }).click()
     await opened.getByText('Default identity').waitFor()
+    // The map is laid out again in the frame after the panel opens.
+    await opened.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))')
     await expect.poll(() => cutTitles(opened), { timeout: 10_000 }).toEqual([])
   } finally {
     await opened.close()
