@@ -171,7 +171,7 @@ export class NodeAgent {
       else if (!status.networkReady)
         networkProblem =
           notReady = `container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:${status.message}`
-      if (process.clock.now() - this.#imagesAt >= imagesMs) {
+      if (status.runtimeReady && process.clock.now() - this.#imagesAt >= imagesMs) {
         this.#images = await runtime.listImages()
         this.#imagesAt = process.clock.now()
       }
