@@ -111,6 +111,18 @@ test('a machine has the commands, files and units of its runtime', async () => {
   ).toMatch(/^[1-9]\d*\n\{"log":".*","stream":"std(out|err)","time":"\S+"\}\n1\nnginx version: nginx\/1\.29/)
 })
 
+test.each([
+  ['crio', 'podman'],
+  ['docker', 'docker'],
+])('the kubelet on %s runs an image that %s built there', async (machine, tool) => {
+  const build = `mkdir /srv/a; cd /srv/a; touch a.log b c; printf '*.log\\rc\\r' > .dockerignore
+    printf 'FROM busybox\\nCOPY . /x\\nCMD ls /x' > Dockerfile; ${tool} build -t localhost/own:1 .`
+  expect((await runOnMachine(lab, build, machine)).code).toBe(0)
+  const run = `kubectl run own-${tool} --image localhost/own:1 --image-pull-policy Never --restart Never \\
+    --overrides '{"spec":{"nodeName":"${machine}"}}' >/dev/null; sleep 8; kubectl logs own-${tool}`
+  expect((await runOnMachine(lab, run, 'controlplane')).out).toBe('Dockerfile\nb\n')
+})
+
 test('a node is not ready without its runtime, and says which part is missing', async () => {
   await runOnMachine(lab, 'systemctl stop docker', 'docker')
   await runOnMachine(lab, 'systemctl stop crio', 'crio')

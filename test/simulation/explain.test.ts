@@ -111,3 +111,12 @@ test('follows a Helm install from its release Secret to running pods', async () 
   expect(steps.slice(0, 2)).toEqual([expect.stringMatching(/^helm: \d × Request sent$/), 'API server: Secret stored'])
   expect(steps).toEqual(expect.arrayContaining(['API server: Deployment stored', 'kubelet: Container started']))
 })
+
+test('lists the steps of an image build', async () => {
+  const steps = titles(
+    await explained(
+      `mkdir /srv/a; cd /srv/a; printf 'FROM busybox\\nRUN touch /b\\n' > Dockerfile; docker build -t a .`,
+    ),
+  )
+  expect(steps).toEqual(['docker: FROM busybox', 'docker: RUN touch /b', 'docker: Store the image'])
+})

@@ -14,7 +14,7 @@ export interface IgnoreRules {
 
 export function parseDockerignore(text: string): IgnoreRules {
   const rules = text
-    .split('\n')
+    .split(/[\r\n]/)
     .filter((line) => !line.startsWith('#') && line.trim() !== '')
     .map((line) => {
       const keeps = line.trim().startsWith('!')
