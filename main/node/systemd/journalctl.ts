@@ -137,15 +137,17 @@ function filters({ options, operands }: Arguments, { boots }: Systemd, now: numb
     if (Number.isNaN(value)) throw new CommandError(`Failed to parse timestamp: ${text}`)
     return value
   }
-  let [since, until] = [time('since', -Infinity), time('until', Infinity)]
+  const [since, until] = [time('since', -Infinity), time('until', Infinity)]
   if (since > until) throw new CommandError('--since= must be before --until=.')
   const boot = options.get('boot')?.at(-1) ?? 'all'
+  let [bootStart, bootEnd] = [-Infinity, Infinity]
   if (boot !== 'all') {
     const index = Number(boot) > 0 ? Number(boot) - 1 : boots.length - 1 + Number(boot)
     if (boots[index] === undefined)
       throw new CommandError(`Data from the specified boot (${boot}) is not available: No such boot ID in journal`)
-    since = Math.max(since, boots[index] - 0.001)
-    until = Math.min(until, (boots[index + 1] ?? Infinity) - 0.001)
+    // Rounded as the entries' times are, so that a boot's first entries belong to it alone.
+    bootStart = Math.floor(boots[index] * 1_000) / 1_000
+    bootEnd = Math.floor((boots[index + 1] ?? Infinity) * 1_000) / 1_000
   }
   const levels = (options.get('priority')?.at(-1) ?? 'debug').split('..').map((level) => {
     if (!/^[0-7]$/.test(level) && !priorities.includes(level)) throw new CommandError(`Unknown log level ${level}`)
@@ -164,6 +166,7 @@ function filters({ options, operands }: Arguments, { boots }: Systemd, now: numb
   const fields = matches.map((match) => match.split('=')[0]!)
   return [
     (entry) => timeOfEntry(entry) >= since && timeOfEntry(entry) <= until,
+    (entry) => timeOfEntry(entry) >= bootStart && timeOfEntry(entry) < bootEnd,
     (entry) => Number(entry.PRIORITY) >= least && Number(entry.PRIORITY) <= most,
     (entry) => fields.every((field) => matches.includes(`${field}=${entry[field]}`)),
   ]
