@@ -12,7 +12,8 @@ export async function realSession(command: string, steps: readonly Step[]): Prom
   const home = mkdtempSync(join(tmpdir(), 'orrery-terminal-'))
   // The Delete key, which terminfo or /etc/inputrc usually binds.
   writeFileSync(join(home, '.inputrc'), '"\\e[3~": delete-char\n')
-  const env = { PATH: '/usr/bin:/bin', HOME: home, TERM: 'dumb', LC_ALL: 'C.UTF-8', PS1: '$ ' }
+  // A history file would be written after the hang-up, while the folder is being removed.
+  const env = { PATH: '/usr/bin:/bin', HOME: home, HISTFILE: '', TERM: 'dumb', LC_ALL: 'C.UTF-8', PS1: '$ ' }
   const child = spawn('script', ['-qfc', `exec ${command}`, '/dev/null'], { cwd: home, env })
   let output = ''
   child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text))
