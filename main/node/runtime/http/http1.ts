@@ -185,8 +185,8 @@ export function canonicalHeader(name: string): string {
   return name.replace(/(^|-)([a-z])/g, (_, dash: string, letter: string) => dash + letter.toUpperCase())
 }
 
-export function statusText(status: number): string {
-  return reasons[status] ?? 'Unknown'
+export function statusText(status: number, otherwise = 'Unknown'): string {
+  return reasons[status] ?? otherwise
 }
 
 const reasons: Readonly<Record<number, string>> = {

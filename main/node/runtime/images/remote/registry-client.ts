@@ -4,6 +4,7 @@ import type {
   DownloadResponse,
   DownloadResult,
 } from '../../../../kernel/downloads.ts'
+import { statusText } from '../../http/http1.ts'
 import { sha256Digest } from '../image.ts'
 import { canonicalReference, type ImageReference } from '../reference.ts'
 import { isLabRegistry } from './lab-registry.ts'
@@ -21,17 +22,6 @@ export type Fetch = (request: DownloadRequest) => Promise<DownloadResult>
 
 const backOffMs = { first: 30_000, max: 900_000 }
 const errorBytesMax = 65_536
-const statusTexts: Readonly<Record<number, string>> = {
-  400: 'Bad Request',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'Not Found',
-  429: 'Too Many Requests',
-  500: 'Internal Server Error',
-  502: 'Bad Gateway',
-  503: 'Service Unavailable',
-  504: 'Gateway Timeout',
-}
 
 export const registryOrigin = ({ host }: ImageReference): string =>
   isLabRegistry(host) ? `http://${host}` : `https://${host === 'docker.io' ? 'registry-1.docker.io' : host}`
@@ -166,7 +156,7 @@ export function digestMismatch(expected: string): PullFailure {
   return new PullFailure('invalid', message, { code: 'FailedPrecondition' })
 }
 
-const statusLine = (status: number): string => `${status} ${statusTexts[status] ?? ''}`.trim()
+const statusLine = (status: number): string => `${status} ${statusText(status, '')}`.trim()
 
 function statusFailure(reference: ImageReference, { url }: DownloadRequest, response: DownloadResponse): PullFailure {
   const { status, headers, body } = response
