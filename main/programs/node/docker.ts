@@ -236,11 +236,11 @@ async function diskUse({ host, print }: Docker): Promise<number> {
 }
 
 const commands: readonly Command[] = [
-  { names: ['exec'], flags: 'interactive|i tty|t detach|d user|u= workdir|w= env|e=', operands: 2, run: exec },
-  { names: ['logs'], flags: 'follow|f timestamps|t details since= until= tail|n=', operands: 1, run: logs },
+  { names: ['exec'], flags: 'interactive|i tty|t detach|d', operands: 2, run: exec },
+  { names: ['logs'], flags: 'follow|f timestamps|t since= until= tail|n=', operands: 1, run: logs },
   {
     names: ['stop'],
-    flags: 'time|timeout|t= signal|s=',
+    flags: 'time|timeout|t=',
     operands: 1,
     run: onEach(({ client, flags }, { id }) => client.stopContainer(id, Number(flags.get('time') ?? 10))),
   },
@@ -250,7 +250,7 @@ const commands: readonly Command[] = [
     operands: 1,
     run: onEach(({ client }, { id }) => client.stopContainer(id, 0)),
   },
-  { names: ['rm'], flags: 'force|f volumes|v link|l', operands: 1, run: remove },
+  { names: ['rm'], flags: 'force|f', operands: 1, run: remove },
   { names: ['stats'], flags: 'all|a no-stream no-trunc format=', operands: 0, run: stats },
   { names: ['top'], flags: '', operands: 1, run: top },
   { names: ['version'], flags: 'format|f=', operands: 0, run: version },
