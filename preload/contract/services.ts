@@ -15,6 +15,7 @@ import type { RemoteCalls } from './remote.ts'
 import type { SettingsCalls, SettingsStreams } from './settings.ts'
 import type { TerminalCalls, TerminalStreams } from './terminal.ts'
 import type { TimeCalls, TimeStreams } from './time.ts'
+import type { TrafficCalls, TrafficStreams } from './traffic.ts'
 import type { WorkspaceCalls } from './workspace.ts'
 
 /** Every call by name: what it takes and what it promises. */
@@ -26,6 +27,7 @@ export interface Calls
     EtcdCalls,
     ObserveCalls,
     TimeCalls,
+    TrafficCalls,
     TerminalCalls,
     LabCalls,
     CheckpointCalls,
@@ -49,6 +51,7 @@ export interface Streams
     ImageStreams,
     ObserveStreams,
     TimeStreams,
+    TrafficStreams,
     TerminalStreams,
     LabStreams,
     LessonStreams,

@@ -259,6 +259,11 @@ export function fakeLab(
       'downloads.cacheUsage': () => ({ bytes: 0, bytesMax: 2 ** 29 }),
       'downloads.clearCache': unsupported,
       'images.setPlaceholder': unsupported,
+      'traffic.start': unsupported,
+      'traffic.change': unsupported,
+      'traffic.stop': unsupported,
+      'traffic.remove': unsupported,
+      'traffic.results': () => [],
       'settings.set': (change) => {
         settings = { ...settings, ...(change as Settings) }
         for (const listener of settingsListeners) listener(settings)
@@ -355,6 +360,7 @@ export function fakeLab(
       'lesson.state': once(null),
       'lab.state': once(labState),
       'downloads.state': once({ prompts: [], rules: [], untrusted: false }),
+      'traffic.state': once({ now: 0, runs: [] }),
       'images.state': once({ missing: [], placeholders: [] }),
       'help.requests': () => () => {},
       'settings.state': (_, emit) => {

@@ -1,0 +1,188 @@
+/** Rates are requests per second of the lab's time. */
+export const trafficLimits = {
+  rateMin: 1,
+  rateMax: 500,
+  /** Over all runs that are sending. */
+  totalRateMax: 1_000,
+  /** Sending or stopped. A new run replaces the oldest stopped one. */
+  runsMax: 8,
+  /** Seconds with results that a run keeps. Its totals also cover older ones. */
+  secondsKept: 3_600,
+  /** A request without an answer fails after this long. */
+  timeoutMs: 5_000,
+} as const
+
+export const trafficKinds = ['Service', 'Ingress', 'HTTPRoute'] as const
+
+export interface TrafficTarget {
+  readonly kind: (typeof trafficKinds)[number]
+  readonly namespace: string
+  readonly name: string
+}
+
+export interface TrafficRequest {
+  readonly target: TrafficTarget
+  readonly rate: number
+  /** Of a Service. Default: its first TCP port. */
+  readonly port?: number
+  /** The Host header for an Ingress or HTTPRoute. Default: that of its first rule. */
+  readonly host?: string
+  /** Default: the first rule's path, or `/`. */
+  readonly path?: string
+  /** The pod that NetworkPolicies take a Service's clients for. Default: the Service's namespace, and no labels. */
+  readonly client?: { readonly namespace?: string; readonly labels?: Readonly<Record<string, string>> }
+}
+
+export interface TrafficRun {
+  /** 1, 2, … in order of start. A branch has the same ids for runs that began before the split. */
+  readonly id: number
+  readonly target: TrafficTarget
+  readonly rate: number
+  /** What the clients ask for: `http://web.default:80/`. */
+  readonly url: string
+  /** The lab's time, like every time here. */
+  readonly startedAt: number
+  readonly stoppedAt?: number
+}
+
+export interface TrafficCounts {
+  readonly ok: number
+  /** No answer, or a status of 400 or more. */
+  readonly failed: number
+}
+
+/** Of successful requests, in ms, within about 5 %. */
+export interface TrafficLatency {
+  readonly p50: number
+  readonly p90: number
+  readonly p99: number
+}
+
+/** Requests that were sent to one pod. Those that reached none, as without endpoints, are in no split. */
+export interface TrafficPod extends TrafficCounts {
+  readonly namespace: string
+  readonly name: string
+  readonly node: string
+  /** The workload's revision and image: `web rev 2 (nginx:1.27)`. */
+  readonly version: string
+}
+
+export interface TrafficShare extends TrafficCounts {
+  readonly name: string
+}
+
+/** Requests that took one way through the cluster. */
+export interface TrafficPath extends TrafficCounts {
+  /** The client's node, or '' for a client outside the cluster. */
+  readonly from: string
+  /** The ingress or gateway pod that proxied them. */
+  readonly proxy?: { readonly namespace: string; readonly name: string; readonly node: string }
+  /** The backend Service, as `namespace/name`. */
+  readonly service?: string
+  readonly pod?: { readonly namespace: string; readonly name: string; readonly node: string }
+}
+
+export type TrafficCause =
+  | 'not-listening'
+  | 'exited'
+  | 'killed-in-flight'
+  | 'no-endpoints'
+  | 'node-down'
+  | 'partition'
+  | 'policy-drop'
+  | 'dns'
+  | 'wrong-port'
+  | 'app-error'
+  | 'proxy-error'
+  | 'no-route'
+  | 'slow'
+  | 'unknown'
+
+/** Failed requests with the same cause. */
+export interface TrafficFailure {
+  /** Stable for the life of the run. */
+  readonly key: string
+  readonly cause: TrafficCause
+  readonly count: number
+  /** With the count: `12 refused: sent to web-abc after it exited and before kube-proxy on worker-2 removed it.` */
+  readonly text: string
+  /** The usual fix, in a sentence; '' if there is none. */
+  readonly fix: string
+  readonly pod?: { readonly namespace: string; readonly name: string }
+  /** The first and last second in which one was counted. */
+  readonly firstAt: number
+  readonly lastAt: number
+  /** What happened to the first such request, step by step. */
+  readonly trace: readonly string[]
+}
+
+/** A request counts in the second in which it ended, so a past second never changes. */
+export interface TrafficSecond extends TrafficCounts {
+  /** Its start, a multiple of 1000. */
+  readonly time: number
+  readonly latency?: TrafficLatency
+}
+
+export interface TrafficSummary extends TrafficCounts {
+  /** The interval that is covered, in whole seconds. */
+  readonly from: number
+  readonly to: number
+  /** Absent without a successful request. */
+  readonly latency?: TrafficLatency
+  /** Each sorted by name. */
+  readonly pods: readonly TrafficPod[]
+  readonly versions: readonly TrafficShare[]
+  readonly nodes: readonly TrafficShare[]
+  readonly paths: readonly TrafficPath[]
+  /** Most frequent first. */
+  readonly failures: readonly TrafficFailure[]
+}
+
+/** The seconds that start in [from, to). Defaults: the start of the run, and now. */
+export interface TrafficQuery {
+  /** Default: every run. */
+  readonly id?: number
+  readonly from?: number
+  readonly to?: number
+}
+
+export interface TrafficResults {
+  readonly run: TrafficRun
+  readonly summary: TrafficSummary
+  /** Oldest first. Seconds in which no request ended are left out. */
+  readonly seconds: readonly TrafficSecond[]
+}
+
+export interface TrafficRunState {
+  readonly run: TrafficRun
+  /** Since the start. */
+  readonly total: TrafficSummary
+  /** The last 3 whole seconds: where requests go now. */
+  readonly recent: TrafficSummary
+  /** Of the last 120 whole seconds, or of the last 120 before the run stopped. */
+  readonly seconds: readonly TrafficSecond[]
+}
+
+/** Commands and faults to mark beside the results are in `time.timeline`. */
+export interface TrafficState {
+  readonly now: number
+  readonly runs: readonly TrafficRunState[]
+}
+
+/** Start, change, stop and remove are recorded inputs, and also answer while the lab is paused. */
+export interface TrafficCalls {
+  /** `not-found`: no such target. `invalid`: past a limit, or nothing to send to. The message is for the user. */
+  'traffic.start': { readonly argument: TrafficRequest; readonly result: TrafficRun }
+  'traffic.change': { readonly argument: { readonly id: number; readonly rate: number }; readonly result: TrafficRun }
+  /** The results stay. Requests in flight still end and count. */
+  'traffic.stop': { readonly argument: { readonly id: number }; readonly result: TrafficRun }
+  /** Stops the run and forgets its results. */
+  'traffic.remove': { readonly argument: { readonly id: number }; readonly result: null }
+  /** Only reads. */
+  'traffic.results': { readonly argument: TrafficQuery; readonly result: readonly TrafficResults[] }
+}
+
+export interface TrafficStreams {
+  /** At once, then at most twice a second when it changes. */
+  'traffic.state': { readonly argument: null; readonly event: TrafficState }
+}
