@@ -41,7 +41,7 @@ const bashScripts = String.raw`
 trap 'echo ERR $? $LINENO $BASH_COMMAND' ERR; false; false || true; ! true; false | true; ( exit 2 ); :
 trap 'echo ERR' ERR; f() { false; true; }; f; g() { false; }; g; set -E; f; (false; :); :
 set -e; trap 'echo ERR' ERR; trap 'echo EXIT $?' EXIT; f() { return 3; }; f; echo no
-sleep 30 & sleep 30 | cat & jobs; kill $(jobs -p); wait; jobs
+sleep 30 & sleep 30 | cat & jobs; kill $(jobs -p); wait; jobs -r
 sleep 30 & p=$!; disown; jobs; kill $p
 nohup sh -c 'kill -HUP $$; echo alive' 2>/dev/null
 (exit 3) & wait -n; echo $?; wait -n; echo $?
@@ -52,7 +52,7 @@ mkfifo f; { read -r _ <f; echo whole; } | { read -t 0.05 x; echo $?; echo >f; re
 
 test.each([gnu, dash, busybox])('$name: traps, kill and wait', async (system) => {
   const cases = (scripts + (system === gnu ? bashScripts : '')).split('\n').map((script) => ({ script }))
-  // Whether a real shell reports a job that was killed depends on when it notices.
+  // Whether a real shell reports a killed job, on stderr or in `jobs`, depends on when it notices.
   const killsJob = ({ script }: Case): boolean => /& .*kill/.test(script)
   const others = cases.filter((each) => !killsJob(each))
   expect(await differences(system, cases.filter(killsJob), ({ status, out }) => ({ status, out }))).toEqual([])
