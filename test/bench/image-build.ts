@@ -22,5 +22,7 @@ await timed(`mkdir /app && cd /app && for i in $(seq 100); do seq $i 2000 > page
   docker build -t app .`)
 const uncached = await medianMs('docker build --no-cache -t app /app')
 const cached = await medianMs('docker build -t app /app')
-console.log(`cached rebuild: ${cached.toFixed(0)} ms, ${(cached / uncached).toFixed(2)} times one without the cache`)
+console.log(
+  `cached rebuild: ${cached.toFixed(0)} ms, ${(cached / uncached).toFixed(2)} times one without the cache (${uncached.toFixed(0)} ms)`,
+)
 await lab.cluster.stop()

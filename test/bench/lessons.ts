@@ -50,6 +50,7 @@ async function timeToReady(bridge: Bridge, action: Promise<unknown>): Promise<nu
 const prefixes = process.argv.slice(2)
 const standardMs = median([await withStandardLab(), await withStandardLab(), await withStandardLab()])
 console.log(`standard lab (median of 3): ${standardMs.toFixed(0)} ms`)
+const figure = (ratio: number): string => `${(ratio * standardMs).toFixed(0)} ms (${ratio.toFixed(2)}×)`
 await withStandardLab(async (bridge) => {
   const ratios: number[] = []
   for (const { id } of (await bridge.call('lesson.list', null)).lessons) {
@@ -57,7 +58,7 @@ await withStandardLab(async (bridge) => {
     const open = (await timeToReady(bridge, bridge.call('lesson.open', { id }))) / standardMs
     const restart = (await timeToReady(bridge, bridge.call('lesson.restart', null))) / standardMs
     ratios.push(open, restart)
-    console.log(`${id.padEnd(40)} open ${open.toFixed(2)}, restart ${restart.toFixed(2)}`)
+    console.log(`${id.padEnd(40)} open ${figure(open)}, restart ${figure(restart)}`)
   }
   console.log(`lesson / standard lab: median ${median(ratios).toFixed(2)}, worst ${Math.max(...ratios).toFixed(2)}`)
 })

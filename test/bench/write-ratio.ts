@@ -1,5 +1,5 @@
 /** ConfigMap writes per second in the standard lab, as a ratio to another built checkout. The two take turns.
- *  Run with `ENTRY=write-ratio.ts node test/bench/in-process.mjs OTHER_CHECKOUT [ROUNDS]`. */
+ *  Arguments: `[OTHER_CHECKOUT [ROUNDS]]`; the checkout defaults to BASELINE. */
 import { resolve } from 'node:path'
 // @ts-expect-error A JavaScript module without declarations.
 import { startLab } from './lab.mjs'
@@ -10,13 +10,14 @@ interface Lab {
   stop(): Promise<void>
 }
 
-const [other, rounds = '9'] = process.argv.slice(2)
+const [other = process.env['BASELINE'], rounds = '9'] = process.argv.slice(2)
 if (!other) throw new Error('name a built checkout to compare with')
 const labs: Lab[] = []
+const writes = 1_000
 let written = 0
 
 async function cost(lab: Lab, clients: number): Promise<{ wall: number; cpu: number }> {
-  const [wall, cpu, end] = [performance.now(), lab.cpuSeconds(), written + 1_000]
+  const [wall, cpu, end] = [performance.now(), lab.cpuSeconds(), written + writes]
   const write = async (): Promise<void> => {
     while (written < end) {
       const body = { metadata: { name: `c${written++}` }, data: { value: 'x'.repeat(500) } }
@@ -27,20 +28,25 @@ async function cost(lab: Lab, clients: number): Promise<{ wall: number; cpu: num
   return { wall: performance.now() - wall, cpu: lab.cpuSeconds() - cpu }
 }
 
-const median = (values: number[]): string => values.sort((a, b) => a - b)[values.length >> 1]!.toFixed(2)
+const median = (values: number[], digits = 2): string =>
+  values.sort((a, b) => a - b)[values.length >> 1]!.toFixed(digits)
 
 try {
   for (const checkout of ['.', other]) labs.push((await startLab(resolve(checkout, 'out/main/orrery.js'), [])) as Lab)
   for (const lab of labs) await cost(lab, 32)
   for (const clients of [1, 32]) {
     const ratios = { wall: [] as number[], cpu: [] as number[] }
+    const rates = { ours: [] as number[], theirs: [] as number[] }
     for (let round = 0; round < Number(rounds); round++) {
       const [ours, theirs] = [await cost(labs[0]!, clients), await cost(labs[1]!, clients)]
+      rates.ours.push((writes * 1000) / ours.wall)
+      rates.theirs.push((writes * 1000) / theirs.wall)
       ratios.wall.push(theirs.wall / ours.wall)
       ratios.cpu.push(theirs.cpu / ours.cpu)
     }
     console.log(
-      `${clients} clients: ${median(ratios.wall)}x the writes per second, ${median(ratios.cpu)}x per CPU second`,
+      `${clients} clients: ${median(rates.ours, 0)} writes a second against ${median(rates.theirs, 0)}:`,
+      `${median(ratios.wall)}x, and ${median(ratios.cpu)}x per CPU second`,
     )
   }
 } finally {
