@@ -111,6 +111,16 @@ test('a machine has the commands, files and units of its runtime', async () => {
   ).toMatch(/^[1-9]\d*\n\{"log":".*","stream":"std(out|err)","time":"\S+"\}\n1\nnginx version: nginx\/1\.29/)
 })
 
+test("docker kill sends the named signal to a kubelet's container", async () => {
+  const script =
+    'id=$(docker ps -q --filter name=k8s_main_b); docker kill -s HUP $id >/dev/null; sleep 1; ' +
+    'docker ps -q | grep -c $id; docker kill -s NOPE $id; docker info -f json >/dev/null'
+  expect(await runOnMachine(lab, script, 'docker')).toMatchObject({
+    out: '1\n',
+    err: 'Error response from daemon: invalid signal: NOPE\norrery: docker info --format is not simulated\n',
+  })
+})
+
 test.each([
   ['crio', 'podman'],
   ['docker', 'docker'],

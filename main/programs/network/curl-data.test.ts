@@ -15,3 +15,14 @@ test('curl sends each kind of data as given, and writes the headers with -D', as
   expect(await sh('curl -s -D - -o /dev/null $u')).toMatch(/^HTTP\/1.1 200 OK\r\n.*\r\n\r\n$/s)
   expect(await sh('curl -s -D /tmp/h -o /dev/null $u; head -1 /tmp/h')).toBe('HTTP/1.1 200 OK\r\n')
 })
+
+test.each([
+  ['-F a=b', 'curl: (4) --form is not simulated\n4\n'],
+  ['-x http://proxy:3128', 'curl: (4) --proxy is not simulated\n4\n'],
+  ['--unix-socket /run/a.sock', 'curl: (4) --unix-socket is not simulated\n4\n'],
+  ["-x ''", '7\n'],
+])('curl %s', async (flag, expected) => {
+  const node = new NodeUnderTest()
+  const { containerId } = await node.run('kiamol/ch03-sleep')
+  expect((await node.exec(containerId, 'sh', '-c', `curl -s ${flag} localhost 2>&1; echo $?`)).out).toBe(expected)
+})

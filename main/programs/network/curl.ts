@@ -95,6 +95,9 @@ const long: Readonly<Record<string, string>> = {
   'tcp-nodelay': 'Y',
 }
 
+/** Without these, the request would be another one than the user asked for. */
+const unsimulated: readonly string[] = ['form', 'proxy', 'unix-socket']
+
 /** curl for HTTP and HTTPS: what people use in pods. */
 export const curl: Program = async (context) => {
   const options = await readOptions(
@@ -117,6 +120,11 @@ export const curl: Program = async (context) => {
       "curl: (2) no URL specified\ncurl: try 'curl --help' or 'curl --manual' for more information\n",
     )
     return 2
+  }
+  const refused = unsimulated.find((name) => values.get(long[name]!))
+  if (refused) {
+    await context.stderr.write(`curl: (4) --${refused} is not simulated\n`)
+    return 4
   }
   const trust = readTrust(context, options)
   if ('code' in trust) {

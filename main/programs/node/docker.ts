@@ -1,5 +1,6 @@
 import { CriError, type ContainerStatus } from '../../node/cri.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { parseSignal } from '../../node/runtime/processes/signals.ts'
 import { RuntimeClient } from '../../node/runtime/runtime-client.ts'
 import { lendTo, printLog } from './container-io.ts'
 import { decimalSize } from './crictl-text.ts'
@@ -19,6 +20,8 @@ interface Command {
   readonly names: readonly string[]
   /** Flags by all their names, separated by `|`; those with a value end in `=`. */
   readonly flags: string
+  /** Flags that are accepted with a warning. */
+  readonly unsimulated?: readonly string[]
   readonly operands: number
   readonly run: (docker: Docker) => Promise<number>
 }
@@ -37,6 +40,8 @@ export async function kubeletDocker(host: Host, context: ProcessContext, words: 
       throw new Refusal(
         `docker: 'docker ${words[0]}' requires at least ${command.operands} argument${command.operands > 1 ? 's' : ''}\n\nUsage:  docker ${words[0]} [OPTIONS]\n\nSee 'docker ${words[0]} --help' for more information`,
       )
+    for (const flag of command.unsimulated ?? [])
+      if (flags.has(flag)) await context.stderr.write(`orrery: docker ${words[0]} --${flag} is not simulated\n`)
     const socket = host.state.identity.engineSocketPath!
     const client = new RuntimeClient(process, socket)
     await client.version().catch(() => {
@@ -134,6 +139,16 @@ const remove = onEach(async ({ client, flags }, { id, state, config }) => {
       `Error response from daemon: cannot remove container "${config.name}": container is running: stop the container before removing or force remove`,
     )
   await client.removeContainer(id)
+})
+
+const kill = onEach(async (docker, { id }) => {
+  const name = docker.flags.get('signal') ?? 'KILL'
+  const signal = parseSignal(name)
+  if (!signal) throw new Refusal(`Error response from daemon: invalid signal: ${name}`)
+  const processes = one(docker, id).container?.processes
+  if (!processes) throw new Refusal(`Error response from daemon: container ${id} is not running`)
+  if (signal === 'KILL') await docker.client.stopContainer(id, 0)
+  else processes.get(processes.mainPid)?.kill(signal)
 })
 
 async function stats(docker: Docker): Promise<number> {
@@ -248,16 +263,23 @@ const commands: readonly Command[] = [
     names: ['kill'],
     flags: 'signal|s=',
     operands: 1,
-    run: onEach(({ client }, { id }) => client.stopContainer(id, 0)),
+    run: kill,
   },
   { names: ['rm'], flags: 'force|f', operands: 1, run: remove },
-  { names: ['stats'], flags: 'all|a no-stream no-trunc format=', operands: 0, run: stats },
+  {
+    names: ['stats'],
+    flags: 'all|a no-stream no-trunc format=',
+    unsimulated: ['all', 'no-trunc', 'format'],
+    operands: 0,
+    run: stats,
+  },
   { names: ['top'], flags: '', operands: 1, run: top },
-  { names: ['version'], flags: 'format|f=', operands: 0, run: version },
-  { names: ['info'], flags: 'format|f=', operands: 0, run: info },
+  { names: ['version'], flags: 'format|f=', unsimulated: ['format'], operands: 0, run: version },
+  { names: ['info'], flags: 'format|f=', unsimulated: ['format'], operands: 0, run: info },
   {
     names: ['system'],
     flags: 'verbose|v',
+    unsimulated: ['verbose'],
     operands: 1,
     run: (docker) =>
       docker.operands[0] === 'df'
