@@ -18,6 +18,8 @@ export class CurrentLab<T extends Switchable> {
   readonly #onLeave: (lab: T) => Promise<void> | void
   #lab: T
   #temporary: T | undefined
+  #branch: T | undefined
+  #branchShown = false
   #generation = 0
   #unsubscribe: () => void
   #queue: Promise<unknown> = Promise.resolve()
@@ -31,7 +33,12 @@ export class CurrentLab<T extends Switchable> {
   }
 
   get lab(): T {
-    return this.#temporary ?? this.#lab
+    return this.#temporary ?? ((this.#branchShown && this.#branch) || this.#lab)
+  }
+
+  /** Runs beside the user's lab, whichever of the two is shown. */
+  get branch(): T | undefined {
+    return this.#branch
   }
 
   /** The user's lab, even while a temporary one is shown. */
@@ -95,6 +102,23 @@ export class CurrentLab<T extends Switchable> {
     await this.#dispose(previous)
   }
 
+  /** Shows `next`, which is running, or else the user's lab. Disposes the previous branch. Call inside `exclusive`. */
+  async setBranch(next: T | undefined): Promise<void> {
+    const previous = this.#branch
+    if (previous === next) return
+    next?.onChange(() => this.lab === next && this.#emit())
+    this.#changeShown(() => {
+      this.#branch = next
+      this.#branchShown = next !== undefined
+    })
+    if (previous) await this.#dispose(previous)
+  }
+
+  /** Shows the branch or the user's lab; both keep running. Call inside `exclusive`. */
+  showBranch(shown: boolean): void {
+    this.#changeShown(() => (this.#branchShown = shown))
+  }
+
   /** Starts the lab without waiting for it. */
   launch(): void {
     this.lab.start().catch(() => {})
@@ -102,6 +126,7 @@ export class CurrentLab<T extends Switchable> {
 
   async leave(): Promise<void> {
     await this.closeTemporary()
+    await this.setBranch(undefined)
     await this.#dispose(this.#lab)
   }
 
@@ -130,9 +155,16 @@ export class CurrentLab<T extends Switchable> {
     await lab.dispose()
   }
 
+  #changeShown(change: () => void): void {
+    const before = this.lab
+    change()
+    if (this.lab !== before) this.#generation++
+    this.#emit()
+  }
+
   #ownChanged(): void {
     for (const listener of this.#ownListeners) listener(this.#lab.state)
-    if (!this.#temporary) this.#emit()
+    if (this.lab === this.#lab) this.#emit()
   }
 
   #emit(): void {

@@ -26,23 +26,27 @@ export interface OpenLab {
 /** Puts a lab together; `lab.start()` is the caller's, so that a window can be shown while it boots. */
 export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: RemoteOptions = {}): OpenLab {
   const current: CurrentLab<Lab> = new CurrentLab(new Lab(options), (lab) =>
-    lab === current.own ? terminals.closeHostShells() : lessonTerminals.get(lab)?.closeAll(),
+    lab === current.own ? terminals.closeHostShells() : otherTerminals.get(lab)?.closeAll(),
   )
   const settings = new SettingsFile(join(options.home, 'settings.json'), (message) => current.lab.warn(message))
   const closeControl = serveControl(current)
   const terminals = terminalsOf(() => current.own)
-  // A lesson has its own terminals, so that nothing typed in it reaches the user's lab.
-  const lessonTerminals = new WeakMap<Lab, Terminals>()
+  // A lesson or a branch has its own terminals, so that nothing typed in it reaches the user's lab.
+  const otherTerminals = new WeakMap<Lab, Terminals>()
   const shownTerminals = (): Terminals => {
     const { lab, own, state } = current
     if (lab === own) return terminals
-    if (!lessonTerminals.has(lab)) {
-      lessonTerminals.set(
+    if (!otherTerminals.has(lab)) {
+      const options =
+        lab === current.branch
+          ? { idPrefix: `branch${state.generation}-` }
+          : { idPrefix: `lesson${state.generation}-`, directory: '/root' }
+      otherTerminals.set(
         lab,
-        terminalsOf(() => lab, { idPrefix: `lesson${state.generation}-`, directory: '/root' }),
+        terminalsOf(() => lab, options),
       )
     }
-    return lessonTerminals.get(lab)!
+    return otherTerminals.get(lab)!
   }
   const remotes = withRemoteClusters(labServices(current, shownTerminals, settings, shell), current, remoteOptions)
   const { log = new MemoryLog() } = shell

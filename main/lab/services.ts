@@ -56,7 +56,12 @@ export function labServices(
       end: (error?: unknown) => void,
     ): (() => void) =>
       thread().listen(name, argument, emit, end)
-  const forwards = new PortForwards()
+  // A branch or a lesson must not list the forwards of the user's lab as its own.
+  const forwardsByLab = new WeakMap<Lab, PortForwards>()
+  const forwards = (): PortForwards => {
+    if (!forwardsByLab.has(current.lab)) forwardsByLab.set(current.lab, new PortForwards())
+    return forwardsByLab.get(current.lab)!
+  }
   const downloads = downloadServices(current)
   const labs = labCalls(current, settings)
   const lessons = lessonServices(current, labs, shell.chooseFolder)
@@ -74,6 +79,9 @@ export function labServices(
       'time.stepToChange': relayCall('time.stepToChange'),
       'time.findChange': relayCall('time.findChange'),
       'time.listAt': relayCall('time.listAt'),
+      'time.range': relayCall('time.range'),
+      'time.inventory': relayCall('time.inventory'),
+      'time.objectsAt': relayCall('time.objectsAt'),
       'time.machineryAt': relayCall('time.machineryAt'),
       'time.setSpeed': relayCall('time.setSpeed'),
       'traffic.start': relayCall('traffic.start'),
@@ -96,8 +104,8 @@ export function labServices(
       'terminal.close': ({ id }) => (terminals().close(id), null),
       ...addonCalls(() => current.lab),
       ...checkpointCalls(current),
-      'forward.start': (target) => (forwards.start(thread(), target), null),
-      'forward.stop': ({ id }) => (forwards.stop(id), null),
+      'forward.start': (target) => (forwards().start(thread(), target), null),
+      'forward.stop': ({ id }) => (forwards().stop(id), null),
       ...workspaceCalls(() => current.lab.workspace),
       ...labs,
       ...lessons.calls,
@@ -130,7 +138,7 @@ export function labServices(
       'time.state': relayStream('time.state'),
       'traffic.state': relayStream('traffic.state'),
       'terminal.output': ({ id, viewer }, emit, end) => terminals().listen(id, emit, end, viewer),
-      'forward.state': (_, emit) => forwards.listen(emit),
+      'forward.state': (_, emit) => forwards().listen(emit),
       'lab.state': (_, emit) => {
         // Recorded here, so that a headless run does not change what the window opens next.
         const show = (state: LabState): void => {

@@ -34,6 +34,22 @@ export interface TimelineState {
   readonly marks: readonly TimelineMark[]
 }
 
+/** The lab times that the timeline holds. */
+export interface TimeRange {
+  readonly from: number
+  readonly now: number
+}
+
+/** The stored objects of one kind, by key. */
+export interface KindInventory {
+  readonly storagePrefix: string
+  readonly group: string
+  readonly kind: string
+  readonly unchanged: readonly string[]
+  /** Written since the given time, or possibly so if the timeline no longer reaches it. */
+  readonly changed: readonly string[]
+}
+
 export interface TimeCalls {
   'time.pause': { readonly argument: null; readonly result: TimeState }
   'time.resume': { readonly argument: null; readonly result: TimeState }
@@ -52,6 +68,17 @@ export interface TimeCalls {
   /** The JSON of a list or Table as of `at`, which is clamped to the timeline. `path` may carry selectors. */
   'time.listAt': {
     readonly argument: { readonly at: number; readonly path: string; readonly table: boolean }
+    readonly result: string
+  }
+  'time.range': { readonly argument: null; readonly result: TimeRange }
+  /** Every object as of `at`, which is clamped to the timeline. */
+  'time.inventory': {
+    readonly argument: { readonly since: number; readonly at: number }
+    readonly result: readonly KindInventory[]
+  }
+  /** A JSON array with the stored object, or null, for each key of `time.inventory`. */
+  'time.objectsAt': {
+    readonly argument: { readonly at: number; readonly storagePrefix: string; readonly keys: readonly string[] }
     readonly result: string
   }
   'time.machineryAt': { readonly argument: { readonly at: number }; readonly result: MachineryView }

@@ -172,6 +172,9 @@ export function fakeLab(
       'time.stepToChange': unsupported,
       'time.findChange': unsupported,
       'time.listAt': unsupported,
+      'time.range': unsupported,
+      'time.inventory': unsupported,
+      'time.objectsAt': unsupported,
       'time.machineryAt': unsupported,
       'time.setSpeed': ({ speed }) => changeTime({ speed }),
       'terminal.open': ({ target }) => {

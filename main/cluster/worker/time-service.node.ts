@@ -51,6 +51,9 @@ export function timeCalls(cluster: Cluster): Pick<LabServices['calls'], keyof Ti
       const time = Math.min(instant(at), cluster.kernel.now())
       return JSON.stringify(pastList(timeline.objects, String(path), time, table))
     },
+    'time.range': () => ({ from: timeline.from, now: cluster.kernel.now() }),
+    'time.inventory': ({ since, at }) => timeline.objects.inventory(since, instant(at)),
+    'time.objectsAt': ({ at, storagePrefix, keys }) => timeline.objects.json(storagePrefix, keys, instant(at)),
     'time.machineryAt': ({ at }) => timeline.machinery.at(instant(at)),
   }
 }

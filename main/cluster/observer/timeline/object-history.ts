@@ -1,3 +1,4 @@
+import type { KindInventory } from '../../../../preload/contract/time.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { CacheChange } from '../../../control-plane/apiserver/storage/cache-change.ts'
@@ -48,6 +49,21 @@ export class ObjectHistory {
       .filter(([key]) => !namespace || key.startsWith(`${namespace}/`))
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([, { value, modRevision }]) => withVersion(JSON.parse(decoder.decode(value)) as KubeObject, modRevision))
+  }
+
+  inventory(since: number, time: number): KindInventory[] {
+    return [...(this.#caches.get(this.#followed) ?? [])].map(([storagePrefix, { kind }]) => {
+      const [unchanged, changed]: [string[], string[]] = [[], []]
+      for (const [key, stored] of this.versions.at(storagePrefix, time))
+        (stored === this.versions.get(storagePrefix, key, since) ? unchanged : changed).push(key)
+      return { storagePrefix, group: kind.group, kind: kind.kind, unchanged, changed }
+    })
+  }
+
+  /** The stored objects as a JSON array, with null for a key that had none. */
+  json(storagePrefix: string, keys: readonly string[], time: number): string {
+    const values = keys.map((key) => this.versions.get(storagePrefix, key, time)?.value)
+    return `[${values.map((value) => (value ? decoder.decode(value) : 'null')).join()}]`
   }
 
   #resync(change: CacheChange, now: number): void {

@@ -61,6 +61,11 @@ export class VersionStore<T> {
     return values
   }
 
+  get(name: string, key: string, time: number): T | undefined {
+    const versions = this.#tables.get(name)?.get(key)
+    return versions?.findLast((version) => version.time <= time)?.value
+  }
+
   #trim(now: number): void {
     const { ageMs, bytes } = this.#retention
     while (this.#oldest && (this.bytes > bytes || this.#oldest.time < now - ageMs)) {
