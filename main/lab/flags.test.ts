@@ -48,7 +48,7 @@ describe('--spec', () => {
   })
 
   test.each([
-    [['--spec', 'ha', '--nodes', '1001'], '--nodes has to be a whole number from 0 to 1000, not "1001"'],
+    [['--spec', 'ha', '--nodes', '5001'], '--nodes has to be a whole number from 0 to 5000, not "5001"'],
     [['--spec', 'bare', '--cloud'], '--cloud does not go with a bare lab'],
     [['--spec', 'single', '--nodes', '1'], '--nodes goes with the standard, ha and bare specs only'],
     [['--spec', file('a: 1\n'), '--nodes', '1'], '--nodes goes with the standard, ha and bare specs only'],

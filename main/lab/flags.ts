@@ -16,6 +16,7 @@ import {
   withCloud,
   withContainerRuntime,
   withDualStack,
+  workersMax,
   type LabSpec,
 } from './specs.ts'
 
@@ -56,7 +57,7 @@ Flags:
   --spec FILE|standard|single|ha|bare
                        what the cluster is made of: a YAML file, three workers, one node that does everything,
                        three control-plane nodes and three workers, or those six machines before kubeadm init
-  --nodes N            number of worker nodes of the standard, ha and bare specs
+  --nodes N            number of worker nodes of the standard, ha and bare specs, up to ${workersMax}
   --cloud              instances in a simulated cloud: zones, load balancers that answer on 127.0.0.1, routes
                        (a spec file says so itself under "cloud", with node groups for the cluster autoscaler)
   --dual-stack         IPv6 beside IPv4: for nodes, pods and Services (in a spec file: "ipFamily: dual")
@@ -122,7 +123,7 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
   const problem = labNameProblem(lab)
   if (problem) throw new UsageError(`--lab: ${problem}`)
   const seed = whole(text('seed'), 'seed', 0, 2 ** 32 - 1) ?? 1
-  const spec = await specOf(text('spec'), whole(text('nodes'), 'nodes', 0, 1_000), lab, seed)
+  const spec = await specOf(text('spec'), whole(text('nodes'), 'nodes', 0, workersMax), lab, seed)
   if (spec.bare && values.cloud) throw new UsageError('--cloud does not go with a bare lab')
   return {
     headless: values.headless === true,

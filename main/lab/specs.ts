@@ -10,5 +10,6 @@ export {
   withCloud,
   withContainerRuntime,
   withDualStack,
+  workersMax,
   type ClusterSpec as LabSpec,
 } from '../cluster/spec/spec.ts'

@@ -1,9 +1,8 @@
 import type { Bridge } from '../../preload/contract/bridge.ts'
 import type { KubeObject } from '../api/machinery/object.ts'
-import { addressOfMachine, standardSpec, type ClusterSpec } from '../cluster/spec/spec.ts'
+import { addressOfMachine, standardSpec, workersMax, type ClusterSpec } from '../cluster/spec/spec.ts'
 import { LabUsageError } from './usage-error.ts'
 
-const workersMax = 1_000
 const requestTimeoutMs = 15_000
 
 /** Adds a default-size worker with the first free name and address. */

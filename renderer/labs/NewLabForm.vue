@@ -48,7 +48,7 @@ const dualStack = ref(false)
           class="field"
           type="number"
           min="0"
-          max="1000"
+          max="5000"
           required
           :disabled="template === 'single'"
         />

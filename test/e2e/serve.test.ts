@@ -17,7 +17,7 @@ describe('orrery serve, asked for wrongly', () => {
     [['--port', 'x'], '--port has to be a whole number from 0 to 65535, not "x"'],
     [['--port', '70000'], '--port has to be a whole number from 0 to 65535, not "70000"'],
     [['--nodes', '-1'], "Option '--nodes' argument is ambiguous"],
-    [['--nodes', '5000'], '--nodes has to be a whole number from 0 to 1000, not "5000"'],
+    [['--nodes', '5001'], '--nodes has to be a whole number from 0 to 5000, not "5001"'],
     [['--speed', 'fast'], '--speed has to be a number from 0 to 1000 or "max", not "fast"'],
     [['--lab', 'No Such'], "--lab: a lab's name is 1 to 40 lower-case letters, digits and dashes"],
     [['--spec', '/nope.yaml'], '--spec: cannot read /nope.yaml: ENOENT'],

@@ -26,6 +26,6 @@ test('a new worker fills the first gap and uses the runtime of the lab', () => {
 
 test('changes that cannot work are refused', () => {
   expect(() => withWorker(parseSpec({ nodes: 255 }, 'test', 1))).toThrow('room for 256 nodes')
-  expect(() => withWorker(parseSpec({ nodes: 1000 }, 'test', 1))).toThrow('at most 1000 workers')
+  expect(() => withWorker(parseSpec({ nodes: 5000 }, 'test', 1))).toThrow('at most 5000 workers')
   expect(() => withoutWorker(parseSpec({}, 'test', 1), 'controlplane')).toThrow('no worker named')
 })

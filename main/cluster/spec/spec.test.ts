@@ -35,8 +35,11 @@ describe('cluster specs', () => {
     expect(withDualStack(spec)).toBe(spec)
   })
 
-  test('a thousand machines have a thousand addresses', () => {
-    expect(new Set(standardSpec('huge', 1, 1_000).machines.map((machine) => machine.address)).size).toBe(1_001)
+  test.each([255, 256, 4_095, 4_096, 5_000])('%i workers have an address and pod CIDRs each', (nodes) => {
+    const { machines, podCidr } = parseSpec({ nodes, ipFamily: 'dual' }, 'huge', 1)
+    expect(new Set(machines.map((machine) => machine.address)).size).toBe(nodes + 1)
+    const [ipv4, ipv6] = podCidr.split(',').map((cidr) => Number(cidr.split('/')[1]))
+    expect(Math.min(2 ** (24 - ipv4!), 2 ** (64 - ipv6!))).toBeGreaterThan(nodes)
   })
 
   test("images of one's own are like others, by the names that pods use", () => {
@@ -131,7 +134,8 @@ describe('cluster specs', () => {
     ],
     [{ containerRuntime: 'rkt' }, 'containerRuntime has to be containerd, cri-o or cri-dockerd, not "rkt"'],
     [{ ipFamily: 'ipv6' }, 'ipFamily has to be ipv4 or dual, not "ipv6"'],
-    [{ nodes: -1 }, 'nodes has to be a whole number from 0 to 1000, not -1'],
+    [{ nodes: -1 }, 'nodes has to be a whole number from 0 to 5000, not -1'],
+    [{ nodes: 5_001 }, 'nodes has to be a whole number from 0 to 5000, not 5001'],
     [{ machines: {} }, 'machines has to be a list'],
     [{ machines: [{ name: 'Not A Name' }] }, 'machines[0].name has to be a DNS label'],
     [{ machines: [{ name: 'controlplane' }] }, 'two machines are named "controlplane"'],

@@ -41,8 +41,9 @@ export interface MachineSpec {
 }
 
 const gibibyte = 1024 ** 3
-const machinesMax = 1_000
-const controlPlanesMax = 100
+/** The most nodes that Kubernetes supports. */
+export const workersMax = 5_000
+export const controlPlanesMax = 100
 const firstControlPlane = 'controlplane'
 /** Outside the addresses that machines get. */
 const loadBalancerAddress = '192.168.64.5'
@@ -74,15 +75,18 @@ function machine(name: string, role: MachineSpec['role'], index: number): Machin
   }
 }
 
-/** Every node takes a /24 of the pods' range: the usual one has so many. */
-const nodesOfUsualCidr = 256
+/** Every node takes a /24 and a /64 of the pod CIDRs. */
+function podCidrsFor(nodes: number): readonly [ipv4: string, ipv6: string] {
+  if (nodes <= 256) return ['10.244.0.0/16', 'fd00:10:244::/56']
+  return nodes <= 4_096 ? ['10.128.0.0/12', 'fd00:10:244::/52'] : ['10.128.0.0/11', 'fd00:10:244::/51']
+}
 
 function spec(name: string, seed: number, machines: readonly MachineSpec[]): ClusterSpec {
   const severalServers = machines.filter(({ role }) => role === 'control-plane').length > 1
   return {
     name,
     seed,
-    podCidr: machines.length > nodesOfUsualCidr ? '10.128.0.0/12' : '10.244.0.0/16',
+    podCidr: podCidrsFor(machines.length)[0],
     serviceCidr: '10.96.0.0/12',
     dnsAddress: '10.96.0.10',
     clusterDomain: 'cluster.local',
@@ -102,8 +106,8 @@ function numbered(controlPlanes: number, workers: number): MachineSpec[] {
 }
 
 function checkWorkers(workers: number): void {
-  if (!Number.isInteger(workers) || workers < 0 || workers > machinesMax)
-    throw new SpecError(`the number of nodes has to be between 0 and ${machinesMax}, not ${workers}`)
+  if (!Number.isInteger(workers) || workers < 0 || workers > workersMax)
+    throw new SpecError(`the number of nodes has to be between 0 and ${workersMax}, not ${workers}`)
 }
 
 /** One control-plane node and `workers` workers. */
@@ -136,8 +140,7 @@ export function withCloud(spec: ClusterSpec, wanted = true): ClusterSpec {
 /** The same cluster with IPv6 beside IPv4, unless it has that or `wanted` is false. */
 export function withDualStack(spec: ClusterSpec, wanted = true): ClusterSpec {
   if (!wanted || isDualStack(spec)) return spec
-  // Every node takes a /64.
-  const podCidr = `fd00:10:244::/${spec.machines.length > nodesOfUsualCidr ? 52 : 56}`
+  const [, podCidr] = podCidrsFor(spec.machines.length)
   return { ...spec, podCidr: `${spec.podCidr},${podCidr}`, serviceCidr: `${spec.serviceCidr},fd00:10:96::/112` }
 }
 
@@ -213,15 +216,15 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
         spec(
           name,
           effectiveSeed,
-          numbered(controlPlanes, given.nodes === undefined ? 3 : integer(given.nodes, 'nodes', 0, machinesMax)),
+          numbered(controlPlanes, given.nodes === undefined ? 3 : integer(given.nodes, 'nodes', 0, workersMax)),
         ),
         runtime,
       ),
     )
   if (given.nodes !== undefined) throw new SpecError('nodes and machines cannot both be given')
   if (!Array.isArray(given.machines)) throw new SpecError('machines has to be a list')
-  if (given.machines.length > machinesMax)
-    throw new SpecError(`machines has to have at most ${machinesMax} entries, not ${given.machines.length}`)
+  if (given.machines.length > workersMax)
+    throw new SpecError(`machines has to have at most ${workersMax} entries, not ${given.machines.length}`)
   const machines = numbered(controlPlanes, 0).map((each) => ({
     ...each,
     containerRuntime: runtime ?? each.containerRuntime,

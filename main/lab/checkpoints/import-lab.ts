@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
+import { controlPlanesMax, workersMax } from '../../cluster/spec/spec.ts'
 import { untrustedFile } from '../../cluster/worker/storage-layout.ts'
 import { productFolder } from '../paths.ts'
 import { flushTree } from '../store/folders.ts'
@@ -10,7 +11,7 @@ import { LabUsageError } from '../usage-error.ts'
 import { extractArchive } from './archive.ts'
 
 /** The most that a spec file can ask for. */
-const machinesMax = 1_100
+const machinesMax = workersMax + controlPlanesMax
 
 /** Creates an untrusted lab from an exported file, or nothing at all. */
 export async function importLab(store: LabStore, file: string, name: string): Promise<void> {
