@@ -43,3 +43,12 @@ it('measures rate and latency over what it has', () => {
   expect(latency(log, 0.99)).toBe(99)
   expect(latency([request({ verb: 'watch', durationMs: 60_000 })], 0.5)).toBe(0)
 })
+
+it("does not take the window's own reads for a person's", () => {
+  const log = [
+    request({ id: 1, agent: 'window' }),
+    request({ id: 2, agent: 'window', method: 'DELETE' }),
+    request({ id: 3 }),
+  ]
+  expect(filterRequests(log, { ...all, peopleOnly: true }).map(({ id }) => id)).toEqual([2, 3])
+})

@@ -7,6 +7,7 @@ import { requestText, writtenKeyText } from '../format/request.ts'
 import { isPast } from '../timeline/past.ts'
 import { useLab } from './lab.ts'
 import { nameEnds } from './name-ends.ts'
+import { usePageHidden } from './page-hidden.ts'
 import { trafficGroup, type TrafficGroup } from '../cluster-map/traffic.ts'
 
 /** How many seconds of traffic each end remembers. */
@@ -27,6 +28,11 @@ export interface RecentRequest {
   readonly text: string
   readonly group: TrafficGroup
   readonly user: boolean
+}
+
+/** The window lists and watches to draw itself. Its writes are the user's actions. */
+function isWindowRead({ from, user }: MessageFlow): boolean {
+  return from.machine === '' && from.process === 'window' && !user
 }
 
 const recentMax = 8
@@ -64,10 +70,7 @@ export const useActivity = defineStore('activity', () => {
   }
   const showRequests = coalesce(recentEveryMs, () => (recent.value = new Map(requests)))
 
-  const hidden = shallowRef(document.hidden)
-  const onVisibility = (): void => void (hidden.value = document.hidden)
-  document.addEventListener('visibilitychange', onVisibility)
-  onScopeDispose(() => document.removeEventListener('visibilitychange', onVisibility))
+  const hidden = usePageHidden()
 
   useEvents(
     'observe.messages',
@@ -76,7 +79,9 @@ export const useActivity = defineStore('activity', () => {
     (sent) => {
       const batch: MessageBatch = {
         ...sent,
-        flows: sent.flows.map((flow) => nameEnds(flow, (machine) => lab.runtimeOf(machine)?.name ?? '')),
+        flows: sent.flows
+          .filter((flow) => !isWindowRead(flow))
+          .map((flow) => nameEnds(flow, (machine) => lab.runtimeOf(machine)?.name ?? '')),
       }
       quietSeconds = 0
       for (const flow of batch.flows) {
