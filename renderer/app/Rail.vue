@@ -1,8 +1,11 @@
 <script setup lang="ts">
 import { PanelLeftClose, PanelLeftOpen } from '@lucide/vue'
+import { defineAsyncComponent } from 'vue'
 import { useNavigation } from './navigation.ts'
 import { useSettings } from './settings.ts'
 import { availableViews } from './views.ts'
+
+const ProblemCount = defineAsyncComponent(() => import('../diagnosis/ProblemCount.vue'))
 
 defineProps<{ current: string }>()
 const navigation = useNavigation()
@@ -17,11 +20,13 @@ const settings = useSettings()
           :class="{ here: current === view.name }"
           :aria-current="current === view.name ? 'page' : undefined"
           :aria-label="view.title"
+          :aria-describedby="view.name === 'problems' ? 'problem-count' : undefined"
           :title="settings.railOpen ? undefined : view.title"
           @click="navigation.go(view.name)"
         >
           <component :is="view.icon" :size="16" :stroke-width="1.75" aria-hidden="true" />
           <span v-if="settings.railOpen" class="clip">{{ view.title }}</span>
+          <span v-if="view.name === 'problems'" id="problem-count" class="count"><ProblemCount /></span>
         </button>
       </li>
     </ul>
@@ -87,6 +92,14 @@ button:hover {
 }
 button :deep(svg) {
   flex: none;
+}
+.count {
+  margin-left: auto;
+}
+.folded .count {
+  position: absolute;
+  top: -3px;
+  right: -5px;
 }
 .fold {
   flex: none;

@@ -22,7 +22,10 @@ export function describeFailures(failures: LiveSnapshot['failures']['value']): s
 const clockStepMs = 2_000
 
 /** A snapshot over the shared collections. Kinds other than `preload` are watched only once something reads them. */
-export function useSnapshot(preload: readonly KindName[] = []): LiveSnapshot {
+export function useSnapshot(
+  preload: readonly KindName[] = [],
+  namespaces: Partial<Record<KindName, string>> = {},
+): LiveSnapshot {
   const time = useTime()
   const now = computed(() => Math.floor(time.now / clockStepMs) * clockStepMs)
   const requested = new Set(preload)
@@ -30,7 +33,7 @@ export function useSnapshot(preload: readonly KindName[] = []): LiveSnapshot {
   const collections = new Map(
     (Object.keys(snapshotKinds) as KindName[]).map((kind) => {
       const [group, plural] = snapshotKinds[kind]
-      const path = resourcePath({ group, version: 'v1', plural, namespaced: false })
+      const path = resourcePath({ group, version: 'v1', plural, namespaced: true }, namespaces[kind])
       return [kind, usePath(() => (watched.has(kind) ? path : undefined))]
     }),
   )

@@ -1,0 +1,64 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { useNavigation } from '../app/navigation.ts'
+import { show, withLab } from '../testing/mount.ts'
+import ProblemCount from './ProblemCount.vue'
+import { findProblems } from './problems.ts'
+import Problems from './Problems.vue'
+import { useDiagnosisVisibility } from './visibility.ts'
+
+vi.mock('./problems.ts', { spy: true })
+afterEach(() => vi.useRealTimers())
+const pass = (): Promise<unknown> => vi.advanceTimersByTimeAsync(2_500)
+
+test('counts what Problems lists, and nothing where a lesson hides it', async () => {
+  vi.useFakeTimers()
+  withLab('broken')
+  const badge = show(ProblemCount)
+  const list = show(Problems)
+  await pass()
+  const entries = list.findAll('[aria-label="Root causes"] > li').length
+  expect(entries).toBeGreaterThan(1)
+  expect(badge.text()).toBe(String(entries))
+  expect(list.text()).toContain(badge.get('[role=img]').attributes('aria-label'))
+
+  const visibility = useDiagnosisVisibility()
+  useNavigation().go('problems')
+  for (const mode of ['locked', 'on-request'] as const) {
+    visibility.setMode(mode)
+    await pass()
+    expect(badge.text()).toBe('')
+  }
+  visibility.reveal()
+  await pass()
+  expect(badge.text()).toBe(String(entries))
+  badge.unmount()
+  list.unmount()
+})
+
+test('does not count again for Lease renewals, but does for an expired Lease', async () => {
+  vi.useFakeTimers()
+  const { cluster, asked } = withLab('empty')
+  const renew = (name: string, agoSeconds: number) =>
+    cluster.put({
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: { name, namespace: 'kube-system' },
+      spec: { holderIdentity: 'a', renewTime: new Date(cluster.now - agoSeconds * 1_000).toISOString() },
+    })
+  renew('apiserver-a', 0)
+  renew('kube-scheduler', 2)
+  const badge = show(ProblemCount)
+  await pass()
+  expect(asked).not.toContainEqual(expect.stringContaining('/v1/leases'))
+  expect(findProblems).toHaveBeenCalled()
+  vi.mocked(findProblems).mockClear()
+  renew('kube-scheduler', 1)
+  await pass()
+  expect(findProblems).not.toHaveBeenCalled()
+  expect(badge.text()).toBe('')
+
+  renew('kube-scheduler', 60)
+  await pass()
+  expect(badge.text()).toBe('1')
+  badge.unmount()
+})

@@ -1,0 +1,75 @@
+import { computed, effectScope, onScopeDispose, ReactiveEffect, shallowRef, watch, type ShallowRef } from 'vue'
+import { coalesce } from '../api/shared.ts'
+import { useCluster } from '../app/cluster.ts'
+import { useLab } from '../app/lab.ts'
+import { useNavigation } from '../app/navigation.ts'
+import { usePageHidden } from '../app/page-hidden.ts'
+import { useApiOutage } from './api-outage.ts'
+import { createDiagnoser } from './diagnose.ts'
+import { checkedKinds, findProblems } from './problems.ts'
+import { Snapshot, type Stored } from './snapshot.ts'
+import { useSnapshot } from './use-snapshot.ts'
+import { useDiagnosisVisibility } from './visibility.ts'
+
+export interface ProblemCount {
+  readonly errors: number
+  readonly warnings: number
+}
+
+/** Counting watches most kinds, which is too much to do unasked on a real cluster or in a larger lab. */
+const backgroundPodsMax = 2_000
+const recountMs = 1_000
+
+/** The number of entries in Problems; undefined while it is hidden or not counted. */
+export function useProblemCount(): Readonly<ShallowRef<ProblemCount | undefined>> {
+  const lab = useLab()
+  const cluster = useCluster()
+  const navigation = useNavigation()
+  const visibility = useDiagnosisVisibility()
+  const hidden = usePageHidden()
+  const count = shallowRef<ProblemCount>()
+  const affordable = (): boolean =>
+    !lab.remote && lab.state?.phase === 'ready' && cluster.pods.length <= backgroundPodsMax
+
+  watch(
+    () => visibility.visible && !hidden.value && (navigation.place.view === 'problems' || affordable()),
+    (active, _, onCleanup) => {
+      count.value = undefined
+      if (!active) return
+      const scope = effectScope(true)
+      scope.run(() => keepCounting(count))
+      onCleanup(() => scope.stop())
+    },
+    { immediate: true },
+  )
+  return count
+}
+
+function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
+  // The API server's own Lease is in kube-system too, so the nodes' heartbeats need no watch.
+  const live = useSnapshot(checkedKinds, { Lease: 'kube-system' })
+  const outage = useApiOutage(live)
+  const down = computed(() => outage.value !== undefined)
+
+  // Leases are all that changes in an idle cluster. Only an expiry or a recovery is a reason to count again.
+  const leases = computed<{ expired: string; items: readonly Stored<'Lease'>[] }>((before) => {
+    const items = live.snapshot.list('Lease')
+    const diagnose = createDiagnoser(live.snapshot)
+    const expired = items.flatMap((lease) => (diagnose(lease) ? lease.metadata.name : [])).join()
+    return before?.expired === expired ? before : { expired, items }
+  })
+  const snapshot = new Snapshot((kind) => {
+    if (kind === 'Lease') return leases.value.items
+    return live.snapshot.knows(kind) ? live.snapshot.list(kind) : undefined
+  }, live.snapshot.now)
+
+  const effect = new ReactiveEffect(() => {
+    const problems = live.loading.value ? [] : findProblems(snapshot)
+    const warnings = problems.filter(({ diagnosis }) => diagnosis.warning).length
+    count.value = { errors: problems.length - warnings + Number(down.value), warnings }
+  })
+  const recount = coalesce(recountMs, () => effect.dirty && effect.run())
+  effect.scheduler = () => recount.ask()
+  effect.run()
+  onScopeDispose(() => recount.cancel())
+}
