@@ -6,6 +6,7 @@ import { useCluster } from '../app/cluster.ts'
 import { useNavigation } from '../app/navigation.ts'
 import StateMark from '../design/StateMark.vue'
 import { condition, type Diagnosis } from '../diagnosis/diagnosis.ts'
+import { isKind } from '../diagnosis/snapshot.ts'
 import { counted } from '../format/number.ts'
 import CardName from './CardName.vue'
 import { podRowsMax } from './layout.ts'
@@ -42,7 +43,11 @@ const object = computed(() => props.node.objects[0])
 const fault = computed(() =>
   props.node.objects.map((each) => props.diagnoses.get(each)).find((found) => found && !found.effect),
 )
-const ready = computed(() => props.node.objects.filter((pod) => condition(pod, 'Ready', 'True')).length)
+const readiness = computed(() => {
+  const { objects } = props.node
+  if (objects.every((pod) => isKind(pod, 'Pod') && pod.status?.phase === 'Succeeded')) return 'completed'
+  return `${objects.filter((pod) => condition(pod, 'Ready', 'True')).length} ready`
+})
 const pods = computed(() => {
   const { objects } = props.node
   if (objects.length <= podRowsMax + 1) return objects
@@ -67,7 +72,7 @@ const mark = computed(() => {
     <template v-if="kind === 'Pod' && object">
       <p class="kind heading">
         <span class="kind count"><Box :size="12" aria-hidden="true" />{{ counted(node.objects.length, 'Pod') }}</span>
-        <span class="summary end clip" :title="fault?.reason">{{ fault?.reason ?? `${ready} ready` }}</span>
+        <span class="summary end clip" :title="fault?.reason">{{ fault?.reason ?? readiness }}</span>
       </p>
       <button
         v-for="pod in pods"

@@ -22,6 +22,9 @@ const namingKinds = [
   'Pod',
 ]
 
+/** Pods without any link are collected by namespace. */
+const standalonePrefix = 'standalone '
+
 export function splitApplications({ nodes, edges }: Graph): Application[] {
   const rank = ({ reference, missing }: GraphNode): number =>
     !missing && namingKinds.includes(reference.kind) ? namingKinds.indexOf(reference.kind) : namingKinds.length
@@ -31,8 +34,10 @@ export function splitApplications({ nodes, edges }: Graph): Application[] {
   )
   const touching = groupBy(edges, ({ from, to }) => [from, to])
   const rootOf = new Map<string, string>()
-  for (const { id: root } of sorted) {
-    const queue = [root]
+  for (const node of sorted) {
+    const standalone = node.reference.kind === 'Pod' && !touching.has(node.id)
+    const root = standalone ? `${standalonePrefix}${node.reference.namespace}` : node.id
+    const queue = [node.id]
     for (const id of queue) {
       if (rootOf.has(id)) continue
       rootOf.set(id, root)
@@ -43,8 +48,7 @@ export function splitApplications({ nodes, edges }: Graph): Application[] {
   return [...groupBy(sorted, ({ id }) => [rootOf.get(id)!])]
     .map(([id, members]) => ({
       id,
-      name:
-        members.length === 1 && members[0]!.reference.kind === 'Pod' ? 'Standalone pods' : members[0]!.reference.name,
+      name: id.startsWith(standalonePrefix) ? 'Standalone pods' : members[0]!.reference.name,
       namespace: members.find(({ reference }) => reference.namespace)?.reference.namespace ?? '',
       nodes: members,
       edges: edgesOf.get(id) ?? [],

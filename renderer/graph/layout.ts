@@ -2,6 +2,8 @@ import dagre from '@dagrejs/dagre'
 import type { Graph, GraphNode } from './model.ts'
 
 const cardHeight = 62
+const cardGap = 12
+const gridColumnsMax = 4
 /** The space above a row of dependencies, in which their links run. */
 export const busHeight = 38
 export const podRowsMax = 8
@@ -48,6 +50,7 @@ export function shapeOf({ nodes, edges }: Graph): Shape {
 
 /** Places cards in columns of unit width, which the view stretches to the space it has. */
 export function layOut({ nodes, links }: Shape): Layout {
+  if (links.length === 0) return layOutGrid(nodes)
   // Dependencies go in rows below. Among the owners, their links would cross all others during a rollout.
   const dependencies = new Set(nodes.filter(({ dependency }) => dependency).map(({ id }) => id))
   const flow = layOutFlow({
@@ -75,9 +78,20 @@ export function layOut({ nodes, links }: Shape): Layout {
   return { cards, columns, height }
 }
 
+/** Unlinked cards, which all have one height. */
+function layOutGrid(nodes: Shape['nodes']): Layout {
+  const columns = Math.min(nodes.length, gridColumnsMax)
+  const cards = nodes.map(({ id, height }, index): [string, Placement] => [
+    id,
+    { column: index % columns, top: Math.floor(index / columns) * (height + cardGap), height },
+  ])
+  const [, last] = cards.at(-1)!
+  return { cards: new Map(cards), columns, height: last.top + last.height }
+}
+
 function layOutFlow({ nodes, links }: Shape): Layout {
   const graph = new dagre.graphlib.Graph()
-  graph.setGraph({ rankdir: 'LR', nodesep: 12, edgesep: 4, ranksep: 2 })
+  graph.setGraph({ rankdir: 'LR', nodesep: cardGap, edgesep: 4, ranksep: 2 })
   const boxes = nodes.map(({ id, height }) => ({ id, height, width: 2, x: 0, y: 0 }))
   for (const box of boxes) graph.setNode(box.id, box)
   for (const [left, right] of links) graph.setEdge(left, right, {})

@@ -7,7 +7,7 @@ import { groupBy, keyOf, snapshotKinds, type KindName, type Snapshot } from '../
 export interface GraphNode {
   readonly id: string
   readonly reference: ObjectReference
-  /** Several for pods with the same links; none when the object is missing or was not read. */
+  /** Several for replicas with the same links; none when the object is missing or was not read. */
   readonly objects: readonly ApiObject[]
   readonly missing?: boolean
 }
@@ -85,7 +85,10 @@ class GraphBuilder {
     const groups = groupBy(snapshot.list('Pod', this.#namespace), (pod) => {
       const services = selecting.get(idOf(pod)) ?? []
       const links = [...services.map(idOf), ...dependenciesOf(pod).map(({ kind, name }) => `${kind}/${name}`)]
-      return [['pods', pod.metadata.namespace, controllerOf(pod)?.uid, ...links].join(' ')]
+      // Only replicas share a card and its status.
+      return [
+        ['pods', pod.metadata.namespace, controllerOf(pod)?.uid ?? `pod/${pod.metadata.name}`, ...links].join(' '),
+      ]
     })
     for (const [id, pods] of groups) {
       const pod = pods[0]!
