@@ -1,32 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { resourceName, useDiscovery, type Resource } from '../api/discovery.ts'
+import { resourceName, useDiscovery } from '../api/discovery.ts'
+import { groupKinds } from './kind-groups.ts'
 
-/** Every kind that the server's discovery offers, by API group. */
+/** Every kind that the server's discovery offers, by purpose. */
 const props = defineProps<{ chosen: string }>()
 const emit = defineEmits<{ choose: [name: string] }>()
 const discovery = useDiscovery()
 const filter = ref('')
 
-/** Groups in the order in which people look for them; the others follow as the server lists them. */
-const familiar = ['', 'apps', 'batch', 'networking.k8s.io', 'discovery.k8s.io', 'rbac.authorization.k8s.io']
-
-const groups = computed(() => {
-  const text = filter.value.trim().toLowerCase()
-  const byGroup = new Map<string, Resource[]>()
-  for (const resource of discovery.listable) {
-    if (
-      text &&
-      !`${resource.kind} ${resourceName(resource)} ${resource.shortNames.join(' ')}`.toLowerCase().includes(text)
-    )
-      continue
-    byGroup.set(resource.group, [...(byGroup.get(resource.group) ?? []), resource])
-  }
-  const rank = (group: string): number => (familiar.includes(group) ? familiar.indexOf(group) : familiar.length)
-  return [...byGroup]
-    .map(([name, resources]) => ({ name, resources: resources.sort((a, b) => a.kind.localeCompare(b.kind)) }))
-    .sort((a, b) => rank(a.name) - rank(b.name))
-})
+const groups = computed(() => groupKinds(discovery.listable, filter.value))
 
 /** The list is one tab stop; the arrow keys move within it. */
 const tabStop = computed(() => {
@@ -52,12 +35,13 @@ function move(event: KeyboardEvent, step: number): void {
     />
     <div class="scroll">
       <section v-for="group in groups" :key="group.name">
-        <h2 class="label clip" :title="group.name || 'core'">{{ group.name || 'core' }}</h2>
+        <h2 class="label clip" :title="group.name">{{ group.name }}</h2>
         <ul>
-          <li v-for="resource in group.resources" :key="resource.plural">
+          <li v-for="resource in group.resources" :key="resourceName(resource)">
             <button
               :tabindex="resourceName(resource) === tabStop ? 0 : -1"
               :aria-label="resource.kind"
+              :title="resourceName(resource)"
               :class="{ here: resourceName(resource) === chosen }"
               :aria-current="resourceName(resource) === chosen ? 'page' : undefined"
               @click="emit('choose', resourceName(resource))"
@@ -97,7 +81,8 @@ function move(event: KeyboardEvent, step: number): void {
 }
 h2 {
   padding: var(--space-2) 8px 2px;
-  font-weight: 400;
+  color: var(--text);
+  font-weight: 600;
 }
 button {
   width: 100%;
