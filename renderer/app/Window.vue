@@ -16,6 +16,7 @@ import Rail from './Rail.vue'
 import { useSettings } from './settings.ts'
 import { overlay, windowShortcuts } from './shortcuts.ts'
 import Splitter from './Splitter.vue'
+import { useTerminals } from './terminals.ts'
 import Toasts from './Toasts.vue'
 import TopBar from './TopBar.vue'
 import { availableViews, views } from './views.ts'
@@ -35,10 +36,13 @@ const navigation = useNavigation()
 const settings = useSettings()
 const lab = useLab()
 const lesson = useLesson()
+const terminals = useTerminals()
 useDiscovery()
 /** While something lies over the window, its keys are its own: Escape closes it, not the inspector. */
 useShortcuts(() => (overlay.value ? windowShortcuts().filter((shortcut) => shortcut.always) : windowShortcuts()))
 
+const hasTerminal = computed(() => settings.terminalOpen && lab.state !== undefined && lab.can('terminal'))
+const maximised = computed(() => hasTerminal.value && terminals.maximised)
 const view = computed(() => availableViews().find((candidate) => candidate.name === navigation.place.view) ?? views[0]!)
 watchEffect(
   () => (document.title = `${view.value.title} · ${lab.remote ? `${lab.remote.context} (real cluster) · ` : ''}Orrery`),
@@ -70,7 +74,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
         <LabBanner />
         <SettingWarnings />
         <TimeBanner />
-        <div class="upper">
+        <div v-show="!maximised" class="upper">
           <main id="main" ref="main" tabindex="-1" :aria-label="view.title">
             <EmptyState
               v-if="lab.remote && !lab.remote.version && view.name !== 'manual'"
@@ -94,12 +98,14 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
         </div>
         <DownloadPrompt />
         <section
-          v-if="settings.terminalOpen && lab.state && lab.can('terminal')"
+          v-if="hasTerminal"
           class="terminal"
+          :class="{ maximised }"
           :style="{ height: `${settings.terminalHeight}px` }"
           aria-label="Terminal"
         >
           <Splitter
+            v-if="!maximised"
             v-model="settings.terminalHeight"
             label="Height of the terminal"
             side="bottom"
@@ -182,5 +188,9 @@ aside {
   max-height: 70%;
   min-height: 0;
   background: var(--depth-1);
+}
+.maximised {
+  flex: 1;
+  max-height: none;
 }
 </style>

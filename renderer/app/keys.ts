@@ -18,7 +18,9 @@ export const isMac = /mac/i.test(navigator.platform)
 export function keyOf(event: KeyboardEvent): string {
   const mod = isMac ? event.metaKey : event.ctrlKey
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key
-  return `${mod ? 'mod+' : ''}${event.altKey ? 'alt+' : ''}${key}`
+  // Shift is part of typing a character, so it only counts with a named key.
+  const shift = mod && event.shiftKey && key.length > 1
+  return `${mod ? 'mod+' : ''}${event.altKey ? 'alt+' : ''}${shift ? 'shift+' : ''}${key}`
 }
 
 /** How a person reads a shortcut on this platform. */

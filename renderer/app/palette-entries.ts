@@ -86,7 +86,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
       run: () => navigation.go(view.name),
     })),
     ...shortcuts
-      .filter((shortcut) => shortcut.group === 'Time' || shortcut.keys === 'mod+j' || shortcut.keys === '?')
+      .filter((shortcut) => shortcut.group === 'Time' || ['mod+j', 'mod+shift+Enter', '?'].includes(shortcut.keys))
       .map((shortcut): PaletteEntry => ({
         id: `key ${shortcut.keys}`,
         title: shortcut.says,

@@ -75,6 +75,14 @@ export function windowShortcuts(): readonly Shortcut[] {
       run: () => (settings.terminalOpen ? (settings.terminalOpen = false) : terminals.focus()),
     },
     {
+      keys: 'mod+shift+Enter',
+      needs: 'terminal',
+      says: 'Maximise or restore the terminal',
+      group: 'Inspector and terminal',
+      always: true,
+      run: () => terminals.setMaximised(!terminals.maximised),
+    },
+    {
       keys: '`',
       needs: 'terminal',
       says: 'To the terminal',

@@ -1,7 +1,8 @@
 import { defineStore } from 'pinia'
-import { computed, ref, shallowRef, watchEffect } from 'vue'
+import { computed, ref, shallowRef, watch, watchEffect } from 'vue'
 import type { TerminalSession, TerminalTarget } from '../../preload/contract/terminal.ts'
 import { call } from '../bridge/bridge.ts'
+import { hashOf, useNavigation } from './navigation.ts'
 import { reportFailure } from './report-failure.ts'
 import { useSettings } from './settings.ts'
 import { loadLayout, saveLayout } from './terminal-layout.ts'
@@ -51,6 +52,27 @@ export const useTerminals = defineStore('terminals', () => {
     settings.terminalOpen = true
     focusRequests.value++
   }
+
+  const maximised = ref(false)
+  /** A maximised terminal takes the place of the main view and the inspector. */
+  const setMaximised = (next: boolean): void => {
+    maximised.value = next
+    if (next || settings.terminalOpen) focus()
+  }
+  // Going somewhere must show it, also when it is the view that the terminal covers.
+  const navigation = useNavigation()
+  navigation.$onAction(({ name }) => {
+    if (name === 'go' || name === 'selectObject' || name === 'selectProcess') maximised.value = false
+  })
+  watch(
+    () => navigation.place,
+    (place, before) => hashOf(place) === hashOf(before) || (maximised.value = false),
+    { flush: 'sync' },
+  )
+  watch(
+    () => settings.terminalOpen,
+    (open) => open || (maximised.value = false),
+  )
 
   const open = async (target: TerminalTarget, tab?: string): Promise<TerminalSession | undefined> => {
     try {
@@ -126,6 +148,8 @@ export const useTerminals = defineStore('terminals', () => {
     exited,
     focusRequests,
     focus,
+    maximised: computed(() => maximised.value),
+    setMaximised,
     open,
     openAndFocus,
     close,

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { Columns2, Laptop, Plus, SquareTerminal, X } from '@lucide/vue'
+import { Columns2, Laptop, Maximize2, Minimize2, Plus, SquareTerminal, X } from '@lucide/vue'
 import { computed, nextTick, onMounted, useTemplateRef, watch } from 'vue'
+import { keyText } from '../app/keys.ts'
 import { useLab } from '../app/lab.ts'
 import { useSettings } from '../app/settings.ts'
 import { defaultTarget, isHost, labelOf, useTerminals, type TerminalTab } from '../app/terminals.ts'
@@ -30,6 +31,8 @@ const status = computed(() => {
   if (time.paused) return { text: 'Paused: reads answer, writes and timers wait', warning: true }
   return { text: `Simulated ${session.target.kind}`, warning: false }
 })
+
+const maximiseKeys = keyText('mod+shift+Enter').join('+')
 
 function closeTab(tab: TerminalTab): void {
   for (const { id } of tab.panes) void terminals.close(id)
@@ -100,6 +103,14 @@ function move(by: number): void {
         @click="terminals.split()"
       >
         <Columns2 :size="15" />
+      </button>
+      <button
+        class="icon-button"
+        :aria-label="terminals.maximised ? 'Restore the terminal' : 'Maximise the terminal'"
+        :title="`${terminals.maximised ? 'Restore' : 'Maximise'} (${maximiseKeys})`"
+        @click="terminals.setMaximised(!terminals.maximised)"
+      >
+        <component :is="terminals.maximised ? Minimize2 : Maximize2" :size="14" />
       </button>
       <button class="icon-button" aria-label="Hide the terminal" title="Hide" @click="settings.terminalOpen = false">
         <X :size="15" />

@@ -12,5 +12,6 @@ export function actionOf(event: KeyboardEvent, mac: boolean): TerminalAction | u
 /** The window's own shortcuts, for the palette and the panel. Ctrl+K and Ctrl+J are the shell's, so they need Shift. */
 export function isWindowKey(event: KeyboardEvent, mac: boolean): boolean {
   const modified = mac ? event.metaKey : event.ctrlKey && event.shiftKey
-  return modified && !event.altKey && ['k', 'j'].includes(event.key.toLowerCase())
+  const key = event.key.toLowerCase()
+  return modified && !event.altKey && (key === 'k' || key === 'j' || (key === 'enter' && event.shiftKey))
 }

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import { nextTick } from 'vue'
+import { keyOf } from '../app/keys.ts'
+import { useNavigation } from '../app/navigation.ts'
+import { usePaletteEntries } from '../app/palette-entries.ts'
+import { useSettings } from '../app/settings.ts'
+import { windowShortcuts } from '../app/shortcuts.ts'
+import { useTerminals } from '../app/terminals.ts'
+import { withLab } from '../testing/mount.ts'
+import { isWindowKey } from './keys.ts'
+
+test('the key works from inside the terminal, and the palette does the same', () => {
+  withLab()
+  const terminals = useTerminals()
+  useSettings().terminalOpen = false
+  const event = new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, shiftKey: true })
+  expect(isWindowKey(event, false)).toBe(true)
+  expect(isWindowKey(new KeyboardEvent('keydown', { key: 'Enter', metaKey: true }), true)).toBe(false)
+  windowShortcuts()
+    .find(({ keys, always }) => always && keys === keyOf(event))!
+    .run()
+  expect([terminals.maximised, useSettings().terminalOpen]).toEqual([true, true])
+  usePaletteEntries()
+    .value.find(({ title }) => title.startsWith('Maximise'))!
+    .run()
+  expect(terminals.maximised).toBe(false)
+})
+
+test.each([
+  ['going to the covered view', () => useNavigation().go('graph')],
+  ['inspecting something', () => useNavigation().selectProcess('etcd@controlplane')],
+  ['hiding the terminal', () => (useSettings().terminalOpen = false)],
+])('%s restores the terminal', async (_, act) => {
+  withLab()
+  const terminals = useTerminals()
+  useNavigation().go('graph')
+  terminals.setMaximised(true)
+  // The address reports the earlier navigation late.
+  window.dispatchEvent(new Event('hashchange'))
+  await nextTick()
+  expect(terminals.maximised).toBe(true)
+  act()
+  await nextTick()
+  expect(terminals.maximised).toBe(false)
+})
