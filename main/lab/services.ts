@@ -88,6 +88,7 @@ export function labServices(
       'traffic.change': relayCall('traffic.change'),
       'traffic.stop': relayCall('traffic.stop'),
       'traffic.remove': relayCall('traffic.remove'),
+      'traffic.stateAt': relayCall('traffic.stateAt'),
       'traffic.results': relayCall('traffic.results'),
       'faults.powerOff': relayCall('faults.powerOff'),
       'faults.powerOn': relayCall('faults.powerOn'),

@@ -109,6 +109,8 @@ export interface TrafficFailure {
   /** The usual fix, in a sentence; '' if there is none. */
   readonly fix: string
   readonly pod?: { readonly namespace: string; readonly name: string }
+  /** The nodes that the text names. */
+  readonly nodes?: readonly string[]
   /** The first and last second in which one was counted. */
   readonly firstAt: number
   readonly lastAt: number
@@ -121,6 +123,9 @@ export interface TrafficSecond extends TrafficCounts {
   /** Its start, a multiple of 1000. */
   readonly time: number
   readonly latency?: TrafficLatency
+  readonly versions: readonly TrafficShare[]
+  /** Empty in a second with more than 20 pods. */
+  readonly pods: readonly TrafficShare[]
 }
 
 export interface TrafficSummary extends TrafficCounts {
@@ -178,6 +183,8 @@ export interface TrafficCalls {
   'traffic.stop': { readonly argument: { readonly id: number }; readonly result: TrafficRun }
   /** Stops the run and forgets its results. */
   'traffic.remove': { readonly argument: { readonly id: number }; readonly result: null }
+  /** The state at a past instant, to the second. Only reads. */
+  'traffic.stateAt': { readonly argument: { readonly at: number }; readonly result: TrafficState }
   /** Only reads. */
   'traffic.results': { readonly argument: TrafficQuery; readonly result: readonly TrafficResults[] }
 }

@@ -266,6 +266,7 @@ export function fakeLab(
       'traffic.change': unsupported,
       'traffic.stop': unsupported,
       'traffic.remove': unsupported,
+      'traffic.stateAt': ({ at }) => ({ now: at, runs: [] }),
       'traffic.results': () => [],
       'settings.set': (change) => {
         settings = { ...settings, ...(change as Settings) }
