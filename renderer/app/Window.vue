@@ -7,6 +7,7 @@ import DownloadPrompt from '../downloads/DownloadPrompt.vue'
 import { useLesson } from '../lessons/store.ts'
 import Welcome from '../lessons/Welcome.vue'
 import TimeBanner from '../timeline/TimeBanner.vue'
+import { useTraffic } from '../traffic/store.ts'
 import LabBanner from './LabBanner.vue'
 import ConnectionNotice from './ConnectionNotice.vue'
 import { useShortcuts } from './keys.ts'
@@ -30,6 +31,8 @@ const CommandPalette = defineAsyncComponent(loadPalette)
 const LabsDialog = defineAsyncComponent(() => import('../labs/LabsDialog.vue'))
 const ConnectDialog = defineAsyncComponent(() => import('../remote/ConnectDialog.vue'))
 const RemoteBanner = defineAsyncComponent(() => import('../remote/RemoteBanner.vue'))
+const TrafficStrip = defineAsyncComponent(() => import('../traffic/TrafficStrip.vue'))
+const TrafficDialog = defineAsyncComponent(() => import('../traffic/TrafficDialog.vue'))
 const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 
 const navigation = useNavigation()
@@ -37,6 +40,7 @@ const settings = useSettings()
 const lab = useLab()
 const lesson = useLesson()
 const terminals = useTerminals()
+const traffic = useTraffic()
 useDiscovery()
 /** While something lies over the window, its keys are its own: Escape closes it, not the inspector. */
 useShortcuts(() => (overlay.value ? windowShortcuts().filter((shortcut) => shortcut.always) : windowShortcuts()))
@@ -96,6 +100,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
             <Inspector />
           </aside>
         </div>
+        <TrafficStrip v-if="traffic.exists" />
         <DownloadPrompt />
         <section
           v-if="hasTerminal"
@@ -121,6 +126,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
     <CommandPalette v-if="overlay === 'palette'" @close="overlay = undefined" />
     <LabsDialog v-if="overlay === 'labs'" @close="overlay = undefined" />
     <ConnectDialog v-if="overlay === 'connect'" />
+    <TrafficDialog v-if="overlay === 'traffic'" />
     <ShortcutList v-if="overlay === 'shortcuts'" @close="overlay = undefined" />
   </div>
 </template>

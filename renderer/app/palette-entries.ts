@@ -6,6 +6,7 @@ import { referenceTo, type ApiObject } from '../api/object.ts'
 import { call } from '../bridge/bridge.ts'
 import { useHelpEntries } from '../help/palette-entries.ts'
 import { showLabs } from '../labs/labs.ts'
+import { useTrafficEntries } from '../traffic/palette-entries.ts'
 import { useCluster } from './cluster.ts'
 import { useLab } from './lab.ts'
 import { useNavigation } from './navigation.ts'
@@ -55,6 +56,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
   const lab = useLab()
   const toasts = useToasts()
   const shortcuts = windowShortcuts()
+  const traffic = useTrafficEntries()
   const help = useHelpEntries()
 
   const object = (item: ApiObject): PaletteEntry => ({
@@ -177,6 +179,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
           connection('Disconnect', () => ask('Not disconnected', call('remote.disconnect', {}))),
         ]
       : []),
+    ...traffic.value,
     ...help.value,
     ...discovery.listable.map((resource): PaletteEntry => ({
       id: `kind ${resourceName(resource)}`,

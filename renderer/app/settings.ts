@@ -72,6 +72,8 @@ export const useSettings = defineStore('settings', () => {
     lessonWidth: layout<number>('lessonWidth', 360),
     terminalOpen: layout<boolean>('terminalOpen', true),
     overviewOpen: layout<boolean>('overviewOpen', true),
+    trafficOpen: layout<boolean>('trafficOpen', true),
+    trafficHeight: layout<number>('trafficHeight', 172),
     terminalHeight: layout<number>('terminalHeight', 228),
   }
 })

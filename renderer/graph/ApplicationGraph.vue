@@ -7,11 +7,15 @@ import { createDiagnoser } from '../diagnosis/diagnose.ts'
 import ReasonLabel from '../diagnosis/ReasonLabel.vue'
 import type { Snapshot } from '../diagnosis/snapshot.ts'
 import { useDiagnosisVisibility } from '../diagnosis/visibility.ts'
+import { targetOf } from '../traffic/actions.ts'
+import SendTraffic from '../traffic/SendTraffic.vue'
+import { useTraffic } from '../traffic/store.ts'
 import type { Application } from './applications.ts'
 import GraphCard from './GraphCard.vue'
 import GraphLink from './GraphLink.vue'
 import { layOut, shapeOf, type Shape } from './layout.ts'
 import { routeLink } from './link-route.ts'
+import { loadOf } from './load.ts'
 
 const props = defineProps<{ application: Application; snapshot: Snapshot; availableWidth: number }>()
 const navigation = useNavigation()
@@ -66,14 +70,21 @@ const links = computed(() =>
     return from && to ? [{ edge, route: routeLink(edge.type, from, to, grid.value) }] : []
   }),
 )
+const traffic = useTraffic()
+const load = computed(() => loadOf(props.application, traffic.flows))
+/** Where requests enter: the leftmost Ingress, HTTPRoute or Service. */
+const entry = computed(() => cards.value.find(({ node }) => !node.missing && targetOf(node.reference))?.node.reference)
 const hovered = ref<string>()
 </script>
 
 <template>
   <div class="application" role="group" :aria-label="`${application.name} in ${application.namespace}`">
-    <h2 class="clip">
-      {{ application.name }} <span class="third">{{ application.namespace }}</span>
-    </h2>
+    <div class="heading">
+      <h2 class="clip">
+        {{ application.name }} <span class="third">{{ application.namespace }}</span>
+      </h2>
+      <SendTraffic v-if="entry" :reference="entry" />
+    </div>
     <div class="scroller">
       <div class="canvas" :style="{ width: `${grid.width}px`, height: `${layout.height}px` }">
         <svg overflow="visible" width="100%" height="100%" aria-hidden="true">
@@ -81,6 +92,7 @@ const hovered = ref<string>()
             v-for="link in links"
             :key="`${link.edge.from}>${link.edge.to}`"
             v-bind="link"
+            :load="load.get(`${link.edge.from}>${link.edge.to}`)"
             :opacity="hovered && hovered !== link.edge.from && hovered !== link.edge.to ? 0.3 : 1"
           />
         </svg>
@@ -96,6 +108,7 @@ const hovered = ref<string>()
           :node="card.node"
           :target="card.target"
           :links="card.links"
+          :load="load"
           :diagnoses="diagnoses"
           @pointerenter="hovered = card.node.id"
           @pointerleave="hovered = undefined"
@@ -133,6 +146,14 @@ h2,
   width: 100%;
   padding: 7px var(--space-3);
   contain: inline-size;
+}
+.heading {
+  display: flex;
+  align-items: center;
+  padding-right: var(--space-1);
+}
+.heading h2 {
+  flex: 1;
 }
 h2 span {
   margin-left: var(--space-1);

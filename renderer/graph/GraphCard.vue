@@ -6,10 +6,12 @@ import { useCluster } from '../app/cluster.ts'
 import { useNavigation } from '../app/navigation.ts'
 import StateMark from '../design/StateMark.vue'
 import { condition, type Diagnosis } from '../diagnosis/diagnosis.ts'
-import { isKind } from '../diagnosis/snapshot.ts'
+import { isKind, keyOf } from '../diagnosis/snapshot.ts'
 import { counted } from '../format/number.ts'
+import CardLoad from './CardLoad.vue'
 import CardName from './CardName.vue'
 import { podRowsMax } from './layout.ts'
+import type { Load } from './load.ts'
 import type { GraphNode } from './model.ts'
 import { summaryOf } from './summary.ts'
 
@@ -20,12 +22,14 @@ const props = defineProps<{
   target: ObjectReference
   /** The card's links in words, for screen readers. */
   links: string
+  load: Load
 }>()
 const navigation = useNavigation()
 const cluster = useCluster()
 
 const icons: Readonly<Record<string, Component>> = {
   Ingress: Globe,
+  HTTPRoute: Globe,
   Service: Network,
   Pod: Box,
   ReplicaSet: Copy,
@@ -86,6 +90,7 @@ const mark = computed(() => {
         @click="navigation.selectObject(referenceTo(pod))"
       >
         <StateMark :mark="cluster.health(pod).mark" :size="11" /><CardName :name="pod.metadata.name" />
+        <CardLoad :load="load.get(keyOf(referenceTo(pod)))" />
       </button>
       <p v-if="node.objects.length > pods.length" class="pod kind">and {{ node.objects.length - pods.length }} more</p>
     </template>
@@ -105,7 +110,10 @@ const mark = computed(() => {
         <StateMark v-if="mark" :mark="mark" :size="11" class="end" />
       </span>
       <CardName :name="node.reference.name" class="strong" />
-      <span class="summary clip">{{ summary }}</span>
+      <span class="kind"
+        ><span class="summary clip">{{ summary }}</span
+        ><CardLoad :load="load.get(node.id)"
+      /></span>
     </button>
   </div>
 </template>

@@ -1,12 +1,13 @@
 <script setup lang="ts">
+import type { TrafficCounts } from '../../preload/contract/traffic.ts'
 import type { Route } from './link-route.ts'
 import type { GraphEdge } from './model.ts'
 
-defineProps<{ edge: Omit<GraphEdge, 'from' | 'to'>; route: Route }>()
+defineProps<{ edge: Omit<GraphEdge, 'from' | 'to'>; route: Route; load?: TrafficCounts | undefined }>()
 </script>
 
 <template>
-  <g class="link" :class="[edge.type, { idle: edge.idle, broken: edge.broken }]">
+  <g class="link" :class="[edge.type, { idle: edge.idle, broken: edge.broken, loaded: load }]">
     <path v-if="route.bus" class="bus" :d="route.bus" />
     <path class="line" :d="route.line" />
     <path class="head" :d="route.head" />
@@ -51,6 +52,10 @@ defineProps<{ edge: Omit<GraphEdge, 'from' | 'to'>; route: Route }>()
 .broken .line {
   stroke-dasharray: 5 4;
   stroke-width: 1.3;
+}
+.loaded {
+  color: var(--traffic-user);
+  stroke-width: 4.5;
 }
 .broken {
   color: var(--danger);

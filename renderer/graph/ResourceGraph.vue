@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue'
+import { useCollection } from '../api/collection.ts'
+import { useDiscovery } from '../api/discovery.ts'
 import { useNavigation } from '../app/navigation.ts'
 import { moveFocus } from '../cluster-map/spatial-focus.ts'
 import CommandHint from '../design/CommandHint.vue'
@@ -19,6 +21,8 @@ const lab = useLab()
 const navigation = useNavigation()
 const visibility = useDiagnosisVisibility()
 const { snapshot, loading, failures } = useSnapshot(graphKinds)
+const discovery = useDiscovery()
+const routes = useCollection(() => discovery.named('httproutes.gateway.networking.k8s.io'))
 
 /** A namespace, `*` for all of them, or '' for all but the system's. */
 const scope = computed({
@@ -32,7 +36,9 @@ const filter = ref('')
 const applications = computed(() =>
   loading.value
     ? []
-    : splitApplications(buildGraph(snapshot, scope.value === '*' ? '' : scope.value, visibility.visible)),
+    : splitApplications(
+        buildGraph(snapshot, scope.value === '*' ? '' : scope.value, visibility.visible, routes.items.value),
+      ),
 )
 const matching = computed(() => {
   const wanted = filter.value.trim().toLowerCase()

@@ -17,6 +17,7 @@ const namingKinds = [
   'Job',
   'Service',
   'Ingress',
+  'HTTPRoute',
   'Node',
   'ReplicaSet',
   'Pod',

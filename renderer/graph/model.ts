@@ -27,6 +27,14 @@ export interface Graph {
   readonly edges: readonly GraphEdge[]
 }
 
+/** Of an HTTPRoute. */
+export interface RouteSpec {
+  readonly hostnames?: readonly string[]
+  readonly rules?: readonly {
+    readonly backendRefs?: readonly { group?: string; kind?: string; namespace?: string; name: string }[]
+  }[]
+}
+
 const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const
 export const graphKinds: readonly KindName[] = [
   ...workloadKinds,
@@ -38,12 +46,18 @@ export const graphKinds: readonly KindName[] = [
 ]
 
 /** With `showFaults` off, missing objects are left out and no link is marked as broken. */
-export function buildGraph(snapshot: Snapshot, namespace: string, showFaults: boolean): Graph {
+export function buildGraph(
+  snapshot: Snapshot,
+  namespace: string,
+  showFaults: boolean,
+  routes: readonly ApiObject[] = [],
+): Graph {
   const builder = new GraphBuilder(snapshot, namespace)
   builder.addWorkloads()
   builder.addPods()
   builder.addServices()
   builder.addIngresses()
+  builder.addRoutes(routes)
   builder.addClaims()
   const nodes = [...builder.nodes.values()]
   const edges = [...builder.edges.values()]
@@ -136,6 +150,18 @@ class GraphBuilder {
       }
       for (const { secretName } of ingress.spec?.tls ?? [])
         if (secretName) this.#refer(from, 'uses', 'Secret', secretName, namespace)
+    }
+  }
+
+  addRoutes(routes: readonly ApiObject[]): void {
+    for (const route of routes) {
+      const { namespace } = route.metadata
+      if (this.#namespace && namespace !== this.#namespace) continue
+      const from = this.#add(route)
+      const { rules = [] } = (route.spec ?? {}) as RouteSpec
+      for (const backend of rules.flatMap(({ backendRefs }) => backendRefs ?? []))
+        if (!backend.group && (backend.kind ?? 'Service') === 'Service')
+          this.#refer(from, 'traffic', 'Service', backend.name, backend.namespace ?? namespace)
     }
   }
 

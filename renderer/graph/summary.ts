@@ -2,6 +2,7 @@ import type { ApiObject } from '../api/object.ts'
 import { isReplicated, replicasOf, revisionOf } from '../diagnosis/rules/workload.ts'
 import { isKind } from '../diagnosis/snapshot.ts'
 import { counted } from '../format/number.ts'
+import type { RouteSpec } from './model.ts'
 
 /** The line under a card's name. */
 export function summaryOf(object: ApiObject): string {
@@ -16,6 +17,7 @@ export function summaryOf(object: ApiObject): string {
     )
   if (isKind(object, 'Ingress'))
     return object.spec?.rules?.map(({ host }) => host ?? '*').join(', ') ?? 'default backend'
+  if (object.kind === 'HTTPRoute') return (object.spec as RouteSpec | undefined)?.hostnames?.join(', ') || '*'
   if (isKind(object, 'PersistentVolumeClaim'))
     return `${object.status?.phase} · ${object.spec?.resources?.requests?.['storage']}`
   if (isKind(object, 'PersistentVolume')) return `${object.status?.phase} · ${object.spec?.capacity?.['storage']}`

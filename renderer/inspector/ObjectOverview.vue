@@ -11,6 +11,7 @@ import ObjectDiagnosis from '../diagnosis/ObjectDiagnosis.vue'
 import { counted } from '../format/number.ts'
 import { ageSince } from '../format/time.ts'
 import { isPast } from '../timeline/past.ts'
+import SendTraffic from '../traffic/SendTraffic.vue'
 import ActionList from './ActionList.vue'
 import { containerStatesOf, selectedBy } from './facts.ts'
 import ObjectLink from './ObjectLink.vue'
@@ -49,6 +50,7 @@ const isGood = (type: string | undefined, status: string | undefined): boolean =
 <template>
   <div class="overview">
     <ObjectDiagnosis v-if="!gone" :object="object" />
+    <SendTraffic v-if="!gone" :reference="referenceTo(object)" class="send" />
     <PodPlaceholders v-if="object.kind === 'Pod' && resource.group === ''" :pod="object" />
     <PodSettingWarnings v-if="lab.can('simulation') && object.kind === 'Pod' && resource.group === ''" :pod="object" />
     <section v-if="containers.length" aria-label="Containers">
@@ -206,5 +208,8 @@ h2 {
   background: var(--depth-2);
   font-size: var(--size-1);
   overflow-wrap: anywhere;
+}
+.send {
+  width: fit-content;
 }
 </style>

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
-import { computed, onScopeDispose, ref, shallowRef } from 'vue'
-import type { TrafficRunState, TrafficState, TrafficTarget } from '../../preload/contract/traffic.ts'
+import { computed, markRaw, onScopeDispose, ref, shallowRef } from 'vue'
+import type { TrafficRequest, TrafficRunState, TrafficState } from '../../preload/contract/traffic.ts'
 import { useLab } from '../app/lab.ts'
 import { usePageHidden } from '../app/page-hidden.ts'
 import { call } from '../bridge/bridge.ts'
@@ -11,22 +11,7 @@ import { flowsOf } from './flows.ts'
 
 const none: readonly TrafficRunState[] = []
 
-async function stateAt(at: number): Promise<TrafficState | undefined> {
-  if (!isPast.value) return undefined
-  const [totals, recents] = await Promise.all([
-    call('traffic.results', { to: at }),
-    call('traffic.results', { from: at - 3_000, to: at }),
-  ])
-  const runs = totals.flatMap(({ run: { stoppedAt, ...run }, summary, seconds }) => {
-    const recent = recents.find((each) => each.run.id === run.id)?.summary
-    if (!recent || run.startedAt > at) return []
-    const stopped = stoppedAt !== undefined && stoppedAt <= at
-    return [{ run: stopped ? { ...run, stoppedAt } : run, total: summary, recent, seconds: seconds.slice(-120) }]
-  })
-  return { now: at, runs }
-}
-
-/** The traffic runs at the instant that the window shows. Empty on a real cluster, and still while the page is hidden. */
+/** The traffic runs at the instant that the window shows. Empty on a real cluster; unchanged while hidden. */
 export const useTraffic = defineStore('traffic', () => {
   const lab = useLab()
   const hidden = usePageHidden()
@@ -41,7 +26,7 @@ export const useTraffic = defineStore('traffic', () => {
     { onEnd: () => (live.value = undefined) },
   )
   onScopeDispose(
-    readPast(async (at) => (live.value?.runs.length ? stateAt(at) : undefined), {
+    readPast(async (at) => (isPast.value && live.value?.runs.length ? call('traffic.stateAt', { at }) : undefined), {
       value: (state) => (past.value = state),
       error: () => (past.value = undefined),
     }),
@@ -62,7 +47,9 @@ export const useTraffic = defineStore('traffic', () => {
     /** The run in the strip: the chosen one, or else the newest. */
     shown: computed(() => runs.value.find(({ run }) => run.id === chosenId.value) ?? runs.value.at(-1)),
     chosenId,
-    /** The target of the open "Send traffic" dialog. */
-    draft: shallowRef<TrafficTarget>(),
+    /** What the "Send traffic" dialog opens with. */
+    draft: shallowRef<Partial<TrafficRequest>>({}),
+    /** What this window asked for, by run. */
+    requests: markRaw(new Map<number, TrafficRequest>()),
   }
 })

@@ -1,0 +1,19 @@
+import { computed, type ComputedRef } from 'vue'
+import { useCollection } from '../api/collection.ts'
+import { useDiscovery } from '../api/discovery.ts'
+import type { ApiObject } from '../api/object.ts'
+import { useLab } from '../app/lab.ts'
+import { isSystem } from '../cluster-map/workloads.ts'
+import { targetGroups } from './actions.ts'
+
+/** Every Service, Ingress and HTTPRoute, the user's first. None on a real cluster. */
+export function useTargets(): ComputedRef<readonly ApiObject[]> {
+  const lab = useLab()
+  const discovery = useDiscovery()
+  const collections = Object.entries(targetGroups).map(([kind, group]) =>
+    useCollection(() => (lab.can('simulation') ? discovery.forKind({ group, kind }) : undefined)),
+  )
+  return computed(() =>
+    collections.flatMap(({ items }) => items.value).sort((a, b) => Number(isSystem(a)) - Number(isSystem(b))),
+  )
+}
