@@ -106,6 +106,7 @@ export class Cluster {
     this.apiServers = new ApiServers(
       controlPlanes.map(({ name }) => name),
       (machine) => this.loadBalancer?.isHealthy(machine) ?? true,
+      this.kernel.readings,
     )
     this.#stored = new StoredObjects(options.freeze ?? false)
     this.images = new LabImages(this)
@@ -312,28 +313,30 @@ export class Cluster {
 
   /** Makes something go wrong, as a recorded input. Throws BridgeError for names that do not exist. */
   fault(fault: Fault): void {
-    const run = this.#faultAction(fault)
-    this.kernel.input(
-      'fault',
-      fault,
-      () => {
-        run()
-        this.timeline.mark('fault', faultText(fault))
-        this.timeline.machinery.record()
-        this.observer.machineryChanged()
-      },
-      this.pacer.stamp(),
-    )
+    this.#faultAction(fault)
+    this.kernel.input('fault', fault, () => this.#applyFault(fault), this.pacer.stamp())
+  }
+
+  #applyFault(fault: Fault): void {
+    let run: () => void
+    try {
+      run = this.#faultAction(fault)
+    } catch (error) {
+      // Its target has gone since the fault was asked for.
+      if (error instanceof BridgeError) return
+      throw error
+    }
+    run()
+    this.timeline.mark('fault', faultText(fault))
+    this.timeline.machinery.record()
+    this.observer.machineryChanged()
   }
 
   /** Replays a run's recorded inputs: each happens again as the event that it was, its answers go nowhere. Call before running. */
-  replay(inputs: readonly RecordedInput[]): void {
-    this.kernel.replay(inputs, (input) => {
-      if (input.label === 'fault') {
-        this.#faultAction(input.data as Fault)()
-        this.observer.machineryChanged()
-      } else this.gateway.replay(input)
-    })
+  replay(inputs: Iterable<RecordedInput, void>): void {
+    this.kernel.replay(inputs, (input) =>
+      input.label === 'fault' ? this.#applyFault(input.data as Fault) : this.gateway.replay(input),
+    )
   }
 
   /** While paused: runs the next `count` events. */

@@ -89,8 +89,7 @@ export interface DownloadLink {
 
 export const downloadLabel = 'download'
 
-type RecordedResult = DownloadRefusal | (Omit<DownloadResponse, 'body'> & { readonly base64: string })
-type DownloadInput = { readonly id: number; readonly result: RecordedResult } | { readonly granted: string }
+type DownloadInput = { readonly id: number; readonly result: DownloadResult } | { readonly granted: string }
 
 /** How long a slow download may stop a lab that runs at full speed. */
 const holdMaxMs = 15_000
@@ -105,7 +104,8 @@ export class Downloads {
   readonly #calls: RecordedCalls<DownloadResult>
   readonly #grantListeners = new Set<(origin: string) => void>()
   #link: DownloadLink | undefined
-  #replaying = false
+  /** While replaying: starts each unanswered download for real. */
+  #unanswered: Map<number, () => void> | undefined
   #commands = 0
 
   constructor(kernel: Kernel) {
@@ -121,9 +121,13 @@ export class Downloads {
   fetch(request: DownloadRequest, scope?: Scope): Promise<DownloadResult> {
     if (scope?.closed) return new Promise(() => {})
     const { id, answer } = this.#calls.open()
-    const cancel = this.#replaying ? undefined : this.#start(id, request)
+    let cancel: (() => void) | undefined
+    const start = (): void => void (cancel = this.#start(id, request))
+    if (this.#unanswered) this.#unanswered.set(id, start)
+    else start()
     const forget = scope?.onClose(() => {
       this.#calls.abandon(id)
+      this.#unanswered?.delete(id)
       cancel?.()
     })
     void answer.then(forget)
@@ -150,20 +154,30 @@ export class Downloads {
 
   /** From now on nothing leaves: results come from a recorded run. */
   useRecorded(): void {
-    this.#replaying = true
+    this.#unanswered = new Map()
+  }
+
+  /** Ends a replay. Downloads that were under way start again. */
+  useLive(): void {
+    const starts = [...(this.#unanswered?.values() ?? [])]
+    this.#unanswered = undefined
+    for (const start of starts) start()
   }
 
   replay(data: unknown): void {
     const input = data as DownloadInput
     if ('granted' in input) for (const listener of [...this.#grantListeners]) listener(input.granted)
-    else this.#calls.answer(input.id, fromRecord(input.result))
+    else {
+      this.#unanswered?.delete(input.id)
+      this.#calls.answer(input.id, input.result)
+    }
   }
 
   #start(id: number, request: DownloadRequest): (() => void) | undefined {
     const link = this.#link
     const arrive = (result: DownloadResult): void => {
       const run = (): void => this.#calls.answer(id, result)
-      if (link) link.enter(downloadLabel, { id, result: toRecord(result) } satisfies DownloadInput, run)
+      if (link) link.enter(downloadLabel, { id, result } satisfies DownloadInput, run)
       else this.#kernel.schedule(0, run)
     }
     if (!link?.download) return void arrive(unavailable(request.url))
@@ -188,22 +202,4 @@ export class Downloads {
 function unavailable(url: string): DownloadRefusal {
   const origin = /^\w+:\/\/[^/?#]*/.exec(url)?.[0] ?? url
   return { ok: false, reason: 'no-consent', origin, message: `this lab cannot download from ${origin}` }
-}
-
-function toRecord(result: DownloadResult): RecordedResult {
-  if (!result.ok) return result
-  const { body, ...head } = result
-  let binary = ''
-  for (let at = 0; at < body.length; at += 8_192)
-    binary += String.fromCharCode.apply(null, body.subarray(at, at + 8_192) as unknown as number[])
-  return { ...head, base64: btoa(binary) }
-}
-
-function fromRecord(result: RecordedResult): DownloadResult {
-  if (!result.ok) return result
-  const { base64, ...head } = result
-  const binary = atob(base64)
-  const body = new Uint8Array(binary.length)
-  for (let at = 0; at < body.length; at++) body[at] = binary.charCodeAt(at)
-  return { ...head, body }
 }

@@ -1,5 +1,5 @@
 /** Something that entered from outside: a request, a keystroke, a fault. `index` is the number of events that ran before
- *  it, `data` is plain JSON and enough to do it again. */
+ *  it, `data` is plain JSON, or bytes, and enough to do it again. */
 export interface RecordedInput {
   readonly index: number
   readonly time: number
@@ -9,13 +9,14 @@ export interface RecordedInput {
   readonly instant?: boolean
 }
 
-/** The inputs of a run, in order; when replaying, also the ones still to come. Bounded: a live run that outgrows
- *  `lengthMax` inputs or `bytesMax` of what they hold keeps its newest and says that it can no longer be replayed from the start. */
+/** The inputs of a run, in order; when replaying, also the ones still to come. Unless `onRecord` takes them, it keeps
+ *  the newest in memory, within `lengthMax` inputs and `bytesMax` of what they hold. */
 export class InputLog {
   readonly recorded: RecordedInput[] = []
   truncated = false
-  #upcoming: readonly RecordedInput[] = []
-  #position = 0
+  onRecord: ((input: RecordedInput) => void) | undefined
+  #upcoming: Iterator<RecordedInput, void> | undefined
+  #next: RecordedInput | void = undefined
   #apply: ((input: RecordedInput) => void) | undefined
   readonly #lengthMax: number
   readonly #bytesMax: number
@@ -27,6 +28,7 @@ export class InputLog {
   }
 
   record(input: RecordedInput): void {
+    if (this.onRecord) return this.onRecord(input)
     this.recorded.push(input)
     this.#bytes += textBytes(input.data)
     if (this.recorded.length <= this.#lengthMax && this.#bytes <= this.#bytesMax) return
@@ -40,20 +42,30 @@ export class InputLog {
     return this.recorded.reduce((sum, { data }) => sum + textBytes(data), 0)
   }
 
-  startReplay(inputs: readonly RecordedInput[], apply: (input: RecordedInput) => void): void {
-    this.#upcoming = inputs
-    this.#position = 0
+  startReplay(inputs: Iterable<RecordedInput, void>, apply: (input: RecordedInput) => void): void {
     this.#apply = apply
+    this.continueWith(inputs)
+  }
+
+  /** Replaces the inputs that a replay has still to apply. */
+  continueWith(inputs: Iterable<RecordedInput, void>): void {
+    this.#upcoming = inputs[Symbol.iterator]()
+    this.#next = this.#upcoming.next().value
+  }
+
+  /** When a replay's next input is due. */
+  nextTime(): number {
+    return this.#next?.time ?? Infinity
   }
 
   /** The input that has to run as event number `executed`, if any. */
   due(executed: number): RecordedInput | undefined {
-    const next = this.#upcoming[this.#position]
+    const next = this.#next
     return next && next.index <= executed ? next : undefined
   }
 
   apply(input: RecordedInput): void {
-    this.#position++
+    this.#next = this.#upcoming!.next().value
     this.record(input)
     this.#apply!(input)
   }
@@ -61,9 +73,10 @@ export class InputLog {
 
 const depthMax = 4
 
-/** About how much the texts inside plain JSON take: bodies and bytes are texts here. */
+/** About how much the texts and bytes in an input take. */
 function textBytes(value: unknown, depth = 0): number {
   if (typeof value === 'string') return value.length
+  if (value instanceof Uint8Array) return value.length
   if (typeof value !== 'object' || value === null || depth === depthMax) return 0
   let sum = 0
   for (const key in value) sum += textBytes((value as Record<string, unknown>)[key], depth + 1)

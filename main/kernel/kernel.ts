@@ -1,4 +1,6 @@
+import { RunDigest } from './digest.ts'
 import { EventQueue, ScheduledEvent } from './event-queue.ts'
+import { HostReadings } from './host-readings.ts'
 import type { Host, HostThread } from './host.ts'
 import { InputLog, type RecordedInput } from './input-log.ts'
 import { InstantQueue } from './instant-queue.ts'
@@ -17,16 +19,23 @@ export interface KernelOptions {
   readonly epoch: number
 }
 
+/** A replay may run on a busier host than the original did. */
+const replaySlack = 5
+
 /** Runs one due event at a time, lets the promises that it woke run dry, then takes the next.
  *
  *  Invariants: (1) time never goes back; (2) events run in the order (time, sequence), instant ones first;
  *  (3) between two events nothing of the simulation runs, so `trace.current` is the cause of whatever is running;
- *  (4) what comes from outside enters only as a recorded input; (5) the wall clock orders nothing here, a pacer only
- *  says how far to run. Hence seed + recorded inputs determine the run. */
+ *  (4) what comes from outside enters only as a recorded input or reading; (5) the wall clock orders nothing here, a
+ *  pacer only says how far to run. Hence seed, inputs and readings determine the run. */
 export class Kernel {
   readonly random: RandomSource
   readonly trace: Trace
   readonly inputs = new InputLog()
+  readonly readings = new HostReadings()
+  /** Covers when each event was scheduled for and ran, and its cause. Components add what they produce. */
+  readonly digest = new RunDigest()
+  beforeEvent: (() => void) | undefined
   readonly #host: Host
   readonly #queue = new EventQueue()
   readonly #instantQueue = new InstantQueue()
@@ -63,6 +72,10 @@ export class Kernel {
     return this.#executed
   }
 
+  get isRunning(): boolean {
+    return this.#running !== undefined
+  }
+
   /** How many events wait. */
   get pending(): number {
     return this.#queue.size
@@ -89,13 +102,18 @@ export class Kernel {
 
   /** Like `schedule`, at an absolute time; a time in the past counts as now. */
   scheduleAt(time: number, fn: () => void, cause: number = this.trace.current): Timer {
-    if (this.#instant && this.#instantQueue.accepts(time - this.#now))
-      return this.#instantQueue.push(time - this.#now, this.#sequence++, cause, fn)
-    return this.scheduleOnClock(time, fn, cause)
+    if (!this.#instant || !this.#instantQueue.accepts(time - this.#now)) return this.scheduleOnClock(time, fn, cause)
+    this.digest.addTime(time)
+    return this.#instantQueue.push(time - this.#now, this.#sequence++, cause, fn)
   }
 
   /** Like `scheduleAt`, but never instant: it waits while the clock is paused. */
   scheduleOnClock(time: number, fn: () => void, cause: number = this.trace.current): Timer {
+    this.digest.addTime(time)
+    return this.#enqueue(time, fn, cause)
+  }
+
+  #enqueue(time: number, fn: () => void, cause: number): Timer {
     const event = new ScheduledEvent(this.#queue, time > this.#now ? time : this.#now, this.#sequence++, cause, fn)
     this.#queue.push(event)
     return event
@@ -104,7 +122,8 @@ export class Kernel {
   /** Brings something in from outside: `fn` runs as an event at `time` (at the earliest now), and `label` and `data`
    *  are recorded when it runs, so that a replay can do the same at the same place. */
   input(label: string, data: unknown, fn: () => void, time: number = this.#now): Timer {
-    const timer = this.scheduleOnClock(
+    // Not in the digest yet: a replay does not know when the input arrived, only when it ran.
+    const timer = this.#enqueue(
       time,
       () => {
         this.inputs.record({ index: this.#executed - 1, time: this.#now, label, data })
@@ -127,7 +146,7 @@ export class Kernel {
   }
 
   /** Replays recorded inputs: each runs as exactly the event number that it was, through `apply`. */
-  replay(inputs: readonly RecordedInput[], apply: (input: RecordedInput) => void): void {
+  replay(inputs: Iterable<RecordedInput, void>, apply: (input: RecordedInput) => void): void {
     this.inputs.startReplay(inputs, apply)
   }
 
@@ -140,8 +159,9 @@ export class Kernel {
     promise.then(release, release)
   }
 
-  /** Like `hold`, for at most `wallMs`. A run in which that limit is reached cannot be replayed. */
+  /** Like `hold`, for at most `wallMs`. Whether that was enough must enter as a reading or an input. */
   holdAtMost(promise: Promise<unknown>, wallMs: number): void {
+    if (this.readings.replaying) return
     this.hold(
       new Promise<void>((resolve) => {
         const cancel = this.#host.wallWait(wallMs, resolve)
@@ -150,7 +170,7 @@ export class Kernel {
     )
   }
 
-  /** Measures wall time, only to restrain embedded engines that keep the host busy. */
+  /** Measures wall time, only to restrain embedded engines that keep the host busy. Use it in a reading. */
   stopwatch(): () => number {
     const start = this.#host.wallNow()
     return () => Math.max(0, this.#host.wallNow() - start)
@@ -158,7 +178,12 @@ export class Kernel {
 
   /** See `Host.watchdog`. */
   watchdog<T>(limitMs: number, run: (expired: () => boolean) => T): T | undefined {
-    return this.#host.watchdog(limitMs, run)
+    const { readings } = this
+    const subject = 'a program that ran into its time limit'
+    const result = this.#host.watchdog(readings.replaying ? limitMs * replaySlack : limitMs, (expired) =>
+      run(() => readings.take(subject, expired, false)),
+    )
+    return readings.take(`the end of ${subject}`, () => result === undefined, false) ? undefined : result
   }
 
   /** A thread of the host for what would stop this one. Who asks it holds the world until it has answered. */
@@ -255,8 +280,11 @@ export class Kernel {
   }
 
   #advance(time: number, cause: number, instant = false): void {
+    this.beforeEvent?.()
     this.#instant = instant
     if (time > this.#now) this.#now = time
+    this.digest.addTime(this.#now)
+    this.digest.addInteger(cause)
     this.#executed++
     this.#budget--
     this.trace.current = cause

@@ -128,6 +128,12 @@ export class Pacer {
     this.#wake()
   }
 
+  /** Starts as if it had been paused in mid-run. */
+  startPaused(): void {
+    this.#started = true
+    this.#wake()
+  }
+
   /** Call after `resume`: runs slightly slow until `ms` are lost, as NTP corrects a clock without setting it back. */
   slew(ms: number): void {
     this.#slewMs = ms

@@ -1,14 +1,17 @@
-import { removePathSync } from '../kernel/busy-files.node.ts'
+import { removePath, removePathSync } from '../kernel/busy-files.node.ts'
 import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve as resolvePath } from 'node:path'
 import type { Worker } from 'node:worker_threads'
+import type { ReplayPlan } from '../cluster/replay/recording.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
-import { untrustedFile } from '../cluster/worker/storage-layout.ts'
+import { recordingFolder, untrustedFile } from '../cluster/worker/storage-layout.ts'
 import type { FromThread, ThreadOptions, ToThread } from '../cluster/worker/thread.ts'
 import { bridgeOver, type Bridge } from '../../preload/contract/bridge.ts'
 import type { FramePort, LabFrame, PortState, WindowFrame } from '../../preload/contract/frames.ts'
 import type { LabState } from '../../preload/contract/lab.ts'
+import type { BranchProgress, ExactMoment } from '../../preload/contract/moment.ts'
+import { BranchError } from './branches/branch-error.ts'
 import { startThread } from './cluster-thread.ts'
 import { DownloadGate, type DownloadFlags } from './downloads/gate.ts'
 import { serveDownloads } from './downloads/thread-link.ts'
@@ -50,6 +53,16 @@ export interface LabOptions {
   readonly untrustedLesson?: boolean
   readonly host: LabState['host']
   readonly launchedAt: number
+  /** Lowers the limit of the run's recording, for tests and benchmarks. 0 records nothing. */
+  readonly recordingBytesMax?: number
+}
+
+interface BranchSource {
+  /** The original's name. */
+  readonly lab: string
+  readonly plan: ReplayPlan
+  readonly paused: boolean
+  readonly onProgress?: (progress: BranchProgress) => void
 }
 
 /** One cluster and its files: starts it in a thread of its own, keeps what has to outlive it, tells how it is. */
@@ -68,6 +81,7 @@ export class Lab {
   #terminated: Promise<unknown> | undefined
   #unlock: (() => void) | undefined
   #error: Error | undefined
+  #origin: Lab['origin']
 
   constructor(options: LabOptions) {
     this.options = options
@@ -103,6 +117,11 @@ export class Lab {
   /** Why the phase is `failed`. */
   get error(): Error | undefined {
     return this.#error
+  }
+
+  /** Where a running branch split off. Undefined for any other lab. */
+  get origin(): { readonly lab: string; readonly moment: ExactMoment } | undefined {
+    return this.#worker && this.#origin
   }
 
   /** The stored spec; `options.spec` applies to a new lab only. */
@@ -154,7 +173,8 @@ export class Lab {
 
   /** Starts the cluster. Resolves when it is ready or degraded; rejects with LabUsageError or what broke. */
   start(launchedAt = this.#state.phase === 'starting' ? this.options.launchedAt : Date.now()): Promise<LabState> {
-    this.#error = undefined
+    if (this.origin) return Promise.resolve(this.#state)
+    this.#error = this.#origin = undefined
     this.#state = { ...this.#state, warnings: undefined, crashed: undefined }
     try {
       this.acquire()
@@ -167,7 +187,12 @@ export class Lab {
     }
   }
 
-  #startThread(launchedAt: number, reusePort: boolean): Promise<LabState> {
+  /** Starts a new ephemeral lab by replaying another's run. Rejects with BranchError if that is not reproduced. */
+  startAsBranch(source: BranchSource): Promise<LabState> {
+    return this.#startThread(this.options.launchedAt, false, source)
+  }
+
+  #startThread(launchedAt: number, reusePort: boolean, branch?: BranchSource): Promise<LabState> {
     const kept = readLabFile(this.folder)
     const spec = kept?.spec ?? this.options.spec
     const options: ThreadOptions = {
@@ -178,7 +203,10 @@ export class Lab {
       port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),
       speed: this.options.speed,
       launchedAt,
+      folder: this.folder,
       workspace: this.workspace,
+      recording: { folder: join(this.folder, recordingFolder), bytesMax: this.options.recordingBytesMax },
+      ...(branch && { branch: { plan: branch.plan, paused: branch.paused } }),
       ...(this.options.ephemeral ? {} : { disks: join(this.folder, 'disks') }),
       ...(kept?.pki ? { pki: kept.pki } : {}),
     }
@@ -196,6 +224,7 @@ export class Lab {
     })
     // The last run's ports are gone, and the new ones open only after the ready line.
     removePathSync(this.etcdPath)
+    removePathSync(options.recording.folder)
     const worker = startThread(this.options.product, this.options.host, options)
     this.#worker = worker
     this.#bridge = bridgeOver(portOf(worker))
@@ -218,11 +247,16 @@ export class Lab {
       const receive = (message: FromThread): void => {
         if (message.type === 'heartbeat') watchdog.heartbeat()
         else if (message.type === 'warning') this.warn(message.message)
-        else if (message.type === 'progress' && isActive()) {
+        else if (message.type === 'replaying') branch?.onProgress?.(message.progress)
+        else if (message.type === 'branch-refused') fail(new BranchError(message.refusal, message.message))
+        else if (message.type === 'branched' && branch) {
+          this.#origin = { lab: branch.lab, moment: message.moment }
+          resolve(this.#state)
+        } else if (message.type === 'progress' && isActive()) {
           // A crash-looping component runs now and then, which is no recovery.
           const { progress, cause = progress === this.#state.progress ? this.#state.cause : undefined } = message
           this.#update({ phase: cause ? 'degraded' : 'starting', progress, cause })
-          if (cause) resolve(this.#state)
+          if (cause && !branch) resolve(this.#state)
         } else if (message.type === 'listening') {
           watchdog.heartbeat()
           writeLabFile(this.folder, { spec, pki: message.pki, port: message.port })
@@ -232,7 +266,7 @@ export class Lab {
         } else if (message.type === 'etcd') writePrivate(this.etcdPath, JSON.stringify(message.access))
         else if (message.type === 'ready' && isActive()) {
           this.#update({ phase: 'ready', startupMs: message.startupMs, progress: undefined, cause: undefined })
-          resolve(this.#state)
+          if (!branch) resolve(this.#state)
         } else if (message.type === 'failed' && isActive()) {
           // The remembered port is taken. Without `locking`, an older release may be running this very lab on it.
           if (message.usage && options.port !== this.options.port && kept?.locking) {
@@ -273,6 +307,8 @@ export class Lab {
       this.#worker = undefined
       this.#bridge = undefined
       await worker.terminate()
+      // The next start tries again.
+      await removePath(join(this.folder, recordingFolder)).catch(() => {})
       this.#update({ phase: 'stopped', server: '' })
       this.#stopping = undefined
     })()

@@ -14,6 +14,13 @@ export interface StartLabOptions {
   readonly unknownImages?: 'ask' | 'placeholder' | 'fail'
 }
 
+export interface BranchOptions {
+  /** Cancels the replay. */
+  readonly signal?: AbortSignal
+  /** Called during the replay with a number from 0 to 1. */
+  readonly onProgress?: (fraction: number) => void
+}
+
 export interface TestLab extends AsyncDisposable {
   /** Path of an administrator's kubeconfig. */
   readonly kubeconfig: string
@@ -21,6 +28,11 @@ export interface TestLab extends AsyncDisposable {
   readonly server: string
   /** Runs the cluster ahead by milliseconds or a duration such as `'5m'`, at most 24 hours. */
   advance(duration: number | string): Promise<void>
+  /** The lab's time, in milliseconds since 1970. */
+  now(): Promise<number>
+  /** Starts another lab that continues from `time`, a moment of this lab's past. This lab is not changed.
+   *  Rejects if the run cannot be reproduced up to there. */
+  branch(time: number | Date, options?: BranchOptions): Promise<TestLab>
   /** Stops the cluster and removes its files. */
   stop(): Promise<void>
 }

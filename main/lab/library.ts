@@ -1,4 +1,7 @@
+import { inspect } from 'node:util'
+import type { BranchProgress, ExactMoment } from '../../preload/contract/moment.ts'
 import { parseDuration } from '../api/machinery/time.ts'
+import { branchLab, currentMoment } from './branches/branch.ts'
 import { labOptionsOf, parseServeFlags, type ServeFlags } from './flags.ts'
 import { Lab } from './lab.ts'
 import type { StartLabOptions, TestLab } from './library-types.d.ts'
@@ -18,20 +21,38 @@ export async function startLab(options: StartLabOptions = {}): Promise<TestLab> 
   })
   const flags = (await parseServeFlags(['--ephemeral', ...argv])) as ServeFlags
   const lab = new Lab(labOptionsOf(flags, 'server', Date.now()))
-  const stop = (): Promise<void> => lab.dispose()
   try {
     const { phase, cause } = await lab.start()
     if (phase !== 'ready') throw new Error(`the lab did not become ready: ${cause}`)
   } catch (error) {
-    await stop()
+    await lab.dispose()
     throw error
   }
+  return testLab(lab)
+}
+
+function testLab(lab: Lab): TestLab {
+  const stop = (): Promise<void> => lab.dispose()
   let previous: Promise<void> = Promise.resolve()
+  // Later inputs may share the time that `now` returned, so its exact moment is kept.
+  const moments = new Map<number, ExactMoment>()
   return {
     kubeconfig: lab.state.kubeconfigPath,
     server: lab.state.server,
     // One at a time: the end of one would resume the clock under another.
     advance: (duration) => (previous = previous.catch(() => {}).then(() => advance(lab, duration))),
+    async now() {
+      const moment = await currentMoment(lab)
+      moments.set(moment.time, moment)
+      return moment.time
+    },
+    async branch(at, { signal, onProgress } = {}) {
+      const time = at instanceof Date ? at.getTime() : at
+      if (!Number.isFinite(time))
+        throw new TypeError(`a time is a Date or milliseconds as from "await lab.now()", not ${inspect(at)}`)
+      const options = { signal, onProgress: onProgress && (({ fraction }: BranchProgress) => onProgress(fraction)) }
+      return testLab(await branchLab(lab, moments.get(time) ?? { time }, options))
+    },
     stop,
     [Symbol.asyncDispose]: stop,
   }

@@ -9,7 +9,6 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { replayRun } from '../../main/cluster/replay/replay.ts'
 import { FileBacking } from '../../main/kernel/disk.node.ts'
-import type { RecordedInput } from '../../main/kernel/input-log.ts'
 import { DownloadGate } from '../../main/lab/downloads/gate.ts'
 import {
   alpineSteps,
@@ -369,7 +368,7 @@ test('a run with a pull and a placeholder replays without the registry', async (
 
   const again = createLab({ workers: 1, unknownImages: 'ask' })
   again.cluster.boot()
-  replayRun(again.cluster, JSON.parse(JSON.stringify(cluster.kernel.inputs.recorded)) as RecordedInput[])
+  replayRun(again.cluster, structuredClone(cluster.kernel.inputs.recorded))
   await again.cluster.kernel.runUntil(cluster.kernel.now())
   expect(again.soFar()).toEqual(lab.soFar())
   expect(again.cluster.images.state()).toMatchObject({ missing: [], placeholders: [{ container: 'c1' }] })

@@ -71,6 +71,10 @@ export class ConsoleSessions {
     }
   }
 
+  disconnect(): void {
+    for (const id of [...this.#running.keys()]) this.apply({ type: 'close', id })
+  }
+
   #addCredit(id: number, bytes: number): void {
     const credit = this.#credit.get(id)
     if (credit === undefined) return
@@ -88,6 +92,7 @@ export class ConsoleSessions {
     if (open.windowBytes) this.#credit.set(open.id, open.windowBytes)
     const session = host.login(open, {
       onOutput: (stream, bytes) => {
+        this.#cluster.kernel.digest.addBytes(bytes)
         this.#addCredit(open.id, -bytes.length)
         listener.onOutput(stream, bytes)
       },

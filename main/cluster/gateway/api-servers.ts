@@ -1,7 +1,11 @@
 import type { ApiServer } from '../../control-plane/apiserver/server.ts'
+import { HostReadings } from '../../kernel/host-readings.ts'
 import type { HttpHandler, HttpRequest, HttpResponse, ServerExchange } from '../../kernel/http.ts'
 import type { Endpoint } from '../../kernel/network.ts'
 import type { Scope } from '../../kernel/scope.ts'
+
+/** Smaller backlogs matter to no handler. They count as none, which keeps them out of the recording. */
+const backlogBytesMin = 256 * 1024
 
 interface Running {
   readonly machine: string
@@ -14,10 +18,12 @@ interface Running {
 export class ApiServers {
   readonly #machines: readonly string[]
   readonly #isHealthy: (machine: string) => boolean
+  readonly #readings: HostReadings
   readonly #running = new Map<string, Running>()
 
   /** `machines` in the order of preference; `isHealthy`: what a load balancer found. */
-  constructor(machines: readonly string[], isHealthy: (machine: string) => boolean) {
+  constructor(machines: readonly string[], isHealthy: (machine: string) => boolean, readings = new HostReadings()) {
+    this.#readings = readings
     this.#machines = machines
     this.#isHealthy = isHealthy
   }
@@ -57,7 +63,7 @@ export class ApiServers {
   readonly handler: HttpHandler = (exchange) => {
     const machine = this.machineFor(exchange.source)
     const running = machine === undefined ? undefined : this.#running.get(machine)
-    if (running) running.server.handler(new WatchedExchange(exchange, running.exchanges))
+    if (running) running.server.handler(new WatchedExchange(exchange, running.exchanges, this.#readings))
     else
       exchange.respond({
         status: 503,
@@ -90,10 +96,12 @@ function hashOf(text: string): number {
 class WatchedExchange implements ServerExchange {
   readonly #inner: ServerExchange
   readonly #open: Set<WatchedExchange>
+  readonly #readings: HostReadings
   #done = false
   #onCancel: (() => void) | undefined
 
-  constructor(inner: ServerExchange, open: Set<WatchedExchange>) {
+  constructor(inner: ServerExchange, open: Set<WatchedExchange>, readings: HostReadings) {
+    this.#readings = readings
     this.#inner = inner
     this.#open = open
     open.add(this)
@@ -116,7 +124,8 @@ class WatchedExchange implements ServerExchange {
   }
 
   get backlogBytes(): number {
-    return this.#inner.backlogBytes
+    const read = (): number => (this.#inner.backlogBytes < backlogBytesMin ? 0 : this.#inner.backlogBytes)
+    return this.#readings.take('a slow client', read, 0)
   }
 
   respond(response: HttpResponse): void {

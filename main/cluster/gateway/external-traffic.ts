@@ -50,32 +50,35 @@ export class OutsideTraffic {
     this.#stack = stack
   }
 
+  disconnect(): void {
+    for (const id of [...this.#open.keys()]) this.apply({ type: 'close', id })
+  }
+
   apply(input: TrafficInput, listener: TrafficListener = silence): void {
     if (input.type === 'open') {
       const stack = input.machine === undefined ? this.#stack : this.#machines.get(input.machine)?.stack
       if (!stack) return listener.onEnd()
-      this.#open.set(
-        input.id,
-        stack.dial(input.to, input.protocol ?? 'tcp', undefined, 'host').then(
+      // In a branch, a new connection may have the id of one that was disconnected.
+      const end = (): void => {
+        if (this.#open.get(input.id) === dialed && this.#open.delete(input.id)) listener.onEnd()
+      }
+      const dialed: Promise<Connection | undefined> = stack
+        .dial(input.to, input.protocol ?? 'tcp', undefined, 'host')
+        .then(
           (connection) => {
             connection.onMessage(({ body }) => {
               if (body instanceof Uint8Array) listener.onData(body)
               else if (isServerHello(body) || isTlsAlert(body)) listener.onHandshake?.(body)
             })
-            connection.onClose(() => {
-              if (this.#open.delete(input.id)) listener.onEnd()
-            })
+            connection.onClose(end)
             // Some servers speak first: they learn of a connection by its first message.
             if (input.protocol !== 'udp')
               connection.send({ kind: 'traffic', label: 'connect', bytes: 0, body: new Uint8Array(0) })
             return connection
           },
-          () => {
-            if (this.#open.delete(input.id)) listener.onEnd()
-            return undefined
-          },
-        ),
-      )
+          () => void end(),
+        )
+      this.#open.set(input.id, dialed)
       return
     }
     const connection = this.#open.get(input.id)

@@ -25,6 +25,7 @@ export interface OutsideAnswer {
 /** Where everything from outside enters the simulation: stamped with a virtual time, recorded, given a cause of its own. */
 export class Gateway {
   readonly paused: PausedInputs
+  beforeInput: (() => void) | undefined
   readonly #kernel: Kernel
   readonly #pacer: Pacer
   readonly #messages: MessageFeed
@@ -47,8 +48,14 @@ export class Gateway {
       this.#announce(data)
       run()
     }
+    this.beforeInput?.()
     if (this.#pacer.suspended) this.paused.enter(label, data, start, this.#pacer.stamp())
     else this.#kernel.input(label, data, start, this.#pacer.stamp())
+  }
+
+  /** Like `enter`, for a caller that waits for what `run` returns or throws. */
+  call<T>(label: string, data: unknown, run: () => T): Promise<T> {
+    return new Promise((resolve) => this.enter(label, data, () => resolve(new Promise<T>((done) => done(run())))))
   }
 
   /** Does a recorded input again, with nobody to hear the answer. */
@@ -56,15 +63,23 @@ export class Gateway {
     this.#announce(input.data)
     if (input.label === 'api') {
       const { id, method, path, headers, body } = input.data as SentRequest
-      this.#open.set(
-        id,
-        this.#handOver(
-          { method, path, headers, ...(body === undefined ? {} : { body: new TextEncoder().encode(body) }) },
-          silence,
-        ),
+      const exchange = this.#handOver(
+        { method, path, headers, ...(body === undefined ? {} : { body: new TextEncoder().encode(body) }) },
+        { ...silence, onEnd: () => this.#open.delete(id) },
       )
-    } else if (input.label === 'api-cancel') this.#open.get((input.data as SentRequest).id)?.cancel()
+      if (!exchange.finished) this.#open.set(id, exchange)
+    } else if (input.label === 'api-cancel') this.#cancelReplayed((input.data as SentRequest).id)
     else this.#replayOther?.(input)
+  }
+
+  /** Cancels the replayed requests of windows. To be called inside an event. */
+  disconnect(): void {
+    for (const id of [...this.#open.keys()]) this.#cancelReplayed(id)
+  }
+
+  #cancelReplayed(id: number): void {
+    this.#open.get(id)?.cancel()
+    this.#open.delete(id)
   }
 
   /** Who replays the inputs that others (the HTTPS edge) entered. */
@@ -92,7 +107,8 @@ export class Gateway {
     const request = { ...given, headers: { 'user-agent': 'window', ...given.headers } }
     const { method, path, headers } = request
     const id = this.#nextId++
-    const body = given.body instanceof Uint8Array ? new TextDecoder().decode(given.body) : undefined
+    const body =
+      given.body instanceof Uint8Array ? new TextDecoder('utf-8', { ignoreBOM: true }).decode(given.body) : undefined
     let exchange: OutsideExchange | undefined
     this.enter(
       'api',

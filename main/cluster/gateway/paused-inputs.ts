@@ -10,6 +10,8 @@ const servedLabels = new Set([
   'etcd-range',
   'etcd-history',
   'download',
+  'moment',
+  'save-files',
 ])
 
 interface InputData {

@@ -37,11 +37,11 @@ export async function hostLink(
   if (!publish || !startedByUser(context)) return ''
   const published = publish(context.stack.machine, { address: address === '*' ? '127.0.0.1' : address, port })
   context.scope.onClose(() => published.close())
-  let line = ''
+  const { kernel } = context.stack.network
+  let opened = 0
   // Virtual time stands still while the real socket opens, and the process resumes in an event of its own.
-  context.stack.network.kernel.hold(
-    published.port.then((open) => (line = `Open on this computer: ${scheme}://127.0.0.1:${open}${path}\n`)),
-  )
+  kernel.hold(published.port.then((open) => (opened = open)))
   await context.sleep(1)
-  return line
+  const shown = kernel.readings.take('a port on this computer', () => opened)
+  return `Open on this computer: ${scheme}://127.0.0.1:${shown}${path}\n`
 }

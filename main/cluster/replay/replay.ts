@@ -13,12 +13,19 @@ import { placeholderLabel, type PlaceholderChoice } from '../images/lab-images.t
 import { versionsOf } from '../observer/key-history.ts'
 import { trafficLabel, type TrafficInput } from '../gateway/external-traffic.ts'
 
+/** An input that only marks its place in the run. */
+export const momentLabel = 'moment'
+export const saveFilesLabel = 'save-files'
+/** A branch's first input: all of the original's clients go away. */
+export const disconnectLabel = 'disconnect'
+
 /** Prepares a cluster that has not run yet to live another run again: every recorded input, from whichever door, happens as the
  *  event that it was, and its answer goes nowhere. The cluster has to have the same spec, epoch and token key. */
-export function replayRun(cluster: Cluster, inputs: readonly RecordedInput[]): void {
+export function replayRun(cluster: Cluster, inputs: Iterable<RecordedInput, void>): void {
   const api = replayEdge(cluster.apiServers.handler)
   const etcd = replayEtcd(etcdFromOutside(cluster))
   const consoles = new ConsoleSessions(cluster)
+  const clients = [consoles, cluster.traffic, api, cluster.gateway, etcd]
   cluster.outsideCalls.useRecorded()
   cluster.network.downloads.useRecorded()
   cluster.gateway.onReplay(({ label, data }) => {
@@ -36,7 +43,9 @@ export function replayRun(cluster: Cluster, inputs: readonly RecordedInput[]): v
     else if (label === packetLabel) packetTraceIn(cluster, data as PacketRequest).catch(() => {})
     else if (label === placeholderLabel) cluster.images.apply(data as PlaceholderChoice)
     else if (label === consoleLabel) consoles.apply(data as ConsoleInput)
-    else throw new Error(`input ${label} cannot be replayed: nobody knows it`)
+    else if (label === saveFilesLabel) cluster.saveFiles()
+    else if (label === disconnectLabel) for (const each of clients) each.disconnect()
+    else if (label !== momentLabel) throw new Error(`input ${label} cannot be replayed: nobody knows it`)
   })
   cluster.replay(inputs)
 }

@@ -4,6 +4,8 @@
 export const untrustedFile = 'untrusted'
 /** The lowest etcd revision that the lab may serve. Each restore raises it. */
 export const revisionFloorFile = 'revision-floor'
+/** The running lab's recording. It is removed when the lab stops. */
+export const recordingFolder = 'recording'
 
 /** The lab's view of the storage service. Windows cannot call it. */
 export interface StorageBridge {

@@ -2,37 +2,47 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from '
 import { basename, dirname, join } from 'node:path'
 import type { Performer } from '../../control-plane/apiserver/outbound/egress.ts'
 import { FileBacking, temporarySuffix } from '../../kernel/disk.node.ts'
-import type { ClusterOptions } from '../cluster-options.ts'
 import type { Cluster } from '../cluster.ts'
+import { saveFilesLabel } from '../replay/replay.ts'
+import type { DiskStore } from '../replay/starting-disks.ts'
 import { revisionFloorFile, untrustedFile } from './storage-layout.ts'
-import type { FromThread } from './thread.ts'
+import type { FromThread, ThreadOptions } from './thread.ts'
 
-export const refuseLessonCall: Performer = () =>
-  Promise.resolve({ problem: 'a lesson from a folder makes no outside calls; run the webhook as a Service in the lab' })
-
-/** The cluster options that come from a lab's folder. `disks` is undefined for an ephemeral lab. */
-export function storageOptions(
-  disks: string | undefined,
-  perform: Performer,
-  warn: (message: string) => void,
-): Pick<ClusterOptions, 'backingOf' | 'performOutbound' | 'revisionFloor'> {
-  if (disks === undefined) return { performOutbound: perform }
-  const folder = dirname(disks)
-  const floor = join(folder, revisionFloorFile)
-  const damaged = join(folder, 'damaged', new Date().toISOString().replaceAll(':', '-'))
+/** A lab's way to webhooks outside, unless it is not trusted. */
+export function guardedPerformer({ folder, disks, untrustedLesson }: ThreadOptions, perform: Performer): Performer {
+  const refuse = (problem: string): ReturnType<Performer> => Promise.resolve({ problem })
+  if (untrustedLesson)
+    return () => refuse('a lesson from a folder makes no outside calls; run the webhook as a Service in the lab')
   const problem =
-    'an imported lab makes no outside calls until you allow them, under Labs or with ' +
-    `"orrery lab trust ${basename(folder)}"`
+    disks === undefined
+      ? 'a branch of an imported lab makes no outside calls; allow them for that lab under Labs, and branch again'
+      : 'an imported lab makes no outside calls until you allow them, under Labs or with ' +
+        `"orrery lab trust ${basename(folder)}"`
+  return (call) => (existsSync(join(folder, untrustedFile)) ? refuse(problem) : perform(call))
+}
+
+/** The disks in a stored lab's folder. */
+export function storedDisks(disks: string, warn: (message: string) => void): DiskStore {
+  const damaged = join(dirname(disks), 'damaged', new Date().toISOString().replaceAll(':', '-'))
+  const isName = (name: string): boolean => /^\w[-.\w]*$/.test(name)
   return {
     backingOf(name) {
       // Names of cloud instances come from stored data, which may be imported.
-      if (!/^\w[-.\w]*$/.test(name)) throw new Error(`invalid machine name ${JSON.stringify(name)}`)
+      if (!isName(name)) throw new Error(`invalid machine name ${JSON.stringify(name)}`)
       const report = (message: string): void => warn(`disk of ${name}: ${message}`)
       return new FileBacking(join(disks, name), { report, quarantine: join(damaged, name) })
     },
-    performOutbound: (call) => (existsSync(join(folder, untrustedFile)) ? Promise.resolve({ problem }) : perform(call)),
-    ...(existsSync(floor) && { revisionFloor: Number(readFileSync(floor, 'utf8')) || 0 }),
+    // Folders named lab_* are the lab's own, such as its clock.
+    names: () =>
+      readdirSync(disks, { withFileTypes: true })
+        .filter((entry) => entry.isDirectory() && isName(entry.name) && !entry.name.startsWith('lab_'))
+        .map(({ name }) => name),
   }
+}
+
+export function readRevisionFloor(folder: string): number | undefined {
+  const floor = join(folder, revisionFloorFile)
+  return existsSync(floor) ? Number(readFileSync(floor, 'utf8')) || 0 : undefined
 }
 
 /** A start that a damaged write-ahead log holds up fails: waiting cannot help, and the user did not cause it. */
@@ -47,13 +57,21 @@ export function damageFailure(message: FromThread, disks: string | undefined): F
 }
 
 export function withStorageCalls<T extends { readonly calls: object }>(cluster: Cluster, services: T): T {
-  const copy = ({ from, to }: { from: string; to: string }): null => copyDisks(cluster, from, to)
+  const copy = ({ from, to }: { from: string; to: string }): Promise<null> =>
+    withSavedFiles(cluster, () => copyDisks(from, to))
   return { ...services, calls: { ...services.calls, 'storage.copyDisks': copy } }
 }
 
+/** Saves the nodes' files to their disks, as a recorded input, and calls `use` in the same event. */
+export function withSavedFiles<T>(cluster: Cluster, use: () => T): Promise<T> {
+  return cluster.gateway.call(saveFilesLabel, {}, () => {
+    if (!cluster.saveFiles()) throw new Error("the nodes' files could not be written; check the free disk space")
+    return use()
+  })
+}
+
 /** Synchronous, so the copy shows every disk at one instant of the simulation. */
-function copyDisks(cluster: Cluster, from: string, to: string): null {
-  if (!cluster.saveFiles()) throw new Error("the nodes' files could not be written; check the free disk space")
+function copyDisks(from: string, to: string): null {
   for (const entry of readdirSync(from, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile() || entry.name.endsWith(temporarySuffix)) continue
     const folder = join(to, entry.parentPath.slice(from.length))

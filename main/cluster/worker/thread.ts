@@ -1,7 +1,9 @@
 import type { LabFrame, WindowFrame } from '../../../preload/contract/frames.ts'
+import type { BranchProgress, ExactMoment } from '../../../preload/contract/moment.ts'
 import type { Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
 import type { DownloadRequest, DownloadResult } from '../../kernel/downloads.ts'
 import type { UnknownImagePolicy } from '../../node/runtime/images/remote/lab-registries.ts'
+import type { ReplayPlan, ReplayRefusal } from '../replay/recording.ts'
 import type { ClusterSpec } from '../spec/spec.ts'
 
 /** What a cluster thread is started with: its first message. */
@@ -14,10 +16,16 @@ export interface ThreadOptions {
   readonly untrustedLesson?: boolean
   /** Port of the API server on 127.0.0.1; 0 = any free one. */
   readonly port: number
+  /** The lab's folder. */
+  readonly folder: string
   /** Where the machines' disks are kept; absent: nowhere, the cluster is forgotten when it stops. */
   readonly disks?: string
   /** The host folder that is mounted at ~/workspace on the first control-plane node. */
-  readonly workspace?: string
+  readonly workspace: string
+  /** Where the run is recorded, and how much of it. */
+  readonly recording: { readonly folder: string; readonly bytesMax?: number }
+  /** Starts as a branch: by replaying another thread's run. */
+  readonly branch?: { readonly plan: ReplayPlan; readonly paused: boolean }
   /** Virtual ms per wall ms; 0 = as fast as it can. */
   readonly speed: number
   /** Certificates and keys, kept with the lab so that a kubeconfig stays valid over restarts. */
@@ -60,6 +68,10 @@ export type FromThread =
   | { readonly type: 'progress'; readonly progress: string; readonly cause?: string }
   | { readonly type: 'download'; readonly id: number; readonly request: DownloadRequest }
   | { readonly type: 'download-cancel'; readonly id: number }
+  | { readonly type: 'replaying'; readonly progress: BranchProgress }
+  /** The branch is live. */
+  | { readonly type: 'branched'; readonly moment: ExactMoment }
+  | ({ readonly type: 'branch-refused' } & ReplayRefusal)
   | { readonly type: 'heartbeat' }
   | { readonly type: 'warning'; readonly message: string }
   /** Every node is Ready. */

@@ -21,12 +21,15 @@ import { openEdge, type Edge } from '../gateway/api-listener.node.ts'
 import type { EtcdEdge } from '../gateway/etcd-listener.node.ts'
 import type { FromThread, ThreadOptions, ToThread } from './thread.ts'
 import { renewKeyPairs, renewNodeCertificates } from '../startup/renew-certificates.ts'
+import type { RunStart } from '../replay/recording.ts'
+import { discardedDisks } from '../replay/starting-disks.ts'
+import { BranchStart } from './branch.node.ts'
 import { threadDownloads } from './downloads.node.ts'
+import { RunRecording } from './recording.node.ts'
 import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'
-import { damageFailure, refuseLessonCall, storageOptions, withStorageCalls } from './storage.node.ts'
+import { damageFailure, guardedPerformer, readRevisionFloor, storedDisks, withStorageCalls } from './storage.node.ts'
 import { StoredClock } from './stored-clock.node.ts'
 import { threadServices } from './thread-services.node.ts'
-import { WorkspaceFolder } from '../console/workspace-folder.node.ts'
 
 /** The thread in which a cluster lives: boots it, paces it, serves its API on a real socket and its views to the lab. */
 const port = parentPort!
@@ -56,8 +59,11 @@ async function run(): Promise<void> {
   if (options.disks !== undefined) clock = new StoredClock(options.disks, warn)
   useNativeCurves(nativeCurves)
   usePrimalityTest(checkPrimeSync)
-  const epoch = Math.max(Date.now() - bootMs, clock?.bound ?? 0)
-  const pki = options.pki ? renewKeyPairs(options.pki, epoch) : createPki({ now: Date.now() })
+  const start = options.branch?.plan.start ?? newRun(options)
+  const { epoch, pki, revisionFloor } = start
+  const branch = options.branch && new BranchStart(options.branch)
+  const disks = branch?.disks ?? (options.disks === undefined ? discardedDisks : storedDisks(options.disks, warn))
+  const recording = new RunRecording(options, start, disks)
   const outside = httpsPerformer()
   const downloads = threadDownloads(tell)
   const publish: PublishPort = (machine, to) => publishPort(cluster, machine, to)
@@ -72,12 +78,22 @@ async function run(): Promise<void> {
     keyPairs: pki,
     images: imageCatalogue,
     unknownImages: options.unknownImages,
-    publishPort: publish,
-    ...(options.workspace === undefined ? {} : { workspace: new WorkspaceFolder(options.workspace) }),
+    publishPort: branch?.deferring(publish) ?? publish,
     download: downloads.download,
-    ...storageOptions(options.disks, options.untrustedLesson ? refuseLessonCall : outside.perform, warn),
+    performOutbound: guardedPerformer(options, outside.perform),
+    revisionFloor,
+    ...recording.clusterOptions,
   })
+  recording.follow(cluster)
   reportFaults(cluster, tell)
+  sendHeartbeats(cluster, tell)
+  const isCancelled = (): boolean => early.some((message) => (message as ToThread).type === 'stop')
+  const reached = await branch?.replay(cluster, () => boot(cluster), recording.workspace, { tell, isCancelled })
+  if (reached && 'refusal' in reached) {
+    recording.close()
+    tell({ type: 'branch-refused', ...reached })
+    return port.close()
+  }
   let edge: Edge
   let etcdEdge: EtcdEdge | undefined
   try {
@@ -95,7 +111,11 @@ async function run(): Promise<void> {
   }
   const console = await openConsole(cluster)
   const doors = openHostDoors(cluster, (line) => process.stderr.write(`orrery: ${line}\n`))
-  const services = withConsoleServices(cluster, withStorageCalls(cluster, threadServices(cluster)), publish)
+  const services = withConsoleServices(
+    cluster,
+    recording.withCalls(withStorageCalls(cluster, threadServices(cluster))),
+    publish,
+  )
   const window = serveWindow(services as LabServices, (frame) => tell({ type: 'frame', frame }))
   const receive = (message: ToThread): void => {
     if (message.type === 'frame') window.receive(message.frame)
@@ -104,16 +124,17 @@ async function run(): Promise<void> {
     else {
       etcdEdge?.close()
       downloads.close()
+      recording.close()
       void stop(cluster, edge, console, doors).finally(() => outside.close())
     }
   }
-  renewNodeCertificates(cluster)
-  cluster.boot()
-  // Node group instances exist only once the cloud has booted.
-  if (cluster.cloud) renewNodeCertificates(cluster)
-  startClock(cluster, options)
+  recording.goLive()
+  if (branch) branch.goLive(cluster, options.speed)
+  else {
+    boot(cluster)
+    startClock(cluster, options)
+  }
   reportStartup(cluster, (message) => tell(options.safe ? message : (damageFailure(message, options.disks) ?? message)))
-  sendHeartbeats(cluster, tell)
   tell({
     type: 'listening',
     port: edge.port,
@@ -131,10 +152,28 @@ async function run(): Promise<void> {
       tell({ type: 'etcd', access: etcdEdge.access })
     }))
   const late = setTimeout(() => void openEtcd(), etcdEdgeAtLatestMs)
+  // After `ready`, if the branch is.
+  if (reached) setImmediate(() => tell({ type: 'branched', moment: reached }))
   await cluster.ready
   tell({ type: 'ready', startupMs: Date.now() - options.launchedAt })
   clearTimeout(late)
   openEtcd().catch(fail)
+}
+
+function newRun({ pki, folder }: ThreadOptions): RunStart {
+  const epoch = Math.max(Date.now() - bootMs, clock?.bound ?? 0)
+  return {
+    epoch,
+    pki: pki ? renewKeyPairs(pki, epoch) : createPki({ now: Date.now() }),
+    revisionFloor: readRevisionFloor(folder),
+  }
+}
+
+function boot(cluster: Cluster): void {
+  renewNodeCertificates(cluster)
+  cluster.boot()
+  // Node group instances exist only once the cloud has booted.
+  if (cluster.cloud) renewNodeCertificates(cluster)
 }
 
 function startClock({ pacer, kernel }: Cluster, options: ThreadOptions): void {

@@ -50,6 +50,13 @@ export class Checkpoints {
     return found.sort((a, b) => b.savedAt - a.savedAt)
   }
 
+  /** The name of the checkpoint whose lab time is nearest to `time`. */
+  async nearest(time: number): Promise<string | undefined> {
+    const distance = ({ name, savedAt }: CheckpointSummary): number =>
+      Math.abs((numberIn(join(this.#root, name), clockFile) || savedAt) - time)
+    return (await this.list()).sort((a, b) => distance(a) - distance(b))[0]?.name
+  }
+
   async save(name: string, replace = false): Promise<void> {
     const target = this.#folder(name)
     if (name === undoCheckpoint) throw new LabUsageError(`the name "${name}" is reserved for undoing a restore`)

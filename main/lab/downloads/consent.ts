@@ -124,6 +124,12 @@ export class Consent {
     this.#changed()
   }
 
+  /** A branch starts with the answers that its original got for this session. */
+  inherit(original: Consent): void {
+    for (const origin of original.#session) this.#session.add(origin)
+    for (const origin of original.#denied) this.#denied.add(origin)
+  }
+
   /** Call when the cluster restarts, because command numbers start again. */
   forgetCommands(): void {
     this.#byCommand.clear()

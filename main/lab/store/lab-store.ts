@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { removePath, renamePath } from '../../kernel/busy-files.node.ts'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
-import { untrustedFile } from '../../cluster/worker/storage-layout.ts'
+import { recordingFolder, untrustedFile } from '../../cluster/worker/storage-layout.ts'
 import { labNameProblem } from '../paths.ts'
 import { LabUsageError } from '../usage-error.ts'
 import { privateFolders } from './folders.ts'
@@ -12,7 +12,7 @@ import { readLabFile, writeLabFile } from './lab-file.ts'
 import { lockHolder, lockLab } from './lock.ts'
 
 /** Files that point at a running cluster; in a copy they would point at the original. */
-const endpointFiles = ['kubeconfig', 'console.json', 'etcd.json', 'control.json']
+const endpointFiles = ['kubeconfig', 'console.json', 'etcd.json', 'control.json', recordingFolder]
 
 /** The labs stored under a home folder. Every change holds the locks of the labs it touches. */
 export class LabStore {

@@ -5,6 +5,7 @@ const holdMs = 200
 /** Later it waits only briefly at each poll, which keeps an unpaced clock from racing ahead. */
 const pollHoldMs = 5
 const pollMs = 50
+const subject = 'the duration of a PostgreSQL statement or a jq filter'
 
 /** Waits at least `minimumMs` of virtual time for a host thread. A long computation runs beside the lab. */
 export async function threadReply<T>(context: ProcessContext, reply: Promise<T>, minimumMs: number): Promise<T> {
@@ -18,11 +19,14 @@ export async function threadReply<T>(context: ProcessContext, reply: Promise<T>,
   })
   kernel.holdAtMost(done, holdMs)
   await context.sleep(minimumMs)
-  while (!settled) {
+  while (!kernel.readings.take(subject, () => settled, true)) {
     kernel.holdAtMost(done, pollHoldMs)
     await context.work(pollMs, pollHoldMs)
   }
-  context.chargeMeasured(Math.min(wallMs, holdMs))
+  // A replay gets here when the original did, which may be before its own thread has answered.
+  kernel.hold(done)
+  await done
+  context.chargeMeasured(kernel.readings.take(subject, () => Math.min(wallMs, holdMs)))
   await context.work(0)
   return reply
 }

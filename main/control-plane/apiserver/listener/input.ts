@@ -55,9 +55,12 @@ export function requestOf(input: EdgeRequest, bytes?: Uint8Array): HttpRequest {
 }
 
 /** Replays recorded inputs: every answer goes nowhere. Give it each input's data; it answers whether it was one of its own. */
-export function replayEdge(handler: HttpHandler): (data: unknown) => boolean {
+export function replayEdge(handler: HttpHandler): ((data: unknown) => boolean) & { disconnect(): void } {
   const running = new Map<number, SilentExchange>()
-  return (data) => {
+  const disconnect = (): void => {
+    for (const exchange of [...running.values()]) exchange.disconnect()
+  }
+  const apply = (data: unknown): boolean => {
     const input = data as Partial<EdgeInput> | null
     if (typeof input !== 'object' || input === null) return false
     if (input.type === 'request') {
@@ -73,6 +76,7 @@ export function replayEdge(handler: HttpHandler): (data: unknown) => boolean {
     else exchange?.cancelled()
     return true
   }
+  return Object.assign(apply, { disconnect })
 }
 
 /** An exchange without anybody at the other end. */
@@ -132,7 +136,13 @@ class SilentExchange implements ServerExchange {
     this.#onCancel = handler
   }
 
+  disconnect(): void {
+    if (this.#done) this.taken()
+    else this.cancelled()
+  }
+
   receive(data: unknown): void {
+    if (this.#done) return
     if (this.#onData) this.#onData(data)
     else this.#early.push(data)
   }

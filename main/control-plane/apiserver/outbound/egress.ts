@@ -59,7 +59,8 @@ export class OutsideCalls implements OutboundDoor {
   readonly #calls: RecordedCalls<OutboundAnswer>
   readonly #perform: Performer | undefined
   readonly #isFlatOut: () => boolean
-  #recorded = false
+  /** While replaying: the calls that have no answer yet. */
+  #unanswered: Map<number, OutboundCall> | undefined
 
   /** `perform` is absent where nothing may leave. While `isFlatOut` answers true the simulated world stands still until a call is
    *  over: nothing else would keep its deadlines from passing at once. */
@@ -72,25 +73,36 @@ export class OutsideCalls implements OutboundDoor {
   }
 
   call(call: OutboundCall): Promise<OutboundAnswer> {
-    const perform = this.#perform
-    if (!perform && !this.#recorded) return Promise.resolve({ problem: 'this server makes no calls to the outside' })
-    const { id, answer: answered } = this.#calls.open()
-    if (!perform || this.#recorded) return answered
-    const entered = perform(call).then((answer) =>
-      this.#enter(outboundLabel, { id, answer } satisfies OutboundInput, () => this.#calls.answer(id, answer)),
-    )
-    if (this.#isFlatOut()) this.#kernel.hold(entered)
-    return answered
+    if (!this.#perform && !this.#unanswered)
+      return Promise.resolve({ problem: 'this server makes no calls to the outside' })
+    const { id, answer } = this.#calls.open()
+    if (this.#unanswered) this.#unanswered.set(id, call)
+    else this.#start(id, call)
+    return answer
   }
 
   /** From now on nothing leaves: answers come from a recorded run. */
   useRecorded(): void {
-    this.#recorded = true
+    this.#unanswered = new Map()
+  }
+
+  /** Ends a replay. Calls that were under way are made again. */
+  useLive(): void {
+    for (const [id, call] of this.#unanswered ?? []) this.#start(id, call)
+    this.#unanswered = undefined
   }
 
   /** Does a recorded answer again. */
   replay(data: unknown): void {
     const { id, answer } = data as OutboundInput
+    this.#unanswered?.delete(id)
     this.#calls.answer(id, answer)
+  }
+
+  #start(id: number, call: OutboundCall): void {
+    const entered = this.#perform?.(call).then((answer) =>
+      this.#enter(outboundLabel, { id, answer } satisfies OutboundInput, () => this.#calls.answer(id, answer)),
+    )
+    if (entered && this.#isFlatOut()) this.#kernel.hold(entered)
   }
 }

@@ -1,13 +1,7 @@
-import {
-  constants,
-  createHash,
-  createPrivateKey,
-  createPublicKey,
-  generateKeyPairSync,
-  sign,
-  verify,
-} from 'node:crypto'
+import { constants, createHash, createPrivateKey, createPublicKey, generateKeyPairSync, verify } from 'node:crypto'
 import type { KeyObject } from 'node:crypto'
+import { p256, signEcdsa } from '../../../api/machinery/x509/ecdsa.ts'
+import { bigEndian, bytesOf } from '../../../api/machinery/x509/numbers.ts'
 import type { PublicJwk, TokenClaims, Tokens } from './tokens.ts'
 
 /** A new key for signing service-account tokens, as PEM. */
@@ -24,11 +18,14 @@ export function es256Tokens(privateKeyPem: string): Tokens {
   const publicKey = createPublicKey(privateKey)
   const keyId = keyIdOf(publicKey)
   const header = base64url(JSON.stringify({ alg: 'ES256', kid: keyId }))
+  const secret = bigEndian(Buffer.from(privateKey.export({ format: 'jwk' }).d!, 'base64url'))
   const verified = new Map<string, TokenClaims | undefined>()
   return {
     sign(claims) {
       const content = `${header}.${base64url(JSON.stringify(claims))}`
-      return `${content}.${sign('sha256', Buffer.from(content), { key: privateKey, dsaEncoding: 'ieee-p1363' }).toString('base64url')}`
+      // Node's signatures are random, and a replay must issue the same tokens.
+      const { r, s } = signEcdsa(p256, secret, createHash('sha256').update(content).digest())
+      return `${content}.${Buffer.concat([bytesOf(r, p256.bytes), bytesOf(s, p256.bytes)]).toString('base64url')}`
     },
     verify(token) {
       if (verified.has(token)) return verified.get(token)

@@ -5,15 +5,23 @@ import { runCall, WatchStream, type EtcdInput } from './edge-calls.ts'
 /** Does recorded calls again, with nobody to hear the answers. */
 export function replayEtcd(
   client: (member?: string) => (EtcdClient & EtcdMaintenance) | undefined,
-): (input: EtcdInput) => void {
+): ((input: EtcdInput) => void) & { disconnect(): void } {
   const streams = new Map<string, WatchStream>()
-  return (input) => {
+  const disconnect = (): void => {
+    for (const stream of streams.values()) stream.end()
+    streams.clear()
+  }
+  const apply = (input: EtcdInput): void => {
+    const key = 'stream' in input ? `${input.member} ${input.stream}` : ''
+    if (input.type === 'watch-end') {
+      streams.get(key)?.end()
+      return void streams.delete(key)
+    }
     const to = client(input.member)
     if (!to) return
-    const key = 'stream' in input ? `${input.member} ${input.stream}` : ''
     if (input.type === 'call' && input.method === 'Maintenance/Snapshot') to.snapshot().catch(() => {})
     else if (input.type === 'call') runCall(to, input.method, bytesOf(input.request)).catch(() => {})
-    else if (input.type === 'watch') {
+    else {
       const stream =
         streams.get(key) ??
         new WatchStream(
@@ -23,11 +31,9 @@ export function replayEtcd(
         )
       streams.set(key, stream)
       stream.receive(bytesOf(input.request))
-    } else {
-      streams.get(key)?.end()
-      streams.delete(key)
     }
   }
+  return Object.assign(apply, { disconnect })
 }
 
 function bytesOf(base64: string): Uint8Array {

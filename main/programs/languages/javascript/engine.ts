@@ -179,7 +179,8 @@ export class Sandbox {
         this.#expired = expired
         return this.#run(act)
       })
-      this.#process.chargeMeasured(Math.min(elapsedMs(), turnWallMs))
+      const wallMs = kernel.readings.take('the duration of a JavaScript program', elapsedMs)
+      this.#process.chargeMeasured(Math.min(wallMs, turnWallMs))
       if (!turn) this.#broken = { type: 'endless' }
       else if (this.#ticks <= ticksMax || this.#stopped) return turn
       this.#ticks = ticksMax + 1

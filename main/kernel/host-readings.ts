@@ -1,0 +1,51 @@
+/** A value that the simulation took from the host in the middle of an event. */
+export interface HostReading {
+  /** How many readings came before it, including those that were not recorded. */
+  readonly ordinal: number
+  /** What was read, in words for the user. */
+  readonly subject: string
+  readonly value: unknown
+}
+
+/** Makes synchronous looks at the host (its files, ports and clock) repeatable: a replay gets the recorded values. */
+export class HostReadings {
+  onReading: ((reading: HostReading) => void) | undefined
+  /** The subject of the first reading that a replay had no matching record for. */
+  mismatch: string | undefined
+  #count = 0
+  #recorded: Iterator<HostReading, void> | undefined
+  #next: HostReading | void = undefined
+
+  get replaying(): boolean {
+    return this.#recorded !== undefined
+  }
+
+  /** `read` must return plain data, and must not read in turn. A value equal to `usual` takes no room in the record. */
+  take<T>(subject: string, read: () => T, usual?: T): T {
+    const ordinal = this.#count++
+    const value = this.#recorded ? this.#replayed(ordinal, subject, read, usual) : read()
+    if (usual === undefined || value !== usual) this.onReading?.({ ordinal, subject, value })
+    return value
+  }
+
+  startReplay(recorded: Iterable<HostReading, void>): void {
+    this.#recorded = recorded[Symbol.iterator]()
+    this.#next = this.#recorded.next().value
+  }
+
+  endReplay(): void {
+    this.#recorded = this.#next = undefined
+  }
+
+  #replayed<T>(ordinal: number, subject: string, read: () => T, usual: T | undefined): T {
+    const next = this.#next
+    const isRecorded = next?.ordinal === ordinal
+    if (isRecorded && next.subject === subject) {
+      this.#next = this.#recorded!.next().value
+      return next.value as T
+    }
+    if (!isRecorded && usual !== undefined) return usual
+    this.mismatch ??= isRecorded ? next.subject : subject
+    return usual ?? read()
+  }
+}

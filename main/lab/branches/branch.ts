@@ -1,0 +1,114 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import type { BranchProgress, ExactMoment, Moment } from '../../../preload/contract/moment.ts'
+import type { RecordingBridge } from '../../cluster/replay/recording.ts'
+import { revisionFloorFile, untrustedFile } from '../../cluster/worker/storage-layout.ts'
+import { Checkpoints } from '../checkpoints/checkpoints.ts'
+import { Lab } from '../lab.ts'
+import { copyTree, flushTree } from '../store/folders.ts'
+import { readLabFile, writeLabFile, writePrivate } from '../store/lab-file.ts'
+import { LabStore } from '../store/lab-store.ts'
+import { declineSamples } from '../store/samples.ts'
+import { LabUsageError } from '../usage-error.ts'
+import { BranchError } from './branch-error.ts'
+
+export { BranchError }
+
+export interface BranchOptions {
+  readonly signal?: AbortSignal
+  readonly onProgress?: (progress: BranchProgress) => void
+  /** Opens with the clock paused at the moment. */
+  readonly paused?: boolean
+  /** Default: the original's. 0 = as fast as it can. */
+  readonly speed?: number
+  readonly name?: string
+}
+
+export function currentMoment(lab: Lab): Promise<ExactMoment> {
+  return ask(lab, (thread) => thread.call('recording.now', null))
+}
+
+/** The moment before the command that these root spans belong to. */
+export async function momentBefore(lab: Lab, rootIds: readonly number[]): Promise<ExactMoment> {
+  const moment = await ask(lab, (thread) => thread.call('recording.before', { rootIds }))
+  if (!moment) throw new BranchError('out-of-range', "that command is not among the lab's recent ones")
+  return moment
+}
+
+/** Replays the original's run up to `moment` in a new ephemeral lab, and resolves when that lab is running. */
+export async function branchLab(original: Lab, moment: Moment, options: BranchOptions = {}): Promise<Lab> {
+  let branch: Lab | undefined
+  let cancel = (): void => {}
+  const cancelled = new Promise<never>((_, reject) => {
+    cancel = () => reject(new BranchError('cancelled', 'the branch was cancelled'))
+  })
+  if (options.signal?.aborted) cancel()
+  options.signal?.addEventListener('abort', cancel)
+  try {
+    const plan = await Promise.race([cancelled, ask(original, (thread) => thread.call('recording.plan', moment))])
+    if ('refusal' in plan) throw new BranchError(plan.refusal, plan.message)
+    branch = labLike(original, options.name ?? `${original.state.name}-branch`, options.speed ?? plan.speed)
+    const { paused = false, onProgress } = options
+    await Promise.race([cancelled, branch.startAsBranch({ lab: original.state.name, plan, paused, onProgress })])
+    return branch
+  } catch (error) {
+    await branch?.dispose()
+    throw error instanceof BranchError ? await withNearestCheckpoint(error, original, moment.time) : error
+  } finally {
+    options.signal?.removeEventListener('abort', cancel)
+  }
+}
+
+/** Saves a running branch as the stored lab `name`. Like any stored lab, that restarts its containers when it opens. */
+export async function keepBranch(branch: Lab, name: string): Promise<void> {
+  if (!branch.origin) throw new LabUsageError('only a running branch can be kept')
+  const { home, product } = branch.options
+  await new LabStore(home).build(name, async (folder) => {
+    const to = join(folder, 'disks')
+    const { revisionFloor } = await ask(branch, (thread) => thread.call('recording.saveDisks', { to }))
+    if (revisionFloor) writePrivate(join(folder, revisionFloorFile), String(revisionFloor))
+    if (isUntrusted(branch)) writePrivate(join(folder, untrustedFile), '')
+    writeLabFile(folder, { spec: branch.spec, pki: readLabFile(branch.folder)?.pki })
+    await copyTree(branch.workspace, join(folder, 'workspace'))
+    declineSamples(folder, product)
+    await flushTree(folder)
+  })
+}
+
+/** A lab with the original's settings and permissions, and nothing of its state. */
+function labLike(original: Lab, name: string, speed: number): Lab {
+  const lab = new Lab({
+    ...original.options,
+    name,
+    speed,
+    spec: original.spec,
+    safe: original.state.safe,
+    ephemeral: true,
+    port: 0,
+    kubeconfigPath: undefined,
+    launchedAt: Date.now(),
+  })
+  if (existsSync(join(original.folder, untrustedFile))) writePrivate(join(lab.folder, untrustedFile), '')
+  lab.gate.consent.inherit(original.gate.consent)
+  return lab
+}
+
+function isUntrusted({ options, folder }: Lab): boolean {
+  return options.untrustedLesson === true || existsSync(join(folder, untrustedFile))
+}
+
+async function ask<T>(lab: Lab, call: (thread: RecordingBridge) => Promise<T>): Promise<T> {
+  const isRunning = (): boolean => lab.bridge !== undefined && lab.state.phase !== 'stopping'
+  const notRunning = (): BranchError => new BranchError('not-running', 'the lab is not running')
+  if (!isRunning()) throw notRunning()
+  return call(lab.bridge as unknown as RecordingBridge).catch((error: unknown) => {
+    throw isRunning() ? error : notRunning()
+  })
+}
+
+async function withNearestCheckpoint(error: BranchError, original: Lab, time: number): Promise<BranchError> {
+  if (error.reason === 'cancelled' || error.reason === 'not-running') return error
+  const checkpoint = await new Checkpoints(original.folder).nearest(time)
+  const advice = checkpoint ? `The nearest checkpoint is "${checkpoint}"` : 'The lab has no checkpoint to restore'
+  return new BranchError(error.reason, `Cannot branch: ${error.message}. ${advice}.`, checkpoint)
+}

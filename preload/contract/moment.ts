@@ -1,0 +1,17 @@
+/** The state of a lab's run after `events` events. It is exact on a paused clock too, where many share one time. */
+export interface ExactMoment {
+  readonly time: number
+  readonly events: number
+}
+
+/** A time alone stands for the state after all that happened up to and including it. */
+export type Moment = ExactMoment | { readonly time: number }
+
+export interface BranchProgress {
+  /** From 0 to 1. */
+  readonly fraction: number
+  /** The lab time that the replay has reached. */
+  readonly time: number
+}
+
+export type BranchRefusal = 'out-of-range' | 'recording-limit' | 'diverged' | 'not-running' | 'cancelled'
