@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nextTick } from 'vue'
+import { effectScope, nextTick } from 'vue'
 import { keyOf } from '../app/keys.ts'
 import { useNavigation } from '../app/navigation.ts'
 import { usePaletteEntries } from '../app/palette-entries.ts'
@@ -20,9 +20,12 @@ test('the key works from inside the terminal, and the palette does the same', ()
     .find(({ keys, always }) => always && keys === keyOf(event))!
     .run()
   expect([terminals.maximised, useSettings().terminalOpen]).toEqual([true, true])
-  usePaletteEntries()
+  const scope = effectScope()
+  scope
+    .run(usePaletteEntries)!
     .value.find(({ title }) => title.startsWith('Maximise'))!
     .run()
+  scope.stop()
   expect(terminals.maximised).toBe(false)
 })
 
