@@ -40,7 +40,7 @@ test.each(['Deployment', 'StatefulSet'])('a %s backs off when the kubelet reject
   expect(writes).toBeLessThan(600)
 })
 
-test('a Deployment slows to 20 pods a second while its pods stay unscheduled', async () => {
+test('a Deployment of any size creates 20 pods a second', async () => {
   const { client, settle, cluster, until } = await bootedLab({ workers: 0, freeze: false })
   const template = {
     metadata: { labels },

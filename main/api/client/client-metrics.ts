@@ -17,23 +17,32 @@ export class ClientMetrics {
   /** Keyed `code method`. */
   readonly requests = new Map<string, number>()
   readonly durations = new Map<string, RequestDurations>()
+  /** Time spent in the rate limiter, by verb. */
+  readonly waits = new Map<string, RequestDurations>()
 
   count(code: string, method: string, ms: number): void {
     const key = `${code} ${method}`
     this.requests.set(key, (this.requests.get(key) ?? 0) + 1)
-    let durations = this.durations.get(method)
-    if (!durations)
-      this.durations.set(method, (durations = { counts: requestBoundsSeconds.map(() => 0), sum: 0, count: 0 }))
-    durations.count++
-    durations.sum += ms / 1000
-    const bucket = requestBoundsSeconds.findIndex((bound) => ms / 1000 <= bound)
-    if (bucket >= 0) durations.counts[bucket]!++
+    observe(this.durations, method, ms)
   }
+
+  waited(method: string, ms: number): void {
+    observe(this.waits, method, ms)
+  }
+}
+
+function observe(byVerb: Map<string, RequestDurations>, verb: string, ms: number): void {
+  let durations = byVerb.get(verb)
+  if (!durations) byVerb.set(verb, (durations = { counts: requestBoundsSeconds.map(() => 0), sum: 0, count: 0 }))
+  durations.count++
+  durations.sum += ms / 1000
+  const bucket = requestBoundsSeconds.findIndex((bound) => ms / 1000 <= bound)
+  if (bucket >= 0) durations.counts[bucket]!++
 }
 
 /** How `/metrics` shows them. `host`: host:port of the server. */
 export function clientFamilies(
-  { durations, requests }: ClientMetrics,
+  { durations, requests, waits }: ClientMetrics,
   host: string,
 ): readonly {
   readonly name: string
@@ -41,20 +50,17 @@ export function clientFamilies(
   readonly help: string
   readonly write: (page: MetricsPage) => void
 }[] {
-  return [
-    {
-      name: 'rest_client_request_duration_seconds',
-      type: 'histogram',
-      help: 'Seconds that this client waited for API responses',
-      write: (page) => {
-        for (const [verb, each] of durations)
-          page.histogram(
-            'rest_client_request_duration_seconds',
-            { host, verb },
-            { bounds: requestBoundsSeconds, ...each },
-          )
-      },
+  const histogram = (name: string, help: string, byVerb: ReadonlyMap<string, RequestDurations>) => ({
+    name,
+    type: 'histogram' as const,
+    help,
+    write: (page: MetricsPage) => {
+      for (const [verb, each] of byVerb) page.histogram(name, { host, verb }, { bounds: requestBoundsSeconds, ...each })
     },
+  })
+  return [
+    histogram('rest_client_rate_limiter_duration_seconds', 'Seconds that requests waited for the rate limiter', waits),
+    histogram('rest_client_request_duration_seconds', 'Seconds that this client waited for API responses', durations),
     {
       name: 'rest_client_requests_total',
       type: 'counter',

@@ -12,6 +12,8 @@ export interface ListOptions {
   readonly limit?: number
   readonly continue?: string
   readonly resourceVersion?: string
+  /** An informer's list. It is not rate-limited, because client-go streams it through a watch since 1.35. */
+  readonly forInformer?: boolean
 }
 
 export interface WriteOptions {

@@ -9,8 +9,6 @@ export interface ControllerContext {
   readonly process: Process
   /** Names the controller in its user agent. */
   readonly client: ApiClient
-  /** Whether --kube-api-qps or --kube-api-burst limits the client. */
-  readonly rateLimited?: boolean
   readonly informers: Informers
   readonly events: EventRecorder
   /** What it counts beside what every queue does. */

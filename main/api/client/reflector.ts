@@ -65,7 +65,11 @@ export class Reflector<T extends KubeObject> {
   async #list(): Promise<void> {
     if (this.#over()) return
     try {
-      const list = await this.#client.list(this.#kind, { ...this.#options, resourceVersion: this.#resourceVersion })
+      const list = await this.#client.list(this.#kind, {
+        ...this.#options,
+        resourceVersion: this.#resourceVersion,
+        forInformer: true,
+      })
       if (this.#over()) return
       this.#resourceVersion = list.metadata.resourceVersion ?? ''
       this.#store.replace(list.items, this.#resourceVersion)

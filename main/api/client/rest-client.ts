@@ -4,6 +4,7 @@ import type { KubeList, KubeObject, WatchEvent } from '../machinery/object.ts'
 import { genericServerResponse, StatusError } from '../machinery/status-error.ts'
 import type { Status } from '../generated/types.ts'
 import type { ApiClient, DeleteOptions, ListOptions, PatchType, WatchHandle, WriteOptions } from './contract.ts'
+import type { RateLimiter } from './rate-limiter.ts'
 import { decodeBody, WatchDecoder } from './wire.ts'
 
 export interface RestClientOptions {
@@ -13,6 +14,10 @@ export interface RestClientOptions {
   readonly timeoutMs?: number
   /** Sent with every request: a bearer token, impersonation. */
   readonly headers?: Readonly<Record<string, string>>
+  /** Every request but a watch waits for it. Absent: no rate limit. */
+  readonly limiter?: RateLimiter
+  /** For `raw` requests, where upstream has a separate client for them. Default: `limiter`. */
+  readonly rawLimiter?: RateLimiter
 }
 
 const patchTypes: Readonly<Record<PatchType, string>> = {
@@ -46,10 +51,14 @@ class RestClient implements ApiClient {
   readonly #transport: HttpTransport
   readonly #headers: Readonly<Record<string, string>>
   readonly #timeoutMs: number | undefined
+  readonly #limiter: RateLimiter | undefined
+  readonly #rawLimiter: RateLimiter | undefined
 
   constructor(transport: HttpTransport, options: RestClientOptions) {
     this.#transport = transport
     this.#timeoutMs = options.timeoutMs
+    this.#limiter = options.limiter
+    this.#rawLimiter = options.rawLimiter ?? options.limiter
     this.#headers = {
       accept: 'application/json',
       ...(options.userAgent ? { 'user-agent': options.userAgent } : {}),
@@ -62,12 +71,9 @@ class RestClient implements ApiClient {
   }
 
   async list<T extends KubeObject>(kind: Kind<T>, options: ListOptions = {}): Promise<KubeList<T>> {
-    const list = (await this.#call(
-      kind,
-      'GET',
-      pathOf(kind, options.namespace) + query(listQuery(options)),
-    )) as KubeList<T>
-    return withItemKinds(kind, list)
+    const path = pathOf(kind, options.namespace) + query(listQuery(options))
+    const list = options.forInformer ? this.#send(kind, 'GET', path) : this.#call(kind, 'GET', path)
+    return withItemKinds(kind, (await list) as KubeList<T>)
   }
 
   async create<T extends KubeObject>(kind: Kind<T>, object: T, options: WriteOptions = {}): Promise<T> {
@@ -176,6 +182,8 @@ class RestClient implements ApiClient {
     body?: object,
     headers: Readonly<Record<string, string>> = {},
   ): Promise<HttpResponse> {
+    const turn = this.#rawLimiter?.wait(method, path, this.#timeoutMs)
+    if (turn) await turn
     const response = await this.#transport.request(this.#request(method, path, body, headers), this.#options())
     return response.status >= 400 ? response : { ...response, body: decodeBody(response) as object }
   }
@@ -184,7 +192,21 @@ class RestClient implements ApiClient {
     return this.#transport.stream(this.#request(method, path, undefined, headers))
   }
 
-  async #call(
+  #call(
+    kind: Kind,
+    method: string,
+    path: string,
+    body?: object,
+    name?: string,
+    traffic?: RequestOptions['kind'],
+    contentType?: string,
+  ): Promise<unknown> {
+    const turn = this.#limiter?.wait(method, path, this.#timeoutMs)
+    const send = (): Promise<unknown> => this.#send(kind, method, path, body, name, traffic, contentType)
+    return turn ? turn.then(send) : send()
+  }
+
+  async #send(
     kind: Kind,
     method: string,
     path: string,

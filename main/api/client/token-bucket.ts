@@ -24,6 +24,12 @@ export class TokenBucket {
     return true
   }
 
+  /** Ms until a token is there. */
+  nextMs(): number {
+    this.#fill()
+    return Math.max(0, (1 - this.#tokens) / this.#perMs)
+  }
+
   /** Takes a token, if need be from the future, and answers how many ms from now it is due. */
   reserveMs(): number {
     this.#fill()

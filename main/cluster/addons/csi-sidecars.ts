@@ -2,6 +2,7 @@ import type { ApiClient } from '../../api/client/contract.ts'
 import { runController, type ControllerDefinition } from '../../api/client/controller.ts'
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
+import { defaultRateLimits } from '../../api/client/rate-limit.ts'
 import { csiAttacherController } from '../../control-plane/controllers/csi-attacher/csi-attacher-controller.ts'
 import { csiCapacityController } from '../../control-plane/controllers/csi-provisioner/csi-capacity-controller.ts'
 import { csiProvisionerController } from '../../control-plane/controllers/csi-provisioner/csi-provisioner-controller.ts'
@@ -14,6 +15,7 @@ import { inClusterClient } from '../../node/network/in-cluster.ts'
 import { connectToDriver, flagValues } from '../../programs/kubernetes/csi/csi-socket.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { componentProgram } from '../nodes/component-programs.ts'
+import { ComponentFiles } from '../nodes/components/component-files.ts'
 
 interface Driver {
   readonly driver: string
@@ -47,9 +49,11 @@ export function csiSidecars(machine: Machine): [string, Program][] {
   const program =
     (name: string, definitions: () => readonly ControllerDefinition[]): Program =>
     (context) =>
-      componentProgram(machine, freeName(machine, name), (process) =>
-        controllerProcess(process, inClusterClient(context, name), definitions()),
-      )(context)
+      componentProgram(machine, freeName(machine, name), (process) => {
+        const limit = new ComponentFiles(context).rateLimit(defaultRateLimits['client-go'])
+        const client = inClusterClient(context, name, { limit, journal: process.journal })
+        return controllerProcess(process, client, definitions())
+      })(context)
   const beside = Object.entries(besideDrivers).map(([name, definitions]): [string, Program] => [
     name,
     async (context) => {

@@ -1,6 +1,7 @@
 import { runController } from '../../api/client/controller.ts'
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
+import { defaultRateLimits, rateLimitFlags } from '../../api/client/rate-limit.ts'
 import { resourceClaimKind } from '../../api/kinds/resource/resource-claim.ts'
 import { resourceSliceController } from '../../control-plane/controllers/resource-slices/resource-slice-controller.ts'
 import { serveHttp } from '../../kernel/http.ts'
@@ -12,6 +13,7 @@ import { gpuDriver } from '../../programs/kubernetes/dra/gpu-driver.ts'
 import { gpuSlices } from '../../programs/kubernetes/dra/gpu-devices.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { podProgram } from '../nodes/component-programs.ts'
+import { ComponentFiles } from '../nodes/components/component-files.ts'
 
 /** dra-example-kubeletplugin of the official example driver, with its device profile `gpu`: a driver for hardware that is not there. Publishes a
  *  node's GPUs, registers with the kubelet and prepares claims. */
@@ -41,7 +43,12 @@ function plugin(process: Process, context: ProcessContext): Component {
     shared: setting('GPU_ALLOW_MULTIPLE_ALLOCATIONS', 'false') === 'true',
   })
   const names = new Set(slices.flatMap(({ devices = [] }) => devices.map(({ name }) => name)))
-  const client = inClusterClient(context, 'dra-example-kubeletplugin')
+  const files = new ComponentFiles(context)
+  const limit = rateLimitFlags(
+    (name) => files.flag(`--${name}`) ?? context.env.get(name.toUpperCase().replaceAll('-', '_')),
+    defaultRateLimits['client-go'],
+  )
+  const client = inClusterClient(context, 'dra-example-kubeletplugin', { limit, journal: process.journal })
 
   // Each pod of the driver has sockets of its own: an update may run two at a time.
   const uid = context.env.get('POD_UID')

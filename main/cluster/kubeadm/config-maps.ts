@@ -2,6 +2,7 @@ import { formatYaml } from '../../api/machinery/codec/yaml-format.ts'
 import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { ConfigMap } from '../../api/generated/types.ts'
 import { kubeletConfiguration } from '../nodes/node-files.ts'
+import { rateLimitArguments } from '../spec/rate-limits.ts'
 import type { ClusterSpec } from '../spec/spec.ts'
 
 interface Choices {
@@ -47,6 +48,8 @@ function clusterInfo(server: string, caCertificate: string): object {
   }
 }
 
+const withArguments = (extraArgs: readonly object[]): object => (extraArgs.length > 0 ? { extraArgs } : {})
+
 function clusterConfiguration(spec: ClusterSpec, server: string, { version, certSans }: Choices): object {
   return {
     apiServer: certSans.length > 0 ? { certSANs: certSans } : {},
@@ -56,7 +59,7 @@ function clusterConfiguration(spec: ClusterSpec, server: string, { version, cert
     certificatesDir: '/etc/kubernetes/pki',
     clusterName: spec.name,
     ...(spec.loadBalancerAddress === undefined ? {} : { controlPlaneEndpoint: server.slice('https://'.length) }),
-    controllerManager: {},
+    controllerManager: withArguments(rateLimitArguments(spec, 'kube-controller-manager')),
     dns: {},
     encryptionAlgorithm: 'ECDSA-P256',
     etcd: { local: { dataDir: '/var/lib/etcd' } },
@@ -69,6 +72,6 @@ function clusterConfiguration(spec: ClusterSpec, server: string, { version, cert
       serviceSubnet: spec.serviceCidr,
     },
     proxy: {},
-    scheduler: {},
+    scheduler: withArguments(rateLimitArguments(spec, 'kube-scheduler')),
   }
 }

@@ -1,5 +1,6 @@
 import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
+import { rateLimitArguments } from '../spec/rate-limits.ts'
 import type { ClusterSpec, MachineSpec } from '../spec/spec.ts'
 
 /** The manifests that kubeadm writes to /etc/kubernetes/manifests of a control-plane node: file name -> pod. The kubelet
@@ -13,7 +14,7 @@ export function controlPlaneManifests(
     'etcd.yaml': etcd(machine, etcdMembers),
     'kube-apiserver.yaml': apiServer(spec, machine, version),
     'kube-controller-manager.yaml': controllerManager(spec, version),
-    'kube-scheduler.yaml': scheduler(version),
+    'kube-scheduler.yaml': scheduler(spec, version),
     ...(spec.cloud ? { 'cloud-controller-manager.yaml': cloudControllerManager(spec) } : {}),
   }
 }
@@ -197,6 +198,9 @@ function apiServer(spec: ClusterSpec, machine: MachineSpec, version: string): Ku
   })
 }
 
+const asFlags = (extraArgs: readonly { name: string; value: string }[]): string[] =>
+  extraArgs.map(({ name, value }) => `--${name}=${value}`)
+
 function controllerManager(spec: ClusterSpec, version: string): KubeObject {
   return staticPod({
     name: 'kube-controller-manager',
@@ -215,6 +219,7 @@ function controllerManager(spec: ClusterSpec, version: string): KubeObject {
       '--cluster-signing-cert-file=/etc/kubernetes/pki/ca.crt',
       '--cluster-signing-key-file=/etc/kubernetes/pki/ca.key',
       '--controllers=*,bootstrapsigner,tokencleaner',
+      ...asFlags(rateLimitArguments(spec, 'kube-controller-manager')),
       '--kubeconfig=/etc/kubernetes/controller-manager.conf',
       '--leader-elect=true',
       '--requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt',
@@ -232,7 +237,7 @@ function controllerManager(spec: ClusterSpec, version: string): KubeObject {
   })
 }
 
-function scheduler(version: string): KubeObject {
+function scheduler(spec: ClusterSpec, version: string): KubeObject {
   return staticPod({
     name: 'kube-scheduler',
     image: `registry.k8s.io/kube-scheduler:${version}`,
@@ -242,6 +247,7 @@ function scheduler(version: string): KubeObject {
       '--authentication-kubeconfig=/etc/kubernetes/scheduler.conf',
       '--authorization-kubeconfig=/etc/kubernetes/scheduler.conf',
       '--bind-address=127.0.0.1',
+      ...asFlags(rateLimitArguments(spec, 'kube-scheduler')),
       '--kubeconfig=/etc/kubernetes/scheduler.conf',
       '--leader-elect=true',
     ],
@@ -263,6 +269,7 @@ function cloudControllerManager(spec: ClusterSpec): KubeObject {
       `--cluster-cidr=${spec.podCidr}`,
       `--cluster-name=${spec.name}`,
       '--configure-cloud-routes=true',
+      ...asFlags(rateLimitArguments(spec, 'cloud-controller-manager')),
       '--kubeconfig=/etc/kubernetes/cloud-controller-manager.conf',
       '--leader-elect=true',
     ],

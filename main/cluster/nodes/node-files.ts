@@ -9,6 +9,7 @@ import type { CertificateFiles } from '../../api/machinery/x509/issue-files.ts'
 import { issueClient, readAuthority } from '../kubeadm/certificates.ts'
 import { bootstrappedKubeconfig } from '../../node/kubelet/config/credentials.ts'
 import { writeOwnYaml } from '../../node/kubelet/config/yaml-cache.ts'
+import { configuredRateLimit } from '../spec/rate-limits.ts'
 import { addressesOfMachine, type ClusterSpec, type MachineSpec } from '../spec/spec.ts'
 import { plantControlPlanePki } from './control-plane-pki.ts'
 
@@ -191,6 +192,7 @@ export function kubeletConfiguration(
   spec: ClusterSpec,
   runtime: RuntimeIdentityName = spec.machines[0]!.containerRuntime,
 ): object {
+  const rateLimit = configuredRateLimit(spec, 'kubelet')
   return {
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
     authentication: {
@@ -213,6 +215,7 @@ export function kubeletConfiguration(
     imageMaximumGCAge: '0s',
     imageMinimumGCAge: '0s',
     kind: 'KubeletConfiguration',
+    ...(rateLimit && { kubeAPIBurst: rateLimit.burst, kubeAPIQPS: rateLimit.qps }),
     logging: {
       flushFrequency: 0,
       options: { json: { infoBufferSize: '0' }, text: { infoBufferSize: '0' } },

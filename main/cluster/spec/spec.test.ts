@@ -130,7 +130,7 @@ describe('cluster specs', () => {
     ['text', 'a cluster spec is a mapping'],
     [
       { workers: 3 },
-      'unknown field "workers" in the cluster spec; there are seed, controlPlanes, nodes, machines, cloud, ipFamily, containerRuntime, images, bare',
+      'unknown field "workers" in the cluster spec; there are seed, controlPlanes, nodes, machines, cloud, ipFamily, containerRuntime, images, bare, rateLimits',
     ],
     [{ containerRuntime: 'rkt' }, 'containerRuntime has to be containerd, cri-o or cri-dockerd, not "rkt"'],
     [{ ipFamily: 'ipv6' }, 'ipFamily has to be ipv4 or dual, not "ipv6"'],

@@ -3,6 +3,7 @@ import { checkImages, parseImages, type ImageSpec } from './image-spec.ts'
 import { runtimeIdentities, type RuntimeIdentityName } from '../../node/runtime/identity.ts'
 import { bundledImages } from '../../node/runtime/images/bundled-catalogue.ts'
 import { parseNodeLabels } from './node-labels.ts'
+import { parseRateLimits, type RateLimitsSpec } from './rate-limits.ts'
 import { SpecError } from './spec-error.ts'
 
 export { SpecError } from './spec-error.ts'
@@ -26,6 +27,8 @@ export interface ClusterSpec {
   readonly images?: readonly ImageSpec[]
   /** The machines have the packages but no cluster: the user runs kubeadm. */
   readonly bare?: boolean
+  /** Client rate limits in place of the components' defaults. */
+  readonly rateLimits?: RateLimitsSpec
 }
 
 export interface MachineSpec {
@@ -188,6 +191,7 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
     'containerRuntime',
     'images',
     'bare',
+    'rateLimits',
   ]
   for (const key of Object.keys(given))
     if (!known.includes(key))
@@ -205,9 +209,18 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
   if (images) checkImages(bundledImages, images)
   const runtime =
     given.containerRuntime === undefined ? undefined : runtimeNamed(given.containerRuntime, 'containerRuntime')
+  const rateLimits = given.rateLimits === undefined ? undefined : parseRateLimits(given.rateLimits)
+  if (rateLimits?.['cloud-controller-manager'] && !cloud)
+    throw new SpecError('rateLimits.cloud-controller-manager needs a cloud')
   const rented = (made: ClusterSpec): ClusterSpec =>
     withDualStack(
-      { ...made, ...(cloud ? { cloud } : {}), ...(images ? { images } : {}), ...(bare ? { bare } : {}) },
+      {
+        ...made,
+        ...(cloud ? { cloud } : {}),
+        ...(images ? { images } : {}),
+        ...(bare ? { bare } : {}),
+        ...(rateLimits && { rateLimits }),
+      },
       given.ipFamily === 'dual',
     )
   if (given.machines === undefined)

@@ -2,12 +2,14 @@ import { runController, type ControllerDefinition, type RunningController } from
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { leaderElection, type LeaderElection } from '../../api/client/leader-election.ts'
+import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.ts'
+import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { HttpClient, serveHttp, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
-import type { Endpoint } from '../../kernel/network.ts'
+import { hostPort, type Endpoint } from '../../kernel/network.ts'
 import { cloudClient, type Cloud } from './cloud-client.ts'
 import { cloudMetricsHandler } from './metrics.ts'
 import { cloudNodeController } from './node/cloud-node-controller.ts'
@@ -27,6 +29,8 @@ export interface CloudControllerManagerOptions {
   readonly certificate?: ClientCertificate
   /** In place of `server` and `certificate`. */
   readonly transport?: (process: Process) => HttpTransport
+  /** --kube-api-qps and --kube-api-burst, which each controller has to itself; default 20 and 30. */
+  readonly rateLimit?: RateLimit
   /** --secure-port; default 10258. */
   readonly port?: number
 }
@@ -54,6 +58,8 @@ export function cloudControllerManager(options: CloudControllerManagerOptions): 
       )
     const agent = (part: string): string =>
       `${cloudControllerManagerName}/${kubernetesVersion} (linux/amd64) kubernetes/${part}`
+    const { server, rateLimit = defaultRateLimits[cloudControllerManagerName] } = options
+    const limiters = new RateLimiters(process, hostPort(typeof server === 'function' ? server() : server))
     const running: RunningController[] = []
     const elected: { election?: LeaderElection } = {}
     serveHttp(
@@ -67,12 +73,15 @@ export function cloudControllerManager(options: CloudControllerManagerOptions): 
       { scope: process.scope, tls: componentServer(process, cloudControllerManagerName, process.machine.name) },
     )
     const runAll = (): void => {
-      const client = restClient(transport, { userAgent: agent('cloud-controllers') })
       const cloud = cloudClient(new HttpClient(process, options.cloud), cloudControllerManagerName)
       const informers = new InformerSet(process, restClient(transport, { userAgent: agent('shared-informers') }))
       process.expose('informers', () => informers.snapshot())
       process.expose('controllers', () => running.map(({ queue }) => queue.metrics()))
       for (const definition of cloudControllers(cloud, options.clusterCidr)) {
+        const client = restClient(transport, {
+          userAgent: agent('cloud-controllers'),
+          limiter: limiters.create(rateLimit),
+        })
         const view = informers.view()
         const controller = runController(definition, {
           process,
@@ -89,7 +98,11 @@ export function cloudControllerManager(options: CloudControllerManagerOptions): 
       process.changed('controllers')
       informers.start()
     }
-    const electing = restClient(transport, { userAgent: agent('leader-election'), timeoutMs: 5_000 })
+    const electing = restClient(transport, {
+      userAgent: agent('leader-election'),
+      timeoutMs: 5_000,
+      limiter: limiters.create(rateLimit),
+    })
     const election = leaderElection(process, electing, {
       name: cloudControllerManagerName,
       identity: `${process.machine.name}_${process.random.uuid()}`,

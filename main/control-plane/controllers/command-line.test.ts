@@ -68,12 +68,13 @@ describe('kube-controller-manager’s command line', () => {
   })
 
   test.each([
-    [[], undefined],
-    [['--kube-api-qps=50'], { perSecond: 50, burst: 30 }],
-    [['--kube-api-burst=5'], { perSecond: 20, burst: 5 }],
-    [['--kube-api-qps=-1'], undefined],
+    [[], { qps: 20, burst: 30 }],
+    [['--kube-api-qps=50'], { qps: 50, burst: 30 }],
+    [['--kube-api-burst=5'], { qps: 20, burst: 5 }],
+    [['--kube-api-qps=0'], { qps: 5, burst: 30 }],
+    [['--kube-api-qps=-1'], { qps: -1, burst: 30 }],
   ])('requests are limited by %s', (words, limit) => {
-    expect(settings(...words).requestLimit).toEqual(limit)
+    expect(settings(...words).rateLimit).toEqual(limit)
   })
 
   test.each([

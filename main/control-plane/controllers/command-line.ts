@@ -1,3 +1,4 @@
+import { defaultRateLimits, rateLimitFlags } from '../../api/client/rate-limit.ts'
 import { isMissing, readFlags, type CommandLine, type FlagFiles } from '../../api/machinery/command-line.ts'
 import { certificateAuthority } from './certificate-signing-request/authority.ts'
 import { managerFlags } from './flag-names.ts'
@@ -50,7 +51,7 @@ export function managerSettings(
       ),
     },
     workers: workersOf(line),
-    ...requestLimit(line),
+    rateLimit: rateLimitFlags((name) => line.text(name), defaultRateLimits['kube-controller-manager']),
   }
 }
 
@@ -84,13 +85,6 @@ function workersOf(line: CommandLine): Readonly<Record<string, number>> {
       return line.has(name) ? [[controller, line.number(name, 1)]] : []
     }),
   )
-}
-
-/** Only who asks for a limit gets one; upstream's of 0 is its default, and below there is none. */
-function requestLimit(line: CommandLine): Pick<KubeControllerManagerOptions, 'requestLimit'> {
-  if (!line.has('kube-api-qps') && !line.has('kube-api-burst')) return {}
-  const perSecond = line.number('kube-api-qps', 20) || 20
-  return perSecond < 0 ? {} : { requestLimit: { perSecond, burst: line.number('kube-api-burst', 30) || 30 } }
 }
 
 function tokenSigner(

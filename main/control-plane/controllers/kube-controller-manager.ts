@@ -3,16 +3,18 @@ import { runController, type ControllerDefinition, type RunningController } from
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { leaderElection, type LeaderElection } from '../../api/client/leader-election.ts'
+import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.ts'
+import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { RetryingTransport } from '../../api/client/retrying-transport.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { FlagFiles } from '../../api/machinery/command-line.ts'
-import { ThrottledTransport } from '../../api/client/throttled-transport.ts'
 import { kubernetesVersion, runningVersion } from '../../api/machinery/kubernetes-version.ts'
 import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { HttpClient, serveHttp, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import type { Endpoint } from '../../kernel/network.ts'
 import type { CertificateAuthority } from './certificate-signing-request/certificate.ts'
+import { rateLimitOf } from './client-rate-limits.ts'
 import { managerSettings } from './command-line.ts'
 import { ControllerSwitch } from './controller-names.ts'
 import { controllersOf } from './controllers.ts'
@@ -53,8 +55,8 @@ export interface KubeControllerManagerOptions {
   readonly terminatedPodsMax?: number
   /** --horizontal-pod-autoscaler-…. */
   readonly autoscaler?: AutoscalerSettings
-  /** --kube-api-qps and --kube-api-burst, of each controller; absent: as often as they like, unlike upstream's 20 and 30. */
-  readonly requestLimit?: { readonly perSecond: number; readonly burst: number }
+  /** --kube-api-qps and --kube-api-burst, which each controller has to itself; default 20 and 30. */
+  readonly rateLimit?: RateLimit
   /** --concurrent-…-syncs, by controller; default: each controller's own. */
   readonly workers?: Readonly<Record<string, number>>
   /** --controllers: `*`, `name`, `-name`; default `*`. */
@@ -90,7 +92,9 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
     const transport = counted(transportOf(process, options))
     const userAgent = (part: string): string =>
       `kube-controller-manager/${kubernetesVersion} (linux/amd64) kubernetes/${part}`
-    const manager = restClient(transport, { userAgent: userAgent('tokens') })
+    const { rateLimit = defaultRateLimits['kube-controller-manager'] } = options
+    const limiters = new RateLimiters(process, hostOf(options), requests)
+    const manager = restClient(transport, { userAgent: userAgent('tokens'), limiter: limiters.create(rateLimit) })
     const anonymous = options.server ? counted(new HttpClient(process, options.server)) : undefined
     const credentials = (controller: string): HttpTransport =>
       anonymous ? new ServiceAccountTransport(process, anonymous, manager, serviceAccountOf(controller)) : transport
@@ -117,17 +121,17 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
       const informers = new InformerSet(process, restClient(transport, { userAgent: userAgent('shared-informers') }))
       process.expose('informers', () => informers.snapshot())
       process.expose('controllers', () => running.map(({ queue }) => queue.metrics()))
-      const limited = (unlimited: HttpTransport): HttpTransport =>
-        options.requestLimit ? new ThrottledTransport(unlimited, process.clock, options.requestLimit) : unlimited
       for (const definition of definitions) {
-        const client = restClient(limited(definition.actsAsManager ? transport : credentials(definition.name)), {
+        const client = restClient(definition.actsAsManager ? transport : credentials(definition.name), {
           userAgent: userAgent(definition.name),
+          limiter: limiters.create(rateLimitOf(definition.name, rateLimit)),
+          // Upstream has separate clients for discovery, scale and metrics.
+          rawLimiter: limiters.create(rateLimitOf(definition.name, rateLimit)),
         })
         const view = informers.view()
         const controller = runController(definition, {
           process,
           client,
-          rateLimited: options.requestLimit !== undefined,
           informers: view,
           events: eventRecorder(process, client, definition.eventSource ?? definition.name),
         })
@@ -143,7 +147,11 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
 
     if (options.leaderElect === false) runAll()
     else {
-      const client = restClient(transport, { userAgent: userAgent('leader-election'), timeoutMs: 5_000 })
+      const client = restClient(transport, {
+        userAgent: userAgent('leader-election'),
+        timeoutMs: 5_000,
+        limiter: limiters.create(rateLimit),
+      })
       election = leaderElection(process, client, {
         name: 'kube-controller-manager',
         identity: `${process.machine.name}_${process.random.uuid()}`,

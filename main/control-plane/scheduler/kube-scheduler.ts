@@ -1,6 +1,9 @@
+import { ClientMetrics, CountedTransport } from '../../api/client/client-metrics.ts'
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { leaderElection, type LeaderElection } from '../../api/client/leader-election.ts'
+import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.ts'
+import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { RetryingTransport } from '../../api/client/retrying-transport.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import { seriesEventRecorder } from '../../api/client/series-event-recorder.ts'
@@ -24,7 +27,7 @@ import {
   type HttpTransport,
 } from '../../kernel/http.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
-import type { Endpoint } from '../../kernel/network.ts'
+import { hostPort, type Endpoint } from '../../kernel/network.ts'
 import { deviceInformers } from './devices/device-sources.ts'
 import { schedulerSettings } from './configuration/flags.ts'
 import { profilePlugins } from './configuration/profile-plugins.ts'
@@ -49,6 +52,8 @@ export interface KubeSchedulerOptions {
   readonly profiles?: readonly SchedulerProfile[]
   /** 0 (default): adaptive. */
   readonly percentageOfNodesToScore?: number
+  /** Default: 50 requests a second, with a burst of 100. */
+  readonly rateLimit?: RateLimit
   /** --leader-elect; default true. */
   readonly leaderElect?: boolean
   /** --secure-port; default 10259, 0 = none. */
@@ -91,12 +96,13 @@ function optionsOf(
     throw new Error(`open ${path}: no such file or directory`)
   },
 ): Partial<StartOptions> {
-  const { configuration, leaderElect, port, annotates } = schedulerSettings(flags, readText)
+  const { configuration, leaderElect, port, annotates, rateLimit } = schedulerSettings(flags, readText)
   const { profiles, percentageOfNodesToScore, podInitialBackoffMs, podMaxBackoffMs } = configuration
   return {
     leaderElect,
     port,
     annotates,
+    rateLimit,
     percentageOfNodesToScore,
     initialBackoffMs: podInitialBackoffMs,
     maxBackoffMs: podMaxBackoffMs,
@@ -116,11 +122,14 @@ function optionsOf(
 }
 
 function start(process: Process, options: StartOptions): Program {
-  const connect = clientFactory(process, options)
+  const requests = new ClientMetrics()
+  const server = typeof options.server === 'function' ? options.server() : options.server
+  const host = server ? hostPort(server) : ''
+  const connect = clientFactory(process, options, requests, host)
   const client = connect('scheduler')
   const informers = new InformerSet(process, client)
   const pods = informers.of(podKind, { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' })
-  const scheduler = makeScheduler(process, client, informers, pods, options)
+  const scheduler = makeScheduler(process, client, connect('scheduler'), informers, pods, options)
   let election: LeaderElection | undefined
   process.expose('queues', () => queuesView(scheduler))
   process.expose('decisions', () => scheduler.decisions.list())
@@ -133,6 +142,8 @@ function start(process: Process, options: StartOptions): Program {
           leading: election?.isLeader ?? true,
           version: runningVersion(process),
           process,
+          requests,
+          host,
           now: process.clock.now(),
         }),
       '/metrics/resources': () => podResourcesText(pods.list()),
@@ -176,6 +187,7 @@ function start(process: Process, options: StartOptions): Program {
 function makeScheduler(
   process: Process,
   client: ApiClient,
+  eventClient: ApiClient,
   informers: Informers,
   pods: Informer<Pod>,
   options: StartOptions,
@@ -194,7 +206,7 @@ function makeScheduler(
   const scheduler = new Scheduler({
     process,
     client,
-    eventsOf: (schedulerName) => seriesEventRecorder(process, client, schedulerName, process.machine.name),
+    eventsOf: (schedulerName) => seriesEventRecorder(process, eventClient, schedulerName, process.machine.name),
     pods,
     sources: {
       namespaceLabels: (namespace) => namespaces.get(undefined, namespace)?.metadata.labels,
@@ -221,15 +233,23 @@ function makeScheduler(
   return scheduler
 }
 
-function clientFactory(process: Process, options: KubeSchedulerOptions): (part: string) => ApiClient {
+/** Each client has its own rate limiter. */
+function clientFactory(
+  process: Process,
+  options: KubeSchedulerOptions,
+  requests: ClientMetrics,
+  host: string,
+): (part: string) => ApiClient {
   if (options.client) {
     const client = options.client(process)
     return () => client
   }
-  const transport = transportOf(process, options)
+  const transport = new CountedTransport(transportOf(process, options), requests, process.clock)
+  const limiters = new RateLimiters(process, host, requests)
   return (part) =>
     restClient(new RetryingTransport(transport, process.clock), {
       userAgent: `kube-scheduler/${kubernetesVersion} (linux/amd64) kubernetes/${part}`,
+      limiter: limiters.create(options.rateLimit ?? defaultRateLimits['kube-scheduler']),
     })
 }
 

@@ -1,3 +1,4 @@
+import { clientFamilies, type ClientMetrics } from '../../api/client/client-metrics.ts'
 import { MetricsPage } from '../../api/machinery/metrics/page.ts'
 import { processMetrics } from '../../api/machinery/metrics/process-metrics.ts'
 import type { ProcessFacts } from '../../api/machinery/metrics/process-metrics.ts'
@@ -28,6 +29,9 @@ export interface SchedulerFacts {
   readonly leading: boolean
   readonly version: string
   readonly process: ProcessFacts
+  readonly requests: ClientMetrics
+  /** The API server's host:port. */
+  readonly host: string
   readonly now: number
 }
 
@@ -67,7 +71,7 @@ export function queuesView(scheduler: Scheduler): unknown {
 /** The page of /metrics. */
 export function schedulerMetrics(
   { cache, queue, binding, metrics }: Scheduler,
-  { leading, version, process, now }: SchedulerFacts,
+  { leading, version, process, requests, host, now }: SchedulerFacts,
 ): string {
   const page = new MetricsPage()
   page.family('kubernetes_build_info', 'gauge', 'ALPHA', 'Always 1; the labels describe the build')
@@ -85,6 +89,10 @@ export function schedulerMetrics(
   )
   page.sample('leader_election_master_status', { name: 'kube-scheduler' }, leading ? 1 : 0)
   processMetrics(page, process, now)
+  for (const { name, type, help, write } of clientFamilies(requests, host)) {
+    page.family(name, type, 'ALPHA', help)
+    write(page)
+  }
   page.family('scheduler_cache_size', 'gauge', 'ALPHA', 'Entries in the scheduler cache')
   for (const [type, size] of Object.entries({
     assumed_pods: cache.assumedCount,

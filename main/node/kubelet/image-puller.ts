@@ -1,8 +1,10 @@
+import { TokenBucket } from '../../api/client/token-bucket.ts'
 import type { Pod, Secret } from '../../api/generated/types.ts'
 import { formatDuration } from '../../api/machinery/time.ts'
 import type { Process } from '../../kernel/machine.ts'
 import { CriError, type ContainerRuntime } from '../cri.ts'
 import { BackOff } from './back-off.ts'
+import { defaultKubeletRateLimits } from './config/rate-limits.ts'
 import { registryCredentials } from './registry-credentials.ts'
 import { parseImageName, withDefaultTag } from './image-name.ts'
 import type { KubeletMetrics } from './kubelet-metrics.ts'
@@ -29,9 +31,16 @@ export class ImagePuller {
   readonly #backOff = new BackOff(10_000, 300_000)
   readonly #previousErrors = new Map<string, string>()
   readonly #records = new PullRecords()
+  readonly #limiter: TokenBucket | undefined
   #turn: Promise<unknown> = idle
 
-  constructor(process: Process, runtime: ContainerRuntime, metrics: KubeletMetrics) {
+  constructor(
+    process: Process,
+    runtime: ContainerRuntime,
+    metrics: KubeletMetrics,
+    { qps, burst } = defaultKubeletRateLimits.pulls,
+  ) {
+    this.#limiter = qps > 0 ? new TokenBucket(process.clock, qps, burst) : undefined
     this.#metrics = metrics
     this.#process = process
     this.#runtime = runtime
@@ -100,6 +109,7 @@ export class ImagePuller {
     const span = this.#process.span('pull image', { image })
     try {
       const pulled = await this.#inTurn(async () => {
+        if (this.#limiter?.tryTake() === false) throw new Error('pull QPS exceeded')
         const startedAt = clock.now()
         const id = await this.#pullWithCredentials(image, secrets)
         return { id, tookMs: clock.now() - startedAt }

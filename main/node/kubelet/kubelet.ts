@@ -1,9 +1,5 @@
-import { ClientMetrics, CountedTransport } from '../../api/client/client-metrics.ts'
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
-import { RetryingTransport } from '../../api/client/retrying-transport.ts'
-import { restClient } from '../../api/client/rest-client.ts'
-import type { ApiClient } from '../../api/client/contract.ts'
 import type { Node, Pod, Service, Taint } from '../../api/generated/types.ts'
 import { configMapKind } from '../../api/kinds/core/config-map.ts'
 import { nodeKind } from '../../api/kinds/core/node.ts'
@@ -22,6 +18,8 @@ import type { ContainerRuntime } from '../cri.ts'
 import type { MachineFiles } from '../machine-files.ts'
 import { BackOff } from './back-off.ts'
 import { ClaimedVolumes } from './claimed-volumes.ts'
+import { kubeletClients, type KubeletClients } from './clients.ts'
+import type { KubeletRateLimits } from './config/rate-limits.ts'
 import { CsiNodeObject } from './csi-node.ts'
 import { CsiPlugins } from './csi-plugins.ts'
 import { CsiVolumes } from './csi-volumes.ts'
@@ -66,6 +64,7 @@ export interface KubeletLimits {
   /** nodeStatusMaxImages */
   readonly imagesReported?: number
   readonly seccompDefault?: boolean
+  readonly rates?: KubeletRateLimits
   /** allowedUnsafeSysctls */
   readonly unsafeSysctls?: readonly string[]
 }
@@ -123,16 +122,8 @@ const reconcileMs = 10_000
 /** The kubelet of one node: registers it, runs the pods bound to it and the static pods, reports on both, and serves :10250. */
 export function kubelet(options: KubeletOptions): (process: Process) => Program {
   return (process) => {
-    const requests = new ClientMetrics()
-    const transport = new CountedTransport(
-      options.transport ?? new HttpClient(process, options.server, options.certificate),
-      requests,
-      process.clock,
-    )
-    const client = restClient(new RetryingTransport(transport, process.clock), {
-      userAgent: `kubelet/${runningVersion(process)} (linux/amd64) kubernetes`,
-    })
-    return new Kubelet(process, client, options, requests)
+    const transport = options.transport ?? new HttpClient(process, options.server, options.certificate)
+    return new Kubelet(process, kubeletClients(process, options.server, transport, options.limits?.rates), options)
   }
 }
 
@@ -167,7 +158,8 @@ export class Kubelet implements Program {
   #podCidr: string | undefined
   #nodeSeen = false
 
-  constructor(process: Process, client: ApiClient, options: KubeletOptions, requests = new ClientMetrics()) {
+  constructor(process: Process, clients: KubeletClients, options: KubeletOptions) {
+    const { client, eventClient, heartbeatClient, requests } = clients
     this.#process = process
     this.#options = options
     const metrics = new KubeletMetrics()
@@ -176,7 +168,7 @@ export class Kubelet implements Program {
       process,
       metrics,
     )
-    const events = new KubeletEvents(eventRecorder(process, client, 'kubelet', options.nodeName), options.nodeName)
+    const events = new KubeletEvents(eventRecorder(process, eventClient, 'kubelet', options.nodeName), options.nodeName)
     this.#informers = new InformerSet(process, client)
     this.#pods = this.#informers.of(podKind, { fieldSelector: `spec.nodeName=${options.nodeName}` })
     this.#services = this.#informers.of(serviceKind)
@@ -205,6 +197,7 @@ export class Kubelet implements Program {
     this.#agent = new NodeAgent({
       process,
       client,
+      heartbeatClient,
       runtime,
       events,
       identity: identityOf(process, options),
@@ -267,7 +260,7 @@ export class Kubelet implements Program {
       stack: process.stack,
       cache,
       events,
-      puller: new ImagePuller(process, runtime, metrics),
+      puller: new ImagePuller(process, runtime, metrics, options.limits?.rates?.pulls),
       prober,
       status,
       crashBackOff: new BackOff(

@@ -36,6 +36,7 @@ const registerRetryMaxMs = 7_000
 export interface NodeAgentOptions {
   readonly process: Process
   readonly client: ApiClient
+  readonly heartbeatClient: ApiClient
   readonly runtime: ContainerRuntime
   readonly events: KubeletEvents
   readonly identity: NodeIdentity
@@ -243,7 +244,7 @@ export class NodeAgent {
   }
 
   async #report(): Promise<void> {
-    const { process, client, identity, cachedNode } = this.#options
+    const { process, heartbeatClient: client, identity, cachedNode } = this.#options
     // A node that somebody has deleted stays away until the kubelet starts again: it registers once.
     const old = cachedNode() ?? (await client.get(nodeKind, identity.nodeName))
     this.#tellSchedulable(old)
@@ -308,7 +309,7 @@ export class NodeAgent {
   }
 
   async #renewLease(): Promise<void> {
-    const { process, client, identity } = this.#options
+    const { process, heartbeatClient: client, identity } = this.#options
     for (let attempt = 0; attempt < 5; attempt++) {
       try {
         // A new lease belongs to the node: without one there is none.

@@ -1,3 +1,5 @@
+import type { RateLimit } from '../../api/client/rate-limit.ts'
+import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { ApiClient } from '../../api/client/contract.ts'
 import {
@@ -9,6 +11,7 @@ import {
   type RequestOptions,
 } from '../../kernel/http.ts'
 import { Journal } from '../../kernel/journal.ts'
+import { hostPort } from '../../kernel/network.ts'
 import type { ContainerProcess, DaemonHost } from './daemon-host.ts'
 
 /** Where a container finds its service account's token. */
@@ -38,14 +41,15 @@ function klogHeader(level: 'info' | 'warning' | 'error', time: number): string {
 }
 
 /** client-go's in-cluster configuration: the API server that the environment names, with the service account's token, which
- *  is read anew for every request, because the kubelet rotates it. `server` overrides the environment. */
+ *  is read anew for every request, because the kubelet rotates it. With `throttling`, requests are rate-limited and long
+ *  waits go to its journal. */
 export function inClusterClient(
   context: ContainerProcess,
   userAgent: string,
-  server?: { readonly address: string; readonly port: number },
+  throttling?: { readonly limit: RateLimit; readonly journal: Journal },
 ): ApiClient {
-  const address = server?.address ?? context.env.get('KUBERNETES_SERVICE_HOST')
-  const port = server?.port ?? Number(context.env.get('KUBERNETES_SERVICE_PORT') ?? '')
+  const address = context.env.get('KUBERNETES_SERVICE_HOST')
+  const port = Number(context.env.get('KUBERNETES_SERVICE_PORT') ?? '')
   if (!address || !port)
     throw new Error(
       'unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined',
@@ -57,9 +61,14 @@ export function inClusterClient(
     scope: context.scope,
     kernel: context.stack.network.kernel,
   }
+  const limiter =
+    throttling &&
+    new RateLimiters({ clock: context.clock, journal: throttling.journal }, hostPort({ address, port })).create(
+      throttling.limit,
+    )
   return restClient(
     new BearerTransport(new HttpClient(host, { address, port }), () => context.files.readText(tokenPath).trim()),
-    { userAgent },
+    { userAgent, limiter },
   )
 }
 

@@ -1,5 +1,6 @@
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
+import type { RateLimiter } from '../../api/client/rate-limiter.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { ApiClient } from '../../api/client/contract.ts'
 import type { EndpointSlice, Node, Service } from '../../api/generated/types.ts'
@@ -33,6 +34,7 @@ export interface KubeProxyOptions {
   readonly nodeName: string
   readonly server: Endpoint | HttpTransport
   readonly certificate?: ClientCertificate
+  readonly limiter?: RateLimiter
   /** The text of its KubeProxyConfiguration; absent: all defaults. */
   readonly configuration?: string
 }
@@ -50,7 +52,10 @@ export function kubeProxy(options: KubeProxyOptions): (process: Process) => Prog
       'request' in options.server ? options.server : new HttpClient(process, options.server, options.certificate)
     const proxy = new KubeProxy(
       process,
-      restClient(transport, { userAgent: `kube-proxy/${kubernetesVersion} (linux/amd64) kubernetes` }),
+      restClient(transport, {
+        userAgent: `kube-proxy/${kubernetesVersion} (linux/amd64) kubernetes`,
+        limiter: options.limiter,
+      }),
       options.nodeName,
       { mode, scheduler: schedulerOf(options.configuration ?? ''), podCidrs: podCidrsOf(options.configuration ?? '') },
     )

@@ -74,13 +74,14 @@ const table = {
     alwaysOn: '--use-service-account-credentials',
   },
   'kube-scheduler': {
-    simulated: `--config --kubeconfig --leader-elect --secure-port --simulator-annotations clientConnection.kubeconfig
+    simulated: `--config --kube-api-burst --kube-api-qps --kubeconfig --leader-elect --secure-port
+      --simulator-annotations clientConnection.burst clientConnection.kubeconfig clientConnection.qps
       leaderElection.leaderElect percentageOfNodesToScore podInitialBackoffSeconds podMaxBackoffSeconds profiles`,
     fixed: `${delegation('scheduler.conf')} --bind-address=127.0.0.1|0.0.0.0`,
     files: `${servingFiles} ${delegationFiles} --config`,
   },
   'cloud-controller-manager': {
-    simulated: '--cluster-cidr --kubeconfig',
+    simulated: '--cluster-cidr --kube-api-burst --kube-api-qps --kubeconfig',
     fixed: `${delegation('cloud-controller-manager.conf')} --bind-address=127.0.0.1|0.0.0.0 --cloud-provider=orrery
       --cluster-name=* --configure-cloud-routes=true --leader-elect=true`,
     files: `${servingFiles} ${delegationFiles} --cloud-config`,
@@ -96,7 +97,9 @@ const table = {
       maxPods memoryManagerPolicy mergeDefaultEvictionSettings nodeStatusMaxImages podPidsLimit podsPerCore
       registerWithTaints reservedMemory reservedSystemCPUs resolvConf seccompDefault serverTLSBootstrap
       shutdownGracePeriodByPodPriority shutdownGracePeriodCriticalPods systemReserved tlsCertFile tlsPrivateKeyFile
-      topologyManagerPolicy topologyManagerScope shutdownGracePeriod --fail-swap-on failSwapOn`,
+      topologyManagerPolicy topologyManagerScope shutdownGracePeriod --fail-swap-on failSwapOn --event-burst --event-qps
+      --kube-api-burst --kube-api-qps --registry-burst --registry-qps eventBurst eventRecordQPS kubeAPIBurst kubeAPIQPS
+      registryBurst registryPullQPS`,
     fixed: `--cloud-provider=<lab> --container-runtime-endpoint=<lab> --hostname-override=<lab> --node-ip=<lab>
       --pod-manifest-path=/etc/kubernetes/manifests authentication.anonymous.enabled=false
       authentication.webhook.enabled=true authorization.mode=Webhook cgroupDriver=systemd containerRuntimeEndpoint=<lab>
@@ -104,7 +107,8 @@ const table = {
       staticPodPath=/etc/kubernetes/manifests`,
   },
   'kube-proxy': {
-    simulated: '--config clientConnection.kubeconfig clusterCIDR ipvs.scheduler mode',
+    simulated: `--config --kube-api-burst --kube-api-qps clientConnection.burst clientConnection.kubeconfig
+      clientConnection.qps clusterCIDR ipvs.scheduler mode`,
     fixed: '--hostname-override=<lab> bindAddress=0.0.0.0 iptables.localhostNodePorts=true',
     files: '--config',
     zeroIsUnset: true,

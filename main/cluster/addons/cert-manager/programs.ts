@@ -3,6 +3,7 @@ import { runController, type ControllerDefinition } from '../../../api/client/co
 import { eventRecorder } from '../../../api/client/event-recorder.ts'
 import { InformerSet } from '../../../api/client/informer.ts'
 import { leaderElection } from '../../../api/client/leader-election.ts'
+import { rateLimitFlags } from '../../../api/client/rate-limit.ts'
 import type { Machine, Process } from '../../../kernel/machine.ts'
 import { textResponse } from '../../../node/network/gateway-api/proxy.ts'
 import { inClusterClient, tokenPath } from '../../../node/network/in-cluster.ts'
@@ -20,6 +21,8 @@ import { startupApiCheck } from './startup-check.ts'
 import { admissionHandler, DynamicAuthority } from './webhook.ts'
 
 type SetUp = (flags: Flags, context: ProcessContext, process: Process) => ControllerDefinition[]
+
+const controllerRateLimit = { qps: 20, burst: 50 }
 
 const controller: SetUp = (flags, context) => {
   const namespace = flags.get('cluster-resource-namespace', 'kube-system')
@@ -58,7 +61,8 @@ const webhook: SetUp = (flags, context, process) => {
 function manager(machine: Machine, name: string, setUp: SetUp, lease?: string): Program {
   return podProgram(machine, name, (process, context) => {
     const flags = new Flags(context.argv)
-    const client = inClusterClient(context, name)
+    const limit = setUp === controller && rateLimitFlags((flag) => flags.all(flag).at(-1), controllerRateLimit)
+    const client = inClusterClient(context, name, limit ? { limit, journal: process.journal } : undefined)
     const informers = new InformerSet(process, client)
     const controllers = setUp(flags, context, process).map((definition) =>
       runController(definition, {

@@ -1,3 +1,4 @@
+import { defaultRateLimits } from '../../../api/client/rate-limit.ts'
 import { localPathProvisioner } from '../../../control-plane/controllers/local-path-provisioner/local-path-provisioner.ts'
 import { hosted, inClusterClient, tokenPath } from '../../../node/network/in-cluster.ts'
 import { metricsServer } from '../../../programs/kubernetes/metrics-server/metrics-server.ts'
@@ -8,6 +9,7 @@ import { csiSidecars } from '../../addons/csi-sidecars.ts'
 import { draExampleDriver } from '../../addons/dra-example-driver.ts'
 import { storageHelperImage, storageNamespace } from '../../addons/local-storage.ts'
 import { sampleApiServer } from '../../addons/sample-apiserver.ts'
+import { ComponentFiles } from './component-files.ts'
 import { component, type NodeContext, type ProgramEntry } from './node-context.ts'
 import { settingWarnings } from '../setting-warnings.ts'
 import { flanneld } from '../../addons/flannel.ts'
@@ -74,7 +76,10 @@ export function addonPrograms({ machine, network, options }: NodeContext): Progr
     ],
     component(machine, 'local-path-provisioner', (process, context) =>
       localPathProvisioner({
-        client: inClusterClient(context, 'local-path-provisioner/v0.0.32'),
+        client: inClusterClient(context, 'local-path-provisioner/v0.0.32', {
+          limit: new ComponentFiles(context).rateLimit(defaultRateLimits['client-go'], 'kube-client'),
+          journal: process.journal,
+        }),
         namespace: context.env.get('POD_NAMESPACE') ?? storageNamespace,
         podName: context.env.get('HOSTNAME') ?? 'local-path-provisioner',
         helperImage: storageHelperImage,

@@ -1,3 +1,4 @@
+import { rateLimitFlags, type RateLimit } from '../../../api/client/rate-limit.ts'
 import { fieldSettings, flagSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
 import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'
 import type { CertificateFiles } from '../../../api/machinery/x509/issue-files.ts'
@@ -20,6 +21,11 @@ export class ComponentFiles {
 
   flag(name: string): string | undefined {
     return this.flags.findLast((each) => each.name === name)?.value || undefined
+  }
+
+  /** From `--kube-api-qps` and `--kube-api-burst`, or the flags with another prefix. */
+  rateLimit(defaults: RateLimit, prefix?: string): RateLimit {
+    return rateLimitFlags((name) => this.flag(`--${name}`), defaults, prefix)
   }
 
   read(path: string): string {

@@ -1,6 +1,9 @@
+import { defaultRateLimits } from '../../../api/client/rate-limit.ts'
+import { RateLimiters } from '../../../api/client/rate-limiter.ts'
 import { cloudControllerManager } from '../../../control-plane/cloud/cloud-controller-manager.ts'
 import { clusterAutoscaler } from '../../../control-plane/cloud/cluster-autoscaler/cluster-autoscaler.ts'
 import { kubeControllerManager } from '../../../control-plane/controllers/kube-controller-manager.ts'
+import { hostPort } from '../../../kernel/network.ts'
 import { BearerTransport, tokenPath } from '../../../node/network/in-cluster.ts'
 import { HttpClient } from '../../../kernel/http.ts'
 import { cloudEndpoint } from '../../cloud/cloud-site.ts'
@@ -13,6 +16,9 @@ export function managerPrograms({ machine, options, server, controlPlaneEndpoint
   return [
     component(machine, 'cluster-autoscaler', (process, context) =>
       clusterAutoscaler({
+        limiter: new RateLimiters(process, hostPort(controlPlaneEndpoint)).create(
+          new ComponentFiles(context).rateLimit(defaultRateLimits['client-go'], 'kube-client'),
+        ),
         cloud: cloudEndpoint,
         transport: () =>
           new BearerTransport(new HttpClient(process, controlPlaneEndpoint), () =>
@@ -24,6 +30,7 @@ export function managerPrograms({ machine, options, server, controlPlaneEndpoint
       cloudControllerManager({
         ...(options.keyPairs ? apiConnection(context) : { server }),
         cloud: cloudEndpoint,
+        rateLimit: new ComponentFiles(context).rateLimit(defaultRateLimits['cloud-controller-manager']),
         clusterCidr: new ComponentFiles(context).flag('--cluster-cidr') ?? options.spec.podCidr,
       })(process),
     ),

@@ -2,6 +2,7 @@ import type { ApiClient, EventRecorder } from '../../../api/client/contract.ts'
 import { eventRecorder } from '../../../api/client/event-recorder.ts'
 import { InformerSet } from '../../../api/client/informer.ts'
 import { leaderElection } from '../../../api/client/leader-election.ts'
+import type { RateLimiter } from '../../../api/client/rate-limiter.ts'
 import { restClient } from '../../../api/client/rest-client.ts'
 import type { ConfigMap, Node, Pod } from '../../../api/generated/types.ts'
 import { configMapKind } from '../../../api/kinds/core/config-map.ts'
@@ -24,6 +25,8 @@ import { Simulation } from './simulation.ts'
 import { templateNode } from './template-node.ts'
 
 export interface ClusterAutoscalerOptions {
+  /** From --kube-client-qps and --kube-client-burst. */
+  readonly limiter?: RateLimiter
   /** Its way to the API server, as its service account. */
   readonly transport: (process: Process) => HttpTransport
   readonly cloud: Endpoint
@@ -53,7 +56,7 @@ const drainPeriodMs = 5_000
 export function clusterAutoscaler(options: ClusterAutoscalerOptions): (process: Process) => Program {
   return (process) => {
     const transport = options.transport(process)
-    const client = restClient(transport, { userAgent: `${name}/v1.36.0` })
+    const client = restClient(transport, { userAgent: `${name}/v1.36.0`, limiter: options.limiter })
     const events = eventRecorder(process, client, name)
     let run: Autoscaler | undefined
     serveHttp(

@@ -18,7 +18,6 @@ import {
   replacesOnlyFailed,
 } from './job-pods.ts'
 import { judgeFailure } from './pod-failure-policy.ts'
-import { allowancePeriodMs, creationAllowance } from '../framework/creation-allowance.ts'
 
 /** So many pods at most are created or deleted in one sync. */
 export const burstPods = 500
@@ -238,10 +237,8 @@ export function planPods(view: JobView, now: number): JobPlan {
       : Math.max(0, Math.min(parallelism, spec.completions - succeeded - totalOf(view.failedIndexes ?? [])))
   const remove = podsToLose(view, Math.max(0, active.length - wanted))
   if (remove.length > 0) return { create: [], remove: remove.slice(0, burstPods) }
-  const needed = Math.min(wanted - active.length - (replacesOnlyFailed(job) ? view.terminating : 0), burstPods)
-  if (needed <= 0) return { create: [], remove: [] }
-  const missing = Math.min(needed, creationAllowance(active, now))
-  if (missing === 0) return { create: [], remove: [], againAfterMs: allowancePeriodMs }
+  const missing = Math.min(wanted - active.length - (replacesOnlyFailed(job) ? view.terminating : 0), burstPods)
+  if (missing <= 0) return { create: [], remove: [] }
   if (view.failedIndexes) return planIndexes(view, missing, now)
   const waitMs = remainingMs(view.backoff, now)
   if (waitMs > 0) return { create: [], remove: [], againAfterMs: waitMs }

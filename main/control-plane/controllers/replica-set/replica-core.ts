@@ -17,11 +17,9 @@ import { controllerOf, keyOf, splitKey, type KubeObject } from '../../../api/mac
 import { isPodActive, isPodReady, isPodTerminating } from '../../../api/machinery/pod.ts'
 import { hasCause, isNotFound } from '../../../api/machinery/status-error.ts'
 import { claim, recheck } from '../framework/claims.ts'
-import { allowancePeriodMs, creationAllowance } from '../framework/creation-allowance.ts'
 import { controlledBy, indexByController, orphansIn } from '../framework/owner-index.ts'
 import { RejectionBackoff } from '../framework/rejection-backoff.ts'
 import { PodControl, podFromTemplate, textOf } from '../framework/pod-control.ts'
-import { ReplicaPacing } from './pacing.ts'
 import { podFacts } from './pod-facts.ts'
 import { nextAvailabilityMs, planReplicas, statusOf, type ReplicaView } from './plan.ts'
 
@@ -64,7 +62,6 @@ class ReplicaCore<T extends KubeObject> {
   readonly #backoff: RejectionBackoff<T>
   readonly #podControl: PodControl
   readonly #expectations: Expectations
-  readonly #pacing: ReplicaPacing | undefined
 
   constructor(owner: ReplicaOwner<T>, context: ControllerContext, queue: WorkQueue) {
     this.#owner = owner
@@ -72,7 +69,6 @@ class ReplicaCore<T extends KubeObject> {
     this.#queue = queue
     this.#podControl = new PodControl(context.client, context.events)
     this.#expectations = new Expectations(context.process.clock)
-    this.#pacing = context.rateLimited ? undefined : new ReplicaPacing(context.process.clock)
     this.#sets = context.informers.of(owner.kind)
     this.#pods = context.informers.of(podKind)
     indexByController(this.#sets)
@@ -80,8 +76,7 @@ class ReplicaCore<T extends KubeObject> {
     this.#backoff = new RejectionBackoff(context.process.clock, this.#sets, this.#pods)
     this.#sets.onChange({
       added: (set) => queue.add(keyOf(set)),
-      updated: (set, old) =>
-        set.metadata.generation === old.metadata.generation ? this.#enqueue(set) : queue.add(keyOf(set)),
+      updated: (set) => queue.add(keyOf(set)),
       deleted: (set) => {
         this.#expectations.forget(keyOf(set))
         queue.add(keyOf(set))
@@ -156,12 +151,9 @@ class ReplicaCore<T extends KubeObject> {
     if (plan.create > 0) {
       const waitMs = this.#backoff.remainingMs(set)
       if (waitMs > 0) return this.#queue.addAfter(key, waitMs)
-      const count = Math.min(plan.create, creationAllowance(active, this.#context.process.clock.now()))
-      if (count === 0) return this.#queue.addAfter(key, allowancePeriodMs)
+      const count = plan.create
       this.#expectations.expectCreations(key, count)
       const result = await slowStart(count, 1, async () => {
-        const delay = this.#pacing?.creationDelay(view.replicas, () => controlledBy(this.#pods, set.metadata.uid!))
-        if (delay) await delay
         try {
           await this.#podControl.create(set, podFromTemplate(set, view.template ?? {}))
         } catch (error) {
@@ -222,7 +214,7 @@ class ReplicaCore<T extends KubeObject> {
       const set = this.#setOf(pod)
       if (!set) return
       this.#expectations.creationObserved(keyOf(set))
-      this.#enqueue(set)
+      this.#queue.add(keyOf(set))
     } else this.#addMatching(pod)
   }
 
@@ -239,7 +231,7 @@ class ReplicaCore<T extends KubeObject> {
     if (controller) {
       const set = this.#setOf(pod)
       if (!set) return
-      this.#enqueue(set)
+      this.#queue.add(keyOf(set))
       const { minReadySeconds } = this.#owner.view(set)
       if (minReadySeconds > 0 && isPodReady(pod) && !isPodReady(old))
         this.#queue.addAfter(keyOf(set), minReadySeconds * 1000)
@@ -250,12 +242,7 @@ class ReplicaCore<T extends KubeObject> {
     const set = this.#setOf(pod)
     if (!set) return
     this.#expectations.deletionObserved(keyOf(set), keyOf(pod))
-    this.#enqueue(set)
-  }
-
-  #enqueue(set: T): void {
-    const { replicas, status } = this.#owner.view(set)
-    this.#queue.addAfter(keyOf(set), this.#pacing?.syncDelayMs(Math.max(replicas, status.replicas ?? 0)) ?? 0)
+    this.#queue.add(keyOf(set))
   }
 
   #addSetOf(pod: Pod): void {

@@ -21,7 +21,6 @@ import { isAlreadyExists, isConflict } from '../../../api/machinery/status-error
 import { revisionDataHash } from '../../../api/machinery/template-hash.ts'
 import { claim, recheck } from '../framework/claims.ts'
 import { deleteRevisions, matchingRevision, revisionOf, sortedRevisions } from '../framework/controller-revisions.ts'
-import { allowancePeriodMs, creationAllowance } from '../framework/creation-allowance.ts'
 import { controlledBy, indexByController, orphansIn } from '../framework/owner-index.ts'
 import { RejectionBackoff } from '../framework/rejection-backoff.ts'
 import { planStatefulSet, type Revisions, type Step } from './plan.ts'
@@ -90,13 +89,8 @@ class StatefulSetController {
     const now = this.#context.process.clock.now()
     const waitMs = this.#backoff.remainingMs(set)
     if (waitMs > 0) this.#queue.addAfter(key, waitMs)
-    let allowance = creationAllowance(pods, now)
-    if (allowance === 0) this.#queue.addAfter(key, allowancePeriodMs)
-    const isDue = (step: Step): boolean => {
-      if (step.do === 'create') return allowance-- > 0
-      // A rejected pod stays during the backoff, so its reason can be read.
-      return waitMs === 0 || step.do !== 'delete' || step.pod.status?.phase !== 'Failed'
-    }
+    // A rejected pod stays during the backoff, so its reason can be read.
+    const isDue = (step: Step): boolean => waitMs === 0 || step.do !== 'delete' || step.pod.status?.phase !== 'Failed'
     const phases = planStatefulSet(set, history, pods, this.#podControl.facts(set), now)
     const failure = await this.#carryOut(
       phases.map((steps) => steps.filter(isDue)),

@@ -1,3 +1,4 @@
+import { clientConnectionRateLimit, defaultRateLimits, type RateLimit } from '../../../api/client/rate-limit.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import {
   fieldDuplicate,
@@ -51,6 +52,7 @@ export interface SchedulerConfiguration {
   readonly podInitialBackoffMs: number
   readonly podMaxBackoffMs: number
   readonly leaderElect: boolean
+  readonly rateLimit: RateLimit
 }
 
 const group = 'kubescheduler.config.k8s.io'
@@ -104,6 +106,7 @@ export function readSchedulerConfiguration(text: string): SchedulerConfiguration
     podInitialBackoffMs: (numberOf(json, 'podInitialBackoffSeconds') ?? 1) * 1_000,
     podMaxBackoffMs: (numberOf(json, 'podMaxBackoffSeconds') ?? 10) * 1_000,
     leaderElect: election['leaderElect'] !== false,
+    rateLimit: clientConnectionRateLimit(json['clientConnection'], defaultRateLimits['kube-scheduler']),
   }
   const parallelism = numberOf(json, 'parallelism') ?? 16
   if (parallelism <= 0)

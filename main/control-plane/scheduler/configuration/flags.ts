@@ -1,3 +1,4 @@
+import { rateLimitFlags, type RateLimit } from '../../../api/client/rate-limit.ts'
 import { flagTable, readFlags, type CommandLine } from '../../../api/machinery/command-line.ts'
 import { readSchedulerConfiguration, type SchedulerConfiguration } from './configuration.ts'
 
@@ -6,6 +7,7 @@ export interface SchedulerSettings {
   readonly configuration: SchedulerConfiguration
   readonly leaderElect: boolean
   readonly port: number
+  readonly rateLimit: RateLimit
   /** `--simulator-annotations` (ours): write each decision into the pod's annotations, under the keys of kube-scheduler-simulator. */
   readonly annotates: boolean
 }
@@ -39,6 +41,8 @@ export function schedulerSettings(flags: readonly string[], readText: (path: str
     configuration,
     leaderElect: line.flag('leader-elect', configuration.leaderElect),
     port: portOf(line),
+    // As upstream, --config makes the scheduler ignore --kube-api-qps and --kube-api-burst.
+    rateLimit: rateLimitFlags((name) => (path === undefined ? line.text(name) : undefined), configuration.rateLimit),
     annotates: line.flag('simulator-annotations', false),
   }
 }

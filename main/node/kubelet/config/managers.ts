@@ -8,6 +8,7 @@ import type { NodeCapacity } from '../node-object.ts'
 import { reservationProblem, wholeReservation, type NodeReservation } from '../node-reservation.ts'
 import type { EvictionThreshold } from '../eviction-thresholds.ts'
 import type { MachineFiles } from '../../machine-files.ts'
+import { readRateLimits } from './rate-limits.ts'
 import type { KubeletRefusal } from './settings.ts'
 
 type Configuration = Readonly<Record<string, unknown>>
@@ -66,6 +67,7 @@ export function managerProblems(config: Configuration): string[] {
 export function readLimits(config: Configuration): KubeletLimits {
   const restartDelay = restartDelayOf(config)
   return {
+    rates: readRateLimits(config),
     ...(typeof config.podPidsLimit === 'number' && config.podPidsLimit >= 0
       ? { processesPerPod: config.podPidsLimit }
       : {}),

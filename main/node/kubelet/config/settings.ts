@@ -14,6 +14,7 @@ import {
 } from './eviction.ts'
 import { readKubeletAccess, type KubeletAccess } from './credentials.ts'
 import { managerProblems, readLimits } from './managers.ts'
+import { rateLimitFields, rateLimitProblems } from './rate-limits.ts'
 import { readReservations, reservedCpusProblems } from './reservations.ts'
 import { certificatesFolder, kubeletDropInPath } from './paths.ts'
 import { readOwnYaml } from './yaml-cache.ts'
@@ -98,6 +99,7 @@ const fields: Readonly<Record<string, FieldType>> = {
   nodeStatusMaxImages: 'int32',
   allowedUnsafeSysctls: '[]string',
   seccompDefault: 'bool',
+  ...Object.fromEntries(Object.values(rateLimitFields).map((field) => [field, 'int32' as const])),
 }
 
 /** What systemd starts for the kubelet's unit: its executable and flags. */
@@ -131,7 +133,8 @@ export function readKubeletSettings(
     const name = word.replace(/^--?/, '').split('=')[0]!
     if (!word.startsWith('--') && name.length > 1)
       return { command: `failed to parse kubelet flag: unknown shorthand flag: '${name[0]}' in ${word}` }
-    if (!knownFlags.has(name)) return { command: `failed to parse kubelet flag: unknown flag: --${name}` }
+    if (!knownFlags.has(name) && !Object.hasOwn(rateLimitFields, name))
+      return { command: `failed to parse kubelet flag: unknown flag: --${name}` }
     values.set(
       name,
       word.includes('=')
@@ -154,6 +157,7 @@ export function readKubeletSettings(
   const maxPods = config.maxPods as number | undefined
   const problems = [
     ...imageCollectionProblems(config),
+    ...rateLimitProblems(config),
     ...managerProblems(config),
     ...reservedCpusProblems(config),
     ...(maxPods !== undefined && maxPods < 0
@@ -298,6 +302,7 @@ const fieldFlags: Readonly<
   'max-pods': ['maxPods', 'number'],
   'image-gc-high-threshold': ['imageGCHighThresholdPercent', 'number'],
   'image-gc-low-threshold': ['imageGCLowThresholdPercent', 'number'],
+  ...Object.fromEntries(Object.entries(rateLimitFields).map(([flag, field]) => [flag, [field, 'number'] as const])),
 }
 
 /** Puts what flags say over the configuration; answers what is wrong with one. */

@@ -1,3 +1,4 @@
+import { ClientMetrics } from '../../../api/client/client-metrics.ts'
 import type { CoreEvent, Pod, PodSpec, SubjectAccessReviewSpec } from '../../../api/generated/types.ts'
 import { FakeApi } from '../../../api/client/testing/fake-api.ts'
 import { testEpoch } from '../../../api/client/testing/test-process.ts'
@@ -79,7 +80,9 @@ export class KubeletBench {
 
   startKubelet(options: Partial<KubeletOptions> = {}): void {
     this.process = this.machine.start('kubelet', (process) => {
-      this.kubelet = new Kubelet(process, this.api, {
+      const { api } = this
+      const clients = { client: api, eventClient: api, heartbeatClient: api, requests: new ClientMetrics() }
+      this.kubelet = new Kubelet(process, clients, {
         nodeName: 'worker-1',
         nodeIps: ['192.168.64.11'],
         server: { address: '192.168.64.10', port: 6443 },

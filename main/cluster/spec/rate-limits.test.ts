@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { configuredRateLimit } from './rate-limits.ts'
+import { parseSpec, standardSpec } from './spec.ts'
+
+test('a lab of more than 50 nodes raises the limits of its control plane only', () => {
+  const [small, large] = [standardSpec('a', 1, 49), standardSpec('a', 1, 50)]
+  expect(configuredRateLimit(small, 'kube-scheduler')).toBeUndefined()
+  expect(configuredRateLimit(large, 'kube-scheduler')).toEqual({ qps: 2_000, burst: 4_000 })
+  expect(configuredRateLimit(large, 'kubelet')).toBeUndefined()
+})
+
+test("a spec's limit wins, and what it leaves out is the component's default", () => {
+  const spec = parseSpec({ nodes: 100, rateLimits: { 'kube-controller-manager': {}, kubelet: { qps: 7 } } }, 'a', 1)
+  expect(configuredRateLimit(spec, 'kube-controller-manager')).toEqual({ qps: 20, burst: 30 })
+  expect(configuredRateLimit(spec, 'kubelet')).toEqual({ qps: 7, burst: 100 })
+})
+
+test.each([
+  [{ rateLimits: 5 }, 'rateLimits has to be a mapping'],
+  [{ rateLimits: { etcd: {} } }, 'unknown field "etcd" in rateLimits'],
+  [{ rateLimits: { kubelet: null } }, 'rateLimits.kubelet has to be a mapping'],
+  [{ rateLimits: { kubelet: { QPS: 1 } } }, 'unknown field "QPS" in rateLimits.kubelet; there are qps, burst'],
+  [{ rateLimits: { kubelet: { burst: 0 } } }, 'kubelet.burst has to be a whole number from 1 to 1000000, not 0'],
+  [{ rateLimits: { kubelet: { qps: '5' } } }, 'kubelet.qps has to be a whole number from 1 to 1000000, not "5"'],
+  [{ rateLimits: { 'cloud-controller-manager': {} } }, 'rateLimits.cloud-controller-manager needs a cloud'],
+])('%j is refused', (fields, message) => {
+  expect(() => parseSpec(fields, 'a', 1)).toThrow(message)
+})
