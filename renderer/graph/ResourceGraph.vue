@@ -10,6 +10,7 @@ import EmptyState from '../design/EmptyState.vue'
 import HiddenNotice from '../diagnosis/HiddenNotice.vue'
 import { describeFailures, useSnapshot } from '../diagnosis/use-snapshot.ts'
 import { useDiagnosisVisibility } from '../diagnosis/visibility.ts'
+import { useTraffic } from '../traffic/store.ts'
 import ApplicationGraph from './ApplicationGraph.vue'
 import { splitApplications } from './applications.ts'
 import GraphLink from './GraphLink.vue'
@@ -21,6 +22,7 @@ const lab = useLab()
 const navigation = useNavigation()
 const visibility = useDiagnosisVisibility()
 const { snapshot, loading, failures } = useSnapshot(graphKinds)
+const traffic = useTraffic()
 const discovery = useDiscovery()
 const routes = useCollection(() => discovery.named('httproutes.gateway.networking.k8s.io'))
 
@@ -73,6 +75,11 @@ onBeforeUnmount(() => observer.disconnect())
       <span v-for="[label, edge] in legend" :key="label" class="legend">
         <svg width="28" height="14" aria-hidden="true"><GraphLink :edge="edge" :route="curve([0, 7], [27, 7])" /></svg
         >{{ label }}
+      </span>
+      <span v-if="traffic.flows.length" class="legend">
+        <svg width="28" height="14" aria-hidden="true">
+          <GraphLink :edge="{ type: 'traffic' }" :route="curve([0, 7], [27, 7])" :load="traffic.flows[0]" /></svg
+        >Requests
       </span>
     </template>
     <template #tools>

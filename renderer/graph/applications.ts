@@ -25,6 +25,7 @@ const namingKinds = [
 
 /** Pods without any link are collected by namespace. */
 const standalonePrefix = 'standalone '
+const isLast = ({ id }: Application): number => Number(id.startsWith(standalonePrefix))
 
 export function splitApplications({ nodes, edges }: Graph): Application[] {
   const rank = ({ reference, missing }: GraphNode): number =>
@@ -54,5 +55,5 @@ export function splitApplications({ nodes, edges }: Graph): Application[] {
       nodes: members,
       edges: edgesOf.get(id) ?? [],
     }))
-    .sort((a, b) => a.namespace.localeCompare(b.namespace) || a.name.localeCompare(b.name))
+    .sort((a, b) => a.namespace.localeCompare(b.namespace) || isLast(a) - isLast(b) || a.name.localeCompare(b.name))
 }

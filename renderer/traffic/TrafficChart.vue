@@ -186,14 +186,15 @@ svg {
   color: var(--accent-text);
 }
 .flags li::before {
-  content: '▼' / 'Command:';
+  content: '▮' / 'Command:';
+  margin-right: 3px;
   font-size: 9px;
 }
 .flags .fault {
   color: var(--danger);
 }
 .flags .fault::before {
-  content: '◆' / 'Fault:';
+  content: '▼' / 'Fault:';
 }
 .axis {
   display: flex;

@@ -63,7 +63,7 @@ export function lanesOf(seconds: readonly TrafficSecond[], from: number, split: 
       return {
         name,
         type: 'share',
-        area: bars((second) => [0, total(of(second)) / busiest]),
+        area: bars((second) => [0, of(second).ok / busiest]),
         overlay: bars((second) => [1 - lost(of(second), busiest), 1]),
         value: `${Math.round((100 * total(sum(seconds.map(of)))) / total(all))}%`,
         valueAt: (second) => perSecondText(total(of(second))),

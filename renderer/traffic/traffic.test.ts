@@ -152,7 +152,7 @@ test('the graph shows the rate at the Service and at each pod', async () => {
   const graph = open(ResourceGraph)
   await pass()
   expect(graph.findAll('.load').map((load) => load.text())).toEqual(['18/s✕2/s', '18/s'])
-  expect(graph.findAll('.link.loaded')).toHaveLength(1)
+  expect(graph.findAll('.application .link.loaded')).toHaveLength(1)
 })
 
 test('the dialog sends what was entered, and shows why it cannot', async () => {
