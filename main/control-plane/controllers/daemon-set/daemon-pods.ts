@@ -92,12 +92,15 @@ function fitOf(set: DaemonSet, node: Node): DaemonFit {
   return { run: true, stay: true }
 }
 
-/** Pods by the node that they are on or made for. Those that have ended and are on their way out no longer count. */
+/** The node that a pod is on or made for. A pod that has ended and is being deleted no longer counts. */
+export function countedNode(pod: Pod): string | undefined {
+  return isPodTerminal(pod) && pod.metadata.deletionTimestamp ? undefined : pinnedNode(pod.spec)
+}
+
 export function podsByNode(pods: readonly Pod[]): Map<string, Pod[]> {
   const byNode = new Map<string, Pod[]>()
   for (const pod of pods) {
-    if (isPodTerminal(pod) && pod.metadata.deletionTimestamp) continue
-    const node = pinnedNode(pod.spec)
+    const node = countedNode(pod)
     if (node === undefined) continue
     const list = byNode.get(node)
     if (list) list.push(pod)

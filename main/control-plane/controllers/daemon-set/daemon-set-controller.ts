@@ -17,9 +17,11 @@ import { hasCause, isNotFound } from '../../../api/machinery/status-error.ts'
 import { claim, recheck } from '../framework/claims.ts'
 import { controlledBy, indexByController, orphansIn } from '../framework/owner-index.ts'
 import { PodControl } from '../framework/pod-control.ts'
-import { daemonFits, daemonPod, daemonTemplate, podsByNode } from './daemon-pods.ts'
+import { daemonFits, daemonPod, daemonTemplate } from './daemon-pods.ts'
 import { DaemonSetHistory } from './history.ts'
-import { daemonStatus, planNodes, planUpdate, type PodsByNode } from './plan.ts'
+import { Ledgers, selects } from './ledgers.ts'
+import type { NodeLedger } from './node-ledger.ts'
+import { daemonStatus, planNodes, planUpdate } from './plan.ts'
 
 /** So many pods at most are created or deleted in one sync. */
 const burstReplicas = 250
@@ -44,6 +46,7 @@ class DaemonSetController {
   readonly #pods: Informer<Pod>
   readonly #nodes: Informer<Node>
   readonly #history: DaemonSetHistory
+  readonly #ledgers: Ledgers
   readonly #podControl: PodControl
   readonly #expectations: Expectations
   /** By the set's uid and generation and by node: failed pods are replaced ever more slowly. */
@@ -61,11 +64,13 @@ class DaemonSetController {
     const revisions = informers.of(controllerRevisionKind)
     this.#history = new DaemonSetHistory(context.client, revisions)
     indexByController(this.#pods)
+    this.#ledgers = new Ledgers(this.#pods, this.#nodes)
     this.#sets.onChange({
       added: (set) => queue.add(keyOf(set)),
       updated: (set) => queue.add(keyOf(set)),
       deleted: (set) => {
         this.#expectations.forget(keyOf(set))
+        this.#ledgers.forget(set)
         queue.add(keyOf(set))
       },
     })
@@ -117,46 +122,55 @@ class DaemonSetController {
       return undefined
     }
     if (given.metadata.deletionTimestamp) return undefined
-    const nodes = this.#nodes.list()
     const { hash, old } = await this.#history.construct(given, () => this.#claimPods(given))
-    if (!this.#expectations.satisfied(key))
-      return this.#updateStatus(given, nodes, podsByNode(await this.#claimPods(given)), hash, false)
-    let pods: PodsByNode | undefined
+    if (!this.#expectations.satisfied(key)) return this.#updateStatus(given, await this.#ledgerOf(given, hash), false)
+    let ledger: NodeLedger | undefined
     let failure: unknown
     try {
-      pods = await this.#bringAbout(key, given, nodes, hash)
+      ledger = await this.#reconcile(key, given, hash)
       if (old.length > 0) await this.#history.cleanUp(given, old, controlledBy(this.#pods, given.metadata.uid!))
     } catch (error) {
       failure = error
     }
-    const outcome = await this.#updateStatus(given, nodes, pods ?? podsByNode(await this.#claimPods(given)), hash, true)
+    const outcome = await this.#updateStatus(given, ledger ?? (await this.#ledgerOf(given, hash)), true)
     if (failure !== undefined) throw failure
     return outcome
   }
 
-  /** A pod wherever one should be; then, when all that was asked for has come, the next step of an update. Answers the pods as they are then:
-   *  of a thousand hardly one changes, so they are gone through again only after something was done. */
-  async #bringAbout(key: string, set: DaemonSet, nodes: readonly Node[], hash: string): Promise<PodsByNode> {
-    let pods = podsByNode(await this.#claimPods(set))
-    if (await this.#manage(key, set, nodes, pods, hash)) pods = podsByNode(await this.#claimPods(set))
-    if (!this.#expectations.satisfied(key) || set.spec?.updateStrategy?.type !== 'RollingUpdate') return pods
-    return (await this.#roll(key, set, nodes, pods, hash)) ? podsByNode(await this.#claimPods(set)) : pods
+  /** Puts a pod on every node that should have one; once expectations are met, takes a rolling update's next step. */
+  async #reconcile(key: string, set: DaemonSet, hash: string): Promise<NodeLedger> {
+    let ledger = await this.#ledgerOf(set, hash)
+    if (await this.#manage(key, set, ledger)) ledger = await this.#ledgerOf(set, hash)
+    if (!this.#expectations.satisfied(key) || set.spec?.updateStrategy?.type !== 'RollingUpdate') return ledger
+    return (await this.#roll(key, set, ledger)) ? this.#ledgerOf(set, hash) : ledger
+  }
+
+  /** Walks all pods only if there are some to adopt or release. */
+  async #ledgerOf(set: DaemonSet, hash: string): Promise<NodeLedger> {
+    const kept = this.#orphansOf(set).length === 0 ? this.#ledgers.kept(set, hash) : undefined
+    // The set may have been deleted while this sync waited.
+    if (this.#sets.get(set.metadata.namespace, set.metadata.name)?.metadata.uid !== set.metadata.uid)
+      this.#ledgers.forget(set)
+    return kept ?? this.#ledgers.ofClaimed(set, hash, await this.#claimPods(set))
+  }
+
+  #orphansOf(set: DaemonSet): Pod[] {
+    return orphansIn(this.#pods, set.metadata.namespace).filter((pod) => selects(set, pod))
   }
 
   async #claimPods(set: DaemonSet): Promise<Pod[]> {
     const { client } = this.#context
     const selector = cachedSelectorOf(set.spec?.selector)
-    const orphans = orphansIn(this.#pods, set.metadata.namespace).filter((pod) =>
-      matchesSelector(selector, pod.metadata.labels),
-    )
     return claim({ client, kind: podKind, owner: set, selector, canAdopt: recheck(client, daemonSetKind, set) }, [
       ...controlledBy(this.#pods, set.metadata.uid!),
-      ...orphans,
+      ...this.#orphansOf(set),
     ])
   }
 
   /** Answers whether it did anything. */
-  async #manage(key: string, set: DaemonSet, nodes: readonly Node[], pods: PodsByNode, hash: string): Promise<boolean> {
+  async #manage(key: string, set: DaemonSet, ledger: NodeLedger): Promise<boolean> {
+    const { hash } = ledger
+    const { nodes, pods } = ledger.view(this.#now())
     const plan = planNodes(set, nodes, pods, hash, this.#now())
     const remove = [...plan.remove]
     for (const { node, pod } of plan.ended) if (this.#mayReplace(key, set, node, pod)) remove.push(pod)
@@ -169,8 +183,10 @@ class DaemonSetController {
   }
 
   /** Answers whether it did anything. */
-  #roll(key: string, set: DaemonSet, nodes: readonly Node[], pods: PodsByNode, hash: string): Promise<boolean> {
-    const { create, remove } = planUpdate(set, nodes, pods, hash, this.#now())
+  #roll(key: string, set: DaemonSet, ledger: NodeLedger): Promise<boolean> {
+    const { hash } = ledger
+    const { nodes, pods, omitted } = ledger.view(this.#now())
+    const { create, remove } = planUpdate(set, nodes, pods, hash, this.#now(), omitted)
     return this.#apply(key, set, create, remove, hash)
   }
 
@@ -253,14 +269,8 @@ class DaemonSetController {
     return true
   }
 
-  async #updateStatus(
-    set: DaemonSet,
-    nodes: readonly Node[],
-    pods: PodsByNode,
-    hash: string,
-    updateGeneration: boolean,
-  ): Promise<Outcome> {
-    const status = daemonStatus(set, nodes, pods, hash, updateGeneration, this.#now())
+  async #updateStatus(set: DaemonSet, ledger: NodeLedger, updateGeneration: boolean): Promise<Outcome> {
+    const status = daemonStatus(set, ledger.counts(this.#now()), updateGeneration)
     if (!semanticEqual(set.status, status)) await this.#writeStatus(set, status)
     const minReadySeconds = set.spec?.minReadySeconds ?? 0
     if (minReadySeconds > 0 && status.numberReady !== (status.numberAvailable ?? 0))

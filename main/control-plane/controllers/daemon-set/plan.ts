@@ -61,8 +61,16 @@ function surgeOf(set: DaemonSet, desired: number): number {
   return scaledValue(set.spec.updateStrategy.rollingUpdate?.maxSurge ?? 0, desired, 'up')
 }
 
-function unavailableOf(set: DaemonSet, desired: number): number {
-  return scaledValue(set.spec?.updateStrategy?.rollingUpdate?.maxUnavailable ?? 1, desired, 'up')
+/** On how many nodes at once a rolling update may add a second pod, or have none available. */
+export function updateBudget(set: DaemonSet, desired: number): { surge: number; unavailable: number } {
+  const unavailable = scaledValue(set.spec?.updateStrategy?.rollingUpdate?.maxUnavailable ?? 1, desired, 'up')
+  return { surge: surgeOf(set, desired), unavailable: Math.max(1, unavailable) }
+}
+
+/** Nodes left out of a plan's input, by whether their one pod is available. All of them should run the daemon. */
+export interface Omitted {
+  readonly available: number
+  readonly unavailable: number
 }
 
 export interface DaemonUpdate {
@@ -78,17 +86,18 @@ export function planUpdate(
   pods: PodsByNode,
   hash: string,
   now: number,
+  omitted: Omitted,
 ): DaemonUpdate {
   if (!hasStale(set, pods, hash)) return { create: [], remove: [] }
   const wanting = new Set(nodes.filter((node) => daemonFits(set, node).run).map((node) => node.metadata.name))
-  const surge = surgeOf(set, wanting.size)
+  const { surge, unavailable } = updateBudget(set, wanting.size + omitted.available + omitted.unavailable)
   const available = (pod: Pod): boolean => isPodAvailable(pod, set.spec?.minReadySeconds ?? 0, now)
   const missing = [...wanting].filter((node) => !pods.has(node)).length
   const generations = [...pods].map(([node, here]) => ({ node, ...generationsOf(set, here, hash) }))
-  if (surge > 0) return planSurge(generations, wanting, surge, available)
+  if (surge > 0) return planSurge(generations, wanting, surge, available, omitted)
   return {
     create: [],
-    remove: planReplacement(generations, missing, Math.max(1, unavailableOf(set, wanting.size)), available),
+    remove: planReplacement(generations, missing + omitted.unavailable, unavailable, available),
   }
 }
 
@@ -121,6 +130,7 @@ function planSurge(
   wanting: ReadonlySet<string>,
   surge: number,
   available: (pod: Pod) => boolean,
+  omitted: Omitted,
 ): DaemonUpdate {
   let surging = 0
   let serving = 0
@@ -145,7 +155,7 @@ function planSurge(
     } else if (wanting.has(node)) useless.push(node)
     else remove.push(oldPod)
   }
-  remove.push(...leaving.slice(0, Math.max(0, serving - wanting.size)))
+  remove.push(...leaving.slice(0, Math.max(0, serving - wanting.size - omitted.unavailable)))
   return { remove, create: [...useless, ...candidates.slice(0, Math.max(0, surge - surging))] }
 }
 
@@ -175,37 +185,44 @@ function generationsOf(set: DaemonSet, here: readonly Pod[], hash: string): Omit
   }
 }
 
-/** What the pods on the nodes amount to. */
-export function daemonStatus(
+/** Numbers of nodes, as in a DaemonSet's status. */
+export type DaemonCounts = Record<'desired' | 'current' | 'misscheduled' | 'ready' | 'available' | 'updated', number>
+
+export const noCounts = (): DaemonCounts => ({
+  desired: 0,
+  current: 0,
+  misscheduled: 0,
+  ready: 0,
+  available: 0,
+  updated: 0,
+})
+
+/** Adds one node with its pods to `counts`. */
+export function countNode(
+  counts: DaemonCounts,
   set: DaemonSet,
-  nodes: readonly Node[],
-  pods: PodsByNode,
+  node: Node,
+  here: readonly Pod[],
   hash: string,
-  updateGeneration: boolean,
   now: number,
-): DaemonSetStatus {
-  let desired = 0
-  let current = 0
-  let misscheduled = 0
-  let ready = 0
-  let available = 0
-  let updated = 0
-  for (const node of nodes) {
-    const here = pods.get(node.metadata.name) ?? []
-    if (!daemonFits(set, node).run) {
-      if (here.length > 0) misscheduled++
-      continue
-    }
-    desired++
-    if (here.length === 0) continue
-    current++
-    const pod = [...here].sort(byAge)[0]!
-    if (isPodReady(pod)) {
-      ready++
-      if (isPodAvailable(pod, set.spec?.minReadySeconds ?? 0, now)) available++
-    }
-    if (isUpdated(set, pod, hash)) updated++
+): void {
+  if (!daemonFits(set, node).run) {
+    if (here.length > 0) counts.misscheduled++
+    return
   }
+  counts.desired++
+  if (here.length === 0) return
+  counts.current++
+  const pod = [...here].sort(byAge)[0]!
+  if (isPodReady(pod)) {
+    counts.ready++
+    if (isPodAvailable(pod, set.spec?.minReadySeconds ?? 0, now)) counts.available++
+  }
+  if (isUpdated(set, pod, hash)) counts.updated++
+}
+
+export function daemonStatus(set: DaemonSet, counts: DaemonCounts, updateGeneration: boolean): DaemonSetStatus {
+  const { desired, current, misscheduled, ready, available, updated } = counts
   const unavailable = desired - available
   const observedGeneration = updateGeneration ? set.metadata.generation : set.status?.observedGeneration
   const { collisionCount, conditions } = set.status ?? {}
