@@ -30,6 +30,8 @@ import { faultText } from './observer/timeline/fault-text.ts'
 import { Timeline } from './observer/timeline/timeline.ts'
 import { OutsideTraffic } from './gateway/external-traffic.ts'
 import { addressesOfMachine, addressOfMachine, type MachineSpec } from './spec/spec.ts'
+import { preJoin } from './pre-join/pre-join.ts'
+import { preJoinTemplates } from './pre-join/templates.ts'
 import { missingManager } from './startup/managers.ts'
 
 /** A fault that a person asked for. */
@@ -252,6 +254,11 @@ export class Cluster {
     const url = `https://${server.address}:${server.port}`
     const token = this.#bootstrapToken
     const joining = [...this.nodes.values()].some((node) => node.joins)
+    const templates = preJoinTemplates(this.options)
+    const join = (nodes: Iterable<ClusterNode>): void => {
+      // One event each, so that a large lab keeps answering and reporting progress.
+      for (const node of nodes) this.kernel.schedule(0, () => node.join(tokenText(token)))
+    }
     controlPlane.machine.start(
       'kubeadm',
       kubeadmInit({
@@ -270,8 +277,20 @@ export class Cluster {
           : {}),
         onServing: () => {
           controlPlane.finalizeKubelet()
-          // One event each, so that a large lab keeps answering and reporting progress.
-          for (const node of this.nodes.values()) this.kernel.schedule(0, () => node.join(tokenText(token)))
+          join([...this.nodes.values()].filter((node) => !templates.has(node.spec.name)))
+        },
+        addWorkers: async (process, client, isNew) => {
+          if (templates.size === 0) return
+          if (isNew)
+            await preJoin(process, client, {
+              options: this.options,
+              nodes: this.nodes,
+              templates,
+              etcd: { address: '127.0.0.1', port: etcdPort },
+              stored: this.#stored,
+              onProgress: (step) => (this.initProgress = { step, at: this.kernel.now() }),
+            })
+          join([...this.nodes.values()].filter((node) => node.joins && templates.has(node.spec.name)))
         },
         lateAddons: [
           ...metricsAddon(),

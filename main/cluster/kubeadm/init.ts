@@ -39,6 +39,8 @@ export interface KubeadmOptions {
   readonly bootstrapToken?: BootstrapToken
   /** The API server answers, and the token is there. */
   readonly onServing: () => void
+  /** Runs beside the wait for nodes, after the add-ons are installed. `isNew`: the lab starts for the first time. */
+  readonly addWorkers?: (process: Process, client: ApiClient, isNew: boolean) => Promise<void>
   readonly onProgress: (progress: InitProgress) => void
   /** Every node has been seen Ready. */
   readonly onReady: () => void
@@ -61,10 +63,10 @@ export function kubeadmInit(options: KubeadmOptions): (process: Process) => Prog
       const written = Promise.all(options.configMaps.map((object) => install(process, client, object)))
       const created: KubeObject[] = []
       for (const object of options.addons) if (await install(process, client, object)) created.push(object)
-      await untilNodesReady(process, client, options)
+      const isNew = created.some(({ kind, metadata }) => kind === 'DaemonSet' && metadata.name === 'kube-proxy')
+      await Promise.all([untilNodesReady(process, client, options), options.addWorkers?.(process, client, isNew)])
       // Only in a new lab: the user may have broken a kept one's kube-proxy on purpose.
-      if (created.some(({ kind, metadata }) => kind === 'DaemonSet' && metadata.name === 'kube-proxy'))
-        await awaitDaemonSet(process, client, 'kube-proxy', options.nodes.length)
+      if (isNew) await awaitDaemonSet(process, client, 'kube-proxy', options.nodes.length)
       options.onReady()
       for (const object of options.lateAddons) await install(process, client, object)
       await written

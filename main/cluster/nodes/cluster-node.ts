@@ -1,4 +1,7 @@
 import { certificatesFolder } from '../../node/kubelet/config/paths.ts'
+import type { CertificateFiles } from '../../api/machinery/x509/issue-files.ts'
+import { CertificateStore } from '../../node/kubelet/certificates/certificate-store.ts'
+import { bootstrappedKubeconfig } from '../../node/kubelet/config/credentials.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import type { Endpoint } from '../../kernel/network.ts'
 import type { Random } from '../../kernel/random.ts'
@@ -79,6 +82,9 @@ export class ClusterNode {
   #host: Host | undefined
   /** Whether the machine is new: it has yet to join the cluster. */
   #joins: boolean
+  /** Set from a pre-joined start until the kubelet, and then kube-proxy, has started. */
+  #preJoinedPod: string | undefined
+  #preJoinedProxy = false
 
   constructor(machine: Machine, spec: MachineSpec, options: ClusterOptions, surroundings: NodeSurroundings) {
     this.machine = machine
@@ -116,6 +122,11 @@ export class ClusterNode {
       options,
       network: this.network,
       host: () => this.host,
+      takePreJoined: () => {
+        const was = this.#preJoinedProxy
+        this.#preJoinedProxy = false
+        return was
+      },
     })
     const network = this.network
     if (!options.spec.bare) network.onReady(() => installDefaultCni(state, network.podCidrs, options.epoch))
@@ -141,8 +152,11 @@ export class ClusterNode {
         },
         enabled: true,
         restartMs: 10_000,
-        program: (process) =>
-          startKubelet(process, {
+        program: (process) => {
+          const preJoinedPod = this.#preJoinedPod
+          this.#preJoinedPod = undefined
+          return startKubelet(process, {
+            preJoinedPod,
             machine,
             spec,
             options,
@@ -150,7 +164,8 @@ export class ClusterNode {
             manifests: this.manifests,
             hasHost: () => this.#host !== undefined,
             signServingCertificate: (folder) => this.#signServingCertificate(folder),
-          }),
+          })
+        },
       },
       {
         name: 'kube-network-policies',
@@ -250,6 +265,27 @@ export class ClusterNode {
     files.write(bootstrapKubeconfigPath, bootstrapKubeconfig(this.#fileFacts, token), { mode: 0o600 })
     this.systemd.start('kubelet')
     this.#whenCertified(() => files.exists(bootstrapKubeconfigPath) && files.remove(bootstrapKubeconfigPath))
+  }
+
+  /** Starts a new worker whose objects exist already, with the files that a join would have left. */
+  startJoined({ certificate, key }: CertificateFiles, podCidrs: readonly string[], proxyPodUid: string): void {
+    if (!this.#joins) return
+    this.#joins = false
+    const { files } = runtimeState(this.machine)
+    const { journal } = this.systemd.status('kubelet')
+    const store = new CertificateStore(files, journal, certificatesFolder, 'kubelet-client')
+    store.write(certificate, key, this.machine.kernel.now())
+    const { server } = this.#surroundings
+    const cluster = {
+      'certificate-authority-data': btoa(this.#options.caCertificate),
+      server: `https://${server.address}:${server.port}`,
+    }
+    files.write(kubeletKubeconfigPath, bootstrappedKubeconfig(cluster, store.currentPath), { mode: 0o600 })
+    if (!this.machine.poweredOn) return
+    this.network.usePodCidrs(podCidrs)
+    this.#preJoinedPod = proxyPodUid
+    this.#preJoinedProxy = true
+    this.systemd.start('kubelet')
   }
 
   /** The last that `kubeadm init` does for the kubelet: from now on it renews its certificate by itself. */

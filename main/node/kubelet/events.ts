@@ -5,10 +5,12 @@ import type { Container, Node, PersistentVolumeClaim, Pod } from '../../api/gene
 export class KubeletEvents {
   readonly #recorder: EventRecorder
   readonly #nodeName: string
+  readonly #isQuiet: (pod: Pod) => boolean
 
-  constructor(recorder: EventRecorder, nodeName: string) {
+  constructor(recorder: EventRecorder, nodeName: string, isQuiet: (pod: Pod) => boolean = () => false) {
     this.#recorder = recorder
     this.#nodeName = nodeName
+    this.#isQuiet = isQuiet
   }
 
   pod(pod: Pod, type: 'Normal' | 'Warning', reason: string, message: string): void {
@@ -23,6 +25,7 @@ export class KubeletEvents {
     reason: string,
     message: string,
   ): void {
+    if (type === 'Normal' && this.#isQuiet(pod)) return
     this.#recorder.event(pod, type, reason, message, {
       host: this.#nodeName,
       fieldPath: containerFieldPath(pod, container.name),

@@ -34,7 +34,7 @@ import { ImageCollector, type ImageCollectionSettings } from './image-collector.
 import { ImagePuller } from './image-puller.ts'
 import { admitToManagers, reconcileManagers, type ResourceManagers } from './managers/resource-managers.ts'
 import { NodeAgent } from './node-agent.ts'
-import { type NodeCapacity, type NodeIdentity } from './node-object.ts'
+import { machineIds, type NodeCapacity, type NodeIdentity } from './node-object.ts'
 import { nothingReserved, wholeReservation, type NodeReservation } from './node-reservation.ts'
 import { NodeShutdown, type ShutdownGroup } from './node-shutdown.ts'
 import { ObjectCache } from './object-cache.ts'
@@ -44,6 +44,7 @@ import { resizeProblem } from './pod-resize.ts'
 import { PodRuntimeCache } from './pod-runtime.ts'
 import type { PodTools } from './pod-tools.ts'
 import { Prober } from './prober.ts'
+import { QuietStart } from './quiet-start.ts'
 import { DelegatedAccess } from './server-access.ts'
 import type { NodeLogs } from './server-node-logs.ts'
 import type { KubeletCertificates } from './server-request.ts'
@@ -112,6 +113,8 @@ export interface KubeletOptions {
   readonly configuration?: () => object
   /** /var/log of the machine, for GET /logs/. */
   readonly nodeLogs?: NodeLogs
+  /** On the first start of a pre-joined node, whose Node and CSINode exist: the uid of its kube-proxy pod. */
+  readonly preJoinedPod?: string
   /** Told of Node.spec.podCIDRs, for the node's network plug-in. */
   readonly podCidrsChanged?: (podCidrs: readonly string[]) => void
 }
@@ -146,6 +149,7 @@ export class Kubelet implements Program {
   readonly #deviceDrivers: DraPlugins
   readonly #csiNode: CsiNodeObject
   readonly #devices: DeviceManager
+  readonly #quietStart: QuietStart | undefined
   readonly #statics = new Map<string, Pod>()
   #sourcesReady = false
   /** Before all are known, every pod may be one that was here before. */
@@ -162,13 +166,20 @@ export class Kubelet implements Program {
     const { client, eventClient, heartbeatClient, requests } = clients
     this.#process = process
     this.#options = options
+    const { preJoinedPod } = options
+    if (preJoinedPod !== undefined)
+      this.#quietStart = new QuietStart(process.clock, preJoinedPod, () => this.#tools.status.reconcile(preJoinedPod))
     const metrics = new KubeletMetrics()
     const runtime = guardedRuntime(
       typeof options.runtime === 'function' ? options.runtime(process) : options.runtime,
       process,
       metrics,
     )
-    const events = new KubeletEvents(eventRecorder(process, eventClient, 'kubelet', options.nodeName), options.nodeName)
+    const events = new KubeletEvents(
+      eventRecorder(process, eventClient, 'kubelet', options.nodeName),
+      options.nodeName,
+      (pod) => this.#quietStart?.covers(pod.metadata.uid) ?? false,
+    )
     this.#informers = new InformerSet(process, client)
     this.#pods = this.#informers.of(podKind, { fieldSelector: `spec.nodeName=${options.nodeName}` })
     this.#services = this.#informers.of(serviceKind)
@@ -299,7 +310,7 @@ export class Kubelet implements Program {
     this.#mirrors = new MirrorPods(process, client, () => this.#agent.node)
     this.#expose()
     process.journal.info('Kubelet version', { kubeletVersion: runningVersion(process) })
-    events.node('Normal', 'Starting', 'Starting kubelet.')
+    if (!this.#quietStart) events.node('Normal', 'Starting', 'Starting kubelet.')
     serveKubelet(process, {
       ...(options.nodeLogs ? { nodeLogs: options.nodeLogs } : {}),
       ...(options.configuration ? { configuration: options.configuration } : {}),
@@ -336,11 +347,16 @@ export class Kubelet implements Program {
     process.journal.info('Starting kubelet main sync loop')
     this.#watchApi()
     await this.#startCache()
-    this.#tools.events.node('Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
-    await this.#agent.start()
+    const preJoined = this.#quietStart !== undefined
+    if (!preJoined)
+      this.#tools.events.node('Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
+    if (preJoined) await this.#informers.whenSynced()
+    await this.#agent.start(preJoined)
     this.#evictor.start()
-    this.#csiNode.write()
-    this.#deviceDrivers.start()
+    if (!preJoined) {
+      this.#csiNode.write()
+      this.#deviceDrivers.start()
+    }
     new PluginWatcher(process, this.#options.files, {
       CSIPlugin: this.#plugins,
       DRAPlugin: this.#deviceDrivers,
@@ -464,6 +480,10 @@ export class Kubelet implements Program {
   #apiPodOf(uid: string): Pod | undefined {
     const own = this.#registry.worker(uid)?.pod
     if (!own) return undefined
+    if (this.#quietStart?.covers(uid)) {
+      if (this.#tools.status.get(uid)?.phase === 'Pending') return undefined
+      this.#quietStart.end()
+    }
     const api = this.#pods.get(own.metadata.namespace, own.metadata.name)
     if (!api) return undefined
     if (isStaticPod(own))
@@ -515,7 +535,6 @@ export class Kubelet implements Program {
 }
 
 function identityOf(process: Process, options: KubeletOptions): NodeIdentity {
-  const random = process.kernel.random.stream(`machine/${options.nodeName}`)
   return {
     nodeName: options.nodeName,
     nodeIps: options.nodeIps,
@@ -524,9 +543,7 @@ function identityOf(process: Process, options: KubeletOptions): NodeIdentity {
     labels: options.labels ?? {},
     annotations: options.annotations ?? {},
     taints: options.taints ?? [],
-    machineId: random.uuid().replaceAll('-', ''),
-    systemUuid: random.uuid(),
-    bootId: process.kernel.random.stream(`machine/${options.nodeName}/boot/${process.machine.boots}`).uuid(),
+    ...machineIds(process.kernel.random, options.nodeName, process.machine.boots),
     reserved: wholeReservation(
       options.capacity,
       options.reserved ?? nothingReserved,

@@ -101,10 +101,13 @@ export class NodeAgent {
     return this.#options.cachedNode() ?? this.#node
   }
 
-  async start(): Promise<void> {
+  /** `preJoined`: the Node in the informer's cache was made for this kubelet, which need not register. */
+  async start(preJoined = false): Promise<void> {
     const { process } = this.#options
     await this.#look()
-    void this.#register()
+    const existing = preJoined ? this.#options.cachedNode() : undefined
+    if (existing) this.#resume(existing)
+    else void this.#register()
     process.clock.every(
       () => process.random.jitter(statusCheckMs, 0.04),
       () => this.check(),
@@ -225,6 +228,13 @@ export class NodeAgent {
     this.#tellConditions(this.#node)
     void this.#keepLease()
     this.check()
+  }
+
+  #resume(node: Node): void {
+    this.#node = node
+    this.#reportedAt = this.#options.process.clock.now()
+    for (const { type, status } of node.status?.conditions ?? []) this.#conditionsTold.set(type, status)
+    void this.#keepLease()
   }
 
   /** A node of that name exists from an earlier run: its default labels are put right, its taints stay as they are. */

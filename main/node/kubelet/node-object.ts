@@ -1,7 +1,8 @@
-import type { Lease, Node, NodeCondition, NodeStatus, Taint } from '../../api/generated/types.ts'
+import type { Lease, Node, NodeAddress, NodeCondition, NodeStatus, Taint } from '../../api/generated/types.ts'
 import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import { canonicalQuantity } from '../../api/machinery/quantity.ts'
 import { formatMicroTime, formatTime } from '../../api/machinery/time.ts'
+import type { Random } from '../../kernel/random.ts'
 import type { ImageStatus, RuntimeVersion } from '../cri.ts'
 import type { DeviceCount } from './device-manager.ts'
 import type { NodeReservation } from './node-reservation.ts'
@@ -28,6 +29,21 @@ export interface NodeIdentity {
   readonly reserved: NodeReservation
   /** How many images the status names; default 50, -1: all. */
   readonly imagesMax?: number
+}
+
+export type MachineIds = Pick<NodeIdentity, 'machineId' | 'systemUuid' | 'bootId'>
+
+export function machineIds(streams: { stream(name: string): Random }, nodeName: string, boots: number): MachineIds {
+  const random = streams.stream(`machine/${nodeName}`)
+  return {
+    machineId: random.uuid().replaceAll('-', ''),
+    systemUuid: random.uuid(),
+    bootId: streams.stream(`machine/${nodeName}/boot/${boots}`).uuid(),
+  }
+}
+
+export function nodeAddresses(nodeName: string, nodeIps: readonly string[]): NodeAddress[] {
+  return [...nodeIps.map((address) => ({ type: 'InternalIP', address })), { type: 'Hostname', address: nodeName }]
 }
 
 /** The node as the kubelet registers it. */
@@ -98,10 +114,7 @@ export function nodeStatus(
   const devices = (count: keyof DeviceCount): Record<string, string> =>
     Object.fromEntries(Object.entries(findings.devices).map(([resource, counts]) => [resource, String(counts[count])]))
   return {
-    addresses: [
-      ...identity.nodeIps.map((address) => ({ type: 'InternalIP', address })),
-      { type: 'Hostname', address: identity.nodeName },
-    ],
+    addresses: nodeAddresses(identity.nodeName, identity.nodeIps),
     allocatable: {
       cpu: cpus(capacity.cpuMillis - reserved.cpuMillis),
       'ephemeral-storage': canonicalQuantity(String(capacity.ephemeralStorageBytes - reserved.ephemeralStorageBytes)),

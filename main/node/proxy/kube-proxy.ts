@@ -37,6 +37,8 @@ export interface KubeProxyOptions {
   readonly limiter?: RateLimiter
   /** The text of its KubeProxyConfiguration; absent: all defaults. */
   readonly configuration?: string
+  /** Omits the Starting Event, on a node that counts as having joined long ago. */
+  readonly quiet?: boolean
 }
 
 /** kube-proxy as a process of a machine; in kubeadm's DaemonSet it is that of a container with the host's network. */
@@ -57,7 +59,12 @@ export function kubeProxy(options: KubeProxyOptions): (process: Process) => Prog
         limiter: options.limiter,
       }),
       options.nodeName,
-      { mode, scheduler: schedulerOf(options.configuration ?? ''), podCidrs: podCidrsOf(options.configuration ?? '') },
+      {
+        mode,
+        scheduler: schedulerOf(options.configuration ?? ''),
+        podCidrs: podCidrsOf(options.configuration ?? ''),
+        quiet: options.quiet,
+      },
     )
     process.expose('rules', () => proxy.view())
     proxy.onSync = () => {
@@ -75,6 +82,7 @@ export interface ProxySettings {
   readonly scheduler?: string
   /** The ranges of the cluster's pods, one a family. */
   readonly podCidrs?: readonly string[]
+  readonly quiet?: boolean | undefined
 }
 
 /** Watches Services and EndpointSlices and keeps the node's rules equal to them, at most once a second, as upstream's iptables
@@ -101,7 +109,7 @@ export class KubeProxy {
     host: DaemonHost,
     client: ApiClient,
     nodeName: string,
-    { mode = 'iptables', scheduler = 'rr', podCidrs = ['10.244.0.0/16'] }: ProxySettings = {},
+    { mode = 'iptables', scheduler = 'rr', podCidrs = ['10.244.0.0/16'], quiet }: ProxySettings = {},
   ) {
     this.#host = host
     this.#nodeName = nodeName
@@ -124,7 +132,7 @@ export class KubeProxy {
       events.event(service, 'Warning', 'FailedToStartServiceHealthcheck', message),
     )
     const node: Node = { apiVersion: 'v1', kind: 'Node', metadata: { name: nodeName, uid: nodeName } }
-    events.event(node, 'Normal', 'Starting', '')
+    if (!quiet) events.event(node, 'Normal', 'Starting', '')
     this.#services.onChange({
       added: (service) => this.#serviceChanged(service),
       updated: (service) => this.#serviceChanged(service),

@@ -9,7 +9,13 @@ import { component, type NodeContext, type ProgramEntry } from './node-context.t
 import { apiConnection } from './api-connection.ts'
 import { ComponentFiles } from './component-files.ts'
 
-export function kubeProxyPrograms({ machine, spec, options, controlPlaneEndpoint }: NodeContext): ProgramEntry[] {
+export function kubeProxyPrograms({
+  machine,
+  spec,
+  options,
+  controlPlaneEndpoint,
+  takePreJoined,
+}: NodeContext): ProgramEntry[] {
   return [
     component(machine, 'kube-proxy', (process, context) => {
       const files = new ComponentFiles(context)
@@ -17,6 +23,7 @@ export function kubeProxyPrograms({ machine, spec, options, controlPlaneEndpoint
       const limiters = new RateLimiters(process, hostPort(controlPlaneEndpoint))
       return kubeProxy({
         nodeName: spec.name,
+        quiet: takePreJoined(),
         server: options.keyPairs
           ? apiConnection(context).transport(process)
           : new BearerTransport(new HttpClient(process, controlPlaneEndpoint), () =>

@@ -33,6 +33,7 @@ export interface KubeletNode {
   readonly options: ClusterOptions
   readonly manifests: ManifestFolder
   readonly network: NodePodNetwork
+  readonly preJoinedPod: string | undefined
   readonly hasHost: () => boolean
   readonly signServingCertificate: (folder: string) => void
 }
@@ -110,6 +111,7 @@ export function startKubelet(process: Process, node: KubeletNode): Component {
     clusterDomain: settings.clusterDomain ?? options.spec.clusterDomain,
     ...settings.defence,
     ...(settings.standardManifests ? { staticPods: node.manifests } : {}),
+    ...(node.preJoinedPod === undefined ? {} : { preJoinedPod: node.preJoinedPod }),
     nodeLogs: nodeLogs(runtimeState(node.machine).files),
     podCidrsChanged: (podCidrs) => node.network.usePodCidrs(podCidrs),
   })(process)

@@ -15,6 +15,8 @@ export interface NodeContext extends NodeSurroundings {
   readonly network: NodePodNetwork
   /** Creates the node's host on first use, which also writes its certificates. */
   readonly host: () => Host
+  /** True once, for the first kube-proxy of a pre-joined node. */
+  readonly takePreJoined: () => boolean
 }
 
 export type ProgramEntry = [name: string, program: ReturnType<typeof componentProgram>]

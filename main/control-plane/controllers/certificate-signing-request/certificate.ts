@@ -1,8 +1,8 @@
 import { parseCertificateRequest } from '../../../api/kinds/certificates/certificate-request.ts'
-import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'
+import { certificatesOf, type AlternativeNames } from '../../../api/machinery/x509/certificate.ts'
 import { derElement, derElements, derTag } from '../../../api/machinery/x509/der.ts'
 import { extension, issueCertificate, type ExtensionToWrite, type Signer } from '../../../api/machinery/x509/issue.ts'
-import { parseName } from '../../../api/machinery/x509/name.ts'
+import { parseName, type DistinguishedName } from '../../../api/machinery/x509/name.ts'
 
 /** Whoever holds the key of the cluster's authority. Signs at once: it takes no time of the simulation. */
 export interface CertificateAuthority extends Signer {
@@ -56,18 +56,34 @@ export interface IssueOptions {
 
 /** A certificate for a request, as PEM. Follows the signing policy of pkg/controller/certificates/authority. Throws for usages that it does not
  *  know. */
-export function issue(authority: CertificateAuthority, { request, usages, ttlMs, now, serial }: IssueOptions): string {
-  const [issuer] = certificatesOf(authority.certificate)
-  if (!issuer) throw new Error('no certificate in the authority')
+export function issue(authority: CertificateAuthority, { request, ...options }: IssueOptions): string {
   const asked = parseCertificateRequest(request)
   const subject = parseName(derElements(derElement(asked.signed, derTag.sequence).content)[1]!)
   const hasNames = [asked.dnsNames, asked.emailAddresses, asked.ipAddresses, asked.uris].some(
     ({ length }) => length > 0,
   )
+  return issueFor(authority, { subject, publicKey: asked.publicKey, ...(hasNames && { names: asked }) }, options)
+}
+
+/** What a request asks a certificate for. */
+export interface Applicant {
+  readonly subject: DistinguishedName
+  readonly publicKey: Uint8Array
+  readonly names?: Partial<AlternativeNames>
+}
+
+/** As `issue`, without an encoded request. */
+export function issueFor(
+  authority: CertificateAuthority,
+  { subject, publicKey, names }: Applicant,
+  { usages, ttlMs, now, serial }: Omit<IssueOptions, 'request'>,
+): string {
+  const [issuer] = certificatesOf(authority.certificate)
+  if (!issuer) throw new Error('no certificate in the authority')
   return issueCertificate(
     {
       subject,
-      publicKeyInfo: asked.publicKey,
+      publicKeyInfo: publicKey,
       serial: Uint8Array.of(serial[0]! & 0x7f, ...serial.subarray(1)),
       notBefore: now - backdateMs,
       notAfter: Math.min(ttlMs < shortMs ? now + ttlMs : now + ttlMs - backdateMs, issuer.notAfter),
@@ -75,7 +91,7 @@ export function issue(authority: CertificateAuthority, { request, usages, ttlMs,
         ...usageExtensions(usages),
         extension.authority(false),
         ...(issuer.subjectKeyId ? [extension.authorityKeyId(issuer.subjectKeyId)] : []),
-        ...(hasNames ? [extension.alternativeNames(asked, subject.length === 0)] : []),
+        ...(names ? [extension.alternativeNames(names, subject.length === 0)] : []),
       ],
     },
     authority,

@@ -2,7 +2,7 @@ import { defineController } from '../../../api/client/controller.ts'
 import { nodeKind } from '../../../api/kinds/core/node.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 
-const ttlAnnotation = 'node.alpha.kubernetes.io/ttl'
+export const ttlAnnotation = 'node.alpha.kubernetes.io/ttl'
 
 /** From how many nodes on, and up to how many, a time holds: they overlap, so that it does not change with every node. */
 const boundaries = [
@@ -12,6 +12,9 @@ const boundaries = [
   { min: 900, max: 2000, seconds: 60 },
   { min: 1800, max: Infinity, seconds: 300 },
 ] as const
+
+/** The annotation's value in a cluster that has grown to `nodes`. */
+export const ttlSecondsFor = (nodes: number): number => boundaries.find(({ max }) => nodes <= max)!.seconds
 
 /** Tells kubelets by an annotation of their nodes how long they may keep secrets and config maps, by the size of the cluster. Follows
  *  pkg/controller/ttl. */

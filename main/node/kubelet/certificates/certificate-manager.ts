@@ -3,7 +3,7 @@ import { isForbidden, isNotFound, isUnauthorized } from '../../../api/machinery/
 import { p256 } from '../../../api/machinery/x509/ecdsa.ts'
 import { extension, requestCertificate as requestText } from '../../../api/machinery/x509/issue.ts'
 import { generateKey, traditionalKeyPem } from '../../../api/machinery/x509/keys.ts'
-import { partOf } from '../../../api/machinery/x509/name.ts'
+import { partOf, type DistinguishedName } from '../../../api/machinery/x509/name.ts'
 import { isFor } from '../../../api/machinery/x509/trust.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { CertificateStore, KeyedCertificate } from './certificate-store.ts'
@@ -28,6 +28,11 @@ export interface CertificateManagerOptions {
   readonly names?: () => ServingNames | undefined
   readonly onChange: () => void
 }
+
+export const nodeSubject = (nodeName: string): DistinguishedName => [
+  { type: 'O', value: 'system:nodes' },
+  { type: 'CN', value: `system:node:${nodeName}` },
+]
 
 const retryMs = [2_000, 4_000, 8_000, 16_000] as const
 const patientRetryMs = 32_000
@@ -136,10 +141,7 @@ export class CertificateManager {
     if (names && !wanted) return false
     this.#asked = JSON.stringify(wanted)
     const key = generateKey(process.random, { curve: p256 })
-    const subject = [
-      { type: 'O', value: 'system:nodes' },
-      { type: 'CN', value: `system:node:${nodeName}` },
-    ]
+    const subject = nodeSubject(nodeName)
     const request = requestText(subject, key, wanted ? [extension.alternativeNames(wanted)] : [])
     const usages = ['digital signature', wanted ? 'server auth' : 'client auth']
     const cancelled = new Promise<void>((resolve) => {

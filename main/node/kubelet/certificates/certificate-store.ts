@@ -56,6 +56,12 @@ export class CertificateStore {
   /** Keeps a new one, which is the current one from now on. */
   update(certificateText: string, keyText: string, now: number): KeyedCertificate {
     const pair = readPair(certificateText, keyText)
+    this.write(certificateText, keyText, now)
+    return pair
+  }
+
+  /** As `update`, for a pair that is known to be valid. */
+  write(certificateText: string, keyText: string, now: number): void {
     const files = this.#files
     const time = new Date(now).toISOString().slice(0, 19).replace(/[T:]/g, '-')
     const path = `${this.#folder}/${this.#name}-${time}.pem`
@@ -66,6 +72,5 @@ export class CertificateStore {
       throw new Error(`expected ${JSON.stringify(this.currentPath)} to be a symlink but it is a file`)
     if (current) files.remove(this.currentPath)
     files.symbolicLink(path, this.currentPath)
-    return pair
   }
 }
