@@ -28,6 +28,7 @@ import { LoadBalancer } from './gateway/load-balancer.ts'
 import { Observer } from './observer/observer.ts'
 import { faultText } from './observer/timeline/fault-text.ts'
 import { Timeline } from './observer/timeline/timeline.ts'
+import { LiveTraffic } from './traffic/live-traffic.ts'
 import { OutsideTraffic } from './gateway/external-traffic.ts'
 import { addressesOfMachine, addressOfMachine, type MachineSpec } from './spec/spec.ts'
 import { preJoin } from './pre-join/pre-join.ts'
@@ -69,6 +70,8 @@ export class Cluster {
   readonly cloud: CloudSite | undefined
   /** Connections from the host to addresses of the simulated network. */
   readonly traffic: OutsideTraffic
+  /** Simulated clients that send requests at a chosen rate. */
+  readonly load: LiveTraffic
   /** The control-plane endpoint: the load balancer's, or the one API server's. */
   readonly server: Endpoint
   /** Resolves when the control plane works and every node has been Ready. A bare lab does not wait for nodes. */
@@ -177,7 +180,9 @@ export class Cluster {
       )
       this.machines.set(this.cloud.machine.name, this.cloud.machine)
     }
-    this.traffic = new OutsideTraffic(this.network.createStack('host', 'host', [hostAddress]), this.machines)
+    const hostStack = this.network.createStack('host', 'host', [hostAddress])
+    this.traffic = new OutsideTraffic(hostStack, this.machines)
+    this.load = new LiveTraffic(this, hostStack)
     this.observer = new Observer(this.kernel, this.network, this.machines)
     this.gateway = new Gateway(this.kernel, this.pacer, this.observer.messages, this.apiServers)
     this.timeline = new Timeline(this.network, this.machines, () => this.apiServers.machineFor(windowSource))

@@ -1,5 +1,5 @@
 import type { Clock } from './clock.ts'
-import type { Connection, Endpoint, NetworkStack, TrafficKind } from './network.ts'
+import type { Connection, Endpoint, FlowObserver, NetworkStack, TrafficKind } from './network.ts'
 import type { Scope } from './scope.ts'
 import {
   answerHandshake,
@@ -34,6 +34,26 @@ export interface HttpRequest {
   /** Bytes as sent, or an object handed over by reference (then no content type is needed). */
   readonly body?: Uint8Array | object
   readonly certificate?: ClientCertificate
+  /** Travels with the request through proxies, as a trace context does. */
+  readonly observer?: RequestObserver
+}
+
+/** What a reverse proxy did with a request. */
+export interface ProxyDecision {
+  readonly proxy: string
+  readonly outcome: 'forwarded' | 'no-route' | 'no-endpoints' | 'bad-backend'
+  /** `namespace/name` */
+  readonly service?: string
+  readonly text: string
+}
+
+/** Follows one request. It must only read. */
+export interface RequestObserver {
+  /** A client is about to send it. The result hears how that connection is routed. */
+  sending(): FlowObserver
+  /** That connection closed before the answer. */
+  broken(): void
+  proxied(decision: ProxyDecision): void
 }
 
 export interface HttpResponse {
@@ -308,6 +328,8 @@ export class HttpClient implements HttpTransport {
   #connection: Promise<Connection> | undefined
   /** The connection once it stands. */
   #established: Connection | undefined
+  /** Of the present dial, if an observed request began it. */
+  #dialLog: DialLog | undefined
   #sweep: { cancel(): void } | undefined
   #nextStream = 1
   readonly #pending = new Map<number, Pending>()
@@ -369,6 +391,12 @@ export class HttpClient implements HttpTransport {
             : { type: 'request', stream: id, request }
         connection.send({ kind, label: `${request.method} ${request.path}`, bytes: 0, body })
       }
+      const observer = request.observer?.sending()
+      if (this.#established) observer?.routed(this.#established.remote, undefined)
+      else {
+        if (!this.#connection) this.#dialLog = observer && new DialLog()
+        if (observer) this.#dialLog?.follow(observer)
+      }
       if (this.#established) transmit(this.#established)
       else this.#connect().then(transmit, (error: Error) => this.#fail(id, error))
     })
@@ -409,13 +437,16 @@ export class HttpClient implements HttpTransport {
   #connect(): Promise<Connection> {
     if (this.#connection) return this.#connection
     const security = this.#security
-    const dialed = this.#host.stack.dial(this.#server(), 'tcp', undefined, this.#host.name)
+    const dialed = this.#host.stack.dial(this.#server(), 'tcp', undefined, this.#host.name, this.#dialLog)
     const agreed =
       typeof security === 'object'
         ? dialed.then((connection) => shakeHands(connection, security).then(() => connection))
         : dialed
     const dialing = agreed.then((connection) => {
-      if (this.#connection === dialing) this.#established = connection
+      if (this.#connection === dialing) {
+        this.#established = connection
+        this.#dialLog = undefined
+      }
       connection.onMessage((message) => this.#receive(connection, message.body as HttpFrame | TlsAlert, message.kind))
       connection.onClose((reason) => this.#lost(dialing, reason))
       return connection
@@ -460,8 +491,28 @@ export class HttpClient implements HttpTransport {
     if (this.#connection === dialing) this.#connection = this.#established = undefined
     if (this.#host.scope.closed) return
     const error = new ConnectionLost(reason === 'timeout' ? 'http2: client connection lost' : 'unexpected EOF')
+    for (const { request } of this.#pending.values()) request.observer?.broken()
     for (const id of [...this.#pending.keys()]) this.#fail(id, error)
     for (const stream of [...this.#streams.values()]) stream.ended(error)
+  }
+}
+
+/** Tells every request that waits for one dial what happens to it, also what happened before it came. */
+class DialLog implements FlowObserver {
+  readonly #events: ((observer: FlowObserver) => void)[] = []
+  readonly #observers: FlowObserver[] = []
+
+  readonly note: FlowObserver['note'] = (...note) => this.#tell((observer) => observer.note(...note))
+  readonly routed: FlowObserver['routed'] = (...route) => this.#tell((observer) => observer.routed(...route))
+
+  follow(observer: FlowObserver): void {
+    this.#observers.push(observer)
+    for (const event of this.#events) event(observer)
+  }
+
+  #tell(event: (observer: FlowObserver) => void): void {
+    this.#events.push(event)
+    for (const observer of this.#observers) event(observer)
   }
 }
 

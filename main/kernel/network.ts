@@ -80,7 +80,30 @@ export interface Flow {
   sourceAddress: string
   destination: Endpoint
   /** Present when somebody follows the flow: filters say there what they did with it, and where. */
-  readonly note?: (part: FlowPart, machine: string, text: string) => void
+  readonly note?: FlowObserver['note']
+}
+
+/** What a filter decided, for an observer that needs more than its text. */
+export type FlowFact =
+  | { readonly type: 'service'; readonly name: string }
+  | { readonly type: 'no-endpoints' }
+  | { readonly type: 'no-local-endpoints' }
+  | { readonly type: 'source-range'; readonly source: string }
+  | {
+      readonly type: 'policy'
+      readonly direction: 'ingress' | 'egress'
+      readonly pod: string
+      readonly policies: readonly string[]
+    }
+
+/** Why a flow reached no listener. */
+export type Obstacle = 'filter' | 'down' | 'partition' | 'no-host' | 'no-listener'
+
+/** Follows a connection while it is dialed. It must only read. */
+export interface FlowObserver {
+  readonly note: (part: FlowPart, machine: string, text: string, fact?: FlowFact) => void
+  /** After each attempt, with the destination after all rewriting. */
+  readonly routed: (destination: Endpoint, obstacle: Obstacle | undefined) => void
 }
 
 /** What kind of thing happened to a flow: somebody opens it, a rule matches it, a backend is chosen for it, a policy judges it, it
@@ -165,10 +188,24 @@ export interface Delivery {
 type Route =
   | { readonly target: NetworkStack; readonly listener: (connection: Connection) => void }
   /** `retry` continues at the filter that dropped the flow, so that it keeps its backend, as under conntrack. */
-  | { readonly failure: DialError['code']; readonly afterMs: number; readonly retry?: () => Route }
+  | {
+      readonly failure: DialError['code']
+      readonly afterMs: number
+      readonly obstacle: Obstacle
+      readonly retry?: () => Route
+    }
 
-const fail = (failure: DialError['code'], afterMs: number): Route => ({ failure, afterMs })
-const dropped = (retry: () => Route): Route => ({ failure: 'timeout', afterMs: dialTimeoutMs, retry })
+const fail = (failure: DialError['code'], afterMs: number, obstacle: Obstacle): Route => ({
+  failure,
+  afterMs,
+  obstacle,
+})
+const dropped = (retry: () => Route): Route => ({
+  failure: 'timeout',
+  afterMs: dialTimeoutMs,
+  obstacle: 'filter',
+  retry,
+})
 
 /** All the wires between the simulated machines. */
 export class Network {
@@ -283,17 +320,20 @@ export class Network {
     protocol: Protocol = 'tcp',
     first?: Message,
     dialer = '',
+    observer?: FlowObserver,
   ): Promise<Connection> {
     return new Promise((resolve, reject) => {
-      const flow: Flow = { protocol, source, sourceAddress: source.sourceAddressFor(to.address), destination: to }
+      const sourceAddress = source.sourceAddressFor(to.address)
+      const flow: Flow = { protocol, source, sourceAddress, destination: to, note: observer?.note }
       const attempt = (route: Route, waitedMs: number): void => {
+        observer?.routed(flow.destination, 'failure' in route ? route.obstacle : undefined)
         if ('failure' in route) {
           const { failure, afterMs, retry } = route
           const delayMs = waitedMs + synRetryMs
           if (retry && protocol !== 'udp' && waitedMs + delayMs < afterMs) {
             this.kernel.schedule(delayMs, () => {
               const isGone = isDown(source) || source.addresses.length === 0
-              attempt(isGone ? fail(failure, afterMs) : retry(), waitedMs + delayMs)
+              attempt(isGone ? fail(failure, afterMs, 'down') : retry(), waitedMs + delayMs)
             })
           } else this.kernel.schedule(afterMs - waitedMs, () => reject(new DialError(failure, to)))
           return
@@ -361,9 +401,9 @@ export class Network {
   /** Where a flow ends up after all rules on its way; they may rewrite it. */
   #route(flow: Flow): Route {
     const { source } = flow
-    if (isDown(source)) return fail('unreachable', 0)
+    if (isDown(source)) return fail('unreachable', 0, 'down')
     const out = runFilters([source.egress, source.parent?.egress], flow)
-    if (out !== 'accept') return out === 'drop' ? dropped(() => this.#route(flow)) : fail('refused', 0)
+    if (out !== 'accept') return out === 'drop' ? dropped(() => this.#route(flow)) : fail('refused', 0, 'filter')
     return this.#forward(flow, source)
   }
 
@@ -374,8 +414,9 @@ export class Network {
       const { destination, sourceAddress } = flow
       const { address } = destination
       target = isLocal(address) ? from : this.#byAddress.get(address)
-      if (!target || isDown(target)) return fail(target ? 'timeout' : 'unreachable', target ? dialTimeoutMs : 3_000)
-      if (this.isCut(from.machine, target.machine)) return fail('timeout', dialTimeoutMs)
+      if (!target) return fail('unreachable', 3_000, 'no-host')
+      if (isDown(target)) return fail('timeout', dialTimeoutMs, 'down')
+      if (this.isCut(from.machine, target.machine)) return fail('timeout', dialTimeoutMs, 'partition')
       if (target === source) break
       if (from.machine !== target.machine)
         flow.note?.('arrival', target.machine, `arrives from ${from.machine} for ${hostPort(flow.destination)}`)
@@ -383,12 +424,14 @@ export class Network {
       if (into !== 'accept')
         return into === 'drop'
           ? dropped(() => this.#forward(Object.assign(flow, { destination, sourceAddress }), from))
-          : fail('refused', this.delayMs(source.machine, target.machine))
+          : fail('refused', this.delayMs(source.machine, target.machine), 'filter')
       if (flow.destination.address === address || hop === forwardsMax) break
       from = target
     }
     const listener = target.listenerOn(flow.destination, protocol)
-    return listener ? { target, listener } : fail('refused', this.delayMs(source.machine, target.machine))
+    return listener
+      ? { target, listener }
+      : fail('refused', this.delayMs(source.machine, target.machine), 'no-listener')
   }
 
   /** @internal */
@@ -476,8 +519,14 @@ export class NetworkStack {
   }
 
   /** `dialer` names the process that dials, for whoever watches the wires. */
-  dial(to: Endpoint, protocol: Protocol = 'tcp', first?: Message, dialer?: string): Promise<Connection> {
-    return this.network.dial(this, to, protocol, first, dialer)
+  dial(
+    to: Endpoint,
+    protocol: Protocol = 'tcp',
+    first?: Message,
+    dialer?: string,
+    observer?: FlowObserver,
+  ): Promise<Connection> {
+    return this.network.dial(this, to, protocol, first, dialer, observer)
   }
 
   /** Ports that someone listens on, as `ss -l` would list them. */

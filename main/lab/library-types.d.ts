@@ -21,6 +21,52 @@ export interface BranchOptions {
   readonly onProgress?: (fraction: number) => void
 }
 
+export interface TrafficOptions {
+  /** The namespace is `default` unless given. */
+  readonly target: {
+    readonly kind: 'Service' | 'Ingress' | 'HTTPRoute'
+    readonly namespace?: string
+    readonly name: string
+  }
+  /** Requests a second, from 1 to 500. */
+  readonly rate: number
+  readonly port?: number
+  readonly host?: string
+  readonly path?: string
+  /** The pod that NetworkPolicies take a Service's clients for. */
+  readonly client?: { readonly namespace?: string; readonly labels?: Readonly<Record<string, string>> }
+}
+
+export interface TrafficCounts {
+  readonly ok: number
+  readonly failed: number
+}
+
+export interface TrafficResults extends TrafficCounts {
+  /** Of successful requests, in milliseconds. */
+  readonly latency?: { readonly p50: number; readonly p90: number; readonly p99: number }
+  readonly pods: readonly (TrafficCounts & { readonly name: string; readonly node: string; readonly version: string })[]
+  readonly versions: readonly (TrafficCounts & { readonly name: string })[]
+  readonly nodes: readonly (TrafficCounts & { readonly name: string })[]
+  /** Most frequent first. */
+  readonly failures: readonly {
+    readonly cause: string
+    readonly count: number
+    readonly text: string
+    readonly fix: string
+  }[]
+}
+
+export interface TestTraffic {
+  /** Starts clients and returns the run's id, which also works on later branches. */
+  start(options: TrafficOptions): Promise<number>
+  change(id: number, rate: number): Promise<void>
+  /** Requests in flight still count when they end, within 5 seconds of the lab's time. */
+  stop(id: number): Promise<void>
+  /** Of the whole run, or of the seconds between two times as from `lab.now()`. */
+  results(id: number, interval?: { readonly from?: number; readonly to?: number }): Promise<TrafficResults>
+}
+
 export interface TestLab extends AsyncDisposable {
   /** Path of an administrator's kubeconfig. */
   readonly kubeconfig: string
@@ -33,6 +79,8 @@ export interface TestLab extends AsyncDisposable {
   /** Starts another lab that continues from `time`, a moment of this lab's past. This lab is not changed.
    *  Rejects if the run cannot be reproduced up to there. */
   branch(time: number | Date, options?: BranchOptions): Promise<TestLab>
+  /** Sends HTTP requests inside the cluster, and tells why some fail. */
+  readonly traffic: TestTraffic
   /** Stops the cluster and removes its files. */
   stop(): Promise<void>
 }

@@ -1,10 +1,11 @@
 import { inspect } from 'node:util'
+import type { Bridge } from '../../preload/contract/bridge.ts'
 import type { BranchProgress, ExactMoment } from '../../preload/contract/moment.ts'
 import { parseDuration } from '../api/machinery/time.ts'
 import { branchLab, currentMoment } from './branches/branch.ts'
 import { labOptionsOf, parseServeFlags, type ServeFlags } from './flags.ts'
 import { Lab } from './lab.ts'
-import type { StartLabOptions, TestLab } from './library-types.d.ts'
+import type { StartLabOptions, TestLab, TestTraffic } from './library-types.d.ts'
 
 const optionNames = ['spec', 'nodes', 'seed', 'speed', 'cloud', 'allowDownloads', 'mirrors', 'unknownImages']
 const advanceMsMax = 24 * 3_600_000
@@ -53,8 +54,25 @@ function testLab(lab: Lab): TestLab {
       const options = { signal, onProgress: onProgress && (({ fraction }: BranchProgress) => onProgress(fraction)) }
       return testLab(await branchLab(lab, moments.get(time) ?? { time }, options))
     },
+    traffic: testTraffic(lab),
     stop,
     [Symbol.asyncDispose]: stop,
+  }
+}
+
+function testTraffic(lab: Lab): TestTraffic {
+  const call: Bridge['call'] = (name, argument) =>
+    lab.bridge?.call(name, argument) ?? Promise.reject(new Error('the lab has stopped'))
+  return {
+    async start({ target, ...options }) {
+      return (await call('traffic.start', { ...options, target: { namespace: 'default', ...target } })).id
+    },
+    change: async (id, rate) => void (await call('traffic.change', { id, rate })),
+    stop: async (id) => void (await call('traffic.stop', { id })),
+    async results(id, { from, to } = {}) {
+      if (!Number.isInteger(id)) throw new TypeError(`an id is what "traffic.start" returned, not ${inspect(id)}`)
+      return (await call('traffic.results', { id, from, to }))[0]!.summary
+    },
   }
 }
 

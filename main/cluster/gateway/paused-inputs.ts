@@ -10,6 +10,7 @@ const servedLabels = new Set([
   'etcd-range',
   'etcd-history',
   'download',
+  'load',
   'moment',
   'save-files',
 ])

@@ -12,6 +12,7 @@ import { packetLabel, packetTraceIn } from '../observer/packet-trace.ts'
 import { placeholderLabel, type PlaceholderChoice } from '../images/lab-images.ts'
 import { versionsOf } from '../observer/key-history.ts'
 import { trafficLabel, type TrafficInput } from '../gateway/external-traffic.ts'
+import { loadLabel, type LoadInput } from '../traffic/inputs.ts'
 
 /** An input that only marks its place in the run. */
 export const momentLabel = 'moment'
@@ -40,6 +41,7 @@ export function replayRun(cluster: Cluster, inputs: Iterable<RecordedInput, void
       const { key, limit, atRevision } = data as { key: string; limit: number; atRevision: number }
       versionsOf(cluster, key, limit, atRevision).catch(() => {})
     } else if (label === trafficLabel) cluster.traffic.apply(data as TrafficInput)
+    else if (label === loadLabel) cluster.load.apply(data as LoadInput)
     else if (label === packetLabel) packetTraceIn(cluster, data as PacketRequest).catch(() => {})
     else if (label === placeholderLabel) cluster.images.apply(data as PlaceholderChoice)
     else if (label === consoleLabel) consoles.apply(data as ConsoleInput)

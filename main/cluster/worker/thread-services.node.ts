@@ -6,6 +6,7 @@ import type { ObserveCalls, ObserveStreams } from '../../../preload/contract/obs
 import type { PacketCalls } from '../../../preload/contract/packet.ts'
 import type { ArgumentOf, EventOf, ResultOf } from '../../../preload/contract/services.ts'
 import type { TimeCalls, TimeStreams } from '../../../preload/contract/time.ts'
+import type { TrafficCalls, TrafficStreams } from '../../../preload/contract/traffic.ts'
 import type { Cluster } from '../cluster.ts'
 import { tracePacket } from '../observer/packet-trace.ts'
 import { bounded } from './bounded.node.ts'
@@ -13,9 +14,17 @@ import { sendOnce, stream, watch } from './api-service.node.ts'
 import { readEtcd, readHistory } from './etcd-service.node.ts'
 import { listenImages } from './images-service.node.ts'
 import { listenTime, listenTimeline, timeCalls } from './time-service.node.ts'
+import { listenTraffic, trafficCalls } from './traffic-service.node.ts'
 
-type ThreadCalls = ApiCalls & EtcdCalls & ObserveCalls & TimeCalls & FaultCalls & ImageCalls & PacketCalls
-type ThreadStreams = ApiStreams & ImageStreams & ObserveStreams & TimeStreams
+type ThreadCalls = ApiCalls &
+  EtcdCalls &
+  ObserveCalls &
+  TimeCalls &
+  FaultCalls &
+  ImageCalls &
+  PacketCalls &
+  TrafficCalls
+type ThreadStreams = ApiStreams & ImageStreams & ObserveStreams & TimeStreams & TrafficStreams
 
 /** The part of the window's contract that is answered where the cluster lives. */
 export interface ThreadServices {
@@ -44,6 +53,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'packet.trace': (request) => tracePacket(cluster, request),
       'images.setPlaceholder': (choice) => (cluster.images.choose(choice), null),
       ...timeCalls(cluster),
+      ...trafficCalls(cluster),
       'faults.powerOff': ({ machine }) => (cluster.fault({ type: 'powerOff', machine }), null),
       'faults.powerOn': ({ machine }) => (cluster.fault({ type: 'powerOn', machine }), null),
       'faults.partition': ({ a, b }) => (cluster.fault({ type: 'partition', a, b }), null),
@@ -74,6 +84,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'observe.trace': ({ rootId }, emit) => observer.listenTrace(rootId, emit),
       'images.state': (_, emit) => listenImages(cluster, emit),
       'time.timeline': (_, emit) => listenTimeline(cluster, emit),
+      'traffic.state': (_, emit) => listenTraffic(cluster, emit),
       'time.state': (_, emit) => listenTime(cluster, emit),
     },
   }

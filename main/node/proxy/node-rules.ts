@@ -1,6 +1,6 @@
 import { isInNetwork } from '../../api/machinery/ip.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
-import type { Flow, FlowFilter, FlowPart, NetworkStack, Verdict } from '../../kernel/network.ts'
+import type { Flow, FlowFact, FlowFilter, FlowPart, NetworkStack, Verdict } from '../../kernel/network.ts'
 import type { Random } from '../../kernel/random.ts'
 import { ipvsChoice } from './ipvs-schedulers.ts'
 import type { ProxyMode } from './proxy-mode.ts'
@@ -83,6 +83,11 @@ export class NodeRules {
     })
   }
 
+  /** Of one service (`namespace/name`). */
+  rulesFor(service: string): readonly ServicePortRules[] {
+    return this.#services.get(service) ?? []
+  }
+
   servicesCount(): number {
     return this.#services.size
   }
@@ -121,16 +126,22 @@ export class NodeRules {
     const target = this.#targetOf(flow)
     if (!target) return 'accept'
     const { rules, entrance } = target
-    const note = (text: string, part: FlowPart = 'rule'): void => flow.note?.(part, this.#stack.machine, text)
+    const note = (text: string, part: FlowPart = 'rule', fact?: FlowFact): void =>
+      flow.note?.(part, this.#stack.machine, text, fact)
     note(
       `${flow.destination.address}:${flow.destination.port} is ${entrance === 'cluster' ? 'the cluster IP' : entrance === 'loadBalancer' ? 'a load balancer address' : 'a node port or external IP'} of ${rules.name} (${this.mode})`,
+      'rule',
+      flow.note && { type: 'service', name: rules.name.split(':')[0]! },
     )
     if (!rules.anyEndpoints) {
-      note('rejected: it has no endpoints')
+      note('rejected: it has no endpoints', 'rule', { type: 'no-endpoints' })
       return 'reject'
     }
     if (entrance === 'loadBalancer' && !isAllowed(rules, flow.sourceAddress)) {
-      note(`dropped: ${flow.sourceAddress} is in none of its loadBalancerSourceRanges`)
+      note(`dropped: ${flow.sourceAddress} is in none of its loadBalancerSourceRanges`, 'rule', {
+        type: 'source-range',
+        source: flow.sourceAddress,
+      })
       return 'drop'
     }
     const fromPod = this.podCidrs.some((range) => isInNetwork(flow.sourceAddress, range))
@@ -143,7 +154,9 @@ export class NodeRules {
           ? rules.clusterEndpoints
           : externalEndpoints(rules)
     if (endpoints.length === 0) {
-      note('dropped: it has no endpoints on this node, and its traffic policy is Local')
+      note('dropped: it has no endpoints on this node, and its traffic policy is Local', 'rule', {
+        type: 'no-local-endpoints',
+      })
       return 'drop'
     }
     const endpoint = this.#choose(rules, endpoints, flow.sourceAddress, flow.destination.address)

@@ -30,10 +30,34 @@ async function untilKilled(context: ProcessContext, code: number): Promise<numbe
   return code
 }
 
-async function serve(context: ProcessContext, port: number, handler: HttpHandler, host = ''): Promise<boolean> {
-  const failure = portNumber(String(port))
-    ? bindAll(context, [host], port, (address) => context.serveHttp(port, handler, address))
-    : 'invalid port'
+/** A server whose requests take time. It can stop accepting and finish those in flight. */
+class GracefulServer {
+  readonly listeners: ((graceful?: boolean) => void)[] = []
+  active = 0
+
+  async track(answer: Promise<void>): Promise<void> {
+    this.active++
+    await answer.finally(() => this.active--)
+  }
+
+  async shutDown(context: ProcessContext): Promise<void> {
+    for (const stop of this.listeners) stop(true)
+    while (this.active > 0) await context.sleep(20)
+  }
+}
+
+async function serve(
+  context: ProcessContext,
+  port: number,
+  handler: HttpHandler,
+  host = '',
+  server?: GracefulServer,
+): Promise<boolean> {
+  const listen = (address: string | undefined): void => {
+    const stop = context.serveHttp(port, handler, address)
+    server?.listeners.push(stop)
+  }
+  const failure = portNumber(String(port)) ? bindAll(context, [host], port, listen) : 'invalid port'
   const reason = typeof failure === 'object' ? `bind: ${failure.message.toLowerCase()}` : failure
   if (failure) await context.stderr.write(`listen tcp ${host}:${port}: ${reason}\n`)
   return !failure
@@ -179,16 +203,24 @@ export const echoServer: Program = async (context) => {
   return untilKilled(context, 0)
 }
 
+/** Apache's MaxRequestWorkers. Further requests get no answer, so an overload leaves no endless backlog. */
+const apacheWorkersMax = 150
+
 /** registry.k8s.io/hpa-example: every request costs CPU time, so that there is something to scale on. */
 export const hpaExample: Program = async (context) => {
-  const started = await serve(context, 80, (exchange) => void computeThenAnswer(context, exchange))
-  if (!started) return 1
-  await context.untilSignal('WINCH', 'TERM', 'INT')
+  const server = new GracefulServer()
+  const handler: HttpHandler = (exchange) => {
+    if (server.active < apacheWorkersMax) void server.track(computeThenAnswer(context, exchange))
+  }
+  if (!(await serve(context, 80, handler, '', server))) return 1
+  if ((await context.untilSignal('WINCH', 'TERM', 'INT')) === 'WINCH') await server.shutDown(context)
   return 0
 }
 
 async function computeThenAnswer(context: ProcessContext, exchange: ServerExchange): Promise<void> {
-  for (let part = 0; part < 10; part++) await context.work(8, 0)
+  let cancelled = false
+  exchange.onCancel(() => (cancelled = true))
+  for (let part = 0; part < 10 && !cancelled; part++) await context.work(8, 0)
   exchange.respond(textResponse(200, 'OK!', 'text/html; charset=UTF-8'))
   void context.stdout.write(
     `${exchange.source.address} - - [${logDate(context.clock.now())}] "${exchange.request.method} ${exchange.request.path} HTTP/1.1" 200 211 "-" "${exchange.request.headers['user-agent'] ?? '-'}"\n`,
@@ -254,11 +286,14 @@ export const httpbin: Program = async (context) => {
     flagValue(argv, 'bind') ??
     `${flagValue(argv, 'host') ?? '0.0.0.0'}:${flagValue(argv, 'port') ?? otherwise}`
   const [host, port] = splitHostPort(listen)
-  if (!(await serve(context, Number(port), (exchange) => void answerHttpbin(context, exchange), host))) return 1
+  const server = new GracefulServer()
+  const handler: HttpHandler = (exchange) => void server.track(answerHttpbin(context, exchange))
+  if (!(await serve(context, Number(port), handler, host, server))) return 1
   await context.stderr.write(
     `[${new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')} +0000] [1] [INFO] Listening at: http://${listen} (1)\n`,
   )
-  return untilKilled(context, 0)
+  if ((await context.untilSignal('TERM', 'INT')) === 'TERM') await server.shutDown(context)
+  return 0
 }
 
 async function answerHttpbin(context: ProcessContext, exchange: ServerExchange): Promise<void> {

@@ -1,5 +1,5 @@
 import { isInternetAddress, routerAddress } from '../../../api/machinery/internet.ts'
-import type { Connection, NetworkStack } from '../../../kernel/network.ts'
+import type { Connection, FlowObserver, NetworkStack } from '../../../kernel/network.ts'
 import { upstreamReply, type DnsFrame, type DnsQuestion, type DnsReply } from './message.ts'
 
 /** How long a packet's answer is waited for before the socket is given up, ms. */
@@ -19,18 +19,16 @@ export async function queryDns(
   server: string,
   question: DnsQuestion,
   port = 53,
+  observer?: FlowObserver,
 ): Promise<DnsReply> {
   const { network } = stack
   const isUpstream = server === routerAddress || (isInternetAddress(server) && !network.stackAt(server))
   if (isUpstream && port === 53 && network.allowsEgress(stack, { address: server, port }, 'udp'))
     return new Promise((resolve) => network.kernel.schedule(upstreamMs, () => resolve(upstreamReply)))
   const frame: DnsFrame = { question }
-  const connection = await stack.dial({ address: server, port }, 'udp', {
-    kind: 'dns',
-    label: `${question.type} ${question.name}`,
-    bytes: question.name.length + 18,
-    body: frame,
-  })
+  const label = `${question.type} ${question.name}`
+  const query = { kind: 'dns', label, bytes: question.name.length + 18, body: frame } as const
+  const connection = await stack.dial({ address: server, port }, 'udp', query, undefined, observer)
   return answerOn(connection, stack)
 }
 

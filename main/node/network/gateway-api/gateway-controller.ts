@@ -11,13 +11,20 @@ import type { TlsServer } from '../../../kernel/tls.ts'
 import type { DaemonHost } from '../daemon-host.ts'
 import { hosted, inClusterClient } from '../in-cluster.ts'
 import type { IngressContainer } from '../ingress/ingress-controller.ts'
-import { controllerName, gatewayClassKind, gatewayGroup, gatewayKind, httpRouteKind, type Gateway } from './kinds.ts'
+import {
+  controllerName,
+  gatewayClassKind,
+  gatewayGroup,
+  gatewayKind,
+  httpRouteKind,
+  ownerLabel,
+  type Gateway,
+} from './kinds.ts'
 import { selectListener } from './matching.ts'
-import { GatewayProxy, textResponse } from './proxy.ts'
+import { GatewayProxy, refuse, textResponse } from './proxy.ts'
 import { GatewayResources, listenerProblem } from './resources.ts'
 import { conditions, gatewayStatus, routeStatus } from './status.ts'
 
-const ownerLabel = 'orrery.example/gateway-uid'
 const firstTargetPort = 10_000
 const syncDelayMs = 500
 
@@ -180,7 +187,7 @@ class GatewayController {
     const gateway = this.#gateway(uid)
     const response = gateway
       ? await this.#proxy.handle(gateway, port, request, source.address)
-      : textResponse(404, 'The Gateway no longer exists')
+      : refuse(request, 'no-route', 'The Gateway no longer exists')
     const { method, path, headers } = request
     this.#host.journal.info('Request', {
       gateway: gateway?.metadata.name,

@@ -6,6 +6,8 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 
 export const gatewayGroup = 'gateway.networking.k8s.io'
 export const controllerName = 'orrery.example/gateway-controller'
+/** On the Service of a Gateway: the Gateway's UID. */
+export const ownerLabel = 'orrery.example/gateway-uid'
 
 // Fields that the CRDs default are not optional here.
 

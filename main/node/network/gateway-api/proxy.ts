@@ -12,6 +12,20 @@ export const textResponse = (status: number, text: string): HttpResponse => ({
   body: new TextEncoder().encode(`${text}\n`),
 })
 
+const proxy = 'the gateway'
+const statuses = { 'no-route': 404, 'bad-backend': 500, 'no-endpoints': 503 } as const
+
+/** The proxy's own answer to a request that it cannot forward. */
+export function refuse(
+  request: HttpRequest,
+  outcome: keyof typeof statuses,
+  text: string,
+  service?: string,
+): HttpResponse {
+  request.observer?.proxied({ proxy, outcome, service, text })
+  return textResponse(statuses[outcome], text)
+}
+
 /** The data plane: routes a request and forwards it to a pod. */
 export class GatewayProxy {
   readonly #host: DaemonHost
@@ -29,7 +43,7 @@ export class GatewayProxy {
       hostOf(request),
     )
     const selected = listener && selectRule(this.#resources.routesOf(gateway, listener), request)
-    if (!listener || !selected) return textResponse(404, 'No HTTPRoute matches this request')
+    if (!listener || !selected) return refuse(request, 'no-route', 'No HTTPRoute matches this request')
     const filters = Object.assign({}, ...(selected.rule.filters ?? [])) as Filter
     const { requestRedirect, urlRewrite } = filters
     const headers = {
@@ -50,10 +64,18 @@ export class GatewayProxy {
 
   async #forward({ route, rule }: Selection, request: HttpRequest): Promise<HttpResponse> {
     const backend = this.#nextBackend(rule)
-    if (!backend) return textResponse(500, `The rule of HTTPRoute ${route.metadata.name} has no backend`)
+    if (!backend) return refuse(request, 'bad-backend', `The rule of HTTPRoute ${route.metadata.name} has no backend`)
     const endpoints = this.#resources.endpoints(route, backend)
-    if (!Array.isArray(endpoints)) return textResponse(500, endpoints.message)
-    if (endpoints.length === 0) return textResponse(503, `Service ${backend.name} has no ready endpoints`)
+    const service = `${backend.namespace ?? route.metadata.namespace}/${backend.name}`
+    if (!Array.isArray(endpoints)) return refuse(request, 'bad-backend', endpoints.message, service)
+    if (endpoints.length === 0)
+      return refuse(request, 'no-endpoints', `Service ${backend.name} has no ready endpoints`, service)
+    request.observer?.proxied({
+      proxy,
+      outcome: 'forwarded',
+      service,
+      text: `HTTPRoute ${route.metadata.name} leads to ${service}`,
+    })
     const upstream = new HttpClient(
       this.#host,
       endpoints[this.#host.random.below(endpoints.length)]!,

@@ -14,13 +14,15 @@ import { keyPairProblem } from '../../../api/machinery/x509/key-pair.ts'
 import { ownCertificate } from '../../../api/machinery/x509/self-signed-server.ts'
 import { objectKey } from '../../../api/machinery/object.ts'
 import {
+  ConnectionLost,
   HttpClient,
   HttpTimeout,
   type HttpHandler,
   type HttpResponse,
+  type ProxyDecision,
   type ServerExchange,
 } from '../../../kernel/http.ts'
-import type { Endpoint } from '../../../kernel/network.ts'
+import { DialError, type Endpoint } from '../../../kernel/network.ts'
 import type { ServerCertificate, TlsClient, TlsServer } from '../../../kernel/tls.ts'
 import type { ContainerProcess, DaemonHost } from '../daemon-host.ts'
 import { hosted, inClusterClient } from '../in-cluster.ts'
@@ -45,6 +47,11 @@ const upstreamTimeoutMs = 60_000
 /** How long changes are gathered before the table is made anew: ingress-nginx' sync rate. */
 const syncMs = 1_000
 const clientsMax = 500
+/** Its default proxy-next-upstream-tries. */
+const triesMax = 3
+/** How often nginx's workers read the list of endpoints: BACKENDS_SYNC_INTERVAL. */
+const backendsSyncMs = 1_000
+const nonIdempotentMethods = ['POST', 'PATCH', 'LOCK']
 
 /** ingress-nginx as the program of a container: serves what Ingresses of its class say on :80 and :443, says on :10254 how it is, and
  *  writes where it can be reached into their status. Requests go to endpoints directly, in turn. On :443 it shows the certificates of the
@@ -129,6 +136,9 @@ export class IngressController {
   readonly #events
   readonly #clients = new Map<string, HttpClient>()
   readonly #turns = new Map<string, number>()
+  /** The EndpointSlices of each Service in use, as nginx last read them. */
+  readonly #backends = new Map<string, readonly EndpointSlice[]>()
+  #backendsTimer: { cancel(): void } | undefined
   readonly #told = new Map<string, number>()
   #table: IngressTable = new Map()
   #mine: readonly Ingress[] = []
@@ -158,6 +168,8 @@ export class IngressController {
       informer.onChange({ added: changed, updated: changed, deleted: changed })
     if (options.publishService !== '') this.#services.onChange({ added: changed, updated: changed })
     this.#pods.onChange({ added: changed, updated: changed })
+    const sliceChanged = (): void => this.#scheduleBackends()
+    this.#slices.onChange({ added: sliceChanged, updated: sliceChanged, deleted: sliceChanged })
     this.#informers.start()
     void this.#informers.whenSynced().then(() => {
       this.#sync()
@@ -194,10 +206,21 @@ export class IngressController {
         },
         '',
       )
-    if (!route?.backend) return finish(errorPage(404), '')
-    const endpoint = this.#endpointOf(route)
-    if (!endpoint) return finish(errorPage(503), '')
-    const upstream = `${endpoint.address}:${endpoint.port}`
+    const service = route?.backend && objectKey(route.namespace, route.backend.name)
+    const decided = (outcome: ProxyDecision['outcome'], text: string): void =>
+      request.observer?.proxied({ proxy: 'ingress-nginx', outcome, service, text })
+    if (!route?.backend) {
+      decided('no-route', 'no Ingress rule matches')
+      return finish(errorPage(404), '')
+    }
+    const endpoints = this.#endpointsOf(route)
+    if (!endpoints?.length) {
+      const { name, number } = route.backend.port ?? {}
+      if (endpoints) decided('no-endpoints', `Service ${service} has no ready endpoints`)
+      else decided('bad-backend', `no Service ${service} has port ${name ?? number}`)
+      return finish(errorPage(503), '')
+    }
+    decided('forwarded', `Ingress ${route.ingress} leads to ${service}`)
     const scheme = port === 443 ? 'https' : 'http'
     const headers = {
       ...request.headers,
@@ -210,18 +233,28 @@ export class IngressController {
       'x-forwarded-scheme': scheme,
       'x-scheme': scheme,
     }
-    this.#clientOf(endpoint, route.secure ? trustingClient(endpoint.address) : 'plain')
-      .request(
-        { ...request, path: rewritten(route, path) + (query === undefined ? '' : `?${query}`), headers },
-        { timeoutMs: upstreamTimeoutMs, kind: 'traffic' },
-      )
-      .then(
-        (response) => finish(response, upstream),
-        (error: unknown) => {
-          this.#host.journal.error('upstream failed', { err: error, upstream, host: hostName })
-          finish(errorPage(error instanceof HttpTimeout ? 504 : 502), upstream)
-        },
-      )
+    const forwarded = { ...request, path: rewritten(route, path) + (query === undefined ? '' : `?${query}`), headers }
+    const attempt = (tries: number): void => {
+      const current = this.#endpointsOf(route)
+      const endpoint = this.#nextOf(service!, current?.length ? current : endpoints)
+      const upstream = `${endpoint.address}:${endpoint.port}`
+      this.#clientOf(endpoint, route.secure ? trustingClient(endpoint.address) : 'plain')
+        .request(forwarded, { timeoutMs: upstreamTimeoutMs, kind: 'traffic' })
+        .then(
+          (response) => finish(response, upstream),
+          (error: unknown) => {
+            this.#host.journal.error('upstream failed', { err: error, upstream, host: hostName })
+            // A connection that timed out is not tried again, which would keep the client waiting for three.
+            const mayRetry =
+              error instanceof DialError
+                ? error.code !== 'timeout'
+                : error instanceof ConnectionLost && !nonIdempotentMethods.includes(request.method)
+            if (mayRetry && tries < triesMax) attempt(tries + 1)
+            else finish(errorPage(error instanceof HttpTimeout ? 504 : 502), upstream)
+          },
+        )
+    }
+    attempt(1)
   }
 
   /** Its webhook. */
@@ -260,8 +293,8 @@ export class IngressController {
     return client
   }
 
-  /** The next ready endpoint of a route's Service port. */
-  #endpointOf({ namespace, backend }: IngressRoute): Endpoint | undefined {
+  /** The ready endpoints of a route's Service port; undefined: there is no such port. */
+  #endpointsOf({ namespace, backend }: IngressRoute): Endpoint[] | undefined {
     const service = backend && this.#services.get(namespace, backend.name)
     const port = service?.spec?.ports?.find((each) =>
       backend!.port?.name === undefined ? each.port === backend!.port?.number : each.name === backend!.port.name,
@@ -269,16 +302,30 @@ export class IngressController {
     if (!port) return undefined
     const key = objectKey(namespace, backend!.name)
     const found: Endpoint[] = []
-    for (const slice of this.#slices.byIndex('service', key)) {
+    const slices = this.#backends.get(key) ?? [...this.#slices.byIndex('service', key)]
+    for (const slice of slices) {
       const number = slice.ports?.find((each) => (each.name ?? '') === (port.name ?? ''))?.port
       if (number === undefined || slice.addressType !== 'IPv4') continue
       for (const endpoint of slice.endpoints ?? [])
         if (endpoint.conditions?.ready !== false) found.push({ address: endpoint.addresses[0]!, port: number })
     }
-    if (found.length === 0) return undefined
-    const turn = this.#turns.get(key) ?? 0
-    this.#turns.set(key, (turn + 1) % 1_000_000)
-    return found[turn % found.length]
+    if (found.length > 0) this.#backends.set(key, slices)
+    return found
+  }
+
+  #nextOf(service: string, endpoints: readonly Endpoint[]): Endpoint {
+    const turn = this.#turns.get(service) ?? 0
+    this.#turns.set(service, (turn + 1) % 1_000_000)
+    return endpoints[turn % endpoints.length]!
+  }
+
+  #scheduleBackends(): void {
+    if (this.#backends.size === 0) return
+    const { clock } = this.#host
+    this.#backendsTimer ??= clock.after(backendsSyncMs - (clock.now() % backendsSyncMs), () => {
+      this.#backendsTimer = undefined
+      this.#backends.clear()
+    })
   }
 
   #schedule(): void {

@@ -70,12 +70,12 @@ export class NodePolicies {
 
   #judge(facts: PolicyFacts, direction: Direction, flow: Flow, sourceAddress: string): Verdict {
     const nearAddress = direction === 'ingress' ? flow.destination.address : sourceAddress
-    const pod = facts.podAt(nearAddress)
+    const pod = this.#podAt(facts, nearAddress)
     if (!pod) return 'accept'
     const selecting = this.#selectingOf(facts, pod)
     if (selecting.length === 0) return 'accept'
-    const source = peerOf(facts, sourceAddress)
-    const target = peerOf(facts, flow.destination.address)
+    const source = peerOf(facts, sourceAddress, this.#podAt(facts, sourceAddress))
+    const target = peerOf(facts, flow.destination.address, facts.podAt(flow.destination.address))
     const { isolated, allowedBy } = judge(
       selecting,
       direction,
@@ -87,17 +87,21 @@ export class NodePolicies {
     if (!isolated) return 'accept'
     const dropped = allowedBy === undefined
     this.#counts[dropped ? 'dropped' : 'allowed']++
+    const isolating = (): string[] => selecting.filter((policy) => policy[direction]).map(({ name }) => name)
     flow.note?.(
       'policy',
       this.#stack.machine,
       dropped
-        ? `dropped: ${direction} of ${pod.metadata.namespace}/${pod.metadata.name} is isolated by ${selecting
-            .filter((policy) => policy[direction])
-            .map(({ name }) => name)
-            .join(', ')}, and no rule allows it`
+        ? `dropped: ${direction} of ${pod.metadata.namespace}/${pod.metadata.name} is isolated by ${isolating().join(', ')}, and no rule allows it`
         : `${direction} allowed by NetworkPolicy ${allowedBy.namespace}/${allowedBy.name}`,
+      dropped ? { type: 'policy', direction, pod: pod.metadata.name, policies: isolating() } : undefined,
     )
     return dropped ? 'drop' : 'accept'
+  }
+
+  #podAt(facts: PolicyFacts, address: string): Pod | undefined {
+    const stack = this.#stack.network.stackAt(address)
+    return (stack && clientPods.get(stack)) ?? facts.podAt(address)
   }
 
   /** Judged once for each version of a pod and of its namespace's policies. */
@@ -117,10 +121,16 @@ export class NodePolicies {
   }
 }
 
-function peerOf(facts: PolicyFacts, address: string): PolicyPeer {
-  const pod = facts.podAt(address)
+function peerOf(facts: PolicyFacts, address: string, pod: Pod | undefined): PolicyPeer {
   const namespace = pod && facts.namespace(pod.metadata.namespace ?? '')
   return { address, ...(pod ? { pod } : {}), ...(namespace ? { namespace } : {}) }
+}
+
+const clientPods = new WeakMap<NetworkStack, Pod>()
+
+/** Makes every node's policies judge a client that has no Pod object as this pod. */
+export function treatAsPod(stack: NetworkStack, pod: Pod): void {
+  clientPods.set(stack, pod)
 }
 
 const installed = new WeakMap<NetworkStack, NodePolicies>()

@@ -22,17 +22,20 @@ const encoder = new TextEncoder()
 
 /** Serves HTTP as kernel/http's serveHttp does, and also to clients that send HTTP/1.1 as bytes: what the first message
  *  of a connection is decides. Over TLS if told how. Returns a function
- *  that stops listening and breaks open connections. */
+ *  that stops listening and breaks open connections, or with `graceful` leaves them until the scope closes. */
 export function serveWeb(
   stack: NetworkStack,
   port: number,
   handler: HttpHandler,
   options: { scope?: Scope; address?: string; tls?: TlsServer } = {},
-): () => void {
+): (graceful?: boolean) => void {
   let connections: Set<Connection> | undefined
+  let listening = true
   const stopListening = stack.listen(
     port,
     (connection) => {
+      // It was dialed just before the listener closed.
+      if (!listening) return connection.close('reset')
       const open = (connections ??= new Set())
       open.add(connection)
       connection.onClose(() => open.delete(connection))
@@ -41,9 +44,10 @@ export function serveWeb(
     'tcp',
     options.address ?? '*',
   )
-  const stop = (): void => {
+  const stop = (graceful = false): void => {
+    listening = false
     stopListening()
-    for (const connection of connections ?? []) connection.close('reset')
+    if (!graceful) for (const connection of connections ?? []) connection.close('reset')
   }
   options.scope?.onClose(stop)
   return stop

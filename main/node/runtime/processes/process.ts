@@ -43,6 +43,10 @@ const hostByteMsMax = 1 / 20_000
 const startCostMs = 1.5
 const forkCostMs = 0.5
 const startHostMs = 0.2
+/** What every HTTP request costs a server besides its handler: the connection, parsing and system calls. */
+const requestCostMs = 0.2
+/** Requests that may wait for CPU time, as in a listen backlog. Further ones get no answer. */
+const backlogMax = 511
 const defaultMemoryBytes = 1_048_576
 
 /** The environment of a process, or how to make it: most processes are never asked. */
@@ -603,14 +607,25 @@ export class ContainerProcess implements ProcessContext {
     if (warning) this.#report(warning)
   }
 
-  serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): () => void {
+  serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): (graceful?: boolean) => void {
     this.checkBind(port)
+    let backlog = 0
     const unlessStopped: HttpHandler = (exchange) => {
       const continued = this.#signals?.continued
       if (continued) void continued.then(() => this.ended || unlessStopped(exchange))
       else handler(exchange)
     }
-    return serveWeb(this.stack, port, unlessStopped, { scope: this.scope, address, tls })
+    const accept: HttpHandler = (exchange) => {
+      if (backlog >= backlogMax) return
+      const pause = this.work(requestCostMs, 0)
+      if (!pause) return unlessStopped(exchange)
+      backlog++
+      void pause.then(() => {
+        backlog--
+        if (!this.ended) unlessStopped(exchange)
+      })
+    }
+    return serveWeb(this.stack, port, accept, { scope: this.scope, address, tls })
   }
 
   /** Ends it on the spot. */

@@ -221,7 +221,7 @@ export interface ProcessContext extends ChildProcess {
   bufferOutput(): void
   flushOutput(): Promise<void>
   /** Serves HTTP until the process ends, over TLS if told how; speaks values to simulated clients and HTTP/1.1 to byte streams. */
-  serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): () => void
+  serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): (graceful?: boolean) => void
 }
 
 /** An executable could not be started. */

@@ -1,10 +1,24 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 
+/** About what the real image uses from the container's start until nginx listens. */
+const startCpuMs = 80
+const quotaPeriodMs = 100
+
+/** How long a CPU limit holds the start up, beyond the first period. Until then a real kubelet has hardly reported the
+ *  container as running, and this one does so at once. */
+function throttledMs(cpuLimitMillis: number): number {
+  if (cpuLimitMillis <= 0) return 0
+  const quotaMs = Math.max(1, (quotaPeriodMs * cpuLimitMillis) / 1000)
+  return Math.max(0, Math.ceil(startCpuMs / quotaMs) - 2) * quotaPeriodMs
+}
+
 /** The image's entry script: says what it prepares, then becomes the command. */
 export const nginxEntrypoint: Program = async (context) => {
   const command = context.argv.slice(1)
   const first = command[0]
   if (first === 'nginx' || first === 'nginx-debug') {
+    const delayMs = throttledMs(context.limits.cpuLimitMillis)
+    if (delayMs > 0) await context.sleep(delayMs)
     const script = '/docker-entrypoint.sh:'
     const writable = context.files.uid === 0 && !context.files.isReadOnly('/etc/nginx/conf.d/default.conf')
     const lines = [

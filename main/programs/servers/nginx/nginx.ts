@@ -111,7 +111,7 @@ class NginxServer {
   readonly #options: Options
   #site: Site | undefined
   #tls: SiteTls | undefined
-  readonly #listeners = new Map<string, () => void>()
+  readonly #listeners = new Map<string, (graceful?: boolean) => void>()
   #workerCount = 0
   readonly #counters: ServerCounters = { requests: 0, active: 0, workerPid: 0 }
   /** Made with the first request. */
@@ -186,7 +186,7 @@ class NginxServer {
     const signal = await context.untilSignal('TERM', 'INT', 'QUIT')
     if (signal === 'QUIT') {
       this.#notice(`signal 3 (SIGQUIT) received, shutting down`)
-      for (const stop of this.#listeners.values()) stop()
+      for (const stop of this.#listeners.values()) stop(true)
       while (this.#counters.active > 0) await context.sleep(20)
     } else this.#notice(`signal ${signal === 'TERM' ? 15 : 2} (SIG${signal}) received, exiting`)
     const lines: string[] = []

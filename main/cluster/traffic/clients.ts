@@ -1,0 +1,161 @@
+import type { TrafficRequest } from '../../../preload/contract/traffic.ts'
+import type { Node, Pod } from '../../api/generated/types.ts'
+import { nodeKind } from '../../api/kinds/core/node.ts'
+import type { Random } from '../../kernel/random.ts'
+import type { Endpoint, NetworkStack } from '../../kernel/network.ts'
+import { treatAsPod } from '../../node/network/policy/node-policies.ts'
+import { rulesOf } from '../../node/proxy/node-rules.ts'
+import type { ClusterNode } from '../nodes/cluster-node.ts'
+import type { ClusterObjects } from './cluster-objects.ts'
+import type { Plan } from './targets.ts'
+
+export interface Client {
+  readonly stack: NetworkStack
+  /** '' outside the cluster. */
+  readonly node: string
+  /** Where a client outside connects to. */
+  readonly entry?: Endpoint
+}
+
+export interface Clients {
+  /** Once a second: follows changes of nodes. */
+  refresh(): Promise<void> | void
+  /** Undefined when no node can take a request. */
+  next(): Client | undefined
+  close(): void
+}
+
+type Nodes = ReadonlyMap<string, ClusterNode>
+
+const clientsMax = 3
+/** Time for kube-proxy to catch up on a node that comes back. */
+const settleMs = 10_000
+
+function isReady({ machine, network }: ClusterNode, objects: ClusterObjects): boolean {
+  if (!machine.poweredOn || !network.ready) return false
+  const conditions = objects.get<Node>(nodeKind, undefined, machine.name)?.status?.conditions
+  return conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
+}
+
+/** Chooses up to three Ready nodes, and keeps each while it is Ready. The control plane is the last resort. */
+class NodeChoice {
+  chosen: readonly ClusterNode[] = []
+  readonly #nodes: Nodes
+  readonly #objects: ClusterObjects
+  readonly #unfitAt = new WeakMap<ClusterNode, number>()
+
+  constructor(nodes: Nodes, objects: ClusterObjects) {
+    this.#nodes = nodes
+    this.#objects = objects
+  }
+
+  refresh(accepts: (node: ClusterNode) => boolean = () => true): void {
+    const fits = (node: ClusterNode): boolean => {
+      if (isReady(node, this.#objects)) return accepts(node)
+      this.#unfitAt.set(node, node.machine.kernel.now())
+      return false
+    }
+    const hasSettled = (node: ClusterNode): boolean =>
+      node.machine.kernel.now() - (this.#unfitAt.get(node) ?? 0) > settleMs
+    const chosen = this.chosen.filter((node) => node.spec.role === 'worker' && fits(node))
+    for (const node of this.#nodes.values()) {
+      if (chosen.length === clientsMax) break
+      if (node.spec.role === 'worker' && !chosen.includes(node) && fits(node) && hasSettled(node)) chosen.push(node)
+    }
+    // While no node is Ready, those in use may still work.
+    const fallback = chosen.length > 0 ? undefined : [...this.#nodes.values()].find(fits)
+    if (chosen.length > 0 || fallback) this.chosen = fallback ? [fallback] : chosen
+  }
+}
+
+/** Clients with a pod's address and labels but no Pod object: nothing evicts them, and they hold up no drain. */
+export class PodClients implements Clients {
+  readonly #choice: NodeChoice
+  readonly #pod: Pod
+  readonly #sandboxId: string
+  readonly #clients = new Map<ClusterNode, Client>()
+  #turn = 0
+  #closed = false
+
+  constructor(nodes: Nodes, objects: ClusterObjects, id: number, { target, client }: TrafficRequest) {
+    this.#choice = new NodeChoice(nodes, objects)
+    this.#sandboxId = `traffic-${id}`
+    const metadata = { name: 'traffic-client', namespace: client?.namespace ?? target.namespace }
+    this.#pod = { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, labels: { ...client?.labels } } }
+  }
+
+  async refresh(): Promise<void> {
+    this.#choice.refresh()
+    for (const node of this.#clients.keys()) if (!this.#choice.chosen.includes(node)) this.#remove(node)
+    const { namespace = '', name } = this.#pod.metadata
+    for (const node of this.#choice.chosen) {
+      if (this.#clients.has(node) || this.#closed) continue
+      // A node without a free address gets no client.
+      const added = await node.network.add({ sandboxId: this.#sandboxId, namespace, name, uid: '' }).catch(() => {})
+      if (!added) continue
+      treatAsPod(added.stack, this.#pod)
+      this.#clients.set(node, { stack: added.stack, node: node.machine.name })
+      if (this.#closed) this.#remove(node)
+    }
+  }
+
+  next(): Client | undefined {
+    const running = [...this.#clients].filter(([node]) => node.machine.poweredOn)
+    return running[this.#turn++ % running.length]?.[1]
+  }
+
+  close(): void {
+    this.#closed = true
+    for (const node of this.#clients.keys()) this.#remove(node)
+  }
+
+  #remove(node: ClusterNode): void {
+    this.#clients.delete(node)
+    void node.network.remove(this.#sandboxId)
+  }
+}
+
+/** A client outside the cluster. It uses the controller's load balancer address, or else node ports of healthy nodes. */
+export class OutsideClients implements Clients {
+  readonly #choice: NodeChoice
+  readonly #stack: NetworkStack
+  readonly #plan: Plan
+  readonly #random: Random
+  #balancer: string | undefined
+  #nodePort = 0
+
+  constructor(nodes: Nodes, objects: ClusterObjects, stack: NetworkStack, plan: Plan, random: Random) {
+    this.#choice = new NodeChoice(nodes, objects)
+    this.#stack = stack
+    this.#plan = plan
+    this.#random = random
+  }
+
+  refresh(): void {
+    const service = this.#plan.entry?.()
+    if (!service) return this.#choice.refresh()
+    const { metadata, spec, status } = service
+    this.#balancer = status?.loadBalancer?.ingress?.find(({ ip }) => ip && this.#stack.network.stackAt(ip))?.ip
+    this.#nodePort = spec?.ports?.find(({ port }) => port === this.#plan.port)?.nodePort ?? this.#nodePort
+    const name = `${metadata.namespace}/${metadata.name}`
+    // What a load balancer's health check asks under the policy Local.
+    const hasEndpoint = ({ machine }: ClusterNode): boolean =>
+      rulesOf(machine.stack)
+        .rulesFor(name)
+        .some(({ localReadyAddresses }) => localReadyAddresses.length > 0)
+    if (spec?.externalTrafficPolicy === 'Local') this.#choice.refresh(hasEndpoint)
+    if (spec?.externalTrafficPolicy !== 'Local' || this.#choice.chosen.length === 0) this.#choice.refresh()
+  }
+
+  next(): Client | undefined {
+    const outside = { stack: this.#stack, node: '' }
+    if (this.#balancer) return { ...outside, entry: { address: this.#balancer, port: this.#plan.port } }
+    const running = this.#choice.chosen.filter(({ machine }) => machine.poweredOn)
+    if (running.length === 0) return undefined
+    return { ...outside, entry: { address: this.#random.pick(running).spec.address, port: this.#nodePort } }
+  }
+
+  close(): void {
+    // It has no address of its own to give back.
+  }
+}
