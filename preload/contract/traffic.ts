@@ -160,7 +160,7 @@ export interface TrafficResults {
 
 export interface TrafficRunState {
   readonly run: TrafficRun
-  /** Since the start. */
+  /** From the start to the last whole second. */
   readonly total: TrafficSummary
   /** The last 3 whole seconds: where requests go now. */
   readonly recent: TrafficSummary

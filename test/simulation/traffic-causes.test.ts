@@ -75,7 +75,7 @@ describe('live traffic', { timeout: 120_000 }, () => {
     expectCause(killed, 'killed-in-flight', /reset: in flight when bin-\S+ was stopped/)
   })
 
-  test('a rollout behind an Ingress loses requests only without preStop', async () => {
+  test('a rollout behind an Ingress loses or delays requests only without preStop', async () => {
     const restart = (name: string) =>
       `kubectl rollout restart deploy/${name}; kubectl rollout status deploy/${name}; sleep 4`
     await lab.ok(
@@ -99,7 +99,11 @@ describe('live traffic', { timeout: 120_000 }, () => {
     expectCause(await lab.during('nginx-service'), 'policy-drop', /timed out: dropped by NetworkPolicy guard/)
     expect((await lab.during('nginx-service', undefined, { client: { labels: { role: 'front' } } })).failed).toBe(0)
     await lab.ok(policy('podSelector: {}, policyTypes: [Egress]'))
-    expectCause(await lab.during('nginx-service'), 'dns', /DNS query failed \(dropped by NetworkPolicy guard/)
+    expectCause(
+      await lab.during('nginx-service'),
+      'dns',
+      /unresolved: the DNS query was dropped by NetworkPolicy guard/,
+    )
     await lab.ok('kubectl delete networkpolicy guard; sleep 1')
   })
 

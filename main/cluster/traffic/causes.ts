@@ -234,10 +234,11 @@ function dnsFailure(hop: Hop | undefined, message: string, answered: boolean): D
     }
   const fact = hop?.blockedBy
   const found = hop && (fact || hop.obstacle === 'down' || hop.obstacle === 'partition') && connectionFailure(hop, '')
+  const start = !fact || fact.type === 'policy' ? 'the DNS query was' : 'for the DNS query,'
   const server = hop?.backend?.name ?? 'the name server'
   return {
     cause: 'dns',
-    reason: `the DNS query ${found ? `failed (${found.reason}${found.chosenOn ?? ''})` : `got no answer from ${server}`}`,
+    reason: found ? `${start} ${found.reason}${found.chosenOn ?? ''}` : `the DNS query got no answer from ${server}`,
     fix:
       fact?.type === 'policy'
         ? `Add an ${fact.direction} rule that allows UDP and TCP port 53 to the CoreDNS pods.`

@@ -94,7 +94,7 @@ export class LiveTraffic {
         const end = Math.min(second, secondOf(stoppedAt + trafficLimits.timeoutMs) + 1000)
         return {
           run: run.view(now),
-          total: results.summary(0, at === undefined ? Math.min(second, end) + 1000 : end),
+          total: results.summary(0, end),
           recent: results.summary(second - recentMs, second),
           seconds: results.seconds(end - shownMs, end),
         }

@@ -30,6 +30,7 @@ test('a failure is worded from the requests of the interval', () => {
   results.add(1_100, lost('worker-1', 'unreachable'), 1)
   const texts = (from: number, to: number) => results.summary(from, to).failures.map(({ text }) => text)
   expect(texts(0, 1_000)).toEqual(['1 refused: kube-proxy on worker-2 was late.'])
+  expect(results.summary(0, 1_000)).toMatchObject({ ok: 0, failed: 1, to: 1_000 })
   expect(texts(0, 2_000)).toEqual([
     '2 failed (1 refused, 1 unreachable): kube-proxy on worker-1 and worker-2 was late.',
   ])

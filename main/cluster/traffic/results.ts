@@ -50,6 +50,7 @@ export class Results {
     const end = Math.ceil(to / 1000) * 1000
     if (from <= this.#startedAt && to > this.#open.time)
       return summarize(this.#startedAt, Math.max(end, this.#startedAt), this.#totals, this.#totalLatencies)
+    if (from <= this.#startedAt && to === this.#open.time) return this.#beforeOpenSecond()
     const tallies = new Map<number, Tally>()
     const latencies: Counts = new Map()
     for (const { time, outcomes, latencies: bins } of this.#between(from, to)) {
@@ -81,6 +82,19 @@ export class Results {
         pods: pods.length > podsPerSecondMax ? [] : pods,
       }
     })
+  }
+
+  #beforeOpenSecond(): TrafficSummary {
+    const { time, outcomes, latencies } = this.#open
+    const tallies = this.#totals
+      .map((tally, id) => ({
+        ...tally,
+        count: tally.count - (outcomes.get(id) ?? 0),
+        lastAt: Math.min(tally.lastAt, time - 1000),
+      }))
+      .filter(({ count }) => count > 0)
+    const bins = new Map([...this.#totalLatencies].map(([bin, count]) => [bin, count - (latencies.get(bin) ?? 0)]))
+    return summarize(this.#startedAt, Math.max(time, this.#startedAt), tallies, bins)
   }
 
   #between(from: number, to: number): Bucket[] {

@@ -88,8 +88,7 @@ function outcomeOf(trace: RequestTrace, ending: Ending, { node, entry }: Client,
     pod: last?.backend,
   }
   if (ending.type === 'status' && ending.status < 400) return path
-  const verb =
-    ending.type === 'status' ? `got HTTP ${ending.status}` : ending.type === 'unresolved' ? 'failed' : ending.type
+  const verb = ending.type === 'status' ? `got HTTP ${ending.status}` : ending.type
   const steps = [...trace.steps, `client: ${ending.type === 'status' ? `HTTP ${ending.status}` : ending.message}`]
   return { ...path, failure: { ...diagnose(trace, ending, plan.host + plan.path), verb, trace: steps } }
 }
