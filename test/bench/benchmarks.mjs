@@ -12,6 +12,12 @@ export const benchmarks = [
     measures: "Lab, window and the host shell's kubectl, with a full and an empty code cache",
     args: '[lab] [window] [kubectl]',
   },
+  {
+    name: 'branch',
+    file: 'branch.ts',
+    measures: "A branch against a lab's start, and the CPU that recording takes",
+    args: '[MINUTES [ROUNDS]]',
+  },
   { name: 'idle', measures: 'CPU and memory of an idle standard lab' },
   { name: 'idle-events', file: 'idle.ts', measures: 'CPU and events per idle minute', args: '[MINUTES [NODES]]' },
   {

@@ -25,6 +25,21 @@ test('stopping a lab rejects a running and a queued advance', async () => {
   expect(outcome).toMatchObject({ code: 0, stdout: 'the lab has stopped,the lab has stopped\n', left: [] })
 })
 
+test('a branch continues from the time that now() gave, and outlives its original', async () => {
+  const outcome = await withLab(`
+    const before = await lab.now()
+    await lab.advance('5m')
+    const branch = await lab.branch(before)
+    const errors = await Promise.all(['soon', 0].map((time) => lab.branch(time).catch((error) => error.message)))
+    const lead = (await lab.now()) - before
+    await lab.stop()
+    const since = (await branch.now()) - before
+    await branch.stop()
+    console.log(lead >= 300_000, since >= 0 && since < 300_000, branch.server !== lab.server, errors.join('|'))`)
+  expect(outcome).toMatchObject({ code: 0, left: [] })
+  expect(outcome.stdout).toMatch(/^true true true a time is a Date .*\|Cannot branch: that moment is not in/)
+})
+
 test("an uncaught error removes the lab's folder", async () => {
   const { code, stderr, left } = await withLab(`throw new Error('failed with ' + lab.kubeconfig)`)
   expect(stderr).toMatch(/failed with .*orrery-library-.*kubeconfig/)

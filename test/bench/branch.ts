@@ -1,0 +1,68 @@
+/** A branch of a standard lab's run against that lab's start, and the CPU that recording takes. */
+import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { standardSpec } from '../../main/cluster/spec/spec.ts'
+import { branchLab, currentMoment } from '../../main/lab/branches/branch.ts'
+import { Lab } from '../../main/lab/lab.ts'
+
+const [minutes = 30, rounds = 5] = process.argv.slice(2).map(Number)
+const home = mkdtempSync(join(tmpdir(), 'orrery-bench-'))
+const figures: Record<'start' | 'branch' | 'on' | 'off' | 'bytes', number[]> = {
+  start: [],
+  branch: [],
+  on: [],
+  off: [],
+  bytes: [],
+}
+const median = (values: number[]): number => Math.round(values.sort((a, b) => a - b)[values.length >> 1]!)
+
+/** Each minute: one write and twenty reads, as from a user with an open window. */
+async function use({ bridge }: Lab): Promise<void> {
+  const path = '/api/v1/namespaces/default/configmaps'
+  const headers = { 'content-type': 'application/json' }
+  await bridge!.call('time.pause', null)
+  for (let minute = 0; minute < minutes; minute++) {
+    for (let read = 0; read < 20; read++) await bridge!.call('api.request', { method: 'GET', path })
+    const body = JSON.stringify({ metadata: { name: `c${minute}` }, data: { text: 'x'.repeat(1_000) } })
+    await Promise.all([
+      bridge!.call('api.request', { method: 'POST', path, headers, body }),
+      bridge!.call('time.step', { durationMs: 60_000 }),
+    ])
+  }
+}
+
+async function measure(recording: 'on' | 'off'): Promise<void> {
+  const options = { name: 'bench', spec: standardSpec('bench', 1, 2), home, product: process.cwd(), port: 0, speed: 1 }
+  const recordingBytesMax = recording === 'off' ? 0 : undefined
+  const launchedAt = Date.now()
+  const lab = new Lab({ ...options, ephemeral: true, host: 'server', launchedAt, recordingBytesMax })
+  try {
+    await lab.start()
+    figures.start.push(Date.now() - launchedAt)
+    const usage = process.cpuUsage()
+    await use(lab)
+    const { user, system } = process.cpuUsage(usage)
+    figures[recording].push((user + system) / 1_000)
+    if (recording === 'off') return
+    const startedAt = performance.now()
+    const branch = await branchLab(lab, await currentMoment(lab))
+    figures.branch.push(performance.now() - startedAt)
+    await branch.dispose()
+    const folder = join(lab.folder, 'recording')
+    figures.bytes.push(readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0))
+  } finally {
+    await lab.dispose()
+  }
+}
+
+try {
+  for (let round = 0; round < rounds; round++) for (const recording of ['off', 'on'] as const) await measure(recording)
+  const { start, branch, on, off, bytes } = figures
+  const ratio = (a: number[], b: number[]): string => `${(median(a) / median(b)).toFixed(2)}×`
+  console.log(`branch of ${minutes} minutes: ${median(branch)} ms; start: ${median(start)} ms; ${ratio(branch, start)}`)
+  console.log(`CPU with recording: ${median(on)} ms; without: ${median(off)} ms; ${ratio(on, off)}`)
+  console.log(`recording on disk: ${Math.round(median(bytes) / 1_024)} KiB`)
+} finally {
+  rmSync(home, { recursive: true, force: true })
+}
