@@ -77,7 +77,12 @@ test.each(seeds)('a random run equals its branches, seed %i', async (seed) => {
   // The second round branches from the first one's branch.
   for (let round = 0; round < 2; round++) {
     const from = (await currentMoment(lab)).time
-    lab.bridge!.listen('observe.machinery', null, () => {}, () => {})
+    lab.bridge!.listen(
+      'observe.machinery',
+      null,
+      () => {},
+      () => {},
+    )
     const shuffled = actions.map((act) => ({ act, n: random.below(1e6) })).sort((a, b) => a.n - b.n)
     for (const { act, n } of round === 0 ? shuffled : shuffled.slice(-6)) await act(lab, n)
     // A client that is still connected would be disconnected in the branch only.

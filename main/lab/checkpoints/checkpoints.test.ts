@@ -6,7 +6,7 @@ import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
 import { pack } from 'tar-stream'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { storageOptions } from '../../cluster/worker/storage.node.ts'
+import { guardedPerformer, storedDisks } from '../../cluster/worker/storage.node.ts'
 import { defaultSpec } from '../default-spec.ts'
 import { LabStore } from '../store/lab-store.ts'
 import { prepareFolder } from '../store/prepare-folder.ts'
@@ -97,11 +97,12 @@ test('an import equals the export, and makes outside calls only once trusted', a
   await store.duplicate('b', 'c')
   expect([contents('c'), read('c/workspace/empty')]).toEqual([large, ''])
   const perform = vi.fn()
-  const { performOutbound, backingOf } = storageOptions(path('c/disks'), perform, () => {})
-  expect(() => backingOf!('../x')).toThrow('invalid machine name')
-  expect(await performOutbound!({} as never)).toEqual({ problem: expect.stringContaining('orrery lab trust c') })
+  const performOutbound = guardedPerformer({ folder: path('c'), disks: path('c/disks') } as never, perform)
+  const disks = storedDisks(path('c/disks'), () => {})
+  expect(() => disks.backingOf('../x')).toThrow('invalid machine name')
+  expect(await performOutbound({} as never)).toEqual({ problem: expect.stringContaining('orrery lab trust c') })
   await store.trust('c')
-  await performOutbound!({} as never)
+  await performOutbound({} as never)
   expect(perform).toHaveBeenCalledTimes(1)
 })
 
