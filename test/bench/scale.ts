@@ -1,7 +1,7 @@
 /** Large labs in the built product, against webernetes and the built checkout in BASELINE. Linux only.
  *  From the repository root: `BASELINE=DIR ENTRY=scale.ts node test/bench/in-process.mjs [ROW…]`. */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -25,6 +25,9 @@ interface Cost {
 
 const { BASELINE: baseline, PEER: peer, SIZE: size = '1' } = process.env
 const deployments = '/apis/apps/v1/namespaces/default/deployments'
+const pinnedImage = 'nginx:1.14'
+const raisedLimits = { qps: 200, burst: 400 }
+const raisedFlags = `--kube-api-qps=${raisedLimits.qps} --kube-api-burst=${raisedLimits.burst}`
 const timeoutMs = 1_800_000
 const sized = (count: number): number => Math.ceil(count * Number(size))
 const entryOf = (checkout: string): string => resolve(checkout, 'out/main/orrery.js')
@@ -34,19 +37,33 @@ function peakMiB({ pid }: Lab): number {
   return Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) / 1024
 }
 
-async function withLab<T>(checkout: string, nodes: number, speed: string, use: (lab: Lab) => T): Promise<Awaited<T>> {
-  const lab = (await startLab(entryOf(checkout), ['--nodes', String(nodes), '--speed', speed])) as Lab
+/** `raised` sets `raisedLimits` through a spec file, which the baseline cannot read. */
+async function withLab<T>(
+  checkout: string,
+  nodes: number,
+  speed: string,
+  use: (lab: Lab) => T,
+  raised = false,
+): Promise<Awaited<T>> {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-bench-'))
+  let lab: Lab | undefined
   try {
+    const spec = join(folder, 'spec.json')
+    const rateLimits = { 'kube-controller-manager': raisedLimits, 'kube-scheduler': raisedLimits }
+    writeFileSync(spec, JSON.stringify({ nodes, rateLimits }))
+    const size = raised ? ['--spec', spec] : ['--nodes', String(nodes)]
+    lab = (await startLab(entryOf(checkout), [...size, '--speed', speed])) as Lab
     return await use(lab)
   } finally {
-    await lab.stop()
+    await lab?.stop()
+    rmSync(folder, { recursive: true, force: true })
   }
 }
 
-async function deploy(lab: Lab, replicas: number, name = 'bench'): Promise<Cost> {
+async function deploy(lab: Lab, replicas: number, name = 'bench', image = pinnedImage): Promise<Cost> {
   const [started, cpu] = [performance.now(), lab.cpuSeconds()]
   const labels = { app: name }
-  const template = { metadata: { labels }, spec: { containers: [{ name: 'nginx', image: 'nginx:1.14' }] } }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'nginx', image }] } }
   await lab.call('POST', deployments, {
     metadata: { name },
     spec: { replicas, selector: { matchLabels: labels }, template },
@@ -120,13 +137,22 @@ async function printPulls(lab: Lab): Promise<void> {
 const rows: Record<string, () => Promise<void>> = {
   async pods() {
     const [pods, nodes] = [sized(1_000), sized(10)]
-    console.log(`${pods} pods Ready on ${nodes} nodes, --speed max`)
-    const ours = await againstBaseline((checkout) => withLab(checkout, nodes, 'max', (lab) => deploy(lab, pods)))
-    againstPeer(pods, nodes, { 'this build': ours })
+    // Without a tag, every pod pulls the image.
+    for (const image of [pinnedImage, 'nginx']) {
+      console.log(`${pods} pods of ${image} Ready on ${nodes} nodes, --speed max`)
+      const measure = (checkout: string, raised = false): Promise<Cost> =>
+        withLab(checkout, nodes, 'max', (lab) => deploy(lab, pods, 'bench', image), raised)
+      const base = baseline ? print('baseline', await measure(baseline)) : undefined
+      const ours = print('this build, default rate limits', await measure('.'))
+      if (base) printRatios(ours, base)
+      const raised = print(`this build, controllers and scheduler with ${raisedFlags}`, await measure('.', true))
+      if (base) printRatios(raised, base)
+      if (image === pinnedImage) againstPeer(pods, nodes, { 'this build': ours })
+    }
   },
   async realtime() {
     const [pods, nodes] = [sized(300), sized(3)]
-    console.log(`${pods} pods Ready on ${nodes} nodes, --speed 1`)
+    console.log(`${pods} pods Ready on ${nodes} nodes, --speed 1, default rate limits unless flags are named`)
     const ours = await againstBaseline((checkout) =>
       withLab(checkout, nodes, '1', async (lab) => {
         await catchUp(lab)
@@ -135,16 +161,22 @@ const rows: Record<string, () => Promise<void>> = {
         return cost
       }),
     )
-    const cached = await withLab('.', nodes, '1', async (lab) => {
-      await deploy(lab, 2 * nodes, 'pull')
-      await catchUp(lab)
-      return print('this build with the image cached', await deploy(lab, pods))
-    })
+    const cached = await withLab(
+      '.',
+      nodes,
+      '1',
+      async (lab) => {
+        await deploy(lab, 2 * nodes, 'pull')
+        await catchUp(lab)
+        return print(`this build with the image cached and ${raisedFlags}`, await deploy(lab, pods))
+      },
+      true,
+    )
     const fresh = print('this build at launch', await withLab('.', nodes, '1', (lab) => deploy(lab, pods)))
     againstPeer(pods, nodes, {
       'this build': ours,
       'this build at launch': fresh,
-      'this build with the image cached': cached,
+      'this build with the image cached and raised limits': cached,
     })
   },
   async nodes() {
@@ -157,7 +189,7 @@ const rows: Record<string, () => Promise<void>> = {
     await againstBaseline((checkout) => withLab(checkout, sized(1_000), '1', launch))
   },
   async growth() {
-    console.log('Ten times the pods, 100 per node, --speed max')
+    console.log('Ten times the pods, 100 per node, --speed max; labs of over 50 nodes raise their rate limits')
     const measure = async (pods: number): Promise<Cost> =>
       print(`${pods} pods`, await withLab('.', Math.ceil(pods / 100), 'max', (lab) => deploy(lab, pods)))
     printRatios(await measure(10 * sized(1_000)), await measure(sized(1_000)))
