@@ -180,13 +180,20 @@ const rows: Record<string, () => Promise<void>> = {
     })
   },
   async nodes() {
-    console.log(`Launch to ${sized(1_000)} nodes Ready`)
-    const launch = (lab: Lab): Cost => ({
-      seconds: lab.readyMs / 1000,
-      cpuSeconds: lab.cpuSeconds(),
-      peakMiB: peakMiB(lab),
-    })
-    await againstBaseline((checkout) => withLab(checkout, sized(1_000), '1', launch))
+    const launch = async (lab: Lab): Promise<Cost> => {
+      const cost = { seconds: lab.readyMs / 1000, cpuSeconds: lab.cpuSeconds(), peakMiB: peakMiB(lab) }
+      const asked = performance.now()
+      await lab.call('GET', '/api/v1/nodes/controlplane')
+      console.log(`  first request answered in ${(performance.now() - asked).toFixed(0)} ms`)
+      return cost
+    }
+    for (const nodes of [100, 1_000, 5_000].map(sized)) {
+      console.log(`Launch to ${nodes} nodes Ready`)
+      const measure = (checkout: string): Promise<Cost> => withLab(checkout, nodes, '1', launch)
+      // Earlier releases refuse more than 1,000 nodes.
+      if (nodes > 1_000) print('this build', await measure('.'))
+      else await againstBaseline(measure)
+    }
   },
   async growth() {
     console.log('Ten times the pods, 100 per node, --speed max; labs of over 50 nodes raise their rate limits')
