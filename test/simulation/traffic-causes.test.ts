@@ -66,7 +66,7 @@ describe('live traffic', { timeout: 120_000 }, () => {
     expect([summary.ok, summary.failures.length]).toEqual([0, 1])
   })
 
-  test('requests in flight finish in a graceful shutdown, and are lost when the grace period is too short', async () => {
+  test('requests in flight are lost only when the grace period is too short', async () => {
     const slow = { path: '/delay/4', rate: 10 }
     expect(causesOf(await lab.during('bin', 'kubectl delete pod -l app=bin; sleep 2', slow))).not.toContain(
       'killed-in-flight',
@@ -93,7 +93,8 @@ describe('live traffic', { timeout: 120_000 }, () => {
   test('policies judge the clients as pods with the chosen labels', async () => {
     await lab.ok(
       policy(
-        'podSelector: {matchLabels: {app: nginx-service}}, ingress: [{from: [{podSelector: {matchLabels: {role: front}}}]}]',
+        'podSelector: {matchLabels: {app: nginx-service}}, ' +
+          'ingress: [{from: [{podSelector: {matchLabels: {role: front}}}]}]',
       ),
     )
     expectCause(await lab.during('nginx-service'), 'policy-drop', /timed out: dropped by NetworkPolicy guard/)
@@ -147,7 +148,7 @@ describe('live traffic', { timeout: 120_000 }, () => {
 
   test('a replay has the same results', async () => {
     const { cluster, settle } = await bootedLab({ workers: 1 })
-    await cluster.kernel.runFor(5_000)
+    await cluster.kernel.runFor(20_000)
     const target = { kind: 'Service', namespace: 'kube-system', name: 'kube-dns' } as const
     const { id } = await settle(cluster.load.start({ target, rate: 20, port: 9153, path: '/metrics' }))
     await cluster.kernel.runFor(2_000)

@@ -5,6 +5,8 @@ import { bootedLab } from './simulated-lab.ts'
 export const probe = 'readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}'
 export const preStop = 'lifecycle: {preStop: {sleep: {seconds: 3}}}'
 
+const onControlPlane = { spec: { template: { spec: { nodeSelector: { 'kubernetes.io/hostname': 'controlplane' } } } } }
+
 /** A script that makes a Deployment and its Service, and waits for them. */
 export function app(name: string, replicas: number, container: string, { pod = '', targetPort = 80 } = {}): string {
   return (
@@ -33,6 +35,9 @@ export async function trafficLab(seed = 1, workers = 2) {
   const lab = await bootedLab({ seed, workers, freeze: false })
   const { cluster } = lab
   const { ok } = adminShell(() => lab)
+  // Every request needs CoreDNS, so it must be Ready, and out of the way of drains and failures.
+  await ok(`kubectl -n kube-system patch deployment coredns -p '${JSON.stringify(onControlPlane)}'
+    kubectl -n kube-system rollout status deployment/coredns; sleep 15`)
   const start = (target: string, options: Partial<TrafficRequest> = {}) => {
     const [name, kind = 'Service'] = target.split('/').reverse() as [string, TrafficRequest['target']['kind']?]
     return lab.settle(cluster.load.start({ target: { kind, namespace: 'default', name }, rate: 40, ...options }))

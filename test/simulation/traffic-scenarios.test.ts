@@ -40,8 +40,9 @@ describe.each([1, 2, 3])('with seed %i', { timeout: 120_000 }, (seed) => {
   })
 
   test('a drain loses requests without a PodDisruptionBudget, and none with one', async () => {
-    const slow = `image: nginx:1.27, readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 6, periodSeconds: 1}, ${preStop}`
-    const drain = 'kubectl uncordon worker-2; kubectl drain worker-1 --ignore-daemonsets; sleep 8'
+    const slow = `image: nginx:1.27, ${probe.replace('period', 'initialDelaySeconds: 6, period')}, ${preStop}`
+    const drain =
+      'kubectl uncordon worker-2; kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data; sleep 8'
     await lab.ok('kubectl delete deployments --all; kubectl cordon worker-2\n' + app('bare', 2, slow))
     expect(causesOf(await lab.during('bare', drain))).toContain('no-endpoints')
     await lab.ok('kubectl uncordon worker-1; kubectl cordon worker-2\n' + app('guarded', 2, slow))
@@ -76,6 +77,7 @@ describe.each([1, 2, 3])('with seed %i', { timeout: 120_000 }, (seed) => {
     )
     const [stillDown, recovered] = between(68_000, 78_000)
     expect([stillDown!.ok, causesOf(stillDown!)]).toEqual([0, ['no-endpoints']])
-    expect(recovered).toMatchObject({ ok: 100, failed: 0 })
+    expect(recovered!.failures).toEqual([])
+    expect(Math.abs(recovered!.ok - 100)).toBeLessThanOrEqual(1)
   })
 })

@@ -115,7 +115,7 @@ export class PodClients implements Clients {
   }
 }
 
-/** A client outside the cluster. It uses the controller's load balancer address, or else node ports of healthy nodes. */
+/** A client outside the cluster. It uses the controller's load balancer address, or else Ready nodes' ports. */
 export class OutsideClients implements Clients {
   readonly #choice: NodeChoice
   readonly #stack: NetworkStack

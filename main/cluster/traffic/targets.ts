@@ -87,7 +87,8 @@ function ingressPlan(request: TrafficRequest, ingress: Ingress, objects: Cluster
   }
   if (!entry())
     throw invalid(
-      `No ingress controller has a NodePort or LoadBalancer Service with port ${port}. Install the ingress-nginx add-on.`,
+      `No ingress controller has a NodePort or LoadBalancer Service with port ${port}. ` +
+        'Install the ingress-nginx add-on.',
     )
   // Of a regular expression, the text before its first operator.
   const path = request.path ?? (rule?.http?.paths[0]?.path?.replace(/\.?[(*[$?+].*$/, '') || '/')
