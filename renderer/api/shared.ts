@@ -63,21 +63,24 @@ export class SharedLive<T extends Live> {
   }
 }
 
-/** Calls `run` soon, at most once per `periodMs`, however often it is asked. */
+/** Calls `run` soon, at most once per `periodMs`, however often it is asked. A hidden page runs it once shown. */
 export function coalesce(periodMs: number | (() => number), run: () => void): { ask(): void; cancel(): void } {
   let timer: ReturnType<typeof setTimeout> | undefined
   let last = -Infinity
+  const fire = (): void => {
+    if (document.hidden) return document.addEventListener('visibilitychange', fire, { once: true })
+    timer = undefined
+    last = performance.now()
+    run()
+  }
   return {
     ask() {
       if (timer !== undefined) return
       const wait = Math.max(0, last + (typeof periodMs === 'number' ? periodMs : periodMs()) - performance.now())
-      timer = setTimeout(() => {
-        timer = undefined
-        last = performance.now()
-        run()
-      }, wait)
+      timer = setTimeout(fire, wait)
     },
     cancel() {
+      document.removeEventListener('visibilitychange', fire)
       clearTimeout(timer)
       timer = undefined
     },

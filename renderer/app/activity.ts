@@ -8,6 +8,7 @@ import { isPast } from '../timeline/past.ts'
 import { useLab } from './lab.ts'
 import { nameEnds } from './name-ends.ts'
 import { usePageHidden } from './page-hidden.ts'
+import { useTime } from './time.ts'
 import { trafficGroup, type TrafficGroup } from '../cluster-map/traffic.ts'
 
 /** How many seconds of traffic each end remembers. */
@@ -99,7 +100,9 @@ export const useActivity = defineStore('activity', () => {
     history[activitySeconds - 1]! += count
   }
 
-  const timer = setInterval(() => {
+  const time = useTime()
+  const beat = (): void => {
+    timer = setTimeout(beat, time.untilBeat())
     if (hidden.value || quietSeconds > activitySeconds) return
     quietSeconds++
     for (const [key, history] of histories) {
@@ -109,8 +112,9 @@ export const useActivity = defineStore('activity', () => {
         histories.delete(key)
     }
     tick.value++
-  }, 1_000)
-  onScopeDispose(() => clearInterval(timer))
+  }
+  let timer = setTimeout(beat, 1_000)
+  onScopeDispose(() => clearTimeout(timer))
 
   return {
     /** The newest requests of an end (`process@machine`), newest first; heartbeats and watch traffic left out. */

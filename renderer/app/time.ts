@@ -4,6 +4,7 @@ import type { TimeState } from '../../preload/contract/time.ts'
 import { call } from '../bridge/bridge.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { viewedAt } from '../timeline/past.ts'
+import { usePageHidden } from './page-hidden.ts'
 import { useToasts } from './toasts.ts'
 
 /** The speeds that the bar offers; 0 is as fast as it can. */
@@ -36,12 +37,26 @@ export const useTime = defineStore('time', () => {
     },
     { flush: 'sync' },
   )
-  const timer = setInterval(() => {
-    const last = state.value
-    if (!last || last.paused || last.speed === 0 || document.hidden) return
-    now.value = last.now + Math.min(performance.now() - receivedAt, 2_000) * last.speed
-  }, tickMs)
-  onScopeDispose(() => clearInterval(timer))
+  const hidden = usePageHidden()
+  const running = computed(() => state.value !== undefined && !paused.value && speed.value > 0 && !hidden.value)
+  const estimate = (aheadMaxMs = 2_000): number =>
+    (state.value?.now ?? 0) + Math.min(performance.now() - receivedAt, aheadMaxMs) * speed.value
+  /** Wall ms until the clock shows its next second, and at least `leastMs`. */
+  const untilNextSecond = (leastMs: number): number => {
+    const period = 1_000 / speed.value
+    const wait = (1_000 - (estimate() % 1_000)) / speed.value + 2
+    return wait + Math.max(0, Math.ceil((leastMs - wait) / period)) * period
+  }
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const schedule = (): void => {
+    clearTimeout(timer)
+    if (!running.value) return
+    timer = setTimeout(() => ((now.value = estimate()), schedule()), untilNextSecond(tickMs))
+  }
+  watch([running, speed], schedule)
+  // Objects that changed meanwhile are judged before the lab has told the time again.
+  watch(hidden, () => running.value && (now.value = estimate(Infinity)), { flush: 'sync' })
+  onScopeDispose(() => clearTimeout(timer))
 
   const ask = (what: Promise<TimeState>): Promise<void> =>
     what.then(
@@ -51,12 +66,14 @@ export const useTime = defineStore('time', () => {
 
   return {
     state,
-    /** Virtual ms; about five updates a second. */
+    /** Virtual ms; updated as the seconds change, and when the lab tells the time. */
     present: now,
     /** The instant that the window shows: the present, or one on the timeline. */
     now: shown,
     /** The same without becoming a reason to render again. */
     moment: (): number => plainNow,
+    /** Wall ms until the next update that happens once a second. In step with the clock, both share a frame. */
+    untilBeat: (): number => (running.value && speed.value === 1 ? untilNextSecond(500) : 1_000),
     epoch: computed(() => state.value?.epoch ?? 0),
     speed,
     paused,

@@ -1,9 +1,19 @@
 import { onScopeDispose, ref, shallowRef, watch, type Ref, type ShallowRef } from 'vue'
 import type { BridgeError } from '../../preload/contract/bridge.ts'
 import type { ArgumentOf, EventOf, StreamName, Streams } from '../../preload/contract/services.ts'
+import { usePageHidden } from '../app/page-hidden.ts'
 import { bridge } from './bridge.ts'
 
 const retryMs = 700
+
+/** Streams that keep sending in an idle lab and start with their whole state, so a hidden page can leave them. */
+const pausedWhileHidden: ReadonlySet<StreamName> = new Set([
+  'time.state',
+  'time.timeline',
+  'observe.topic',
+  'observe.metrics',
+  'observe.traces',
+])
 
 /** The lab is away for a moment (it restarts), rather than having answered no. */
 function isPassing(error: BridgeError): boolean {
@@ -48,7 +58,7 @@ export function useEvents<N extends StreamName>(
 }
 
 export interface Latest<T> {
-  /** The newest event, kept while the port is closed. */
+  /** The newest event, kept while the port is closed or the page is hidden. */
   readonly value: Readonly<ShallowRef<T | undefined>>
   /** Why the stream ended, if it did. */
   readonly ended: Readonly<Ref<BridgeError | true | undefined>>
@@ -62,7 +72,9 @@ export function useLatest<N extends StreamName>(
   const value = shallowRef<EventOf<Streams[N]>>()
   const ended = shallowRef<BridgeError | true>()
   let asked = ''
-  useEvents(name, argument, (event) => (value.value = event), {
+  const hidden = usePageHidden()
+  const wanted = () => (hidden.value && pausedWhileHidden.has(name) ? undefined : argument())
+  useEvents(name, wanted, (event) => (value.value = event), {
     onStart: () => {
       ended.value = undefined
       const next = JSON.stringify(argument()) ?? ''

@@ -11,27 +11,36 @@ import {
   useTemplateRef,
   watch,
 } from 'vue'
+import type { HealthMark } from '../../main/api/kinds/kind.ts'
 import type { ExplainStep } from '../../preload/contract/explain.ts'
 import type { ApiObject } from '../api/object.ts'
 import { useActivity } from '../app/activity.ts'
 import { useCluster } from '../app/cluster.ts'
 import { useLab } from '../app/lab.ts'
 import { useNavigation } from '../app/navigation.ts'
+import { usePageHidden } from '../app/page-hidden.ts'
 import { useSettings } from '../app/settings.ts'
 import { useTime } from '../app/time.ts'
 import { isPast } from '../timeline/past.ts'
 import EmptyState from '../design/EmptyState.vue'
+import { useTraffic } from '../traffic/store.ts'
 import { FlowPainter } from './flow-painter.ts'
-import { layOut, place, type MapLayout } from './layout.ts'
+import { fitScale, layOut, place, type MachineBox } from './layout.ts'
+import { loadLinks, sumLoad } from './load.ts'
+import MapLoad from './MapLoad.vue'
 import MapMachine from './MapMachine.vue'
 import MapSpotlight from './MapSpotlight.vue'
 import MapWires from './MapWires.vue'
 import { cloudMachine, mapMachines } from './model.ts'
+import NodeFinder from './NodeFinder.vue'
+import NodeOverview from './NodeOverview.vue'
 import type { PathId } from './paths.ts'
 import { joined } from './route.ts'
+import { RoutineTraffic } from './routine-traffic.ts'
 import { ensureEntry, enterAt, moveFocus } from './spatial-focus.ts'
 import { trafficGroups, type TrafficGroup } from './traffic.ts'
 import UnscheduledPods from './UnscheduledPods.vue'
+import { elementsMax, visibleBoxes } from './visible-boxes.ts'
 import { Wiring } from './wiring.ts'
 import { groupPods } from './workloads.ts'
 
@@ -50,11 +59,15 @@ const activity = useActivity()
 const settings = useSettings()
 const time = useTime()
 const navigation = useNavigation()
+const traffic = useTraffic()
+const pageHidden = usePageHidden()
 
 const scroller = useTemplateRef('scroller')
 const canvas = useTemplateRef('canvas')
 const visible = reactive({ width: 0, height: 0 })
 const zoom = ref(1)
+const scrolled = reactive({ x: 0, y: 0 })
+const pointed = ref<string>()
 const hidden = ref<ReadonlySet<TrafficGroup>>(new Set())
 
 const podsByNode = computed<ReturnType<typeof groupPods>>((previous) => groupPods(props.pods, previous))
@@ -62,26 +75,69 @@ const machines = computed(() =>
   mapMachines(lab.machines, cluster.nodes, podsByNode.value, !!lab.remote && cluster.nodesUnknown),
 )
 /** The layout depends on what there is, not on each pod's every change. */
-const shape = computed(() =>
-  JSON.stringify([Math.round(visible.width * zoom.value), Math.round(visible.height * zoom.value), machines.value]),
+const shape = computed<typeof machines.value>((previous) =>
+  previous && JSON.stringify(previous) === JSON.stringify(machines.value) ? previous : machines.value,
 )
-const layout = computed<MapLayout>((previous) => {
-  const [width, height, inputs] = JSON.parse(shape.value) as [number, number, typeof machines.value]
-  const next = layOut(width, height, inputs)
-  if (previous && JSON.stringify(previous) === JSON.stringify(next)) return previous
-  // Boxes that keep their identity are not rendered again.
-  const boxes = next.machines.map((box, index) => {
-    const old = previous?.machines[index]
-    return old && JSON.stringify(old) === JSON.stringify(box) ? old : box
-  })
-  return { ...next, machines: boxes }
+const load = computed(() => (props.step || traffic.flows.length === 0 ? undefined : sumLoad(traffic.flows)))
+const hasClients = computed(() => load.value !== undefined)
+const scale = computed(() =>
+  visible.height ? fitScale(visible.width, visible.height, shape.value, hasClients.value) : 1,
+)
+const zoomed = computed(() => Math.min(1, scale.value * zoom.value))
+const layout = computed(() => {
+  const stretch = zoom.value / zoomed.value
+  const [width, height] = [Math.floor(visible.width * stretch), Math.floor(visible.height * stretch)]
+  return layOut(width, height, shape.value, hasClients.value)
 })
+const links = computed(() => (load.value ? loadLinks(layout.value, load.value) : []))
+const large = computed(() => shape.value.length > elementsMax)
+const tiles = computed(() => (large.value ? layout.value.machines.filter(({ detail }) => detail === 'tile') : []))
+const chosen = computed(() =>
+  large.value ? shape.value.find(({ name }) => navigation.isSelected(nodeReference(name)))?.name : undefined,
+)
+const marks = computed(() => new Map(large.value ? shape.value.map(({ name }) => [name, markOf(name)]) : []))
+const boxes = computed<readonly MachineBox[]>((previous) => {
+  const [x, y] = large.value ? [scrolled.x, scrolled.y] : [0, 0]
+  const view = {
+    x: x / zoomed.value,
+    y: y / zoomed.value,
+    width: visible.width / zoomed.value,
+    height: visible.height / zoomed.value,
+  }
+  // Boxes that keep their identity are not rendered again.
+  const known = new Map(previous?.map((box) => [JSON.stringify(box), box]))
+  const next = visibleBoxes(layout.value.machines, view, marks.value, [chosen.value, pointed.value])
+  return next.map((box) => known.get(JSON.stringify(box)) ?? box)
+})
+const boxNames = computed(() => new Set(boxes.value.map(({ name }) => name)))
 const nodeByName = computed(() => new Map(cluster.nodes.map((node) => [node.metadata.name, node])))
 const machineByName = computed(() => new Map(lab.machines.map((machine) => [machine.name, machine])))
 const wiring = computed(() => new Wiring(layout.value))
 const noPods: readonly ApiObject[] = []
 const unscheduled = computed(() => podsByNode.value.get('') ?? noPods)
 
+const nodeReference = (name: string) => ({ group: '', kind: 'Node', namespace: '', name })
+
+/** The node's state or, if that is good, its pods' worst. */
+function markOf(name: string): HealthMark {
+  if (machineByName.value.get(name)?.poweredOn === false) return 'failed'
+  const node = nodeByName.value.get(name)
+  const own = node ? cluster.health(node).mark : 'pending'
+  const ofPods = (podsByNode.value.get(name) ?? noPods).map((pod) => cluster.health(pod).mark)
+  return own === 'running' ? ((['failed', 'pending'] as const).find((mark) => ofPods.includes(mark)) ?? own) : own
+}
+
+function chooseNode(name: string): void {
+  navigation.selectObject(nodeReference(name))
+  void nextTick(() => scroller.value?.querySelector('.chosen')?.scrollIntoView({ block: 'nearest', inline: 'nearest' }))
+}
+
+function onScroll(): void {
+  Object.assign(scrolled, { x: scroller.value!.scrollLeft, y: scroller.value!.scrollTop })
+  painter?.scrollTo(scrolled.x, scrolled.y)
+}
+
+const routine = new RoutineTraffic((flows, asWave) => painter?.add(flows, asWave))
 let painter: FlowPainter | undefined
 let colours: Record<string, string> = {}
 
@@ -90,6 +146,7 @@ function readColours(): void {
   colours = Object.fromEntries(
     trafficGroups.map(({ group }) => [group, style.getPropertyValue(`--traffic-${group}`).trim()]),
   )
+  colours.failed = style.getPropertyValue('--danger').trim()
 }
 
 onMounted(() => {
@@ -104,16 +161,22 @@ onMounted(() => {
     hidden: (group) => hidden.value.has(group),
   })
   painter.reduceMotion(settings.reducedMotion)
-  const leave = activity.onBatch((batch) => props.step || painter?.add(batch))
+  painter.freeze(time.paused)
+  const leave = activity.onBatch(({ flows }) => {
+    if (props.step || !element.clientHeight) return
+    // Who slows the clock down wants to see each message.
+    if (time.paused || (time.speed > 0 && time.speed < 1)) routine.stayLive()
+    routine.add(flows)
+  })
   const observer = new ResizeObserver(([entry]) => {
     visible.width = Math.floor(entry!.contentRect.width)
     visible.height = Math.floor(entry!.contentRect.height)
-    painter?.resize(visible.width, visible.height)
   })
   observer.observe(element)
   onBeforeUnmount(() => {
     leave()
     observer.disconnect()
+    routine.clear()
     painter?.stop()
   })
 })
@@ -130,7 +193,19 @@ watch(
   (paused) => painter?.freeze(paused),
 )
 // Getters, because a reactive object as a source would clear the traffic at every pod update.
-watch([() => visible.width, () => visible.height, zoom, isPast, () => machines.value.length], () => painter?.clear())
+watch([() => visible.width, () => visible.height, zoomed], () =>
+  painter?.resize(visible.width, visible.height, zoomed.value),
+)
+watch(
+  [() => visible.width, () => visible.height, zoom, isPast, pageHidden, hasClients, () => machines.value.length],
+  () => {
+    routine.clear()
+    painter?.clear()
+  },
+)
+watch([links, isPast, hidden, () => visible.height], () =>
+  painter?.showLoad(isPast.value || hidden.value.has('user') || !visible.height ? [] : links.value),
+)
 
 function toggle(group: TrafficGroup): void {
   const next = new Set(hidden.value)
@@ -141,7 +216,7 @@ function toggle(group: TrafficGroup): void {
 function zoomTo(next: number, at?: { readonly x: number; readonly y: number }): void {
   const element = scroller.value!
   const before = zoom.value
-  zoom.value = Math.min(8, Math.max(1, next))
+  zoom.value = Math.min(large.value ? 32 : 8, Math.max(1, next))
   const point = at ?? { x: element.clientWidth / 2, y: element.clientHeight / 2 }
   const ratio = zoom.value / before
   void nextTick(() =>
@@ -163,7 +238,7 @@ function focused(event: FocusEvent): void {
   const item = event.target as HTMLElement
   if (item.matches('[data-map-item]')) enterAt(scroller.value!, item)
 }
-watch([shape, () => props.pods], () => scroller.value && ensureEntry(scroller.value), { flush: 'post' })
+watch([boxes, () => props.pods], () => scroller.value && ensureEntry(scroller.value), { flush: 'post' })
 
 function keydown(event: KeyboardEvent): void {
   if (event.key === '0' && zoom.value !== 1) zoomTo(1)
@@ -173,11 +248,12 @@ function keydown(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div class="map" :class="{ explaining: step }">
+  <div class="map" :class="{ explaining: step, large }" @pointermove="routine.stayLive()">
+    <NodeFinder v-if="large" :marks="marks" :chosen="chosen" @choose="chooseNode" />
     <div
       ref="scroller"
       class="scroller"
-      @scroll="painter?.scrollTo(scroller!.scrollLeft, scroller!.scrollTop)"
+      @scroll="onScroll"
       @wheel="wheel"
       @keydown="keydown"
       @focusin="focused"
@@ -187,7 +263,7 @@ function keydown(event: KeyboardEvent): void {
         class="ground"
         role="group"
         aria-label="Cluster map. Arrow keys move between items, Enter opens them."
-        :style="{ width: `${layout.width}px`, height: `${layout.height}px` }"
+        :style="{ width: `${layout.width}px`, height: `${layout.height}px`, zoom: zoomed }"
         @click.self="navigation.clear()"
       >
         <div v-if="layout.pool" class="pool" :style="place(layout.pool)" />
@@ -206,16 +282,25 @@ function keydown(event: KeyboardEvent): void {
         >
           <Cloud :size="14" /><b>Cloud provider</b>
         </button>
-        <MapWires v-if="lab.can('simulation')" :wiring="wiring" :chosen="path" />
+        <MapWires v-if="lab.can('simulation')" :wiring="wiring" :chosen="path" :machines="boxNames" />
+        <MapLoad v-if="load && layout.clients" :load="load" :links="links" :at="layout.clients" />
+        <NodeOverview
+          v-if="tiles.length"
+          :boxes="tiles"
+          :marks="marks"
+          @point="pointed = $event"
+          @choose="chooseNode"
+        />
         <MapSpotlight v-if="step" :wiring="wiring" :step="step" />
         <MapMachine
-          v-for="box in layout.machines"
+          v-for="box in boxes"
           :key="box.name"
           :box="box"
           :node="nodeByName.get(box.name)"
           :pods="podsByNode.get(box.name) ?? noPods"
           :machine="box.detail === 'full' ? machineByName.get(box.name) : undefined"
           :highlighted="highlighted"
+          :load="box.detail === 'full' || load?.nodes.has(box.name) ? load : undefined"
           :quiet="!!step || isPast"
           :off="machineByName.get(box.name)?.poweredOn === false"
         />
@@ -281,6 +366,16 @@ function keydown(event: KeyboardEvent): void {
   position: relative;
   height: 100%;
   overflow: auto;
+}
+.large .scroller {
+  height: calc(100% - 34px);
+}
+.large .flow {
+  top: 34px;
+  height: calc(100% - 64px);
+}
+.large .waiting {
+  top: 40px;
 }
 .ground {
   position: relative;

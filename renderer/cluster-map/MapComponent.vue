@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import { useActivity } from '../app/activity.ts'
 import { useLab } from '../app/lab.ts'
 import type { ElectionView } from '../app/leader.ts'
 import { useNavigation } from '../app/navigation.ts'
+import { useTime } from '../app/time.ts'
 import Sparkline from '../design/Sparkline.vue'
 import StateMark from '../design/StateMark.vue'
 import { useTopic } from '../app/topic.ts'
@@ -33,9 +34,13 @@ const rate = computed(() => rateText(activity.rate(id.value)))
 const topic = useTopic(() => (factTopics[props.name] ? id.value : undefined), factTopics[props.name] ?? '')
 const election = useTopic(() => (electing.has(props.name) ? id.value : undefined), 'leader-election')
 const standsBy = computed(() => (election.value.value as ElectionView | undefined)?.isLeader === false)
-const facts = computed(
-  () => problem.value ?? (standsBy.value ? 'standby' : componentFacts(props.name, topic.value.value)),
-)
+const time = useTime()
+// While the clock runs, facts change with the rates, which saves frames.
+const sampled = shallowRef(topic.value.value)
+watch([() => activity.tick, topic.state, () => time.paused && topic.value.value], () => {
+  sampled.value = topic.value.value
+})
+const facts = computed(() => problem.value ?? (standsBy.value ? 'standby' : componentFacts(props.name, sampled.value)))
 /** Lines that fit between the facts and the chart. */
 const lines = computed(() => Math.max(0, Math.floor((props.height - (props.name === 'kube-apiserver' ? 84 : 68)) / 18)))
 const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slice(0, lines.value)))

@@ -12,6 +12,8 @@ import StateMark from '../design/StateMark.vue'
 import { counted } from '../format/number.ts'
 import { useFaults } from './faults.ts'
 import { place, podRect, type MachineBox } from './layout.ts'
+import { loadText, type Load } from './load.ts'
+import LoadRate from './LoadRate.vue'
 import MapComponent from './MapComponent.vue'
 import { componentTitles } from './model.ts'
 import { isSystem } from './workloads.ts'
@@ -26,6 +28,8 @@ const props = defineProps<{
   /** Hides live figures during an explanation. */
   quiet: boolean
   off: boolean
+  /** Given only if requests go to this machine or its pods. */
+  load?: Load | undefined
 }>()
 
 const faults = useFaults()
@@ -68,8 +72,12 @@ const isDown = (name: string): boolean => !props.machine?.processes.some((proces
 /** A static pod bears its node's name at the end: the beginning tells them apart. */
 const isStatic = (pod: ApiObject): boolean => pod.metadata.name.endsWith(`-${props.box.name}`)
 const isPlaceholder = (pod: ApiObject): boolean => images.placeholdersOf(pod).length > 0
+const nodeLoad = computed(() => props.load?.nodes.get(props.box.name))
+const podLoad = ({ metadata }: ApiObject) => props.load?.pods.get(`${metadata.namespace}/${metadata.name}`)
+const loadClass = (counts: { failed: number } | undefined) => counts && (counts.failed ? 'failing' : 'serving')
 const podLabel = (pod: ApiObject): string =>
   `Pod ${pod.metadata.namespace}/${pod.metadata.name}: ${cluster.health(pod).sentence}` +
+  (podLoad(pod) ? ` It gets ${loadText(podLoad(pod)!)}.` : '') +
   (isPlaceholder(pod) ? ' It runs a placeholder.' : '') +
   (props.off ? ' That is what the API server last heard: its machine is off.' : '')
 </script>
@@ -78,6 +86,7 @@ const podLabel = (pod: ApiObject): string =>
   <button
     v-if="box.detail === 'tile'"
     class="tile"
+    :data-load="loadClass(nodeLoad)"
     :class="[tileMark, { chosen: lit || navigation.isSelected(reference) }]"
     :style="place(box.rect)"
     data-map-item
@@ -95,6 +104,7 @@ const podLabel = (pod: ApiObject): string =>
   <button
     v-else-if="box.detail === 'compact'"
     class="machine compact"
+    :data-load="loadClass(nodeLoad)"
     :class="{ chosen: lit || navigation.isSelected(reference), off, system: pods.every(isSystem) }"
     :style="place(box.rect)"
     data-map-item
@@ -129,7 +139,8 @@ const podLabel = (pod: ApiObject): string =>
         <StateMark :mark="health.mark" :size="11" />
         <span class="fact name clip">{{ box.name }}</span>
         <span v-if="fault" class="fault">{{ off ? 'off' : 'partitioned' }}</span>
-        <span v-else-if="box.rect.width > (box.controlPlane ? 540 : 300)" class="third fact clip address">{{
+        <LoadRate v-if="nodeLoad" :counts="nodeLoad" />
+        <span v-else-if="!fault && box.rect.width > (box.controlPlane ? 540 : 300)" class="third fact clip address">{{
           machine?.address
         }}</span>
         <span v-if="!box.controlPlane || box.rect.width > 540" class="third total">{{
@@ -184,6 +195,7 @@ const podLabel = (pod: ApiObject): string =>
           v-for="(pod, index) in pods"
           :key="pod.metadata.uid"
           class="pod"
+          :data-load="loadClass(podLoad(pod))"
           :class="{
             named: index < box.podGrid.named,
             system: isSystem(pod),
@@ -211,7 +223,10 @@ const podLabel = (pod: ApiObject): string =>
               ><span class="clip">{{ pod.metadata.name.slice(0, -6) }}</span
               ><span>{{ pod.metadata.name.slice(-6) }}</span></span
             >
-            <span v-if="isPlaceholder(pod) && podRect(box.podGrid, index).width > 150" class="tag">placeholder</span>
+            <LoadRate v-if="podLoad(pod)" class="rate" :counts="podLoad(pod)!" />
+            <span v-else-if="isPlaceholder(pod) && podRect(box.podGrid, index).width > 150" class="tag"
+              >placeholder</span
+            >
           </template>
         </button>
       </template>
@@ -389,6 +404,19 @@ const podLabel = (pod: ApiObject): string =>
 .system .counts :deep(.running),
 .pod.system :deep(.running) {
   color: var(--traffic-heartbeat);
+}
+.rate {
+  margin-left: auto;
+}
+[data-load='serving'] {
+  box-shadow: inset 0 0 0 1px var(--traffic-user);
+}
+[data-load='failing'] {
+  box-shadow: inset 0 0 0 2px var(--danger);
+}
+.tile.chosen {
+  z-index: 2;
+  box-shadow: 0 0 0 1px var(--accent);
 }
 .pod.lit,
 .pod.chosen {

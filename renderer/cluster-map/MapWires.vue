@@ -7,15 +7,17 @@ import { pathText } from './route.ts'
 import type { Wiring } from './wiring.ts'
 
 /** The clickable lines. The Paths button offers the same to the keyboard. */
-const props = defineProps<{ wiring: Wiring; chosen: PathId | undefined }>()
+const props = defineProps<{ wiring: Wiring; chosen: PathId | undefined; machines: ReadonlySet<string> }>()
 const navigation = useNavigation()
 const faults = useFaults()
 const lines = computed(() =>
-  [...props.wiring.wires].map(([key, { path, machine, route }]) => {
-    // Wires within a machine are horizontal, and a partition leaves them alone.
-    const leaves = route.points[0]!.y !== route.points.at(-1)!.y && !/^(client|probe|cloud-provider)@/.test(key)
-    return { key, path, d: pathText(route), cut: leaves && faults.active.some((fault) => fault.machine === machine) }
-  }),
+  [...props.wiring.wires]
+    .filter(([, { machine }]) => !machine || props.machines.has(machine))
+    .map(([key, { path, machine, route }]) => {
+      // Wires within a machine are horizontal, and a partition leaves them alone.
+      const leaves = route.points[0]!.y !== route.points.at(-1)!.y && !/^(client|probe|cloud-provider)@/.test(key)
+      return { key, path, d: pathText(route), cut: leaves && faults.active.some((fault) => fault.machine === machine) }
+    }),
 )
 const lit = computed(() => (props.chosen === 'to-kubelet' ? 'kubelet' : props.chosen))
 </script>

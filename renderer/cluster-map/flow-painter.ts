@@ -1,11 +1,12 @@
-import type { MessageBatch, MessageFlow } from '../../preload/contract/observe.ts'
+import type { MessageFlow } from '../../preload/contract/observe.ts'
+import type { LoadLink } from './load.ts'
 import { lengthOf, pointAt, type Route } from './route.ts'
 import { trafficGroup, type TrafficGroup } from './traffic.ts'
 
 /** How a message is drawn: the painter asks for the route anew for each message, because boxes move. */
 export interface FlowScene {
   route(flow: MessageFlow): Route | undefined
-  colour(group: TrafficGroup): string
+  colour(group: TrafficGroup | 'failed'): string
   hidden(group: TrafficGroup): boolean
 }
 
@@ -44,6 +45,8 @@ const glowStepMs = 250
 /** Background traffic never stops, so it is drawn at a lower frame rate. */
 const backgroundFrameMs = 36
 const wakeMs = 1_900
+const waveMs = 520
+const loadPxPerMs = 0.16
 
 /** Draws messages as they cross: a particle each (a few for many), or, when motion is reduced, a path that lights up and fades in
  *  steps. Runs only while there is something to draw. */
@@ -59,6 +62,9 @@ export class FlowPainter {
   #offset = { x: 0, y: 0 }
   #frozenAt: number | undefined
   #reduced = false
+  #links: readonly LoadLink[] = []
+  #scale = 1
+  #blank = true
 
   constructor(canvas: HTMLCanvasElement, scene: FlowScene) {
     this.#canvas = canvas
@@ -66,7 +72,8 @@ export class FlowPainter {
   }
 
   /** Sets the canvas to the size of the visible part, and where in the map that part begins. */
-  resize(width: number, height: number): void {
+  resize(width: number, height: number, scale: number): void {
+    this.#scale = scale
     const ratio = Math.min(window.devicePixelRatio || 1, 2)
     this.#canvas.width = Math.round(width * ratio)
     this.#canvas.height = Math.round(height * ratio)
@@ -76,6 +83,12 @@ export class FlowPainter {
 
   scrollTo(x: number, y: number): void {
     this.#offset = { x, y }
+    this.#wake()
+  }
+
+  /** Live traffic, drawn as a steady stream along each link. */
+  showLoad(links: readonly LoadLink[]): void {
+    this.#links = links
     this.#wake()
   }
 
@@ -115,12 +128,13 @@ export class FlowPainter {
     this.#wakes.clear()
   }
 
-  add(batch: MessageBatch): void {
+  /** The messages of a wave start together and arrive together. */
+  add(flows: readonly MessageFlow[], asWave = false): void {
     if (document.hidden) return
     const now = performance.now()
     const room = particlesMax - this.#particles.length
-    const share = Math.min(1, room / Math.max(1, batch.flows.length))
-    for (const [index, flow] of batch.flows.entries()) {
+    const share = Math.min(1, room / Math.max(1, flows.length))
+    for (const [index, flow] of flows.entries()) {
       const group = trafficGroup(flow.kind)
       if (flow.transitMs < 0 || flow.label.startsWith('TLS') || this.#scene.hidden(group)) continue
       if (this.#particles.length >= particlesMax) break
@@ -128,12 +142,13 @@ export class FlowPainter {
       const route = this.#scene.route(flow)
       if (!route) continue
       if (this.#reduced) this.#heat(route, group, flow)
+      else if (asWave) this.#particles.push({ route, group, user: false, radius: 2.4, bornAt: now, livesMs: waveMs })
       else
         this.#launch(
           route,
           group,
           flow,
-          now + (Math.min(spreadMaxMs, batch.flows.length * perMessageMs) * index) / batch.flows.length,
+          now + (Math.min(spreadMaxMs, flows.length * perMessageMs) * index) / flows.length,
         )
       this.#wake()
     }
@@ -183,7 +198,16 @@ export class FlowPainter {
     this.#wake()
   }
 
+  get #streaming(): boolean {
+    return this.#links.length > 0 && !this.#reduced
+  }
+
+  get #empty(): boolean {
+    return !this.#streaming && this.#particles.length + this.#glows.size + this.#wakes.size === 0
+  }
+
   #wake(): void {
+    if (document.hidden || (this.#blank && this.#empty)) return
     if (this.#frame === 0) this.#frame = requestAnimationFrame(this.#draw)
   }
 
@@ -195,6 +219,8 @@ export class FlowPainter {
     context.clearRect(0, 0, this.#canvas.width, this.#canvas.height)
     context.save()
     context.translate(-this.#offset.x, -this.#offset.y)
+    context.scale(this.#scale, this.#scale)
+    if (this.#streaming) for (const link of this.#links) this.#drawLoad(context, link, now)
     for (const glow of this.#glows.values()) this.#drawGlow(context, glow)
     for (const [key, wake] of this.#wakes) {
       const left = 1 - (now - wake.litAt) / wakeMs
@@ -210,10 +236,11 @@ export class FlowPainter {
     }
     this.#particles.length = alive
     context.restore()
+    this.#blank = this.#empty
     if (this.#frozenAt !== undefined) return
     clearTimeout(this.#nextFrame)
     if (this.#wakes.size > 0) this.#wake()
-    else if (alive > 0) this.#nextFrame = setTimeout(() => this.#wake(), backgroundFrameMs)
+    else if (alive > 0 || this.#streaming) this.#nextFrame = setTimeout(() => this.#wake(), backgroundFrameMs)
   }
 
   #drawParticle(context: CanvasRenderingContext2D, particle: Particle, t: number): void {
@@ -236,6 +263,24 @@ export class FlowPainter {
     }
     context.globalAlpha = fade * strength
     dot(context, point.x, point.y, particle.radius)
+  }
+
+  /** Dots for successful requests and crosses for failed ones, in their proportion. */
+  #drawLoad(context: CanvasRenderingContext2D, { route, ok, failed }: LoadLink, now: number): void {
+    const length = lengthOf(route)
+    const spacing = ok + failed < 3 ? 72 : ok + failed < 30 ? 36 : 18
+    const travelled = now * loadPxPerMs
+    const failedShare = failed && Math.max(0.15, failed / (ok + failed))
+    context.globalAlpha = 1
+    context.fillStyle = this.#scene.colour('user')
+    context.strokeStyle = this.#scene.colour('failed')
+    context.lineWidth = 2
+    for (let along = travelled % spacing; along < length; along += spacing) {
+      const { x, y } = pointAt(route, along / length)
+      const serial = Math.abs(Math.round((travelled - along) / spacing))
+      if ((serial * 0.618) % 1 >= failedShare) dot(context, x, y, 2.6)
+      else context.stroke(new Path2D(`M${x - 4} ${y - 4}l8 8m0 -8l-8 8`))
+    }
   }
 
   /** A wide faint line under a thin clear one: lit, without blur, which is slow to draw. */

@@ -52,6 +52,8 @@ export interface MapLayout {
   readonly junction: Rect | undefined
   /** A frame around workers that are too many for wires of their own. */
   readonly pool: Rect | undefined
+  /** The centre of the clients of live traffic. */
+  readonly clients: { readonly x: number; readonly y: number } | undefined
   readonly machines: readonly MachineBox[]
 }
 
@@ -71,7 +73,25 @@ const workerWidthLeast = 228
 /** A control-plane node narrower than this has two columns instead of three. */
 const narrowBelow = 540
 
-export function layOut(givenWidth: number, givenHeight: number, machines: readonly MachineInput[]): MapLayout {
+const clientsHeight = 28
+/** Below this height the map drops its spare room and the components' details. */
+const shortBelow = 376
+/** Smaller text could not be read, so the map scrolls instead. */
+const scaleLeast = 0.6
+
+/** The factor by which the map must shrink to fit the height. */
+export function fitScale(width: number, height: number, machines: readonly MachineInput[], clients = false): number {
+  return clamp(height / layOut(width, height, machines, clients).height, scaleLeast, 1)
+}
+
+export function layOut(
+  givenWidth: number,
+  givenHeight: number,
+  machines: readonly MachineInput[],
+  clients = false,
+): MapLayout {
+  const below = margin + (clients ? clientsHeight : 0)
+  const short = givenHeight - below + margin < shortBelow
   const control = machines.filter((machine) => machine.components.length > 0)
   const workers = machines.filter((machine) => machine.components.length === 0)
   const width = Math.max(360, givenWidth, control.length * (controlWidthLeast + 10) - 10 + 2 * margin)
@@ -79,18 +99,22 @@ export function layOut(givenWidth: number, givenHeight: number, machines: readon
   const several = control.length > 1
   // A real cluster's nodes have no known processes, so no room is kept for wires.
   const wired = control.length > 0 || workers.some(({ agents }) => agents.length > 0)
-  const top = !wired ? 50 : clamp(givenHeight * 0.1, several ? 56 : 48, 80)
-  const usable = givenHeight - top - margin
+  const top = !wired ? 50 : short && !several ? 38 : clamp(givenHeight * 0.1, several ? 56 : 48, 80)
+  const usable = givenHeight - top - below
   const narrow = span.width / control.length < narrowBelow
   const most = Math.max(0, ...control.map(({ components }) => components.length))
-  const least = narrow ? 54 + (most + 1) * 22 : 162
-  const partsHeight = control.length === 0 ? 0 : clamp(usable * 0.44, least, 300)
+  const least = narrow ? 54 + (most + 1) * 22 : short ? 118 : 162
+  const partsHeight = control.length === 0 ? 0 : clamp(usable * (workers.length > 400 ? 0.2 : 0.44), least, 300)
   const controlHeight = workers.length === 0 ? Math.max(usable, partsHeight + 80) : partsHeight
   const controlBoxes = rows(control, { ...span, y: top, height: controlHeight }, control.length, 10).map(
     ({ machine, rect }) => controlBox(machine, rect, partsHeight, narrow),
   )
-  const gap = !wired ? 0 : several ? clamp(usable * 0.08, 34, 70) : clamp(usable * 0.13, 40, 120)
-  const area = { ...span, y: top + controlHeight + gap, height: Math.max(112, usable - controlHeight - gap) }
+  const gap = !wired ? 0 : several ? clamp(usable * 0.08, 34, 70) : clamp(usable * 0.13, short ? 20 : 40, 120)
+  const area = {
+    ...span,
+    y: top + controlHeight + gap,
+    height: Math.max(short ? 90 : 112, usable - controlHeight - gap),
+  }
   const pooled = workers.length * (workerWidthLeast + 10) - 10 > area.width
   if (!wired && !pooled)
     area.height = Math.min(area.height, 70 + nameHeight * Math.max(4, ...workers.map(({ pods }) => pods)))
@@ -103,11 +127,12 @@ export function layOut(givenWidth: number, givenHeight: number, machines: readon
   const bottom = boxes.reduce((lowest, box) => Math.max(lowest, box.rect.y + box.rect.height), top)
   return {
     width,
-    height: Math.max(givenHeight, Math.floor(bottom + margin)),
+    height: Math.max(givenHeight, Math.floor(bottom + below)),
     outside: { x: width / 2 - 60, y: 8, width: 120, height: 24 },
     provider: { x: width - margin - 150, y: 8, width: 130, height: 24 },
     junction: several ? { ...span, y: area.y - gap / 2 - 8, height: 16 } : undefined,
     pool: pooled ? { ...area, height: Math.max(area.height, bottom + 6 - area.y) } : undefined,
+    clients: clients ? { x: width / 2, y: Math.max(bottom, pooled ? area.y + area.height : 0) + 27 } : undefined,
     machines: boxes,
   }
 }
@@ -122,7 +147,7 @@ function controlBox(machine: MachineInput, rect: Rect, partsHeight: number, narr
   const left = narrow ? others : others.filter((name) => name === 'etcd')
   const right = others.filter((name) => !left.includes(name))
   const ownPodArea = rect.height > partsHeight
-  const [row, spacing] = narrow ? [19, 3] : [agentHeight, 5]
+  const [row, spacing] = narrow || partsHeight < 150 ? [19, 3] : [agentHeight, 5]
   const agentsTop = y + height - 2 * (row + spacing) - (ownPodArea ? -spacing : 17)
   const criGap = narrow ? 16 : 32
   const half = (column - criGap) / 2
@@ -159,10 +184,10 @@ function workerBoxes(workers: readonly MachineInput[], area: Rect): MachineBox[]
   const compact = bestGrid(workers.length, area, 6, 100, 38)
   if (compact)
     return rows(workers, area, compact.columns, 6).map(({ machine, rect }) => bareBox(machine, rect, 'compact'))
-  const tileGap = workers.length > 400 ? 2 : 3
-  let side = Math.floor(Math.sqrt((area.width * area.height) / workers.length))
+  const tileGap = workers.length > 1_500 ? 1 : workers.length > 400 ? 2 : 3
+  let side = Math.max(2, Math.floor(Math.sqrt((area.width * area.height) / workers.length)))
   while (
-    side > 9 &&
+    side > (workers.length > 400 ? 2 : 9) &&
     Math.floor((area.width + tileGap) / (side + tileGap)) * Math.floor((area.height + tileGap) / (side + tileGap)) <
       workers.length
   )

@@ -1,14 +1,9 @@
 /** The map's frame times and the window's CPU use. Run from the repository root; arguments are NODES:PODS pairs. */
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { launchBrowser } from '../e2e/browser.ts'
 import { run, type ReadyLine } from '../e2e/lab-process.ts'
+import { compareLabs } from './served-lab.ts'
 
 interface TraceEvent {
   readonly name: string
@@ -18,15 +13,14 @@ interface TraceEvent {
   readonly tdur?: number
 }
 
-const bundle = 'out/main/orrery.js'
-const sampleMs = 8_000
-const frameMs = 1_000 / 60
+/** About three periods of the idle map's waves. */
+const sampleMs = 16_000
 const browser = await launchBrowser()
 
 /** Main-thread CPU time of all tasks from one frame to the next, in ms, ascending. */
 async function frameTimes(page: Page): Promise<number[]> {
   await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] })
-  await sleep(sampleMs)
+  await sleep(8_000)
   const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as { traceEvents: TraceEvent[] }
   const thread = traceEvents.find(({ name }) => name === 'FireAnimationFrame')?.tid
   const frames = [0]
@@ -39,14 +33,14 @@ async function frameTimes(page: Page): Promise<number[]> {
 }
 
 /** Percent of one core, over all of the browser's processes. */
-async function cpuPercent(): Promise<string> {
+async function cpuPercent(): Promise<number> {
   const session = await browser.newBrowserCDPSession()
   const seconds = async (): Promise<number> =>
     (await session.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
-  await sleep(3_000)
+  await sleep(8_000)
   const before = await seconds()
   await sleep(sampleMs)
-  return ((((await seconds()) - before) / sampleMs) * 100_000).toFixed(1)
+  return (((await seconds()) - before) / sampleMs) * 100_000
 }
 
 /** Headless Chromium never hides a page, so this only tells the page that it is hidden: an upper bound. */
@@ -55,7 +49,7 @@ function setHidden(page: Page, hidden: boolean): Promise<unknown> {
     document.dispatchEvent(new Event('visibilitychange'))`)
 }
 
-async function measure(facts: ReadyLine, label: string, pods: string): Promise<void> {
+async function measure(facts: ReadyLine, bundle: string, pods: string): Promise<Record<string, number>> {
   const kubectl = async (command: string): Promise<void> => {
     const { code, stderr } = await run(process.execPath, [bundle, 'kubectl', ...command.split(' ')], {
       KUBECONFIG: facts.kubeconfig,
@@ -69,36 +63,25 @@ async function measure(facts: ReadyLine, label: string, pods: string): Promise<v
   await page.getByRole('button', { name: `web ${pods}/${pods}` }).waitFor()
   const idle = await cpuPercent()
   await setHidden(page, true)
-  console.log(`${label}: window CPU ${idle} % of a core idle, ${await cpuPercent()} % hidden`)
+  const hidden = await cpuPercent()
   await setHidden(page, false)
   await kubectl('set image deployment/web nginx=nginx:1.27')
   const frames = await frameTimes(page)
   const [p50, p95] = [0.5, 0.95].map((part) => frames[Math.floor(frames.length * part)]!) as [number, number]
-  console.log(
-    `${label}: ${frames.length} frames during a rollout, p50 ${p50.toFixed(1)} ms, p95 ${p95.toFixed(1)} ms`,
-    `(${(p95 / frameMs).toFixed(2)} of a 60 Hz frame)`,
-  )
   await page.close()
-}
-
-for (const size of process.argv.length > 2 ? process.argv.slice(2) : ['3:30', '300:3000']) {
-  const [nodes = '3', pods = '30'] = size.split(':')
-  const home = mkdtempSync(join(tmpdir(), 'orrery-bench-'))
-  const lab = spawn(process.execPath, [bundle, 'serve', '--ephemeral', '--no-open', '--nodes', nodes], {
-    env: { ...process.env, ORRERY_HOME: home },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
-  const exited = once(lab, 'exit')
-  try {
-    for await (const line of createInterface(lab.stdout)) {
-      if (!line.startsWith('{')) continue
-      await measure(JSON.parse(line) as ReadyLine, `${nodes} nodes, ${pods} pods`, pods)
-      break
-    }
-  } finally {
-    lab.kill()
-    await exited
-    rmSync(home, { recursive: true, force: true })
+  return {
+    'idle (% of a core)': idle,
+    'hidden (% of a core)': hidden,
+    'frame p50 during a rollout (ms)': p50,
+    'frame p95 during a rollout (ms)': p95,
   }
 }
-await browser.close()
+
+try {
+  for (const size of process.argv.length > 2 ? process.argv.slice(2) : ['3:30', '300:3000']) {
+    const [nodes = '3', pods = '30'] = size.split(':')
+    await compareLabs(`${nodes} nodes, ${pods} pods`, nodes, (facts, bundle) => measure(facts, bundle, pods))
+  }
+} finally {
+  await browser.close()
+}

@@ -1,14 +1,8 @@
 /** Time to open the list of pods. Run from the repository root; the argument is the number of pods. */
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { createInterface } from 'node:readline'
 import type { Page } from 'playwright-core'
 import { connectBridge } from '../e2e/bridge-client.ts'
 import { launchBrowser } from '../e2e/browser.ts'
-import type { ReadyLine } from '../e2e/lab-process.ts'
+import { compareLabs } from './served-lab.ts'
 
 const pods = Number(process.argv[2] ?? 10_000)
 
@@ -60,32 +54,19 @@ async function measure(url: string, rows: number): Promise<{ load: number; open:
 }
 
 const browser = await launchBrowser()
-const home = mkdtempSync(join(tmpdir(), 'orrery-bench-'))
 // The pod limit grows with the number of nodes.
 const nodes = String(Math.max(3, Math.ceil((pods - 4_500) / 100)))
-const lab = spawn(process.execPath, ['out/main/orrery.js', 'serve', '--ephemeral', '--no-open', '--nodes', nodes], {
-  env: { ...process.env, ORRERY_HOME: home },
-  stdio: ['ignore', 'pipe', 'inherit'],
-})
-const exited = once(lab, 'exit')
 try {
-  for await (const line of createInterface(lab.stdout)) {
-    if (!line.startsWith('{')) continue
-    const url = (JSON.parse(line) as ReadyLine).window!
-    const small = await measure(url, 1)
-    await createPods(url)
-    const large = await measure(url, pods)
-    for (const [key, label] of [
-      ['open', 'from another view'],
-      ['load', 'in a new window'],
-    ] as const) {
-      const ratio = (large[key] / small[key]).toFixed(1)
-      console.log(`${pods} pods, ${label}: ${large[key].toFixed(0)} ms (${ratio} times the system pods alone)`)
+  await compareLabs(`${pods} pods`, nodes, async ({ window }) => {
+    const small = await measure(window!, 1)
+    await createPods(window!)
+    const large = await measure(window!, pods)
+    return {
+      'from another view (ms)': large.open,
+      'in a new window (ms)': large.load,
+      'the system pods alone in a new window (ms)': small.load,
     }
-    break
-  }
+  })
 } finally {
-  lab.kill()
-  await Promise.all([exited, browser.close()])
-  rmSync(home, { recursive: true, force: true })
+  await browser.close()
 }
