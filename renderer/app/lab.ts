@@ -30,6 +30,7 @@ export const useLab = defineStore('lab', () => {
   const processes = computed(() =>
     machines.value.flatMap((machine) => machine.processes.map((process) => ({ ...process, machine: machine.name }))),
   )
+  const processById = computed(() => new Map(processes.value.map((process) => [process.id, process])))
   // Reversed, so that a machine's first runtime wins.
   const runtimes = computed(
     () =>
@@ -57,6 +58,6 @@ export const useLab = defineStore('lab', () => {
     named: (name: string) => processes.value.filter((process) => process.name === name),
     /** The process that keeps a machine's containers, whichever runtime that is. */
     runtimeOf: (machine: string) => runtimes.value.get(machine),
-    process: (id: string) => processes.value.find((process) => process.id === id),
+    process: (id: string) => processById.value.get(id),
   }
 })

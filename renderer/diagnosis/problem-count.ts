@@ -29,7 +29,10 @@ export function useProblemCount(): Readonly<ShallowRef<ProblemCount | undefined>
   const hidden = usePageHidden()
   const count = shallowRef<ProblemCount>()
   const affordable = (): boolean =>
-    !lab.remote && lab.state?.phase === 'ready' && cluster.pods.length <= backgroundPodsMax
+    !lab.remote &&
+    lab.state?.phase === 'ready' &&
+    cluster.state !== 'loading' &&
+    cluster.pods.length <= backgroundPodsMax
 
   watch(
     () => visibility.visible && !hidden.value && (navigation.place.view === 'problems' || affordable()),
