@@ -81,7 +81,13 @@ const scaleLeast = 0.6
 
 /** The factor by which the map must shrink to fit the height. */
 export function fitScale(width: number, height: number, machines: readonly MachineInput[], clients = false): number {
-  return clamp(height / layOut(width, height, machines, clients).height, scaleLeast, 1)
+  // Gaps grow with the height, so one estimate may fall short.
+  for (let tried = height; height / tried > scaleLeast;) {
+    const needed = layOut((width * tried) / height, tried, machines, clients).height
+    if (needed <= tried) return height / tried
+    tried = needed
+  }
+  return scaleLeast
 }
 
 export function layOut(
@@ -109,7 +115,7 @@ export function layOut(
   const controlBoxes = rows(control, { ...span, y: top, height: controlHeight }, control.length, 10).map(
     ({ machine, rect }) => controlBox(machine, rect, partsHeight, narrow),
   )
-  const gap = !wired ? 0 : several ? clamp(usable * 0.08, 34, 70) : clamp(usable * 0.13, short ? 20 : 40, 120)
+  const gap = !wired ? 0 : several ? clamp(usable * 0.08, 34, 70) : short ? 20 : clamp(usable * 0.13, 40, 120)
   const area = {
     ...span,
     y: top + controlHeight + gap,
