@@ -4,6 +4,7 @@ import type { Tokens } from '../control-plane/apiserver/pki/tokens.ts'
 import type { DiskBacking } from '../kernel/disk.ts'
 import type { Downloader } from '../kernel/downloads.ts'
 import type { Host } from '../kernel/host.ts'
+import type { OutputGate } from '../kernel/output-gate.ts'
 import type { CatalogueData } from '../node/runtime/images/catalogue.ts'
 import type { UnknownImagePolicy } from '../node/runtime/images/remote/lab-registries.ts'
 import type { SharedFolder } from '../node/runtime/files/shared-folder.ts'
@@ -35,6 +36,8 @@ export interface ClusterOptions {
   readonly unknownImages?: UnknownImagePolicy
   /** Durable storage of a machine; absent: memory only. */
   readonly backingOf?: (machine: string) => DiskBacking
+  /** Delays what goes to real sockets until the disks' backings are durable; absent: nothing waits. */
+  readonly outputGate?: OutputGate
   /** etcd skips ahead to this revision and compacts, so that clients from before a restore relist. */
   readonly revisionFloor?: number
   /** Mounted at ~/workspace on the first control-plane node. */

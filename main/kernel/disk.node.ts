@@ -1,6 +1,9 @@
 import {
   closeSync,
+  existsSync,
   fdatasync,
+  fdatasyncSync,
+  fsyncSync,
   fstatSync,
   fsync,
   mkdirSync,
@@ -8,6 +11,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   truncateSync,
   writeFileSync,
   writeSync,
@@ -47,6 +51,7 @@ export class FileBacking implements DiskBacking {
   /** Directories with names in them that no flush has made durable yet, and when each last changed. */
   readonly #unsyncedDirectories = new Map<string, number>()
   #nameChanges = 0
+  readonly #knownDirectories = new Set<string>()
   readonly #problems: Problems | undefined
   readonly #reported = new Set<string>()
 
@@ -56,12 +61,14 @@ export class FileBacking implements DiskBacking {
     mkdirSync(this.#directory, privateFolders)
   }
 
-  *load(): Iterable<readonly [path: string, bytes: Uint8Array]> {
+  /** Deletes temporary files, but for those in `keep`. */
+  *load(keep?: ReadonlySet<string>): Iterable<readonly [path: string, bytes: Uint8Array]> {
     for (const entry of readdirSync(this.#directory, { recursive: true, withFileTypes: true })) {
       if (!entry.isFile()) continue
       const file = join(entry.parentPath, entry.name)
-      if (entry.name.endsWith(temporarySuffix)) rmSync(file)
-      else yield [relative(this.#directory, file).split(sep).join('/'), new Uint8Array(readFileSync(file))]
+      const path = relative(this.#directory, file).split(sep).join('/')
+      if (entry.name.endsWith(temporarySuffix) && !keep?.has(path)) rmSync(file)
+      else yield [path, new Uint8Array(readFileSync(file))]
     }
   }
 
@@ -79,7 +86,7 @@ export class FileBacking implements DiskBacking {
   }
 
   write(path: string, bytes: Uint8Array): void {
-    const target = this.#locate(path)
+    const target = this.locate(path)
     const aside = target + temporarySuffix
     this.#makeDirectory(dirname(target))
     try {
@@ -100,7 +107,7 @@ export class FileBacking implements DiskBacking {
   }
 
   quarantine(path: string, reason: string): void {
-    const source = this.#locate(path)
+    const source = this.locate(path)
     const target = join(this.#problems?.quarantine ?? `${this.#directory}.damaged`, path)
     this.#close(path)
     mkdirSync(dirname(target), privateFolders)
@@ -125,6 +132,30 @@ export class FileBacking implements DiskBacking {
     await this.#syncDirectories()
   }
 
+  /** Makes those of `paths` that exist durable, and every name that was added or removed. */
+  async flush(paths: Iterable<string>): Promise<void> {
+    for (const path of paths) if (this.lengthOf(path) !== undefined) await this.sync(path)
+    await this.#syncDirectories()
+  }
+
+  flushSync(path: string): void {
+    fdatasyncSync(this.#file(path).descriptor)
+    syncDirectorySync(dirname(this.locate(path)))
+  }
+
+  /** Undefined if there is no such file. */
+  lengthOf(path: string): number | undefined {
+    return this.#open.get(path)?.length ?? statSync(this.locate(path), { throwIfNoEntry: false })?.size
+  }
+
+  /** Within one directory. */
+  rename(from: string, to: string): void {
+    this.#close(from)
+    this.#close(to)
+    renamePathSync(this.locate(from), this.locate(to))
+    this.#namesChanged(dirname(this.locate(to)))
+  }
+
   replace(path: string, bytes: Uint8Array): Promise<void> {
     const before = this.#replacing.get(path) ?? Promise.resolve()
     const done = before.catch(() => {}).then(() => this.#replace(path, bytes))
@@ -141,16 +172,16 @@ export class FileBacking implements DiskBacking {
 
   truncate(path: string, length: number): void {
     // By path: Windows refuses to truncate through a handle opened for appending.
-    truncateSync(this.#locate(path), length)
+    truncateSync(this.locate(path), length)
     const file = this.#open.get(path)
     if (file) file.length = length
   }
 
   remove(path: string): void {
     this.#close(path)
-    const file = this.#locate(path)
+    const file = this.locate(path)
     removePathSync(file)
-    this.#namesChanged(dirname(file))
+    if (existsSync(dirname(file))) this.#namesChanged(dirname(file))
   }
 
   /** Waits for replacements in flight and closes what is open. Nothing may be written afterwards. */
@@ -160,7 +191,7 @@ export class FileBacking implements DiskBacking {
   }
 
   async #replace(path: string, bytes: Uint8Array): Promise<void> {
-    const target = this.#locate(path)
+    const target = this.locate(path)
     this.#makeDirectory(dirname(target))
     const aside = target + temporarySuffix
     const handle = await open(aside, 'w', privateFile)
@@ -183,7 +214,7 @@ export class FileBacking implements DiskBacking {
       this.#open.set(path, known)
       return known
     }
-    const target = this.#locate(path)
+    const target = this.locate(path)
     this.#makeDirectory(dirname(target))
     const descriptor = openSync(target, 'a', privateFile)
     this.#namesChanged(dirname(target))
@@ -205,9 +236,12 @@ export class FileBacking implements DiskBacking {
   }
 
   #makeDirectory(directory: string): void {
-    const first = mkdirSync(directory, privateFolders)
-    if (first === undefined) return
-    for (let at = directory; at.length >= first.length; at = dirname(at)) this.#namesChanged(dirname(at))
+    mkdirSync(directory, privateFolders)
+    // Also those that exist: a killed run may have left them unflushed.
+    for (let at = directory; at !== this.#directory && !this.#knownDirectories.has(at); at = dirname(at)) {
+      this.#knownDirectories.add(at)
+      this.#namesChanged(dirname(at))
+    }
   }
 
   #namesChanged(directory: string): void {
@@ -215,21 +249,35 @@ export class FileBacking implements DiskBacking {
   }
 
   async #syncDirectories(): Promise<void> {
-    for (const [directory, change] of [...this.#unsyncedDirectories]) {
-      // Windows has no handle on a directory that could be flushed.
-      if (process.platform !== 'win32') await syncDirectory(directory)
+    if (this.#unsyncedDirectories.size === 0) return
+    const syncs = [...this.#unsyncedDirectories].map(async ([directory, change]) => {
+      await syncDirectory(directory)
       if (this.#unsyncedDirectories.get(directory) === change) this.#unsyncedDirectories.delete(directory)
-    }
+    })
+    await Promise.all(syncs)
   }
 
-  #locate(path: string): string {
+  /** Throws for a path outside the disk. */
+  locate(path: string): string {
     const target = resolve(this.#directory, path)
     if (!target.startsWith(this.#directory + sep)) throw new Error(`path ${path} leaves the disk's directory`)
     return target
   }
 }
 
-async function syncDirectory(directory: string): Promise<void> {
+export function syncDirectorySync(directory: string): void {
+  if (process.platform === 'win32') return
+  const descriptor = openSync(directory, 'r')
+  try {
+    fsyncSync(descriptor)
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
+export async function syncDirectory(directory: string): Promise<void> {
+  // Windows has no handle on a directory that could be flushed.
+  if (process.platform === 'win32') return
   const descriptor = openSync(directory, 'r')
   try {
     await new Promise<void>((resolve, reject) => fsync(descriptor, (error) => (error ? reject(error) : resolve())))

@@ -19,6 +19,8 @@ export interface Disk {
   append(path: string, bytes: Uint8Array): void
   /** Makes all that was appended to `path` so far durable. Calls in flight together cost one device flush. */
   sync(path: string): Promise<void>
+  /** Has the host keep what `write` stored. It takes no virtual time and no event, so it may be called between events. */
+  persist(path: string): Promise<void>
   /** Cuts a file to its first `length` bytes, durably with the next `sync`. */
   truncate(path: string, length: number): void
   remove(path: string): void
@@ -68,7 +70,7 @@ interface Flush {
 }
 
 /** A disk whose durations come from the seed. With a backing, the real flush starts at once and the virtual world waits
- *  for it at the moment when the virtual flush ends: durable for real, and still the same run every time.
+ *  for its answer at the moment when the virtual flush ends, so the run is the same however long that takes.
  *
  *  A crash may keep any prefix of what was not synced, may undo a truncation that was not, and leaves an unfinished
  *  `replace` either done or not. Whoever waited for a flush when the power went never hears of it. */
@@ -136,6 +138,12 @@ export class SimulatedDisk implements Disk {
     // Also after a failed flush: the next may succeed, and whoever asked for it hears of its own.
     file.next ??= file.flush.promise.then(again, again)
     return file.next
+  }
+
+  persist(path: string): Promise<void> {
+    const real = this.#backing?.sync(path)
+    if (real) this.#kernel.hold(real)
+    return real ?? Promise.resolve()
   }
 
   replace(path: string, bytes: Uint8Array): Promise<void> {

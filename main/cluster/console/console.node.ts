@@ -1,6 +1,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
+import { openGate } from '../../kernel/output-gate.ts'
 import type { Cluster } from '../cluster.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput, type ConsoleOpen } from './console-sessions.ts'
 
@@ -68,13 +69,16 @@ function serve(cluster: Cluster, sessions: ConsoleSessions, socket: Socket, id: 
     socket.write(`${JSON.stringify(value)}\n`)
     if (socket.writableLength > unreadBytesMax) socket.destroy()
   }
+  const gate = cluster.options.outputGate ?? openGate
   const listener = {
     onOutput: (stream: 'stdout' | 'stderr', bytes: Uint8Array): void =>
-      send({ [stream]: Buffer.from(bytes).toString('base64') }),
+      gate(() => send({ [stream]: Buffer.from(bytes).toString('base64') })),
     onExit: (exit: number, lost: boolean): void => {
       over = true
-      send({ exit, lost })
-      socket.end()
+      gate(() => {
+        send({ exit, lost })
+        socket.end()
+      })
     },
   }
   const take = (line: string): void => {

@@ -15,6 +15,7 @@ export async function openEdge(cluster: Cluster, pki: Pki, port: number): Promis
     handler: cluster.apiServers.handler,
     tls: { key: pki.server.key, cert: pki.server.certificate, ca: pki.ca.certificate },
     port,
+    gate: cluster.options.outputGate,
     enter: (label, data, run) => cluster.gateway.enter(label, data, run),
   })
   return {

@@ -24,6 +24,7 @@ export async function openEtcdEdge(cluster: Cluster, pki: Pki): Promise<EtcdEdge
     listenEtcd({
       client: () => etcdFromOutside(cluster)(member),
       enter: (label, data, run) => cluster.gateway.enter(label, member ? { ...data, member } : data, run),
+      gate: cluster.options.outputGate,
       tls: { key: pki.server.key, cert: pki.server.certificate, ca: pki.ca.certificate },
     })
   const urlOf = ({ port }: EtcdListener): string => `https://127.0.0.1:${port}`

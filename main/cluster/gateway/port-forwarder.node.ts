@@ -2,6 +2,7 @@ import { createSocket } from 'node:dgram'
 import { createServer, type Socket } from 'node:net'
 import { beginsHandshake, TlsEnd } from '../../control-plane/apiserver/listener/tls-endpoint.node.ts'
 import type { Endpoint } from '../../kernel/network.ts'
+import { openGate } from '../../kernel/output-gate.ts'
 import type { Cluster } from '../cluster.ts'
 import type { PublishPort } from '../node-tools/listening.ts'
 import { trafficLabel, type TrafficInput, type TrafficListener } from './external-traffic.ts'
@@ -46,7 +47,13 @@ export function publishPort(cluster: Cluster, machine: string, to: Endpoint): Re
 
 /** What comes in is an input of the run: it is recorded. */
 function enter(cluster: Cluster, input: TrafficInput, listener?: TrafficListener): void {
-  cluster.gateway.enter(trafficLabel, input, () => cluster.traffic.apply(input, listener))
+  const gate = cluster.options.outputGate ?? openGate
+  const gated: TrafficListener | undefined = listener && {
+    onData: (bytes) => gate(() => listener.onData(bytes)),
+    onHandshake: (message) => gate(() => listener.onHandshake?.(message)),
+    onEnd: (...reason) => gate(() => listener.onEnd(...reason)),
+  }
+  cluster.gateway.enter(trafficLabel, input, () => cluster.traffic.apply(input, gated))
 }
 
 function openStreamDoor(cluster: Cluster, { hostPort, to, machine }: HostDoorOptions, opened: () => void): HostDoor {
@@ -118,6 +125,7 @@ function openDatagramDoor(cluster: Cluster, { hostPort, to }: HostDoorOptions, o
   const clients = new Map<string, { readonly id: number; timer: NodeJS.Timeout }>()
   const socket = createSocket('udp4')
   const door = { port: 0 }
+  let closed = false
   const forget = (key: string): void => {
     const client = clients.get(key)
     if (!client) return
@@ -136,7 +144,7 @@ function openDatagramDoor(cluster: Cluster, { hostPort, to }: HostDoorOptions, o
       enter(
         cluster,
         { type: 'open', id: client.id, to: target, protocol: 'udp' },
-        { onData: (answer) => socket.send(answer, port, address), onEnd: () => forget(key) },
+        { onData: (answer) => void (closed || socket.send(answer, port, address)), onEnd: () => forget(key) },
       )
     } else client.timer.refresh()
     enter(cluster, { type: 'data', id: client.id, bytes: bytes.toString('base64') })
@@ -153,6 +161,7 @@ function openDatagramDoor(cluster: Cluster, { hostPort, to }: HostDoorOptions, o
       return door.port
     },
     close: () => {
+      closed = true
       for (const key of [...clients.keys()]) forget(key)
       return new Promise<void>((resolve) => socket.close(() => resolve()))
     },

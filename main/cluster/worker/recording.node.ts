@@ -12,8 +12,8 @@ import type { ReplayPlan, ReplayRefusal, RunStart } from '../replay/recording.ts
 import { momentLabel } from '../replay/replay.ts'
 import { MemoryDisks, StartingDisks, type DiskStore } from '../replay/starting-disks.ts'
 import { WorkspaceHistory, type Stamp } from '../replay/workspace-history.node.ts'
+import { clockDisk, clockPath } from '../storage/redo-log.node.ts'
 import { withSavedFiles } from './storage.node.ts'
-import { StoredClock } from './stored-clock.node.ts'
 import type { ThreadOptions } from './thread.ts'
 
 const scanPeriodMs = 500
@@ -116,9 +116,11 @@ export class RunRecording {
         writeFileSync(file, bytes, { mode: 0o600 })
       }
     }
-    new StoredClock(to, (message) => {
-      throw new Error(message)
-    }).save(this.#cluster.kernel.now())
+    mkdirSync(join(to, clockDisk), { recursive: true, mode: 0o700 })
+    writeFileSync(join(to, clockDisk, clockPath), `${Math.ceil(this.#cluster.kernel.now())}\n`, {
+      mode: 0o600,
+      flush: true,
+    })
     return { revisionFloor: this.#start.revisionFloor }
   }
 }

@@ -1,10 +1,13 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Performer } from '../../control-plane/apiserver/outbound/egress.ts'
-import { FileBacking, temporarySuffix } from '../../kernel/disk.node.ts'
+import { temporarySuffix } from '../../kernel/disk.node.ts'
 import type { Cluster } from '../cluster.ts'
 import { saveFilesLabel } from '../replay/replay.ts'
 import type { DiskStore } from '../replay/starting-disks.ts'
+import { redoLogFolder } from '../storage/redo-log.node.ts'
+import { isDiskName } from '../storage/redo-records.node.ts'
+import type { StoredDisks } from '../storage/stored-disks.node.ts'
 import { revisionFloorFile, untrustedFile } from './storage-layout.ts'
 import type { FromThread, ThreadOptions } from './thread.ts'
 
@@ -22,21 +25,28 @@ export function guardedPerformer({ folder, disks, untrustedLesson }: ThreadOptio
 }
 
 /** The disks in a stored lab's folder. */
-export function storedDisks(disks: string, warn: (message: string) => void): DiskStore {
-  const damaged = join(dirname(disks), 'damaged', new Date().toISOString().replaceAll(':', '-'))
-  const isName = (name: string): boolean => /^\w[-.\w]*$/.test(name)
+export function storedDisks(disks: string, { backingOf }: StoredDisks): DiskStore {
   return {
-    backingOf(name) {
-      // Names of cloud instances come from stored data, which may be imported.
-      if (!isName(name)) throw new Error(`invalid machine name ${JSON.stringify(name)}`)
-      const report = (message: string): void => warn(`disk of ${name}: ${message}`)
-      return new FileBacking(join(disks, name), { report, quarantine: join(damaged, name) })
-    },
+    backingOf,
     // Folders named lab_* are the lab's own, such as its clock.
     names: () =>
       readdirSync(disks, { withFileTypes: true })
-        .filter((entry) => entry.isDirectory() && isName(entry.name) && !entry.name.startsWith('lab_'))
+        .filter((entry) => entry.isDirectory() && isDiskName(entry.name) && !entry.name.startsWith('lab_'))
         .map(({ name }) => name),
+  }
+}
+
+/** A webhook sees objects and their revisions too. */
+export function gatedPerformer(perform: Performer, stored: StoredDisks | undefined): Performer {
+  return stored ? (call) => new Promise<void>(stored.gate).then(() => perform(call)) : perform
+}
+
+/** A frame that has to wait is copied, since what it refers to may change meanwhile. */
+export function gatedFrames<T>(send: (frame: T) => void, stored: StoredDisks | undefined): (frame: T) => void {
+  return (frame) => {
+    if (!stored || stored.isDurable) return send(frame)
+    const copy = structuredClone(frame)
+    stored.gate(() => send(copy))
   }
 }
 
@@ -56,9 +66,19 @@ export function damageFailure(message: FromThread, disks: string | undefined): F
   return { type: 'failed', usage: false, message: `the lab's etcd data is damaged (${damage[0]}); ${advice}` }
 }
 
-export function withStorageCalls<T extends { readonly calls: object }>(cluster: Cluster, services: T): T {
-  const copy = ({ from, to }: { from: string; to: string }): Promise<null> =>
-    withSavedFiles(cluster, () => copyDisks(from, to))
+export function withStorageCalls<T extends { readonly calls: object }>(
+  cluster: Cluster,
+  stored: StoredDisks | undefined,
+  services: T,
+): T {
+  const copy = async ({ from, to }: { from: string; to: string }): Promise<null> => {
+    const { copied } = await withSavedFiles(cluster, () => {
+      const copied = Promise.resolve(stored?.settle()).then(() => copyDisks(from, to))
+      cluster.kernel.hold(copied)
+      return { copied }
+    })
+    return copied
+  }
   return { ...services, calls: { ...services.calls, 'storage.copyDisks': copy } }
 }
 
@@ -73,7 +93,8 @@ export function withSavedFiles<T>(cluster: Cluster, use: () => T): Promise<T> {
 /** Synchronous, so the copy shows every disk at one instant of the simulation. */
 function copyDisks(from: string, to: string): null {
   for (const entry of readdirSync(from, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile() || entry.name.endsWith(temporarySuffix)) continue
+    if (!entry.isFile() || entry.name.endsWith(temporarySuffix) || entry.parentPath === join(from, redoLogFolder))
+      continue
     const folder = join(to, entry.parentPath.slice(from.length))
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     copyFileSync(join(entry.parentPath, entry.name), join(folder, entry.name))

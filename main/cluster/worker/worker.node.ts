@@ -1,5 +1,6 @@
 import { checkPrimeSync } from 'node:crypto'
 import { parentPort } from 'node:worker_threads'
+import type { LabFrame } from '../../../preload/contract/frames.ts'
 import { serveWindow } from '../../../preload/contract/serve.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import { useNativeCurves } from '../../api/machinery/x509/ecdsa.ts'
@@ -23,11 +24,21 @@ import type { FromThread, ThreadOptions, ToThread } from './thread.ts'
 import { renewKeyPairs, renewNodeCertificates } from '../startup/renew-certificates.ts'
 import type { RunStart } from '../replay/recording.ts'
 import { discardedDisks } from '../replay/starting-disks.ts'
+import { editedFiles } from '../../node/runtime/persisted-files.ts'
+import { StoredDisks } from '../storage/stored-disks.node.ts'
 import { BranchStart } from './branch.node.ts'
 import { threadDownloads } from './downloads.node.ts'
 import { RunRecording } from './recording.node.ts'
 import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'
-import { damageFailure, guardedPerformer, readRevisionFloor, storedDisks, withStorageCalls } from './storage.node.ts'
+import {
+  damageFailure,
+  gatedFrames,
+  gatedPerformer,
+  guardedPerformer,
+  readRevisionFloor,
+  storedDisks,
+  withStorageCalls,
+} from './storage.node.ts'
 import { StoredClock } from './stored-clock.node.ts'
 import { threadServices } from './thread-services.node.ts'
 
@@ -47,6 +58,7 @@ const clockMarginMs = 10_000
 
 const warn = (message: string): void => tell({ type: 'warning', message })
 let clock: StoredClock | undefined
+let stored: StoredDisks | undefined
 
 /** Messages wait here until the cluster can take them. */
 const early: unknown[] = []
@@ -56,13 +68,18 @@ async function run(): Promise<void> {
   port.on('message', keep)
   await new Promise((resolve) => port.once('message', resolve))
   const options = early.shift() as ThreadOptions
-  if (options.disks !== undefined) clock = new StoredClock(options.disks, warn)
+  let store = discardedDisks
+  if (options.disks !== undefined) {
+    stored = new StoredDisks(options.disks, { warn })
+    clock = new StoredClock(options.disks, (time) => stored?.saveClock(time), warn)
+    store = storedDisks(options.disks, stored)
+  }
   useNativeCurves(nativeCurves)
   usePrimalityTest(checkPrimeSync)
   const start = options.branch?.plan.start ?? newRun(options)
   const { epoch, pki, revisionFloor } = start
   const branch = options.branch && new BranchStart(options.branch)
-  const disks = branch?.disks ?? (options.disks === undefined ? discardedDisks : storedDisks(options.disks, warn))
+  const disks = branch?.disks ?? store
   const recording = new RunRecording(options, start, disks)
   const outside = httpsPerformer()
   const downloads = threadDownloads(tell)
@@ -80,10 +97,12 @@ async function run(): Promise<void> {
     unknownImages: options.unknownImages,
     publishPort: branch?.deferring(publish) ?? publish,
     download: downloads.download,
-    performOutbound: guardedPerformer(options, outside.perform),
+    performOutbound: guardedPerformer(options, gatedPerformer(outside.perform, stored)),
+    outputGate: stored?.gate,
     revisionFloor,
     ...recording.clusterOptions,
   })
+  if (stored) stored.unsaved = editedFiles(cluster.kernel)
   recording.follow(cluster)
   reportFaults(cluster, tell)
   sendHeartbeats(cluster, tell)
@@ -113,10 +132,13 @@ async function run(): Promise<void> {
   const doors = openHostDoors(cluster, (line) => process.stderr.write(`orrery: ${line}\n`))
   const services = withConsoleServices(
     cluster,
-    recording.withCalls(withStorageCalls(cluster, threadServices(cluster))),
+    recording.withCalls(withStorageCalls(cluster, stored, threadServices(cluster))),
     publish,
   )
-  const window = serveWindow(services as LabServices, (frame) => tell({ type: 'frame', frame }))
+  const window = serveWindow(
+    services as LabServices,
+    gatedFrames((frame: LabFrame) => tell({ type: 'frame', frame }), stored),
+  )
   const receive = (message: ToThread): void => {
     if (message.type === 'frame') window.receive(message.frame)
     else if (message.type === 'download-granted') cluster.network.downloads.granted(message.origin)
@@ -155,6 +177,7 @@ async function run(): Promise<void> {
   // After `ready`, if the branch is.
   if (reached) setImmediate(() => tell({ type: 'branched', moment: reached }))
   await cluster.ready
+  if (stored) await stored.settle().catch(() => {})
   tell({ type: 'ready', startupMs: Date.now() - options.launchedAt })
   clearTimeout(late)
   openEtcd().catch(fail)
@@ -189,6 +212,7 @@ async function stop(cluster: Cluster, edge: Edge, console: Console, doors: HostD
   await Promise.all([edge.close(), console.close(), doors.close()])
   await cluster.stop()
   clock?.save(cluster.kernel.now())
+  await stored?.close()
   tell({ type: 'stopped' })
   port.close()
 }

@@ -3,6 +3,7 @@ import { copyFile, lstat, mkdir, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { removePath, renamePath } from '../../kernel/busy-files.node.ts'
 import { undoCheckpoint, type CheckpointSummary } from '../../../preload/contract/checkpoints.ts'
+import { recoverDisks } from '../../cluster/storage/stored-disks.node.ts'
 import { revisionFloorFile } from '../../cluster/worker/storage-layout.ts'
 import { labNameProblem } from '../paths.ts'
 import { copyTree, flushTree, privateFolders, walk } from '../store/folders.ts'
@@ -20,7 +21,13 @@ export interface RunningLab {
   whileStopped(work: () => Promise<void>): Promise<void>
 }
 
-const stopped: RunningLab = { copyDisks: copyTree, whileStopped: (work) => work() }
+/** Copies the disks of a lab that is not running. */
+export async function copyStoppedDisks(from: string, to: string): Promise<void> {
+  await recoverDisks(from)
+  await copyTree(from, to)
+}
+
+const stopped: RunningLab = { copyDisks: copyStoppedDisks, whileStopped: (work) => work() }
 
 /** The checkpoints of one lab. To change them, the caller must hold the lab's lock. */
 export class Checkpoints {
@@ -79,11 +86,13 @@ export class Checkpoints {
       writeLabFile(staging, { ...saved, port: this.#labFile()?.port })
       await checkRestorable(this.#lab)
       await this.#running.whileStopped(async () => {
+        // After a crash, the latest clock may be in the redo log only.
+        await recoverDisks(join(this.#lab, 'disks'))
         await mkdir(dirname(join(staging, clockFile)), privateFolders)
         const time = Math.max(numberIn(this.#lab, clockFile), numberIn(source, clockFile))
-        if (time > 0) writePrivate(join(staging, clockFile), String(time))
+        if (time > 0) writePrivate(join(staging, clockFile), String(time), true)
         const floor = numberIn(this.#lab, revisionFloorFile) + revisionBump
-        writePrivate(join(this.#lab, revisionFloorFile), String(floor))
+        writePrivate(join(this.#lab, revisionFloorFile), String(floor), true)
         const warning = commitRestore(this.#lab, staging)
         if (warning) throw new Error(warning)
       })

@@ -1,9 +1,8 @@
 import type { StorageBridge } from '../../cluster/worker/storage-layout.ts'
 import type { CurrentLab } from '../current-lab.ts'
 import type { Lab } from '../lab.ts'
-import { copyTree } from '../store/folders.ts'
 import { LabUsageError } from '../usage-error.ts'
-import { Checkpoints } from './checkpoints.ts'
+import { Checkpoints, copyStoppedDisks } from './checkpoints.ts'
 
 export type CheckpointRequest =
   | { readonly action: 'save'; readonly name: string; readonly replace?: boolean | undefined }
@@ -37,7 +36,7 @@ export async function performOnCurrent(
       copyDisks(from, to) {
         const thread = lab.bridge as StorageBridge | undefined
         if (thread && !lab.state.server) throw new LabUsageError('the lab is starting; try again')
-        return thread ? thread.call('storage.copyDisks', { from, to }) : copyTree(from, to)
+        return thread ? thread.call('storage.copyDisks', { from, to }) : copyStoppedDisks(from, to)
       },
       async whileStopped(work) {
         await lab.stop()

@@ -1,6 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { renamePathSync } from '../../kernel/busy-files.node.ts'
+import { syncDirectorySync } from '../../kernel/disk.node.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import type { Pki } from '../../cluster/worker/thread.ts'
 import { readTextFile } from '../read-text-file.ts'
@@ -70,4 +71,5 @@ export function writeLabFile(folder: string, file: LabFile): void {
 export function writePrivate(path: string, text: string, flush = false): void {
   writeFileSync(`${path}.new`, text, { mode: 0o600, flush })
   renamePathSync(`${path}.new`, path)
+  if (flush) syncDirectorySync(dirname(path))
 }

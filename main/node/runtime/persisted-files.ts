@@ -1,4 +1,5 @@
 import type { Disk } from '../../kernel/disk.ts'
+import type { Kernel } from '../../kernel/kernel.ts'
 import { ArchiveStore } from './files/archive-store.ts'
 import { stateOf, type Keeps } from './files/archive.ts'
 import type { DirectoryInode } from './files/inode.ts'
@@ -11,6 +12,15 @@ interface Policy {
 }
 
 const everything: Policy = { isSystem: () => false, keeps: () => () => true }
+
+const edited = new WeakMap<Kernel, Set<{ save(): unknown }>>()
+
+/** File trees that a user has changed. A stored lab saves them before its next output, and empties the set. */
+export function editedFiles(kernel: Kernel): Set<{ save(): unknown }> {
+  let trees = edited.get(kernel)
+  if (!trees) edited.set(kernel, (trees = new Set()))
+  return trees
+}
 
 /** A file tree that survives a restart of the lab. */
 export class KeptFiles {
@@ -37,6 +47,12 @@ export class KeptFiles {
     this.restoredVersion = loaded?.version
     this.system.restore(this.restored, loaded?.deleted ?? [])
     if (loaded?.complete !== false) this.#saved = this.#fingerprint(this.system.deleted())
+  }
+
+  /** For a change by the user. On a paused clock it may leave size and time, and so the fingerprint, as they were. */
+  markEdited(kernel: Kernel): void {
+    this.#saved = undefined
+    editedFiles(kernel).add(this)
   }
 
   /** Writes the tree if it changed. A failure is reported and returns false; the next save tries again. */

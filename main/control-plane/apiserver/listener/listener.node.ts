@@ -8,12 +8,14 @@ import { createServer as createTlsServer } from 'node:tls'
 import type { TLSSocket } from 'node:tls'
 import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
+import type { OutputGate } from '../../../kernel/output-gate.ts'
 import { joinedValues } from '../authn/impersonation.ts'
 import { edgeLabel, requestOf } from './input.ts'
 import type { EdgeRequest, Enter } from './input.ts'
 import { Http1Output, Http2Output } from './output.node.ts'
 import type { EdgeOutput } from './output.node.ts'
 import { EdgeExchange } from './exchange.node.ts'
+import { GatedOutput } from './gated-output.node.ts'
 import { bodyBytesMax } from '../negotiation/request-body.ts'
 import { certificateOf } from './peer-certificate.node.ts'
 import { acceptUpgrades } from './upgrade.node.ts'
@@ -26,6 +28,7 @@ export interface HttpsOptions {
   /** Default 127.0.0.1. */
   readonly address?: string
   readonly enter: Enter
+  readonly gate?: OutputGate
 }
 
 export interface HttpsListener {
@@ -50,7 +53,7 @@ const plainHttpAnswer = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP req
  *  demanded. Each request becomes an input of the simulation; answers go out as the simulation makes them. Rejects when
  *  the port can't be had. */
 export async function listenHttps(options: HttpsOptions): Promise<HttpsListener> {
-  const { handler, enter, tls } = options
+  const { handler, enter, tls, gate } = options
   let nextId = 1
   const sockets = new Set<TLSSocket>()
   const sessions = new Set<ServerHttp2Session>()
@@ -62,7 +65,14 @@ export async function listenHttps(options: HttpsOptions): Promise<HttpsListener>
     bytes: Uint8Array | undefined,
   ): EdgeExchange => {
     const input: EdgeRequest = { type: 'request', id: nextId++, ...facts }
-    const exchange = new EdgeExchange(input.id, requestOf(input, bytes), facts.source, output, enter, breakConnection)
+    const exchange = new EdgeExchange(
+      input.id,
+      requestOf(input, bytes),
+      facts.source,
+      gate ? new GatedOutput(output, gate) : output,
+      enter,
+      gate ? () => gate(breakConnection) : breakConnection,
+    )
     enter(edgeLabel, input, () => handler(exchange))
     return exchange
   }

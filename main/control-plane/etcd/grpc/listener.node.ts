@@ -9,6 +9,7 @@ import {
 } from '@grpc/grpc-js'
 import { rpcMethods, type RpcName } from '../../../api/etcd/messages.ts'
 import { encodeMessage } from '../../../api/etcd/protobuf.ts'
+import { openGate, type OutputGate } from '../../../kernel/output-gate.ts'
 import type { EtcdMaintenance } from '../callers.ts'
 import { EtcdError, type EtcdClient } from '../client.ts'
 import { notRunning, runCall, WatchStream, type EtcdInput } from './edge-calls.ts'
@@ -18,6 +19,7 @@ export interface EtcdListenerOptions {
   readonly client: () => (EtcdClient & EtcdMaintenance) | undefined
   /** Runs `run` inside the simulation, as a recorded input. */
   readonly enter: (label: 'etcd', data: EtcdInput, run: () => void) => void
+  readonly gate?: OutputGate
   /** PEM texts. Clients have to show a certificate of `ca`, as kubeadm's etcd demands. */
   readonly tls: { readonly key: string; readonly cert: string; readonly ca: string }
   /** 0 or absent: any. */
@@ -116,6 +118,10 @@ function failureOf(error: unknown): GrpcFailure {
   }
 }
 
+function gated<T>({ gate = openGate }: EtcdListenerOptions, send: (value: T) => void): (value: T) => void {
+  return (value) => gate(() => send(value))
+}
+
 function enterCall(
   options: EtcdListenerOptions,
   method: RpcName,
@@ -126,7 +132,10 @@ function enterCall(
   options.enter('etcd', { type: 'call', method, request: toBase64(request) }, () => {
     const client = options.client()
     if (!client) return failed(failureOf(notRunning()))
-    runCall(client, method, request).then(done, (error: unknown) => failed(failureOf(error)))
+    runCall(client, method, request).then(
+      gated(options, done),
+      gated(options, (error: unknown) => failed(failureOf(error))),
+    )
   })
 }
 
@@ -163,7 +172,7 @@ function snapshot(options: EtcdListenerOptions, call: ServerDuplexStream<Uint8Ar
   call.once('data', () =>
     options.enter('etcd', { type: 'call', method, request: '' }, () => {
       const taken = options.client()?.snapshot() ?? Promise.reject(notRunning())
-      taken.then(send, (error: unknown) => call.emit('error', failureOf(error)))
+      taken.then(gated(options, send), (error: unknown) => call.emit('error', failureOf(error)))
     }),
   )
 }
@@ -176,8 +185,8 @@ function watch(options: EtcdListenerOptions, call: ServerDuplexStream<Uint8Array
       if (!client) return call.emit('error', failureOf(notRunning()))
       stream ??= new WatchStream(
         client,
-        (response) => void call.write(response),
-        (error) => call.emit('error', failureOf(error)),
+        gated(options, (response: Uint8Array) => void (call.writable && call.write(response))),
+        gated(options, (error: unknown) => void call.emit('error', failureOf(error))),
       )
       stream.receive(request)
     })

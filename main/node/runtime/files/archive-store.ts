@@ -96,7 +96,7 @@ export class ArchiveStore {
     } finally {
       for (const part of this.#unusedParts()) this.#disk.remove(part)
     }
-    return Promise.all(written.map((path) => this.#disk.sync(path)))
+    return Promise.all(written.map((path) => this.#disk.persist(path)))
   }
 
   #unusedParts(): string[] {

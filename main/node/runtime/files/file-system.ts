@@ -86,6 +86,8 @@ export class FileSystem {
   readonly #medium: Medium | undefined
   /** Set where programs write; components are not capped. */
   quota: FileQuota | undefined
+  /** Called when a file is created, changed, removed, or closed after writing. */
+  onChange: (() => void) | undefined
   #root: DirectoryInode
 
   constructor(options: {
@@ -214,6 +216,7 @@ export class FileSystem {
       own.medium = found.medium
       if (own.quota !== this.quota) this.quota?.adopt(own.storedBytes)
       own.quota = this.quota
+      this.onChange?.()
       return own
     }
     if (!options.create) throw new FileError('ENOENT', path)
@@ -458,6 +461,7 @@ export class FileSystem {
       if (attributes.uid || attributes.gid) throw new FileError('EPERM', path, 'workspace files belong to root')
       inode.folder.change(inode.path, attributes)
     }
+    this.onChange?.()
     if (attributes.mode !== undefined) inode.mode = attributes.mode
     if (attributes.uid !== undefined) inode.uid = attributes.uid
     if (attributes.gid !== undefined) inode.gid = attributes.gid
@@ -574,6 +578,7 @@ export class FileSystem {
     this.require(parent.inode, 2, path)
     const directory = this.#own(parent.path)
     if (directory.kind !== 'directory' || directory instanceof DynamicDirectory) throw new FileError('EACCES', path)
+    this.onChange?.()
     return { directory, name, path: joinPath(parent.path, name), medium: parent.medium }
   }
 

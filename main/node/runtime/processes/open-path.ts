@@ -64,6 +64,7 @@ function descriptorAt(context: ProcessContext, path: string, depth: number): Ope
 function fileHandle(context: ProcessContext, inode: FileInode, append: boolean, fixed = false): OpenFile {
   const openedSize = inode.generated ? Infinity : inode.size
   let position = 0
+  let written = false
   return {
     seekable: true,
     inode,
@@ -82,9 +83,13 @@ function fileHandle(context: ProcessContext, inode: FileInode, append: boolean, 
       if (fixed && position + bytes.length > inode.size) throw new FileError('ENOSPC', '')
       inode.writeAt(position, bytes)
       position += bytes.length
+      written = true
       inode.mtime = context.files.now()
     },
     retain: () => {},
-    release: () => {},
+    release: () => {
+      if (written) context.files.onChange?.()
+      written = false
+    },
   }
 }
