@@ -32,6 +32,13 @@ export const benchmarks = [
     measures: 'Durable creates and watch fan-out against the real kube-apiserver',
     args: '[HTTP_VERSION [ROUNDS]]',
   },
+  {
+    name: 'flush',
+    file: 'flush.ts',
+    baseline: 'optional',
+    measures: 'Boot and top speed of a stored lab, with free flushes and with flushes of 20 ms',
+    args: '[ROUNDS [SPEC]]',
+  },
   { name: 'write-ratio', file: 'write-ratio.ts', baseline: 'required', measures: 'ConfigMap writes per second' },
   { name: 'etcd-failover', file: 'etcd-failover.ts', measures: 'Virtual time from losing the leader to the next write' },
   { name: 'terminal', measures: 'Key press to drawn prompt, against the real kubectl; Ctrl-C' },

@@ -71,7 +71,9 @@ try {
     const [fast = 0, slow = 0] = runs.map(({ speeds }) => median(speeds))
     const [early = 0, late = 0] = runs.map(({ boots }) => median(boots))
     console.log(`${name}, free flushes against flushes of ${slowMs} ms:`)
-    console.log(`  Top speed: ${(fast / slow).toFixed(2)}x (${fast.toFixed(0)} against ${slow.toFixed(0)} times real time)`)
+    console.log(
+      `  Top speed: ${(fast / slow).toFixed(2)}x (${fast.toFixed(0)} against ${slow.toFixed(0)} times real time)`,
+    )
     console.log(`  Boot: ${(late / early).toFixed(2)}x (${early.toFixed(0)} against ${late.toFixed(0)} ms)`)
   }
 } finally {

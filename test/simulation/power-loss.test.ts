@@ -102,9 +102,13 @@ async function run(seed: number, omission: PowerLoss['ignoresFlush'] = () => fal
   return problems
 }
 
-test.each([1, 2, 3, 4, 5, 6])('a power loss keeps all that a client saw, seed %i', { timeout: 120_000 }, async (seed) => {
-  expect(await run(seed)).toEqual([])
-})
+test.each([1, 2, 3, 4, 5, 6])(
+  'a power loss keeps all that a client saw, seed %i',
+  { timeout: 120_000 },
+  async (seed) => {
+    expect(await run(seed)).toEqual([])
+  },
+)
 
 test.each<[string, PowerLoss['ignoresFlush']]>([
   ['the log', (path, kind) => kind === 'file' && path.includes('lab_redo')],
@@ -125,7 +129,10 @@ async function killed(): Promise<{ folder: string; reopen: () => { disks: Stored
     await disks.settle()
   }
   const warnings: string[] = []
-  return { folder, reopen: () => ({ disks: new StoredDisks(folder, { warn: (text) => warnings.push(text) }), warnings }) }
+  return {
+    folder,
+    reopen: () => ({ disks: new StoredDisks(folder, { warn: (text) => warnings.push(text) }), warnings }),
+  }
 }
 
 test('a log is not replayed over the work of a release that did not know it', async () => {
