@@ -19,7 +19,7 @@ export interface Disk {
   append(path: string, bytes: Uint8Array): void
   /** Makes all that was appended to `path` so far durable. Calls in flight together cost one device flush. */
   sync(path: string): Promise<void>
-  /** Has the host keep what `write` stored. It takes no virtual time and no event, so it may be called between events. */
+  /** Has the host keep what `write` stored. It takes no virtual time and no event, so it works between events. */
   persist(path: string): Promise<void>
   /** Cuts a file to its first `length` bytes, durably with the next `sync`. */
   truncate(path: string, length: number): void

@@ -18,7 +18,7 @@ const newFile = (): File => ({ kind: 'file', durable: Buffer.alloc(0), versions:
 const newFolder = (): Folder => ({ kind: 'folder', durable: new Map(), versions: [] })
 
 /** Follows what is done to real files below a folder, and writes out what a power loss could leave of them. Each file
- *  and folder is at any of its states since its last flush, regardless of the others, and unflushed sectors may be lost. */
+ *  and folder is at any state since its last flush, regardless of the others. Unflushed sectors may be lost. */
 export class PowerLoss {
   /** Flushes of these paths do nothing, to plant an omission. */
   ignoresFlush: (path: string, kind: 'file' | 'folder') => boolean = () => false
