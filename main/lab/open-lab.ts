@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { LabState } from '../../preload/contract/lab.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
+import { BranchController } from './branches/controller.ts'
 import { serveControl } from './checkpoints/control.ts'
 import { CurrentLab } from './current-lab.ts'
 import { MemoryLog } from './help/app-log.ts'
@@ -48,7 +49,9 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     }
     return otherTerminals.get(lab)!
   }
-  const remotes = withRemoteClusters(labServices(current, shownTerminals, settings, shell), current, remoteOptions)
+  const branches = new BranchController(current)
+  const simulation = labServices(current, shownTerminals, settings, shell, branches)
+  const remotes = withRemoteClusters(simulation, current, remoteOptions)
   const { log = new MemoryLog() } = shell
   const help = helpServices(current, remotes.connection, log)
   return {
@@ -65,6 +68,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     onChange: (listener) => current.onOwnChange(listener),
     async close() {
       closeControl()
+      await branches.cancel()
       await remotes.close()
       await terminals.closeAll()
       await current.close()

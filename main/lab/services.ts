@@ -10,6 +10,8 @@ import type {
   Streams,
 } from '../../preload/contract/services.ts'
 import { addonCalls } from './addons/requests.ts'
+import type { BranchController } from './branches/controller.ts'
+import { branchServices, protectingBranch } from './branches/services.ts'
 import { checkpointCalls } from './checkpoints/calls.ts'
 import type { CurrentLab } from './current-lab.ts'
 import { downloadServices } from './downloads/services.ts'
@@ -38,6 +40,7 @@ export function labServices(
   terminals: () => Terminals,
   settings: SettingsFile,
   shell: ShellFacts,
+  branches: BranchController,
 ): SimulationServices {
   const thread = (): Bridge => {
     const { lab } = current
@@ -63,7 +66,8 @@ export function labServices(
     return forwardsByLab.get(current.lab)!
   }
   const downloads = downloadServices(current)
-  const labs = labCalls(current, settings)
+  const branch = branchServices(branches)
+  const labs = protectingBranch(labCalls(current, settings), current, branches)
   const lessons = lessonServices(current, labs, shell.chooseFolder)
   return {
     calls: {
@@ -109,6 +113,7 @@ export function labServices(
       'forward.stop': ({ id }) => (forwards().stop(id), null),
       ...workspaceCalls(() => current.lab.workspace),
       ...labs,
+      ...branch.calls,
       ...lessons.calls,
       ...downloads.calls,
       'lab.openExternal': async ({ url }) => {
@@ -120,6 +125,7 @@ export function labServices(
       'settings.set': (changes) => settings.set(changes),
     },
     streams: {
+      ...branch.streams,
       ...lessons.streams,
       ...downloads.streams,
       'api.watch': relayStream('api.watch'),

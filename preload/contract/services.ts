@@ -1,5 +1,6 @@
 import type { AddonCalls } from './addons.ts'
 import type { ApiCalls, ApiStreams } from './api.ts'
+import type { BranchCalls, BranchStreams } from './branch.ts'
 import type { CheckpointCalls } from './checkpoints.ts'
 import type { DownloadCalls, DownloadStreams } from './downloads.ts'
 import type { EtcdCalls } from './etcd.ts'
@@ -23,6 +24,7 @@ export interface Calls
   extends
     AddonCalls,
     ApiCalls,
+    BranchCalls,
     DownloadCalls,
     EtcdCalls,
     ObserveCalls,
@@ -45,6 +47,7 @@ export interface Calls
 export interface Streams
   extends
     ApiStreams,
+    BranchStreams,
     DownloadStreams,
     ForwardStreams,
     HelpStreams,

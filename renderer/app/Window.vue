@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, watchEffect } from 'vue'
 import { useDiscovery } from '../api/discovery.ts'
 import { loadKinds } from '../api/kinds.ts'
+import BranchBar from '../branch/BranchBar.vue'
 import EmptyState from '../design/EmptyState.vue'
 import DownloadPrompt from '../downloads/DownloadPrompt.vue'
 import { useLesson } from '../lessons/store.ts'
@@ -75,6 +76,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
       <div class="stage">
         <RemoteBanner v-if="lab.remote" :remote="lab.remote" />
         <Welcome v-else-if="lesson.showWelcome" />
+        <BranchBar />
         <LabBanner />
         <SettingWarnings />
         <TimeBanner />

@@ -18,6 +18,7 @@ export const viewNames = [
   'objects',
   'editor',
   'traces',
+  'compare',
   'lessons',
   'settings',
   'manual',

@@ -3,6 +3,7 @@ import { computed, type Component, type ComputedRef } from 'vue'
 import type { HealthMark } from '../../main/api/kinds/kind.ts'
 import { resourceName, useDiscovery } from '../api/discovery.ts'
 import { referenceTo, type ApiObject } from '../api/object.ts'
+import { useBranchEntries } from '../branch/palette-entries.ts'
 import { call } from '../bridge/bridge.ts'
 import { useHelpEntries } from '../help/palette-entries.ts'
 import { showLabs } from '../labs/labs.ts'
@@ -58,6 +59,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
   const shortcuts = windowShortcuts()
   const traffic = useTrafficEntries()
   const help = useHelpEntries()
+  const branches = useBranchEntries()
 
   const object = (item: ApiObject): PaletteEntry => ({
     id: `object ${item.kind} ${item.metadata.namespace ?? ''}/${item.metadata.name}`,
@@ -180,6 +182,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
         ]
       : []),
     ...traffic.value,
+    ...branches.value,
     ...help.value,
     ...discovery.listable.map((resource): PaletteEntry => ({
       id: `kind ${resourceName(resource)}`,

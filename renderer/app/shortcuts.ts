@@ -10,7 +10,9 @@ import { useTime } from './time.ts'
 import { availableViews } from './views.ts'
 
 /** Which overlay is open. */
-export const overlay = ref<'palette' | 'shortcuts' | 'labs' | 'connect' | 'traffic' | 'allow-changes' | 'copy'>()
+export const overlay = ref<
+  'palette' | 'shortcuts' | 'labs' | 'connect' | 'traffic' | 'allow-changes' | 'copy' | 'branch'
+>()
 
 /** Everything that a key does anywhere in the window. Tables, the map and the editor have arrow keys of their own. */
 export function windowShortcuts(): readonly Shortcut[] {

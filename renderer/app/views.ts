@@ -7,6 +7,7 @@ import {
   Cog,
   Database,
   FilePen,
+  GitCompareArrows,
   GraduationCap,
   HardDrive,
   Map as MapIcon,
@@ -20,6 +21,7 @@ import {
 } from '@lucide/vue'
 import { defineAsyncComponent, type Component } from 'vue'
 import type { Capability } from '../../preload/contract/remote.ts'
+import { useBranches } from '../branch/store.ts'
 import ClusterMap from '../cluster-map/ClusterMap.vue'
 import type { ViewName } from './navigation.ts'
 import { useLab } from './lab.ts'
@@ -46,7 +48,8 @@ const nodesDashboard = later(() => import('../remote/dashboards/NodesDashboard.v
 /** The views that the lab or real cluster in the window supports. */
 export function availableViews(): readonly View[] {
   const lab = useLab()
-  return views.filter(({ needs }) => !needs || lab.can(needs))
+  const { branch } = useBranches()
+  return views.filter(({ name, needs }) => (name === 'compare' ? branch : !needs || lab.can(needs)))
 }
 
 /** The rail, in the order of the architecture. */
@@ -158,6 +161,14 @@ export const views: readonly View[] = [
     key: 't',
     needs: 'simulation',
     component: later(() => import('../traces/Traces.vue')),
+  },
+  {
+    name: 'compare',
+    title: 'Compare',
+    icon: GitCompareArrows,
+    key: 'b',
+    needs: 'simulation',
+    component: later(() => import('../branch/Compare.vue')),
   },
   {
     name: 'lessons',

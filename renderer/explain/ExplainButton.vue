@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { CirclePlay } from '@lucide/vue'
 import { keyText } from '../app/keys.ts'
+import BranchBeforeButton from '../branch/BranchBeforeButton.vue'
 import { useExplain } from './store.ts'
 
 const store = useExplain()
@@ -15,6 +16,11 @@ const store = useExplain()
   >
     <CirclePlay :size="14" />Explain <span class="fact clip">{{ store.latest.title }}</span>
   </button>
+  <BranchBeforeButton
+    v-if="store.latestWrite"
+    :command="store.latestWrite"
+    :named="store.latestWrite !== store.latest"
+  />
 </template>
 
 <style scoped>

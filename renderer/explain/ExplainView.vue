@@ -6,6 +6,7 @@ import { useCluster } from '../app/cluster.ts'
 import { useLab } from '../app/lab.ts'
 import { useNavigation } from '../app/navigation.ts'
 import { useSettings } from '../app/settings.ts'
+import BranchBeforeButton from '../branch/BranchBeforeButton.vue'
 import { useLatest } from '../bridge/stream.ts'
 import MapCanvas from '../cluster-map/MapCanvas.vue'
 import MapFrame from '../cluster-map/MapFrame.vue'
@@ -118,6 +119,7 @@ function keydown(event: KeyboardEvent): void {
         <p v-if="explanation?.partial" class="partial">
           This trace exceeds the recording limit. Steps may be missing and counts low.
         </p>
+        <BranchBeforeButton v-if="command" class="branch" :command="command" />
         <StepList :steps="steps" :index="player.index" @go="player.go" />
         <StepDetail v-if="player.step" :key="player.step.key" :step="player.step" />
       </SidePanel>
@@ -126,6 +128,10 @@ function keydown(event: KeyboardEvent): void {
 </template>
 
 <style scoped>
+.button.branch {
+  align-self: start;
+  margin: var(--space-2) var(--space-3);
+}
 .stage {
   display: grid;
   grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);

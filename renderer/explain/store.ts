@@ -24,5 +24,6 @@ export const useExplain = defineStore('explain', () => {
     if (command) explain(command)
     else toasts.note('Nothing to explain yet', `Run ${prefix || 'a kubectl command'} first.`)
   }
-  return { commands, latest: computed(() => commands.value[0]), explain, explainLatest }
+  const latestWrite = computed(() => commands.value.find(({ shown }) => !shown.every(isRead)))
+  return { commands, latest: computed(() => commands.value[0]), latestWrite, explain, explainLatest }
 })

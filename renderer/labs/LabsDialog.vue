@@ -13,6 +13,7 @@ import { onBeforeUnmount, ref } from 'vue'
 import type { LabSummary } from '../../preload/contract/lab.ts'
 import { useLab } from '../app/lab.ts'
 import { overlay } from '../app/shortcuts.ts'
+import { useBranches } from '../branch/store.ts'
 import { call } from '../bridge/bridge.ts'
 import ImportLabForm from './ImportLabForm.vue'
 import LabRow from './LabRow.vue'
@@ -25,6 +26,7 @@ const refreshMs = 2_000
 
 const emit = defineEmits<{ close: [] }>()
 const lab = useLab()
+const branches = useBranches()
 const labs = ref<readonly LabSummary[]>([])
 const busy = ref(false)
 const picker = ref<HTMLInputElement>()
@@ -86,7 +88,10 @@ onBeforeUnmount(() => clearInterval(timer))
           <input ref="picker" type="file" hidden @change="showImport(picker?.files?.[0])" />
           <DialogClose class="icon-button" aria-label="Close"><X :size="16" /></DialogClose>
         </div>
-        <DialogDescription v-if="lab.state?.ephemeral" class="problem">
+        <DialogDescription v-if="branches.branch" class="second">
+          The lab “{{ branches.branch.original }}” has a branch. Keep or discard it before you open another lab.
+        </DialogDescription>
+        <DialogDescription v-else-if="lab.state?.ephemeral" class="problem">
           The current lab is ephemeral. Opening another lab discards it and its workspace.
         </DialogDescription>
         <DialogDescription v-else class="second">

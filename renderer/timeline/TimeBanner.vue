@@ -1,12 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useTime } from '../app/time.ts'
+import { useBranches } from '../branch/store.ts'
 import { ageText, clockText } from '../format/time.ts'
 import { isPast } from './past.ts'
 import { useTimeline } from './store.ts'
 
 const time = useTime()
 const timeline = useTimeline()
+const branches = useBranches()
 const waiting = computed(() => time.state?.waitingWrites ?? 0)
 
 function jump(event: Event): void {
@@ -16,6 +18,7 @@ function jump(event: Event): void {
 const chosen = computed(() =>
   timeline.marks.findIndex((mark) => mark.time === time.now && mark.text === timeline.caption),
 )
+const chosenMark = computed(() => timeline.marks[chosen.value])
 </script>
 
 <template>
@@ -28,6 +31,15 @@ const chosen = computed(() =>
         {{ clockText(mark.time) }} {{ mark.text }}
       </option>
     </select>
+    <button
+      v-if="branches.allowed"
+      class="button"
+      title="Continue from this moment in a temporary copy of the lab"
+      :disabled="branches.replay !== undefined"
+      @click="chosenMark ? branches.branchBeforeMark(chosenMark) : branches.branchHere()"
+    >
+      {{ chosenMark ? `Branch before this ${chosenMark.type}` : 'Branch from here' }}
+    </button>
     <button class="button primary" @click="timeline.seek(undefined)">Back to now</button>
   </section>
   <section v-else-if="time.paused" class="banner" aria-label="Paused clock">
@@ -39,6 +51,15 @@ const chosen = computed(() =>
       <span v-else-if="timeline.caption" class="fact">{{ timeline.caption }}</span>
       <template v-else>Reads answer from this instant. Step runs to the next change of an object.</template>
     </p>
+    <button
+      v-if="branches.allowed"
+      class="button"
+      title="Continue from this moment in a temporary copy of the lab"
+      :disabled="branches.replay !== undefined"
+      @click="branches.branchHere()"
+    >
+      Branch from here
+    </button>
   </section>
 </template>
 

@@ -1,6 +1,8 @@
-/** `npm run screenshots`: every view in both themes and sizes, on two clusters, healthy and broken. */
+/** `npm run screenshots`: every view in both themes and sizes, on two clusters, healthy and broken, and a branch.
+ *  `npm run screenshots -- branch` takes only the branch. */
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
+import { playBranchStory } from './branch-story.ts'
 import { launchBrowser } from './browser.ts'
 import { orrery, root, startLab } from './lab-process.ts'
 
@@ -11,6 +13,14 @@ const sizes = [
   { width: 1920, height: 1080 },
 ]
 
+async function captureThemes(page: Page, name: string): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme })
+    await page.locator(`html[data-theme=${colorScheme}]`).waitFor()
+    await page.screenshot({ path: join(folder, `${name}-${colorScheme}.png`) })
+  }
+}
+
 async function captureViews(page: Page, scene: string): Promise<void> {
   for (const size of sizes) {
     await page.setViewportSize(size)
@@ -18,17 +28,34 @@ async function captureViews(page: Page, scene: string): Promise<void> {
       await button.click()
       await page.waitForTimeout(700)
       const view = new URL(page.url()).hash.split(/[/?]/)[1] || 'map'
-      for (const colorScheme of ['dark', 'light'] as const) {
-        await page.emulateMedia({ colorScheme })
-        await page.locator(`html[data-theme=${colorScheme}]`).waitFor()
-        await page.screenshot({ path: join(folder, `${view}-${scene}-${size.width}-${colorScheme}.png`) })
-      }
+      await captureThemes(page, `${view}-${scene}-${size.width}`)
     }
   }
 }
 
+/** Its 1280-pixel dark pictures, in order of their numbers, are the frames of the manual's animation. */
+async function captureBranchStory(): Promise<void> {
+  const lab = await startLab(['--ephemeral', '--no-open'])
+  try {
+    const page = await browser.newPage({ reducedMotion: 'reduce', viewport: sizes[0] })
+    let frame = 0
+    await playBranchStory(lab, page, async (scene) => {
+      frame++
+      for (const size of scene === 'branch' || scene === 'compare' ? sizes.toReversed() : sizes.slice(0, 1)) {
+        await page.setViewportSize(size)
+        await page.waitForTimeout(700)
+        await captureThemes(page, `branch-${frame}-${size.width}`)
+      }
+    })
+    await page.close()
+  } finally {
+    await lab.stop()
+  }
+}
+
 const browser = await launchBrowser()
-for (const [cluster, flags] of Object.entries(clusters)) {
+await captureBranchStory()
+for (const [cluster, flags] of process.argv.includes('branch') ? [] : Object.entries(clusters)) {
   const lab = await startLab(['--ephemeral', '--no-open', ...flags])
   try {
     const page = await browser.newPage({ reducedMotion: 'reduce' })

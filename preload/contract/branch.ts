@@ -1,0 +1,66 @@
+import type { Comparison } from './comparison.ts'
+import type { BranchProgress, BranchRefusal } from './moment.ts'
+
+/** Where a branch splits from the lab that the window shows. */
+export type BranchPoint =
+  | { readonly type: 'now' }
+  | { readonly type: 'time'; readonly time: number }
+  /** Before the command whose requests have these root spans. */
+  | { readonly type: 'command'; readonly rootIds: readonly number[] }
+
+export interface BranchRequest {
+  readonly point: BranchPoint
+  /** Describes the point in the window: `before kubectl apply`. */
+  readonly label?: string
+  /** Opens the branch with its clock paused. */
+  readonly paused?: boolean
+  /** Required while there is a branch: that one is discarded when the new one opens. */
+  readonly replace?: boolean
+}
+
+export interface OpenBranch {
+  /** The name of the user's lab. */
+  readonly original: string
+  /** The original is not stored, so opening another lab would discard it. */
+  readonly originalIsEphemeral: boolean
+  /** The lab's time up to which the branch and the original have the same past. */
+  readonly splitAt: number
+  readonly label: string
+  /** False while the window shows the original. Both keep running. */
+  readonly shown: boolean
+  readonly kubeconfigPath: string
+}
+
+export interface BranchState {
+  readonly branch?: OpenBranch
+  /** Set while a run is replayed for a new branch. */
+  readonly replay?: Partial<BranchProgress>
+  /** False in lessons and exams, whose checks and progress belong to one lab. */
+  readonly allowed: boolean
+}
+
+export interface RefusedBranch {
+  readonly reason: BranchRefusal
+  readonly message: string
+  /** The original's nearest checkpoint. */
+  readonly checkpoint?: string
+}
+
+/** A lab has at most one branch. It ends only when it is kept, discarded or replaced, or when Orrery quits. */
+export interface BranchCalls {
+  /** Answers when the branch is shown, or with why there is none. */
+  'branch.create': { readonly argument: BranchRequest; readonly result: RefusedBranch | null }
+  /** Stops the replay, if there is one. */
+  'branch.cancel': { readonly argument: null; readonly result: null }
+  'branch.show': { readonly argument: { readonly side: 'branch' | 'original' }; readonly result: null }
+  /** Saves the branch as the lab `name`, and closes it. */
+  'branch.keep': { readonly argument: { readonly name: string }; readonly result: null }
+  'branch.discard': { readonly argument: null; readonly result: null }
+  /** `at` defaults to the latest time that both labs have reached. */
+  'branch.compare': { readonly argument: { readonly at?: number }; readonly result: Comparison }
+}
+
+export interface BranchStreams {
+  /** At once, then at each change. */
+  'branch.state': { readonly argument: null; readonly event: BranchState }
+}

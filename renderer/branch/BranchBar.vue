@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { GitBranch, GitCompareArrows } from '@lucide/vue'
+import { computed, defineAsyncComponent } from 'vue'
+import { useNavigation } from '../app/navigation.ts'
+import { clockText } from '../format/time.ts'
+import { showLabs } from '../labs/labs.ts'
+import { keptAs, useBranches } from './store.ts'
+
+const BranchDialog = defineAsyncComponent(() => import('./BranchDialog.vue'))
+
+const branches = useBranches()
+const navigation = useNavigation()
+const split = computed(() => {
+  const { branch } = branches
+  return branch && `split at ${clockText(branch.splitAt)}${branch.label && `, ${branch.label}`}`
+})
+</script>
+
+<template>
+  <section v-if="branches.replay" class="branch-bar" aria-label="Replay">
+    <GitBranch :size="15" aria-hidden="true" />
+    <strong role="status">Replaying the run for a branch</strong>
+    <progress aria-label="Replay progress" :value="branches.replay.fraction ?? 0" />
+    <p class="second clip">
+      {{ branches.replay.time === undefined ? 'Starting' : `Reached ${clockText(branches.replay.time)}` }}
+    </p>
+    <button class="button" @click="branches.cancel()">Cancel</button>
+  </section>
+  <section v-else-if="branches.branch" class="branch-bar" :class="{ shown: branches.branch.shown }" aria-label="Branch">
+    <GitBranch :size="15" aria-hidden="true" />
+    <div class="sides" role="group" aria-label="Lab in the window">
+      <button class="button" :aria-pressed="branches.branch.shown" @click="branches.show('branch')">Branch</button>
+      <button class="button" :aria-pressed="!branches.branch.shown" @click="branches.show('original')">Original</button>
+    </div>
+    <p class="clip" :title="`The branch ${split}. It is discarded when Orrery quits, unless you keep it.`">
+      <template v-if="branches.branch.shown"><strong>Temporary branch</strong>, {{ split }}</template>
+      <template v-else><strong>Original lab.</strong> Its branch {{ split }}</template>
+    </p>
+    <button class="button" @click="navigation.go('compare')"><GitCompareArrows :size="13" />Compare</button>
+    <button class="button" title="Use kubectl on the branch" @click="branches.dialog = { type: 'kubeconfig' }">
+      Kubeconfig
+    </button>
+    <button class="button" title="Save the branch as a lab" @click="branches.dialog = { type: 'keep' }">Keep…</button>
+    <button class="button" title="Discard the branch" @click="branches.dialog = { type: 'discard' }">Discard…</button>
+  </section>
+  <section v-else-if="keptAs && branches.allowed" class="branch-bar" aria-label="Kept branch">
+    <GitBranch :size="15" aria-hidden="true" />
+    <p role="status">The branch was saved as the lab “{{ keptAs }}”. This is the original.</p>
+    <button class="button" @click="((keptAs = undefined), showLabs())">Show labs</button>
+    <button class="button" @click="keptAs = undefined">Dismiss</button>
+  </section>
+  <BranchDialog v-if="branches.dialog" :key="branches.dialog.type" :dialog="branches.dialog" />
+</template>
+
+<style scoped>
+.branch-bar {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--space-2);
+  padding: var(--space-1) var(--space-4);
+  border-bottom: 1px solid var(--hairline-strong);
+  background: var(--depth-1);
+}
+.shown {
+  background: color-mix(in srgb, var(--traffic-watch) 16%, var(--depth-1));
+}
+svg,
+strong {
+  flex: none;
+}
+p {
+  flex: 1;
+  min-width: 0;
+  margin-left: var(--space-1);
+}
+progress {
+  width: 240px;
+  accent-color: var(--accent);
+}
+.sides {
+  display: flex;
+}
+.sides :first-child {
+  border-radius: var(--radius) 0 0 var(--radius);
+}
+.sides :last-child {
+  margin-left: -1px;
+  border-radius: 0 var(--radius) var(--radius) 0;
+}
+.sides .button[aria-pressed='true'],
+.sides .button[aria-pressed='true']:hover {
+  z-index: 1;
+  border-color: var(--accent);
+  background: var(--accent);
+  color: var(--on-accent);
+  font-weight: 600;
+}
+</style>

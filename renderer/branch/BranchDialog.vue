@@ -1,0 +1,134 @@
+<script setup lang="ts">
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import { undoCheckpoint } from '../../preload/contract/checkpoints.ts'
+import { useLab } from '../app/lab.ts'
+import { reportFailure } from '../app/report-failure.ts'
+import { overlay } from '../app/shortcuts.ts'
+import { call } from '../bridge/bridge.ts'
+import { freeName, nameInput, vFocus } from '../labs/labs.ts'
+import RemoteDialog from '../remote/RemoteDialog.vue'
+import { useAction } from '../remote/use-action.ts'
+import KubeconfigCommand from '../settings/KubeconfigCommand.vue'
+import { keptAs, useBranches, type BranchDialog } from './store.ts'
+
+const props = defineProps<{ dialog: BranchDialog }>()
+const branches = useBranches()
+const lab = useLab()
+const { busy, error, run } = useAction()
+
+const titles = {
+  keep: 'Keep the branch',
+  discard: 'Discard the branch?',
+  kubeconfig: 'Use kubectl on the branch',
+  replace: 'Replace the branch?',
+  refused: 'Cannot branch from there',
+}
+
+const close = (): void => (branches.dialog = undefined)
+overlay.value = 'branch'
+watch(overlay, (shown) => shown === 'branch' || close())
+onBeforeUnmount(() => {
+  if (overlay.value === 'branch' && !branches.dialog) overlay.value = undefined
+})
+
+const taken = ref<readonly { name: string }[]>([])
+const typedName = ref<string>()
+const name = computed({
+  get: () => typedName.value ?? freeName(`${branches.branch?.original.slice(0, 30)}-branch`, taken.value),
+  set: (value: string) => (typedName.value = value),
+})
+if (props.dialog.type === 'keep')
+  call('lab.list', null).then((labs) => (taken.value = labs), reportFailure('The labs were not listed'))
+
+function keep(open: boolean): void {
+  const wanted = { name: name.value }
+  void run(async () => {
+    await call('branch.keep', wanted)
+    branches.leaveView()
+    close()
+    keptAs.value = wanted.name
+    if (!open) return
+    await call('lab.switch', wanted)
+    keptAs.value = undefined
+  })
+}
+
+function discard(): void {
+  void run(() => call('branch.discard', null).then(branches.leaveView).then(close))
+}
+
+function restore(checkpoint: string): void {
+  void run(() => call('checkpoint.restore', { name: checkpoint }).then(close))
+}
+
+const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).replace(/([^.])$/, '$1.')
+</script>
+
+<template>
+  <RemoteDialog :title="titles[dialog.type]" :error="error">
+    <template #description>
+      <template v-if="dialog.type === 'keep'">
+        Saves the branch's cluster and workspace as a lab, and closes the branch. As in any saved lab, containers
+        restart when you open it; the timeline and traffic results are not saved.
+      </template>
+      <template v-else-if="dialog.type === 'discard'">
+        Permanently deletes the branch's cluster and workspace. The original is not changed.
+      </template>
+      <template v-else-if="dialog.type === 'replace'">
+        A lab has one branch at a time. The present one is discarded when the new one opens.
+      </template>
+      <template v-else-if="dialog.type === 'refused'">{{ sentence(dialog.refusal.message) }}</template>
+      <template v-else>
+        The branch has its own API server port. Run this in a shell on your computer; other shells stay with the
+        original.
+      </template>
+    </template>
+
+    <form v-if="dialog.type === 'keep'" class="row" @submit.prevent="keep($event.submitter?.id === 'keep-and-open')">
+      <label>Lab name<input v-model="name" v-focus class="field fact" v-bind="nameInput" /></label>
+      <button class="button primary" :disabled="busy">Keep</button>
+      <button
+        v-if="!branches.branch?.originalIsEphemeral"
+        id="keep-and-open"
+        class="button"
+        title="Also saves and stops the original"
+        :disabled="busy"
+      >
+        Keep and open
+      </button>
+    </form>
+    <div v-else-if="dialog.type === 'discard'" class="row">
+      <button class="button" @click="close">Cancel</button>
+      <button class="button danger" :disabled="busy" @click="discard">Discard</button>
+    </div>
+    <div v-else-if="dialog.type === 'replace'" class="row">
+      <button class="button" @click="close">Cancel</button>
+      <button class="button" @click="branches.dialog = { type: 'keep' }">Keep it first…</button>
+      <button class="button danger" @click="branches.create(dialog.request)">Replace</button>
+    </div>
+    <template v-else-if="dialog.type === 'refused'">
+      <p v-if="dialog.refusal.checkpoint">
+        Restoring restarts this lab with the checkpoint's cluster and workspace. The present state is kept as “{{
+          undoCheckpoint
+        }}”.
+      </p>
+      <div class="row">
+        <button class="button" @click="close">OK</button>
+        <button
+          v-if="dialog.refusal.checkpoint"
+          class="button"
+          :title="`orrery lab restore ${lab.state?.name} ${dialog.refusal.checkpoint}`"
+          :disabled="busy"
+          @click="restore(dialog.refusal.checkpoint)"
+        >
+          Restore “{{ dialog.refusal.checkpoint }}”
+        </button>
+      </div>
+    </template>
+    <KubeconfigCommand
+      v-else-if="branches.branch && lab.state"
+      :path="branches.branch.kubeconfigPath"
+      :platform="lab.state.platform"
+    />
+  </RemoteDialog>
+</template>

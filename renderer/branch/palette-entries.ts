@@ -1,0 +1,38 @@
+import { GitBranch } from '@lucide/vue'
+import { computed, type ComputedRef } from 'vue'
+import { useNavigation } from '../app/navigation.ts'
+import type { PaletteEntry } from '../app/palette-entries.ts'
+import { useExplain } from '../explain/store.ts'
+import { useBranches } from './store.ts'
+
+export function useBranchEntries(): ComputedRef<readonly PaletteEntry[]> {
+  const branches = useBranches()
+  const explain = useExplain()
+  const navigation = useNavigation()
+  const entry = (title: string, run: () => void): PaletteEntry => ({
+    id: `branch ${title}`,
+    title,
+    hint: 'branch',
+    icon: GitBranch,
+    run,
+  })
+  return computed(() => {
+    const { allowed, replay, branch } = branches
+    if (replay) return [entry('Cancel the replay', branches.cancel)]
+    if (!allowed) return []
+    const { latestWrite } = explain
+    const entries = [entry('Branch from here', branches.branchHere)]
+    if (latestWrite)
+      entries.push(entry(`Branch before ${latestWrite.title}`, () => branches.branchBeforeCommand(latestWrite)))
+    if (!branch) return entries
+    const other = branch.shown ? 'original' : 'branch'
+    return [
+      ...entries,
+      entry(`Switch to the ${other}`, () => branches.show(other)),
+      entry('Compare the branch with the original', () => navigation.go('compare')),
+      entry('Keep the branch as a lab', () => (branches.dialog = { type: 'keep' })),
+      entry('Discard the branch', () => (branches.dialog = { type: 'discard' })),
+      entry("Show the branch's kubeconfig", () => (branches.dialog = { type: 'kubeconfig' })),
+    ]
+  })
+}
