@@ -1,5 +1,8 @@
 const sources = import.meta.glob<string>('../../docs/*.md', { query: '?raw', import: 'default', eager: true })
-const pictureUrls = import.meta.glob<string>('../../resources/screenshots/*.png', { import: 'default', eager: true })
+const pictureUrls = import.meta.glob<string>(
+  ['../../resources/screenshots/*.png', '../../resources/screenshots/branch.gif'],
+  { import: 'default', eager: true },
+)
 
 export interface ManualPage {
   /** The file's name in docs/, without `.md`. */

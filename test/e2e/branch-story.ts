@@ -59,7 +59,8 @@ export async function playBranchStory(lab: LabProcess, page: Page, at: (scene: S
   await page.goto(lab.facts.window!)
 
   await runInPalette(page, 'Send traffic to Service web')
-  await page.getByRole('spinbutton', { name: 'Requests per second' }).fill('30')
+  // New pods refuse requests only briefly, so a low rate could lose none by chance.
+  await page.getByRole('spinbutton', { name: 'Requests per second' }).fill('100')
   await button(page.getByRole('dialog'), 'Start').click()
   const strip = region(page, 'Traffic')
   await strip.waitFor()

@@ -33,7 +33,9 @@ async function captureViews(page: Page, scene: string): Promise<void> {
   }
 }
 
-/** Its 1280-pixel dark pictures, in order of their numbers, are the frames of the manual's animation. */
+/** Its dark pictures are the frames of resources/screenshots/branch.gif:
+ *  ffmpeg -framerate 0.4 -i branch-%d-1280-dark.png -final_delay 500 \
+ *    -vf 'split[a][b];[a]palettegen=max_colors=96[p];[b][p]paletteuse=dither=none' branch.gif */
 async function captureBranchStory(): Promise<void> {
   const lab = await startLab(['--ephemeral', '--no-open'])
   try {
