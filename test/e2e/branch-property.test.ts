@@ -10,6 +10,7 @@ import { advance, kubectl, mirror, output, shell, testBranch, testLab, workspace
 
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1)
 const seeds = Array.from({ length: Number(process.env.FUZZ_RUNS ?? 1) }, (_, index) => firstSeed + index)
+const service = { kind: 'Service', namespace: 'default', name: 'web' } as const
 const lists = [
   ...['pods', 'nodes', 'configmaps', 'secrets', 'services', 'events'].map((plural) => `/api/v1/${plural}`),
   '/apis/apps/v1/deployments',
@@ -38,6 +39,7 @@ const actions: readonly ((lab: Lab, n: number) => unknown)[] = [
   (lab) => lab.bridge!.call('faults.kill', { processId: 'kubelet@controlplane' }).catch(() => 'not running'),
   (lab, n) => lab.bridge!.call('time.setSpeed', { speed: [1, 5, 30][n % 3]! }),
   (lab) => lab.bridge!.call('etcd.range', { prefix: '/registry/pods', limit: 5 }),
+  (lab, n) => lab.bridge!.call('traffic.start', { target: service, rate: 1 + (n % 3) }),
   (lab, n) => advance(lab, n % 20_000),
 ]
 
@@ -52,7 +54,8 @@ async function stateOf(lab: Lab): Promise<unknown> {
   for (const path of lists)
     objects.push(JSON.parse((await settled(lab.bridge!.call('api.request', { method: 'GET', path }))).body))
   const node = await settled(output(lab, 'date +%s.%N; ps aux; crictl ps -a; ls -l data; sha256sum data/*', false))
-  return { objects, node, workspace: workspaceFiles(lab) }
+  const traffic = await settled(lab.bridge!.call('traffic.results', {}))
+  return { objects, node, traffic, workspace: workspaceFiles(lab) }
 }
 
 async function futureOf(lab: Lab, n: number): Promise<unknown> {
@@ -70,6 +73,7 @@ test.each(seeds)('a random run equals its branches, seed %i', async (seed) => {
   const downloads = await mirror(() => randomBytes(2_000))
   let lab = await testLab({ spec: standardSpec('lab', seed, 1), ephemeral: seed % 2 === 0, downloads })
   await output(lab, 'mkdir data; touch data/first; kubectl create deployment web --image=nginx --replicas=2')
+  await output(lab, 'kubectl expose deployment web --port=80')
   if (!lab.options.ephemeral) {
     await lab.stop()
     await lab.start()
