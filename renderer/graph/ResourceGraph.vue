@@ -24,6 +24,8 @@ const visibility = useDiagnosisVisibility()
 const { snapshot, loading, failures } = useSnapshot(graphKinds)
 const traffic = useTraffic()
 const discovery = useDiscovery()
+// The Gateway API may have been installed since discovery was read.
+if (discovery.loaded && !lab.remote) void discovery.refresh()
 const routes = useCollection(() => discovery.named('httproutes.gateway.networking.k8s.io'))
 
 /** A namespace, `*` for all of them, or '' for all but the system's. */

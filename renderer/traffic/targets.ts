@@ -10,6 +10,8 @@ import { targetGroups } from './actions.ts'
 export function useTargets(): ComputedRef<readonly ApiObject[]> {
   const lab = useLab()
   const discovery = useDiscovery()
+  // The Gateway API may have been installed since discovery was read.
+  if (discovery.loaded && lab.can('simulation')) void discovery.refresh()
   const collections = Object.entries(targetGroups).map(([kind, group]) =>
     useCollection(() => (lab.can('simulation') ? discovery.forKind({ group, kind }) : undefined)),
   )
