@@ -21,6 +21,33 @@ async function captureThemes(page: Page, name: string): Promise<void> {
   }
 }
 
+async function captureSizes(page: Page, name: string): Promise<void> {
+  for (const size of sizes) {
+    await page.setViewportSize(size)
+    await page.waitForTimeout(700)
+    await captureThemes(page, `${name}-${size.width}`)
+  }
+}
+
+/** A rollout under traffic, and the maximised terminal. */
+async function captureTraffic(page: Page, kubectl: (...args: string[]) => Promise<void>, scene: string): Promise<void> {
+  const click = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
+  await kubectl('create', 'deployment', 'store', '--image=nginx:1.27', '--replicas=3')
+  await kubectl('expose', 'deployment', 'store', '--port=80')
+  await kubectl('rollout', 'status', 'deployment/store')
+  await click('Graph')
+  await page.getByLabel('Filter by name').fill('store')
+  await page.getByTitle('Send requests to Service store').click()
+  await captureSizes(page, `traffic-dialog-${scene}`)
+  await click('Start')
+  await page.waitForTimeout(3_000)
+  await kubectl('set', 'image', 'deployment/store', 'nginx=nginx:1.28')
+  await page.waitForTimeout(10_000)
+  await captureSizes(page, `traffic-${scene}`)
+  await click('Maximise the terminal')
+  await captureSizes(page, `terminal-maximised-${scene}`)
+}
+
 async function captureViews(page: Page, scene: string): Promise<void> {
   for (const size of sizes) {
     await page.setViewportSize(size)
@@ -59,6 +86,10 @@ const browser = await launchBrowser()
 await captureBranchStory()
 for (const [cluster, flags] of process.argv.includes('branch') ? [] : Object.entries(clusters)) {
   const lab = await startLab(['--ephemeral', '--no-open', ...flags])
+  const kubectl = async (...args: string[]): Promise<void> => {
+    const { code, stderr } = await orrery(['kubectl', ...args], { KUBECONFIG: lab.facts.kubeconfig })
+    if (code !== 0) throw new Error(stderr)
+  }
   try {
     const page = await browser.newPage({ reducedMotion: 'reduce' })
     page.on('pageerror', (error) => {
@@ -68,12 +99,11 @@ for (const [cluster, flags] of process.argv.includes('branch') ? [] : Object.ent
     await page.goto(lab.facts.window!)
     await page.getByRole('button', { name: /explore freely/i }).click()
     for (const state of ['healthy', 'broken']) {
-      const manifest = join(root, 'test/simulation/diagnosis', `${state}.yaml`)
-      const { code, stderr } = await orrery(['kubectl', 'apply', '-f', manifest], { KUBECONFIG: lab.facts.kubeconfig })
-      if (code !== 0) throw new Error(stderr)
+      await kubectl('apply', '-f', join(root, 'test/simulation/diagnosis', `${state}.yaml`))
       await page.waitForTimeout(8_000)
       await captureViews(page, `${cluster}-${state}`)
     }
+    await captureTraffic(page, kubectl, cluster)
     await page.close()
   } finally {
     await lab.stop()
