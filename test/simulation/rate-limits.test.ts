@@ -36,7 +36,7 @@ async function rateOf({ cluster }: SimulatedLab, count: () => Promise<number>): 
   return Math.round((((await count()) - before) * 1_000) / (cluster.kernel.now() - from))
 }
 
-test('by default pods are created at 20 requests a second, and the log says so', async () => {
+test('by default pods are created at 20 requests a second, visibly, and collected at 40', async () => {
   const lab = await labOf({})
   const count = async () => (await pods(lab)).length
   await lab.cluster.kernel.runFor(5_000)
@@ -47,6 +47,10 @@ test('by default pods are created at 20 requests a second, and the log says so',
   expect(await run(lab, 'kubectl logs -n kube-system kube-controller-manager-controlplane')).toMatch(
     /"Waited before sending request" .* verb="POST" URL="https:\/\/192.168.64.10:6443\/api\/v1\/namespaces\/default\/pods"/,
   )
+  await lab.settle(lab.client.delete(deploymentKind, 'a', 'default'))
+  // The garbage collector reads each pod before it deletes it.
+  await lab.cluster.kernel.runFor(2_000)
+  expect(await rateOf(lab, count)).toBeOneOf([-19, -20, -21])
   await lab.cluster.stop()
 })
 
@@ -67,13 +71,18 @@ test("a spec's limits are flags of the static pods, and the scheduler keeps to t
 test('a throttled kubelet still sends heartbeats', async () => {
   const lab = await labOf({ rateLimits: { kubelet: { qps: 1, burst: 1 } } })
   const { client, settle, cluster } = lab
-  await deploy(lab, 60)
+  await deploy(lab, 40)
   for (let round = 0; round < 6; round++) {
     await cluster.kernel.runFor(5_000)
     const { spec } = await settle(client.get(leaseKind, 'worker-1', 'kube-node-lease'))
     expect(cluster.kernel.now() - Date.parse(spec!.renewTime!)).toBeLessThan(11_000)
   }
   expect((await settle(client.get(nodeKind, 'worker-1'))).spec?.taints).toBeUndefined()
+  // The kubelet authorizes this request through the same client, so its queue has to drain first.
+  await cluster.kernel.runFor(120_000)
+  const metrics = await run(lab, 'kubectl get --raw /api/v1/nodes/worker-1/proxy/metrics')
+  const waited = /^rest_client_rate_limiter_duration_seconds_sum\{.*verb="POST"\} (\S+)$/m.exec(metrics)
+  expect(Number(waited?.[1])).toBeGreaterThan(60)
   await cluster.stop()
 })
 

@@ -1,6 +1,7 @@
 import type { Clock } from '../../kernel/clock.ts'
 import type { CoreEvent } from '../generated/types.ts'
 import type { EventNames } from './event-reference.ts'
+import { RecentMap } from './recent-map.ts'
 import { TokenBucket } from './token-bucket.ts'
 
 const cacheLength = 4096
@@ -141,28 +142,4 @@ function eventKey(event: CoreEvent): string {
     event.reason,
     event.message,
   ].join('\0')
-}
-
-/** A map that forgets what was least recently used. */
-class RecentMap<V> {
-  readonly #entries = new Map<string, V>()
-  readonly #length: number
-
-  constructor(length: number) {
-    this.#length = length
-  }
-
-  get(key: string): V | undefined {
-    const value = this.#entries.get(key)
-    if (value === undefined) return undefined
-    this.#entries.delete(key)
-    this.#entries.set(key, value)
-    return value
-  }
-
-  set(key: string, value: V): void {
-    this.#entries.delete(key)
-    this.#entries.set(key, value)
-    if (this.#entries.size > this.#length) this.#entries.delete(this.#entries.keys().next().value!)
-  }
 }

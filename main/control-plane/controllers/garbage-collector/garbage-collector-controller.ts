@@ -1,6 +1,7 @@
 import type { ApiClient, Informer, Informers } from '../../../api/client/contract.ts'
 import { defineController, type ControllerContext, type Outcome } from '../../../api/client/controller.ts'
 import { discover } from '../../../api/client/discovery.ts'
+import { RecentMap } from '../../../api/client/recent-map.ts'
 import type { WorkQueue } from '../../../api/client/work-queue.ts'
 import type { OwnerReference } from '../../../api/generated/types.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
@@ -22,6 +23,7 @@ import {
 const ignored = new Set(['/events', 'events.k8s.io/events'])
 const rediscoverAfterMs = 1_000
 const rediscoverRetryMs = 10_000
+const absentOwnersMax = 500
 
 /** Deletes what has lost its owners, finishes foreground deletions, lets dependents of orphaned owners go. Follows
  *  pkg/controller/garbagecollector over all kinds that the server serves. Not followed: discovery every 30 s (custom resource
@@ -50,6 +52,8 @@ class GarbageCollector {
   readonly #kinds = new Map<string, Kind>()
   /** What came to be examined before everything was known. */
   #early: Set<string> | undefined = new Set()
+  /** Owners known to be gone, so that their dependents do not each spend a request on asking. */
+  readonly #absentOwners = new RecentMap<true>(absentOwnersMax)
   #rediscovering = false
   readonly #syncErrors: Counter
 
@@ -252,16 +256,18 @@ class GarbageCollector {
     const kind = this.#kindOf(reference)
     if (!kind) throw new Error(`unable to get REST mapping for ${reference.apiVersion}/${reference.kind}.`)
     if (kind.namespaced && node.namespace === undefined) return undefined
+    const namespace = kind.namespaced ? node.namespace : undefined
+    const key = [kind.group, kind.kind, namespace, reference.name, reference.uid].join('/')
+    if (this.#absentOwners.get(key)) return 'absent'
     try {
-      const owner = await this.#client.get(kind, reference.name, kind.namespaced ? node.namespace : undefined)
-      if (owner.metadata.uid !== reference.uid) return 'absent'
-      return owner.metadata.deletionTimestamp && owner.metadata.finalizers?.includes(foregroundFinalizer)
-        ? 'waiting'
-        : 'present'
+      const { metadata } = await this.#client.get(kind, reference.name, namespace)
+      if (metadata.uid === reference.uid)
+        return metadata.deletionTimestamp && metadata.finalizers?.includes(foregroundFinalizer) ? 'waiting' : 'present'
     } catch (error) {
-      if (isNotFound(error)) return 'absent'
-      throw error
+      if (!isNotFound(error)) throw error
     }
+    this.#absentOwners.set(key, true)
+    return 'absent'
   }
 
   async #finishForeground(node: GraphNode): Promise<void> {

@@ -1,0 +1,23 @@
+/** A map that forgets what was least recently used. */
+export class RecentMap<V> {
+  readonly #entries = new Map<string, V>()
+  readonly #length: number
+
+  constructor(length: number) {
+    this.#length = length
+  }
+
+  get(key: string): V | undefined {
+    const value = this.#entries.get(key)
+    if (value === undefined) return undefined
+    this.#entries.delete(key)
+    this.#entries.set(key, value)
+    return value
+  }
+
+  set(key: string, value: V): void {
+    this.#entries.delete(key)
+    this.#entries.set(key, value)
+    if (this.#entries.size > this.#length) this.#entries.delete(this.#entries.keys().next().value!)
+  }
+}
