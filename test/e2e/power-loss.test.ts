@@ -9,6 +9,7 @@ import { StoredDisks } from '../../main/cluster/storage/stored-disks.node.ts'
 import { RandomSource } from '../../main/kernel/random.ts'
 import { powerLoss, type PowerLoss } from '../support/power-loss.ts'
 
+// Needs modules of its own, which the simulation suite's files share.
 vi.mock('node:fs', async (original) => {
   const { powerLoss } = await import('../support/power-loss.ts')
   return powerLoss.wrap(await original<typeof fs>())
