@@ -1,7 +1,7 @@
 import { removePath, removePathSync } from '../kernel/busy-files.node.ts'
 import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
 import { existsSync, readFileSync } from 'node:fs'
-import { join, resolve as resolvePath } from 'node:path'
+import { basename, dirname, join, resolve as resolvePath } from 'node:path'
 import type { Worker } from 'node:worker_threads'
 import type { ReplayPlan } from '../cluster/replay/recording.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
@@ -41,6 +41,8 @@ export interface LabOptions {
   /** The product's own folder (resources/, out/). */
   readonly product: string
   readonly ephemeral: boolean
+  /** Stores an ephemeral lab in this folder, which is its creator's to remove. It stays out of the list of labs. */
+  readonly keptIn?: string
   readonly port: number
   readonly speed: number
   readonly safe?: boolean
@@ -86,7 +88,9 @@ export class Lab {
   constructor(options: LabOptions) {
     this.options = options
     this.safe = options.safe ?? false
-    this.folder = options.ephemeral ? createTemporaryFolder('orrery-') : join(options.home, 'labs', options.name)
+    this.folder =
+      options.keptIn ??
+      (options.ephemeral ? createTemporaryFolder('orrery-') : join(options.home, 'labs', options.name))
     this.kubeconfigPath = options.kubeconfigPath ?? this.ownKubeconfigPath
     const isCacheTemporary = options.ephemeral && options.downloads?.temporaryCache
     this.gate = new DownloadGate({
@@ -161,8 +165,9 @@ export class Lab {
 
   /** Takes the lab's lock until `release` or `dispose`. Throws LabUsageError if another process has it. */
   acquire(): void {
-    const { home, name, ephemeral } = this.options
-    if (!ephemeral) this.#unlock ??= this.#inFolder(() => lockLab(home, name))
+    const { home, name, ephemeral, keptIn } = this.options
+    if (keptIn) this.#unlock ??= this.#inFolder(() => lockLab(dirname(keptIn), basename(keptIn)))
+    else if (!ephemeral) this.#unlock ??= this.#inFolder(() => lockLab(home, name))
   }
 
   /** Releases the lock of a stopped lab. */
@@ -207,7 +212,7 @@ export class Lab {
       workspace: this.workspace,
       recording: { folder: join(this.folder, recordingFolder), bytesMax: this.options.recordingBytesMax },
       ...(branch && { branch: { plan: branch.plan, paused: branch.paused } }),
-      ...(this.options.ephemeral ? {} : { disks: join(this.folder, 'disks') }),
+      ...(this.#isStored ? { disks: join(this.folder, 'disks') } : {}),
       ...(kept?.pki ? { pki: kept.pki } : {}),
     }
     this.#update({
@@ -295,7 +300,7 @@ export class Lab {
     const worker = this.#worker
     if (!worker) return void (await (this.#stopping ?? this.#terminated))
     this.#stopping ??= (async () => {
-      const timeoutMs = this.#state.unresponsive || this.options.ephemeral ? unresponsiveStopTimeoutMs : stopTimeoutMs
+      const timeoutMs = this.#state.unresponsive || !this.#isStored ? unresponsiveStopTimeoutMs : stopTimeoutMs
       this.#update({ phase: 'stopping', unresponsive: false })
       const stopped = new Promise<'timeout' | void>((resolve) => {
         worker.on('message', (message: FromThread) => message.type === 'stopped' && resolve())
@@ -337,13 +342,17 @@ export class Lab {
   async dispose(): Promise<void> {
     await this.stop()
     this.release()
-    if (this.options.ephemeral) removeTemporaryFolder(this.folder)
+    if (!this.#isStored) removeTemporaryFolder(this.folder)
   }
 
   /** Shows a problem that does not stop the lab, once. */
   warn(message: string): void {
     const { warnings = [] } = this.#state
     if (!warnings.includes(message)) this.#update({ warnings: [...warnings, message].slice(-warningsMax) })
+  }
+
+  get #isStored(): boolean {
+    return !this.options.ephemeral || this.options.keptIn !== undefined
   }
 
   #failed(error: Error, crashed = false): Error {

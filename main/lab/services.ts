@@ -19,6 +19,7 @@ import type { AppLog } from './help/app-log.ts'
 import { labCalls } from './lab-calls.ts'
 import type { Lab } from './lab.ts'
 import { recordLastUsedLab } from './last-used.ts'
+import { withExams } from './lessons/exam/services.ts'
 import { lessonServices } from './lessons/services.ts'
 import { PortForwards } from './port-forwards.ts'
 import type { SimulationServices } from './remote/services.ts'
@@ -68,7 +69,7 @@ export function labServices(
   const downloads = downloadServices(current)
   const branch = branchServices(branches)
   const labs = protectingBranch(labCalls(current, settings), current, branches)
-  const lessons = lessonServices(current, labs, shell.chooseFolder)
+  const lessons = withExams(lessonServices(current, labs, shell.chooseFolder))
   return {
     calls: {
       'api.request': relayCall('api.request'),

@@ -1,6 +1,10 @@
 export const examLengths = { short: { tasks: 5, minutes: 30 }, full: { tasks: 16, minutes: 120 } } as const
 /** In percent. */
 export const passMark = 66
+/** In characters. */
+export const notesMax = 100_000
+/** The machine on which an exam's terminals start. It has no kubectl. */
+export const jumpHost = 'base'
 
 export interface ExamOptions {
   readonly curriculum: 'cka' | 'ckad'
@@ -14,12 +18,13 @@ interface Score {
 }
 
 interface TaskScore extends Score {
-  /** The lesson that the task was drawn from. */
+  /** The task in the pool, such as `exam/etcd-restore`. */
   readonly id: string
   readonly unmet: readonly string[]
 }
 
 interface DomainScore extends Score {
+  /** In the curriculum. */
   readonly weight: number
   readonly tasks: readonly TaskScore[]
 }
@@ -29,15 +34,162 @@ export interface ExamResult extends Score {
   readonly domains: readonly DomainScore[]
 }
 
+export interface ExamPoint {
+  readonly text: string
+  readonly passed: boolean
+  /** Something that had to stay as it was. It is listed only when broken, and costs a point. */
+  readonly guard?: boolean
+}
+
+export interface ExamCommand {
+  readonly host: string
+  readonly command: string
+}
+
+export interface GradedTask extends Score {
+  /** From 1, as in the task list. */
+  readonly number: number
+  readonly id: string
+  readonly domain: string
+  /** Competencies, such as `cka/rbac`. */
+  readonly topics: readonly string[]
+  /** Its share of the exam, in percent. */
+  readonly weight: number
+  readonly opened: boolean
+  readonly flagged: boolean
+  /** How long it was the open task. */
+  readonly seconds: number
+  readonly points: number
+  readonly pointsMax: number
+}
+
+export interface TaskReview extends GradedTask {
+  readonly host: string
+  /** Markdown, like the debrief. */
+  readonly question: string
+  readonly commands: readonly ExamCommand[]
+  readonly checks: readonly ExamPoint[]
+  /** Why some or all checks did not run. */
+  readonly error?: string
+  /** A shell script. */
+  readonly solution: string
+  readonly debrief: string
+}
+
+/** A finished exam. */
+export interface ExamSummary extends ExamResult, ExamOptions {
+  readonly id: string
+  /** Milliseconds since 1970. */
+  readonly startedAt: number
+  readonly finishedAt: number
+  /** Exam time used. */
+  readonly seconds: number
+  readonly tasks: readonly GradedTask[]
+}
+
+export interface ExamReview extends ExamSummary {
+  readonly tasks: readonly TaskReview[]
+  readonly notes: string
+}
+
+/** An entry of the task list. */
+export interface ExamTaskState {
+  readonly number: number
+  /** In percent; an exam's weights add up to 100. */
+  readonly weight: number
+  /** The machine to `ssh` to. */
+  readonly host: string
+  readonly opened: boolean
+  readonly flagged: boolean
+}
+
+/** The exam that the window shows. */
+export interface ExamSession {
+  readonly id: string
+  readonly title: string
+  /** `preparing` and `failed` are of the open task. When `finished`, `exam.review` has the result under `id`. */
+  readonly phase: 'preparing' | 'ready' | 'failed' | 'grading' | 'finished'
+  /** Why the task or the grading failed, or why the exam is not being saved. */
+  readonly error?: string
+  readonly tasks: readonly ExamTaskState[]
+  /** Of the open task. */
+  readonly taskNumber: number
+  /** Markdown. */
+  readonly question: string
+  readonly notes: string
+  /** When this state was sent. */
+  readonly remainingMs: number
+  /** Wall-clock milliseconds since 1970. Absent while the clock stands: it runs only in the phase `ready`. */
+  readonly endsAt?: number
+  /** How many tasks have been graded. */
+  readonly graded: number
+}
+
+/** An exam that was left or interrupted. Its clock stands. */
+export interface UnfinishedExam {
+  readonly id: string
+  readonly title: string
+  readonly remainingMs: number
+  readonly taskCount: number
+  readonly openedCount: number
+}
+
+/** The short form of `ExamSession` in `lesson.state`. */
 export interface ExamState {
   readonly taskNumber: number
   readonly taskCount: number
-  /** Including the open one. */
+  /** Not yet submitted. */
   readonly tasksLeft: number
   /** Wall-clock milliseconds since 1970. */
   readonly endsAt: number
-  /** A step is being graded or opened. */
+  /** A task is being opened, or the exam graded. */
   readonly busy: boolean
   /** Set when the exam has ended. */
   readonly result?: ExamResult
+}
+
+interface Action<Argument = null> {
+  readonly argument: Argument
+  readonly result: null
+}
+
+export interface ExamCalls {
+  /** Newest first. A file that cannot be read becomes a warning. */
+  'exam.list': {
+    readonly argument: null
+    readonly result: {
+      readonly results: readonly ExamSummary[]
+      readonly unfinished: readonly UnfinishedExam[]
+      readonly warnings: readonly string[]
+    }
+  }
+  'exam.review': { readonly argument: { readonly id: string }; readonly result: ExamReview }
+  /** `exam.state` says when the first task is ready. */
+  'exam.start': Action<ExamOptions>
+  'exam.resume': Action<{ readonly id: string }>
+  /** Deletes an unfinished exam that is not open. */
+  'exam.discard': Action<{ readonly id: string }>
+  /** Shows a task's cluster and terminals; the work on the others is kept. Also tries a failed task again. */
+  'exam.open': Action<{ readonly number: number }>
+  'exam.flag': Action<{ readonly number: number; readonly flagged: boolean }>
+  'exam.setNotes': Action<{ readonly text: string }>
+  /** Discards the work on the open task, and sets it up again. */
+  'exam.resetTask': Action
+  /** Runs the open task's cluster ahead by 1 to 600 seconds. */
+  'exam.skipTime': Action<{ readonly seconds: number }>
+  /** Marks the open task as submitted and opens the next that is not; after the last, finishes the exam. */
+  'exam.submit': Action
+  /** Flags the open task, and opens the next that is not submitted. */
+  'exam.postpone': Action
+  /** Grades every task, and stores the result. */
+  'exam.finish': Action
+  /** Returns to the user's lab. An unfinished exam is kept, with its clock stopped. */
+  'exam.close': Action
+  /** Opens a task of a finished exam as a lesson, with the same parameters. */
+  'exam.retry': Action<{ readonly id: string; readonly number: number }>
+}
+
+export interface ExamStreams {
+  /** At once, then at each change; null outside an exam. */
+  'exam.state': { readonly argument: null; readonly event: ExamSession | null }
 }

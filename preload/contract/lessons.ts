@@ -1,4 +1,4 @@
-import type { ExamOptions, ExamResult, ExamState } from './exam.ts'
+import type { ExamResult, ExamState } from './exam.ts'
 
 export interface LessonSummary {
   readonly id: string
@@ -92,13 +92,6 @@ export interface LessonCalls {
   /** Publishes a port of the lesson's node number `host` (from 1) on this computer. */
   'lesson.trafficUrl': { readonly argument: { readonly host: number; readonly port: number }; readonly result: string }
   'lesson.openDrill': Action<{ readonly seed: number }>
-  'exam.start': Action<ExamOptions>
-  /** Grades the open step, and opens the next step or task. */
-  'exam.submit': Action
-  /** Discards the open task's cluster and moves the task to the end. */
-  'exam.postpone': Action
-  /** Grades the open step and scores the exam. */
-  'exam.finish': Action
   /** The desktop app's folder dialog; null if cancelled. */
   'lesson.chooseFolder': { readonly argument: null; readonly result: string | null }
   'lesson.restart': Action

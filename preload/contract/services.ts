@@ -4,6 +4,7 @@ import type { BranchCalls, BranchStreams } from './branch.ts'
 import type { CheckpointCalls } from './checkpoints.ts'
 import type { DownloadCalls, DownloadStreams } from './downloads.ts'
 import type { EtcdCalls } from './etcd.ts'
+import type { ExamCalls, ExamStreams } from './exam.ts'
 import type { FaultCalls } from './faults.ts'
 import type { ImageCalls, ImageStreams } from './images.ts'
 import type { HelpCalls, HelpStreams } from './help.ts'
@@ -27,6 +28,7 @@ export interface Calls
     BranchCalls,
     DownloadCalls,
     EtcdCalls,
+    ExamCalls,
     ObserveCalls,
     TimeCalls,
     TrafficCalls,
@@ -49,6 +51,7 @@ export interface Streams
     ApiStreams,
     BranchStreams,
     DownloadStreams,
+    ExamStreams,
     ForwardStreams,
     HelpStreams,
     ImageStreams,

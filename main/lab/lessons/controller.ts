@@ -1,28 +1,22 @@
 import { homedir } from 'node:os'
-import { isAbsolute, join, resolve } from 'node:path'
-import type { ExamOptions } from '../../../preload/contract/exam.ts'
+import { join, resolve } from 'node:path'
 import type { Course, LessonCalls, LessonState } from '../../../preload/contract/lessons.ts'
-import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
 import type { CurrentLab } from '../current-lab.ts'
-import { Lab } from '../lab.ts'
+import type { Lab } from '../lab.ts'
 import { LabUsageError } from '../usage-error.ts'
 import { builtInIds, builtInLesson } from './catalogue.ts'
 import { readCourse } from './course.ts'
 import { drill } from './drill.ts'
-import { planExam } from './exam-plan.ts'
-import { Exam } from './exam.ts'
+import { consoleOf, lessonLab, runnerOf } from './lesson-lab.ts'
 import type { Lesson } from './lesson.ts'
 import { loadLesson } from './load.ts'
 import { ProgressFile } from './progress-file.ts'
-import { lessonImagePolicy } from './image-policy.ts'
-import { LessonRunner } from './runner.ts'
 import { LessonSession } from './session.ts'
 import { listLessons } from './summaries.ts'
 
 interface Attempt {
   readonly session: LessonSession
   readonly load: () => Lesson
-  readonly exam?: Exam
 }
 
 /** Runs each lesson in an ephemeral lab, shown in front of the user's. */
@@ -31,7 +25,6 @@ export class LessonController {
   readonly #onChange: () => void
   readonly #progress: ProgressFile
   readonly #attempts = new WeakMap<Lab, Attempt>()
-  #lastExam: Exam | undefined
 
   constructor(current: CurrentLab<Lab>, onChange: () => void) {
     this.#current = current
@@ -45,12 +38,11 @@ export class LessonController {
   }
 
   get state(): LessonState | undefined {
-    const attempt = this.#attempts.get(this.#current.lab)
-    return attempt && { ...attempt.session.state, exam: attempt.exam?.state }
+    return this.session?.state
   }
 
   list(): LessonCalls['lesson.list']['result'] {
-    return { ...listLessons(this.#progress), lastExam: this.#lastExam?.state.result }
+    return listLessons(this.#progress)
   }
 
   openBuiltIn(id: string): Promise<void> {
@@ -90,36 +82,16 @@ export class LessonController {
     return this.open(() => drill(seed))
   }
 
-  async startExam(options: ExamOptions): Promise<void> {
-    const exam: Exam = new Exam(planExam(options, builtInIds().map(builtInLesson)), {
-      open: (lesson) => this.open(() => lesson, exam),
-      session: () => (this.#attempts.get(this.#current.lab)?.exam === exam ? this.session : undefined),
-      onChange: this.#onChange,
-    })
-    await exam.start()
-    this.#lastExam = exam
-  }
-
-  exam(): Exam {
-    const exam = this.#attempts.get(this.#current.lab)?.exam
-    if (!exam) throw new LabUsageError('no exam is open')
-    return exam
-  }
-
   /** `load` runs again at each restart. If it throws, nothing changes. */
-  open(load: () => Lesson, exam?: Exam): Promise<void> {
-    return this.#current.exclusive(async ({ options: { home, product, host, downloads, unknownImages } }) => {
-      if (this.#attempts.get(this.#current.lab)?.exam !== exam) this.#refuseDuringExam()
+  open(load: () => Lesson): Promise<void> {
+    return this.#current.exclusive(async ({ options }) => {
       const lesson = load()
-      const options = { name: 'lesson', ephemeral: true, port: 0, speed: 1, launchedAt: Date.now() }
-      const untrustedLesson = isAbsolute(lesson.id)
-      const images = { unknownImages: lessonImagePolicy(lesson, unknownImages) }
-      const lab = new Lab({ ...options, ...images, spec: lesson.spec, home, product, host, downloads, untrustedLesson })
+      const lab = lessonLab(lesson, options)
       const session = new LessonSession(lesson, runnerOf(lab), {
         onChange: this.#onChange,
         onProgress: (progress) => this.#progress.record(lesson.id, progress),
       })
-      this.#attempts.set(lab, { session, load, exam })
+      this.#attempts.set(lab, { session, load })
       const replaced = this.#current.showTemporary(lab)
       void session.start(this.#current.ready())
       await replaced
@@ -127,8 +99,7 @@ export class LessonController {
   }
 
   restart(): Promise<void> {
-    const { exam, load } = this.#attempt()
-    return exam ? exam.start() : this.open(load)
+    return this.open(this.#attempt().load)
   }
 
   close(): Promise<void> {
@@ -136,7 +107,6 @@ export class LessonController {
   }
 
   goTo(pageIndex: number): Promise<void> {
-    this.#refuseDuringExam()
     return this.#attempt().session.goTo(pageIndex)
   }
 
@@ -147,11 +117,6 @@ export class LessonController {
   skipTime(seconds: number): Promise<void> {
     if (!(seconds >= 1 && seconds <= 600)) throw new LabUsageError('seconds must be between 1 and 600')
     return this.#attempt().session.runner.skip(seconds)
-  }
-
-  #refuseDuringExam(): void {
-    const exam = this.state?.exam
-    if (exam && !exam.result) throw new LabUsageError('end the exam first')
   }
 
   #attempt(): Attempt {
@@ -170,16 +135,4 @@ function folderPath(typed: string): string {
     .replace(/^~(?=[\\/])/, homedir)
     .replace(/[\\/](index|structure)\.json$/, '')
   return resolve(path)
-}
-
-function consoleOf({ bridge, state }: Lab): ConsoleBridge {
-  if (!bridge) throw new Error(`the lesson's lab is ${state.phase}`)
-  return bridge as unknown as ConsoleBridge
-}
-
-function runnerOf(lab: Lab): LessonRunner {
-  return new LessonRunner(async (command) => {
-    if (command.fast) await lab.bridge?.call('time.resume', null)
-    return consoleOf(lab).call('console.run', command)
-  })
 }

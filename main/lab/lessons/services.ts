@@ -9,7 +9,8 @@ import type { LessonController } from './controller.ts'
 
 type Overridden = Extract<keyof LabCalls, 'lab.list' | 'lab.restart' | 'lab.reset' | 'lab.switch'>
 
-interface LessonServices {
+export interface LessonServices {
+  readonly controller: () => Promise<LessonController>
   readonly calls: Pick<LabServices['calls'], keyof LessonCalls | Overridden>
   readonly streams: Pick<LabServices['streams'], keyof LessonStreams>
 }
@@ -38,6 +39,7 @@ export function lessonServices(
   // A restarted ephemeral lab is empty, so the lesson has to be set up again.
   const restart = (): Promise<LabState> => act((lessons) => lessons.restart()).then(() => current.ready())
   return {
+    controller: load,
     calls: {
       'lesson.list': async () => (await load()).list(),
       'lesson.open': (from) =>
@@ -46,10 +48,6 @@ export function lessonServices(
       'lesson.picture': ({ source }) => ask((lessons) => lessons.picture(source)),
       'lesson.trafficUrl': ({ host, port }) => ask((lessons) => lessons.trafficUrl(host, port)),
       'lesson.openDrill': ({ seed }) => act((lessons) => lessons.openDrill(seed)),
-      'exam.start': (options) => act((lessons) => lessons.startExam(options)),
-      'exam.submit': () => act((lessons) => lessons.exam().submit()),
-      'exam.postpone': () => act((lessons) => lessons.exam().postpone()),
-      'exam.finish': () => act((lessons) => lessons.exam().finish()),
       'lesson.chooseFolder': () => {
         if (!chooseFolder) throw new BridgeError({ code: 'unsupported', message: 'only the desktop app has dialogs' })
         return chooseFolder()

@@ -1,0 +1,38 @@
+import { isAbsolute } from 'node:path'
+import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
+import { Lab, type LabOptions } from '../lab.ts'
+import { lessonImagePolicy } from './image-policy.ts'
+import type { Lesson } from './lesson.ts'
+import { LessonRunner } from './runner.ts'
+
+/** A lab for a lesson, with the settings of the user's. With `keptIn`, it is stored there and continues from there. */
+export function lessonLab(lesson: Lesson, own: LabOptions, more: Pick<LabOptions, 'keptIn'> = {}): Lab {
+  const { home, product, host, downloads, unknownImages } = own
+  return new Lab({
+    name: 'lesson',
+    spec: lesson.spec,
+    home,
+    product,
+    host,
+    downloads,
+    ephemeral: true,
+    port: 0,
+    speed: 1,
+    launchedAt: Date.now(),
+    unknownImages: lessonImagePolicy(lesson, unknownImages),
+    untrustedLesson: isAbsolute(lesson.id),
+    ...more,
+  })
+}
+
+export function consoleOf({ bridge, state }: Lab): ConsoleBridge {
+  if (!bridge) throw new Error(`the lesson's lab is ${state.phase}`)
+  return bridge as unknown as ConsoleBridge
+}
+
+export function runnerOf(lab: Lab): LessonRunner {
+  return new LessonRunner(async (command) => {
+    if (command.fast) await lab.bridge?.call('time.resume', null)
+    return consoleOf(lab).call('console.run', command)
+  })
+}
