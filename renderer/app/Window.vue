@@ -47,7 +47,9 @@ useDiscovery()
 useShortcuts(() => (overlay.value ? windowShortcuts().filter((shortcut) => shortcut.always) : windowShortcuts()))
 
 const hasTerminal = computed(() => settings.terminalOpen && lab.state !== undefined && lab.can('terminal'))
-const maximised = computed(() => hasTerminal.value && terminals.maximised)
+/** The main view says what to do about a lab that does not run, so the terminal must not cover it then. */
+const labIsDown = computed(() => !lab.connected || lab.state?.phase === 'failed' || lab.state?.phase === 'stopped')
+const maximised = computed(() => hasTerminal.value && terminals.maximised && !labIsDown.value)
 const view = computed(() => availableViews().find((candidate) => candidate.name === navigation.place.view) ?? views[0]!)
 watchEffect(
   () => (document.title = `${view.value.title} · ${lab.remote ? `${lab.remote.context} (real cluster) · ` : ''}Orrery`),
@@ -120,6 +122,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
             :max="640"
           />
           <TerminalPanel v-if="lesson.terminalAllowed" />
+          <EmptyState v-else-if="maximised" title="Setting up the cluster" busy />
         </section>
       </div>
       <LessonPanel v-if="lesson.state" :state="lesson.state" />

@@ -61,6 +61,9 @@ export const useSettings = defineStore('settings', () => {
     })
   }
 
+  const savedTerminalOpen = layout<boolean>('terminalOpen', true)
+  const unsavedTerminalOpen = ref<boolean>()
+
   return {
     all,
     loaded: computed(() => kept.value !== undefined),
@@ -70,7 +73,12 @@ export const useSettings = defineStore('settings', () => {
     railOpen: layout<boolean>('railOpen', true),
     inspectorWidth: layout<number>('inspectorWidth', 372),
     lessonWidth: layout<number>('lessonWidth', 360),
-    terminalOpen: layout<boolean>('terminalOpen', true),
+    terminalOpen: computed({
+      get: () => unsavedTerminalOpen.value ?? savedTerminalOpen.value,
+      set: (open) => ((unsavedTerminalOpen.value === undefined ? savedTerminalOpen : unsavedTerminalOpen).value = open),
+    }),
+    /** Shows the terminal, and saves no choice about it until another lab is shown. */
+    openTerminalTemporarily: () => void (unsavedTerminalOpen.value = true),
     overviewOpen: layout<boolean>('overviewOpen', true),
     trafficOpen: layout<boolean>('trafficOpen', true),
     trafficHeight: layout<number>('trafficHeight', 172),

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { FastForward, RotateCcw, Route, X } from '@lucide/vue'
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import type { LessonState } from '../../preload/contract/lessons.ts'
-import { placeOf, useNavigation } from '../app/navigation.ts'
-import { useSettings } from '../app/settings.ts'
 import Splitter from '../app/Splitter.vue'
 import { useExplain } from '../explain/store.ts'
+import Debrief from './Debrief.vue'
 import ExamControls from './ExamControls.vue'
 import ExamScore from './ExamScore.vue'
+import { useLessonLayout } from './layout.ts'
 import LessonFinish from './LessonFinish.vue'
 import LessonText from './LessonText.vue'
 import StepChecks from './StepChecks.vue'
@@ -16,8 +16,6 @@ import { useLesson } from './store.ts'
 
 const props = defineProps<{ state: LessonState }>()
 const lesson = useLesson()
-const navigation = useNavigation()
-const settings = useSettings()
 const explain = useExplain()
 const page = computed(() => props.state.page)
 const ready = computed(() => props.state.phase === 'ready')
@@ -26,17 +24,7 @@ const done = computed(() => page.value.check === 'none' || page.value.result?.pa
 const exam = computed(() => props.state.exam)
 const skipping = ref(false)
 const confirming = ref<'restart' | 'close'>()
-
-watch(
-  () => props.state.pageIndex,
-  (_, previous) => {
-    // The first page always navigates: the previous place belongs to another cluster.
-    if (!page.value.view && previous !== undefined) return
-    const { view, path } = placeOf(`#/${page.value.view ?? 'map'}`)
-    navigation.go(view, ...path)
-  },
-  { immediate: true },
-)
+const { width, isDebrief } = useLessonLayout(() => props.state)
 
 function discard(action: 'restart' | 'close'): void {
   const ask = ready.value && !props.state.completed && !exam.value?.result && confirming.value !== action
@@ -52,8 +40,8 @@ async function skipMinute(): Promise<void> {
 </script>
 
 <template>
-  <aside class="lesson" :style="{ width: `${settings.lessonWidth}px` }" aria-label="Lesson">
-    <Splitter v-model="settings.lessonWidth" label="Width of the lesson" side="right" :min="320" :max="720" />
+  <aside class="lesson" :style="{ width: `${width}px` }" aria-label="Lesson">
+    <Splitter v-model="width" label="Width of the lesson" side="right" :min="320" :max="720" />
     <header>
       <h2>{{ state.title }}</h2>
       <button
@@ -93,19 +81,20 @@ Setup is incomplete: {{ page.setup.error }}</pre>
         }}<template v-if="ready && state.pageCount > 3"> · {{ page.label }}</template>
       </h3>
       <h3 v-if="page.title">{{ page.title }}</h3>
-      <LessonText :markdown="page.text" :inert="!ready" />
+      <Debrief v-if="isDebrief" :markdown="page.text" :inert="!ready" />
+      <LessonText v-else :markdown="page.text" :inert="!ready" />
       <details v-if="page.setup?.output">
         <summary class="second">Setup output</summary>
         <pre class="selectable">{{ page.setup.output }}</pre>
       </details>
-      <LessonFinish v-if="isLast" :state="state" />
       <StepHelp
-        v-else
+        v-if="!isLast"
         :hints="page.hints"
         :solution="state.kind === 'tour' ? undefined : page.solution"
         :inert="!ready"
       />
     </div>
+    <div v-if="isLast && !exam" class="finish"><LessonFinish :state="state" /></div>
     <StepChecks v-if="ready && page.check !== 'none'" :key="`checks ${state.pageIndex}`" :page="page" />
     <footer v-if="!exam?.result">
       <div class="row tools">
@@ -190,6 +179,20 @@ pre {
   padding: var(--space-2);
   border-radius: var(--radius);
   background: var(--depth-chosen);
+}
+.finish {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+  padding: var(--space-3) var(--space-4);
+  border-top: 1px solid var(--hairline);
+}
+.finish > :deep(p) {
+  width: 100%;
+}
+.finish > :deep(.button) {
+  max-width: 100%;
 }
 footer {
   display: grid;

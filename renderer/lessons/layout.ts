@@ -1,0 +1,46 @@
+import { computed, ref, watch } from 'vue'
+import type { LessonState } from '../../preload/contract/lessons.ts'
+import { placeOf, useNavigation } from '../app/navigation.ts'
+import { useSettings } from '../app/settings.ts'
+import { useTerminals } from '../app/terminals.ts'
+
+const handsOnKinds: readonly (string | undefined)[] = ['task', 'repair', 'incident', 'exam']
+/** In pixels: commands of about 70 characters fit on a line. */
+const debriefWidth = 540
+
+/** Arranges the window for a lesson. Nothing is saved, so the user's own layout returns with their lab. */
+export function useLessonLayout(state: () => LessonState) {
+  const navigation = useNavigation()
+  const settings = useSettings()
+  const terminals = useTerminals()
+
+  watch(
+    () => state().pageIndex,
+    (_, previous) => {
+      const { page, kind } = state()
+      const isFirst = previous === undefined
+      const handsOn = handsOnKinds.includes(kind)
+      const large = handsOn && (isFirst || terminals.maximised)
+      // The first page always navigates: the previous place belongs to another cluster.
+      if (page.view || isFirst) {
+        const { view, path } = placeOf(`#/${page.view ?? 'map'}`)
+        navigation.go(view, ...path)
+      }
+      if (!large) return
+      settings.openTerminalTemporarily()
+      terminals.setMaximised(true)
+    },
+    { immediate: true },
+  )
+
+  const isDebrief = computed(() => state().pageIndex === state().pageCount - 1 && /^## /m.test(state().page.text))
+  const resized = ref(false)
+  const width = computed({
+    get: () => Math.max(settings.lessonWidth, isDebrief.value && !resized.value ? debriefWidth : 0),
+    set: (next) => {
+      resized.value = isDebrief.value
+      settings.lessonWidth = next
+    },
+  })
+  return { width, isDebrief }
+}
