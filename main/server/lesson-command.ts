@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { downloadFlagOptions, parseDownloadFlags } from '../lab/downloads/flags.ts'
 import { DownloadGate } from '../lab/downloads/gate.ts'
-import { builtInFolder, builtInIds, builtInLesson, findLessons } from '../lab/lessons/catalogue.ts'
+import { builtInFolder, builtInIds, builtInLesson, examTaskIds, findLessons } from '../lab/lessons/catalogue.ts'
 import { drill } from '../lab/lessons/drill.ts'
 import type { Lesson } from '../lab/lessons/lesson.ts'
 import { loadLesson } from '../lab/lessons/load.ts'
@@ -15,11 +15,12 @@ const usage = `List, create and test lessons. Take them in the window.
 Usage:
   orrery lesson list            the built-in lessons, one a line
   orrery lesson new DIR         create a working lesson to edit
-  orrery lesson test [DIR…]     test that each check fails before its solution and passes after it;
+  orrery lesson test [DIR…]     test that each check accepts the right answers and rejects the wrong ones;
                                 DIR is a lesson, a folder of lessons or a built-in ID (default: all built-in)
 
 Flags of test:
       --drills FIRST[-LAST]     test the drills with these seeds, such as 1-200
+      --only ANSWERS            test only the solution, the alternative or the wrong answers
   -v, --verbose                 print the output of solutions and checks
       --allow-downloads ORIGIN,…, --mirror ORIGIN=URL
                                 as for "orrery serve"; without them, nothing is downloaded
@@ -68,7 +69,11 @@ function create(args: string[]): void {
 }
 
 async function test(args: string[]): Promise<number> {
-  const options = { verbose: { type: 'boolean', short: 'v' }, drills: { type: 'string' } } as const
+  const options = {
+    verbose: { type: 'boolean', short: 'v' },
+    drills: { type: 'string' },
+    only: { type: 'string' },
+  } as const
   const { values, positionals } = parseArgs({
     args,
     options: { ...options, ...downloadFlagOptions },
@@ -76,13 +81,18 @@ async function test(args: string[]): Promise<number> {
   })
   const gate = new DownloadGate(parseDownloadFlags(values))
   const named = [...positionals.flatMap(targetsOf), ...drillTargets(values.drills)]
-  const targets = named.length > 0 ? named : builtInIds().map(builtInTarget)
-  const { testLesson } = await import('../lab/lessons/tester.ts')
-  let failed = 0
+  const targets = named.length > 0 ? named : testableIds().map(builtInTarget)
+  const { answerKinds, testLesson } = await import('../lab/lessons/tester.ts')
+  const only = answerKinds.find((kind) => kind === values.only)
+  if (values.only !== undefined && !only) throw new LabUsageError(`--only takes one of ${answerKinds.join(', ')}`)
+  let [failed, accepted, rejected] = [0, 0, 0]
   for (const target of targets) {
     try {
       const lesson = target.load()
-      await testLesson(lesson, values.verbose ? printIndented : undefined, gate.download)
+      const log = values.verbose ? printIndented : undefined
+      const counts = await testLesson(lesson, { log, download: gate.download, only })
+      accepted += counts.accepted
+      rejected += counts.rejected
       print(`ok   ${target.name}${lesson.steps.some(({ verify }) => verify) ? '' : ' (no checks)'}`)
     } catch (error) {
       failed++
@@ -90,6 +100,7 @@ async function test(args: string[]): Promise<number> {
       printIndented((error as Error).message)
     }
   }
+  if (rejected > 0) print(`right answers accepted: ${accepted}; wrong answers rejected: ${rejected}`)
   print(`${targets.length - failed} passed, ${failed} failed`)
   return failed > 0 ? 1 : 0
 }
@@ -99,7 +110,7 @@ function targetsOf(argument: string): Target[] {
     ? findLessons(argument)
         .map((path) => join(argument, path))
         .map((name) => ({ name, load: () => loadLesson(name) }))
-    : builtInIds()
+    : testableIds()
         .filter((id) => id === argument || id.startsWith(`${argument}/`))
         .map(builtInTarget)
   if (targets.length === 0)
@@ -113,6 +124,10 @@ function drillTargets(range: string | undefined): Target[] {
   if (first < 1 || last < first) throw new LabUsageError('--drills takes a seed or a range within 1-999999')
   const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index)
   return seeds.map((seed) => ({ name: `drill ${seed}`, load: () => drill(seed) }))
+}
+
+function testableIds(): string[] {
+  return [...builtInIds(), ...examTaskIds()]
 }
 
 function builtInTarget(id: string): Target {

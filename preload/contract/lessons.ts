@@ -1,10 +1,13 @@
 import type { ExamResult, ExamState } from './exam.ts'
 
+export const lessonKinds = ['tour', 'task', 'repair', 'incident', 'exam'] as const
+export const lessonLevels = ['beginner', 'intermediate', 'advanced'] as const
+
 export interface LessonSummary {
   readonly id: string
   readonly title: string
   readonly description: string
-  readonly kind?: 'tour' | 'task' | 'repair'
+  readonly kind?: (typeof lessonKinds)[number]
   /** Such as `CKA: RBAC`. */
   readonly topics: readonly string[]
   readonly checkedSteps: number
@@ -28,10 +31,17 @@ export interface CourseItem extends Omit<Course, 'items'> {
   readonly error?: string
 }
 
+export interface CheckLine {
+  readonly passed: boolean
+  readonly text: string
+  /** Something that held from the start. It is listed only when broken. */
+  readonly guard?: true
+}
+
 export interface CheckResult {
   readonly passed: boolean
   /** The script's `ok - …` and `not ok - …` lines. */
-  readonly checks: readonly { readonly passed: boolean; readonly text: string }[]
+  readonly checks: readonly CheckLine[]
   /** Everything else that it printed. */
   readonly output: string
 }

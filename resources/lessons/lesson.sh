@@ -7,6 +7,13 @@ check() {
   if "$@" >/dev/null 2>&1; then echo "ok - $text"; else echo "not ok - $text"; fi
 }
 
+# guard TEXT COMMAND...: something that holds from the start and must stay so. Listed only when broken.
+guard() {
+  local text=$1
+  shift
+  "$@" >/dev/null 2>&1 || echo "not ok - $text # guard"
+}
+
 # not COMMAND...
 not() { ! "$@"; }
 

@@ -4,5 +4,5 @@ import { testLesson } from '../../main/lab/lessons/tester.ts'
 
 // A sample of `orrery lesson test --drills 1-200`.
 test.each([1, 2, 3, 4, 5, 6])('drill %i: each check fails before its solution and passes after it', async (seed) => {
-  await expect(testLesson(drill(seed))).resolves.toBeUndefined()
+  await expect(testLesson(drill(seed))).resolves.toEqual({ accepted: 2, rejected: 0 })
 })

@@ -12,11 +12,35 @@ test.each([
   [{ verify: 'true' }, '.verify: passes before the solution'],
   [{ verify: 'echo "not ok - x"' }, '.verify: fails after the solution'],
   [{ verify: 'sleep infinity', solution: undefined }, '.solution: is required to test the check\nTimed out'],
-  [{ wrong: 'touch done' }, '.verify: passes after the wrong fix'],
-  [{ wrong: 'tuoch done' }, '.wrong: exited with 127'],
+  [{ wrong: [{ file: 'a.sh', script: 'touch done' }] }, '.verify: passes after the wrong answer a.sh'],
+  [{ wrong: [{ file: 'a.sh', script: 'tuoch done' }] }, '.wrong: a.sh exited with 127'],
+  [{ alternative: 'touch other' }, '.verify: fails after the alternative'],
   [{ background: '#!/bin/bash -e\nfalse\ntrue' }, ': the background script exited with 1'],
 ])('the tester rejects %j', async (change, message) => {
   await expect(testLesson({ ...lesson, steps: [{ ...step, ...change }] })).rejects.toThrow(`details.steps[0]${message}`)
+})
+
+const examStep = {
+  text: '',
+  background: 'touch kept',
+  verify: `. /opt/orrery/lesson.sh; check a test -f {{param.file}}; check b test -f b; guard kept test -f kept`,
+  solution: 'touch {{param.file}} b',
+}
+const examTask: Lesson = { ...lesson, kind: 'exam', parameters: { file: ['x', 'y'] } }
+
+test.each([
+  [{ background: 'touch kept b' }, 'gives a point before any work: b'],
+  [{ background: 'true', solution: 'touch x y b kept' }, 'has a guard that is broken before any work: kept'],
+  [{ solution: 'touch x b' }, 'fails after the solution'],
+  [{ verify: `${examStep.verify}; if [ -f b ]; then echo 'ok - c'; fi` }, 'has 2 points before the solution and 3'],
+])('the tester rejects the exam task %j', async (change, message) => {
+  await expect(testLesson({ ...examTask, steps: [{ ...examStep, ...change }] })).rejects.toThrow(message)
+})
+
+test('the tester counts answers, and tries the solution in every variant', async () => {
+  const wrong = [{ file: 'a.sh', script: `${examStep.solution}; rm kept` }]
+  const steps = [{ ...examStep, alternative: ': > {{param.file}}; : > b', wrong }]
+  expect(await testLesson({ ...examTask, steps })).toEqual({ accepted: 3, rejected: 1 })
 })
 
 test('a session sets each page up once, in order, and a skipped step leaves it incomplete', () =>

@@ -7,6 +7,6 @@ test.each(builtInIds())('%s: its checks accept the solution and reject the rest'
   expect(id).toMatch(new RegExp(`^${lesson.kind}`))
   expect(lesson.steps.some(({ verify }) => verify)).toBe(true)
   if (lesson.kind !== 'tour') expect(lesson.topics).not.toEqual([])
-  if (lesson.kind === 'repair') expect(lesson.steps.some(({ wrong }) => wrong)).toBe(true)
+  if (lesson.kind === 'repair') expect(lesson.steps.some(({ wrong }) => wrong?.length)).toBe(true)
   await testLesson(lesson)
 })

@@ -10,7 +10,12 @@ export function builtInFolder(): string {
 
 /** In teaching order. */
 export function builtInIds(): string[] {
-  return ['tour', 'tasks', 'repairs'].flatMap((group) => findLessons(builtInFolder(), group))
+  return ['tour', 'tasks', 'repairs', 'incidents'].flatMap((group) => findLessons(builtInFolder(), group))
+}
+
+/** The pool that mock exams draw from. These are not listed as lessons. */
+export function examTaskIds(): string[] {
+  return findLessons(builtInFolder(), 'exam')
 }
 
 export function builtInLesson(id: string): Lesson {

@@ -27,8 +27,8 @@ export function drill(seed: number, repairs: readonly Lesson[] = builtInRepairs(
     topics: faults.flatMap(({ topics }) => topics),
     spec: faults[0]!.spec,
     assets: faults.flatMap(({ assets }) => assets),
-    // The repairs' own tests cover the wrong fixes.
-    steps: faults.flatMap(({ steps }) => steps.map((step) => ({ ...step, wrong: undefined }))),
+    // The repairs' own tests cover the other answers.
+    steps: faults.flatMap(({ steps }) => steps.map((step) => ({ ...step, wrong: undefined, alternative: undefined }))),
     finish: { text: faults.map(({ finish }, index) => `**Step ${index + 1}.** ${finish?.text ?? ''}`).join('\n\n') },
   }
 }

@@ -1,14 +1,28 @@
 import * as v from 'valibot'
+import { lessonKinds, lessonLevels } from '../../../preload/contract/lessons.ts'
 import { lessonViews } from '../../../preload/contract/views.ts'
 import { topicTitles, type Topic } from './curriculum.ts'
 import type { LessonFolder } from './lesson-folder.ts'
-import { lessonKinds } from './lesson.ts'
 
 const string = v.string('must be a string')
 const optionalString = v.optional(string)
 const list = <T extends v.GenericSchema>(item: T) =>
   v.optional(v.pipe(v.array(item, 'must be a list'), v.maxLength(200, 'must have at most 200 entries')), [])
 const oneOf = <T extends string>(values: readonly T[]) => v.picklist(values, `must be one of ${values.join(', ')}`)
+
+const wholeNumber = (max: number) => {
+  const message = `must be a whole number from 1 to ${max}`
+  return v.optional(v.pipe(v.number(message), v.integer(message), v.minValue(1, message), v.maxValue(max, message)))
+}
+const scalar = v.pipe(v.union([v.string(), v.number()]), v.transform(String))
+const parameter = v.pipe(
+  v.array(
+    v.union([scalar, v.record(v.string(), scalar)], 'must be a string or an object of strings'),
+    'must be a list',
+  ),
+  v.minLength(1, 'must have a value'),
+  v.maxLength(20, 'must have at most 20 values'),
+)
 
 const view = v.pipe(
   string,
@@ -32,7 +46,15 @@ const step = v.object({
   verify: optionalString,
   live: v.optional(v.boolean('must be true or false')),
   solution: optionalString,
-  wrong: optionalString,
+  alternative: optionalString,
+  wrong: v.optional(
+    v.pipe(
+      v.union([string, v.array(string)], 'must be a file name or a list of file names'),
+      v.transform((files) => [files].flat().filter(Boolean)),
+      v.maxLength(20, 'must have at most 20 entries'),
+    ),
+    [],
+  ),
   hints: list(string),
 })
 const asset = v.object({ file: string, target: string, chmod: optionalString })
@@ -48,6 +70,13 @@ const index = v.object({
   description: v.optional(string, ''),
   kind: v.optional(oneOf(lessonKinds)),
   topics: list(oneOf(Object.keys(topicTitles) as Topic[])),
+  level: v.optional(oneOf(lessonLevels)),
+  minutes: wholeNumber(600),
+  prerequisites: list(string),
+  keywords: list(string),
+  weight: wholeNumber(100),
+  host: optionalString,
+  parameters: v.optional(v.record(string, parameter, 'must be an object')),
   details: v.optional(
     v.object({
       intro: v.optional(page),

@@ -1,7 +1,6 @@
+import type { lessonKinds, lessonLevels } from '../../../preload/contract/lessons.ts'
 import { parseSpec, type ClusterSpec } from '../../cluster/spec/spec.ts'
 import type { Topic } from './curriculum.ts'
-
-export const lessonKinds = ['tour', 'task', 'repair'] as const
 
 /** An intro, step or finish. Fields hold contents, not file names, so code can build lessons too. */
 export interface Page {
@@ -21,8 +20,10 @@ export interface Step extends Page {
   /** Whether `verify` may run unasked. Default: true if the lesson has a `kind`. */
   readonly live?: boolean
   readonly solution?: string
-  /** A plausible fix that `verify` must reject. */
-  readonly wrong?: string
+  /** A differently built answer that `verify` must accept too. */
+  readonly alternative?: string
+  /** Plausible answers that `verify` must reject. */
+  readonly wrong?: readonly { readonly file: string; readonly script: string }[]
   /** Markdown. */
   readonly hints?: readonly string[]
 }
@@ -35,6 +36,9 @@ export interface Asset {
   readonly chmod?: string
 }
 
+/** The values of each parameter. A value is a text, or several named texts that belong together. */
+export type Parameters = Readonly<Record<string, readonly (string | Readonly<Record<string, string>>)[]>>
+
 export interface Lesson {
   /** The key of its progress: `tasks/expose-deployment` for a built-in lesson, otherwise its folder. */
   readonly id: string
@@ -42,6 +46,17 @@ export interface Lesson {
   readonly description: string
   readonly kind?: (typeof lessonKinds)[number]
   readonly topics: readonly Topic[]
+  readonly level?: (typeof lessonLevels)[number]
+  readonly minutes?: number
+  /** Ids of the lessons to take first. */
+  readonly prerequisites?: readonly string[]
+  readonly keywords?: readonly string[]
+  /** An exam task's share of the score, relative to the other tasks. */
+  readonly weight?: number
+  /** The machine on which an exam task is solved. */
+  readonly host?: string
+  /** Present until `withParameters` has filled them in. */
+  readonly parameters?: Parameters
   readonly spec: ClusterSpec
   readonly assets: readonly Asset[]
   readonly folder?: string

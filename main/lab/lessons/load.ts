@@ -6,6 +6,7 @@ import { productFolder } from '../paths.ts'
 import { readIndex, type IndexFile, type IndexPage } from './index-file.ts'
 import { LessonFolder } from './lesson-folder.ts'
 import { lessonSpec, type Asset, type Lesson, type Page, type Step } from './lesson.ts'
+import { variantsOf } from './parameters.ts'
 import { scenarioNotes } from './scenario-notes.ts'
 
 /** Loads a folder in Killercoda's scenario format. Throws LabUsageError with the file and field. */
@@ -24,14 +25,16 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
   })
   const steps = details.steps.map((step, index): Step => {
     const field = `steps[${index}]`
-    if (step.wrong && !step.verify) throw folder.error(`details.${field}.verify`, 'is required with "wrong"')
+    const answer = step.wrong.length > 0 ? 'wrong' : step.alternative && 'alternative'
+    if (answer && !step.verify) throw folder.error(`details.${field}.verify`, `is required with "${answer}"`)
     return {
       ...pageOf(step, field),
       hints: step.hints,
       live: step.live,
       verify: read(step, field, 'verify'),
       solution: read(step, field, 'solution'),
-      wrong: read(step, field, 'wrong'),
+      alternative: read(step, field, 'alternative'),
+      wrong: step.wrong.map((file) => ({ file, script: folder.text(file, `details.${field}.wrong`) })),
     }
   })
   const spec = folder.inField('backend.spec', () => lessonSpec(/2nodes/i.test(backend.imageid) ? 1 : 0, backend.spec))
@@ -40,7 +43,10 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
     details.intro && pageOf(details.intro, 'intro'),
     details.finish && pageOf(details.finish, 'finish'),
   ]
-  return {
+  if (summary.host !== undefined && !spec.machines.some(({ name }) => name === summary.host)) {
+    throw folder.error('host', 'the back end has no such machine')
+  }
+  const lesson: Lesson = {
     id,
     ...summary,
     spec,
@@ -52,6 +58,8 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
     steps,
     finish,
   }
+  folder.inField('parameters', () => variantsOf(lesson))
+  return lesson
 }
 
 /** One of the sample manifests, placed in /root. */

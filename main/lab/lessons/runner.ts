@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
-import type { CheckResult } from '../../../preload/contract/lessons.ts'
+import type { CheckLine, CheckResult } from '../../../preload/contract/lessons.ts'
 import type { CommandResult, RunCommand } from '../../cluster/console/run-command.ts'
 import { builtInFolder } from './catalogue.ts'
 import type { Asset, Lesson, Page } from './lesson.ts'
@@ -44,8 +44,12 @@ export class LessonRunner {
   /** Without `fast`, the clock keeps the user's speed. */
   async verify(script: string, fast: boolean = true): Promise<CheckResult> {
     const { exitCode, output } = await this.script(script, verifyLimit, fast)
-    const line = /^(not )?ok - (.*)\n?/gm
-    const checks = [...output.matchAll(line)].map(([, not, text]) => ({ passed: !not, text: text! }))
+    const line = /^(not )?ok - (.*?)( # guard)?$\n?/gm
+    const checks = [...output.matchAll(line)].map(([, not, text, guard]): CheckLine => ({
+      passed: !not,
+      text: text!,
+      ...(guard && { guard: true }),
+    }))
     const passed = exitCode === 0 && checks.every((check) => check.passed)
     return { passed, checks, output: output.replace(line, '').trim() }
   }

@@ -2,6 +2,7 @@ import type { CheckResult } from '../../../preload/contract/lessons.ts'
 import { withHeadlessCluster } from '../../cluster/console/headless-cluster.node.ts'
 import type { Downloader } from '../../kernel/downloads.ts'
 import type { Lesson, Page, Step } from './lesson.ts'
+import { variantsOf } from './parameters.ts'
 import { LessonRunner } from './runner.ts'
 
 /** Virtual seconds before each attempt of a check. A solution gets longer than the longest restart back-off. */
@@ -11,77 +12,145 @@ const waits = {
   solved: [0, 2, 3, 5, 10, 20, 20, 30, 30, 60, 60, 60, 120],
 }
 
-/** Resolves if each check fails before its solution, passes after it, and rejects the wrong fix. Otherwise rejects,
- *  naming the field. `log` receives the output of solutions and checks. */
-export async function testLesson(
-  lesson: Lesson,
-  log: (text: string) => void = () => {},
-  download?: Downloader,
-): Promise<void> {
-  const steps = lesson.steps.map((step, index) => ({ step, field: `details.steps[${index}]` }))
-  await inNewCluster(lesson, download, async (runner) => {
-    for (const { step, field } of steps) log(await solve(runner, step, field))
-    await setUp(runner, lesson.finish, 'details.finish')
-  })
-  for (const [index, { step, field }] of steps.entries()) {
-    const { wrong, verify } = step
-    if (!wrong || !verify) continue
-    await inNewCluster(lesson, download, async (runner) => {
-      for (const earlier of steps.slice(0, index)) await solve(runner, earlier.step, earlier.field)
-      await setUp(runner, step, field)
-      const { exitCode, output } = await runner.script(wrong)
-      if (exitCode !== 0) throw new Error(`${field}.wrong: exited with ${exitCode}, so it proves nothing\n${output}`)
-      const result = await poll(runner, verify, waits.wrong)
-      if (result.passed) throw new Error(`${field}.verify: passes after the wrong fix`)
-      log(`# ${field}: check after the wrong fix\n${format(result)}`)
-    })
+export const answerKinds = ['solution', 'alternative', 'wrong'] as const
+type RightAnswer = 'solution' | 'alternative'
+
+export interface TestOptions {
+  /** Receives the output of answers and checks. */
+  readonly log?: (text: string) => void
+  readonly download?: Downloader
+  readonly only?: (typeof answerKinds)[number]
+}
+
+export interface AnswerCounts {
+  readonly accepted: number
+  readonly rejected: number
+}
+
+/** Resolves if each check fails before its solution, accepts the right answers and rejects the wrong ones. Otherwise
+ *  rejects, naming the field. Solutions run in every variant; the other answers take the variants in turn. */
+export async function testLesson(lesson: Lesson, options: TestOptions = {}): Promise<AnswerCounts> {
+  const variants = variantsOf(lesson)
+  const wanted = (kind: TestOptions['only']): boolean => (options.only ?? kind) === kind
+  const inVariant = async (index: number, work: (test: ClusterTest) => Promise<void>): Promise<void> => {
+    const variant = variants[index % variants.length]!
+    try {
+      await withHeadlessCluster(
+        variant.spec,
+        async (run) => work(await new ClusterTest(variant, new LessonRunner(run), options).start()),
+        options.download,
+      )
+    } catch (cause) {
+      if (variants.length === 1) throw cause
+      throw new Error(`variant ${index % variants.length}: ${(cause as Error).message}`, { cause })
+    }
+  }
+  let [accepted, rejected] = [0, 0]
+  for (const index of wanted('solution') ? variants.keys() : []) {
+    await inVariant(index, (test) => test.acceptAll('solution'))
+    accepted += lesson.steps.filter(({ verify }) => verify).length
+  }
+  const alternatives = lesson.steps.filter(({ alternative }) => alternative).length
+  if (wanted('alternative') && alternatives > 0) {
+    await inVariant(variants.length - 1, (test) => test.acceptAll('alternative'))
+    accepted += alternatives
+  }
+  for (const [step, { wrong = [] }] of wanted('wrong') ? lesson.steps.entries() : []) {
+    for (const answer of wrong.keys()) await inVariant(answer, (test) => test.reject(step, answer))
+    rejected += wrong.length
+  }
+  return { accepted, rejected }
+}
+
+/** One run through a lesson in a new cluster. */
+class ClusterTest {
+  readonly #lesson: Lesson
+  readonly #runner: LessonRunner
+  readonly #log: (text: string) => void
+
+  constructor(lesson: Lesson, runner: LessonRunner, { log = () => {} }: TestOptions) {
+    this.#lesson = lesson
+    this.#runner = runner
+    this.#log = log
+  }
+
+  async start(): Promise<this> {
+    await this.#runner.install(this.#lesson)
+    await this.#setUp(this.#lesson.intro, 'details.intro')
+    return this
+  }
+
+  async acceptAll(kind: RightAnswer): Promise<void> {
+    for (const [index, step] of this.#lesson.steps.entries()) {
+      await this.#setUp(step, fieldOf(index))
+      const before = kind === 'solution' ? await this.#expectUnsolved(step, fieldOf(index)) : undefined
+      this.#log(await this.#solve(step, fieldOf(index), step[kind] ? kind : 'solution', before))
+    }
+    await this.#setUp(this.#lesson.finish, 'details.finish')
+  }
+
+  async reject(stepIndex: number, answerIndex: number): Promise<void> {
+    for (const [index, earlier] of this.#lesson.steps.slice(0, stepIndex).entries()) {
+      await this.#setUp(earlier, fieldOf(index))
+      await this.#solve(earlier, fieldOf(index), 'solution')
+    }
+    const [step, field] = [this.#lesson.steps[stepIndex]!, fieldOf(stepIndex)]
+    const { file, script } = step.wrong![answerIndex]!
+    await this.#setUp(step, field)
+    const { exitCode, output } = await this.#runner.script(script)
+    if (exitCode !== 0) {
+      throw new Error(`${field}.wrong: ${file} exited with ${exitCode}, so it proves nothing\n${output}`)
+    }
+    const result = await this.#poll(step.verify!, waits.wrong)
+    if (result.passed) throw new Error(`${field}.verify: passes after the wrong answer ${file}\n${output}`)
+    this.#log(`# ${field}: check after the wrong answer ${file}\n${format(result)}`)
+  }
+
+  async #setUp(page: Page | undefined, field: string): Promise<void> {
+    const { error } = await this.#runner.setUp(page)
+    if (error) throw new Error(`${field}: ${error}`)
+  }
+
+  async #expectUnsolved(step: Step, field: string): Promise<CheckResult | undefined> {
+    if (step.verify === undefined) return undefined
+    const result = await this.#poll(step.verify, waits.unsolved)
+    if (result.passed) throw new Error(`${field}.verify: passes before the solution`)
+    if (step.solution === undefined) {
+      throw new Error(`${field}.solution: is required to test the check\n${format(result)}`)
+    }
+    const broken = result.checks.find(({ guard }) => guard)
+    if (broken) throw new Error(`${field}.verify: has a guard that is broken before any work: ${broken.text}`)
+    const free = this.#lesson.kind === 'exam' && result.checks.find(({ passed }) => passed)
+    if (free) throw new Error(`${field}.verify: gives a point before any work: ${free.text}`)
+    this.#log(`# ${field}: check before the solution\n${format(result)}`)
+    return result
+  }
+
+  /** Returns a transcript. */
+  async #solve(step: Step, field: string, kind: RightAnswer, before?: CheckResult): Promise<string> {
+    const script = step[kind]
+    const { exitCode, output } = script ? await this.#runner.script(script) : { exitCode: 0, output: '' }
+    if (step.verify === undefined) return `# ${field}: no check\n${output}`
+    const transcript = `# ${field}: ${kind} (exit code ${exitCode})\n${output}`
+    const after = await this.#poll(step.verify, waits.solved)
+    if (!after.passed) throw new Error(`${field}.verify: fails after the ${kind}\n${format(after)}\n${transcript}`)
+    if (this.#lesson.kind === 'exam' && before && before.checks.length !== after.checks.length) {
+      const counts = `${before.checks.length} points before the solution and ${after.checks.length} after it`
+      throw new Error(`${field}.verify: has ${counts}\n${format(before)}`)
+    }
+    return transcript
+  }
+
+  /** The first result that passes, or the last one. */
+  async #poll(script: string, [wait, ...rest]: readonly number[]): Promise<CheckResult> {
+    if (wait) await this.#runner.skip(wait)
+    const result = await this.#runner.verify(script)
+    return result.passed || rest.length === 0 ? result : this.#poll(script, rest)
   }
 }
 
-function inNewCluster(
-  lesson: Lesson,
-  download: Downloader | undefined,
-  work: (runner: LessonRunner) => Promise<void>,
-): Promise<void> {
-  return withHeadlessCluster(
-    lesson.spec,
-    async (run) => {
-      const runner = new LessonRunner(run)
-      await runner.install(lesson)
-      await setUp(runner, lesson.intro, 'details.intro')
-      await work(runner)
-    },
-    download,
-  )
-}
-
-async function setUp(runner: LessonRunner, page: Page | undefined, field: string): Promise<void> {
-  const { error } = await runner.setUp(page)
-  if (error) throw new Error(`${field}: ${error}`)
-}
-
-/** Returns a transcript. */
-async function solve(runner: LessonRunner, step: Step, field: string): Promise<string> {
-  await setUp(runner, step, field)
-  if (step.verify === undefined) {
-    return `# ${field}: no check\n${step.solution ? (await runner.script(step.solution)).output : ''}`
-  }
-  const before = await poll(runner, step.verify, waits.unsolved)
-  if (before.passed) throw new Error(`${field}.verify: passes before the solution`)
-  if (step.solution === undefined)
-    throw new Error(`${field}.solution: is required to test the check\n${format(before)}`)
-  const { exitCode, output } = await runner.script(step.solution)
-  const solution = `# ${field}: solution (exit code ${exitCode})\n${output}`
-  const after = await poll(runner, step.verify, waits.solved)
-  if (!after.passed) throw new Error(`${field}.verify: fails after the solution\n${format(after)}\n${solution}`)
-  return `# ${field}: check before the solution\n${format(before)}\n${solution}`
-}
-
-/** The first result that passes, or the last one. */
-async function poll(runner: LessonRunner, script: string, [wait, ...rest]: readonly number[]): Promise<CheckResult> {
-  if (wait) await runner.skip(wait)
-  const result = await runner.verify(script)
-  return result.passed || rest.length === 0 ? result : poll(runner, script, rest)
+function fieldOf(index: number): string {
+  return `details.steps[${index}]`
 }
 
 function format({ checks, output }: CheckResult): string {
