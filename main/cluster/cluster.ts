@@ -17,6 +17,7 @@ import { ClusterNode } from './nodes/cluster-node.ts'
 import { etcdDataFiles } from './nodes/etcd/data-files.ts'
 import type { ClusterOptions } from './cluster-options.ts'
 import { Gateway, windowSource } from './gateway/gateway.ts'
+import { History } from './history/history.ts'
 import type { Host } from '../programs/node/host.ts'
 import { kubeadmConfigMaps } from './kubeadm/config-maps.ts'
 import { diskArray, keepDiskArray } from '../programs/kubernetes/csi/network-disks.ts'
@@ -79,6 +80,7 @@ export class Cluster {
   initProgress: InitProgress
   #onReady!: () => void
   readonly #stored: StoredObjects
+  readonly #history: History
   readonly #bootstrapToken: ReturnType<typeof randomToken>
   /** Machines that ever were: none gets the address of another. */
   #machineCount = 0
@@ -114,6 +116,7 @@ export class Cluster {
       this.kernel.readings,
     )
     this.#stored = new StoredObjects(options.freeze ?? false)
+    this.#history = new History(() => this.machines.get(firstControlPlane.name))
     this.images = new LabImages(this)
     this.outsideCalls = new OutsideCalls(
       this.kernel,
@@ -210,6 +213,7 @@ export class Cluster {
       registries: this.images.registries,
       stored: this.#stored,
       outbound: this.outsideCalls,
+      history: this.#history,
       reach: (name) => this.reach(name, machineSpec.name),
       apiServerStarted: (apiServer, scope) => this.apiServers.started(machineSpec.name, apiServer, scope),
       podRoutes: () =>

@@ -21,6 +21,7 @@ import { NodePodNetwork } from '../../node/network/pod-network.ts'
 import { standIn } from '../../programs/servers/placeholder.ts'
 import { Systemd } from '../../node/systemd/systemd.ts'
 import type { ClusterOptions } from '../cluster-options.ts'
+import type { History } from '../history/history.ts'
 import { machineEtcdctl } from '../node-tools/etcdctl.ts'
 import { etcdutl } from '../node-tools/etcdutl.ts'
 import { machineKubectl } from '../node-tools/kubectl.ts'
@@ -62,6 +63,7 @@ export interface NodeSurroundings {
   readonly stored: StoredObjects
   /** The API servers' way to webhooks outside the simulation. */
   readonly outbound: OutboundDoor
+  readonly history: History
   /** Another machine to log in on, or why not. */
   readonly reach: (machine: string) => Host | string
   readonly apiServerStarted: (apiServer: ApiServer, scope: Scope) => void
@@ -155,6 +157,7 @@ export class ClusterNode {
         program: (process) => {
           const preJoinedPod = this.#preJoinedPod
           this.#preJoinedPod = undefined
+          surroundings.history.recordKubeletStart(machine)
           return startKubelet(process, {
             preJoinedPod,
             machine,
@@ -225,6 +228,7 @@ export class ClusterNode {
           ),
         ],
       ]),
+      wrap: (name, program) => this.#surroundings.history.recorded(spec.name, name, program),
       furnish: (files) => {
         plantNodeFiles(files, this.#fileFacts, this.#pkiRandom)
         this.#signServingCertificate()

@@ -43,6 +43,7 @@ import { Leases } from './registry/leases.ts'
 import { Resources } from './registry/resources.ts'
 import { signingRequestHooks } from './registry/signing-request-hooks.ts'
 import type { RequestVerifier } from './registry/signing-request-hooks.ts'
+import type { ChangeListener } from './registry/store.ts'
 import type { StoreHooks } from './registry/store-hooks.ts'
 import { RequestLog } from './pipeline/request-log.ts'
 import { router } from './pipeline/router.ts'
@@ -91,6 +92,7 @@ export interface ApiServerOptions extends RunningOptions {
   readonly serving?: ServerCertificate
   /** What values of etcd mean, once decoded: several servers of one simulation may share it. Default: its own. */
   readonly stored?: StoredObjects
+  readonly onChange?: ChangeListener
   /** Where a server that does not start says why; default: its journal. */
   readonly print?: (text: string) => void
   /** Makes every object that leaves the server immutable in fact. For tests and development. */
@@ -140,6 +142,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
         stored,
         admission,
         leases,
+        onChange: options.onChange,
         hooksFor: (kind) => hooks.get(`${kind.group}/${kind.plural}`),
       },
       new Encryption(stored, process.random, configuration.encryption.rules),

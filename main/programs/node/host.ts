@@ -1,6 +1,6 @@
 import type { Machine } from '../../kernel/machine.ts'
 import type { RuntimeState } from '../../node/runtime/state.ts'
-import type { ProcessContext, ProgramTable, Resolver } from '../../node/runtime/processes/program.ts'
+import type { ProcessContext, Program, ProgramTable, Resolver } from '../../node/runtime/processes/program.ts'
 import { standardPrograms } from '../standard-programs.ts'
 import { FileSystem, type MountPoint, type MountTable } from '../../node/runtime/files/file-system.ts'
 import type { DirectoryInode } from '../../node/runtime/files/inode.ts'
@@ -36,6 +36,8 @@ export interface HostFacts {
   }[]
   /** Commands of this machine beside an installed system's own. */
   readonly programs?: ProgramTable
+  /** Wraps each of the machine's commands. */
+  readonly wrap?: (name: string, program: Program) => Program
   /** Puts files into the machine's tree that only somebody who logs in looks at. */
   readonly furnish?: (files: DirectoryInode) => void
   /** Mounted at ~/workspace for the user's logins. */
@@ -68,7 +70,11 @@ export class Host {
     this.state = runtimeState(machine)
     this.processes = new HostProcesses(facts, this.state)
     this.state.hostPids = this.processes
-    this.programs = new Map([...standardPrograms, ...hostPrograms(this), ...(facts.programs ?? [])])
+    const own = [...hostPrograms(this), ...(facts.programs ?? [])]
+    this.programs = new Map([
+      ...standardPrograms,
+      ...own.map(([name, program]) => [name, facts.wrap?.(name, program) ?? program] as const),
+    ])
     this.state.kept.system.install(() => {
       installTools(this.state.files.root, this.state.identity)
       facts.furnish?.(this.state.files.root)

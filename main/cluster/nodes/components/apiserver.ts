@@ -13,6 +13,7 @@ export function apiserverPrograms({
   etcd,
   stored,
   outbound,
+  history,
   apiServerStarted,
 }: NodeContext): ProgramEntry[] {
   return [
@@ -33,6 +34,7 @@ export function apiserverPrograms({
         ...(options.keyPairs ? apiserverCredentials(files, options, now) : { clientAuthority: options.caCertificate }),
         stored,
         outbound,
+        onChange: history.recordChange,
       })(process)
       apiServerStarted(apiServer, process.scope)
       return apiServer

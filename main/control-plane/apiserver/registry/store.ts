@@ -77,6 +77,9 @@ const generateAttemptsMax = 8
 const conflictRetriesMax = 60
 
 /** Everything the store shares with its siblings. */
+/** Hears of each change once it is stored. `resource` is the changed object's, which need not be the request's. */
+export type ChangeListener = (context: RequestContext, resource: string, change: ObjectChange) => void
+
 export interface StoreParts {
   readonly process: Process
   readonly storage: Storage
@@ -84,6 +87,7 @@ export interface StoreParts {
   readonly admission: Pick<Admission, 'admit' | 'validate'>
   readonly leases: Leases
   readonly hooksFor: (kind: Kind) => StoreHooks | undefined
+  readonly onChange?: ChangeListener | undefined
 }
 
 /** The generic registry of one kind: what upstream's genericregistry.Store does, driven by the kind's declaration. Objects that
@@ -213,7 +217,7 @@ export class Store {
         if (kv) throw this.#exists(kv, metadata.name ?? '')
         return this.#shown(object)
       }
-      const outcome = await this.#write(key, undefined, object)
+      const outcome = await this.#write(context, key, undefined, object)
       if (!('kv' in outcome)) throw this.#exists(outcome.current, metadata.name ?? '')
       written = true
       return this.#shown(await this.#decode(outcome.kv))
@@ -345,7 +349,7 @@ export class Store {
       if (isUnchanged(object, old) && !this.#isStale(current)) return { object: this.#shown(old), created: false }
       if (goesNow(this.#storedKind, object, old)) return await this.#removeByUpdate(key, current, object, options)
       if (options.dryRun) return { object: this.#shown(object), created: false }
-      const outcome = await this.#write(key, current, object)
+      const outcome = await this.#write(context, key, current, object)
       if (!('kv' in outcome)) return outcome
       written = true
       return { object: this.#shown(await this.#decode(outcome.kv)), created: false }
@@ -384,7 +388,7 @@ export class Store {
     options: WriteOptions,
   ): Promise<Updated | { readonly current: KeyValue | undefined }> {
     if (options.dryRun) return { object: this.#shown(object), created: false }
-    const outcome = await this.#removeKey(key, current)
+    const outcome = await this.#removeKey(context, key, current)
     if (outcome.revision === undefined) return { current: outcome.current }
     this.#parts.hooksFor(this.#storedKind)?.afterDelete?.(object)
     return { object: this.#shown(withVersion(object, outcome.revision)), created: false }
@@ -435,7 +439,7 @@ export class Store {
       if (dryRun) return { object: this.#shown(goes && begun.outcome === 'at-once' ? old : object), gone: goes }
       if (!goes && isUnchanged(object, old)) return { object: this.#shown(old), gone: false }
       if (goes) {
-        const outcome = await this.#removeKey(key, current)
+        const outcome = await this.#removeKey(context, key, current)
         if (outcome.revision !== undefined) {
           this.#parts.hooksFor(this.#storedKind)?.afterDelete?.(object)
           return {
@@ -445,7 +449,7 @@ export class Store {
         }
         current = outcome.current
       } else {
-        const outcome = await this.#write(key, current, object)
+        const outcome = await this.#write(context, key, current, object)
         if ('kv' in outcome) return { object: this.#shown(await this.#decode(outcome.kv)), gone: false }
         current = outcome.current
       }
@@ -572,25 +576,27 @@ export class Store {
     return new StatusError({ ...error.status, message: `object is being deleted: ${error.status.message}` })
   }
 
-  async #removeKey(key: string, current: KeyValue): Promise<Written> {
-    const traceChange = this.#changeTracer(key, current)
+  async #removeKey(context: RequestContext, key: string, current: KeyValue): Promise<Written> {
+    const traceChange = this.#changeTracer(context, key, current)
     const outcome = await this.#parts.storage.remove(key, current.modRevision).catch(throwAsStatus)
     if (outcome.revision !== undefined) traceChange(undefined, 0)
     return outcome
   }
 
   /** Call before the write: afterwards the cache has dropped the old object, and it would be parsed again. */
-  #changeTracer(key: string, old: KeyValue | undefined): (after: KubeObject | undefined, size: number) => void {
+  #changeTracer(context: RequestContext, key: string, old: KeyValue | undefined): (after: KubeObject | undefined, size: number) => void {
     const { trace } = this.#parts.process.kernel
     const spanId = trace.current
     const before = old && this.#parts.stored.decode(old)
     return (after, size) => {
       const change: ObjectChange = { name: 'object-change', key, before, after, bytes: size + (old?.value.length ?? 0) }
       trace.emit(spanId, change)
+      this.#parts.onChange?.(context, this.groupResource.resource, change)
     }
   }
 
   async #write(
+    context: RequestContext,
     key: string,
     current: KeyValue | undefined,
     object: KubeObject,
@@ -609,7 +615,7 @@ export class Store {
     const value = this.#parts.stored.encode(custom ? custom.toStored(object) : object, key)
     const ttl = this.#storedKind.strategy.timeToLiveSeconds
     const lease = ttl === undefined ? undefined : await this.#parts.leases.forTtl(ttl).catch(throwAsStatus)
-    const traceChange = this.#changeTracer(key, current)
+    const traceChange = this.#changeTracer(context, key, current)
     const outcome = await this.#parts.storage.write(key, current?.modRevision ?? 0, value, lease).catch(throwAsStatus)
     if (outcome.revision === undefined) return { current: outcome.current }
     traceChange(object, value.length)

@@ -1,0 +1,33 @@
+const containerTool = /^(build|image build|buildx build|push|tag|save|load|login)( |$)/
+
+/** Subcommands that change something. Checks run the others every few seconds, which would flood the history. */
+const changing: ReadonlyMap<string, RegExp> = new Map([
+  ['apt', /^(install|upgrade|remove|purge)( |$)/],
+  ['docker', containerTool],
+  ['etcdctl', /^(snapshot (save|restore)|member (add|remove|promote|update)|defrag|compaction|alarm disarm)( |$)/],
+  ['etcdutl', /^(snapshot restore|defrag)( |$)/],
+  ['helm', /^(install|upgrade|rollback|uninstall|create|package|repo (add|update))( |$)/],
+  ['kubeadm', /^(init|join|reset|upgrade (apply|node)|certs renew|token create)( |$)/],
+  ['podman', containerTool],
+  ['systemctl', /^(start|stop|restart|enable|disable|daemon-reload)( |$)/],
+])
+
+const changesNothing = /^(-h|--help(=true)?|--dry-run(=(?!false|none).*)?|--simulate)$/
+
+export function isRecordedTool(name: string): boolean {
+  return changing.has(name)
+}
+
+/** `run MACHINE TOOL SUBCOMMAND ARGS`. Flags before the subcommand move to the end, so that patterns need not allow for
+ *  them. Undefined for a run that changed nothing. */
+export function commandLine(machine: string, tool: string, args: readonly string[]): string | undefined {
+  if (args.some((arg) => changesNothing.test(arg))) return undefined
+  for (let start = 0; start < args.length; start++) {
+    const [arg, previous] = [args[start]!, args[start - 1] ?? '']
+    if (changing.get(tool)?.test(args.slice(start, start + 2).join(' ')))
+      return ['run', machine, tool, ...args.slice(start), ...args.slice(0, start)].join(' ')
+    // Anything but a flag or its value is another subcommand, as in `helm help install`.
+    if (!arg.startsWith('-') && !/^-[^=]*$/.test(previous)) return undefined
+  }
+  return undefined
+}
