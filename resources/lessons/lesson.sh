@@ -60,3 +60,14 @@ eventually() {
   echo "never succeeded: $*" >&2
   return 1
 }
+
+# satisfies OBJECT FILTER [KUBECTL FLAGS]: the jq filter is true of the object, or of the list if OBJECT is a kind.
+satisfies() {
+  local json
+  json=$(kubectl get "$1" -o json --request-timeout=3s "${@:3}") && jq -e "$2" <<< "$json"
+}
+
+# remember OBJECT JSONPATH [KUBECTL FLAGS]: for setup. `unchanged`, with the same arguments, compares with that value.
+remember() { field "$@" > "$(remembered_file "$@")"; }
+unchanged() { equals "$(cat "$(remembered_file "$@")")" "$@"; }
+remembered_file() { echo "/opt/orrery/remembered-$(md5sum <<< "$*" | cut -c1-16)"; }
