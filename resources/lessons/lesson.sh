@@ -71,3 +71,25 @@ satisfies() {
 remember() { field "$@" > "$(remembered_file "$@")"; }
 unchanged() { equals "$(cat "$(remembered_file "$@")")" "$@"; }
 remembered_file() { echo "/opt/orrery/remembered-$(md5sum <<< "$*" | cut -c1-16)"; }
+
+# happened REGEX...: lines of the cluster's history match, in this order. docs/writing-lessons.md describes the lines.
+happened() {
+  local pattern found seen=0
+  for pattern in "$@"; do
+    found=$(tail -n "+$((seen + 1))" /opt/orrery/history | grep -Enm1 -- "$pattern")
+    [ -n "$found" ] || return 1
+    seen=$((seen + ${found%%:*}))
+  done
+}
+
+# while_drained NODE REGEX: a matching line was recorded while NODE was cordoned, after a pod was evicted from it.
+while_drained() {
+  node=$1 pattern=$2 awk '
+    $4 == "nodes" && $5 == ENVIRON["node"] && / spec\.unschedulable=/ { cordoned = / spec\.unschedulable=true/ }
+    cordoned && $4 ~ /^pods(\/eviction)?$/ && $6 == "spec.nodeName=" ENVIRON["node"] { evicted = 1 }
+    cordoned && evicted && $0 ~ ENVIRON["pattern"] { found = 1 }
+    END { exit !found }' /opt/orrery/history
+}
+
+# forget_history: for the end of a setup whose own commands must not count.
+forget_history() { : > /opt/orrery/history; }

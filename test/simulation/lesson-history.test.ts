@@ -116,5 +116,7 @@ test('a full history drops its older half, in whole lines', async () => {
   await bash('kubectl create namespace newest')
   const text = files().readText(historyPath)
   expect(text.length).toBeLessThan(historyBytesMax * 0.51)
-  expect(new Set(text.trim().split('\n'))).toEqual(new Set(['old line', 'api kubernetes-admin create namespaces newest']))
+  expect(new Set(text.trim().split('\n'))).toEqual(
+    new Set(['old line', 'api kubernetes-admin create namespaces newest']),
+  )
 })

@@ -347,7 +347,8 @@ export class Store {
       strategy.canonicalize?.(object)
       if (plan.reviewed !== 'done') await this.#parts.admission.validate(attributes)
       if (isUnchanged(object, old) && !this.#isStale(current)) return { object: this.#shown(old), created: false }
-      if (goesNow(this.#storedKind, object, old)) return await this.#removeByUpdate(key, current, object, options)
+      if (goesNow(this.#storedKind, object, old))
+        return await this.#removeByUpdate(context, key, current, object, options)
       if (options.dryRun) return { object: this.#shown(object), created: false }
       const outcome = await this.#write(context, key, current, object)
       if (!('kv' in outcome)) return outcome
@@ -382,6 +383,7 @@ export class Store {
 
   /** The last finalizer went with this update: the object goes too. */
   async #removeByUpdate(
+    context: RequestContext,
     key: string,
     current: KeyValue,
     object: KubeObject,
@@ -584,7 +586,11 @@ export class Store {
   }
 
   /** Call before the write: afterwards the cache has dropped the old object, and it would be parsed again. */
-  #changeTracer(context: RequestContext, key: string, old: KeyValue | undefined): (after: KubeObject | undefined, size: number) => void {
+  #changeTracer(
+    context: RequestContext,
+    key: string,
+    old: KeyValue | undefined,
+  ): (after: KubeObject | undefined, size: number) => void {
     const { trace } = this.#parts.process.kernel
     const spanId = trace.current
     const before = old && this.#parts.stored.decode(old)
