@@ -5,6 +5,8 @@ export interface Settings {
   /** Speed at which labs start. */
   readonly speed?: number
   readonly terminalFontSize?: number
+  /** Exposes terminal output to screen readers. */
+  readonly terminalScreenReader?: boolean
   /** The first-run welcome has been answered. */
   readonly welcomed?: boolean
   /** Origins that labs may always download from. */

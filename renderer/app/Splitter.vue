@@ -2,20 +2,25 @@
 import { ref } from 'vue'
 
 /** A draggable hairline that sets the size of the panel at its `side`, by mouse or arrow keys. */
-const props = defineProps<{ label: string; side: 'right' | 'bottom'; min: number; max: number }>()
+const props = defineProps<{ label: string; side: 'left' | 'right' | 'bottom'; min: number; max: number }>()
 const size = defineModel<number>({ required: true })
 const dragging = ref(false)
 
+const growKeys = { left: 'ArrowRight', right: 'ArrowLeft', bottom: 'ArrowUp' }
+const shrinkKeys = { left: 'ArrowLeft', right: 'ArrowRight', bottom: 'ArrowDown' }
+/** Grows in the direction in which the panel does. */
+const positionOf = ({ clientX, clientY }: PointerEvent): number =>
+  ({ left: clientX, right: -clientX, bottom: -clientY })[props.side]
 const clamp = (value: number): number => Math.round(Math.min(props.max, Math.max(props.min, value)))
 
 function start(event: PointerEvent): void {
-  const from = props.side === 'right' ? event.clientX : event.clientY
+  const from = positionOf(event)
   const before = size.value
   const target = event.currentTarget as HTMLElement
   target.setPointerCapture(event.pointerId)
   dragging.value = true
   const move = (moved: PointerEvent): void => {
-    size.value = clamp(before + from - (props.side === 'right' ? moved.clientX : moved.clientY))
+    size.value = clamp(before + positionOf(moved) - from)
   }
   const stop = (): void => {
     dragging.value = false
@@ -26,8 +31,8 @@ function start(event: PointerEvent): void {
 }
 
 function nudge(event: KeyboardEvent): void {
-  const grow = props.side === 'right' ? 'ArrowLeft' : 'ArrowUp'
-  const shrink = props.side === 'right' ? 'ArrowRight' : 'ArrowDown'
+  const grow = growKeys[props.side]
+  const shrink = shrinkKeys[props.side]
   if (event.key !== grow && event.key !== shrink) return
   event.preventDefault()
   size.value = clamp(size.value + (event.key === grow ? 16 : -16))
@@ -41,7 +46,7 @@ function nudge(event: KeyboardEvent): void {
     role="separator"
     tabindex="0"
     :aria-label="label"
-    :aria-orientation="side === 'right' ? 'vertical' : 'horizontal'"
+    :aria-orientation="side === 'bottom' ? 'horizontal' : 'vertical'"
     :aria-valuenow="size"
     :aria-valuemin="min"
     :aria-valuemax="max"
@@ -62,8 +67,14 @@ function nudge(event: KeyboardEvent): void {
   position: absolute;
   inset: -3px;
 }
+.left {
+  inset: 0 0 0 auto;
+}
 .right {
   inset: 0 auto 0 0;
+}
+.left,
+.right {
   width: 1px;
   cursor: col-resize;
 }

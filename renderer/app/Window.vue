@@ -5,6 +5,7 @@ import { loadKinds } from '../api/kinds.ts'
 import BranchBar from '../branch/BranchBar.vue'
 import EmptyState from '../design/EmptyState.vue'
 import DownloadPrompt from '../downloads/DownloadPrompt.vue'
+import ResumeBanner from '../exam/ResumeBanner.vue'
 import { useLesson } from '../lessons/store.ts'
 import Welcome from '../lessons/Welcome.vue'
 import TimeBanner from '../timeline/TimeBanner.vue'
@@ -78,6 +79,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
       <div class="stage">
         <RemoteBanner v-if="lab.remote" :remote="lab.remote" />
         <Welcome v-else-if="lesson.showWelcome" />
+        <ResumeBanner v-if="lab.state && !lab.remote && lesson.state === null" />
         <BranchBar />
         <LabBanner />
         <SettingWarnings />
@@ -125,7 +127,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
           <EmptyState v-else-if="maximised" title="Setting up the cluster" busy />
         </section>
       </div>
-      <LessonPanel v-if="lesson.state" :state="lesson.state" />
+      <LessonPanel v-if="lesson.state && !lesson.state.exam" :state="lesson.state" />
     </div>
     <Toasts />
     <CommandPalette v-if="overlay === 'palette'" @close="overlay = undefined" />

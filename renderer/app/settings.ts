@@ -72,6 +72,7 @@ export const useSettings = defineStore('settings', () => {
     set,
     railOpen: layout<boolean>('railOpen', true),
     inspectorWidth: layout<number>('inspectorWidth', 372),
+    examTaskWidth: layout<number>('examTaskWidth', 400),
     lessonWidth: layout<number>('lessonWidth', 360),
     terminalOpen: computed({
       get: () => unsavedTerminalOpen.value ?? savedTerminalOpen.value,

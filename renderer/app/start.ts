@@ -5,9 +5,9 @@ import { createApp, watch } from 'vue'
 import { bridgeOver, type Bridge } from '../../preload/contract/bridge.ts'
 import type { FramePort } from '../../preload/contract/frames.ts'
 import { useBridge } from '../bridge/bridge.ts'
+import App from './App.vue'
 import { useLab } from './lab.ts'
 import { overlay } from './shortcuts.ts'
-import Window from './Window.vue'
 
 /** Mounts the window over a port to a lab. */
 export function startWindow(port: FramePort, selector: string): void {
@@ -19,7 +19,7 @@ function mount(bridge: Bridge, selector: string): void {
   // Shared watches are cached per bridge object: a copy starts without them.
   useBridge({ ...bridge })
   const stores = createPinia()
-  const app = createApp(Window).use(stores)
+  const app = createApp(App).use(stores)
   app.mount(selector)
   const lab = useLab(stores)
   const stop = watch(

@@ -5,8 +5,6 @@ import type { LessonState } from '../../preload/contract/lessons.ts'
 import Splitter from '../app/Splitter.vue'
 import { useExplain } from '../explain/store.ts'
 import Debrief from './Debrief.vue'
-import ExamControls from './ExamControls.vue'
-import ExamScore from './ExamScore.vue'
 import { useLessonLayout } from './layout.ts'
 import LessonFinish from './LessonFinish.vue'
 import LessonText from './LessonText.vue'
@@ -21,13 +19,12 @@ const page = computed(() => props.state.page)
 const ready = computed(() => props.state.phase === 'ready')
 const isLast = computed(() => props.state.pageIndex === props.state.pageCount - 1)
 const done = computed(() => page.value.check === 'none' || page.value.result?.passed)
-const exam = computed(() => props.state.exam)
 const skipping = ref(false)
 const confirming = ref<'restart' | 'close'>()
 const { width, isDebrief } = useLessonLayout(() => props.state)
 
 function discard(action: 'restart' | 'close'): void {
-  const ask = ready.value && !props.state.completed && !exam.value?.result && confirming.value !== action
+  const ask = ready.value && !props.state.completed && confirming.value !== action
   confirming.value = ask ? action : undefined
   if (!ask) void lesson[action]()
 }
@@ -45,7 +42,6 @@ async function skipMinute(): Promise<void> {
     <header>
       <h2>{{ state.title }}</h2>
       <button
-        v-if="!exam?.result"
         class="icon-button"
         aria-label="Restart the lesson"
         title="Restart the lesson"
@@ -53,13 +49,7 @@ async function skipMinute(): Promise<void> {
       >
         <RotateCcw :size="15" />
       </button>
-      <button
-        v-if="!exam || exam.result"
-        class="icon-button"
-        aria-label="Leave the lesson"
-        title="Return to your lab"
-        @click="discard('close')"
-      >
+      <button class="icon-button" aria-label="Leave the lesson" title="Return to your lab" @click="discard('close')">
         <X :size="16" />
       </button>
     </header>
@@ -70,16 +60,11 @@ async function skipMinute(): Promise<void> {
       </button>
       <button class="button" @click="confirming = undefined">Cancel</button>
     </div>
-    <div v-if="exam?.result" class="body" tabindex="0"><ExamScore :result="exam.result" /></div>
-    <div v-else :key="`page ${state.pageIndex}`" class="body" tabindex="0">
+    <div :key="`page ${state.pageIndex}`" class="body" tabindex="0">
       <pre v-if="state.error" class="error selectable" role="alert">{{ state.error }}</pre>
       <pre v-if="page.setup?.error" class="error selectable" role="alert">
 Setup is incomplete: {{ page.setup.error }}</pre>
       <p v-for="note in state.notes" :key="note" class="note" role="note">{{ note }}</p>
-      <h3 v-if="exam">
-        Task {{ exam.taskNumber }} of {{ exam.taskCount
-        }}<template v-if="ready && state.pageCount > 3"> · {{ page.label }}</template>
-      </h3>
       <h3 v-if="page.title">{{ page.title }}</h3>
       <Debrief v-if="isDebrief" :markdown="page.text" :inert="!ready" />
       <LessonText v-else :markdown="page.text" :inert="!ready" />
@@ -94,19 +79,18 @@ Setup is incomplete: {{ page.setup.error }}</pre>
         :inert="!ready"
       />
     </div>
-    <div v-if="isLast && !exam" class="finish"><LessonFinish :state="state" /></div>
+    <div v-if="isLast" class="finish"><LessonFinish :state="state" /></div>
     <StepChecks v-if="ready && page.check !== 'none'" :key="`checks ${state.pageIndex}`" :page="page" />
-    <footer v-if="!exam?.result">
+    <footer>
       <div class="row tools">
-        <button v-if="!exam" class="button" :disabled="!ready" @click="explain.explainLatest()">
+        <button class="button" :disabled="!ready" @click="explain.explainLatest()">
           <Route :size="13" aria-hidden="true" />Explain what happened
         </button>
         <button class="button" :disabled="!ready || skipping" title="Run the cluster's clock ahead" @click="skipMinute">
           <FastForward :size="13" aria-hidden="true" />Skip 1 minute
         </button>
       </div>
-      <ExamControls v-if="exam" :state="state" :exam="exam" />
-      <div v-else class="row">
+      <div class="row">
         <p class="second" role="status">
           {{ ready || state.phase === 'failed' ? page.label : 'Setting up the cluster…' }}
         </p>

@@ -82,6 +82,17 @@ const motions = [
             </select>
           </label>
           <label class="line"
+            ><span class="second">Terminal output</span>
+            <select
+              class="field"
+              :value="settings.all.terminalScreenReader === true"
+              @change="settings.set({ terminalScreenReader: ($event.target as HTMLSelectElement).value === 'true' })"
+            >
+              <option :value="false">On the screen</option>
+              <option :value="true">Also for screen readers</option>
+            </select>
+          </label>
+          <label class="line"
             ><span class="second">Speed of new labs</span>
             <select
               class="field"

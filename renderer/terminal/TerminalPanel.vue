@@ -11,6 +11,8 @@ import ExplainButton from '../explain/ExplainButton.vue'
 import MissingImageNotice from './MissingImageNotice.vue'
 import TerminalPanes from './TerminalPanes.vue'
 
+/** In an exam the panel is always large, and offers nothing but logins. */
+const props = defineProps<{ exam?: boolean }>()
 const terminals = useTerminals()
 const settings = useSettings()
 const lab = useLab()
@@ -25,7 +27,7 @@ watch(
 
 const status = computed(() => {
   const session = terminals.activeTab?.panes[0]
-  if (!session) return { text: '', warning: false }
+  if (!session || props.exam) return { text: '', warning: false }
   if (isHost(session)) return { text: 'Not simulated: commands run on your computer', warning: true }
   if (isPast.value) return { text: 'Commands run in the present', warning: true }
   if (time.paused) return { text: 'Paused: reads answer, writes and timers wait', warning: true }
@@ -80,12 +82,13 @@ function move(by: number): void {
       <button
         class="icon-button"
         aria-label="New terminal"
-        title="New terminal on the simulated control-plane node"
+        :title="exam ? 'New terminal' : 'New terminal on the simulated control-plane node'"
         @click="terminals.openAndFocus(defaultTarget)"
       >
         <Plus :size="15" />
       </button>
       <button
+        v-if="!exam"
         class="icon-button"
         aria-label="New shell on this computer"
         title="New shell on this computer, for Helm, k9s and editors"
@@ -93,7 +96,7 @@ function move(by: number): void {
       >
         <Laptop :size="15" />
       </button>
-      <ExplainButton />
+      <ExplainButton v-if="!exam" />
       <span class="kind" :class="{ warning: status.warning }" role="status">{{ status.text }}</span>
       <button
         class="icon-button"
@@ -105,6 +108,7 @@ function move(by: number): void {
         <Columns2 :size="15" />
       </button>
       <button
+        v-if="!exam"
         class="icon-button"
         :aria-label="terminals.maximised ? 'Restore the terminal' : 'Maximise the terminal'"
         :title="`${terminals.maximised ? 'Restore' : 'Maximise'} (${maximiseKeys})`"
@@ -112,11 +116,17 @@ function move(by: number): void {
       >
         <component :is="terminals.maximised ? Minimize2 : Maximize2" :size="14" />
       </button>
-      <button class="icon-button" aria-label="Hide the terminal" title="Hide" @click="settings.terminalOpen = false">
+      <button
+        v-if="!exam"
+        class="icon-button"
+        aria-label="Hide the terminal"
+        title="Hide"
+        @click="settings.terminalOpen = false"
+      >
         <X :size="15" />
       </button>
     </div>
-    <MissingImageNotice />
+    <MissingImageNotice v-if="!exam" />
     <div class="screens">
       <TerminalPanes v-for="tab in terminals.tabs" v-show="tab === terminals.activeTab" :key="tab.id" :tab="tab" />
       <p v-if="terminals.sessions.length === 0" class="second none">

@@ -38,6 +38,7 @@ const terminal = new Terminal({
   lineHeight: 1.2,
   scrollback: 10_000,
   macOptionIsMeta: true,
+  screenReaderMode: settings.all.terminalScreenReader === true,
   minimumContrastRatio: 4.5,
   theme: terminalTheme(),
   ...(windowsBuild ? { windowsPty: { backend: 'conpty', buildNumber: windowsBuild } } : {}),
@@ -124,6 +125,10 @@ watch(
     terminal.options.fontSize = size ?? 12.5
     refit()
   },
+)
+watch(
+  () => settings.all.terminalScreenReader,
+  (on) => (terminal.options.screenReaderMode = on === true),
 )
 watch(
   [() => props.active, () => terminals.focusRequests],

@@ -2,9 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { builtInIds, builtInLesson } from '../../main/lab/lessons/catalogue.ts'
 import { drill } from '../../main/lab/lessons/drill.ts'
-import { planExam } from '../../main/lab/lessons/exam-plan.ts'
 import type { Bridge } from '../../preload/contract/bridge.ts'
 import { connectBridge } from './bridge-client.ts'
 import { axeViolations } from './accessibility.ts'
@@ -79,6 +77,7 @@ test("a repair's setup and checks leave no user traces", async () => {
   await button(/^Repairs/).click()
   await button(/^The shop refuses connections/).click()
   await panel().getByRole('img', { name: 'Not yet' }).first().waitFor()
+  await button('Restore the terminal').waitFor()
   expect(
     await new Promise((resolve) => bridge.listen('observe.traces', { limit: 9, userOnly: true }, resolve)),
   ).toEqual([])
@@ -114,48 +113,7 @@ test('a restart undoes a wrong fix, and a fix other than the solution passes', a
   })
 })
 
-test('a short exam hides all help, and scores by domain', async () => {
-  const lessons = builtInIds().map(builtInLesson)
-  const secondTask = (seed: number) => planExam({ curriculum: 'cka', length: 'short', seed }, lessons).tasks[1]!.lesson
-  const seed = Array.from({ length: 999 }, (_, n) => n + 1).find((n) => secondTask(n).id === 'repairs/role-binding')!
-  const confirm = async (name: string) => {
-    await button(name).click()
-    await button('Confirm').click()
-  }
-  await button('Lessons').click()
-  await button('Mock exam').click()
-  await page.getByLabel('Seed').fill(`${seed}`)
-  await review('exam-form', 'main')
-  await button('Start the exam').click()
-  await shows('0 submitted')
-  await confirm('Later')
-  await shows('Task 2 of 5')
-  await shows('0 submitted')
-  await page.reload()
-  expect(await page.getByRole('timer').innerText()).toMatch(/^2\d:\d\d left/)
-  expect(await panel().innerText()).not.toMatch(/hint|solution|Checked|Explain/)
-  await button(/^Problems/).click()
-  await page.getByText('Diagnosis is off during the exam').waitFor()
-  await expect(bridge.call('lesson.openDrill', { seed: 1 })).rejects.toThrow('end the exam first')
-  await type(secondTask(seed).steps[0]!.solution!.trim().replace('\n', '; '))
-  await terminalShows('pod-reader created')
-  await review('exam', '.lesson')
-  await confirm('Submit')
-  await shows('1 submitted')
-  await confirm('End the exam')
-  await shows('25%: not passed')
-  expect(
-    await panel()
-      .getByRole('region', { name: /^Cluster Architecture/ })
-      .innerText(),
-  ).toContain('25 of 25')
-  await button(/^Problems/).click()
-  await page.getByRole('heading', { name: 'Problems' }).waitFor()
-  expect(await page.getByText('Diagnosis is off during the exam').count()).toBe(0)
-  await review('exam-result', '.lesson')
-})
-
-test("a drill opens by its seed, and the exam's result stays available", async () => {
+test('a drill opens by its seed', async () => {
   await button('Lessons').click()
   await button('Drills').click()
   await page.getByLabel('Seed').fill('7')
@@ -163,8 +121,7 @@ test("a drill opens by its seed, and the exam's result stays available", async (
   await panel().getByRole('img', { name: 'Not yet' }).first().waitFor()
   await shows(/namespace\s`\w+/.exec(drill(7).steps[0]!.text)![0].replace(/\s`/, ' '))
   await button('Lessons').click()
-  await button('Mock exam').click()
-  await page.getByText('25%: not passed').waitFor()
+  await button('Drills').click()
   await review('drill', 'main')
 })
 

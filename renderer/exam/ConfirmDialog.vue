@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import {
+  AlertDialogAction,
+  AlertDialogCancel,
+  AlertDialogContent,
+  AlertDialogDescription,
+  AlertDialogOverlay,
+  AlertDialogPortal,
+  AlertDialogRoot,
+  AlertDialogTitle,
+  AlertDialogTrigger,
+} from 'reka-ui'
+
+defineProps<{ title: string; action: string; danger?: boolean }>()
+const emit = defineEmits<{ confirm: [] }>()
+</script>
+
+<template>
+  <AlertDialogRoot>
+    <AlertDialogTrigger as-child><slot name="trigger" /></AlertDialogTrigger>
+    <AlertDialogPortal>
+      <AlertDialogOverlay class="confirm-shade" />
+      <AlertDialogContent class="confirm-dialog">
+        <AlertDialogTitle as="h1">{{ title }}</AlertDialogTitle>
+        <AlertDialogDescription as="div" class="description"><slot /></AlertDialogDescription>
+        <div class="buttons">
+          <AlertDialogCancel class="button">Cancel</AlertDialogCancel>
+          <AlertDialogAction class="button" :class="danger ? 'danger' : 'primary'" @click="emit('confirm')">
+            {{ action }}
+          </AlertDialogAction>
+        </div>
+      </AlertDialogContent>
+    </AlertDialogPortal>
+  </AlertDialogRoot>
+</template>
+
+<style>
+.confirm-shade {
+  position: fixed;
+  z-index: 30;
+  inset: 0;
+  background: rgb(0 0 0 / 45%);
+}
+.confirm-dialog {
+  position: fixed;
+  z-index: 31;
+  top: 20vh;
+  left: 50%;
+  display: grid;
+  gap: var(--space-3);
+  width: min(460px, calc(100vw - 32px));
+  padding: var(--space-5);
+  border: 1px solid var(--hairline-strong);
+  border-radius: 12px;
+  background: var(--depth-2);
+  box-shadow: var(--shadow-float);
+  transform: translateX(-50%);
+}
+.confirm-dialog .description {
+  display: grid;
+  gap: var(--space-2);
+}
+.confirm-dialog .buttons {
+  display: flex;
+  justify-content: end;
+  gap: var(--space-2);
+}
+</style>

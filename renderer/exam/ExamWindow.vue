@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import { watchEffect } from 'vue'
+import type { ExamSession } from '../../preload/contract/exam.ts'
+import { useSettings } from '../app/settings.ts'
+import Toasts from '../app/Toasts.vue'
+import { useToasts } from '../app/toasts.ts'
+import { useEvents } from '../bridge/stream.ts'
+import EmptyState from '../design/EmptyState.vue'
+import ExamBar from './ExamBar.vue'
+import ExamDesk from './ExamDesk.vue'
+import ExamReview from './ExamReview.vue'
+
+const props = defineProps<{ session: ExamSession }>()
+const toasts = useToasts()
+// Applies the theme.
+useSettings()
+watchEffect(() => (document.title = `${props.session.title} · Orrery`))
+// The desktop app's Help menu.
+useEvents(
+  'help.requests',
+  () => null,
+  () => toasts.note('Help is not shown during an exam', 'Leave the exam to read it.'),
+)
+</script>
+
+<template>
+  <div class="exam">
+    <ExamBar :session="session" />
+    <main v-if="session.phase === 'finished'" aria-label="Review">
+      <p v-if="session.error" class="error selectable" role="alert">{{ session.error }}</p>
+      <ExamReview :id="session.id" />
+    </main>
+    <main v-else-if="session.phase === 'grading'" aria-label="Grading">
+      <EmptyState :title="session.remainingMs > 0 ? 'Grading the exam' : 'Time is up. Grading the exam'" busy>
+        {{ session.graded }} of {{ session.tasks.length }} tasks graded
+      </EmptyState>
+    </main>
+    <ExamDesk v-else :session="session" />
+    <Toasts />
+  </div>
+</template>
+
+<style scoped>
+.exam {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+.exam > main {
+  flex: 1;
+  padding: var(--space-5) max(var(--space-5), 50% - 600px);
+  overflow: auto;
+}
+.error {
+  margin-bottom: var(--space-3);
+  color: var(--danger);
+}
+</style>

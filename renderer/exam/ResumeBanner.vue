@@ -1,0 +1,45 @@
+<script lang="ts">
+import { ref } from 'vue'
+
+/** Lasts across labs, until the page is loaded again. */
+const dismissed = ref(false)
+</script>
+
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useExam } from './store.ts'
+import { unfinishedText } from './text.ts'
+import { useExamList } from './use-exam-list.ts'
+
+const exam = useExam()
+const { list } = useExamList()
+const unfinished = computed(() => list.value?.unfinished[0])
+const dismiss = (): void => void (dismissed.value = true)
+</script>
+
+<template>
+  <section v-if="unfinished && !dismissed" class="resume" aria-label="Unfinished exam">
+    <p>
+      <strong>{{ unfinished.title }}</strong>
+      <span class="second">is unfinished: {{ unfinishedText(unfinished) }}.</span>
+    </p>
+    <button class="button primary" @click="exam.resume(unfinished.id)">Resume the exam</button>
+    <button class="button" @click="dismiss">Later</button>
+  </section>
+</template>
+
+<style scoped>
+.resume {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+  padding: var(--space-2) var(--space-4);
+  border-bottom: 1px solid var(--accent-quiet);
+  background: var(--depth-chosen);
+}
+p {
+  flex: 1 1 260px;
+}
+</style>
