@@ -4,6 +4,12 @@ import { call } from '../bridge/bridge.ts'
 /** Long enough for the browser to start the download. */
 const revokeAfterMs = 60_000
 
+export function downloadBlob(blob: Blob, fileName: string): void {
+  const href = URL.createObjectURL(blob)
+  Object.assign(document.createElement('a'), { href, download: fileName }).click()
+  setTimeout(() => URL.revokeObjectURL(href), revokeAfterMs)
+}
+
 /** Downloads a checkpoint, or the present state. Returns the paths that were left out. */
 export async function downloadLab(fileName: string, name?: string): Promise<readonly string[]> {
   const { id, bytes, skipped } = await call('checkpoint.export', name === undefined ? {} : { name })
@@ -12,9 +18,7 @@ export async function downloadLab(fileName: string, name?: string): Promise<read
     const { data } = await call('checkpoint.download', { id, offset })
     parts.push(new Blob([Uint8Array.from(atob(data), (character) => character.charCodeAt(0))]))
   }
-  const href = URL.createObjectURL(new Blob(parts, { type: 'application/octet-stream' }))
-  Object.assign(document.createElement('a'), { href, download: fileName }).click()
-  setTimeout(() => URL.revokeObjectURL(href), revokeAfterMs)
+  downloadBlob(new Blob(parts, { type: 'application/octet-stream' }), fileName)
   return skipped
 }
 

@@ -82,7 +82,7 @@ Setup is incomplete: {{ page.setup.error }}</pre>
     <div v-if="isLast" class="finish"><LessonFinish :state="state" /></div>
     <StepChecks v-if="ready && page.check !== 'none'" :key="`checks ${state.pageIndex}`" :page="page" />
     <footer>
-      <div class="row tools">
+      <div v-if="!isDebrief" class="row tools">
         <button class="button" :disabled="!ready" @click="explain.explainLatest()">
           <Route :size="13" aria-hidden="true" />Explain what happened
         </button>

@@ -82,10 +82,13 @@ async function onClick(event: MouseEvent): Promise<void> {
   height: auto;
 }
 .text :deep(code[data-action]) {
+  padding: 1px 3px;
+  border-radius: 4px;
+  background: color-mix(in srgb, var(--text) 7%, transparent);
   cursor: copy;
 }
 .text :deep(code[data-action]:hover) {
-  background: var(--depth-hover);
+  background: color-mix(in srgb, var(--text) 15%, transparent);
 }
 .text :deep(:is(p, ul, ol, pre, table, details, blockquote, h1, h2, h3, h4)) {
   margin: 0 0 10px;
