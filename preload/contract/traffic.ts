@@ -33,6 +33,20 @@ export interface TrafficRequest {
   readonly client?: { readonly namespace?: string; readonly labels?: Readonly<Record<string, string>> }
 }
 
+/** An incident's reference solution starts this long after the traffic, as if the diagnosis took that time. */
+export const referenceDelaySeconds = 60
+
+/** Of an incident's traffic, always as of now. The counts stop when the repair holds. */
+export interface TrafficScore {
+  readonly lost: number
+  readonly requests: number
+  /** Since the last lost request, up to the time for which the repair must hold. */
+  readonly cleanSeconds: number
+  /** The repair has held. Until then the run cannot be changed, stopped or removed. */
+  readonly final: boolean
+  readonly lostAfter: number
+}
+
 export interface TrafficRun {
   /** 1, 2, … in order of start. A branch has the same ids for runs that began before the split. */
   readonly id: number
@@ -43,6 +57,7 @@ export interface TrafficRun {
   /** The lab's time, like every time here. */
   readonly startedAt: number
   readonly stoppedAt?: number
+  readonly score?: TrafficScore
 }
 
 export interface TrafficCounts {
@@ -96,6 +111,7 @@ export type TrafficCause =
   | 'proxy-error'
   | 'no-route'
   | 'slow'
+  | 'wrong-answer'
   | 'unknown'
 
 /** Failed requests with the same cause. */

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronDown, ChevronRight, X } from '@lucide/vue'
+import { ChevronDown, ChevronRight, Lock, X } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import { trafficLimits, type TrafficRun } from '../../preload/contract/traffic.ts'
 import { useSettings } from '../app/settings.ts'
@@ -21,6 +21,7 @@ const settings = useSettings()
 const timeline = useTimeline()
 const toasts = useToasts()
 const run = computed(() => traffic.shown?.run)
+const locked = computed(() => run.value?.score?.final === false)
 
 /** The last two minutes. A young run fills a shorter chart from the left. */
 const span = computed(() => {
@@ -90,7 +91,10 @@ function remove({ id }: TrafficRun): void {
         </select>
         <ObjectLink :reference="referenceOf(run.target)" :text="run.url" class="url" />
         <TrafficTotals :summary="traffic.shown.total" class="totals" />
-        <label v-if="!run.stoppedAt" class="second"
+        <span v-if="locked" class="second locked" title="An incident's traffic runs until the repair holds">
+          <Lock :size="12" role="img" aria-label="Locked" />{{ run.rate }} requests/s
+        </span>
+        <label v-else-if="!run.stoppedAt" class="second"
           ><input
             v-model.number="rate"
             class="field rate"
@@ -104,10 +108,16 @@ function remove({ id }: TrafficRun): void {
           requests/s</label
         >
         <span v-else class="second">Stopped</span>
-        <button class="button" :disabled="isPast" @click="run.stoppedAt ? sendAgain(run) : stopTraffic(run)">
+        <button
+          v-if="!locked"
+          class="button"
+          :disabled="isPast"
+          @click="run.stoppedAt ? sendAgain(run) : stopTraffic(run)"
+        >
           {{ run.stoppedAt ? 'Send again' : 'Stop traffic' }}
         </button>
         <button
+          v-if="!locked"
           class="icon-button"
           aria-label="Remove traffic results"
           title="Stop and remove the results"
@@ -148,10 +158,13 @@ function remove({ id }: TrafficRun): void {
   font-size: var(--size-2);
   white-space: nowrap;
 }
-.title {
+.title,
+.locked {
   display: flex;
   align-items: center;
   gap: var(--space-1);
+}
+.title {
   font-weight: 600;
 }
 .icon-button {

@@ -26,7 +26,7 @@ export function useTrafficEntries(): ComputedRef<readonly PaletteEntry[]> {
         run: () => openTrafficDialog({ target }),
       }))
     const stops = traffic.runs
-      .filter(({ run }) => run.stoppedAt === undefined)
+      .filter(({ run }) => run.stoppedAt === undefined && run.score?.final !== false)
       .map(({ run }) => ({
         id: `stop traffic ${run.id}`,
         title: `Stop traffic to ${run.target.kind} ${run.target.name}`,

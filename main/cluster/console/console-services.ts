@@ -1,5 +1,7 @@
+import type { TrafficScore } from '../../../preload/contract/traffic.ts'
 import type { Cluster } from '../cluster.ts'
 import type { PublishPort } from '../node-tools/listening.ts'
+import type { ScoreCommand } from '../traffic/inputs.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput, type ConsoleOpen } from './console-sessions.ts'
 import { portPublisher, type NodePort } from './published-ports.ts'
 import { commandRunner, type CommandResult, type NodeCommand } from './run-command.ts'
@@ -16,6 +18,7 @@ export interface ConsoleBridge {
   call(name: 'console.input', input: LoginInput): Promise<unknown>
   call(name: 'console.run', command: NodeCommand): Promise<CommandResult>
   call(name: 'console.publish', target: NodePort): Promise<number>
+  call(name: 'console.score', command: ScoreCommand): Promise<TrafficScore | undefined>
   listen(name: 'console.login', open: ConsoleOpen, onEvent: (event: LoginEvent) => void, onEnd: () => void): () => void
 }
 
@@ -48,6 +51,7 @@ export function withConsoleServices(cluster: Cluster, services: Services, publis
       'console.input': enter,
       'console.run': commandRunner(cluster, sessions),
       'console.publish': portPublisher(cluster, publish),
+      'console.score': (command: ScoreCommand) => cluster.load.score(command),
     },
     streams: { ...services.streams, 'console.login': login },
   }

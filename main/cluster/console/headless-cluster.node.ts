@@ -6,6 +6,7 @@ import { nodeHost } from '../../kernel/host.node.ts'
 import { Cluster } from '../cluster.ts'
 import { imageCatalogue } from '../spec/image-catalogue.ts'
 import type { ClusterSpec } from '../spec/spec.ts'
+import type { ScoreTraffic } from '../traffic/inputs.ts'
 import { ConsoleSessions } from './console-sessions.ts'
 import { commandRunner, type RunCommand } from './run-command.ts'
 
@@ -16,7 +17,7 @@ const limitMs = 24 * 3_600_000
  *  commands: the clock does not stop for anything else. */
 export async function withHeadlessCluster<T>(
   spec: ClusterSpec,
-  work: (run: RunCommand) => Promise<T>,
+  work: (run: RunCommand, score: ScoreTraffic) => Promise<T>,
   download?: Downloader,
 ): Promise<T> {
   const pki = createPki({ now: epoch })
@@ -37,7 +38,9 @@ export async function withHeadlessCluster<T>(
   cluster.boot()
   try {
     await cluster.kernel.settle(cluster.ready)
-    return await cluster.kernel.settle(work(commandRunner(cluster, new ConsoleSessions(cluster))), limitMs)
+    const run = commandRunner(cluster, new ConsoleSessions(cluster))
+    const score: ScoreTraffic = (command) => cluster.load.score(command)
+    return await cluster.kernel.settle(work(run, score), limitMs)
   } finally {
     // Ends the host threads that database containers hold.
     for (const machine of cluster.machines.values()) machine.powerOff()

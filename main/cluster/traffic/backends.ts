@@ -14,6 +14,8 @@ export interface Backend {
   readonly name: string
   readonly node: string
   readonly version: string
+  /** Of the first container. */
+  readonly image: string
   readonly uid: string
   readonly hasReadinessProbe: boolean
   readonly hasPreStop: boolean
@@ -118,12 +120,14 @@ export class Backends {
   #describe(pod: Pod): Backend {
     const { namespace = '', name, uid = '' } = pod.metadata
     const containers = pod.spec?.containers ?? []
+    const image = containers[0]?.image ?? ''
     return {
       namespace,
       name,
       uid,
       node: pod.spec?.nodeName ?? '',
-      version: `${this.#revisionOf(pod)} (${containers[0]?.image ?? ''})`,
+      version: `${this.#revisionOf(pod)} (${image})`,
+      image,
       hasReadinessProbe: containers.some(({ readinessProbe }) => readinessProbe),
       hasPreStop: containers.some(({ lifecycle }) => lifecycle?.preStop),
     }

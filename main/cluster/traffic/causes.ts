@@ -1,11 +1,12 @@
 import type { TrafficCause } from '../../../preload/contract/traffic.ts'
+import type { HttpResponse } from '../../kernel/http.ts'
 import { hostPort } from '../../kernel/network.ts'
 import type { Backend } from './backends.ts'
 import type { Hop, RequestTrace } from './request-trace.ts'
 
 /** How a request ended for its client. */
 export type Ending =
-  | { readonly type: 'status'; readonly status: number }
+  | ({ readonly type: 'status' } & HttpResponse)
   | { readonly type: 'refused' | 'unreachable' | 'timed out' | 'reset' | 'failed'; readonly message: string }
   | { readonly type: 'unresolved'; readonly message: string; readonly answered: boolean }
 
@@ -71,6 +72,12 @@ export function diagnose(trace: RequestTrace, ending: Ending, asked: string): Di
     fix: hop?.broken ? "Check that the port speaks HTTP, and read the pod's logs." : '',
     pod,
   }
+}
+
+/** `how` an answer without an error status differs from what an incident's clients expect. */
+export function wrongAnswer(pod: Backend | undefined, how: string): Diagnosis {
+  const reason = `${pod?.name ?? 'the server'} ${how}`
+  return { cause: 'wrong-answer', reason, fix: 'Send the requests to the application itself.', pod }
 }
 
 const isBrokenProxy = (hop: Hop): boolean => hop.role === 'client' && hop.condition?.type === 'node-down'

@@ -1,13 +1,27 @@
-import { trafficKinds, trafficLimits, type TrafficRequest } from '../../../preload/contract/traffic.ts'
+import {
+  trafficKinds,
+  trafficLimits,
+  type TrafficRequest,
+  type TrafficScore,
+} from '../../../preload/contract/traffic.ts'
+import type { Scoring } from './score.ts'
 import { invalid } from './targets.ts'
 
 /** The label of these inputs, as recorded. */
 export const loadLabel = 'load'
 
 export type LoadInput =
-  | { readonly type: 'start'; readonly request: TrafficRequest }
+  | { readonly type: 'start'; readonly request: TrafficRequest; readonly scoring?: Scoring }
   | { readonly type: 'change'; readonly id: number; readonly rate: number }
-  | { readonly type: 'stop' | 'remove'; readonly id: number }
+  | { readonly type: 'stop' | 'remove' | 'settle'; readonly id: number }
+
+/** What a lesson asks of its incident's traffic. `settle` makes the score final if the repair holds. */
+export type ScoreCommand =
+  | { readonly type: 'start'; readonly request: TrafficRequest; readonly scoring: Scoring }
+  | { readonly type: 'read' | 'settle' }
+
+/** Resolves to undefined until the traffic has started. */
+export type ScoreTraffic = (command: ScoreCommand) => Promise<TrafficScore | undefined>
 
 const labelsMax = 32
 const namePattern = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/

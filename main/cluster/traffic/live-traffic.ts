@@ -5,6 +5,7 @@ import {
   type TrafficRequest,
   type TrafficResults,
   type TrafficRun,
+  type TrafficScore,
   type TrafficState,
 } from '../../../preload/contract/traffic.ts'
 import { namespaceKind } from '../../api/kinds/core/namespace.ts'
@@ -13,9 +14,10 @@ import type { Cluster } from '../cluster.ts'
 import { Backends } from './backends.ts'
 import { OutsideClients, PodClients } from './clients.ts'
 import { ClusterObjects } from './cluster-objects.ts'
-import { checkId, checkRate, checkRequest, checkTime, loadLabel, type LoadInput } from './inputs.ts'
+import { checkId, checkRate, checkRequest, checkTime, loadLabel, type LoadInput, type ScoreCommand } from './inputs.ts'
 import { secondOf } from './results.ts'
 import { Run } from './run.ts'
+import type { Scoring } from './score.ts'
 import { invalid, planFor } from './targets.ts'
 
 const recentMs = 3_000
@@ -29,6 +31,7 @@ export class LiveTraffic {
   readonly #backends: Backends
   readonly #runs = new Map<number, Run>()
   #lastId = 0
+  #scored: Run | undefined
 
   /** `outside` is the network stack of clients that are not in the cluster. */
   constructor(cluster: Cluster, outside: NetworkStack) {
@@ -54,12 +57,21 @@ export class LiveTraffic {
     await this.#enter({ type: 'remove', id: checkId(id) })
   }
 
+  /** For lessons only: no window call leads here. */
+  async score(command: ScoreCommand): Promise<TrafficScore | undefined> {
+    if (command.type === 'start') await this.#enter({ ...command, request: checkRequest(command.request) })
+    if (command.type === 'settle' && this.#scored?.locked) await this.#enter({ type: 'settle', id: this.#scored.id })
+    return this.#scored?.view().score
+  }
+
   /** Inside the event of the recorded input. A refusal is returned, since a replay meets it again. */
   apply(input: LoadInput): TrafficRun | BridgeError {
     try {
-      if (input.type === 'start') return this.#start(input.request).view()
+      if (input.type === 'start') return this.#start(input.request, input.scoring).view()
       const run = this.#run(input.id)
-      if (input.type === 'change') {
+      if (input.type === 'settle') run.settle()
+      else if (run.locked) throw invalid("An incident's traffic cannot be changed or stopped until the repair holds.")
+      else if (input.type === 'change') {
         if (run.stoppedAt !== undefined) throw invalid('This traffic has stopped. Start it again.')
         this.#checkTotalRate(input.rate - run.rate)
         run.setRate(input.rate)
@@ -112,7 +124,7 @@ export class LiveTraffic {
     )
   }
 
-  #start(request: TrafficRequest): Run {
+  #start(request: TrafficRequest, scoring: Scoring | undefined): Run {
     const { kernel, nodes, options } = this.#cluster
     const objects = this.#objects
     const plan = planFor(request, objects, options.spec.clusterDomain)
@@ -130,9 +142,10 @@ export class LiveTraffic {
     const clients = plan.entry
       ? new OutsideClients(nodes, objects, this.#outside, plan, random)
       : new PodClients(nodes, objects, id, request)
-    const sender = { plan, backends: this.#backends, dnsAddress: options.spec.dnsAddress, random }
+    const sender = { plan, backends: this.#backends, dnsAddress: options.spec.dnsAddress, random, scoring }
     const run = new Run(kernel, id, request.target, request.rate, sender, clients)
     this.#runs.set(id, run)
+    if (scoring) this.#scored = run
     return run
   }
 

@@ -2,6 +2,7 @@ import { trafficLimits, type TrafficRun, type TrafficTarget } from '../../../pre
 import type { Kernel, Timer } from '../../kernel/kernel.ts'
 import type { Clients } from './clients.ts'
 import { Results } from './results.ts'
+import { Score } from './score.ts'
 import { sendRequest, type Sender } from './send-request.ts'
 import type { Outcome } from './summary.ts'
 import { urlOf } from './targets.ts'
@@ -30,6 +31,7 @@ export class Run {
   readonly #target: TrafficTarget
   readonly #sender: Sender
   readonly #clients: Clients
+  readonly #score: Score | undefined
   readonly #rates: { readonly since: number; readonly rate: number }[] = []
   #timer: Timer | undefined
   #refreshedAt = -Infinity
@@ -42,12 +44,22 @@ export class Run {
     this.#clients = clients
     this.startedAt = kernel.now()
     this.results = new Results(this.startedAt)
+    this.#score = sender.scoring && new Score(sender.scoring.hold, this.startedAt)
     this.setRate(rate)
     this.#after(0, () => this.#tick())
   }
 
   get rate(): number {
     return this.#rates.at(-1)!.rate
+  }
+
+  /** An incident's run, until its repair holds. */
+  get locked(): boolean {
+    return this.#score?.final === false
+  }
+
+  settle(): void {
+    this.#score?.settle(this.#kernel.now())
   }
 
   /** Takes effect after the next request. */
@@ -67,7 +79,8 @@ export class Run {
     const { id, startedAt, stoppedAt } = this
     const { rate } = this.#rates.findLast(({ since }) => since <= at) ?? this.#rates[0]!
     const stopped = stoppedAt !== undefined && stoppedAt <= at && { stoppedAt }
-    return { id, target: this.#target, rate, url: urlOf(this.#sender.plan), startedAt, ...stopped }
+    const scored = this.#score && { score: this.#score.view(this.#kernel.now()) }
+    return { id, target: this.#target, rate, url: urlOf(this.#sender.plan), startedAt, ...stopped, ...scored }
   }
 
   /** On the clock, so that a paused lab sends nothing, and without a cause, so that no command's trace grows. */
@@ -85,11 +98,16 @@ export class Run {
     }
     this.#after(1000 / this.rate, () => this.#tick())
     const client = this.#clients.next()
-    if (!client) return this.results.add(now, noClient, 0)
+    if (!client) return this.#count(noClient, 0)
     void sendRequest(this.#sender, client).then((outcome) => {
       // A client that went down with its node saw no result.
       if (client.node && (this.#sender.backends.isDown(client.node) || client.stack.addresses.length === 0)) return
-      this.results.add(this.#kernel.now(), outcome, this.#kernel.now() - now)
+      this.#count(outcome, this.#kernel.now() - now)
     })
+  }
+
+  #count(outcome: Outcome, latencyMs: number): void {
+    this.results.add(this.#kernel.now(), outcome, latencyMs)
+    this.#score?.add(this.#kernel.now(), outcome.failure !== undefined)
   }
 }

@@ -7,9 +7,10 @@ import type { Random } from '../../kernel/random.ts'
 import { Scope } from '../../kernel/scope.ts'
 import { queryDns } from '../../node/network/dns/client.ts'
 import type { Backends } from './backends.ts'
-import { diagnose, type Ending } from './causes.ts'
+import { diagnose, wrongAnswer, type Ending } from './causes.ts'
 import type { Client } from './clients.ts'
 import { RequestTrace } from './request-trace.ts'
+import { mismatch, type Scoring } from './score.ts'
 import type { Outcome } from './summary.ts'
 import type { Plan } from './targets.ts'
 
@@ -18,6 +19,7 @@ export interface Sender {
   readonly backends: Backends
   readonly dnsAddress: string
   readonly random: Random
+  readonly scoring?: Scoring | undefined
 }
 
 const userAgent = 'orrery-traffic'
@@ -34,7 +36,7 @@ export async function sendRequest(sender: Sender, client: Client): Promise<Outco
     exchange(sender, client, trace, scope, clock).then(resolve, reject)
   })
   scope.close()
-  return outcomeOf(trace, ending, client, sender.plan)
+  return outcomeOf(trace, ending, client, sender)
 }
 
 async function exchange(
@@ -62,7 +64,7 @@ async function exchange(
   const headers = { host: plan.host, 'user-agent': userAgent, accept: '*/*' }
   try {
     const request = { method: 'GET', path: plan.path, headers, observer: trace }
-    return { type: 'status', status: (await http.request(request, { kind: 'traffic' })).status }
+    return { type: 'status', ...(await http.request(request, { kind: 'traffic' })) }
   } catch (error) {
     const { message } = error as Error
     if (error instanceof DialError) return { type: dialEndings[error.code], message }
@@ -78,7 +80,7 @@ function timedOut(trace: RequestTrace): Ending {
   return { type: 'timed out', message }
 }
 
-function outcomeOf(trace: RequestTrace, ending: Ending, { node, entry }: Client, plan: Plan): Outcome {
+function outcomeOf(trace: RequestTrace, ending: Ending, { node, entry }: Client, { plan, scoring }: Sender): Outcome {
   const first = trace.hops.find(({ role }) => role === 'client')
   const last = entry ? trace.hops.findLast(({ role }) => role === 'proxy') : first
   const path = {
@@ -87,8 +89,11 @@ function outcomeOf(trace: RequestTrace, ending: Ending, { node, entry }: Client,
     service: entry ? trace.decision?.service : plan.lookup?.name.split('.', 2).reverse().join('/'),
     pod: last?.backend,
   }
-  if (ending.type === 'status' && ending.status < 400) return path
+  const answered = ending.type === 'status' && ending.status < 400
+  const unexpected = answered && scoring && mismatch(scoring.expect, ending, path.pod)
+  if (answered && !unexpected) return path
+  const diagnosis = unexpected ? wrongAnswer(path.pod, unexpected) : diagnose(trace, ending, plan.host + plan.path)
   const verb = ending.type === 'status' ? `got HTTP ${ending.status}` : ending.type
   const steps = [...trace.steps, `client: ${ending.type === 'status' ? `HTTP ${ending.status}` : ending.message}`]
-  return { ...path, failure: { ...diagnose(trace, ending, plan.host + plan.path), verb, trace: steps } }
+  return { ...path, failure: { ...diagnosis, verb, trace: steps } }
 }

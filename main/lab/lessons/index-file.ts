@@ -41,8 +41,22 @@ const page = v.object({
   code: optionalString,
   view: v.optional(view),
 })
+const count = 'must be a whole number of requests'
+// `checkRequest` validates the other keys, as for any traffic.
+const traffic = v.looseObject(
+  {
+    hold: wholeNumber(300),
+    reference: v.optional(v.pipe(v.number(count), v.integer(count), v.minValue(0, count))),
+    expect: v.optional(
+      v.strictObject({ image: optionalString, body: optionalString }, 'takes only "image" and "body"'),
+      {},
+    ),
+  },
+  'must be an object',
+)
 const step = v.object({
   ...page.entries,
+  traffic: v.optional(traffic),
   verify: optionalString,
   live: v.optional(v.boolean('must be true or false')),
   solution: optionalString,
@@ -91,6 +105,7 @@ const index = v.object({
 })
 
 export type IndexFile = v.InferOutput<typeof index>
+export type IndexTraffic = v.InferOutput<typeof traffic>
 export type IndexPage = v.InferOutput<typeof page>
 
 /** Reads and validates `index.json`. */

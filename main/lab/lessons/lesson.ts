@@ -1,5 +1,7 @@
 import type { lessonKinds, lessonLevels } from '../../../preload/contract/lessons.ts'
+import type { TrafficRequest } from '../../../preload/contract/traffic.ts'
 import { parseSpec, type ClusterSpec } from '../../cluster/spec/spec.ts'
+import type { Scoring } from '../../cluster/traffic/score.ts'
 import type { Topic } from './curriculum.ts'
 
 /** An intro, step or finish. Fields hold contents, not file names, so code can build lessons too. */
@@ -15,7 +17,15 @@ export interface Page {
   readonly view?: string
 }
 
+/** The scored traffic of an incident. */
+export interface StepTraffic extends Scoring {
+  readonly request: TrafficRequest
+  /** The requests that the solution loses. */
+  readonly reference?: number
+}
+
 export interface Step extends Page {
+  readonly traffic?: StepTraffic
   readonly verify?: string
   /** Whether `verify` may run unasked. Default: true if the lesson has a `kind`. */
   readonly live?: boolean

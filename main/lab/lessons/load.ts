@@ -1,11 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix, resolve } from 'node:path'
 import picomatch from 'picomatch'
+import type { TrafficRequest } from '../../../preload/contract/traffic.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
+import { checkRequest } from '../../cluster/traffic/inputs.ts'
 import { productFolder } from '../paths.ts'
-import { readIndex, type IndexFile, type IndexPage } from './index-file.ts'
+import { readIndex, type IndexFile, type IndexPage, type IndexTraffic } from './index-file.ts'
 import { LessonFolder } from './lesson-folder.ts'
-import { lessonSpec, type Asset, type Lesson, type Page, type Step } from './lesson.ts'
+import { lessonSpec, type Asset, type Lesson, type Page, type Step, type StepTraffic } from './lesson.ts'
 import { variantsOf } from './parameters.ts'
 import { scenarioNotes } from './scenario-notes.ts'
 
@@ -27,8 +29,11 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
     const field = `steps[${index}]`
     const answer = step.wrong.length > 0 ? 'wrong' : step.alternative && 'alternative'
     if (answer && !step.verify) throw folder.error(`details.${field}.verify`, `is required with "${answer}"`)
+    const { traffic } = step
+    if (traffic && !step.verify) throw folder.error(`details.${field}.verify`, 'is required with "traffic"')
     return {
       ...pageOf(step, field),
+      traffic: traffic && folder.inField(`details.${field}.traffic`, () => trafficOf(traffic)),
       hints: step.hints,
       live: step.live,
       verify: read(step, field, 'verify'),
@@ -37,6 +42,10 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
       wrong: step.wrong.map((file) => ({ file, script: folder.text(file, `details.${field}.wrong`) })),
     }
   })
+  if (summary.kind === 'incident' && (steps.length !== 1 || !steps[0]!.traffic))
+    throw folder.error('details.steps', 'an incident has one step, with "traffic"')
+  if (summary.kind !== 'incident' && steps.some(({ traffic }) => traffic))
+    throw folder.error('kind', 'must be "incident" if a step has "traffic"')
   const spec = folder.inField('backend.spec', () => lessonSpec(/2nodes/i.test(backend.imageid) ? 1 : 0, backend.spec))
   const samples = folder.inField('details.samples', () => details.samples.map(sampleAsset))
   const [intro, finish] = [
@@ -60,6 +69,10 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
   }
   folder.inField('parameters', () => variantsOf(lesson))
   return lesson
+}
+
+function trafficOf({ hold = 30, reference, expect, ...request }: IndexTraffic): StepTraffic {
+  return { request: checkRequest(request as unknown as TrafficRequest), hold, reference, expect }
 }
 
 /** One of the sample manifests, placed in /root. */

@@ -3,20 +3,31 @@ import { join, posix } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import type { CheckLine, CheckResult } from '../../../preload/contract/lessons.ts'
 import type { CommandResult, RunCommand } from '../../cluster/console/run-command.ts'
+import type { ScoreTraffic } from '../../cluster/traffic/inputs.ts'
 import { builtInFolder } from './catalogue.ts'
-import type { Asset, Lesson, Page } from './lesson.ts'
+import { Incident } from './incident.ts'
+import type { Asset, Lesson, Step } from './lesson.ts'
 
 /** Virtual seconds. */
 const scriptLimit = 600
 const verifyLimit = 60
 const timedOut = [124, 137]
+const noTraffic: ScoreTraffic = () => Promise.reject(new Error('this cluster cannot score traffic'))
 
 /** Runs a lesson's scripts on the simulated nodes of a live or headless cluster. */
 export class LessonRunner {
   readonly #run: RunCommand
+  readonly #score: ScoreTraffic
+  #incident: Incident | undefined
 
-  constructor(run: RunCommand) {
+  constructor(run: RunCommand, score: ScoreTraffic = noTraffic) {
     this.#run = run
+    this.#score = score
+  }
+
+  /** From the setup of an incident's step on. */
+  get incident(): Incident | undefined {
+    return this.#incident
   }
 
   /** Copies the assets and the shell helpers, and waits for the cluster's DNS. */
@@ -30,19 +41,25 @@ export class LessonRunner {
     if (exitCode !== 0) throw new Error(`the cluster could not be prepared for a Killercoda scenario\n${output}`)
   }
 
-  /** Runs a page's two scripts side by side, since one often waits for the other. */
-  async setUp(page: Page | undefined): Promise<{ readonly output: string; readonly error?: string }> {
+  /** Runs a page's two scripts side by side, since one often waits for the other, and then starts its traffic. */
+  async setUp(page: Step | undefined): Promise<{ readonly output: string; readonly error?: string }> {
     const run = async (key: 'background' | 'foreground'): Promise<{ output: string; error?: string }> => {
       if (!page?.[key]) return { output: '' }
       const { exitCode, output } = await this.script(page[key])
       return exitCode === 0 ? { output } : { output, error: `the ${key} script exited with ${exitCode}\n${output}` }
     }
     const [background, foreground] = await Promise.all([run('background'), run('foreground')])
-    return { output: foreground.output, error: background.error ?? foreground.error }
+    const incident = page?.traffic && (this.#incident = new Incident(page.traffic, this.#score))
+    return { output: foreground.output, error: background.error ?? foreground.error ?? (await incident?.start()) }
   }
 
   /** Without `fast`, the clock keeps the user's speed. */
-  async verify(script: string, fast: boolean = true): Promise<CheckResult> {
+  verify(script: string, fast: boolean = true): Promise<CheckResult> {
+    const check = (): Promise<CheckResult> => this.#check(script, fast)
+    return this.#incident ? this.#incident.verify(check) : check()
+  }
+
+  async #check(script: string, fast: boolean): Promise<CheckResult> {
     const { exitCode, output } = await this.script(script, verifyLimit, fast)
     const line = /^(not )?ok - (.*?)( # guard)?$\n?/gm
     const checks = [...output.matchAll(line)].map(([, not, text, guard]): CheckLine => ({

@@ -1,6 +1,7 @@
 import type { CheckResult } from '../../../preload/contract/lessons.ts'
 import { withHeadlessCluster } from '../../cluster/console/headless-cluster.node.ts'
 import type { Downloader } from '../../kernel/downloads.ts'
+import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
 import type { Lesson, Page, Step } from './lesson.ts'
 import { variantsOf } from './parameters.ts'
 import { LessonRunner } from './runner.ts'
@@ -37,7 +38,7 @@ export async function testLesson(lesson: Lesson, options: TestOptions = {}): Pro
     try {
       await withHeadlessCluster(
         variant.spec,
-        async (run) => work(await new ClusterTest(variant, new LessonRunner(run), options).start()),
+        async (run, score) => work(await new ClusterTest(variant, new LessonRunner(run, score), options).start()),
         options.download,
       )
     } catch (cause) {
@@ -101,7 +102,8 @@ class ClusterTest {
     if (exitCode !== 0) {
       throw new Error(`${field}.wrong: ${file} exited with ${exitCode}, so it proves nothing\n${output}`)
     }
-    const result = await this.#poll(step.verify!, waits.wrong)
+    // A wrong answer must have had the time to hold.
+    const result = await this.#poll(step.verify!, step.traffic ? [...waits.wrong, 15, step.traffic.hold] : waits.wrong)
     if (result.passed) throw new Error(`${field}.verify: passes after the wrong answer ${file}\n${output}`)
     this.#log(`# ${field}: check after the wrong answer ${file}\n${format(result)}`)
   }
@@ -113,7 +115,8 @@ class ClusterTest {
 
   async #expectUnsolved(step: Step, field: string): Promise<CheckResult | undefined> {
     if (step.verify === undefined) return undefined
-    const result = await this.#poll(step.verify, waits.unsolved)
+    if (step.traffic) await expectLoss(this.#runner, step.traffic, field)
+    const result = await this.#poll(step.verify, step.traffic ? [0] : waits.unsolved)
     if (result.passed) throw new Error(`${field}.verify: passes before the solution`)
     if (step.solution === undefined) {
       throw new Error(`${field}.solution: is required to test the check\n${format(result)}`)
@@ -138,7 +141,8 @@ class ClusterTest {
       const counts = `${before.checks.length} points before the solution and ${after.checks.length} after it`
       throw new Error(`${field}.verify: has ${counts}\n${format(before)}`)
     }
-    return transcript
+    if (!step.traffic) return transcript
+    return `${transcript}\n${await expectNoMoreLoss(this.#runner, step.traffic, field, kind)}`
   }
 
   /** The first result that passes, or the last one. */

@@ -1,0 +1,45 @@
+import type { CheckResult } from '../../../preload/contract/lessons.ts'
+import type { TrafficScore } from '../../../preload/contract/traffic.ts'
+import type { ScoreTraffic } from '../../cluster/traffic/inputs.ts'
+import type { StepTraffic } from './lesson.ts'
+
+/** A step under scored traffic. It passes when its check does and the repair holds, and then stays passed. */
+export class Incident {
+  readonly #traffic: StepTraffic
+  readonly #send: ScoreTraffic
+  #passed: CheckResult | undefined
+
+  constructor(traffic: StepTraffic, send: ScoreTraffic) {
+    this.#traffic = traffic
+    this.#send = send
+  }
+
+  /** Call after the setup scripts. Resolves to an error if the traffic cannot start. */
+  async start(): Promise<string | undefined> {
+    const { request, hold, expect } = this.#traffic
+    try {
+      await this.#send({ type: 'start', request, scoring: { hold, expect } })
+      return undefined
+    } catch (error) {
+      return `the traffic did not start: ${(error as Error).message}`
+    }
+  }
+
+  /** Undefined if the traffic did not start. */
+  score(): Promise<TrafficScore | undefined> {
+    return this.#send({ type: 'read' })
+  }
+
+  /** Adds the state of the traffic to the result of the step's script. */
+  async verify(runScript: () => Promise<CheckResult>): Promise<CheckResult> {
+    if (this.#passed) return this.#passed
+    const { passed, checks, output } = await runScript()
+    const score = await this.#send({ type: passed ? 'settle' : 'read' })
+    const { hold } = this.#traffic
+    const line = { passed: score?.cleanSeconds === hold, text: `No request is lost for ${hold} seconds` }
+    const result = { passed: false, checks: [...checks, line], output }
+    if (!score?.final) return result
+    const scored = { ...result, passed: true, score: { lost: score.lost, requests: score.requests } }
+    return (this.#passed = scored)
+  }
+}
