@@ -64,6 +64,8 @@ class ContainerMounts implements MountTable {
   readonly #processes: PidNamespace
   /** Mounts of the machine that lie below what is mounted here, as they were at first. */
   readonly #below = new Map<Mount, ReadonlyMap<string, MountPoint>>()
+  /** The configured mounts by where they land; a later one covers an earlier one. */
+  readonly #configured = new Map<string, Mount>()
   #made: Map<string, MountPoint> | undefined
   /** What the container has mounted itself. */
   #own: Map<string, MountPoint> | undefined
@@ -82,6 +84,7 @@ class ContainerMounts implements MountTable {
     this.#ips = ips
     this.#config = config
     this.#processes = processes
+    for (const mount of config.mounts) this.#configured.set(landing(mount, root), mount)
     for (const mount of config.mounts)
       if (!mount.image && state.files.mountsBelow(mount.hostPath).some((path) => path !== mount.hostPath))
         this.#below.set(mount, this.#belowNow(mount))
@@ -92,7 +95,7 @@ class ContainerMounts implements MountTable {
     if (made) return made
     const foreign = processRootMounts(path, this.#processes, this.#state.files)
     if (foreign) return foreign.get(path)
-    const mount = this.#config.mounts.findLast((each) => landing(each, this.#root) === path)
+    const mount = this.#configured.get(path)
     if (!mount && !standardPaths.has(path)) return this.#propagated(path)
     const point = mount ? mountPoint(mount, this.#state) : this.#standard(path)
     ;(this.#made ??= new Map()).set(path, point)
@@ -103,7 +106,7 @@ class ContainerMounts implements MountTable {
     return (
       standardPaths.has(path) ||
       this.#own?.has(path) === true ||
-      this.#config.mounts.some((mount) => landing(mount, this.#root) === path) ||
+      this.#configured.has(path) ||
       this.#propagated(path) !== undefined
     )
   }
@@ -118,6 +121,19 @@ class ContainerMounts implements MountTable {
       ...(this.#own?.keys() ?? []),
       ...mounts.flatMap((mount) => [landing(mount, this.#root), ...this.#mountsBelow(mount).keys()]),
     ])
+  }
+
+  hasBelow(path: string): boolean {
+    const prefix = path === '/' ? '/' : `${path}/`
+    const isPlain = !this.#own && this.#below.size === 0 && !this.#propagates && !path.startsWith('/proc/')
+    for (const paths of isPlain ? [standardPaths, this.#configured.keys()] : [this.keys(path)]) {
+      for (const mounted of paths) if (mounted.startsWith(prefix)) return true
+    }
+    return false
+  }
+
+  get #propagates(): boolean {
+    return this.#config.mounts.some(({ propagation }) => propagation !== undefined)
   }
 
   *[Symbol.iterator](): Iterator<readonly [string, MountPoint]> {
@@ -149,6 +165,7 @@ class ContainerMounts implements MountTable {
 
   #propagated(path: string): MountPoint | undefined {
     for (const mount of this.#config.mounts) {
+      if (mount.propagation === undefined && !this.#below.has(mount)) continue
       const landed = landing(mount, this.#root)
       if (path.startsWith(landed === '/' ? '/' : `${landed}/`)) {
         const point = this.#mountsBelow(mount).get(path)

@@ -1,4 +1,5 @@
 import { compareBytes } from '../go-text.ts'
+import { memoize } from '../memoize.ts'
 import { Buckets } from './buckets.ts'
 import type { Labels, MetricsPage, MetricType } from './page.ts'
 
@@ -30,31 +31,20 @@ export class MetricSet {
 
   /** `labelled`: it has a value for each set of labels. */
   counter(name: string, stability: Stability, help: string, labelled = true): Counter {
-    const values = new ByLabels<{ value: number }>(() => ({ value: 0 }))
-    if (!labelled) values.of({})
-    this.#family(
-      name,
-      'counter',
-      stability,
-      help,
-      () => values.samples(({ value }) => value),
-      (page, labels, value) => page.sample(name, labels, value),
-    )
-    return { add: (labels = {}, by = 1) => void (values.of(labels).value += by) }
+    const family = new CounterFamily(name, 'counter', stability, help)
+    if (!labelled) family.add(noLabels, 0)
+    this.#families.push(family)
+    return family
   }
 
   /** `read` is asked whenever the page is. */
   gauge(name: string, stability: Stability, help: string, read: () => Iterable<Sample>): void {
-    this.#family(name, 'gauge', stability, help, read, (page, labels, value) =>
-      page.sample(name, sorted(labels), value),
-    )
+    this.#families.push(new CollectedFamily(name, 'gauge', stability, help, read))
   }
 
   /** The same for what somebody else counts. */
   count(name: string, stability: Stability, help: string, read: () => Iterable<Sample>): void {
-    this.#family(name, 'counter', stability, help, read, (page, labels, value) =>
-      page.sample(name, sorted(labels), value),
-    )
+    this.#families.push(new CollectedFamily(name, 'counter', stability, help, read))
   }
 
   histogram(
@@ -64,71 +54,116 @@ export class MetricSet {
     bounds: readonly number[],
     labelled = true,
   ): HistogramFamily {
-    const histograms = new ByLabels(() => new Buckets(bounds))
-    if (!labelled) histograms.of({})
-    this.#family(
-      name,
-      'histogram',
-      stability,
-      help,
-      () => histograms.samples((buckets) => buckets),
-      (page, labels, buckets) => page.histogram(name, labels, buckets),
-    )
-    return { observe: (value, labels = {}) => histograms.of(labels).add(value) }
-  }
-
-  #family<V>(
-    name: string,
-    type: MetricType,
-    stability: Stability,
-    help: string,
-    read: () => Iterable<readonly [Labels, V]>,
-    write: (page: MetricsPage, labels: Labels, value: V) => void,
-  ): void {
-    this.#families.push({
-      name,
-      writeTo: (page) => {
-        const samples = [...read()]
-        if (samples.length === 0) return
-        page.family(name, type, stability, help)
-        for (const [labels, value] of samples) write(page, labels, value)
-      },
-    })
+    const family = new BucketsFamily(name, stability, help, bounds)
+    if (!labelled) family.bucketsOf(noLabels)
+    this.#families.push(family)
+    return family
   }
 }
 
 /** Counts how many of the items have the same labels. */
 export function tally<T>(items: Iterable<T>, labelsOf: (item: T) => Labels | undefined): Sample[] {
-  const counts = new ByLabels<{ value: number }>(() => ({ value: 0 }))
+  const counts = new Map<string, number>()
   for (const item of items) {
     const labels = labelsOf(item)
-    if (labels) counts.of(labels).value++
+    const key = labels && keyOf(labels)
+    if (key) counts.set(key, (counts.get(key) ?? 0) + 1)
   }
-  return counts.samples(({ value }) => value)
+  return samplesOf(counts)
 }
 
-class ByLabels<T> {
-  readonly #entries = new Map<string, readonly [labels: Labels, value: T]>()
-  readonly #make: () => T
+const noLabels: Labels = {}
 
-  constructor(make: () => T) {
-    this.#make = make
+// Classes rather than closures, and maps only once used: every kubelet of a large lab has dozens of families.
+abstract class Family<V> implements MetricFamily {
+  readonly name: string
+  readonly #type: MetricType
+  readonly #stability: Stability
+  readonly #help: string
+
+  constructor(name: string, type: MetricType, stability: Stability, help: string) {
+    this.name = name
+    this.#type = type
+    this.#stability = stability
+    this.#help = help
   }
 
-  of(labels: Labels): T {
-    const ordered = sorted(labels)
-    const key = JSON.stringify(ordered)
-    let entry = this.#entries.get(key)
-    if (!entry) this.#entries.set(key, (entry = [ordered, this.#make()]))
-    return entry[1]
+  protected abstract samples(): readonly (readonly [Labels, V])[]
+
+  writeTo(page: MetricsPage): void {
+    const samples = this.samples()
+    if (samples.length === 0) return
+    page.family(this.name, this.#type, this.#stability, this.#help)
+    for (const [labels, value] of samples) {
+      if (value instanceof Buckets) page.histogram(this.name, labels, value)
+      else page.sample(this.name, labels, value as number)
+    }
+  }
+}
+
+class CounterFamily extends Family<number> implements Counter {
+  #values: Map<string, number> | undefined
+
+  add(labels: Labels = noLabels, by = 1): void {
+    const key = keyOf(labels)
+    this.#values ??= new Map()
+    this.#values.set(key, (this.#values.get(key) ?? 0) + by)
   }
 
-  /** As Prometheus' clients sort them. */
-  samples<V>(valueOf: (value: T) => V): (readonly [labels: Labels, value: V])[] {
-    return [...this.#entries]
-      .sort(([a], [b]) => compareBytes(a, b))
-      .map(([, [labels, value]]) => [labels, valueOf(value)])
+  protected samples(): Sample[] {
+    return samplesOf(this.#values)
   }
+}
+
+class BucketsFamily extends Family<Buckets> implements HistogramFamily {
+  readonly #bounds: readonly number[]
+  #values: Map<string, Buckets> | undefined
+
+  constructor(name: string, stability: Stability, help: string, bounds: readonly number[]) {
+    super(name, 'histogram', stability, help)
+    this.#bounds = bounds
+  }
+
+  bucketsOf(labels: Labels): Buckets {
+    const key = keyOf(labels)
+    let buckets = this.#values?.get(key)
+    if (!buckets) (this.#values ??= new Map()).set(key, (buckets = new Buckets(this.#bounds)))
+    return buckets
+  }
+
+  observe(value: number, labels: Labels = noLabels): void {
+    this.bucketsOf(labels).add(value)
+  }
+
+  protected samples(): (readonly [Labels, Buckets])[] {
+    return samplesOf(this.#values)
+  }
+}
+
+class CollectedFamily extends Family<number> {
+  readonly #read: () => Iterable<Sample>
+
+  constructor(name: string, type: MetricType, stability: Stability, help: string, read: () => Iterable<Sample>) {
+    super(name, type, stability, help)
+    this.#read = read
+  }
+
+  protected samples(): Sample[] {
+    return [...this.#read()].map(([labels, value]) => [sorted(labels), value])
+  }
+}
+
+const intern = memoize((key) => key, 1_000)
+
+function keyOf(labels: Labels): string {
+  return intern(JSON.stringify(sorted(labels)))
+}
+
+/** As Prometheus' clients sort them. */
+function samplesOf<V>(values: ReadonlyMap<string, V> | undefined): (readonly [Labels, V])[] {
+  return [...(values ?? [])]
+    .sort(([a], [b]) => compareBytes(a, b))
+    .map(([key, value]) => [JSON.parse(key) as Labels, value])
 }
 
 /** In the order in which Prometheus' clients write them. */

@@ -30,12 +30,11 @@ export function fieldSettings(value: unknown, name = ''): Setting[] {
   if (name === 'apiVersion' || name === 'kind' || value === null || value === undefined) return []
   if (isObject(value))
     return Object.entries(value).flatMap(([key, inner]) => fieldSettings(inner, name === '' ? key : `${name}.${key}`))
-  const text = [value]
-    .flat()
-    .map((item) => (typeof item === 'string' ? item : JSON.stringify(item)))
-    .join(',')
+  const text = Array.isArray(value) ? value.map(valueText).join(',') : valueText(value)
   return text === '' || text === '0s' ? [] : [{ name, value: text }]
 }
+
+const valueText = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value))
 
 /** The settings that need a warning, each as `name=value`. */
 export function notSimulated(owner: SettingsOwner, settings: readonly Setting[], lab: LabValues = {}): string[] {

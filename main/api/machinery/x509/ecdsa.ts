@@ -1,5 +1,6 @@
 /** ECDSA over the curves of NIST (FIPS 186-4). Deterministic: the same key signs the same thing alike every time. Nothing here keeps a secret
  *  from whoever measures time; simulated keys have none. */
+import { concatBytes } from '@noble/hashes/utils.js'
 import { sha512Bytes } from '../sha512.ts'
 import { bigEndian, bytesOf, inverse, mod } from './numbers.ts'
 
@@ -207,11 +208,8 @@ export function verifiesEcdsaMessage(
 export function signEcdsa(curve: Curve, secret: bigint, digest: Uint8Array): EcdsaSignature {
   const { order, bytes } = curve
   for (let attempt = 0; ; attempt++) {
-    const seed = new Uint8Array([...bytesOf(secret, bytes), ...digest, attempt])
-    const k = mod(
-      bigEndian(new Uint8Array([...sha512Bytes(seed), ...sha512Bytes(new Uint8Array([...seed, 1]))])),
-      order,
-    )
+    const seed = concatBytes(bytesOf(secret, bytes), digest, Uint8Array.of(attempt))
+    const k = mod(bigEndian(concatBytes(sha512Bytes(seed), sha512Bytes(concatBytes(seed, Uint8Array.of(1))))), order)
     if (k === 0n) continue
     const r = mod(publicPoint(curve, k).x, order)
     const s = mod(inverse(k, order) * (digestNumber(curve, digest) + r * secret), order)

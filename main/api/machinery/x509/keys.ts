@@ -129,6 +129,10 @@ export function generateKey(
   return { type: 'ec', curve, secret, point: publicPoint(curve, secret) }
 }
 
+/** Recent ECDSA signatures by their `r`. A new certificate is verified at once, which costs more than signing it. */
+const ownSignatures = new Map<bigint, { key: PublicKey & { type: 'ec' }; s: bigint; digest: bigint }>()
+const ownSignaturesMax = 500
+
 /** A signature with SHA-256, and the identifier of its algorithm. */
 export function signWith(
   key: PrivateKey,
@@ -138,6 +142,8 @@ export function signWith(
   if (key.type === 'rsa')
     return { algorithm: '1.2.840.113549.1.1.11', signature: signRsa(key, sha2[256].digestId, digest) }
   const { r, s } = signEcdsa(key.curve, key.secret, digest)
+  if (ownSignatures.size >= ownSignaturesMax) ownSignatures.clear()
+  ownSignatures.set(r, { key, s, digest: bigEndian(digest) })
   return { algorithm: '1.2.840.10045.4.3.2', signature: sequence(number(r), number(s)) }
 }
 
@@ -153,7 +159,16 @@ export function verifies(
   if (key.type === 'rsa') return verifiesRsa(key, algorithm.digestId, algorithm.digest(bytes), signature)
   try {
     const [r, s] = derElements(derElement(signature, derTag.sequence).content).map(numberOf)
-    return r !== undefined && s !== undefined && verifiesEcdsaMessage(key.curve, key.point, algorithm, bytes, { r, s })
+    if (r === undefined || s === undefined) return false
+    const own = ownSignatures.get(r)
+    const isOwn =
+      own?.s === s &&
+      own.key.curve === key.curve &&
+      own.key.point.x === key.point.x &&
+      own.key.point.y === key.point.y &&
+      algorithm.digest === sha256Bytes &&
+      own.digest === bigEndian(sha256Bytes(bytes))
+    return isOwn || verifiesEcdsaMessage(key.curve, key.point, algorithm, bytes, { r, s })
   } catch (error) {
     if (error instanceof DerError) return false
     throw error

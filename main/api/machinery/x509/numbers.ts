@@ -1,5 +1,5 @@
 /** Arithmetic with the large numbers of public keys. */
-import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 
 export const mod = (value: bigint, by: bigint): bigint => {
   const rest = value % by
@@ -39,7 +39,7 @@ export function bigEndian(bytes: Uint8Array): bigint {
 export function bytesOf(value: bigint, length?: number): Uint8Array {
   const hex = value.toString(16)
   const digits = hex.padStart(length === undefined ? hex.length + (hex.length % 2) : length * 2, '0')
-  return Uint8Array.from(digits.match(/../g) ?? [], (pair) => parseInt(pair, 16))
+  return hexToBytes(digits.length % 2 === 0 ? digits : digits.slice(0, -1))
 }
 
 /** Where random numbers come from: a stream of the kernel. */

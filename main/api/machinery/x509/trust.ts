@@ -44,7 +44,7 @@ export function trustProblems({
   const [leaf] = chain
   if (!leaf) return []
   const problems: TrustProblem[] = []
-  const path = pathTo(chain, authorities)
+  const path = knownPathTo(chain, authorities)
   if (!path.trusted)
     problems.push({
       kind: 'unknown-authority',
@@ -71,6 +71,21 @@ interface Path {
   readonly certificates: readonly Certificate[]
   readonly trusted: boolean
   readonly wronglySignedBy: Certificate | undefined
+}
+
+/** Every request of a client shows the same certificate to the same authorities. */
+const lastPaths = new WeakMap<Certificate, { readonly authorities: readonly Certificate[]; readonly path: Path }>()
+
+function knownPathTo(chain: readonly Certificate[], authorities: readonly Certificate[]): Path {
+  if (chain.length > 1) return pathTo(chain, authorities)
+  let last = lastPaths.get(chain[0]!)
+  if (
+    last?.authorities.length !== authorities.length ||
+    last.authorities.some((each, at) => each !== authorities[at])
+  ) {
+    lastPaths.set(chain[0]!, (last = { authorities: [...authorities], path: pathTo(chain, authorities) }))
+  }
+  return last.path
 }
 
 function pathTo(chain: readonly Certificate[], authorities: readonly Certificate[]): Path {

@@ -1,11 +1,11 @@
 import { rateLimitFlags, type RateLimit } from '../../../api/client/rate-limit.ts'
-import { fieldSettings, flagSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
+import { flagSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
 import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'
 import type { CertificateFiles } from '../../../api/machinery/x509/issue-files.ts'
 import { parsePrivateKey, type PrivateKey } from '../../../api/machinery/x509/keys.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { readPair } from '../../../node/kubelet/certificates/certificate-store.ts'
-import { readOwnYaml } from '../../../node/kubelet/config/yaml-cache.ts'
+import { readOwnFields, readOwnYaml } from '../../../node/kubelet/config/yaml-cache.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
 /** A component's flags and the files they name, as seen through its container's mounts. Methods throw what the
@@ -43,9 +43,9 @@ export class ComponentFiles {
   }
 
   /** The fields of the `--config` file. */
-  fields(): Setting[] {
+  fields(): readonly Setting[] {
     const text = this.text('--config')
-    return text === undefined ? [] : fieldSettings(readOwnYaml(text))
+    return text === undefined ? [] : readOwnFields(text)
   }
 
   requireKind(path: string, kind: string): void {

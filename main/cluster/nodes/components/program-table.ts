@@ -16,10 +16,19 @@ import { lazyProgram } from '../lazy-program.ts'
 
 /** Every program that a container on this node can run. */
 export function programTable(node: NodeContext): ProgramLookup {
-  const components = [etcdPrograms, apiserverPrograms, schedulerPrograms, managerPrograms, kubeProxyPrograms].flatMap(
-    (programs) => programs(node),
+  // Most nodes of a large lab run nothing but kube-proxy.
+  const common = new Map(kubeProxyPrograms(node).map((entry) => asComponentBinary(node, entry)))
+  let others: ProgramLookup | undefined
+  return {
+    get: (name) => common.get(name) ?? (others ??= otherPrograms(node)).get(name) ?? standardPrograms.get(name),
+  }
+}
+
+function otherPrograms(node: NodeContext): ProgramLookup {
+  const components = [etcdPrograms, apiserverPrograms, schedulerPrograms, managerPrograms].flatMap((programs) =>
+    programs(node),
   )
-  const own: ProgramLookup = new Map([
+  return new Map([
     ['nsenter', nsenter(node.host)],
     ['kubectl', machineKubectl(node.host)],
     ['git', lazyProgram(node.machine.kernel, async () => (await import('../../node-tools/git/git.ts')).git)],
@@ -35,5 +44,4 @@ export function programTable(node: NodeContext): ProgramLookup {
     ...components.map((entry) => asComponentBinary(node, entry)),
     ...addonPrograms(node),
   ])
-  return { get: (name) => own.get(name) ?? standardPrograms.get(name) }
 }

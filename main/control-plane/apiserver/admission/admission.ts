@@ -1,3 +1,6 @@
+import { jsonEqual } from '../../../api/machinery/equality.ts'
+import { cloneJson } from '../../../api/machinery/json-value.ts'
+import { objectJson } from '../../../api/machinery/object-json.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { listText, quote } from '../../../api/machinery/go-text.ts'
 import { isPathSegmentName } from '../../../api/machinery/names.ts'
@@ -138,12 +141,25 @@ export class Admission {
 
 /** Each call of the result tells how the object has changed since the call before. */
 function changeDetector(object: KubeObject): () => AdmissionStep['change'] {
-  let after = JSON.stringify(object)
+  // Most plugins change nothing, and comparing with a copy is faster than serialising.
+  let copy = snapshot(object)
+  let after: string | undefined
   return () => {
-    const before = after
-    after = JSON.stringify(object)
-    return after === before ? undefined : { before, after }
+    if (jsonEqual(copy, object)) return undefined
+    const before = after ?? objectJson(copy)
+    after = objectJson(object)
+    copy = snapshot(object)
+    return { before, after }
   }
+}
+
+/** A deep copy that shares the managed fields, which no plugin changes in place. */
+function snapshot(object: KubeObject): KubeObject {
+  const managedFields = object.metadata?.managedFields
+  if (!managedFields) return cloneJson(object)
+  const copy = cloneJson({ ...object, metadata: { ...object.metadata, managedFields: [] as typeof managedFields } })
+  copy.metadata.managedFields = managedFields
+  return copy
 }
 
 /** What a plugin's refusal is answered. */

@@ -71,12 +71,14 @@ export function timeProblem(claims: Json, nowSeconds: number): string | undefine
 function jsonOf(part: string): Json | undefined {
   if (!/^[A-Za-z0-9_-]+$/.test(part)) return undefined
   try {
-    const bytes = Uint8Array.from(atob(part.replaceAll('-', '+').replaceAll('_', '/')), (character) =>
-      character.charCodeAt(0),
-    )
-    const value: unknown = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes))
+    const binary = atob(part.replaceAll('-', '+').replaceAll('_', '/'))
+    const value: unknown = JSON.parse(/[\x80-\xff]/.test(binary) ? decodeUtf8(binary) : binary)
     return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Json) : undefined
   } catch {
     return undefined
   }
+}
+
+function decodeUtf8(binary: string): string {
+  return new TextDecoder('utf-8', { fatal: true }).decode(Uint8Array.from(binary, (byte) => byte.charCodeAt(0)))
 }

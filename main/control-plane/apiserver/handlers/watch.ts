@@ -75,6 +75,7 @@ export async function serveWatch(request: ApiRequest, resource: ServedResource, 
       ? clock.afterUncaused(seconds * 1000 - lastBookmarkMs, () => session.sendBookmark())
       : undefined
   exchange.onCancel(end)
+  info.query.release()
   request.open({ status: 200, headers })
   try {
     if (problem) throw problem

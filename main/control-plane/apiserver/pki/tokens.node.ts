@@ -20,16 +20,22 @@ export function es256Tokens(privateKeyPem: string): Tokens {
   const header = base64url(JSON.stringify({ alg: 'ES256', kid: keyId }))
   const secret = bigEndian(Buffer.from(privateKey.export({ format: 'jwk' }).d!, 'base64url'))
   const verified = new Map<string, TokenClaims | undefined>()
+  /** Recent tokens that have yet to be used. Their signatures need no check. */
+  const issued = new Set<string>()
   return {
     sign(claims) {
       const content = `${header}.${base64url(JSON.stringify(claims))}`
       // Node's signatures are random, and a replay must issue the same tokens.
       const { r, s } = signEcdsa(p256, secret, createHash('sha256').update(content).digest())
-      return `${content}.${Buffer.concat([bytesOf(r, p256.bytes), bytesOf(s, p256.bytes)]).toString('base64url')}`
+      const signature = Buffer.concat([bytesOf(r, p256.bytes), bytesOf(s, p256.bytes)])
+      const token = `${content}.${signature.toString('base64url')}`
+      if (issued.size >= verifiedMax) issued.clear()
+      issued.add(token)
+      return token
     },
     verify(token) {
       if (verified.has(token)) return verified.get(token)
-      const claims = check(token, publicKey)
+      const claims = issued.delete(token) ? payloadOf(token.split('.')[1]!) : check(token, publicKey)
       verified.set(token, claims)
       if (verified.size > verifiedMax) verified.delete(verified.keys().next().value!)
       return claims
@@ -61,10 +67,14 @@ function check(token: string, publicKey: KeyObject): TokenClaims | undefined {
       )
     )
       return undefined
-    return JSON.parse(Buffer.from(payload, 'base64url').toString()) as TokenClaims
+    return payloadOf(payload)
   } catch {
     return undefined
   }
+}
+
+function payloadOf(part: string): TokenClaims {
+  return JSON.parse(Buffer.from(part, 'base64url').toString()) as TokenClaims
 }
 
 /** Keys as Node has them, as long as somebody has the others. */

@@ -49,6 +49,11 @@ export class Query {
     return value
   }
 
+  /** Frees the parsed values, which are parsed again if needed. For requests that stay open. */
+  release(): void {
+    this.#values = undefined
+  }
+
   #parsed(): Map<string, string[]> {
     if (this.#values) return this.#values
     const values = new Map<string, string[]>()

@@ -1,3 +1,4 @@
+import { memoize } from '../../../api/machinery/memoize.ts'
 import { certificatesOf, type Certificate } from '../../../api/machinery/x509/certificate.ts'
 import { belongsTo, parsePrivateKey, type PrivateKey } from '../../../api/machinery/x509/keys.ts'
 import type { Journal } from '../../../kernel/journal.ts'
@@ -9,11 +10,14 @@ export interface KeyedCertificate {
   readonly key: PrivateKey
 }
 
+/** A starting kubelet reads its key several times, and each reading derives the public key. */
+const readKey = memoize(parsePrivateKey, 8)
+
 /** Reads a certificate and its key from PEM texts. Throws Errors with Go's messages. */
 export function readPair(certificateText: string, keyText: string): KeyedCertificate {
   const [certificate] = certificatesOf(certificateText)
   if (!certificate) throw new Error('tls: failed to find any PEM data in certificate input')
-  const key = parsePrivateKey(keyText)
+  const key = readKey(keyText)
   if (!key) throw new Error('tls: failed to find any PEM data in key input')
   if (!belongsTo(key, certificate.publicKey)) throw new Error('tls: private key does not match public key')
   return { certificate, key }

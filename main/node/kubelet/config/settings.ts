@@ -17,8 +17,8 @@ import { managerProblems, readLimits } from './managers.ts'
 import { rateLimitFields, rateLimitProblems } from './rate-limits.ts'
 import { readReservations, reservedCpusProblems } from './reservations.ts'
 import { certificatesFolder, kubeletDropInPath } from './paths.ts'
-import { readOwnYaml } from './yaml-cache.ts'
-import { fieldSettings, flagSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
+import { readOwnFields, readOwnYaml } from './yaml-cache.ts'
+import { flagSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
 import type { ServerCertificate } from '../../../kernel/tls.ts'
 import { readPair } from '../certificates/certificate-store.ts'
 
@@ -151,7 +151,7 @@ export function readKubeletSettings(
     if (typeof read === 'string') return { command: read }
     config = read
   }
-  const given = [...flagSettings(flags), ...fieldSettings(config)]
+  const given = [...flagSettings(flags), ...(configPath === undefined ? [] : readOwnFields(textOf(files, configPath)!))]
   const flagProblem = overlayFlags(config, values)
   if (flagProblem !== undefined) return { command: `failed to parse kubelet flag: ${flagProblem}` }
   const maxPods = config.maxPods as number | undefined

@@ -1,5 +1,7 @@
 import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
+import { memoize } from '../../../api/machinery/memoize.ts'
+import { fieldSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
 
 /** Values by their text: what is written here is read back at once by a kubelet that starts, most machines have the same files, and parsing is slow.
  *  Nobody changes the values. */
@@ -23,3 +25,9 @@ export function writeOwnYaml(value: object): string {
 export function readOwnYaml(text: string): unknown {
   return known.get(text) ?? remember(text, parseYaml(text))
 }
+
+/** The fields that a configuration file sets. Nodes with the same file share one list. */
+export const readOwnFields: (text: string) => readonly Setting[] = memoize(
+  (text) => fieldSettings(readOwnYaml(text)),
+  knownMax,
+)
