@@ -1,0 +1,45 @@
+. /opt/orrery/lesson.sh
+ns={{param.ns}}
+declare -A home=([scraper]=metrics [dashboard]=metrics [visitor]=sandbox) address
+while read -r name ip; do address[$name]=$ip; done < <(
+  field pods 'range .items[*]}{.metadata.name} {.status.podIP}{"\n"}{end' -A 2>/dev/null
+)
+inside() { timeout 3 kubectl -n "${home[$1]:-$ns}" exec "$1" -- "${@:2}" 2>&1; }
+request() { inside "$1" wget -q -T 1 -O - "http://${address[$2]}:$3"; }
+# open|closed FROM TO PORT
+open() { prints "^$2\$" request "$@"; }
+closed() { prints 'timed out' request "$@"; }
+
+denies_all() {
+  satisfies networkpolicies '[.items[].spec | select((.podSelector.matchLabels // .podSelector.matchExpressions // [])
+    | length == 0) | .policyTypes[]] | unique == ["Egress", "Ingress"]' -n $ns &&
+    closed batch visitor 8080 && closed visitor batch 8080 && closed visitor web 8080 && closed batch web 8080
+}
+dns_only() {
+  local server
+  server=$(field pods '.items[0].status.podIP' -l k8s-app=kube-dns -n kube-system)
+  closed batch visitor 53 && inside batch nslookup kubernetes.default.svc.cluster.local &&
+    inside batch nc -z -w 1 "$server" 53 && not inside batch nc -z -w 1 "$server" 9153
+}
+web_to_api() {
+  open web api {{param.api.port}} && closed web api {{param.api.other}} && closed batch api {{param.api.port}} &&
+    closed visitor api {{param.api.port}} && closed web visitor {{param.api.port}}
+}
+api_to_db() {
+  open api db 5432 && closed api db 8080 && closed web db 5432 && closed visitor db 5432 && closed api visitor 5432
+}
+scraping() {
+  local tier={{param.scraped.tier}}
+  open scraper $tier 9090 && closed dashboard $tier 9090 && closed visitor $tier 9090 && closed scraper $tier 8080 &&
+    closed scraper {{param.scraped.other}} 9090
+}
+same_labels() {
+  for namespace in $ns metrics sandbox; do unchanged namespace/$namespace .metadata.labels || return; done
+  for tier in web api db batch; do equals $tier pod/$tier .metadata.labels.tier -n $ns || return; done
+}
+check 'Traffic is denied by default, in both directions' denies_all
+check 'Pods reach the DNS pods on port 53, and no other server or port' dns_only
+check 'Only web reaches api, and only on port {{param.api.port}}' web_to_api
+check 'Only api reaches db, and only on port 5432' api_to_db
+check 'Only scrapers of the observability team reach {{param.scraped.tier}} on port 9090' scraping
+guard 'The labels of the pods and namespaces are unchanged' same_labels
