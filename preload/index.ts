@@ -1,5 +1,6 @@
 import { contextBridge, ipcRenderer } from 'electron'
 import type { FramePort, LabFrame, WindowFrame } from './contract/frames.ts'
+import { parseFrame } from './contract/json-frames.ts'
 
 /** The only channel between window and shell; both directions carry frames of the contract. */
 const channel = 'orrery:frame'
@@ -10,7 +11,7 @@ let handler: ((frame: LabFrame) => void) | undefined
 const early: LabFrame[] = []
 ipcRenderer.on(channel, (_event, text: string, recipient: number) => {
   if (recipient !== loadId) return
-  const frame = JSON.parse(text) as LabFrame
+  const frame = parseFrame(text)
   if (handler) handler(frame)
   else early.push(frame)
 })

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { extname, join, normalize, sep } from 'node:path'
 import { WebSocketServer } from 'ws'
+import { frameText } from '../../preload/contract/json-frames.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import { serveWindow } from '../../preload/contract/serve.ts'
 
@@ -66,7 +67,7 @@ export async function startWindowServer(options: {
       const served = serveWindow(options.services, (frame) => {
         // A window that stopped reading must not make the lab keep everything for it.
         if (client.bufferedAmount > 64 * 1024 * 1024) client.terminate()
-        else client.send(JSON.stringify(frame))
+        else client.send(frameText(frame))
       })
       client.on('message', (data, binary) => {
         if (binary) return

@@ -10,6 +10,8 @@ export interface ApiRequest {
   readonly headers?: Readonly<Record<string, string>>
   /** Sent as is (UTF-8); say its content-type. */
   readonly body?: string
+  /** For large lists: pods and nodes come without managed fields, and the body is not escaped in its frame. */
+  readonly compact?: true
 }
 
 export interface ApiResponse {
@@ -18,6 +20,8 @@ export interface ApiResponse {
   /** Lower-case names. `warning` joins several with ', '. */
   readonly headers: Readonly<Record<string, string>>
   readonly body: string
+  /** Set if the lab followed the request's `compact`. */
+  readonly compact?: true
 }
 
 export interface ApiCalls {

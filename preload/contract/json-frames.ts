@@ -1,9 +1,22 @@
+import type { ApiResponse } from './api.ts'
 import type { FramePort, LabFrame, WindowFrame } from './frames.ts'
 
 // Both shells carry frames as JSON. Electron would otherwise clone them, which throws for Vue's proxies and keeps
 // values that a WebSocket drops.
 
-export const frameText = (frame: WindowFrame | LabFrame): string => JSON.stringify(frame)
+/** One line of JSON. The body of a compact API response follows on the next line, which saves escaping megabytes. */
+export function frameText(frame: WindowFrame | LabFrame): string {
+  const response = frame.type === 'result' ? (frame.value as Partial<ApiResponse> | null | undefined) : undefined
+  if (response?.compact !== true || typeof response.body !== 'string') return JSON.stringify(frame)
+  return `${JSON.stringify({ ...frame, value: { ...response, body: '' } })}\n${response.body}`
+}
+
+export function parseFrame(text: string): LabFrame {
+  const end = text.indexOf('\n')
+  if (end < 0) return JSON.parse(text) as LabFrame
+  const frame = JSON.parse(text.slice(0, end)) as LabFrame & { type: 'result'; value: ApiResponse }
+  return { ...frame, value: { ...frame.value, body: text.slice(end + 1) } }
+}
 
 /** Makes the frames that the window sends safe for contextBridge. */
 export function jsonPort(port: FramePort): FramePort {

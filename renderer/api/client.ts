@@ -32,6 +32,11 @@ export async function readJson<T>(path: string, accept = 'application/json'): Pr
   return parse<T>(await call('api.request', { method: 'GET', path, headers: { accept } }))
 }
 
+/** Like `readJson`, for a list that may be large. Pods and nodes come without managed fields. */
+export async function readList<T>(path: string, accept = 'application/json'): Promise<T> {
+  return parse<T>(await call('api.request', { method: 'GET', path, headers: { accept }, compact: true }))
+}
+
 /** Sends a body, JSON unless `contentType` says otherwise. Throws ApiError. */
 export async function sendBody<T>(
   method: 'POST' | 'PUT' | 'PATCH',

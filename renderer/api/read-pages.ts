@@ -1,5 +1,5 @@
 import { countText } from '../format/number.ts'
-import { ApiError, readJson } from './client.ts'
+import { ApiError, readList } from './client.ts'
 
 export interface ListPage {
   readonly metadata?: {
@@ -20,7 +20,7 @@ export async function readPages<List extends ListPage>(
   accept: string | undefined,
   onMore: (count: number) => boolean,
 ): Promise<List> {
-  const first = await readJson<List>(`${path}${query ? `?${query}` : ''}`, accept)
+  const first = await readList<List>(`${path}${query ? `?${query}` : ''}`, accept)
   const field = 'rows' in first ? 'rows' : 'items'
   let entries = first[field] ?? []
   for (let { metadata } = first; metadata?.continue && onMore(entries.length);) {
@@ -28,7 +28,7 @@ export async function readPages<List extends ListPage>(
       throw new ApiError(413, {
         message: `The list has more than ${countText(objectsMax)} objects. Enter a namespace in the top bar.`,
       })
-    const page = await readJson<List>(
+    const page = await readList<List>(
       `${path}?${query && `${query}&`}continue=${encodeURIComponent(metadata.continue)}`,
       accept,
     )

@@ -11,7 +11,29 @@ import { overlay } from './shortcuts.ts'
 
 /** Mounts the window over a port to a lab. */
 export function startWindow(port: FramePort, selector: string): void {
-  mount(bridgeOver(port), selector)
+  const bridge = bridgeOver(port)
+  whenConnected(bridge, () => mount(bridge, selector))
+}
+
+const connectWaitMs = 250
+
+/** With an open port, the first lists are asked for while mounting, and the lab answers them while the window loads. */
+function whenConnected(bridge: Bridge, start: () => void): void {
+  let isConnecting = true
+  const leave = bridge.onState((state) => {
+    isConnecting = state === 'connecting'
+    if (!isConnecting) queueMicrotask(startOnce)
+  })
+  const timer = setTimeout(startOnce, connectWaitMs)
+  let hasStarted = false
+  function startOnce(): void {
+    if (hasStarted) return
+    hasStarted = true
+    clearTimeout(timer)
+    leave()
+    start()
+  }
+  if (!isConnecting) startOnce()
 }
 
 /** Mounts again with new stores after a lab switch, so that no view shows the previous cluster. */

@@ -1,4 +1,5 @@
 import type { FramePort, LabFrame, PortState, WindowFrame } from '../../preload/contract/frames.ts'
+import { parseFrame } from '../../preload/contract/json-frames.ts'
 
 const firstRetryMs = 500
 const longestRetryMs = 8_000
@@ -28,7 +29,7 @@ export function webSocketPort(url: string): FramePort {
       for (const frame of frames) socket.send(JSON.stringify(frame))
       become('open')
     })
-    socket.addEventListener('message', (message) => onFrame(JSON.parse(String(message.data)) as LabFrame))
+    socket.addEventListener('message', (message) => onFrame(parseFrame(String(message.data))))
     socket.addEventListener('close', () => {
       waiting = []
       become('closed')

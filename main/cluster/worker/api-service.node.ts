@@ -3,6 +3,7 @@ import type { ApiRequest, ApiResponse } from '../../../preload/contract/api.ts'
 import type { WatchEvent } from '../../../preload/contract/watch-event.ts'
 import type { HttpResponse } from '../../kernel/http.ts'
 import type { Cluster } from '../cluster.ts'
+import { withoutManagedFields } from './compact-list.ts'
 
 export function sendOnce(cluster: Cluster, request: ApiRequest): Promise<ApiResponse> {
   checkPath(request.path)
@@ -23,8 +24,16 @@ export function sendOnce(cluster: Cluster, request: ApiRequest): Promise<ApiResp
         onData: (data) => {
           rest += textOf(data)
         },
-        onEnd: () =>
-          resolve({ status: head?.status ?? 503, headers: head?.headers ?? {}, body: textOf(head?.body) + rest }),
+        onEnd: () => {
+          const response = {
+            status: head?.status ?? 503,
+            headers: head?.headers ?? {},
+            body: textOf(head?.body) + rest,
+          }
+          resolve(
+            request.compact ? { ...response, body: withoutManagedFields(response.body), compact: true } : response,
+          )
+        },
       },
     )
   })
