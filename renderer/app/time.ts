@@ -33,7 +33,10 @@ export const useTime = defineStore('time', () => {
     (next) => {
       if (!next) return
       receivedAt = performance.now()
-      now.value = next.now
+      // Within the second that is shown there is nothing new to draw, and a late message must not turn the clock back.
+      const secondsAhead = Math.floor(now.value / 1_000) - Math.floor(next.now / 1_000)
+      const isShown = !next.paused && next.speed === 1 && (secondsAhead === 0 || secondsAhead === 1)
+      if (!isShown) now.value = next.now
     },
     { flush: 'sync' },
   )

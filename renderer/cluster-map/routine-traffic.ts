@@ -1,13 +1,9 @@
+import { isEventful } from '../../preload/contract/eventful.ts'
 import type { MessageFlow } from '../../preload/contract/observe.ts'
 
 export const wavePeriodMs = 5_000
 const liveMs = 4_000
 const waveFlowsMax = 120
-
-/** Whether a message shows that something happens, unlike heartbeats, probes and their echoes. */
-function isEventful({ user, kind, label }: MessageFlow): boolean {
-  return user || kind === 'write' || kind === 'event' || (kind === 'traffic' && !label.startsWith('TLS'))
-}
 
 /** An idle cluster never stops sending, and a frame costs nearly the same however little it shows. So while nothing
  *  happens, messages are collected and drawn together in one short wave. */

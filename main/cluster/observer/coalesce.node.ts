@@ -3,6 +3,7 @@ export class Coalescer {
   readonly #periodMs: number
   readonly #flush: () => void
   #timer: ReturnType<typeof setTimeout> | undefined
+  #pendingPeriodMs = 0
   #last = 0
   #stopped = false
 
@@ -11,9 +12,14 @@ export class Coalescer {
     this.#flush = flush
   }
 
-  readonly poke = (): void => {
-    if (this.#timer || this.#stopped) return
-    const wait = Math.max(0, this.#last + this.#periodMs - Date.now())
+  readonly poke = (): void => this.pokeWithin(this.#periodMs)
+
+  /** Like `poke`, with another period. The shortest one asked for wins. */
+  pokeWithin(periodMs: number): void {
+    if (this.#stopped || (this.#timer && this.#pendingPeriodMs <= periodMs)) return
+    clearTimeout(this.#timer)
+    this.#pendingPeriodMs = periodMs
+    const wait = Math.max(0, this.#last + periodMs - Date.now())
     this.#timer = setTimeout(() => {
       this.#timer = undefined
       this.#last = Date.now()

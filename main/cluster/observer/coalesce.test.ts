@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { CoalescerGroup } from './coalesce.node.ts'
+import { Coalescer, CoalescerGroup } from './coalesce.node.ts'
 
 afterEach(() => void vi.useRealTimers())
 
@@ -16,4 +16,21 @@ test('a group flushes its listeners together, except cancelled ones', () => {
   expect(counts()).toEqual([1, 0, 0])
   vi.advanceTimersByTime(100)
   expect(counts()).toEqual([2, 1, 0])
+})
+
+test('the shortest period that was asked for wins', () => {
+  vi.useFakeTimers()
+  const flush = vi.fn()
+  const coalescer = new Coalescer(100, flush)
+  coalescer.poke()
+  vi.advanceTimersByTime(0)
+  coalescer.pokeWithin(500)
+  vi.advanceTimersByTime(90)
+  expect(flush).toHaveBeenCalledTimes(1)
+  coalescer.poke()
+  coalescer.pokeWithin(500)
+  vi.advanceTimersByTime(10)
+  expect(flush).toHaveBeenCalledTimes(2)
+  vi.advanceTimersByTime(1_000)
+  expect(flush).toHaveBeenCalledTimes(2)
 })

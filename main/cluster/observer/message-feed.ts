@@ -1,10 +1,14 @@
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Delivery, Network, NetworkStack, TrafficKind } from '../../kernel/network.ts'
 import type { MessageBatch, MessageFlow, PathEnd } from '../../../preload/contract/observe.ts'
+import { isEventful } from '../../../preload/contract/eventful.ts'
 import { untracedClient } from '../node-tools/request-trace.ts'
 import { Coalescer } from './coalesce.node.ts'
 
 const batchPeriodMs = 100
+/** Each batch wakes the window, so heartbeats and probes alone are sent less often. */
+const routinePeriodMs = 500
+const liveMs = 4_000
 const flowsMax = 400
 /** Beyond this many distinct flows in one batch, labels no longer tell them apart. */
 const distinctMax = 200
@@ -32,6 +36,7 @@ export class MessageFeed {
   readonly #coalescer: Coalescer
   #flows = new Map<string, OpenFlow>()
   #dropped = 0
+  #liveUntil = 0
   #unsubscribe: (() => void) | undefined
 
   constructor(kernel: Kernel, network: Network) {
@@ -99,7 +104,9 @@ export class MessageFeed {
       known.bytes += flow.bytes
     } else if (this.#flows.size < flowsMax) this.#flows.set(key, flow)
     else this.#dropped++
-    this.#coalescer.poke()
+    const now = Date.now()
+    if (isEventful(flow)) this.#liveUntil = now + liveMs
+    this.#coalescer.pokeWithin(now < this.#liveUntil ? batchPeriodMs : routinePeriodMs)
   }
 
   #flush(): void {

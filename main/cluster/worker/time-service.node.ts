@@ -8,6 +8,7 @@ import { bounded } from './bounded.node.ts'
 
 /** Twice a second while it runs: what a clock face needs. */
 const clockPeriodMs = 500
+const steadyPeriodMs = 1_250
 const stepMaxMs = 60_000
 /** Lets a write's response reach its client, so that a step returns the prompt. */
 const responseMs = 0.45
@@ -89,9 +90,21 @@ export function listenTimeline({ timeline }: Cluster, emit: (state: TimelineStat
 }
 
 export function listenTime(cluster: Cluster, emit: (state: TimeState) => void): () => void {
-  const tell = (): void => emit(cluster.timeState())
+  let last = { wall: 0, now: 0 }
+  const tell = (): void => {
+    const state = cluster.timeState()
+    last = { wall: performance.now(), now: state.now }
+    emit(state)
+  }
+  // The window runs its own clock between messages, and needs few of them while that keeps time.
+  const isPredictable = (): boolean => {
+    const { now, speed } = cluster.timeState()
+    const elapsed = performance.now() - last.wall
+    const drift = Math.abs(now - last.now - elapsed)
+    return speed === 1 && elapsed < steadyPeriodMs && drift < clockPeriodMs / 2
+  }
   const timer = setInterval(() => {
-    if (cluster.pacer.state === 'running') tell()
+    if (cluster.pacer.state === 'running' && !isPredictable()) tell()
   }, clockPeriodMs)
   const forget = cluster.onTimeChange(tell)
   tell()
