@@ -11,13 +11,19 @@ export interface Switchable {
   dispose(): Promise<void>
 }
 
+interface Temporary<T> {
+  readonly lab: T
+  readonly release: () => Promise<void>
+  readonly unsubscribe: () => void
+}
+
 /** The lab that the window shows, with one state stream across switches. */
 export class CurrentLab<T extends Switchable> {
   readonly #listeners = new Set<(state: LabState) => void>()
   readonly #ownListeners = new Set<(state: LabState) => void>()
   readonly #onLeave: (lab: T) => Promise<void> | void
   #lab: T
-  #temporary: T | undefined
+  #temporary: Temporary<T> | undefined
   #branch: T | undefined
   #branchShown = false
   #generation = 0
@@ -33,7 +39,7 @@ export class CurrentLab<T extends Switchable> {
   }
 
   get lab(): T {
-    return this.#temporary ?? ((this.#branchShown && this.#branch) || this.#lab)
+    return this.#temporary?.lab ?? ((this.#branchShown && this.#branch) || this.#lab)
   }
 
   /** Runs beside the user's lab, whichever of the two is shown. */
@@ -84,22 +90,30 @@ export class CurrentLab<T extends Switchable> {
 
   /** Starts and shows `next` at once, while the user's lab keeps running. Call inside `exclusive`. */
   async showTemporary(next: T): Promise<void> {
-    const previous = this.#temporary
-    this.#temporary = next
-    this.#generation++
-    next.onChange(() => this.#temporary === next && this.#emit())
+    const release = this.#setTemporary(next, () => this.dispose(next))
     this.launch()
-    if (previous) await this.#dispose(previous)
+    await release?.()
+  }
+
+  /** Shows one of several labs that the caller starts and stops. `release` is called when none of them is shown any
+   *  more. Call inside `exclusive`. */
+  async showHeld(next: T, release: () => Promise<void>): Promise<void> {
+    const previous = this.#setTemporary(next, release)
+    this.#emit()
+    if (previous !== release) await previous?.()
+  }
+
+  /** Shows the user's lab again, if a lab that was shown with `release` still is. Call inside `exclusive`. */
+  async closeHeld(release: () => Promise<void>): Promise<void> {
+    if (this.#temporary?.release === release) await this.closeTemporary()
   }
 
   /** Discards the temporary lab and shows the user's again. Call inside `exclusive`. */
   async closeTemporary(): Promise<void> {
-    const previous = this.#temporary
-    if (!previous) return
-    this.#temporary = undefined
-    this.#generation++
+    if (!this.#temporary) return
+    const release = this.#setTemporary()
     this.#emit()
-    await this.#dispose(previous)
+    await release?.()
   }
 
   /** Shows `next`, which is running, or else the user's lab. Disposes the previous branch. Call inside `exclusive`. */
@@ -111,7 +125,7 @@ export class CurrentLab<T extends Switchable> {
       this.#branch = next
       this.#branchShown = next !== undefined
     })
-    if (previous) await this.#dispose(previous)
+    if (previous) await this.dispose(previous)
   }
 
   /** Shows the branch or the user's lab; both keep running. Call inside `exclusive`. */
@@ -127,7 +141,7 @@ export class CurrentLab<T extends Switchable> {
   async leave(): Promise<void> {
     await this.closeTemporary()
     await this.setBranch(undefined)
-    await this.#dispose(this.#lab)
+    await this.dispose(this.#lab)
   }
 
   /** Resolves when the lab is ready or degraded; rejects if it fails or is stopped first. */
@@ -150,9 +164,19 @@ export class CurrentLab<T extends Switchable> {
     await this.leave()
   }
 
-  async #dispose(lab: T): Promise<void> {
+  /** Closes what depends on a lab, and then the lab. */
+  async dispose(lab: T): Promise<void> {
     await this.#onLeave(lab)
     await lab.dispose()
+  }
+
+  /** Returns how to release the previous one. */
+  #setTemporary(lab?: T, release?: () => Promise<void>): (() => Promise<void>) | undefined {
+    const previous = this.#temporary
+    previous?.unsubscribe()
+    this.#temporary = lab && release && { lab, release, unsubscribe: lab.onChange(() => this.#emit()) }
+    this.#generation++
+    return previous?.release
   }
 
   #changeShown(change: () => void): void {

@@ -1,6 +1,6 @@
 import { removePath, removePathSync } from '../kernel/busy-files.node.ts'
 import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve as resolvePath } from 'node:path'
 import type { Worker } from 'node:worker_threads'
 import type { ReplayPlan } from '../cluster/replay/recording.ts'
@@ -53,6 +53,8 @@ export interface LabOptions {
   readonly downloads?: DownloadFlags & { readonly temporaryCache?: boolean }
   /** Runs a lesson from a folder, which is trusted as little as an imported lab. */
   readonly untrustedLesson?: boolean
+  /** Holds an exam task: its workspace gets no samples, and its terminals start on the jump host. */
+  readonly exam?: boolean
   readonly host: LabState['host']
   readonly launchedAt: number
   /** Lowers the limit of the run's recording, for tests and benchmarks. 0 records nothing. */
@@ -185,7 +187,8 @@ export class Lab {
       this.acquire()
       const warning = this.#inFolder(() => prepareFolder(this.folder))
       if (warning) this.warn(warning)
-      this.#inFolder(() => addSamples(this.folder, this.options.product))
+      if (this.options.exam) this.#inFolder(() => mkdirSync(this.workspace, { recursive: true }))
+      else this.#inFolder(() => addSamples(this.folder, this.options.product))
       return this.#startThread(launchedAt, true)
     } catch (error) {
       return Promise.reject(this.#failed(error as Error))

@@ -41,7 +41,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       const options =
         lab === current.branch
           ? { idPrefix: `branch${state.generation}-` }
-          : { idPrefix: `lesson${state.generation}-`, directory: '/root' }
+          : { idPrefix: `lesson${state.generation}-`, directory: '/root', jumpHost: lab.options.exam }
       otherTerminals.set(
         lab,
         terminalsOf(() => lab, options),

@@ -19,7 +19,7 @@ import type { AppLog } from './help/app-log.ts'
 import { labCalls } from './lab-calls.ts'
 import type { Lab } from './lab.ts'
 import { recordLastUsedLab } from './last-used.ts'
-import { withExams } from './lessons/exam/services.ts'
+import { withExams, type OtherServices } from './lessons/exam/services.ts'
 import { lessonServices } from './lessons/services.ts'
 import { PortForwards } from './port-forwards.ts'
 import type { SimulationServices } from './remote/services.ts'
@@ -69,8 +69,8 @@ export function labServices(
   const downloads = downloadServices(current)
   const branch = branchServices(branches)
   const labs = protectingBranch(labCalls(current, settings), current, branches)
-  const lessons = withExams(lessonServices(current, labs, shell.chooseFolder))
-  return {
+  const lessons = lessonServices(current, labs, shell.chooseFolder)
+  const services: OtherServices = {
     calls: {
       'api.request': relayCall('api.request'),
       'etcd.range': relayCall('etcd.range'),
@@ -162,4 +162,5 @@ export function labServices(
       },
     },
   }
+  return withExams(services, current, lessons.controller)
 }

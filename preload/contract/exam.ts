@@ -24,7 +24,7 @@ interface TaskScore extends Score {
 }
 
 interface DomainScore extends Score {
-  /** In the curriculum. */
+  /** Of its tasks together, in percent. */
   readonly weight: number
   readonly tasks: readonly TaskScore[]
 }

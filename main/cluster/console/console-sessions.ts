@@ -1,6 +1,8 @@
 import type { HostSession } from '../../programs/node/session.ts'
 import { bytesOf } from '../../control-plane/apiserver/listener/input.ts'
 import type { Cluster } from '../cluster.ts'
+import { jumpHostLogin } from './jump-host-login.ts'
+import { jumpHostOf } from './jump-host.ts'
 
 /** The label of everything that a terminal does to the machines, as recorded. */
 export const consoleLabel = 'console'
@@ -83,7 +85,7 @@ export class ConsoleSessions {
   }
 
   #open(open: ConsoleOpen, listener: ConsoleListener): void {
-    const host = this.#cluster.reach(open.machine)
+    const host = open.machine === jumpHostLogin ? jumpHostOf(this.#cluster) : this.#cluster.reach(open.machine)
     if (typeof host === 'string') {
       listener.onOutput('stderr', encoder.encode(`${host}\n`))
       return listener.onExit(255, false)

@@ -1,12 +1,17 @@
 import { isAbsolute } from 'node:path'
 import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
+import type { RunCommand } from '../../cluster/console/run-command.ts'
 import { Lab, type LabOptions } from '../lab.ts'
 import { lessonImagePolicy } from './image-policy.ts'
 import type { Lesson } from './lesson.ts'
 import { LessonRunner } from './runner.ts'
 
 /** A lab for a lesson, with the settings of the user's. With `keptIn`, it is stored there and continues from there. */
-export function lessonLab(lesson: Lesson, own: LabOptions, more: Pick<LabOptions, 'keptIn'> = {}): Lab {
+export function lessonLab(
+  lesson: Lesson,
+  own: LabOptions,
+  more: Pick<LabOptions, 'keptIn' | 'exam' | 'recordingBytesMax'> = {},
+): Lab {
   const { home, product, host, downloads, unknownImages } = own
   return new Lab({
     name: 'lesson',
@@ -30,9 +35,13 @@ export function consoleOf({ bridge, state }: Lab): ConsoleBridge {
   return bridge as unknown as ConsoleBridge
 }
 
-export function runnerOf(lab: Lab): LessonRunner {
-  return new LessonRunner(async (command) => {
+export function commandsOf(lab: Lab): RunCommand {
+  return async (command) => {
     if (command.fast) await lab.bridge?.call('time.resume', null)
     return consoleOf(lab).call('console.run', command)
-  })
+  }
+}
+
+export function runnerOf(lab: Lab): LessonRunner {
+  return new LessonRunner(commandsOf(lab))
 }

@@ -1,7 +1,9 @@
 import { release } from 'node:os'
 import { BridgeError, type Bridge } from '../../../preload/contract/bridge.ts'
+import { jumpHost } from '../../../preload/contract/exam.ts'
 import type { TerminalEvent, TerminalSession, TerminalTarget } from '../../../preload/contract/terminal.ts'
 import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
+import { jumpHostLogin } from '../../cluster/console/jump-host-login.ts'
 import { notice, type Backend, type BackendListener, type TerminalSize } from './backend.ts'
 import { openHostPty } from './host-pty.ts'
 import type { TerminalPlace } from './host-shell.ts'
@@ -14,6 +16,8 @@ export interface TerminalOptions {
   readonly idPrefix?: string
   /** Where node logins start; default: the workspace. */
   readonly directory?: string
+  /** Every terminal is a login on the jump host, as in an exam. */
+  readonly jumpHost?: boolean
 }
 
 interface Session {
@@ -41,6 +45,10 @@ export class Terminals {
 
   async open(target: TerminalTarget, columns: number, rows: number): Promise<TerminalSession> {
     if (!isTarget(target)) throw invalid('the target must be a shell, a node or a container')
+    if (this.#options.jumpHost) {
+      if (target.kind !== 'node') throw invalid(`in an exam, terminals open on ${jumpHost}; use ssh from there`)
+      target = { kind: 'node', machine: jumpHost }
+    }
     if (this.#sessions.size + this.#starting.size >= sessionsMax) {
       throw invalid(`no more than ${sessionsMax} terminals at a time`)
     }
@@ -65,7 +73,10 @@ export class Terminals {
       } finally {
         this.#starting.delete(starting)
       }
-    } else backend = new SimulatedLogin(target, this.#thread, size, listener, this.#options.directory)
+    } else {
+      const login = this.#options.jumpHost ? ({ kind: 'node', machine: jumpHostLogin } as const) : target
+      backend = new SimulatedLogin(login, this.#thread, size, listener, this.#options.directory)
+    }
     const facts: TerminalSession = { id, target, title: titleOf(target), ...hostFacts(backend) }
     this.#sessions.set(id, { facts, backend, output })
     return facts

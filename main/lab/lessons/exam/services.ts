@@ -1,37 +1,133 @@
 import { BridgeError } from '../../../../preload/contract/bridge.ts'
 import type { ExamCalls, ExamStreams } from '../../../../preload/contract/exam.ts'
-import type { LabServices } from '../../../../preload/contract/services.ts'
-import type { LessonServices } from '../services.ts'
+import type { LabState } from '../../../../preload/contract/lab.ts'
+import type { LessonState } from '../../../../preload/contract/lessons.ts'
+import type { CurrentLab } from '../../current-lab.ts'
+import type { Lab } from '../../lab.ts'
+import type { SimulationServices } from '../../remote/services.ts'
+import { LabUsageError } from '../../usage-error.ts'
+import type { LessonController } from '../controller.ts'
+import type { ExamAttempt } from './attempt.ts'
+import type { ExamController } from './controller.ts'
 
-interface ExamServices {
-  readonly calls: LessonServices['calls'] & Pick<LabServices['calls'], keyof ExamCalls>
-  readonly streams: LessonServices['streams'] & Pick<LabServices['streams'], keyof ExamStreams>
+export interface OtherServices {
+  readonly calls: Omit<SimulationServices['calls'], keyof ExamCalls>
+  readonly streams: Omit<SimulationServices['streams'], keyof ExamStreams>
 }
 
-function unsupported(): never {
-  throw new BridgeError({ code: 'unsupported', message: 'exams are not available' })
-}
+type Handlers = Record<string, (argument: never) => unknown>
 
-export function withExams(lessons: LessonServices): ExamServices {
+/** Adds the exam calls, and changes those of lessons, labs and terminals while an exam is open. */
+export function withExams(
+  { calls, streams }: OtherServices,
+  current: CurrentLab<Lab>,
+  lessons: () => Promise<LessonController>,
+): SimulationServices {
+  const listeners = new Set<() => void>()
+  let controller: ExamController | undefined
+  const ask = async <T>(question: (exams: ExamController) => T | Promise<T>): Promise<T> => {
+    try {
+      if (!controller) {
+        const { ExamController } = await import('./controller.ts')
+        controller ??= new ExamController(current, () => listeners.forEach((listener) => listener()))
+      }
+      return await question(controller)
+    } catch (error) {
+      const code = error instanceof LabUsageError ? 'invalid' : 'unavailable'
+      throw new BridgeError({ code, message: (error as Error).message })
+    }
+  }
+  const act = (action: (exams: ExamController) => Promise<void> | void): Promise<null> => ask(action).then(() => null)
+  const inExam = (action: (exam: ExamAttempt) => Promise<void> | void): Promise<null> =>
+    act((exams) => action(exams.running()))
+  const resetTask = (): Promise<null> => inExam((exam) => exam.resetTask())
+  const resetLab = (): Promise<LabState> => resetTask().then(() => current.state)
+  const skipTime = ({ seconds }: { seconds: number }): Promise<null> => inExam((exam) => exam.skipTime(seconds))
+  const close = (): Promise<null> => act((exams) => exams.close())
+  const listen = (send: () => void): (() => void) => {
+    send()
+    listeners.add(send)
+    return () => listeners.delete(send)
+  }
+  // A finished exam gives way to a lesson.
+  current.onChange(() => {
+    const { lab, own, branch } = current
+    if (lab !== own && lab !== branch && !lab.options.exam) controller?.dismiss()
+  })
+
+  const refuse = (): Promise<null> => act((exams) => exams.refuseDuringExam())
+  const lessonCalls = Object.keys(calls).filter((name) => name.startsWith('lesson.') && name !== 'lesson.list')
+  const duringExam: Partial<OtherServices['calls']> = {
+    ...Object.fromEntries([...lessonCalls, 'lab.safeStart'].map((name) => [name, refuse])),
+    'lesson.restart': resetTask,
+    'lesson.skipTime': skipTime,
+    'lesson.check': () => null,
+    'lab.restart': resetLab,
+    'lab.reset': resetLab,
+    // The user's lab stays locked, but this window may return to it.
+    'lab.list': async (argument) =>
+      (await calls['lab.list'](argument)).map((lab) =>
+        lab.usedBy === process.pid ? { ...lab, usedBy: undefined } : lab,
+      ),
+    'lab.switch': async (argument) => {
+      if (argument.name === current.own.state.name) await close()
+      return calls['lab.switch'](argument)
+    },
+    'terminal.write': (input) => inExam((exam) => exam.noteInput()).then(() => calls['terminal.write'](input)),
+  }
+  const routed = Object.fromEntries(
+    Object.entries(duringExam as Handlers).map(([name, handler]) => [
+      name,
+      (argument: never) => (controller?.isRunning ? handler : (calls as Handlers)[name]!)(argument),
+    ]),
+  )
+
   return {
     calls: {
-      ...lessons.calls,
-      'exam.list': () => ({ results: [], unfinished: [], warnings: [] }),
-      'exam.review': unsupported,
-      'exam.start': unsupported,
-      'exam.resume': unsupported,
-      'exam.discard': unsupported,
-      'exam.open': unsupported,
-      'exam.flag': unsupported,
-      'exam.setNotes': unsupported,
-      'exam.resetTask': unsupported,
-      'exam.skipTime': unsupported,
-      'exam.submit': unsupported,
-      'exam.postpone': unsupported,
-      'exam.finish': unsupported,
-      'exam.close': unsupported,
-      'exam.retry': unsupported,
+      ...calls,
+      ...routed,
+      'lesson.list': async (argument) => ({
+        ...(await calls['lesson.list'](argument)),
+        lastExam: await ask((exams) => exams.list().results[0]),
+      }),
+      'lesson.close': (argument) => (controller?.shown ? close() : calls['lesson.close'](argument)),
+      'exam.list': () => ask((exams) => exams.list()),
+      'exam.review': ({ id }) => ask((exams) => exams.review(id)),
+      'exam.start': (options) => act((exams) => exams.start(options)),
+      'exam.resume': ({ id }) => act((exams) => exams.resume(id)),
+      'exam.discard': ({ id }) => act((exams) => exams.discard(id)),
+      'exam.open': ({ number }) => inExam((exam) => exam.open(number)),
+      'exam.flag': ({ number, flagged }) => inExam((exam) => exam.flag(number, flagged)),
+      'exam.setNotes': ({ text }) => inExam((exam) => exam.setNotes(text)),
+      'exam.resetTask': resetTask,
+      'exam.skipTime': skipTime,
+      'exam.submit': () => inExam((exam) => exam.submit()),
+      'exam.postpone': () => inExam((exam) => exam.postpone()),
+      'exam.finish': () => inExam((exam) => exam.finish()),
+      'exam.close': close,
+      'exam.retry': ({ id, number }) =>
+        act(async (exams) => {
+          const lesson = exams.taskLesson(id, number)
+          await (await lessons()).open(() => lesson)
+        }),
     },
-    streams: { ...lessons.streams, 'exam.state': (_, emit) => (emit(null), () => {}) },
+    streams: {
+      ...streams,
+      'exam.state': (_, emit) => listen(() => emit(controller?.shown?.session ?? null)),
+      'lesson.state': (argument, emit, end) => {
+        let lesson: LessonState | null = null
+        const send = (): void => emit(controller?.lessonState ?? lesson)
+        const stop = streams['lesson.state'](argument, (state) => ((lesson = state), send()), end)
+        listeners.add(send)
+        return () => (listeners.delete(send), stop())
+      },
+      // Why a cluster is not ready may be the task's answer.
+      'lab.state': (argument, emit, end) =>
+        streams['lab.state'](
+          argument,
+          (state) => emit(current.lab.options.exam ? { ...state, progress: undefined, cause: undefined } : state),
+          end,
+        ),
+    },
   }
 }

@@ -1,0 +1,44 @@
+import { jumpHost } from '../../../preload/contract/exam.ts'
+import { SimulatedDisk } from '../../kernel/disk.ts'
+import { Machine } from '../../kernel/machine.ts'
+import { dnsResolver } from '../../node/network/dns/client.ts'
+import { FileInode, type DirectoryInode } from '../../node/runtime/files/inode.ts'
+import { Systemd } from '../../node/systemd/systemd.ts'
+import { Host } from '../../programs/node/host.ts'
+import { at } from '../../programs/node/installed-tools.ts'
+import type { Cluster } from '../cluster.ts'
+import { machineHosts } from '../nodes/node-files.ts'
+
+const address = '192.168.64.3'
+const diskName = 'jump_host'
+const clusterTools = 'crictl ctr containerd docker helm k k9s kubeadm kubectl kubelet podman'.split(' ')
+const gibibyte = 2 ** 30
+
+const hosts = new WeakMap<Cluster, Host>()
+
+/** Where an exam's terminals start: a machine outside the cluster, with ssh and without kubectl. Call inside an event. */
+export function jumpHostOf(cluster: Cluster): Host {
+  let host = hosts.get(cluster)
+  if (!host) hosts.set(cluster, (host = createHost(cluster)))
+  return host
+}
+
+function createHost(cluster: Cluster): Host {
+  const { kernel, network, options } = cluster
+  const disk = new SimulatedDisk(kernel, diskName, options.backingOf?.(diskName))
+  const machine = new Machine(network, jumpHost, address, disk)
+  return new Host({
+    machine,
+    systemd: new Systemd(machine, []),
+    cpus: 1,
+    memoryBytes: gibibyte,
+    storageBytes: 100 * gibibyte,
+    resolver: dnsResolver,
+    furnish: (root) => {
+      const programs = at(root, 'usr/bin') as DirectoryInode
+      for (const name of clusterTools) programs.delete(name)
+      root.plant('etc/hosts', new FileInode(machineHosts(options.spec, jumpHost)))
+    },
+    reach: (name) => cluster.reach(name, jumpHost),
+  })
+}

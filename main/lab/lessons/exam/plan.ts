@@ -1,0 +1,122 @@
+import { examLengths, type ExamOptions } from '../../../../preload/contract/exam.ts'
+import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
+import type { Random } from '../../../kernel/random.ts'
+import { LabUsageError } from '../../usage-error.ts'
+import { builtInLesson, examTaskIds } from '../catalogue.ts'
+import { domains } from '../curriculum.ts'
+import type { Lesson } from '../lesson.ts'
+import { withParameters } from '../parameters.ts'
+import { seeded } from '../variation.ts'
+
+/** The index of each parameter's value. */
+export type Choice = Readonly<Record<string, number>>
+
+/** A task with its parameters filled in. It is plain JSON, so that a stored exam does not depend on the pool. */
+export interface PlannedTask {
+  readonly id: string
+  readonly parameters: Choice
+  readonly title: string
+  readonly domain: string
+  readonly topics: readonly string[]
+  /** In percent of the exam. */
+  readonly weight: number
+  readonly host: string
+  readonly spec: ClusterSpec
+  readonly assets: readonly (Omit<Lesson['assets'][number], 'content'> & { readonly base64: string })[]
+  readonly question: string
+  readonly background?: string
+  readonly foreground?: string
+  readonly verify: string
+  readonly solution: string
+  readonly debrief: string
+}
+
+export interface ExamPlan extends ExamOptions {
+  readonly title: string
+  readonly minutes: number
+  readonly tasks: readonly PlannedTask[]
+}
+
+export function examPool(): Lesson[] {
+  return examTaskIds().map(builtInLesson)
+}
+
+/** Draws one task for each domain, and the rest in proportion to the domains' weights. No task is drawn twice. */
+export function planExam({ curriculum, length, seed }: ExamOptions, pool: readonly Lesson[]): ExamPlan {
+  const random = seeded(seed)
+  const topicOf = ({ topics }: Lesson): string => topics.find((topic) => topic.startsWith(`${curriculum}/`)) ?? ''
+  const shares = domains
+    .filter(({ exam }) => exam === curriculum)
+    .map((domain) => ({ domain, drawn: 0, unused: pool.filter((task) => topicOf(task) in domain.topics) }))
+  if (shares.length === 0) throw new LabUsageError('the curriculum must be cka or ckad')
+  if (!Object.hasOwn(examLengths, length)) throw new LabUsageError('the length must be short or full')
+  const { tasks: count, minutes } = examLengths[length]
+  const deficit = ({ domain, drawn }: (typeof shares)[number]): number =>
+    (count * domain.weight) / 100 - drawn + (drawn === 0 ? count : 0)
+  const drawn: { lesson: Lesson; domain: string }[] = []
+  while (drawn.length < count) {
+    const [share] = shares.filter(({ unused }) => unused.length > 0).sort((a, b) => deficit(b) - deficit(a))
+    if (!share) throw new Error(`the exam needs ${count} tasks, and the pool has ${drawn.length}`)
+    share.drawn++
+    const [lesson] = share.unused.splice(random.below(share.unused.length), 1)
+    drawn.splice(random.below(drawn.length + 1), 0, { lesson: lesson!, domain: share.domain.title })
+  }
+  const weights = percentages(drawn.map(({ lesson }) => lesson.weight ?? 1))
+  const tasks = drawn.map(({ lesson, domain }, index) => ({
+    ...planTask(lesson, drawChoice(lesson, random)),
+    domain,
+    weight: weights[index]!,
+  }))
+  return { curriculum, length, seed, title: `${curriculum.toUpperCase()} mock exam ${seed}`, minutes, tasks }
+}
+
+/** A later release may have given the task more parameters or fewer values; those take the first value. */
+export function withChoice(lesson: Lesson, choice: Choice): Lesson {
+  return withParameters(lesson, (count, name) => ((choice[name] ?? count) < count ? choice[name]! : 0))
+}
+
+export function hostOf({ host, spec }: Lesson): string {
+  return host ?? spec.machines[0]!.name
+}
+
+/** What a lab and a runner need of a task. */
+export function lessonOf({ id, spec, assets }: PlannedTask): Lesson {
+  const files = assets.map(({ base64, ...asset }) => ({ ...asset, content: Buffer.from(base64, 'base64') }))
+  return { id, title: '', description: '', kind: 'exam', topics: [], spec, assets: files, steps: [] }
+}
+
+function drawChoice({ parameters = {} }: Lesson, random: Random): Choice {
+  return Object.fromEntries(Object.entries(parameters).map(([name, values]) => [name, random.below(values.length)]))
+}
+
+function planTask(lesson: Lesson, parameters: Choice): Omit<PlannedTask, 'domain' | 'weight'> {
+  const { id, title, topics, spec, assets, steps, finish } = withChoice(lesson, parameters)
+  const { text, background, foreground, verify, solution = '' } = steps[0]!
+  if (!verify) throw new Error(`${id} has no check`)
+  return {
+    id,
+    parameters,
+    title,
+    topics,
+    host: hostOf(lesson),
+    spec,
+    assets: assets.map(({ content, ...asset }) => ({ ...asset, base64: Buffer.from(content).toString('base64') })),
+    question: text,
+    background,
+    foreground,
+    verify,
+    solution,
+    debrief: finish?.text ?? '',
+  }
+}
+
+/** Whole numbers that add up to 100, by the largest remainder method. */
+function percentages(weights: readonly number[]): number[] {
+  const total = weights.reduce((sum, weight) => sum + weight)
+  const exact = weights.map((weight) => (100 * weight) / total)
+  const whole = exact.map(Math.floor)
+  const byRemainder = [...exact.keys()].sort((a, b) => (exact[b]! % 1) - (exact[a]! % 1))
+  const missing = 100 - whole.reduce((sum, percent) => sum + percent)
+  for (const index of byRemainder.slice(0, missing)) whole[index]!++
+  return whole
+}

@@ -1,0 +1,150 @@
+import { randomBytes } from 'node:crypto'
+import { existsSync, mkdirSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { ExamCalls, ExamSummary, UnfinishedExam } from '../../../../preload/contract/exam.ts'
+import { removePath, renamePathSync } from '../../../kernel/busy-files.node.ts'
+import { privateFolders } from '../../store/folders.ts'
+import { lockHolder, lockLab } from '../../store/lock.ts'
+import { LabUsageError } from '../../usage-error.ts'
+import { planSchema, readExamFile, resultSchema, stateSchema, writeExamFile } from './files.ts'
+import type { AttemptState, StoredResult, TaskState } from './files.ts'
+import type { ExamPlan } from './plan.ts'
+
+const idPattern = /^\d{8}-\d{6}-[0-9a-f]{6}$/
+
+export const newTaskState = (): TaskState => ({
+  opened: false,
+  flagged: false,
+  submitted: false,
+  worked: false,
+  spentMs: 0,
+  graded: false,
+  stops: [],
+  commands: [],
+})
+
+/** `exams/ID/` holds an unfinished exam and its labs, and `exams/ID.json` a result, which is written once. */
+export class ExamStore {
+  readonly #folder: string
+
+  constructor(home: string) {
+    this.#folder = join(home, 'exams')
+  }
+
+  /** Never throws. Leaves out unfinished exams that are open, here or in another process. */
+  list(): ExamCalls['exam.list']['result'] {
+    const warnings: string[] = []
+    const orWarn = <T>(read: () => T[]): T[] => {
+      try {
+        return read()
+      } catch (error) {
+        warnings.push((error as Error).message)
+        return []
+      }
+    }
+    const names = orWarn(() => this.#names())
+    const ids = names.filter((name) => name.endsWith('.json')).map((name) => name.slice(0, -'.json'.length))
+    const results = ids
+      .filter((id) => idPattern.test(id))
+      .flatMap((id) => orWarn(() => [summaryOf(this.result(id))]))
+      .sort((a, b) => b.finishedAt - a.finishedAt)
+    const unfinished = names
+      .filter((id) => idPattern.test(id) && !ids.includes(id))
+      .flatMap((id) => orWarn(() => (lockHolder(this.#folder, id) ? [] : [this.#unfinished(id)])))
+    return { results, unfinished, warnings }
+  }
+
+  result(id: string): StoredResult & { readonly id: string } {
+    const path = `${this.folderOf(id)}.json`
+    if (!existsSync(path)) throw new LabUsageError(`there is no result of exam ${id}`)
+    return { ...readExamFile(path, resultSchema), id }
+  }
+
+  /** Stores a new exam, and returns its ID. */
+  create(plan: ExamPlan): string {
+    const startedAt = Date.now()
+    const stamp = new Date(startedAt).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-')
+    const id = `${stamp}-${randomBytes(3).toString('hex')}`
+    const draft = `${this.folderOf(id)}.new`
+    const tasks = plan.tasks.map(newTaskState)
+    const state = { startedAt, remainingMs: plan.minutes * 60_000, taskNumber: 1, notes: '', ended: false, tasks }
+    mkdirSync(draft, privateFolders)
+    writeExamFile(join(draft, 'plan.json'), plan)
+    writeExamFile(join(draft, 'state.json'), state satisfies AttemptState)
+    renamePathSync(draft, this.folderOf(id))
+    return id
+  }
+
+  /** Takes an unfinished exam for this process, and returns the function that releases it. */
+  lock(id: string): () => void {
+    const folder = this.folderOf(id)
+    if (!existsSync(folder) || existsSync(`${folder}.json`))
+      throw new LabUsageError(`there is no unfinished exam ${id}`)
+    const pid = lockHolder(this.#folder, id)
+    if (pid) throw new LabUsageError(pid === process.pid ? 'this exam is open' : `this exam is open in process ${pid}`)
+    return lockLab(this.#folder, id)
+  }
+
+  read(id: string): { plan: ExamPlan; state: AttemptState } {
+    const statePath = join(this.folderOf(id), 'state.json')
+    const plan = readExamFile(join(this.folderOf(id), 'plan.json'), planSchema)
+    const state = readExamFile(statePath, stateSchema)
+    if (state.tasks.length !== plan.tasks.length || state.taskNumber > plan.tasks.length) {
+      throw new Error(`${statePath} cannot be read (its tasks are not those of plan.json); repair or delete it`)
+    }
+    return { plan, state }
+  }
+
+  saveState(id: string, state: AttemptState): void {
+    writeExamFile(join(this.folderOf(id), 'state.json'), state)
+  }
+
+  saveResult(id: string, result: StoredResult): void {
+    writeExamFile(`${this.folderOf(id)}.json`, result)
+  }
+
+  async discard(id: string): Promise<void> {
+    const release = this.lock(id)
+    const removed = `${this.folderOf(id)}.removed`
+    try {
+      // A crash must not leave half an exam.
+      renamePathSync(this.folderOf(id), removed)
+    } finally {
+      release()
+    }
+    await removePath(removed)
+  }
+
+  /** Removes the labs of finished and discarded exams. What is busy is tried again next time. */
+  async removeLeftovers(): Promise<void> {
+    for (const name of this.#names()) {
+      const isFinished = idPattern.test(name) && existsSync(join(this.#folder, `${name}.json`))
+      if (isFinished || name.endsWith('.removed')) await removePath(join(this.#folder, name)).catch(() => {})
+    }
+  }
+
+  folderOf(id: string): string {
+    if (typeof id !== 'string' || !idPattern.test(id)) throw new LabUsageError('this is not the ID of an exam')
+    return join(this.#folder, id)
+  }
+
+  /** Newest first. */
+  #names(): string[] {
+    return existsSync(this.#folder) ? readdirSync(this.#folder).sort().reverse() : []
+  }
+
+  #unfinished(id: string): UnfinishedExam {
+    const { plan, state } = this.read(id)
+    const openedCount = state.tasks.filter(({ opened }) => opened).length
+    return { id, title: plan.title, remainingMs: state.remainingMs, taskCount: plan.tasks.length, openedCount }
+  }
+}
+
+function summaryOf(result: StoredResult & { readonly id: string }): ExamSummary {
+  const { id, title, curriculum, length, seed, percent, passed, domains, startedAt, finishedAt, seconds } = result
+  const tasks = result.tasks.map((task) => {
+    const { number, id, title, domain, topics, weight, percent, opened, flagged, seconds, points, pointsMax } = task
+    return { number, id, title, domain, topics, weight, percent, opened, flagged, seconds, points, pointsMax }
+  })
+  return { id, title, curriculum, length, seed, percent, passed, domains, startedAt, finishedAt, seconds, tasks }
+}
