@@ -358,6 +358,11 @@ export class HttpClient implements HttpTransport {
     return this.#open(request, options)
   }
 
+  /** Dials before the first request, for a caller that times the two apart. */
+  async connect(): Promise<void> {
+    await this.#connect()
+  }
+
   close(): void {
     const connection = this.#connection
     this.#connection = this.#established = undefined

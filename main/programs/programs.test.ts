@@ -128,6 +128,30 @@ test('nginx serves a ConfigMap, follows its changes, proxies, and reports mistak
   expect(node.log(orphan.logPath)).toContain('host not found in upstream "nowhere" in /etc/nginx/conf.d/default.conf:1')
 })
 
+test('nginx resolves a backend once, connects for each request, and keeps to its read timeout', async () => {
+  const node = new NodeUnderTest()
+  const nginx = (locations: string) =>
+    node.run('nginx', { mounts: [node.mountOf('/etc/nginx/conf.d', { 'default.conf': `server { ${locations} }` })] })
+  const web = await nginx('location / { return 200 $remote_port; }')
+  const mute = await node.run('busybox', { command: ['sh', '-c', 'sleep 99 | nc -l -p 80'] })
+  node.names = { 'backend.default.svc.cluster.local': web.ip }
+  const proxy = await nginx(
+    `proxy_read_timeout 1500ms; location / { proxy_pass http://backend; }
+    location /mute { proxy_pass http://${mute.ip}; }`,
+  )
+  await node.kernel.runFor(500)
+  node.names = {}
+  const http = new HttpClient(node.machine.process('kubelet')!, { address: proxy.ip, port: 80 })
+  const get = (path: string) => node.settle(http.request({ method: 'GET', path, headers: {} }))
+  const [first, second] = [await get('/'), await get('/')]
+  expect([first.status, second.status]).toEqual([200, 200])
+  expect(text(first.body)).not.toBe(text(second.body))
+  const before = node.kernel.now()
+  expect((await get('/mute')).status).toBe(504)
+  expect(node.kernel.now() - before).toBeCloseTo(1500, -2)
+  expect(node.log(proxy.logPath)).toContain('(110: Connection timed out) while reading response header from upstream')
+})
+
 test('httpd says that it works', async () => {
   const node = new NodeUnderTest()
   const web = await node.run('httpd')

@@ -6,7 +6,6 @@ import { directoryName, joinPath } from '../../../node/runtime/files/path.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import { bodyBytes } from '../../../node/runtime/http/http1.ts'
 import { httpDate, logDate } from '../../network/http-text.ts'
-import { lookUp } from '../../network/name-lookup.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { matchGlob } from '../../shell/glob.ts'
 import { allOf, ConfigError, lastOf, parseConfig, type Directive } from './config.ts'
@@ -14,6 +13,7 @@ import { logTime } from './log-time.ts'
 import { decodePath, Responder, type ServerCounters } from './respond.ts'
 import { pickLocation, pickServer, readSite, type Location, type Site, type VirtualServer } from './site.ts'
 import { SiteTls } from './tls.ts'
+import { addressesOf } from './upstream.ts'
 import { createRuntimeFiles } from './runtime-files.ts'
 import { bindAddress, BindError } from '../../network/bind.ts'
 
@@ -228,12 +228,12 @@ class NginxServer {
       throw new ConfigError(`open() "${this.#options.file}" failed (2: No such file or directory)`)
     const site = siteOf(files.readText(this.#options.file), this.#options.file, read)
     this.#tls = new SiteTls(this.#context, site, this.#options.file)
-    await this.#checkBackends(site)
+    await this.#resolveBackends(site)
     return site
   }
 
-  /** As nginx does, names of backends must resolve when it starts. */
-  async #checkBackends(site: Site): Promise<void> {
+  /** As nginx does, resolves the names of backends once, when it starts or reloads. */
+  async #resolveBackends(site: Site): Promise<void> {
     const targets: { host: string; what: string; directive: Directive }[] = []
     const visit = (locations: readonly Location[]): void => {
       for (const location of locations) {
@@ -251,8 +251,9 @@ class NginxServer {
       }
     }
     for (const { host, what, directive } of targets) {
-      const found = await lookUp(this.#context, host)
-      if (!found.found)
+      const addresses = await addressesOf(this.#context, host)
+      site.addresses.set(host, addresses)
+      if (addresses.length === 0)
         throw new ConfigError(
           `host not found in ${what} "${directive.name === 'server' ? (directive.words[0] ?? host) : host}" in ${directive.file}:${directive.line}`,
         )

@@ -1,14 +1,13 @@
-import { HttpClient, type HttpResponse, type ServerExchange } from '../../../kernel/http.ts'
-import type { TlsClient } from '../../../kernel/tls.ts'
+import type { HttpResponse, ServerExchange } from '../../../kernel/http.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { joinPath } from '../../../node/runtime/files/path.ts'
 import { contentTypeOf, httpDate, logDate } from '../../network/http-text.ts'
-import { lookUp } from '../../network/name-lookup.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { tlsClient } from '../../network/tls/peers.ts'
 import { allOf, lastOf, type Directive } from './config.ts'
 import { logTime } from './log-time.ts'
 import { pickLocation, type Location, type Site, type VirtualServer } from './site.ts'
+import { addressesOf, requestUpstream, UpstreamError } from './upstream.ts'
 import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
 
 const encoder = new TextEncoder()
@@ -30,7 +29,6 @@ export class Responder {
   readonly #version: string
   readonly #counters: ServerCounters
   #turns: Map<string, number> | undefined
-  #clients: Map<string, HttpClient> | undefined
 
   readonly #tlsVariable: TlsVariable
 
@@ -276,22 +274,18 @@ export class Responder {
     for (let attempt = 0; attempt < count; attempt++) {
       const member = members ? members[(start + attempt) % count]! : `${host}:${port ?? defaultPort}`
       const [name = '', memberPort = defaultPort] = member.split(':')
-      const found = await lookUp(context, name)
-      if (!found.found) continue
-      const address = found.addresses[start % found.addresses.length]!
+      // Only a name with a variable in it is looked up for each request.
+      const addresses = site.addresses.get(name) ?? (await addressesOf(context, name))
+      const address = addresses[start % addresses.length]
+      if (address === undefined) continue
       try {
-        const response = await this.#client(
-          address,
-          Number(memberPort),
+        const { method, body } = exchange.request
+        const response = await requestUpstream(
+          context,
+          { address, port: Number(memberPort) },
           scheme === 'https' ? tlsClient(context, host, { insecure: !verifies }) : 'plain',
-        ).request(
-          {
-            method: exchange.request.method,
-            path: target,
-            headers,
-            ...(exchange.request.body ? { body: exchange.request.body } : {}),
-          },
-          { kind: 'traffic', timeoutMs: 60_000 },
+          { method, path: target, headers, ...(body ? { body } : {}) },
+          blocks,
         )
         const {
           server: _server,
@@ -302,38 +296,16 @@ export class Responder {
         } = response.headers
         return { status: response.status, headers: kept, body: response.body }
       } catch (error) {
-        const text = (error as Error).message
-        const timedOut = /timeout|canceled/.test(text)
-        failure = timedOut ? 504 : 502
+        if (!(error instanceof UpstreamError)) throw error
+        failure = error.status
         const worker = this.#counters.workerPid || context.pid
-        const reason = timedOut
-          ? 'upstream timed out (110: Connection timed out) while connecting to upstream'
-          : /refused/.test(text)
-            ? 'connect() failed (111: Connection refused) while connecting to upstream'
-            : 'connect() failed (113: No route to host) while connecting to upstream'
+        const reason = error.message
         void context.stderr.write(
           `${logTime(context)} [error] ${worker}#${worker}: *${this.#counters.requests} ${reason}, client: ${exchange.source.address}, server: ${lastOf(blocks[1], 'server_name')?.words[0] ?? ''}, request: "${exchange.request.method} ${exchange.request.path} HTTP/1.1", upstream: "${scheme}://${address}:${memberPort}${target}", host: "${exchange.request.headers.host ?? ''}"\n`,
         )
       }
     }
     return failure
-  }
-
-  #client(address: string, port: number, security: TlsClient | 'plain'): HttpClient {
-    const key = `${address}:${port} ${security === 'plain' ? '' : security.serverName}`
-    const clients = (this.#clients ??= new Map())
-    let client = clients.get(key)
-    if (!client) {
-      const context = this.#context
-      client = new HttpClient(
-        { stack: context.stack, clock: context.clock, scope: context.scope, kernel: context.stack.network.kernel },
-        { address, port },
-        undefined,
-        security,
-      )
-      clients.set(key, client)
-    }
-    return client
   }
 
   #nextTurn(host: string): number {

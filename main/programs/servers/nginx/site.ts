@@ -5,6 +5,8 @@ import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
 export interface Site {
   readonly servers: readonly VirtualServer[]
   readonly upstreams: ReadonlyMap<string, readonly string[]>
+  /** Of the backends' names; filled in when the configuration is loaded. */
+  readonly addresses: Map<string, readonly string[]>
   readonly http: readonly Directive[]
   readonly workerProcesses: number | 'auto'
   readonly pidFile: string
@@ -49,6 +51,7 @@ export function readSite(directives: readonly Directive[], file: string): Site {
   return {
     servers: allOf(http, 'server').map((server) => readServer(server, file)),
     upstreams,
+    addresses: new Map(),
     http,
     workerProcesses: workers === undefined ? 1 : workers === 'auto' ? 'auto' : Number(workers),
     pidFile: lastOf(directives, 'pid')?.words[0] ?? '/run/nginx.pid',
