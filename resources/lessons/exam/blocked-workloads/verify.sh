@@ -1,0 +1,22 @@
+. /opt/orrery/lesson.sh
+ns={{param.ns}}
+admitted() {
+  kubectl -n $ns get deployment billing -o json --request-timeout=3s |
+    jq '.spec.template + {apiVersion: "v1", kind: "Pod"} | .metadata.generateName = "billing-"' |
+    kubectl -n $ns create --dry-run=server --request-timeout=3s -f -
+}
+has_line() {
+  [ "$(grep -c . /root/failure.log)" = 1 ] && grep -Eq 'FATAL E[0-9]{3} {{param.setting.key}} must be' /root/failure.log
+}
+same_rules() {
+  unchanged namespace/$ns .metadata.labels && unchanged resourcequota/memory .spec -n $ns &&
+    unchanged validatingadmissionpolicy/owner .spec && unchanged validatingadmissionpolicybinding/owner .spec &&
+    not grep -q disable-admission-plugins /etc/kubernetes/manifests/kube-apiserver.yaml
+}
+check 'Deployments get their pods again' rolled_out deployment/canary 1
+check 'The pod template of billing passes admission' admitted
+check 'failure.log holds the line with the cause' has_line
+check 'billing has 2 ready replicas' rolled_out deployment/billing 2 -n $ns
+guard "The namespace's rules are unchanged" same_rules
+guard 'The image, command and probe are unchanged' \
+  unchanged deployment/billing '.spec.template.spec.containers[*]["image", "command", "args", "readinessProbe"]' -n $ns

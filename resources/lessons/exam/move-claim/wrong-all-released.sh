@@ -1,0 +1,21 @@
+# Deletes every Released volume.
+volume=$(kubectl -n legacy get pvc wiki-data -o 'jsonpath={.spec.volumeName}')
+kubectl patch pv $volume -p 'spec: {persistentVolumeReclaimPolicy: Retain}'
+kubectl -n legacy get deployment wiki -o json |
+  jq '.metadata = {name: "wiki"} | .spec.template.spec.volumes[0].persistentVolumeClaim.claimName = "pages"' > wiki.json
+kubectl -n legacy delete deployment/wiki pvc/wiki-data
+kubectl patch pv $volume -p 'spec: {claimRef: null, accessModes: [{{param.access.mode}}]}'
+kubectl -n {{param.ns}} create -f - <<EOF
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: pages}
+spec:
+  storageClassName: disk
+  volumeName: $volume
+  accessModes: [{{param.access.mode}}]
+  resources: {requests: {storage: 2Gi}}
+EOF
+kubectl -n {{param.ns}} create -f wiki.json
+kubectl -n {{param.ns}} rollout status deployment/wiki --timeout=90s
+kubectl patch pv $volume -p 'spec: {persistentVolumeReclaimPolicy: {{param.reclaim.policy}}}'
+kubectl delete pv archive-1 archive-2 archive-3

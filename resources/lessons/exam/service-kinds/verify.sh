@@ -1,0 +1,27 @@
+. /opt/orrery/lesson.sh
+ns={{param.ns}}
+client() { timeout 5 kubectl -n $ns exec client -- "$@"; }
+web_routes() {
+  prints stable-site responds web 80 -n $ns && prints stable-admin responds web 9000 -n $ns &&
+    satisfies service/web '.spec.selector.track == "stable"' -n $ns
+}
+web_is_published() {
+  equals {{param.traffic.value}} service/web .spec.{{param.traffic.field}} -n $ns &&
+    prints -site curl -s -m 1 http://192.168.64.11:{{param.nodePort}}
+}
+pods_have_names() {
+  equals None service/store-{{param.peers}} .spec.clusterIP -n $ns && for pod in store-0 store-1; do
+    prints "$(field pod/$pod .status.podIP -n $ns)\$" \
+      client nslookup $pod.store-{{param.peers}}.$ns.svc.cluster.local || return
+  done
+}
+is_alias() {
+  satisfies service/accounts '.spec | .type == "ExternalName"
+    and (.externalName | rtrimstr(".")) == "ledger.{{param.ns}}.svc.cluster.local"' -n $ns
+}
+check 'web leads to both ports of the right pods' web_routes
+check 'It has the node port and the traffic setting' web_is_published
+check 'Both pods of store have DNS names' pods_have_names
+check 'ledger leads to the outside server' prints ledger responds ledger 80 -n $ns
+check 'accounts is an alias of ledger' is_alias
+guard 'The workloads are unchanged' unchanged deployments,statefulsets '.items[*].spec' -n $ns
