@@ -1,5 +1,6 @@
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
+import { resourceText } from '../describe/roles.ts'
 import { objectFormats, objectOutputFlags, objectPrinter } from '../printing/output.ts'
 import { reconcileCommand } from './auth-reconcile.ts'
 import { TabWriter } from '../printing/tab-writer.ts'
@@ -139,9 +140,8 @@ async function listRules(context: CommandContext): Promise<number> {
   const rows: string[][] = []
   const text = (words: readonly string[] | undefined): string => `[${(words ?? []).join(' ')}]`
   for (const rule of compact(status.resourceRules ?? [])) {
-    const group = rule.apiGroups?.[0] ?? ''
-    const resource = rule.resources?.[0] ?? ''
-    rows.push([group === '' ? resource : `${resource}.${group}`, text([]), text(rule.resourceNames), text(rule.verbs)])
+    const resource = resourceText(rule.resources ?? [], rule.apiGroups ?? [])
+    rows.push([resource, text([]), text(rule.resourceNames), text(rule.verbs)])
   }
   const urls = (status.nonResourceRules ?? []).flatMap((rule) =>
     (rule.nonResourceURLs ?? []).map((url) => ['', text([url]), text([]), text(rule.verbs)]),

@@ -56,7 +56,7 @@ function ruleText({
 }
 
 /** `deployments.apps/scale`. */
-function resourceText([resource = '']: readonly string[], [group = '']: readonly string[]): string {
+export function resourceText([resource = '']: readonly string[], [group = '']: readonly string[]): string {
   const [name, ...sub] = resource.split('/')
   return `${name}${group === '' ? '' : `.${group}`}${sub.length > 0 ? `/${sub.join('/')}` : ''}`
 }

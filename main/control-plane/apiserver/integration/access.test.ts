@@ -83,7 +83,7 @@ describe.skipIf(!binary)('the real kubectl', () => {
   })
 
   it('asks what somebody may do', async () => {
-    await ok(admin, 'create role reader --verb=get,list --resource=pods,pods/log --resource-name=web')
+    await ok(admin, 'create role reader --verb=get,list --resource=pods,pods/log,deployments/scale --resource-name=web')
     await ok(admin, 'create rolebinding reader --role=reader --user=jane')
     const jane = await as('jane')
     expect(await ok(jane, 'auth can-i get pods/web')).toBe('yes\n')
@@ -92,6 +92,7 @@ describe.skipIf(!binary)('the real kubectl', () => {
     const list = await ok(jane, 'auth can-i --list')
     expect(list).toContain('selfsubjectreviews.authentication.k8s.io')
     expect(list).toMatch(/pods\/log +\[\] +\[web\] +\[get list\]/)
+    expect(list).toMatch(/^deployments\.apps\/scale /m)
     expect(list).toMatch(/\[\/healthz\] +\[\] +\[get\]/)
     expect(await fails(jane, 'get pods')).toBe(
       'Error from server (Forbidden): pods is forbidden: User "jane" cannot list resource "pods" in API group "" in the namespace "default"\n',
