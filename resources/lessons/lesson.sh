@@ -93,3 +93,54 @@ while_drained() {
 
 # forget_history: for the end of a setup whose own commands must not count.
 forget_history() { : > /opt/orrery/history; }
+
+# backs DEPLOYMENT SERVICE [KUBECTL FLAGS]: the Service has ready endpoints, and each is a pod of the Deployment.
+backs() {
+  local pods owners
+  pods=$(kubectl get endpointslices -l "kubernetes.io/service-name=$2" --request-timeout=3s "${@:3}" \
+    -o 'jsonpath={range .items[*].endpoints[?(@.conditions.ready==true)]}pod/{.targetRef.name} {end}')
+  [ -n "$pods" ] || return 1
+  owners=$(kubectl get $pods --no-headers -o 'custom-columns=:.metadata.ownerReferences[0].name' "${@:3}") &&
+    not grep -Evq -- "^$1-[a-z0-9]+\$" <<< "$owners"
+}
+
+# serves REGEX SERVICE PORT[/PATH] DEPLOYMENT [KUBECTL FLAGS]: the response matches, and comes from that Deployment.
+serves() { prints "$1" responds "$2" "$3" "${@:5}" && backs "$4" "$2" "${@:5}"; }
+
+# between LOW HIGH VALUE: compares quantities, such as 64Mi, 0.5G or 100m. Both ends are allowed.
+between() {
+  printf '%s\n' "$@" | awk '
+    { unit = 1 } /m$/ { unit = 1e-3 } /k$/ { unit = 1e3 } /M$/ { unit = 1e6 } /G$/ { unit = 1e9 } /T$/ { unit = 1e12 }
+    /Ki$/ { unit = 2^10 } /Mi$/ { unit = 2^20 } /Gi$/ { unit = 2^30 } /Ti$/ { unit = 2^40 } /[PE]i?$/ { unit = 1e15 }
+    /^[0-9.]/ { value[++count] = int($0 * unit * 1000 + 0.5) }
+    END { exit !(count == 3 && value[1] <= value[3] && value[3] <= value[2]) }'
+}
+
+# mounted_claim PATH OBJECT [KUBECTL FLAGS]: prints the claim that a workload's first container mounts at PATH.
+mounted_claim() {
+  local volume
+  volume=$(field "$2" ".spec.template.spec.containers[0].volumeMounts[?(@.mountPath==\"$1\")].name" "${@:3}")
+  field "$2" ".spec.template.spec.volumes[?(@.name==\"$volume\")].persistentVolumeClaim.claimName" "${@:3}" | grep .
+}
+
+# probes_server PROBE SECONDS OBJECT [KUBECTL FLAGS]: a workload has one container, whose PROBE connects to it and
+# reports a failure within SECONDS. A command must be one curl or wget, so that it cannot hide the failure.
+probes_server() {
+  local probe=".spec.template.spec.containers[0].$1" period failures names
+  read -r period failures names <<< "$(field "$3" \
+    "$probe.periodSeconds} {$probe.failureThreshold} {.spec.template.spec.containers[*].name" "${@:4}")"
+  [[ $names =~ ^[a-z0-9-]+$ ]] && ((period * failures <= $2)) && not prints '"host":' field "$3" "$probe" "${@:4}" &&
+    prints '^\{|^((/bin/)?(ba)?sh -c )?(curl|wget) [^;|&]*$' \
+      field "$3" "$probe.httpGet}{$probe.tcpSocket}{$probe.exec.command[*]" "${@:4}"
+}
+
+# only_rights REGEX USER NAMESPACE: each right of the user there, as "VERB RESOURCE[.GROUP][/SUBRESOURCE]", matches.
+# What every authenticated user may do does not count.
+only_rights() {
+  local rules
+  rules=$(kubectl auth can-i --list --no-headers --as="$2" -n "$3" --request-timeout=3s) || return 1
+  awk '/^[^ ]/ && !/^selfsubject/ {
+    resource = $1; sub(/.*\[/, ""); sub(/\].*/, "")
+    for (i = 1; i <= NF; i++) print $i, resource
+  }' <<< "$rules" | not grep -Evq -- "^($1)\$"
+}

@@ -12,6 +12,11 @@ function breaksCluster({ topics }: Lesson): boolean {
   return topics.includes('cka/debug-nodes') || topics.includes('cka/debug-components')
 }
 
+/** A repair's debrief, with the step's number in each heading. */
+function debrief({ finish }: Lesson, index: number): string {
+  return (finish?.text ?? '').trim().replace(/^## /gm, `## Step ${index + 1}: `)
+}
+
 /** Two different faults in one cluster, without the titles that would identify them. */
 export function drill(seed: number, repairs: readonly Lesson[] = builtInRepairs()): Lesson {
   const random = seeded(seed)
@@ -29,6 +34,6 @@ export function drill(seed: number, repairs: readonly Lesson[] = builtInRepairs(
     assets: faults.flatMap(({ assets }) => assets),
     // The repairs' own tests cover the other answers.
     steps: faults.flatMap(({ steps }) => steps.map((step) => ({ ...step, wrong: undefined, alternative: undefined }))),
-    finish: { text: faults.map(({ finish }, index) => `**Step ${index + 1}.** ${finish?.text ?? ''}`).join('\n\n') },
+    finish: { text: faults.map(debrief).join('\n\n') },
   }
 }

@@ -1,3 +1,8 @@
 . /opt/orrery/lesson.sh
-check 'The API server is ready' kubectl get --raw /readyz --request-timeout=2s
+api_ready() { kubectl get --raw /readyz --request-timeout=2s >/dev/null 2>&1; }
+check 'The API server is ready' api_ready
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
+if api_ready; then
+  guard 'It is the original Deployment' unchanged deployment/storefront .metadata.uid -n shop
+  guard 'Users without a role cannot read Secrets' prints ^no kubectl auth can-i list secrets --as=visitor
+fi

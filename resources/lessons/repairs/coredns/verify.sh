@@ -1,4 +1,10 @@
 . /opt/orrery/lesson.sh
 client() { timeout 3 kubectl -n shop exec client -- "$@"; }
+resolves() {
+  local address
+  address=$(field "service/$1" .spec.clusterIP -n "$2") &&
+    prints "Address: +$address\$" client nslookup "$1.$2.svc.cluster.local"
+}
+others_resolve() { resolves kubernetes default && resolves kube-dns kube-system && resolves storefront shop; }
 check 'client reaches storefront' prints nginx client wget -q -T 1 -O - http://storefront
-check 'It can find other Services too' client nslookup kubernetes.default.svc.cluster.local
+check 'It can find other Services too' others_resolve

@@ -1,5 +1,8 @@
 . /opt/orrery/lesson.sh
-container() { field deployment/storefront ".spec.template.spec.containers[0].$1" -n shop; }
+# Read from the pods, since a request can also come from a limit or a LimitRange.
+requests() {
+  kubectl -n shop get pods -l app=storefront -o 'jsonpath={.items[*].spec.containers[0].resources.requests.cpu}'
+}
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'Service storefront responds on port 80' prints nginx responds storefront 80 -n shop
-check 'Each replica has a tenth of a CPU reserved' prints '^100m$' container resources.requests.cpu
+check 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop
+check 'Each replica has a tenth of a CPU reserved' prints '^100m 100m$' requests

@@ -1,2 +1,4 @@
+# The log names the misspelt directive.
 kubectl -n shop get configmap site -o yaml | sed 's/listne/listen/' | kubectl replace -f -
+# New pods start at once. The old ones would wait for their back-off.
 kubectl -n shop rollout restart deployment/storefront

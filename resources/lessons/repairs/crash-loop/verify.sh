@@ -1,3 +1,13 @@
 . /opt/orrery/lesson.sh
+pod() { field deployment/storefront ".spec.template.spec.$1" -n shop; }
+configured() {
+  local name
+  prints /etc/nginx pod 'containers[0].volumeMounts[*].mountPath' && not prints . pod 'containers[0].command' || return 1
+  for name in $(pod 'volumes[*].configMap.name'); do
+    prints 'open for orders' field "configmap/$name" .data -n shop && return 0
+  done
+  return 1
+}
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'Service storefront responds with "open for orders"' prints 'open for orders' responds storefront 80 -n shop
+check 'Service storefront responds with "open for orders"' serves 'open for orders' storefront 80 storefront -n shop
+guard 'nginx runs with the configuration from a ConfigMap' configured

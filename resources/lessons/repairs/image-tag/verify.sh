@@ -1,5 +1,10 @@
 . /opt/orrery/lesson.sh
-container() { field deployment/storefront ".spec.template.spec.containers[0].$1" -n shop; }
+images() { kubectl -n shop get pods -l app=storefront -o 'jsonpath={.items[*].spec.containers[0].image}'; }
+wanted='([^ ]*/)?nginx:1\.27[.0-9]*-alpine[^ ]*'
+updated() {
+  prints "^$wanted\$" field deployment/storefront '.spec.template.spec.containers[0].image' -n shop &&
+    prints "^$wanted $wanted\$" images
+}
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'It runs the Alpine build of nginx 1.27' prints 'nginx:1\.27[.0-9]*-alpine' container image
-check 'Service storefront responds on port 80' prints nginx responds storefront 80 -n shop
+check 'It runs the Alpine build of nginx 1.27' updated
+guard 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
 check 'The node is Ready' ready node/node01
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'Service storefront responds on port 80' prints nginx responds storefront 80 -n shop
+check 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop
+check 'kubectl logs works' prints . kubectl -n shop logs deployment/storefront --tail=1 --pod-running-timeout=1s

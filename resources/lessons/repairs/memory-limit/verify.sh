@@ -1,13 +1,11 @@
 . /opt/orrery/lesson.sh
-container() { field deployment/storefront ".spec.template.spec.containers[0].$1" -n shop; }
-limited() {
-  container resources.limits.memory | awk '
-    /k$/ { unit = 1e3 } /M$/ { unit = 1e6 } /G$/ { unit = 1e9 } /m$/ { unit = 1e-3 } /[0-9]$/ { unit = 1 }
-    /Ki$/ { unit = 2^10 } /Mi$/ { unit = 2^20 } /Gi$/ { unit = 2^30 }
-    { bytes = $0 * unit }
-    END { exit !(bytes > 0 && bytes <= 512 * 2^20) }'
-}
+# Read from the pod, since a limit can also come from a LimitRange.
+limit=$(kubectl -n shop get pods -l app=storefront -o 'jsonpath={.items[0].spec.containers[0].resources.limits.memory}')
+container='.spec.template.spec.containers[0]'
 check 'Deployment storefront has 1 ready, up-to-date replica' rolled_out deployment/storefront 1 -n shop
 check 'The pod has stayed up for 10 seconds' equals 1 deployment/storefront .status.availableReplicas -n shop
-check 'The command is unchanged' prints 'stress.*150M' container command
-check 'It cannot use more than 512 MiB' limited
+guard 'Its limit is at most 512 MiB' between 1 512Mi "$limit"
+guard 'The command is unchanged' equals 'stress --vm 1 --vm-bytes 150M --vm-hang 0' \
+  deployment/storefront "$container.command[*]}{$container.args" -n shop
+guard 'The pod counts as available only after it has stayed up' \
+  between 10 3600 "$(field deployment/storefront .spec.minReadySeconds -n shop)"

@@ -19,3 +19,8 @@ spec:
     - {port: 80, protocol: UDP}
 EOF
 kubectl -n shop wait --for=condition=Ready pods --all --timeout=90s
+kubectl create namespace shop-test
+kubectl -n shop-test run client --image=busybox --labels=app=client,role=client -- sleep infinity
+kubectl -n shop run batch --image=busybox -- sleep infinity
+kubectl -n shop-test wait --for=condition=Ready pod/client --timeout=90s
+kubectl -n shop wait --for=condition=Ready pod/batch --timeout=90s

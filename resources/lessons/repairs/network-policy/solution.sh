@@ -1,3 +1,4 @@
+# Match the label that client has. Without a protocol, the port is TCP.
 kubectl -n shop patch networkpolicy storefront --type=merge -p '
 spec:
   ingress:

@@ -1,5 +1,10 @@
 . /opt/orrery/lesson.sh
-fetch() { kubectl -n shop exec "$1" -- wget -q -T 1 -O - http://storefront 2>&1; }
-check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'client reaches storefront' prints nginx fetch client
-check 'Requests from guest time out' prints 'timed out' fetch guest
+fetch() { kubectl -n "$1" exec "$2" -- wget -q -T 1 -O - "http://${3:-storefront.shop}" 2>&1; }
+dropped() { prints 'timed out' fetch "$@"; }
+others_dropped() { dropped shop guest && dropped shop batch && dropped shop-test client; }
+address=$(kubectl -n shop get pods -l app=storefront -o 'jsonpath={.items[0].status.podIP}')
+check 'client reaches storefront' prints nginx fetch shop client
+guard 'Service storefront leads to the Deployment' backs storefront storefront -n shop
+guard 'Requests from other pods time out, whatever their namespace' others_dropped
+# A port that the policy allows would refuse the connection instead.
+guard 'Requests to other ports time out' dropped shop client "$address:81"

@@ -1,5 +1,10 @@
 . /opt/orrery/lesson.sh
+enabled() { prints '^enabled$' ssh node01 systemctl is-enabled "$1"; }
+start_at_boot() { enabled containerd && enabled kubelet; }
+accepts_pods() {
+  equals '' node/node01 .spec.unschedulable && not prints 'No(Schedule|Execute)' field node/node01 .spec.taints
+}
 check 'The node is Ready' ready node/node01
-check 'It accepts new pods' equals '' node/node01 .spec.unschedulable
-check 'Its services start at boot' ssh node01 'systemctl is-enabled containerd && systemctl is-enabled kubelet'
+check 'It accepts new pods' accepts_pods
+check 'Its services start at boot' start_at_boot
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop

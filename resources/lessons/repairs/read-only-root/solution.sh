@@ -1,3 +1,4 @@
+# A volume stays writable under a read-only root. An emptyDir lasts as long as its pod.
 kubectl -n shop patch deployment storefront -p '
 spec:
   template:

@@ -1,3 +1,4 @@
+# Probe the port that nginx listens on. The patch keeps the probe's other fields.
 kubectl -n shop patch deployment storefront -p '
 spec:
   template:

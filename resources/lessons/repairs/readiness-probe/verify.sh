@@ -1,5 +1,8 @@
 . /opt/orrery/lesson.sh
-container() { field deployment/storefront ".spec.template.spec.containers[0].$1" -n shop; }
+withholds_traffic() {
+  probes_server readinessProbe 60 deployment/storefront -n shop &&
+    equals '' service/storefront .spec.publishNotReadyAddresses -n shop
+}
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'Service storefront responds on port 80' prints nginx responds storefront 80 -n shop
-check 'A pod that cannot serve would receive no traffic' prints 'httpGet|tcpSocket|curl|wget' container readinessProbe
+check 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop
+guard 'A pod that cannot serve would stop receiving traffic within a minute' withholds_traffic

@@ -1,3 +1,10 @@
 . /opt/orrery/lesson.sh
+on_old_storage() {
+  local claim volume
+  claim=$(mounted_claim /usr/share/nginx/html deployment/storefront -n shop) &&
+    volume=$(field "pvc/$claim" .spec.volumeName -n shop) &&
+    equals /srv/shop "pv/$volume" '.spec.local.path}{.spec.hostPath.path'
+}
 check 'Deployment storefront has 1 ready, up-to-date replica' rolled_out deployment/storefront 1 -n shop
-check 'Service storefront serves the old data' prints '1042 orders' responds storefront 80 -n shop
+check 'Service storefront serves the old data' serves '1042 orders' storefront 80 storefront -n shop
+check 'Its claim is bound to the old storage' on_old_storage

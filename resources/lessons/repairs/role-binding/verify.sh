@@ -1,7 +1,7 @@
 . /opt/orrery/lesson.sh
-can() { kubectl auth can-i --as=system:serviceaccount:shop:storefront "$@"; }
-check 'It can list pods' can list pods -n shop
-check 'It can get a pod' can get pods -n shop
-check 'It cannot delete pods' prints ^no can delete pods -n shop
-check 'It cannot list ConfigMaps' prints ^no can list configmaps -n shop
-check 'It cannot list pods in other namespaces' prints ^no can list pods -n default
+account=system:serviceaccount:shop:storefront
+check 'It can list pods' kubectl auth can-i list pods -n shop --as=$account
+check 'It can get a pod' kubectl auth can-i get pods -n shop --as=$account
+guard 'It can do nothing else in the namespace' only_rights '(get|list) pods' $account shop
+guard 'It has no rights in other namespaces' only_rights '' $account default
+guard 'Other ServiceAccounts have no rights' only_rights '' system:serviceaccount:shop:default shop

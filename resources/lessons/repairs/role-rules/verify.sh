@@ -1,7 +1,8 @@
 . /opt/orrery/lesson.sh
-can() { kubectl -n shop auth can-i "$@" deployments.apps/storefront --as=system:serviceaccount:shop:storefront; }
+account=system:serviceaccount:shop:storefront
+can() { kubectl -n shop auth can-i "$@" deployments.apps/storefront --as=$account; }
 check 'It can get the Deployment' can get
 check 'It can scale the Deployment' can patch --subresource=scale
-for verb in patch update delete; do
-  check "It cannot $verb the Deployment itself" prints ^no can $verb
-done
+check 'It can do nothing else in the namespace' \
+  only_rights '(get|list|watch) deployments(\.apps)?(/scale|/status)?|(patch|update) deployments\.apps/scale' $account shop
+guard 'It has no rights in other namespaces' only_rights '' $account default

@@ -1,3 +1,13 @@
 . /opt/orrery/lesson.sh
+pod=pod/kube-scheduler-controlplane
+healthy() { ready $pod -n kube-system && prints /kube-scheduler: field $pod '.spec.containers[0].image' -n kube-system; }
+uses_admin() {
+  local file
+  for file in $(field $pod '.spec.volumes[*].hostPath.path' -n kube-system); do
+    [ -f "$file" ] && grep -q 'kubernetes-\(super-\)\?admin' "$file" && return 0
+  done
+  return 1
+}
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'The control plane is healthy' ready pod/kube-scheduler-controlplane -n kube-system
+check 'The control plane is healthy' healthy
+guard "No component has an administrator's credentials" not uses_admin

@@ -1,3 +1,4 @@
+# Refer to the key that the Secret has. The patch keeps the Secret's name.
 kubectl -n shop patch deployment storefront -p '
 spec:
   template:

@@ -1,6 +1,14 @@
 . /opt/orrery/lesson.sh
+container() { field deployment/storefront ".spec.template.spec.containers[0].$1" -n shop; }
+from_secret() {
+  prints '^example-only$' kubectl -n shop exec deployment/storefront -- printenv DB_PASSWORD || return 1
+  if prints . container 'env[?(@.name=="DB_PASSWORD")]'; then
+    prints '^database$' container 'env[?(@.name=="DB_PASSWORD")].valueFrom.secretKeyRef.name'
+  else
+    prints '^database$' container 'envFrom[*].secretRef.name'
+  fi
+}
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'Service storefront responds on port 80' prints nginx responds storefront 80 -n shop
-check 'DB_PASSWORD holds the password' \
-  prints '^example-only$' kubectl -n shop exec deployment/storefront -- printenv DB_PASSWORD
-check 'The Deployment does not contain the password' not prints example-only field deployment/storefront .spec -n shop
+check 'DB_PASSWORD holds the password from the Secret' from_secret
+guard 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop
+guard 'The Deployment does not contain the password' not prints example-only field deployment/storefront .spec -n shop

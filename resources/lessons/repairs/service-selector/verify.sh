@@ -7,5 +7,5 @@ reaches_new_pods() {
   [ -n "$selector" ]
 }
 check 'Deployment storefront has 2 ready replicas' rolled_out deployment/storefront 2 -n shop
-check 'Service storefront responds on port 80' prints nginx responds storefront 80 -n shop
+check 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop
 check 'Replacement pods would receive traffic too' reaches_new_pods

@@ -1,3 +1,4 @@
+# The startup probe allows 30 attempts, 2 seconds apart. The liveness probe begins only after it succeeds.
 kubectl -n shop patch deployment storefront -p '
 spec:
   template:

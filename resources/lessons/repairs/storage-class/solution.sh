@@ -1,3 +1,4 @@
+# The class of a claim cannot be changed. This one was never bound, so replacing it loses nothing.
 kubectl -n shop delete pvc data
 kubectl -n shop create -f - <<'EOF'
 apiVersion: v1

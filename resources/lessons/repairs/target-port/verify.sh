@@ -1,3 +1,3 @@
 . /opt/orrery/lesson.sh
-check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'Service storefront responds with "open for orders"' prints 'open for orders' responds storefront 80 -n shop
+check 'Service storefront responds with "open for orders"' serves 'open for orders' storefront 80 storefront -n shop
+guard 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop

@@ -1,1 +1,0 @@
-kubectl -n kube-system delete pod kube-controller-manager-controlplane --ignore-not-found --wait=false

@@ -1,2 +1,0 @@
-address=$(kubectl -n shop get service storefront -o 'jsonpath={.spec.clusterIP}')
-kubectl -n shop exec client -- sh -c "echo $address storefront >> /etc/hosts"

@@ -1,2 +1,0 @@
-kubectl -n shop rollout resume deployment/storefront
-kubectl -n shop rollout undo deployment/storefront

@@ -1,5 +1,0 @@
-kubectl -n shop patch deployment storefront -p '
-spec:
-  template:
-    spec:
-      initContainers: null'

@@ -1,1 +1,0 @@
-ssh node01 systemctl restart kubelet

@@ -1,0 +1,1 @@
+kubectl -n shop set resources deployment/storefront --limits=memory=1Gi

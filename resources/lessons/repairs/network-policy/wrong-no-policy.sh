@@ -1,0 +1,2 @@
+# Lets everyone in.
+kubectl -n shop delete networkpolicy storefront

@@ -1,1 +1,0 @@
-kubectl -n shop delete networkpolicy storefront

@@ -1,7 +1,0 @@
-kubectl -n shop patch deployment storefront -p '
-spec:
-  template:
-    spec:
-      containers:
-      - name: app
-        readinessProbe: null'

@@ -1,0 +1,1 @@
+kubectl -n shop create rolebinding everyone --role=pod-reader --group=system:serviceaccounts:shop

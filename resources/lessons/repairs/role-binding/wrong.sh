@@ -1,1 +1,0 @@
-kubectl create clusterrolebinding storefront --clusterrole=cluster-admin --serviceaccount=shop:storefront

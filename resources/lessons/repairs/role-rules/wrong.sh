@@ -1,1 +1,0 @@
-kubectl -n shop create rolebinding editor --clusterrole=edit --serviceaccount=shop:storefront

@@ -1,0 +1,1 @@
+kubectl -n shop set env deployment/storefront DB_PASSWORD=example-only

@@ -1,0 +1,1 @@
+kubectl -n shop run stand-in --image=nginx --labels=app=store-front

@@ -1,0 +1,8 @@
+# Creates the class that the claim names.
+kubectl apply -f - <<'EOF'
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: fast-ssd}
+provisioner: rancher.io/local-path
+volumeBindingMode: WaitForFirstConsumer
+EOF

@@ -1,6 +1,0 @@
-kubectl -n shop patch deployment storefront -p '
-spec:
-  template:
-    spec:
-      volumes:
-      - {name: data, persistentVolumeClaim: null, emptyDir: {}}'
