@@ -1,0 +1,17 @@
+# Replacement pods would lack the labels, and no name resolves.
+k='kubectl -n {{param.ns}}'
+$k delete service records
+$k expose deployment records --port={{param.port}} --target-port=8000
+$k label pods -l app=portal {{param.label}}=granted tier=front
+$k apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: portal-egress}
+spec:
+  podSelector: {matchLabels: {app: portal}}
+  policyTypes: [Egress]
+  egress:
+  - {to: [{podSelector: {matchLabels: {app: records}}}], ports: [{port: 8000}]}
+EOF
+$k create service nodeport portal --tcp=80:80 --node-port={{param.nodePort}}
+$k patch service portal -p '{"spec": {"sessionAffinity": "ClientIP"}}'
