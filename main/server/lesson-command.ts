@@ -20,6 +20,9 @@ Usage:
 
 Flags of test:
       --drills FIRST[-LAST]     test the drills with these seeds, such as 1-200
+      --exams FIRST[-LAST]      test each task and combination of parameters in the exams with these seeds:
+                                no point before the solution, all points after it; IDs select tasks
+      --shard INDEX/COUNT       test one of COUNT equal parts, such as 1/2, to share the work between processes
       --only ANSWERS            test only the solution, the alternative or the wrong answers
   -v, --verbose                 print the output of solutions and checks
       --allow-downloads ORIGIN,…, --mirror ORIGIN=URL
@@ -29,6 +32,11 @@ Flags of test:
 interface Target {
   readonly name: string
   load(): Lesson
+}
+
+interface ExamTarget {
+  readonly name: string
+  test(log?: (text: string) => void): Promise<void>
 }
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`)
@@ -72,6 +80,8 @@ async function test(args: string[]): Promise<number> {
   const options = {
     verbose: { type: 'boolean', short: 'v' },
     drills: { type: 'string' },
+    exams: { type: 'string' },
+    shard: { type: 'string' },
     only: { type: 'string' },
   } as const
   const { values, positionals } = parseArgs({
@@ -80,16 +90,26 @@ async function test(args: string[]): Promise<number> {
     allowPositionals: true,
   })
   const gate = new DownloadGate(parseDownloadFlags(values))
-  const named = [...positionals.flatMap(targetsOf), ...drillTargets(values.drills)]
-  const targets = named.length > 0 ? named : testableIds().map(builtInTarget)
+  const isInShard = shardFilter(values.shard)
+  const lessons = positionals.flatMap(targetsOf)
+  const named = [
+    ...(values.exams === undefined ? lessons : await withExamTargets(lessons, seedsOf(values.exams, '--exams'))),
+    ...seedsOf(values.drills, '--drills').map((seed) => ({ name: `drill ${seed}`, load: () => drill(seed) })),
+  ]
+  const targets = (named.length > 0 ? named : testableIds().map(builtInTarget)).filter((_, index) => isInShard(index))
   const { answerKinds, testLesson } = await import('../lab/lessons/tester.ts')
   const only = answerKinds.find((kind) => kind === values.only)
   if (values.only !== undefined && !only) throw new LabUsageError(`--only takes one of ${answerKinds.join(', ')}`)
   let [failed, accepted, rejected] = [0, 0, 0]
   for (const target of targets) {
     try {
-      const lesson = target.load()
       const log = values.verbose ? printIndented : undefined
+      if ('test' in target) {
+        await target.test(log)
+        print(`ok   ${target.name}`)
+        continue
+      }
+      const lesson = target.load()
       const counts = await testLesson(lesson, { log, download: gate.download, only })
       accepted += counts.accepted
       rejected += counts.rejected
@@ -118,12 +138,29 @@ function targetsOf(argument: string): Target[] {
   return targets
 }
 
-function drillTargets(range: string | undefined): Target[] {
+/** Exam tasks among `lessons` select what is tested of the seeds' exams; without any, all is. */
+async function withExamTargets(lessons: readonly Target[], seeds: readonly number[]): Promise<(Target | ExamTarget)[]> {
+  const { drawnTasks, testExamTask } = await import('../lab/lessons/exam/seed-test.ts')
+  const selected = examTaskIds().filter((id) => lessons.some(({ name }) => name === id))
+  const drawn = drawnTasks(seeds).filter(({ task }) => selected.length === 0 || selected.includes(task.id))
+  if (drawn.length === 0) throw new LabUsageError('no exam with these seeds has such a task')
+  return [
+    ...lessons.filter(({ name }) => !selected.includes(name)),
+    ...drawn.map(({ name, task }): ExamTarget => ({ name, test: (log) => testExamTask(task, log) })),
+  ]
+}
+
+function shardFilter(shard: string = '1/1'): (index: number) => boolean {
+  const [part = 0, count = 0] = /^\d{1,3}\/\d{1,3}$/.test(shard) ? shard.split('/').map(Number) : []
+  if (part < 1 || part > count) throw new LabUsageError('--shard takes a part and their number, such as 1/2')
+  return (index) => index % count === part - 1
+}
+
+function seedsOf(range: string | undefined, flag: string): number[] {
   if (range === undefined) return []
   const [first = 0, last = first] = /^\d{1,6}(-\d{1,6})?$/.test(range) ? range.split('-').map(Number) : []
-  if (first < 1 || last < first) throw new LabUsageError('--drills takes a seed or a range within 1-999999')
-  const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index)
-  return seeds.map((seed) => ({ name: `drill ${seed}`, load: () => drill(seed) }))
+  if (first < 1 || last < first) throw new LabUsageError(`${flag} takes a seed or a range within 1-999999`)
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index)
 }
 
 function testableIds(): string[] {

@@ -2,7 +2,7 @@ import type { ExamPoint } from '../../../../preload/contract/exam.ts'
 import type { LessonRunner } from '../runner.ts'
 
 /** Virtual seconds before each attempt of a check. `lesson test` proves that wrong answers still fail after as long. */
-const settleSeconds = [20, 40]
+export const settleSeconds: readonly number[] = [20, 40]
 
 export interface Grade {
   readonly checks: readonly ExamPoint[]

@@ -1,15 +1,12 @@
 import { examLengths, type ExamOptions } from '../../../../preload/contract/exam.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
-import type { Random } from '../../../kernel/random.ts'
 import { LabUsageError } from '../../usage-error.ts'
 import { builtInLesson, examTaskIds } from '../catalogue.ts'
 import { domains } from '../curriculum.ts'
 import type { Lesson } from '../lesson.ts'
 import { withParameters } from '../parameters.ts'
 import { seeded } from '../variation.ts'
-
-/** The index of each parameter's value. */
-export type Choice = Readonly<Record<string, number>>
+import { combinationsOf, type Choice } from './combinations.ts'
 
 /** A task with its parameters filled in. It is plain JSON, so that a stored exam does not depend on the pool. */
 export interface PlannedTask {
@@ -63,7 +60,7 @@ export function planExam({ curriculum, length, seed }: ExamOptions, pool: readon
   }
   const weights = percentages(drawn.map(({ lesson }) => lesson.weight ?? 1))
   const tasks = drawn.map(({ lesson, domain }, index) => ({
-    ...planTask(lesson, drawChoice(lesson, random)),
+    ...planTask(lesson, random.pick(combinationsOf(lesson.parameters))),
     domain,
     weight: weights[index]!,
   }))
@@ -83,10 +80,6 @@ export function hostOf({ host, spec }: Lesson): string {
 export function lessonOf({ id, spec, assets }: PlannedTask): Lesson {
   const files = assets.map(({ base64, ...asset }) => ({ ...asset, content: Buffer.from(base64, 'base64') }))
   return { id, title: '', description: '', kind: 'exam', topics: [], spec, assets: files, steps: [] }
-}
-
-function drawChoice({ parameters = {} }: Lesson, random: Random): Choice {
-  return Object.fromEntries(Object.entries(parameters).map(([name, values]) => [name, random.below(values.length)]))
 }
 
 function planTask(lesson: Lesson, parameters: Choice): Omit<PlannedTask, 'domain' | 'weight'> {
