@@ -1,7 +1,17 @@
 . /opt/orrery/lesson.sh
-template() { field deployment/web ".spec.template$1"; }
-check 'ConfigMap site is a volume of web' prints '\bsite\b' template ..configMap.name
+pod() { satisfies deployment/web ".spec.template.spec | $1"; }
+# The Secret's keys that hold the token, as JSON.
+keys=$(kubectl get secret api -o json 2>/dev/null |
+  jq -c '[.data // {} | to_entries[] | select(.value | @base64d == "practice-only").key]')
+check 'ConfigMap site holds the page' prints 'Spring catalogue' field configmap/site .data
+check 'web mounts it where nginx reads pages' pod '
+  [.volumes[]? | select(any(.configMap, .projected.sources[]?.configMap; .name == "site")).name] as $volumes
+  | any(.containers[0].volumeMounts[]?;
+    (.name | IN($volumes[])) and (.mountPath | test("^/usr/share/nginx/html(/|/index.html)?$")))'
 check 'The Service serves the page' prints 'Spring catalogue' responds web 80
-check 'web reads Secret api' prints '"secret(Key)?Ref":\{[^}]*"name":"api"' template
-check 'API_TOKEN is right in the container' prints '^API_TOKEN=practice-only$' kubectl exec deployment/web -- env
-check 'The value is not in the pod template' not prints practice-only template
+check 'API_TOKEN comes from Secret api' pod "${keys:-[]}"' as $keys | .containers[0]
+  | (.env // [] | map(select(.name == "API_TOKEN")) | last) as $variable
+  | if $variable then $variable.valueFrom.secretKeyRef | .name == "api" and (.key | IN($keys[]))
+    else any(.envFrom[]?; .secretRef.name == "api" and (.prefix + $keys[] == "API_TOKEN")) end'
+check 'It is right in the container' prints '^API_TOKEN=practice-only$' kubectl exec deployment/web -- env
+check 'The value is not in the pod template' not prints practice-only field deployment/web .spec.template

@@ -1,3 +1,4 @@
+# The name must be PLURAL.GROUP. The API server validates against the schema, and prunes fields that it lacks.
 kubectl apply -f - <<EOF
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -19,6 +20,7 @@ spec:
               properties:
                 keep: {type: integer, minimum: 1}
 EOF
+# The new endpoint takes a moment to appear.
 kubectl wait --for=condition=Established crd/backups.ops.example.com
 kubectl apply -f - <<EOF
 apiVersion: ops.example.com/v1

@@ -1,9 +1,15 @@
 . /opt/orrery/lesson.sh
-spec=.spec.template.spec
-required=$spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution
-check 'node02 has the label' equals data node/node02 .metadata.labels.team
-check 'node02 has the taint' prints 'team=data:NoSchedule' kubectl describe node node02
-check 'reports requires the label' prints '"team".*"data"' field deployment/reports "$spec.nodeSelector}{$required"
-check 'Both reports pods are on node02' equals 'node02 node02' pods '.items[*].spec.nodeName' -l app=reports
-check 'No web pod is on node02' not prints node02 field pods '.items[*].spec.nodeName' -l app=web
+pod() { satisfies "deployment/$1" ".spec.template.spec | $2"; }
+nodes() { field pods '.items[*].spec.nodeName' -l "app=$1"; }
+check 'Only node02 has the label' equals node02 nodes '.items[*].metadata.name' -l team=data
+check 'node02 has the taint' \
+  satisfies node/node02 'any(.spec.taints[]?; [.key, .value, .effect] == ["team", "data", "NoSchedule"])'
+check 'reports is scheduled by requiring the label' pod reports 'select(.nodeName == null)
+  | .nodeSelector.team == "data" or
+  (.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms // [{}]
+    | all(any(.matchExpressions[]?; . == {key: "team", operator: "In", values: ["data"]})))'
+check 'Both reports pods are on node02' prints '^node02 node02$' nodes reports
+check 'No web pod is on node02' not prints node02 nodes web
 for name in reports web; do check "$name has 2 ready replicas" rolled_out deployment/$name 2; done
+guard 'reports does not tolerate every taint' pod reports 'all(.tolerations[]?; .key)'
+guard 'web does not tolerate the taint' pod web 'all(.tolerations[]?; .key and .key != "team")'

@@ -1,3 +1,4 @@
+# Two entries in "matches" are alternatives. The rule without matches takes all other requests.
 kubectl apply -f - <<EOF
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

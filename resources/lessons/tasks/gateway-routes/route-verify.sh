@@ -1,12 +1,17 @@
 . /opt/orrery/lesson.sh
 address=$(field gateway/shop '.status.addresses[0].value')
-# share BACKEND PATH [CURL FLAGS]: how many of 20 requests reach the backend.
-share() {
-  for request in {1..20}; do
-    curl -fs -m 1 -H 'Host: shop.example.com' "http://$address$2" "${@:3}" || break
-  done | grep -cx "$1"
+# split STABLE CANARY PATH [CURL FLAGS]: this many of that many requests reach each backend.
+split() {
+  local answers
+  answers=$(for request in $(seq $(($1 + $2))); do
+    curl -fs -m 1 -H 'Host: shop.example.com' "http://$address$3" "${@:4}" || break
+  done)
+  [ "$(grep -cx stable <<< "$answers") $(grep -cx canary <<< "$answers")" = "$1 $2" ]
 }
-check '/beta/cart goes to canary' prints '^20$' share canary /beta/cart
-check 'X-Canary: always goes to canary' prints '^20$' share canary / -H 'X-Canary: always'
-check '80% of other requests go to stable' prints '^16$' share stable /
+beta() { split 0 5 /beta && split 0 5 /beta/cart && split 0 5 "/beta/items/$RANDOM"; }
+header() { split 0 5 / -H 'X-Canary: always' && split 0 5 /cart -H 'X-Canary: always'; }
+others() { split 16 4 / && split 16 4 /cart -H 'X-Canary: never'; }
+check 'Paths under /beta go to canary' beta
+check 'X-Canary: always goes to canary' header
+check 'Other requests are split 80% to 20%' others
 check 'Other hosts get 404' prints 404 curl -si -m 1 -H 'Host: other.example.com' "http://$address/"

@@ -1,3 +1,5 @@
+# podSelector chooses the pod to protect; an empty one would isolate "status" too.
+# Both selectors are in one entry of "from", so a client must match both.
 kubectl -n backend apply -f - <<EOF
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

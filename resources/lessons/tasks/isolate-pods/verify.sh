@@ -1,6 +1,29 @@
 . /opt/orrery/lesson.sh
-address=$(field pod/api .status.podIP -n backend)
-reaches() { kubectl -n "$1" exec "$2" -- curl -fsS -m 1 "http://$address" 2>&1; }
-check 'shop/frontend reaches api' reaches shop frontend
-check 'shop/batch times out' prints '\(28\)' reaches shop batch
-check 'default/frontend times out' prints '\(28\)' reaches default frontend
+api=$(field pod/api .status.podIP -n backend)
+status=$(field pod/status .status.podIP -n backend)
+reaches() { kubectl -n "$1" exec "$2" -- curl -fsS -m 1 "http://$3" 2>&1; }
+times_out() { prints '\(28\)' reaches "$@"; }
+# The three clients cannot show what a rule would do for other pods, namespaces and ports, so read the rules too.
+admits_nothing_else() {
+  satisfies networkpolicies '
+    def selects($labels): (.matchLabels // {} | to_entries | all($labels[.key] == .value))
+      and all(.matchExpressions[]?; $labels[.key] as $value | (.values // [] | any(. == $value)) as $listed
+        | {In: $listed, NotIn: ($listed | not), Exists: ($value != null), DoesNotExist: ($value == null)}[.operator]);
+    def needs($key): selects({}) or selects({($key): "other"}) | not;
+    [.items[].spec | select(.podSelector | selects('"$(field pod/api .metadata.labels -n backend)"')).ingress[]?]
+    | length > 0 and all(
+      (.ports // [{}] | all((.port == 80 or .port == "http") and (.endPort // 80) == 80))
+      and (.from // [{}] | all((.podSelector | needs("role"))
+        and (.namespaceSelector | needs("kubernetes.io/metadata.name")))))
+  ' -n backend
+}
+check 'shop/frontend reaches port 80 of api' reaches shop frontend "$api"
+check 'It times out on port 9090' times_out shop frontend "$api:9090"
+check 'shop/batch times out' times_out shop batch "$api"
+check 'default/frontend times out' times_out default frontend "$api"
+check 'The rules admit no other pod, namespace or port' admits_nothing_else
+guard 'status stays open to default/frontend' reaches default frontend "$status"
+guard 'status stays open to shop/batch' reaches shop batch "$status"
+for namespace in shop default; do
+  guard "$namespace/frontend keeps its labels" unchanged pod/frontend .metadata.labels -n $namespace
+done

@@ -1,3 +1,5 @@
 . /opt/orrery/lesson.sh
-check 'kubectl reaches the API server' field namespace/kube-system .metadata.name
-check 'controlplane has a pod CIDR in 10.244.0.0/16' prints '^10\.244\.' field node/controlplane .spec.podCIDR
+check '~/.kube/config reaches the API server' field namespace/kube-system .metadata.name --kubeconfig /root/.kube/config
+check 'The pod network is 10.244.0.0/16' \
+  prints 'podSubnet: 10\.244\.0\.0/16$' field configmap/kubeadm-config .data.ClusterConfiguration -n kube-system
+check 'controlplane has a pod CIDR in it' prints '^10\.244\.' field node/controlplane .spec.podCIDR

@@ -1,5 +1,7 @@
 set -e
+# kubectl runs here, because the worker has no administrator's kubeconfig.
 kubectl drain node01 --ignore-daemonsets --delete-emptydir-data
+# On a worker, "kubeadm upgrade node" fetches the cluster's kubelet configuration.
 ssh node01 '
 set -e
 apt-get update

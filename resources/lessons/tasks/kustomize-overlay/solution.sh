@@ -1,3 +1,4 @@
+# "replicas" names a Deployment, and "images" an image. The tag is quoted, or YAML would read a number.
 cat > /root/shop/staging/kustomization.yaml <<EOF
 resources: [../base]
 namespace: staging
@@ -6,4 +7,5 @@ replicas:
 images:
   - {name: nginx, newTag: "1.27"}
 EOF
+# -k builds the directory and applies the result.
 kubectl apply -k /root/shop/staging

@@ -1,9 +1,18 @@
 . /opt/orrery/lesson.sh
-built=$(kubectl kustomize shop/staging 2>/dev/null)
-check 'The base is unchanged' sha256sum -c /opt/orrery/base.sha256
-check 'The overlay refers to the base' grep -r '\.\./base' shop/staging
-for line in 'namespace: staging' 'replicas: 2' 'image: nginx:1.27'; do
-  check "The overlay builds with $line" prints "$line\$" echo "$built"
-done
+built=$(kubectl kustomize shop/staging 2>/dev/null | yq -o json 'select(.kind == "Deployment")' | jq -s .)
+builds() { jq -e "length == 1 and (.[0] | $1)" <<< "$built"; }
+includes_base() {
+  cat shop/staging/[kK]ustomization* | yq '(.resources // [])[], (.bases // [])[]' | grep -E '\.\./base/?$'
+}
+applied() {
+  satisfies deployment/web '.metadata | .annotations["kubectl.kubernetes.io/last-applied-configuration"]
+    or any(.managedFields[]; .operation == "Apply")' -n staging --show-managed-fields &&
+    kubectl diff -k shop/staging
+}
+check 'The overlay includes the base' includes_base
+check 'It builds web in staging' builds '.metadata | .name == "web" and .namespace == "staging"'
+check 'It builds 2 replicas of nginx:1.27' \
+  builds '.spec | .replicas == 2 and .template.spec.containers[0].image == "nginx:1.27"'
+check 'The overlay is applied' applied
 check 'web has 2 ready replicas in staging' rolled_out deployment/web 2 -n staging
-check 'They run nginx:1.27' equals nginx:1.27 deployment/web '.spec.template.spec.containers[0].image' -n staging
+guard 'The base is unchanged' sha256sum -c /opt/orrery/base.sha256

@@ -1,3 +1,5 @@
+# restartPolicy: Always makes an init container a sidecar. tail -F waits for the file, which does not exist yet.
+# Both containers mount the volume: each has a file system of its own.
 kubectl patch deployment legacy -p '
 spec:
   template:

@@ -3,10 +3,18 @@ defaulted() {
   kubectl -n sandbox run defaults-check --image=nginx --dry-run=server \
     -o "jsonpath={.spec.containers[0].resources.$1.memory}"
 }
-check 'Memory requests are capped at 512Mi' \
-  prints '"(requests\.)?memory":"512Mi"' field quota '.items[*].status.hard' -n sandbox
+have_defaults() {
+  local pod pods
+  pods=$(pods_of web -n sandbox) && [ -n "$pods" ] || return
+  for pod in $pods; do
+    satisfies "pod/$pod" '.spec.containers[0].resources | [.requests.memory, .limits.memory] == ["64Mi", "128Mi"]' \
+      -n sandbox || return
+  done
+}
+check 'The memory requests of all pods are capped at 512Mi' satisfies quota '
+  any(.items[]; (.spec | .scopes == null and .scopeSelector == null)
+    and any(.status.hard | .memory, ."requests.memory"; . == "512Mi"))' -n sandbox
 check 'A new container requests 64Mi by default' prints '^64Mi$' defaulted requests
 check 'Its default limit is 128Mi' prints '^128Mi$' defaulted limits
 check 'web has 2 ready replicas' rolled_out deployment/web 2 -n sandbox
-check 'Both pods request 64Mi' \
-  prints '64Mi 64Mi' field pods '.items[*].spec.containers[0].resources.requests.memory' -n sandbox
+check 'Its pods have that request and limit' have_defaults

@@ -31,3 +31,5 @@ spec:
               image: busybox
               command: [echo, cleaned]
 EOF
+. /opt/orrery/lesson.sh
+remember node/controlplane .spec.taints

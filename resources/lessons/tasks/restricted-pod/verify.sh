@@ -6,10 +6,11 @@ admitted() {
     echo '{"apiVersion":"v1","kind":"Pod","metadata":{"generateName":"check-"},"spec":'"$spec}" |
     kubectl -n payments create --dry-run=server -f -
 }
-check 'payments enforces restricted' \
-  equals restricted namespace/payments '.metadata.labels.pod-security\.kubernetes\.io/enforce'
+check 'payments enforces the current restricted standard' satisfies namespace/payments '.metadata.labels
+  | ."pod-security.kubernetes.io/enforce" == "restricted"
+    and (."pod-security.kubernetes.io/enforce-version" | IN(null, "latest", "v1.36"))'
 check 'A new worker pod would be admitted' admitted
 check 'worker is updated and ready' rolled_out deployment/worker 1 -n payments
 check 'It runs as user 10001' prints '^10001$' inside id -u
-check 'Its root file system is read-only' \
-  equals true deployment/worker '.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem' -n payments
+check 'Its root file system is read-only' satisfies deployment/worker \
+  'all(.spec.template.spec.containers[]; .securityContext.readOnlyRootFilesystem)' -n payments

@@ -1,7 +1,17 @@
 . /opt/orrery/lesson.sh
-check 'report starts daily at 02:30' prints '^30 +0?2( +[*?]){3}$' field cronjob/report .spec.schedule
+job='[.completions, .parallelism, .template.spec.containers]'
+template=$(kubectl get cronjob report -o json 2>/dev/null | jq -c ".spec.jobTemplate.spec | $job")
+printed() {
+  local logs
+  # The logs of finished pods do not survive a restart of the lab.
+  if logs=$(kubectl logs -l job-name=trial); then [ "$(grep -c 'report sent' <<< "$logs")" -ge 3 ]
+  else prints 'report(",")? ?sent' field job/trial .spec.template.spec.containers; fi
+}
+check 'report starts daily at 02:30' \
+  satisfies cronjob/report '.spec | (.schedule | test("^30 +0?2( +[*?]){3}$")) and (.suspend | not)'
 check 'It skips overlapping runs' equals Forbid cronjob/report .spec.concurrencyPolicy
-check 'A run has 3 pods, 2 at a time' \
-  equals '3 2' cronjob/report '.spec.jobTemplate.spec.completions} {.spec.jobTemplate.spec.parallelism'
-check 'Job trial has 3 successful pods' equals 3 job/trial .status.succeeded
-check 'They printed "report sent"' prints 'report sent' kubectl logs -l job-name=trial
+check 'A run has 3 busybox pods, 2 at a time' satisfies cronjob/report '.spec.jobTemplate.spec
+  | .completions == 3 and .parallelism == 2 and (.template.spec.containers[0].image | test("busybox"))'
+check "Job trial has the CronJob's template" satisfies job/trial "(.spec | $job) == ${template:-null}"
+check 'It has 3 successful pods' equals 3 job/trial .status.succeeded
+check 'They printed "report sent"' printed

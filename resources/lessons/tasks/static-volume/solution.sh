@@ -1,3 +1,5 @@
+# The volume's node affinity makes the scheduler put the pod where the data is.
+# The empty class name keeps the default StorageClass from provisioning a new volume.
 kubectl apply -f - <<EOF
 apiVersion: v1
 kind: PersistentVolume

@@ -17,3 +17,6 @@ spec:
 EOF
 done
 kubectl expose deployment blue --name=shop --port=80
+. /opt/orrery/lesson.sh
+remember deployments/blue ..image
+remember deployments/green ..image

@@ -1,6 +1,8 @@
 . /opt/orrery/lesson.sh
-pods=$(field endpointslices '.items[*].endpoints[?(@.conditions.ready==true)].targetRef.name' \
-  -l kubernetes.io/service-name=shop 2>/dev/null | tr ' ' '\n')
-check 'The Service has 3 ready blue endpoints' test "$(grep -c ^blue <<< "$pods")" = 3
-check 'The Service has 1 ready green endpoint' test "$(grep -c ^green <<< "$pods")" = 1
+endpoints=$(endpoints_of shop)
+serves() { [ "$(pods_of "$1" | grep -cFx "$endpoints")" = "$2" ]; }
+check 'The Service has 4 ready endpoints' test "$(wc -w <<< "$endpoints")" = 4
+check '3 are replicas of blue' serves blue 3
+check '1 is a replica of green' serves green 1
 check 'The Service responds' responds shop 80
+for name in blue green; do guard "$name keeps its image" unchanged deployments/$name ..image; done

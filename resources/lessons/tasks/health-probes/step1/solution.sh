@@ -1,3 +1,4 @@
+# Readiness controls traffic, and liveness controls restarts. Both act after 3 failures by default.
 kubectl patch deployment web -p '
 spec:
   template:

@@ -1,11 +1,12 @@
 . /opt/orrery/lesson.sh
+container() { satisfies deployment/web ".spec.template.spec.containers[0] | $1"; }
 probes() {
-  local probe=".spec.template.spec.containers[0].$1"
-  equals "$2 5" deployment/web "$probe.httpGet.path} {$probe.periodSeconds"
+  container '[80, (.ports[]? | select(.containerPort == 80).name)] as $ports | .'"$1"'
+    | .periodSeconds == 5
+      and (.httpGet | .path == "'"$2"'" and (.port | IN($ports[])) and .scheme == "HTTP" and .host == null)'
 }
-check '/ready controls traffic, every 5 seconds' probes readinessProbe /ready
-check '/healthz controls restarts, every 5 seconds' probes livenessProbe /healthz
-port=$(field deployment/web '.spec.template.spec.containers[0].livenessProbe.httpGet.port')
-named=$(field deployment/web '.spec.template.spec.containers[0].ports[?(@.containerPort==80)].name')
-check '/healthz is probed on port 80' prints "^(80|${named:-80})\$" echo "$port"
+check '/ready on port 80 controls traffic, every 5 seconds' probes readinessProbe /ready
+check '/healthz on port 80 controls restarts, every 5 seconds' probes livenessProbe /healthz
+check 'Each acts after at most 6 failures' \
+  container 'all(.readinessProbe, .livenessProbe; . and .failureThreshold <= 6)'
 check 'web is updated and ready' rolled_out deployment/web 1

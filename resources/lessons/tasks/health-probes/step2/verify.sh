@@ -1,5 +1,12 @@
 . /opt/orrery/lesson.sh
-check 'The liveness probe failed' prints 'Liveness probe failed' kubectl get events
-check 'The container restarted' \
-  prints '[1-9]' field pods '.items[*].status.containerStatuses[0].restartCount' -l app=web
+pod=$(pods_of web | head -1)
+restarted_by_probe() {
+  local event
+  for event in $(field events '.items[*].metadata.name' --field-selector "reason=Killing,involvedObject.name=$pod"); do
+    prints 'failed liveness probe' field "event/$event" .message && ! happened " events default/$event" && return
+  done
+  return 1
+}
+check 'The kubelet stopped the container for its liveness probe' restarted_by_probe
+check 'The container restarted' prints '[1-9]' field "pod/$pod" '.status.containerStatuses[0].restartCount'
 check 'The Service responds on /healthz' responds web 80/healthz

@@ -1,5 +1,6 @@
 set -e
 . /opt/orrery/lesson.sh
+# Every second run crashes in the same way, so that the previous log is there after a reboot too.
 kubectl create -f - <<'EOF'
 apiVersion: v1
 kind: Pod
@@ -17,9 +18,10 @@ spec:
         - -c
         - |
           echo INFO starting
-          [ -f /state/tried ] && exec sleep infinity
+          rm /state/tried 2>/dev/null && exec sleep infinity
           touch /state/tried
-          echo ERROR row $RANDOM is malformed
+          [ -f /state/row ] || echo $RANDOM > /state/row
+          echo ERROR row `cat /state/row` is malformed
           echo INFO retrying
           echo ERROR giving up
           exit 1

@@ -1,11 +1,27 @@
 . /opt/orrery/lesson.sh
-# at_most FIELD PODS PERCENT
-at_most() {
-  local value
-  value=$(field deployment/web ".spec.strategy.rollingUpdate.$1")
-  if [[ $value == *% ]]; then [ "${value%\%}" -le "$3" ]; else [ "$value" -le "$2" ]; fi
+# at_most VALUE PODS PERCENT
+at_most() { if [[ $1 == *% ]]; then [ "${1%\%}" -le "$3" ]; else [ "$1" -le "$2" ]; fi; }
+keeps_all() { at_most "$1" 0 33; }
+adds_two() { at_most "$1" 2 66; }
+# Replays the writes to web, to find the strategy with which the last rollout of nginx:1.27 began.
+rolled_safely() {
+  set -- $(awk '$4 == "deployments" && $5 == "default/web" {
+      for (i = 6; i <= NF; i++) {
+        split($i, change, "=")
+        if (change[1] ~ /maxUnavailable$|rollingUpdate$/) unavailable = change[2]
+        if (change[1] ~ /maxSurge$/) surge = change[2]
+        if (change[1] == "spec.paused") paused = change[2] == "true"
+        if (change[1] ~ /image$/) pending = change[2] == "nginx:1.27"
+      }
+      if (pending && !paused) { strategy = unavailable " " surge; pending = 0 }
+    }
+    END { print strategy }' /opt/orrery/history)
+  [ $# = 2 ] && keeps_all "$1" && adds_two "$2"
 }
-check 'Rollouts keep every replica available' at_most maxUnavailable 0 33
-check 'Rollouts add at most 2 pods' at_most maxSurge 2 66
+strategy=.spec.strategy.rollingUpdate
+check 'Rollouts keep every replica available' keeps_all "$(field deployment/web $strategy.maxUnavailable)"
+check 'Rollouts add at most 2 pods' adds_two "$(field deployment/web $strategy.maxSurge)"
 check 'The image is nginx:1.27' equals nginx:1.27 deployment/web '.spec.template.spec.containers[0].image'
+check 'Its rollout used that strategy' rolled_safely
 check 'All 3 replicas are updated and ready' rolled_out deployment/web 3
+guard 'The Deployment was not deleted (restart the lesson if it was)' unchanged deployment/web .metadata.uid

@@ -1,9 +1,13 @@
 . /opt/orrery/lesson.sh
-can() { kubectl auth can-i --as auditor "$@"; }
-reads() { can get pods -n billing && can list pods -n billing; }
-writes() { for verb in create update patch delete; do can $verb pods -n billing && return; done; }
+can() { kubectl auth can-i --as auditor -n billing "$@"; }
+reads() { can get pods && can list pods; }
+nothing_elsewhere() {
+  local namespace
+  for namespace in default $(field rolebindings '.items[*].metadata.namespace' -A | tr ' ' '\n' | sort -u); do
+    [ "$namespace" = billing ] || granted_only auditor "$namespace" '' || return
+  done
+}
 check 'auditor can get and list pods in billing' reads
-check 'auditor can read their logs' can get pods --subresource=log -n billing
-check 'auditor cannot change pods' not writes
-check 'auditor cannot read Secrets' not can get secrets -n billing
-check 'auditor cannot list pods elsewhere' not can list pods -n default
+check 'auditor can read their logs' can get pods --subresource=log
+check 'auditor can do nothing else there' granted_only auditor billing '(get|list|watch) pods(/log)?'
+check 'auditor has no permissions in other namespaces' nothing_elsewhere

@@ -1,0 +1,11 @@
+kubectl patch deployment encoder --type=json \
+  -p '[{"op":"add","path":"/spec/template/spec/containers/0/resources/requests","value":{"cpu":"0.1"}}]'
+kubectl apply -f - <<EOF
+apiVersion: autoscaling/v1
+kind: HorizontalPodAutoscaler
+metadata: {name: encoder}
+spec:
+  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: encoder}
+  maxReplicas: 3
+  targetCPUUtilizationPercentage: 60
+EOF

@@ -1,0 +1,16 @@
+kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class-
+kubectl create -f - <<EOF
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: durable
+  annotations: {storageclass.kubernetes.io/is-default-class: "true"}
+provisioner: disk.csi.orrery
+reclaimPolicy: Retain
+allowVolumeExpansion: true
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 1024Mi}}}
+EOF

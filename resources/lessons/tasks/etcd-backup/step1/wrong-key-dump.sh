@@ -1,0 +1,1 @@
+etcdctl get /registry/configmaps --prefix > /root/backup.db

@@ -1,0 +1,1 @@
+ssh controlplane-3 cp /root/etcd.yaml /etc/kubernetes/manifests/

@@ -1,0 +1,1 @@
+kubectl get pods -l tier=batch -o name > /root/busiest.txt

@@ -1,0 +1,1 @@
+kubectl logs importer > /root/crash.log

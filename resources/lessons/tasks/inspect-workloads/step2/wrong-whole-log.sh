@@ -1,0 +1,1 @@
+kubectl logs importer --previous > /root/crash.log

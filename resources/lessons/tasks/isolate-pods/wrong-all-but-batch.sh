@@ -1,0 +1,13 @@
+# It treats the three clients correctly, and admits every other pod of shop.
+kubectl -n backend apply -f - <<EOF
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: api}
+spec:
+  podSelector: {matchLabels: {run: api}}
+  ingress:
+    - ports: [{port: 80}]
+      from:
+        - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}
+          podSelector: {matchExpressions: [{key: role, operator: NotIn, values: [batch]}]}
+EOF

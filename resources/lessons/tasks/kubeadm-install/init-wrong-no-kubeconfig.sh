@@ -1,0 +1,1 @@
+kubeadm init --pod-network-cidr=10.244.0.0/16

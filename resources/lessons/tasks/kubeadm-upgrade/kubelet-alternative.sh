@@ -1,0 +1,7 @@
+apt-get install -y --allow-change-held-packages kubelet=1.36.3-1.1 kubectl=1.36.3-1.1
+kubectl cordon controlplane
+kubectl drain controlplane --ignore-daemonsets --delete-emptydir-data --disable-eviction
+systemctl stop kubelet
+systemctl daemon-reload
+systemctl start kubelet
+kubectl patch node controlplane -p '{"spec":{"unschedulable":false}}'

@@ -1,0 +1,6 @@
+kubectl patch deployment web -p '
+spec:
+  template:
+    spec:
+      terminationGracePeriodSeconds: 30
+      containers: [{name: nginx, image: "nginx:1.27", env: null}]'
