@@ -77,6 +77,12 @@ export const benchmarks = [
   { name: 'restore', file: 'restore.ts', measures: 'Restoring a checkpoint, against a start' },
   { name: 'lessons', file: 'lessons.ts', measures: 'Opening each lesson, against a start', args: '[ID_PREFIX…]' },
   {
+    name: 'exam',
+    file: 'exam.ts',
+    measures: "Switching exam tasks, against a start; a full exam's peak memory",
+    args: '[cka|ckad [SEED]]',
+  },
+  {
     name: 'image-pull',
     file: 'image-pull.ts',
     needs: ['docker-registry', 'umoci'],
