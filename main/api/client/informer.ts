@@ -144,14 +144,16 @@ class Bucket<T> {
 }
 
 const none: readonly never[] = []
+const noIndices: ReadonlyMap<string, never> = new Map<string, never>()
 const byNamespace = '\0namespace'
+const namespaceOf = ({ metadata }: KubeObject): readonly string[] => (metadata.namespace ? [metadata.namespace] : none)
 
 /** One kind's local copy. Handlers run in the kernel event that delivered the change, under its cause, in the order in which
  *  they were registered; the cache and all indices already show the change. */
 export class SharedInformer<T extends KubeObject> implements Informer<T> {
   readonly kind: Kind<T>
   readonly #all = new Bucket<T>()
-  readonly #indices = new Map<string, Index<T>>()
+  #indices: ReadonlyMap<string, Index<T>> = noIndices
   readonly #handlers = new Set<InformerHandler<T>>()
   readonly #reflector: Reflector<T>
   readonly #onSynced: () => void
@@ -165,7 +167,6 @@ export class SharedInformer<T extends KubeObject> implements Informer<T> {
       replace: (items) => this.#replace(items),
       apply: (events) => this.#apply(events),
     })
-    this.addIndex(byNamespace, (object) => (object.metadata.namespace ? [object.metadata.namespace] : none))
   }
 
   get synced(): boolean {
@@ -199,7 +200,10 @@ export class SharedInformer<T extends KubeObject> implements Informer<T> {
   }
 
   list(namespace?: string): readonly T[] {
-    return namespace ? this.byIndex(byNamespace, namespace) : this.#all.array()
+    if (!namespace) return this.#all.array()
+    // Built on first use: each node has ten informers that never need it.
+    this.addIndex(byNamespace, namespaceOf)
+    return this.byIndex(byNamespace, namespace)
   }
 
   byIndex(index: string, value: string): readonly T[] {
@@ -211,7 +215,7 @@ export class SharedInformer<T extends KubeObject> implements Informer<T> {
   addIndex(index: string, valuesOf: (object: T) => readonly string[]): void {
     if (this.#indices.has(index)) return
     const made: Index<T> = { valuesOf, buckets: new Map() }
-    this.#indices.set(index, made)
+    this.#indices = new Map(this.#indices).set(index, made)
     for (const object of this.#all.array()) enter(made, keyOf(object), object)
   }
 

@@ -1,6 +1,6 @@
 /** A map that forgets what was least recently used. */
 export class RecentMap<V> {
-  readonly #entries = new Map<string, V>()
+  #entries: Map<string, V> | undefined
   readonly #length: number
 
   constructor(length: number) {
@@ -8,14 +8,13 @@ export class RecentMap<V> {
   }
 
   get(key: string): V | undefined {
-    const value = this.#entries.get(key)
-    if (value === undefined) return undefined
-    this.#entries.delete(key)
-    this.#entries.set(key, value)
+    const value = this.#entries?.get(key)
+    if (value !== undefined) this.set(key, value)
     return value
   }
 
   set(key: string, value: V): void {
+    this.#entries ??= new Map()
     this.#entries.delete(key)
     this.#entries.set(key, value)
     if (this.#entries.size > this.#length) this.#entries.delete(this.#entries.keys().next().value!)

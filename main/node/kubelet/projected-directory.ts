@@ -35,7 +35,7 @@ export function projectFiles(
     files.makeDirectory(`${directory}/${next}`)
     for (const { path, mode, bytes, uid } of payload) {
       const at = `${directory}/${next}/${path}`
-      files.makeDirectory(at.slice(0, at.lastIndexOf('/')), { parents: true })
+      if (path.includes('/')) files.makeDirectory(at.slice(0, at.lastIndexOf('/')), { parents: true })
       files.write(at, bytes, { mode })
       if (uid !== undefined) files.change(at, { uid })
     }

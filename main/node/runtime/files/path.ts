@@ -1,5 +1,8 @@
+const needsNormalising = /\/\.{0,2}(?:\/|$)/
+
 /** Absolute path with `.` and `..` worked out, relative to `base`. */
 export function absolutePath(base: string, path: string): string {
+  if (path.startsWith('/') && !needsNormalising.test(path)) return path
   const parts: string[] = []
   for (const part of `${path.startsWith('/') ? '' : base}/${path}`.split('/')) {
     if (part === '' || part === '.') continue

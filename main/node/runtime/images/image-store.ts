@@ -12,9 +12,36 @@ interface StoredImage {
 
 /** The images on one node, and the layers that they share. */
 export class ImageStore {
-  readonly #images = new Map<string, StoredImage>()
-  readonly #byName = new Map<string, string>()
-  readonly #layers = new Map<string, { readonly sizeBytes: number; users: number }>()
+  #images = new Map<string, StoredImage>()
+  #byName = new Map<string, string>()
+  #layers = new Map<string, { readonly sizeBytes: number; users: number }>()
+  /** Whether the maps are another store's too, and must be copied before a change. */
+  #isShared = false
+
+  get isEmpty(): boolean {
+    return this.#images.size === 0
+  }
+
+  /** Takes over the contents of a store that no longer changes. */
+  share(template: ImageStore): void {
+    this.#images = template.#images
+    this.#byName = template.#byName
+    this.#layers = template.#layers
+    this.#isShared = true
+  }
+
+  #unshare(): void {
+    if (!this.#isShared) return
+    this.#isShared = false
+    const copy = (image: StoredImage): StoredImage => ({
+      ...image,
+      tags: new Set(image.tags),
+      digests: new Set(image.digests),
+    })
+    this.#images = new Map([...this.#images].map(([id, image]) => [id, copy(image)]))
+    this.#byName = new Map(this.#byName)
+    this.#layers = new Map([...this.#layers].map(([digest, layer]) => [digest, { ...layer }]))
+  }
 
   /** Bytes of the image's layers that are not here yet. */
   missingBytes(manifest: ImageManifest): number {
@@ -25,6 +52,7 @@ export class ImageStore {
 
   /** Takes an image in, under the name that was asked for. `imported`: from an archive, and not by a pull. */
   add(manifest: ImageManifest, name: string, imported = false): void {
+    this.#unshare()
     let image = this.#images.get(manifest.id)
     if (!image) {
       this.#images.set(manifest.id, (image = { manifest, imported, tags: new Set(), digests: new Set() }))
@@ -75,6 +103,7 @@ export class ImageStore {
 
   /** Forgets an image with all its names. */
   remove(image: string): void {
+    this.#unshare()
     const stored = this.#find(image)
     if (!stored) return
     this.#images.delete(stored.manifest.id)
@@ -122,8 +151,22 @@ function statusOf(stored: StoredImage): ImageStatus {
   }
 }
 
+/** A lab's nodes all come with the same images. */
+const templates = new WeakMap<readonly string[], ImageStore>()
+
 /** Puts images on a node as if they had been pulled before it started. Throws when the catalogue lacks one. */
 export function preload(store: ImageStore, registries: Registries, images: readonly string[]): void {
+  if (!store.isEmpty) return addAll(store, registries, images)
+  let template = templates.get(images)
+  if (!template) {
+    template = new ImageStore()
+    addAll(template, registries, images)
+    templates.set(images, template)
+  }
+  store.share(template)
+}
+
+function addAll(store: ImageStore, registries: Registries, images: readonly string[]): void {
   for (const image of images) {
     const reference = parseReference(image)
     if (!reference) throw new Error(`preloaded image ${image}: invalid reference format`)
