@@ -1,11 +1,14 @@
-// One run of jq (WebAssembly) in a worker thread. Its system calls go to the simulated process (programs/jq.ts),
-// so it sees the node's files, environment and clock, and never the host's.
+// Runs jq (WebAssembly) in a worker thread, each time in a new instance. Its system calls go to the simulated process
+// (jq.ts), so it sees the node's files, environment and clock, and never the host's.
 const { parentPort, receiveMessageOnPort, workerData } = process.getBuiltinModule('worker_threads')
 const load = process.getBuiltinModule('module').createRequire(workerData.from)
 
 const flushBytes = 16384
+/** A thread whose run needed more is ended, which frees the memory at once. */
+const reusableBytes = 32 * 1024 ** 2
 const fileTypes = { terminal: 2, regular: 4 }
 const errorNumbers = { EACCES: 2, EIO: 29, EISDIR: 31, ELOOP: 32, ENOENT: 44, ENOTDIR: 54 }
+let compiled
 let memory
 let wake
 let now = 0
@@ -17,13 +20,18 @@ Date.prototype.getTimezoneOffset = () => 0
 
 const heap = () => Buffer.from(memory.buffer)
 
-/** Sends a request with the buffered output, and blocks until the reply. */
-function call(request) {
+/** Sends a request with the buffered output. */
+function post(request) {
   const written = output.map(({ fd, parts }) => ({ fd, bytes: new Uint8Array(Buffer.concat(parts)) }))
   output = []
   outputBytes = 0
-  const replies = Atomics.load(wake, 0)
   parentPort.postMessage({ value: { ...request, output: written } })
+}
+
+/** Blocks until the reply. */
+function call(request) {
+  const replies = Atomics.load(wake, 0)
+  post(request)
   while (Atomics.load(wake, 0) === replies) Atomics.wait(wake, 0, replies)
   const reply = receiveMessageOnPort(parentPort).message
   now = reply.now
@@ -102,8 +110,8 @@ function instantiate(imports, start) {
     const calls = systemCalls(Object.fromEntries(Object.values(table).map((each) => [each.name, each])), start)
     for (const [key, each] of Object.entries(table)) table[key] = calls[each.name] ?? each
   }
-  const code = process.getBuiltinModule('fs').readFileSync(load.resolve('jq-wasm/jq.wasm'))
-  const exported = { ...new WebAssembly.Instance(new WebAssembly.Module(code), imports).exports }
+  compiled ??= new WebAssembly.Module(process.getBuiltinModule('fs').readFileSync(load.resolve('jq-wasm/jq.wasm')))
+  const exported = { ...new WebAssembly.Instance(compiled, imports).exports }
   memory = Object.values(exported).find((each) => each instanceof WebAssembly.Memory)
   // The library appends arguments of its own. main, the only export with two parameters, gets the user's alone.
   const [name, main] = Object.entries(exported).find(([, each]) => typeof each === 'function' && each.length === 2)
@@ -111,14 +119,15 @@ function instantiate(imports, start) {
   return { exports: exported }
 }
 
-parentPort.once('message', async (start) => {
+parentPort.on('message', async (start) => {
   wake = start.wake
   const jq = await load('jq-wasm').loadJq({ instantiateWasm: (imports, done) => done(instantiate(imports, start)) })
   // Loading does not count towards the filter's time limit.
   call({ type: 'flush' })
   try {
-    call({ type: 'exit', code: jq.raw('', '.', [...start.args, '-M']).exitCode })
+    const code = jq.raw('', '.', [...start.args, '-M']).exitCode
+    post({ type: 'exit', code, reusable: memory.buffer.byteLength <= reusableBytes })
   } catch (error) {
-    call({ type: 'abort', reason: error.message })
+    post({ type: 'abort', reason: error.message })
   }
 })

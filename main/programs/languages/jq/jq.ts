@@ -1,4 +1,5 @@
 import source from './engine.cjs?raw'
+import type { HostThread } from '../../../kernel/host.ts'
 import { FileError } from '../../../node/file-error.ts'
 import type { ByteReader, ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { complain, openInput } from '../../lib/text-input.ts'
@@ -19,9 +20,12 @@ type Request = { readonly output: readonly { readonly fd: number; readonly bytes
   | { readonly type: 'open'; readonly path: string }
   | { readonly type: 'read'; readonly fd: number }
   | { readonly type: 'flush' }
-  | { readonly type: 'exit'; readonly code: number }
+  | { readonly type: 'exit'; readonly code: number; readonly reusable: boolean }
   | { readonly type: 'abort'; readonly reason: string }
 )
+
+/** Starting a thread costs far more than a usual filter, so the last one waits for the next process. */
+let idleThread: HostThread | undefined
 
 /** A node's jq: the real program in a worker thread, whose system calls this process serves. */
 export function jq(): Program {
@@ -39,8 +43,13 @@ export function jq(): Program {
 
 async function serveSystemCalls(context: ProcessContext): Promise<number> {
   const { kernel } = context.stack.network
-  const thread = kernel.thread(source)
-  context.scope.onClose(() => thread.end())
+  const thread = idleThread ?? kernel.thread(source)
+  idleThread = undefined
+  let reusable = false
+  context.scope.onClose(() => {
+    if (reusable && !idleThread) idleThread = thread
+    else thread.end()
+  })
   const wake = new Int32Array(new SharedArrayBuffer(4))
   const send = (message: object, limitMs: number): Promise<Request | Error> => {
     const next = thread.ask({ ...message, now: context.clock.now() }, limitMs)
@@ -59,6 +68,7 @@ async function serveSystemCalls(context: ProcessContext): Promise<number> {
     const request = await threadReply(context, next, stepMs)
     await context.work(0, stepHostMs)
     if (request instanceof Error) return stopped(context, request.message)
+    reusable = request.type === 'exit' && request.reusable
     for (const { fd, bytes } of request.output) await context.write(fd, bytes)
     if (request.type === 'exit') return request.code
     if (request.type === 'abort') return stopped(context, request.reason.replace(/^Aborted.*/s, 'aborted'))
