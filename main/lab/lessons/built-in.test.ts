@@ -1,0 +1,32 @@
+import { describe, expect, test } from 'vitest'
+import { builtInIds, builtInLesson, examTaskIds } from './catalogue.ts'
+
+describe.each([...builtInIds(), ...examTaskIds()])('%s', (id) => {
+  test('has the answers, the debrief and the details of its kind', () => {
+    const { kind, topics, steps, finish, level, minutes, keywords, prerequisites, weight, parameters } =
+      builtInLesson(id)
+    expect(id).toMatch(new RegExp(`^${kind}s?/`))
+    expect(steps.some(({ verify }) => verify)).toBe(true)
+
+    const headings = finish.text.replace(/^```[^]*?^```/gm, '').match(/^## .*/gm)
+    expect(headings).toEqual(['## Solution', '## Diagnosis', '## Common mistake', '## Documentation'])
+    expect(finish.text.split('## Documentation')[1]).toContain('](https://kubernetes.io/')
+
+    if (kind === 'exam') {
+      expect(steps).toHaveLength(1)
+      expect(weight).toBeGreaterThan(0)
+      expect(Object.keys(parameters).length).toBeGreaterThan(1)
+    } else {
+      expect([level, minutes, keywords[0]]).not.toContain(undefined)
+      expect(builtInIds()).toEqual(expect.arrayContaining(prerequisites))
+    }
+    if (kind === 'tour') return
+
+    expect(topics).not.toEqual([])
+    for (const { solution, alternative, wrong } of steps) {
+      expect(wrong.length).toBeGreaterThan(1)
+      const answers = [solution, alternative, ...wrong.map(({ script }) => script)]
+      expect(new Set(answers.filter(Boolean)).size).toBe(answers.length)
+    }
+  })
+})

@@ -1,0 +1,3 @@
+import { testEachLesson } from './test-each.ts'
+
+testEachLesson(1)
