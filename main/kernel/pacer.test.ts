@@ -22,7 +22,13 @@ function lab(): { kernel: Kernel; pacer: Pacer; advanceWall: (ms: number) => Pro
   }
   const kernel = new Kernel({ host, seed: 1, epoch: 0 })
   const pacer = new Pacer(kernel, host)
-  const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 5))
+  const settle = async (): Promise<void> => {
+    for (let executed = -1; executed !== kernel.executed;) {
+      executed = kernel.executed
+      await new Promise((resolve) => setTimeout(resolve, 5))
+      await new Promise((resolve) => setImmediate(resolve))
+    }
+  }
   return {
     kernel,
     pacer,
@@ -70,6 +76,15 @@ describe('pacer', () => {
     pacer.resume(30_000)
     await advanceWall(0)
     expect(ticks()).toBe(300)
+  })
+
+  test('goes on at once from a resume in the middle of catching up', async () => {
+    const { kernel, pacer, advanceWall } = lab()
+    const ticks = ticking(kernel)
+    kernel.schedule(1_050, () => pacer.resume())
+    pacer.resume(30_000)
+    await advanceWall(1_000)
+    expect(ticks()).toBe(20)
   })
 
   test('stands still while paused, except for steps', async () => {

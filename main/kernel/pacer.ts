@@ -213,6 +213,12 @@ export class Pacer {
     return this.#advance(limit, sliceEvents, () => isInterrupted() || (this.#kernel.nextTime() ?? Infinity) > limit)
   }
 
+  /** A new pace ends it. Otherwise the clock could pass the new target, and stand still until the wall caught up. */
+  #catchUp(target: number): Promise<void> {
+    const base = this.#virtualBase
+    return this.#advance(target, sliceEvents, () => this.#virtualBase !== base)
+  }
+
   #wake(): void {
     if (this.#busy || this.#stopped) return
     this.#cancelWait?.()
@@ -246,7 +252,7 @@ export class Pacer {
         if (next !== undefined && next <= allowed) {
           if (target === Infinity) await this.#runAhead(next + sliceMs)
           else if (next > target) await this.#runAhead(allowed)
-          else await this.#advance(target, sliceEvents)
+          else await this.#catchUp(target)
           continue
         }
         if (next !== undefined) {
