@@ -1,7 +1,14 @@
 import type { ExamResult, ExamState } from './exam.ts'
+import type { NextLesson, SavedLesson, StudyPlan } from './study.ts'
 
 export const lessonKinds = ['tour', 'task', 'repair', 'incident', 'exam'] as const
 export const lessonLevels = ['beginner', 'intermediate', 'advanced'] as const
+
+/** An incident's result. Fewer lost requests are better. */
+export interface IncidentScore {
+  readonly lost: number
+  readonly requests: number
+}
 
 export interface LessonSummary {
   readonly id: string
@@ -10,24 +17,17 @@ export interface LessonSummary {
   readonly kind?: (typeof lessonKinds)[number]
   /** Such as `CKA: RBAC`. */
   readonly topics: readonly string[]
+  readonly level?: (typeof lessonLevels)[number]
+  readonly minutes?: number
+  /** Ids of the lessons to take first. */
+  readonly prerequisites: readonly string[]
+  readonly keywords: readonly string[]
   readonly checkedSteps: number
   /** In the best attempt. */
   readonly passedSteps: number
   readonly completed: boolean
-}
-
-/** A folder of lessons or of further courses. */
-export interface Course {
-  readonly folder: string
-  readonly title: string
-  readonly description: string
-  readonly items: readonly CourseItem[]
-}
-
-export interface CourseItem extends Omit<Course, 'items'> {
-  readonly isCourse: boolean
-  readonly completed: boolean
-  /** Why it cannot be opened. */
+  readonly bestScore?: IncidentScore
+  /** Why a course's lesson cannot be opened. */
   readonly error?: string
 }
 
@@ -44,6 +44,8 @@ export interface CheckResult {
   readonly checks: readonly CheckLine[]
   /** Everything else that it printed. */
   readonly output: string
+  /** Set when an incident has passed. It is final. */
+  readonly score?: IncidentScore
 }
 
 export interface LessonPage {
@@ -57,7 +59,9 @@ export interface LessonPage {
   readonly view?: string
   /** `live` checks may be repeated unasked. */
   readonly check: 'none' | 'manual' | 'live'
-  /** Stays once it has passed. */
+  readonly hintsShown?: number
+  /** The step has passed and is not checked again, because a later page may have undone its work. */
+  readonly settled?: boolean
   readonly result?: CheckResult
   readonly setup?: { readonly output: string; readonly error?: string }
 }
@@ -76,6 +80,10 @@ export interface LessonState {
   readonly pageCount: number
   readonly page: LessonPage
   readonly exam?: ExamState
+  /** Leaving keeps the cluster, so that the lesson can be continued. */
+  readonly saved?: boolean
+  /** An incident's best score before this attempt. */
+  readonly bestScore?: IncidentScore
   readonly completed: boolean
 }
 
@@ -93,10 +101,29 @@ export interface LessonCalls {
       readonly lastExam?: ExamResult
     }
   }
-  /** Shows a new ephemeral lab; the user's keeps running. `lesson.state` says when it is ready. */
-  'lesson.open': Action<{ readonly id: string } | { readonly folder: string }>
-  /** Null if the folder is not a course. */
-  'lesson.course': { readonly argument: { readonly folder: string }; readonly result: Course | null }
+  'lesson.plan': { readonly argument: null; readonly result: StudyPlan }
+  /** The unfinished lessons whose clusters are kept, latest first. */
+  'lesson.saved': { readonly argument: null; readonly result: readonly SavedLesson[] }
+  /**
+   * Shows the lesson's lab, where it was left if it was saved; the user's keeps running. `lesson.state` says when it is
+   * ready. `path` becomes the learner's path.
+   */
+  'lesson.open': Action<({ readonly id: string } | { readonly folder: string }) & { readonly path?: string }>
+  /** Continues a saved lesson, drill or folder. */
+  'lesson.continue': Action<{ readonly id: string }>
+  /** Deletes a saved lesson's cluster. Its progress stays. */
+  'lesson.discard': Action<{ readonly id: string }>
+  /** What follows the open lesson. Null if it is on no path. */
+  'lesson.next': { readonly argument: null; readonly result: NextLesson | null }
+  /** Adds a path and answers its id, or null if the folder is not a course. `movedFrom` hands over its progress. */
+  'lesson.addCourse': {
+    readonly argument: { readonly folder: string; readonly movedFrom?: string }
+    readonly result: string | null
+  }
+  /** Takes a course off the list. Its files and progress stay. */
+  'lesson.removeCourse': Action<{ readonly id: string }>
+  /** Notes that the open page's next hint, or its solution, is being read. */
+  'lesson.reveal': Action<{ readonly help: 'hint' | 'solution' }>
   /** A picture that the open page names, as a `data:` URL. */
   'lesson.picture': { readonly argument: { readonly source: string }; readonly result: string }
   /** Publishes a port of the lesson's node number `host` (from 1) on this computer. */

@@ -5,6 +5,7 @@ import type { Resource } from './discovery.ts'
 import { groupOf, type ApiObject } from './object.ts'
 
 interface Registry {
+  readonly builtInKinds: readonly Kind[]
   kindFor(group: string, kind: string): Kind | undefined
 }
 
@@ -21,6 +22,11 @@ export async function loadKinds(): Promise<void> {
     kindsLoading.value = false
   }
   judged = new WeakMap()
+}
+
+/** Empty until they have loaded, and reactive on their arrival. */
+export function declaredKinds(): readonly Kind[] {
+  return registry.value?.builtInKinds ?? []
 }
 
 let judged = new WeakMap<ApiObject, Health>()

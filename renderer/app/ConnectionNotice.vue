@@ -1,12 +1,14 @@
 <script setup lang="ts">
 import EmptyState from '../design/EmptyState.vue'
 import { showLabs } from '../labs/labs.ts'
+import { useLesson } from '../lessons/store.ts'
 import { useLab } from './lab.ts'
 import { useNavigation } from './navigation.ts'
 import { restartLab } from './restart-lab.ts'
 
 /** Covers the main view while there is no lab to look at. */
 const lab = useLab()
+const lesson = useLesson()
 const navigation = useNavigation()
 const restart = (): void => restartLab('lab.restart')
 </script>
@@ -45,7 +47,7 @@ const restart = (): void => restartLab('lab.restart')
     </EmptyState>
     <p v-else class="strip" role="status">
       <span class="dot" />{{ lab.state?.phase === 'stopping' ? 'The lab is stopping…' : 'The cluster is starting…' }}
-      <span v-if="lab.state?.phase === 'starting'">{{ lab.state.progress }}</span>
+      <span v-if="lab.state?.phase === 'starting' && !lesson.state">{{ lab.state.progress }}</span>
     </p>
   </div>
 </template>

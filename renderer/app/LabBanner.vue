@@ -22,7 +22,8 @@ const warnings = computed(() => state.value?.warnings?.filter((warning) => !dism
       Restart with workloads stopped
     </button>
   </div>
-  <div v-else-if="state?.phase === 'degraded'" class="banner" role="alert">
+  <!-- A continued lesson starts with its fault, which the learner has to find. -->
+  <div v-else-if="state?.phase === 'degraded' && lesson.state === null" class="banner" role="alert">
     <p>
       <strong>The lab is degraded.</strong> Repair it in the terminal, or reset it in Settings.<br />
       <span class="fact selectable">{{ state.cause }}</span>

@@ -6,6 +6,7 @@ import BranchBar from '../branch/BranchBar.vue'
 import EmptyState from '../design/EmptyState.vue'
 import DownloadPrompt from '../downloads/DownloadPrompt.vue'
 import ResumeBanner from '../exam/ResumeBanner.vue'
+import ContinueBanner from '../lessons/ContinueBanner.vue'
 import { useLesson } from '../lessons/store.ts'
 import Welcome from '../lessons/Welcome.vue'
 import TimeBanner from '../timeline/TimeBanner.vue'
@@ -79,6 +80,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
       <div class="stage">
         <RemoteBanner v-if="lab.remote" :remote="lab.remote" />
         <Welcome v-else-if="lesson.showWelcome" />
+        <ContinueBanner />
         <ResumeBanner v-if="lab.state && !lab.remote && lesson.state === null" />
         <BranchBar />
         <LabBanner />

@@ -1,43 +1,47 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
-import type { LessonState, LessonSummary } from '../../preload/contract/lessons.ts'
+import type { LessonState } from '../../preload/contract/lessons.ts'
+import type { NextLesson } from '../../preload/contract/study.ts'
 import { useNavigation } from '../app/navigation.ts'
-import { useToasts } from '../app/toasts.ts'
+import { reportFailure } from '../app/report-failure.ts'
 import { call } from '../bridge/bridge.ts'
 import { useLesson } from './store.ts'
 
 const props = defineProps<{ state: LessonState }>()
 const lesson = useLesson()
 const navigation = useNavigation()
-const toasts = useToasts()
-const next = shallowRef<LessonSummary>()
-const nextInCourse = computed(() =>
-  lesson.course?.items.find((_, index, all) => all[index - 1]?.folder === props.state.id),
-)
-call('lesson.list', null).then(
-  ({ lessons }) => (next.value = lessons.find((_, index) => lessons[index - 1]?.id === props.state.id)),
-  (error: unknown) => toasts.failure('The lessons were not listed', error),
+const next = shallowRef<NextLesson | null>(null)
+const endsPath = computed(() => props.state.completed && next.value && !next.value.lesson)
+call('lesson.next', null).then(
+  (answer) => (next.value = answer),
+  reportFailure('The next lesson was not found', 'invalid'),
 )
 </script>
 
 <template>
   <p>
     <strong>{{
-      state.completed ? 'Lesson complete.' : 'You skipped a step. Restart the lesson to complete it.'
+      state.completed ? 'Lesson complete.' : 'You skipped a step. Go back to it, or restart the lesson.'
     }}</strong>
+    <template v-if="endsPath"> That completes {{ next?.path.title }}.</template>
   </p>
-  <button v-if="next" class="button primary" @click="lesson.open(next.id)">
-    <span class="clip">Next: {{ next.title }}</span>
-  </button>
   <button
-    v-if="nextInCourse && !nextInCourse.isCourse"
+    v-if="next?.lesson"
     class="button primary"
-    @click="lesson.openCourseItem(nextInCourse)"
+    :title="`On the path ${next.path.title}`"
+    @click="lesson.openListed(next.lesson, next.path.id)"
   >
-    <span class="clip">Next: {{ nextInCourse.title }}</span>
+    <span class="clip">Next: {{ next.lesson.title }}</span>
   </button>
+  <button v-else-if="next?.path.exam" class="button primary" @click="navigation.go('lessons', 'exam')">
+    Take a mock exam
+  </button>
+  <template v-else-if="next && !next.path.isCourse">
+    <button class="button primary" @click="navigation.go('lessons', 'ckad')">CKAD path</button>
+    <button class="button primary" @click="navigation.go('lessons', 'cka')">CKA path</button>
+  </template>
   <button v-if="state.id.startsWith('drills/')" class="button primary" @click="lesson.openDrill()">
     Another drill
   </button>
-  <button class="button" @click="navigation.go('lessons')">All lessons</button>
+  <button class="button" @click="navigation.go('lessons', ...(next ? [next.path.id] : []))">All lessons</button>
 </template>

@@ -24,7 +24,8 @@ const confirming = ref<'restart' | 'close'>()
 const { width, isDebrief } = useLessonLayout(() => props.state)
 
 function discard(action: 'restart' | 'close'): void {
-  const ask = ready.value && !props.state.completed && confirming.value !== action
+  const isKept = action === 'close' && props.state.saved
+  const ask = ready.value && !props.state.completed && !isKept && confirming.value !== action
   confirming.value = ask ? action : undefined
   if (!ask) void lesson[action]()
 }

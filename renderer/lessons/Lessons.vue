@@ -1,94 +1,111 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
-import type { LessonCalls } from '../../preload/contract/lessons.ts'
+import { computed, ref, watch } from 'vue'
+import { declaredKinds } from '../api/kinds.ts'
 import { useLab } from '../app/lab.ts'
 import { useNavigation } from '../app/navigation.ts'
-import { call } from '../bridge/bridge.ts'
 import Dashboard from '../design/Dashboard.vue'
-import CourseList from './CourseList.vue'
-import LessonCard from './LessonCard.vue'
+import CompetencyProgress from './CompetencyProgress.vue'
+import { lessonsOn, tally } from './format.ts'
+import LessonRow from './LessonRow.vue'
 import OpenFolder from './OpenFolder.vue'
+import PathView from './PathView.vue'
+import { useStudyPlan } from './plan.ts'
 import Practice from './Practice.vue'
+import SavedLessons from './SavedLessons.vue'
+import { searchLessons } from './search.ts'
 import { useLesson } from './store.ts'
 
-const kinds = { tour: 'Tour', task: 'Tasks', repair: 'Repairs', drill: 'Drills', exam: 'Mock exam' }
 const lab = useLab()
 const lesson = useLesson()
+const study = useStudyPlan()
 const navigation = useNavigation()
-const list = shallowRef<LessonCalls['lesson.list']['result']>()
 const search = ref('')
 const choosingFolder = ref(false)
 
+const views = computed(() => [
+  { id: 'progress', title: 'Progress', count: '' },
+  { id: 'unfinished', title: 'Unfinished', count: study.plan?.saved.length || '' },
+  { id: 'drill', title: 'Drills', count: '' },
+  { id: 'exam', title: 'Mock exam', count: '' },
+])
+const paths = computed(() => study.plan?.paths ?? [])
+const tab = computed(() => {
+  if (search.value.trim()) return undefined
+  const ids = [...paths.value, ...views.value].map(({ id }) => id)
+  return [navigation.place.path[0], study.plan?.currentPath, paths.value[0]?.id].find((id) => id && ids.includes(id))
+})
+const path = computed(() => paths.value.find(({ id }) => id === tab.value))
+const found = computed(() => searchLessons([...study.byId.values()], search.value, declaredKinds()))
+
+// A change of tab too: a course's folder may have changed meanwhile.
 watch(
-  [() => lab.connected, () => lesson.state?.completed],
-  async ([connected]) => {
-    if (!connected) return
-    list.value = await call('lesson.list', null).catch((error: Error) => ({ lessons: [], warnings: [error.message] }))
-  },
+  [() => lab.connected, () => lesson.state?.completed, () => navigation.place.path[0]],
+  ([connected]) => connected && void study.refresh(),
   { immediate: true },
 )
 
-const tab = computed(() => (search.value.trim() ? undefined : (navigation.place.path[0] ?? 'tour')))
-const shown = computed(() => {
-  const words = search.value.toLowerCase().split(' ')
-  return list.value?.lessons.filter(({ kind, title, description, topics }) => {
-    const text = [title, description, ...topics].join(' ').toLowerCase()
-    return tab.value ? kind === tab.value : words.every((word) => text.includes(word))
-  })
-})
-
-function tally(kind: string): string {
-  const lessons = list.value?.lessons.filter((each) => each.kind === kind)
-  return lessons?.length ? `${lessons.filter(({ completed }) => completed).length}/${lessons.length}` : ''
-}
-
-function showTab(name: string): void {
+function showTab(id: string): void {
   search.value = ''
-  navigation.go('lessons', name)
+  navigation.go('lessons', id)
 }
 </script>
 
 <template>
   <Dashboard title="Lessons" sentence="Each lesson has its own cluster. Your lab stays as it is.">
     <template #tools>
-      <input v-model="search" class="field" type="search" aria-label="Search lessons" placeholder="Title or topic" />
+      <input
+        v-model="search"
+        class="field"
+        type="search"
+        aria-label="Search lessons"
+        placeholder="Title, topic or kind (hpa)"
+        maxlength="200"
+      />
       <button class="button" :aria-expanded="choosingFolder" @click="choosingFolder = !choosingFolder">
         Open a lesson folder
       </button>
     </template>
-    <OpenFolder v-if="choosingFolder" />
-    <p v-for="warning in list?.warnings" :key="warning" class="warning selectable" role="alert">{{ warning }}</p>
-    <CourseList v-if="lesson.course" :course="lesson.course" :search="search" />
-    <template v-else>
-      <div class="tabs" role="group" aria-label="Kind of lesson">
+    <OpenFolder v-if="choosingFolder" @added="((choosingFolder = false), (search = ''))" />
+    <p v-for="warning in study.warnings" :key="warning" class="warning selectable" role="alert">{{ warning }}</p>
+    <div class="tabs page">
+      <div role="group" aria-label="Study paths">
         <button
-          v-for="(title, kind) in kinds"
-          :key="kind"
+          v-for="each in paths"
+          :key="each.id"
           class="button"
-          :aria-pressed="tab === kind"
-          @click="showTab(kind)"
+          :aria-pressed="tab === each.id"
+          @click="showTab(each.id)"
         >
-          {{ title }} <span v-if="tally(kind)" class="second">{{ tally(kind) }}</span>
+          <span class="clip">{{ each.title }}</span>
+          <span v-if="each.error" class="warning">unavailable</span>
+          <span v-else class="second">{{ tally(lessonsOn(each)) }}</span>
         </button>
       </div>
-      <Practice v-if="tab === 'drill' || tab === 'exam'" :mode="tab" :last-exam="list?.lastExam" />
-      <p v-else-if="shown?.length === 0" class="second">No lessons match.</p>
-      <ul class="lesson-cards">
-        <li v-for="(each, index) in shown" :key="each.id">
-          <LessonCard
-            :title="`${tab === 'tour' ? `${index + 1}. ` : ''}${each.title}`"
-            :description="each.description"
-            :completed="each.completed"
-            :disabled="each.id === lesson.state?.id"
-            @click="lesson.open(each.id)"
-          >
-            <span v-if="each.topics.length > 0" class="label">{{ each.topics.join(' · ') }}</span>
-            <span v-if="each.passedSteps && !each.completed" class="label"
-              >Best attempt: {{ each.passedSteps }} of {{ each.checkedSteps }} steps</span
-            >
-          </LessonCard>
-        </li>
-      </ul>
+      <div role="group" aria-label="Practice">
+        <button
+          v-for="{ id, title, count } in views"
+          :key="id"
+          class="button"
+          :aria-pressed="tab === id"
+          @click="showTab(id)"
+        >
+          {{ title }} <span v-if="count" class="second">{{ count }}</span>
+        </button>
+      </div>
+    </div>
+    <Practice v-if="tab === 'drill' || tab === 'exam'" :mode="tab" />
+    <template v-else-if="study.plan">
+      <PathView v-if="path" :key="path.id" class="page" :path="path" />
+      <CompetencyProgress v-else-if="tab === 'progress'" class="page" :plan="study.plan" />
+      <SavedLessons v-else-if="tab === 'unfinished'" class="page" :saved="study.plan.saved" />
+      <template v-else>
+        <p class="second" role="status">
+          {{ found.length === 1 ? '1 lesson matches.' : `${found.length || 'No'} lessons match.` }}
+        </p>
+        <ul v-if="found.length > 0" class="lesson-rows page" aria-label="Search results">
+          <li v-for="each in found" :key="each.id"><LessonRow :summary="each" show-topics /></li>
+        </ul>
+      </template>
     </template>
   </Dashboard>
 </template>
@@ -96,11 +113,23 @@ function showTab(name: string): void {
 <style scoped>
 .warning {
   color: var(--danger);
+  overflow-wrap: anywhere;
 }
-.tabs {
+.page {
+  flex: none;
+  max-width: 1100px;
+}
+.tabs,
+.tabs > div {
   display: flex;
   flex-wrap: wrap;
   gap: var(--space-2);
+}
+.tabs {
+  justify-content: space-between;
+}
+.tabs .clip {
+  max-width: 200px;
 }
 [aria-pressed='true'] {
   border-color: var(--accent);

@@ -1,12 +1,17 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useLab } from '../app/lab.ts'
+import { useNavigation } from '../app/navigation.ts'
 import { call } from '../bridge/bridge.ts'
 import { vFocus } from '../labs/labs.ts'
-import { useLesson } from './store.ts'
+import { useStudyPlan } from './plan.ts'
 
+/** `movedFrom` is the course that the folder replaces. */
+const props = defineProps<{ movedFrom?: string }>()
+const emit = defineEmits<{ added: [] }>()
 const lab = useLab()
-const lesson = useLesson()
+const study = useStudyPlan()
+const navigation = useNavigation()
 const folder = ref('')
 const error = ref('')
 
@@ -16,7 +21,12 @@ async function open(path: Promise<string | null> | string): Promise<void> {
     const chosen = await path
     if (chosen === null) return
     folder.value = chosen
-    await lesson.openFolder(chosen)
+    const course = await call('lesson.addCourse', { folder: chosen, movedFrom: props.movedFrom })
+    if (course === null && props.movedFrom) throw new Error(`${chosen} does not hold a course`)
+    if (course === null) return void (await call('lesson.open', { folder: chosen }))
+    await study.refresh()
+    navigation.go('lessons', course)
+    emit('added')
   } catch (failure) {
     error.value = (failure as Error).message
   }
@@ -30,7 +40,11 @@ async function open(path: Promise<string | null> | string): Promise<void> {
       v-focus
       class="field"
       aria-label="Lesson folder"
-      placeholder="Folder of a Killercoda scenario (index.json) or course (structure.json)"
+      :placeholder="
+        movedFrom
+          ? 'Where the course is now'
+          : 'Folder of a Killercoda scenario (index.json) or course (structure.json)'
+      "
       spellcheck="false"
       required
     />

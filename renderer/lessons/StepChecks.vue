@@ -32,7 +32,7 @@ async function check(live: boolean): Promise<void> {
 
 function poll(): void {
   const idle = checking.value || time.paused || document.hidden
-  if (props.page.check === 'live' && !props.page.result?.passed && !idle) void check(true)
+  if (props.page.check === 'live' && !props.page.settled && !idle) void check(true)
 }
 const timer = setInterval(poll, intervalMs)
 onBeforeUnmount(() => clearInterval(timer))
@@ -41,7 +41,13 @@ poll()
 
 <template>
   <section class="checks" aria-label="Checks" aria-live="polite" tabindex="0">
-    <p v-if="page.result?.passed" class="passed"><strong>Step passed</strong></p>
+    <p v-if="page.result?.passed" class="verdict passed">
+      <strong>Step passed</strong>
+      <button v-if="page.check === 'manual' && !page.settled" class="button" :disabled="checking" @click="check(false)">
+        Check again
+      </button>
+      <span v-else-if="page.settled && !page.result.score" class="label">Not checked again</span>
+    </p>
     <button v-else-if="page.check === 'manual'" class="button" :disabled="checking" @click="check(false)">Check</button>
     <p v-else class="label">{{ time.paused ? 'Checks wait while the clock is paused' : 'Checked as you work' }}</p>
     <ul>
@@ -72,6 +78,14 @@ li {
 svg {
   flex: none;
   margin-top: 2px;
+}
+.verdict {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+}
+.verdict .button {
+  color: var(--text);
 }
 .passed {
   color: var(--added);

@@ -1,14 +1,21 @@
 <script setup lang="ts">
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import LessonText from './LessonText.vue'
+import { useLesson } from './store.ts'
 
 const props = defineProps<{ hints: readonly string[]; solution?: string }>()
-const hintsShown = ref(0)
+const lesson = useLesson()
+const hintsShown = computed(() => lesson.state?.page.hintsShown ?? 0)
 const solutionShown = ref(false)
 const root = useTemplateRef('root')
 const fence = '`'.repeat(8)
 const solutionText = computed(() => `${fence}\n${props.solution?.replace(/^#!.*\n/, '').trim()}\n${fence}`)
 watch([hintsShown, solutionShown], () => requestAnimationFrame(() => root.value?.scrollIntoView({ block: 'end' })))
+
+function toggleSolution(): void {
+  solutionShown.value = !solutionShown.value
+  if (solutionShown.value) void lesson.reveal('solution')
+}
 </script>
 
 <template>
@@ -22,10 +29,10 @@ watch([hintsShown, solutionShown], () => requestAnimationFrame(() => root.value?
       <LessonText :markdown="solutionText" />
     </div>
     <div class="buttons">
-      <button v-if="hintsShown < hints.length" class="button" @click="hintsShown++">
+      <button v-if="hintsShown < hints.length" class="button" @click="lesson.reveal('hint')">
         {{ hintsShown ? 'Next hint' : 'Show a hint' }}
       </button>
-      <button v-if="solution" class="button" @click="solutionShown = !solutionShown">
+      <button v-if="solution" class="button" @click="toggleSolution">
         {{ solutionShown ? 'Hide the solution' : 'Show the solution' }}
       </button>
     </div>

@@ -19,8 +19,10 @@ async function choose(next?: () => unknown): Promise<void> {
         >This Kubernetes cluster is simulated, so it is safe to break. Where would you like to start?</span
       >
     </p>
-    <button class="button primary" @click="choose(() => lesson.open('tour/01-cluster'))">Take the tour</button>
-    <button class="button" @click="choose(() => navigation.go('lessons', 'task'))">Practise</button>
+    <button class="button primary" @click="choose(() => lesson.open('tour/01-cluster', 'foundations'))">
+      Take the tour
+    </button>
+    <button class="button" @click="choose(() => navigation.go('lessons'))">Choose a study path</button>
     <button class="button" @click="choose()">Explore freely</button>
   </section>
 </template>

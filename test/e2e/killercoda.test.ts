@@ -79,7 +79,7 @@ test('a Killercoda course opens, with its pictures, traffic links and the cluste
   await page.getByLabel('Lesson folder').fill(folder)
   await page.keyboard.press('Enter')
   await page.getByText('"gone" does not exist').waitFor()
-  await review('course', '.lesson-cards')
+  await review('course', 'main')
 
   await page.getByRole('button', { name: '1. Serve a page' }).click()
   const panel = page.getByRole('complementary', { name: 'Lesson' })

@@ -66,16 +66,15 @@ test('the welcome leads through the first tour lesson', async () => {
   await button('kubectl delete pod hello').click()
   await button('Continue').click()
   await shows('Lesson complete')
-  await button('Next: The API server').waitFor()
+  await button(/^Next: /).waitFor()
   await button('All lessons').click()
-  await button(/^Tour 1\//).waitFor()
+  await button(/^Foundations 1\//).waitFor()
   await review('list', 'main')
 })
 
 test("a repair's setup and checks leave no user traces", async () => {
   await page.emulateMedia({ colorScheme: 'light' })
-  await button(/^Repairs/).click()
-  await button(/^The shop refuses connections/).click()
+  await button(/^\d+\. The shop refuses connections/).click()
   await panel().getByRole('img', { name: 'Not yet' }).first().waitFor()
   await button('Restore the terminal').waitFor()
   expect(
@@ -108,7 +107,7 @@ test('a restart undoes a wrong fix, and a fix other than the solution passes', a
   await type('kubectl -n shop delete service storefront; kubectl -n shop expose deployment storefront --port=80')
   await shows('Step passed')
   expect(JSON.parse(readFileSync(join(lab.home, 'lesson-progress.json'), 'utf8'))).toMatchObject({
-    version: 1,
+    version: 2,
     lessons: { 'tour/01-cluster': { completed: true }, 'repairs/service-selector': { completed: true } },
   })
 })
@@ -159,7 +158,6 @@ test("an author's folder is tested, opened and sanitised", async () => {
 
 test("leaving returns to the user's cluster and shell, unchanged", async () => {
   await button('Leave the lesson').click()
-  await button('Leave').click()
   await terminalShows('configmap/mine created')
   await type('echo "$MINE" $(kubectl get deployments,configmaps -o name) end')
   await terminalShows('kept configmap/kube-root-ca.crt configmap/mine end')

@@ -69,5 +69,5 @@ test('a session sets each page up once, in order, and a skipped step leaves it i
     expect(session.state.page.check).toBe('manual')
     expect((await runner.script('etcdctl get none && touch done; cat runs')).output).toBe('once')
     await session.check(true)
-    expect(saved).toEqual([{ passedSteps: 1, completed: true }])
+    expect(saved.at(-1)).toMatchObject({ passedSteps: 1, completed: true })
   }))

@@ -1,68 +1,187 @@
 import { homedir } from 'node:os'
-import { join, resolve } from 'node:path'
-import type { Course, LessonCalls, LessonState } from '../../../preload/contract/lessons.ts'
+import { isAbsolute, join, resolve } from 'node:path'
+import type { LessonCalls, LessonState } from '../../../preload/contract/lessons.ts'
+import type { NextLesson, SavedLesson, StudyPlan } from '../../../preload/contract/study.ts'
 import type { CurrentLab } from '../current-lab.ts'
-import type { Lab } from '../lab.ts'
+import type { Lab, LabOptions } from '../lab.ts'
 import { LabUsageError } from '../usage-error.ts'
+import { Attempt } from './attempt.ts'
 import { builtInIds, builtInLesson } from './catalogue.ts'
 import { readCourse } from './course.ts'
 import { drill } from './drill.ts'
-import { consoleOf, lessonLab, runnerOf } from './lesson-lab.ts'
+import { ExamStore } from './exam/store.ts'
+import { consoleOf, lessonLab } from './lesson-lab.ts'
 import type { Lesson } from './lesson.ts'
 import { loadLesson } from './load.ts'
-import { ProgressFile } from './progress-file.ts'
-import { LessonSession } from './session.ts'
+import { emptyProgress, ProgressFile, type Progress } from './progress-file.ts'
+import { fingerprintOf, SavedAttempts, type SavedAttempt } from './saved-attempts.ts'
+import type { LessonSession } from './session.ts'
+import { nextLesson } from './study-paths.ts'
+import { allPaths, studyPlan } from './study-plan.ts'
 import { listLessons } from './summaries.ts'
 
-interface Attempt {
-  readonly session: LessonSession
-  readonly load: () => Lesson
+const notes = {
+  resumed: 'Continued where you stopped. The containers have restarted; objects and node files are as you left them.',
+  changed: 'This lesson has changed since you left it, so it starts again.',
 }
 
-/** Runs each lesson in an ephemeral lab, shown in front of the user's. */
+interface OpenOptions {
+  /** Whether the lesson can be loaded again by its id, and so be continued. */
+  readonly resumable?: boolean
+  readonly path?: string
+}
+
+/** Runs each lesson in a lab of its own, shown in front of the user's. */
 export class LessonController {
   readonly #current: CurrentLab<Lab>
   readonly #onChange: () => void
   readonly #progress: ProgressFile
+  readonly #store: SavedAttempts
   readonly #attempts = new WeakMap<Lab, Attempt>()
 
   constructor(current: CurrentLab<Lab>, onChange: () => void) {
+    const { home } = current.lab.options
     this.#current = current
     this.#onChange = onChange
-    this.#progress = new ProgressFile(join(current.lab.options.home, 'lesson-progress.json'))
+    this.#progress = new ProgressFile(join(home, 'lesson-progress.json'))
+    this.#store = new SavedAttempts(home)
     current.onChange(onChange)
   }
 
   get session(): LessonSession | undefined {
-    return this.#attempts.get(this.#current.lab)?.session
+    return this.#shown?.session
   }
 
   get state(): LessonState | undefined {
-    return this.session?.state
+    return this.#shown?.state
   }
 
   list(): LessonCalls['lesson.list']['result'] {
-    return listLessons(this.#progress)
+    const { lessons, warnings } = this.#read()
+    return { lessons, warnings }
   }
 
-  openBuiltIn(id: string): Promise<void> {
-    if (!builtInIds().includes(id)) throw new LabUsageError(`there is no lesson ${JSON.stringify(id)}`)
-    return this.open(() => builtInLesson(id))
-  }
-
-  openFolder(typed: string): Promise<void> {
-    const path = folderPath(typed)
-    return this.open(() => loadLesson(path))
-  }
-
-  course(typed: string): Course | null {
-    let attempts: ReturnType<ProgressFile['read']>['lessons'] = {}
-    try {
-      attempts = this.#progress.read().lessons
-    } catch {
-      // The list of lessons warns of an unreadable progress file.
+  plan(): StudyPlan {
+    const { progress, lessons, warnings } = this.#read()
+    const saved = this.#store.list()
+    const inProgress = new Set([...saved.attempts, this.state ?? []].flat().map(({ id }) => id))
+    return {
+      ...studyPlan(
+        lessons,
+        progress,
+        new ExamStore(this.#current.lab.options.home).list().results,
+        inProgress,
+        Date.now(),
+      ),
+      saved: saved.attempts.map(savedLesson),
+      warnings: [...warnings, ...saved.warnings],
     }
-    return readCourse(folderPath(typed), (id) => attempts[id]?.completed ?? false) ?? null
+  }
+
+  saved(): SavedLesson[] {
+    return this.#store.list().attempts.map(savedLesson)
+  }
+
+  next(): NextLesson | undefined {
+    const { lesson, path } = this.#attempt().options
+    const { progress, lessons } = this.#read()
+    return nextLesson(allPaths(lessons, progress), lesson.id, path ?? progress.path)
+  }
+
+  /** The course's id as a path; undefined if the folder is not a course. */
+  addCourse(typed: string, movedFrom?: string): string | undefined {
+    const course = readCourse(folderPath(typed), emptyProgress())
+    if (course) this.#progress.addCourse(course.id, course.title, movedFrom)
+    return course?.id
+  }
+
+  removeCourse(id: string): void {
+    this.#progress.removeCourse(id)
+  }
+
+  /** A built-in lesson, a drill, or a folder by its absolute path. */
+  openById(id: string, path?: string): Promise<void> {
+    const seed = /^drills\/(\d+)$/.exec(id)?.[1]
+    if (seed) return this.openDrill(Number(seed))
+    if (typeof id === 'string' && isAbsolute(id)) return this.openFolder(id, path)
+    if (!builtInIds().includes(id)) throw new LabUsageError(`there is no lesson ${JSON.stringify(id)}`)
+    return this.open(() => builtInLesson(id), { resumable: true, path })
+  }
+
+  openFolder(typed: string, path?: string): Promise<void> {
+    const folder = folderPath(typed)
+    return this.open(() => loadLesson(folder), { resumable: true, path })
+  }
+
+  openDrill(seed: number): Promise<void> {
+    return this.open(() => drill(seed), { resumable: true })
+  }
+
+  continue(id: string): Promise<void> {
+    if (!this.#savedAttempt(id)) throw new LabUsageError('this lesson is no longer saved, or is open in another Orrery')
+    return this.openById(id)
+  }
+
+  discard(id: string): Promise<void> {
+    return this.#current.exclusive(() => {
+      const saved = this.#savedAttempt(id)
+      if (saved) this.#store.remove(saved.folder)
+      return Promise.resolve()
+    })
+  }
+
+  /** Continues the lesson if it was saved, and restarts it if it is open. If `load` throws, nothing changes. */
+  open(load: () => Lesson, { resumable = false, path }: OpenOptions = {}): Promise<void> {
+    return this.#current.exclusive(async ({ options }) => {
+      if (path !== undefined && typeof path !== 'string') throw new LabUsageError('the path must be a string')
+      const lesson = load()
+      // An incident's traffic ends with its lab, and its score would be void.
+      const isKept = resumable && lesson.kind !== 'incident'
+      const { lab, saved, note } = isKept ? this.#keptLab(lesson, options) : { lab: lessonLab(lesson, options) }
+      const attempt = new Attempt({
+        ...{ lesson, load, resumable, lab, saved, note, path: path ?? saved?.path },
+        progress: this.#progress,
+        store: this.#store,
+        bestScore: this.#readProgress().lessons[lesson.id]?.bestScore,
+        onChange: this.#onChange,
+      })
+      this.#attempts.set(lab, attempt)
+      this.#shown?.leave(this.state?.id === lesson.id)
+      const replaced = this.#current.showTemporary(lab)
+      void attempt.begin(this.#current.ready())
+      await replaced
+      this.#store.list()
+    })
+  }
+
+  restart(): Promise<void> {
+    const { load, resumable, path } = this.#attempt().options
+    return this.open(load, { resumable, path })
+  }
+
+  close(): Promise<void> {
+    return this.#current.exclusive(async () => {
+      this.#shown?.leave(false)
+      await this.#current.closeTemporary()
+      this.#store.list()
+    })
+  }
+
+  goTo(pageIndex: number): Promise<void> {
+    return this.#attempt().goTo(pageIndex)
+  }
+
+  check(live: boolean): Promise<void> {
+    return this.#attempt().session.check(!live)
+  }
+
+  reveal(help: 'hint' | 'solution'): void {
+    this.#attempt().session.reveal(help)
+  }
+
+  skipTime(seconds: number): Promise<void> {
+    if (!(seconds >= 1 && seconds <= 600)) throw new LabUsageError('seconds must be between 1 and 600')
+    return this.#attempt().session.runner.skip(seconds)
   }
 
   picture(source: string): string {
@@ -78,52 +197,53 @@ export class LessonController {
     return `http://127.0.0.1:${await consoleOf(this.#current.lab).call('console.publish', { machine, port })}`
   }
 
-  openDrill(seed: number): Promise<void> {
-    return this.open(() => drill(seed))
+  /** The lesson's saved lab, or else a new one that will be saved. */
+  #keptLab(lesson: Lesson, options: LabOptions): { lab: Lab; saved?: SavedAttempt; note?: string } {
+    try {
+      const found = this.#savedAttempt(lesson.id)
+      const saved = found?.fingerprint === fingerprintOf(lesson) ? found : undefined
+      if (found && !saved) this.#store.remove(found.folder)
+      const lab = lessonLab(lesson, options, { keptIn: saved?.folder ?? this.#store.newFolder() })
+      lab.acquire()
+      return { lab, saved, note: saved ? notes.resumed : found && notes.changed }
+    } catch (error) {
+      return { lab: lessonLab(lesson, options), note: `This attempt cannot be saved: ${(error as Error).message}` }
+    }
   }
 
-  /** `load` runs again at each restart. If it throws, nothing changes. */
-  open(load: () => Lesson): Promise<void> {
-    return this.#current.exclusive(async ({ options }) => {
-      const lesson = load()
-      const lab = lessonLab(lesson, options)
-      const session = new LessonSession(lesson, runnerOf(lab), {
-        onChange: this.#onChange,
-        onProgress: (progress) => this.#progress.record(lesson.id, progress),
-      })
-      this.#attempts.set(lab, { session, load })
-      const replaced = this.#current.showTemporary(lab)
-      void session.start(this.#current.ready())
-      await replaced
-    })
+  #savedAttempt(id: string): SavedAttempt | undefined {
+    return this.#store.list().attempts.find((attempt) => attempt.id === id)
   }
 
-  restart(): Promise<void> {
-    return this.open(this.#attempt().load)
+  #read() {
+    const warnings: string[] = []
+    const warn = (message: string): void => void warnings.push(message)
+    const progress = this.#readProgress(warn)
+    return { progress, lessons: listLessons(progress, warn), warnings }
   }
 
-  close(): Promise<void> {
-    return this.#current.exclusive(() => this.#current.closeTemporary())
+  /** Lessons work without the file. The list warns of it, and so does a lesson that cannot save. */
+  #readProgress(warn?: (message: string) => void): Progress {
+    try {
+      return this.#progress.read()
+    } catch (error) {
+      warn?.((error as Error).message)
+      return emptyProgress()
+    }
   }
 
-  goTo(pageIndex: number): Promise<void> {
-    return this.#attempt().session.goTo(pageIndex)
-  }
-
-  check(live: boolean): Promise<void> {
-    return this.#attempt().session.check(!live)
-  }
-
-  skipTime(seconds: number): Promise<void> {
-    if (!(seconds >= 1 && seconds <= 600)) throw new LabUsageError('seconds must be between 1 and 600')
-    return this.#attempt().session.runner.skip(seconds)
+  get #shown(): Attempt | undefined {
+    return this.#attempts.get(this.#current.lab)
   }
 
   #attempt(): Attempt {
-    const attempt = this.#attempts.get(this.#current.lab)
-    if (!attempt) throw new LabUsageError('no lesson is open')
-    return attempt
+    if (!this.#shown) throw new LabUsageError('no lesson is open')
+    return this.#shown
   }
+}
+
+function savedLesson({ id, title, label, savedAt }: SavedAttempt): SavedLesson {
+  return { id, title, label, savedAt }
 }
 
 function folderPath(typed: string): string {

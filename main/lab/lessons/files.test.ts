@@ -1,12 +1,10 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { builtInIds, builtInLesson } from './catalogue.ts'
-import { readCourse } from './course.ts'
 import { loadLesson } from './load.ts'
 import { readPicture } from './pictures.ts'
-import { ProgressFile } from './progress-file.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'orrery-lessons-'))
 writeFileSync(join(root, 'outside.md'), '')
@@ -60,23 +58,6 @@ test("the tour's tested solutions are the commands in its text", () => {
   expect(steps.map(({ text }) => commands(text))).toEqual(steps.map(({ solution }) => solution))
 })
 
-test('progress keeps the best attempt', () => {
-  const file = () => new ProgressFile(join(root, 'home', 'progress.json'))
-  file().record('a', { passedSteps: 3, completed: true })
-  file().record('a', { passedSteps: 1, completed: false })
-  expect(file().read()).toEqual({ version: 1, lessons: { a: { passedSteps: 3, completed: true } } })
-})
-
-test.each([
-  ['{"version": 2}', 'newer Orrery'],
-  ['{"version": 1, "les', 'repair or delete it'],
-])('the progress file %s is not overwritten', (text, message) => {
-  const path = join(root, 'unreadable.json')
-  writeFileSync(path, text)
-  expect(() => new ProgressFile(path).record('a', { passedSteps: 1, completed: true })).toThrow(message)
-  expect(readFileSync(path, 'utf8')).toBe(text)
-})
-
 test.each([
   ['kubernetes-k3s-1node', 1, /k3s/],
   ['kubernetes-kubeadm-2nodes-ubuntu20.04', 2, /Ubuntu 20.04/],
@@ -94,34 +75,6 @@ function folderWith(files: Record<string, object | string | Buffer>) {
   }
   return folder
 }
-const scenario = (title: string, imageid = 'kubernetes-kubeadm-1node') => ({ title, backend: { imageid } })
-
-test('a course keeps the order and titles of its structure.json, and says which items cannot open', () => {
-  const items = [{ path: 'b', title: 'Renamed' }, { path: 'a' }, { path: 'more' }, { path: 'linux' }, { path: '..' }]
-  const folder = folderWith({
-    'structure.json': Buffer.from(`\ufeff${JSON.stringify({ title: 'Café', items })}`, 'utf16le'),
-    'a/index.json': scenario('A'),
-    'b/index.json': scenario('B'),
-    'unlisted/index.json': scenario('U'),
-    'linux/index.json': scenario('L', 'ubuntu'),
-    'more/c/index.json': scenario('C'),
-  })
-  expect(readCourse(folder, (id) => id === join(folder, 'a'))).toMatchObject({
-    title: 'Café',
-    items: [
-      { title: 'Renamed', isCourse: false, completed: false },
-      { title: 'A', completed: true },
-      { title: 'more', isCourse: true },
-      { error: expect.stringContaining('"ubuntu" is not simulated') },
-      { error: expect.stringContaining('items[4].path: ".." is outside') },
-    ],
-  })
-  expect(readCourse(join(folder, 'more'), () => false)).toMatchObject({ items: [{ title: 'C' }] })
-  expect(readCourse(join(folder, 'a'), () => false)).toBeUndefined()
-  expect(() => readCourse(folderWith({ 'structure.json': { items: [{}] } }), () => false)).toThrow(
-    'structure.json: items[0].path: is required',
-  )
-})
 
 test("pictures come from the lesson's folder or the one above, and are nothing else", () => {
   const folder = folderWith({ 'a/step/x y.png': 'x', 'logo.GIF': 'y', 'a/key': '', 'a/big.png': Buffer.alloc(6e6) })

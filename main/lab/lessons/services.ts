@@ -35,16 +35,26 @@ export function lessonServices(
       throw new BridgeError({ code, message: (error as Error).message })
     }
   }
-  const act = (action: (lessons: LessonController) => Promise<void>): Promise<null> => ask(action).then(() => null)
-  // A restarted ephemeral lab is empty, so the lesson has to be set up again.
+  const act = (action: (lessons: LessonController) => Promise<void> | void): Promise<null> =>
+    ask(action).then(() => null)
+  // A lesson's lab starts over with the lesson, which sets it up again.
   const restart = (): Promise<LabState> => act((lessons) => lessons.restart()).then(() => current.ready())
   return {
     controller: load,
     calls: {
       'lesson.list': async () => (await load()).list(),
+      'lesson.plan': () => ask((lessons) => lessons.plan()),
+      'lesson.saved': () => ask((lessons) => lessons.saved()),
+      'lesson.next': () => ask((lessons) => lessons.next() ?? null),
       'lesson.open': (from) =>
-        act((lessons) => ('id' in from ? lessons.openBuiltIn(from.id) : lessons.openFolder(from.folder))),
-      'lesson.course': ({ folder }) => ask((lessons) => lessons.course(folder)),
+        act((lessons) =>
+          'id' in from ? lessons.openById(from.id, from.path) : lessons.openFolder(from.folder, from.path),
+        ),
+      'lesson.continue': ({ id }) => act((lessons) => lessons.continue(id)),
+      'lesson.discard': ({ id }) => act((lessons) => lessons.discard(id)),
+      'lesson.addCourse': ({ folder, movedFrom }) => ask((lessons) => lessons.addCourse(folder, movedFrom) ?? null),
+      'lesson.removeCourse': ({ id }) => act((lessons) => lessons.removeCourse(id)),
+      'lesson.reveal': ({ help }) => act((lessons) => lessons.reveal(help)),
       'lesson.picture': ({ source }) => ask((lessons) => lessons.picture(source)),
       'lesson.trafficUrl': ({ host, port }) => ask((lessons) => lessons.trafficUrl(host, port)),
       'lesson.openDrill': ({ seed }) => act((lessons) => lessons.openDrill(seed)),

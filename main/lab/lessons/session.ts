@@ -2,20 +2,40 @@ import type { LessonPage, LessonState } from '../../../preload/contract/lessons.
 import { LabUsageError } from '../usage-error.ts'
 import type { Lesson, Step } from './lesson.ts'
 import { readPicture } from './pictures.ts'
-import type { LessonProgress } from './progress-file.ts'
+import type { AttemptRecord } from './progress-file.ts'
 import type { LessonRunner } from './runner.ts'
 
-interface SessionPage extends Step {
-  readonly label: string
-  result?: LessonPage['result']
+/** A longer time without a check or a click counts as a break. */
+const activityGapMaxMs = 5 * 60_000
+/** How often the time spent is saved while nothing else changes. */
+const saveIntervalMs = 60_000
+
+/** What the learner has done on a page. */
+interface PageState {
   setup?: LessonPage['setup']
+  result?: LessonPage['result']
+  hintsShown?: number
+  solutionShown?: boolean
+}
+
+interface SessionPage extends Step, PageState {
+  readonly label: string
   checking?: Promise<void>
+}
+
+/** All that a session needs, beside its cluster, to be continued. */
+export interface SessionSnapshot {
+  readonly startedAt: number
+  readonly seconds: number
+  readonly failedChecks: number
+  readonly pageIndex: number
+  readonly pages: readonly PageState[]
 }
 
 export interface SessionListener {
   onChange(): void
   /** What it throws is shown to the user. */
-  onProgress(progress: LessonProgress): void
+  onProgress(attempt: AttemptRecord, snapshot: SessionSnapshot): void
 }
 
 /** One attempt at a lesson: the current page, and what has been set up and passed. */
@@ -24,11 +44,17 @@ export class LessonSession {
   readonly runner: LessonRunner
   readonly #listener: SessionListener
   readonly #pages: readonly SessionPage[]
-  #index = 0
+  readonly #startedAt: number
+  #index: number
+  #seconds: number
+  #failedChecks: number
+  #activeAt = Date.now()
+  #savedAt = 0
   #phase: LessonState['phase'] = 'starting'
   #error: string | undefined
 
-  constructor(lesson: Lesson, runner: LessonRunner, listener: SessionListener) {
+  /** With `saved`, call `resume` instead of `start`. */
+  constructor(lesson: Lesson, runner: LessonRunner, listener: SessionListener, saved?: SessionSnapshot) {
     this.lesson = lesson
     this.runner = runner
     this.#listener = listener
@@ -37,12 +63,16 @@ export class LessonSession {
       ...(intro ? [{ ...intro, label: 'Introduction' }] : []),
       ...steps.map((step, index) => ({ ...step, label: `Step ${index + 1} of ${steps.length}` })),
       { ...finish, label: 'Summary' },
-    ]
+    ].map((page, index) => ({ ...page, ...saved?.pages[index] }))
+    this.#startedAt = saved?.startedAt ?? Date.now()
+    this.#index = saved?.pageIndex ?? 0
+    this.#seconds = saved?.seconds ?? 0
+    this.#failedChecks = saved?.failedChecks ?? 0
   }
 
   get state(): LessonState {
     const { id, kind } = this.lesson
-    const { label, title, text, hints = [], solution, view, result, setup, verify, live } = this.#pages[this.#index]!
+    const { label, title, text, hints = [], hintsShown, solution, view, result, setup, verify, live } = this.#page
     const check = !verify ? 'none' : (live ?? kind !== undefined) ? 'live' : 'manual'
     return {
       id,
@@ -53,8 +83,8 @@ export class LessonSession {
       notes: this.lesson.notes,
       pageIndex: this.#index,
       pageCount: this.#pages.length,
-      page: { label, title, text, hints, solution, view, result, setup, check },
-      completed: this.#progress().completed,
+      page: { label, title, text, hints, hintsShown, solution, view, result, setup, check, settled: this.#isSettled },
+      completed: this.#record().completed,
     }
   }
 
@@ -62,7 +92,7 @@ export class LessonSession {
   picture(source: string): string {
     const { folder } = this.lesson
     if (!folder) throw new LabUsageError('this lesson has no folder')
-    return readPicture(folder, this.#pages[this.#index]!.file ?? '', source)
+    return readPicture(folder, this.#page.file ?? '', source)
   }
 
   /** Reports a failure through `state`. */
@@ -76,31 +106,84 @@ export class LessonSession {
     })
   }
 
+  /** Continues in a cluster that is already set up. Reports a failure through `state`. */
+  resume(clusterRestored: Promise<unknown>): Promise<void> {
+    return this.#prepare(() => clusterRestored)
+  }
+
   async goTo(index: number): Promise<void> {
     this.#checkReady()
     if (!Number.isInteger(index) || !this.#pages[index] || (index > 0 && !this.#pages[index - 1]!.setup)) {
       throw new LabUsageError('pages open in order')
     }
+    this.#countTime()
     this.#index = index
     this.#phase = 'preparing'
     await this.#prepare(() => this.#listener.onChange())
   }
 
-  async check(fast: boolean): Promise<void> {
+  /** `asked` is false for the checks that the window repeats by itself. */
+  async check(asked: boolean): Promise<void> {
     this.#checkReady()
-    const page = this.#pages[this.#index]!
-    if (!page.verify || page.result?.passed) return
+    const page = this.#page
+    if (!page.verify || this.#isSettled) return
     page.checking ??= this.runner
-      .verify(page.verify, fast)
+      .verify(page.verify, asked)
       .then((result) => {
         // The next page's setup may have changed what the script saw.
-        if (page !== this.#pages[this.#index]) return
+        if (page !== this.#page || this.#isSettled) return
+        const changed = result.passed !== (page.result?.passed ?? false)
+        const failed = asked && !result.passed
         page.result = result
-        if (result.passed) this.#save()
+        if (failed) this.#failedChecks++
+        this.#countTime()
+        if (changed || failed || Date.now() - this.#savedAt > saveIntervalMs) this.save()
         this.#listener.onChange()
       })
       .finally(() => (page.checking = undefined))
     await page.checking
+  }
+
+  /** Counts the open page's next hint or its solution. Reading a solution after passing is no help. */
+  reveal(help: 'hint' | 'solution'): void {
+    this.#checkReady()
+    const page = this.#page
+    if (help === 'hint') page.hintsShown = Math.min((page.hintsShown ?? 0) + 1, page.hints?.length ?? 0)
+    else if (page.solution && !page.result?.passed) page.solutionShown = true
+    this.save()
+    this.#listener.onChange()
+  }
+
+  /** Reports the attempt to the listener, unless a page is half set up. */
+  save(): void {
+    if (this.#phase !== 'ready') return
+    this.#countTime()
+    this.#savedAt = Date.now()
+    const record = this.#record()
+    const { startedAt, seconds, failedChecks } = record
+    const pages = this.#pages.map(({ setup, result, hintsShown, solutionShown }) => ({
+      setup,
+      result,
+      hintsShown,
+      solutionShown,
+    }))
+    try {
+      this.#listener.onProgress(record, { startedAt, seconds, failedChecks, pageIndex: this.#index, pages })
+      this.#error = undefined
+    } catch (error) {
+      this.#error = `Progress was not saved: ${(error as Error).message}`
+    }
+  }
+
+  get #page(): SessionPage {
+    return this.#pages[this.#index]!
+  }
+
+  /** Later steps undo earlier ones on purpose, and an incident's score is final. */
+  get #isSettled(): boolean {
+    const { result } = this.#page
+    if (!result?.passed) return false
+    return result.score !== undefined || this.#pages[this.#index + 1]?.setup !== undefined
   }
 
   #checkReady(): void {
@@ -108,16 +191,17 @@ export class LessonSession {
   }
 
   async #setUp(): Promise<NonNullable<LessonPage['setup']>> {
-    const page = this.#pages[this.#index]!
+    const page = this.#page
     return (page.setup ??= await this.runner.setUp(page))
   }
 
-  async #prepare(first: () => Promise<void> | void): Promise<void> {
+  async #prepare(first: () => unknown): Promise<void> {
     try {
       await first()
       await this.#setUp()
       this.#phase = 'ready'
-      if (this.#progress().completed) this.#save()
+      this.#activeAt = Date.now()
+      this.save()
     } catch (error) {
       this.#phase = 'failed'
       this.#error = (error as Error).message
@@ -125,19 +209,27 @@ export class LessonSession {
     this.#listener.onChange()
   }
 
-  #progress(): LessonProgress {
-    const checked = this.#pages.filter(({ verify }) => verify)
-    const passedSteps = checked.filter(({ result }) => result?.passed).length
-    const completed = checked.length > 0 ? passedSteps === checked.length : this.#pages.at(-1)!.setup !== undefined
-    return { passedSteps, completed }
+  #countTime(): void {
+    const now = Date.now()
+    this.#seconds += Math.min(Math.max(now - this.#activeAt, 0), activityGapMaxMs) / 1000
+    this.#activeAt = now
   }
 
-  #save(): void {
-    try {
-      this.#listener.onProgress(this.#progress())
-      this.#error = undefined
-    } catch (error) {
-      this.#error = `Progress was not saved: ${(error as Error).message}`
+  #record(): AttemptRecord {
+    const pages = this.#pages
+    const checked = pages.filter(({ verify }) => verify)
+    const passedSteps = checked.filter(({ result }) => result?.passed).length
+    return {
+      startedAt: this.#startedAt,
+      updatedAt: this.#activeAt,
+      seconds: Math.round(this.#seconds),
+      passedSteps,
+      completed: checked.length > 0 ? passedSteps === checked.length : pages.at(-1)!.setup !== undefined,
+      skippedSteps: pages.filter(({ verify, result }, at) => verify && !result?.passed && pages[at + 1]?.setup).length,
+      failedChecks: this.#failedChecks,
+      hints: pages.reduce((sum, { hintsShown = 0 }) => sum + hintsShown, 0),
+      solutions: pages.filter(({ solutionShown }) => solutionShown).length,
+      score: checked.findLast(({ result }) => result?.passed)?.result?.score,
     }
   }
 }

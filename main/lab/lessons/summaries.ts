@@ -1,30 +1,44 @@
-import type { LessonCalls, LessonSummary } from '../../../preload/contract/lessons.ts'
-import { builtInIds, builtInLesson } from './catalogue.ts'
-import { topicTitles } from './curriculum.ts'
-import type { ProgressFile } from './progress-file.ts'
+import { join } from 'node:path'
+import type { LessonSummary } from '../../../preload/contract/lessons.ts'
+import { builtInFolder, builtInIds } from './catalogue.ts'
+import { topicTitles, type Topic } from './curriculum.ts'
+import { readIndex } from './index-file.ts'
+import { LessonFolder } from './lesson-folder.ts'
+import type { Progress } from './progress-file.ts'
 
-/** The built-in lessons with the user's progress. An unreadable file becomes a warning. */
-export function listLessons(progress: ProgressFile): LessonCalls['lesson.list']['result'] {
-  const warnings: string[] = []
-  const orWarn = <T>(read: () => T): T[] => {
+/** Such as `CKA: RBAC`. */
+export function topicLabel(topic: Topic): string {
+  return `${topic.split('/')[0]!.toUpperCase()}: ${topicTitles[topic]}`
+}
+
+/** Reads only the lesson's `index.json`. */
+export function summarize(folder: string, id: string, progress: Progress): LessonSummary {
+  const index = readIndex(new LessonFolder(folder))
+  const { title, description, kind, level, minutes, prerequisites, keywords } = index
+  const { passedSteps = 0, completed = false, bestScore } = progress.lessons[id] ?? {}
+  return {
+    ...{ id, title, description, kind, level, minutes, prerequisites, keywords },
+    topics: index.topics.map(topicLabel),
+    checkedSteps: index.details.steps.filter(({ verify }) => verify).length,
+    passedSteps,
+    completed,
+    bestScore,
+  }
+}
+
+export function brokenSummary(id: string, title: string, error: string): LessonSummary {
+  const empty = { description: '', topics: [], prerequisites: [], keywords: [] }
+  return { ...empty, id, title, error, checkedSteps: 0, passedSteps: 0, completed: false }
+}
+
+/** The built-in lessons with the learner's progress. An unreadable one is reported and left out. */
+export function listLessons(progress: Progress, warn: (message: string) => void): LessonSummary[] {
+  return builtInIds().flatMap((id) => {
     try {
-      return [read()]
+      return [summarize(join(builtInFolder(), id), id, progress)]
     } catch (error) {
-      warnings.push((error as Error).message)
+      warn((error as Error).message)
       return []
     }
-  }
-  const [attempts] = orWarn(() => progress.read().lessons)
-  const lessons = builtInIds()
-    .flatMap((id) => orWarn(() => builtInLesson(id)))
-    .map(({ id, title, description, kind, topics, steps }): LessonSummary => ({
-      id,
-      title,
-      description,
-      kind,
-      topics: topics.map((topic) => `${topic.split('/')[0]!.toUpperCase()}: ${topicTitles[topic]}`),
-      checkedSteps: steps.filter(({ verify }) => verify).length,
-      ...(attempts?.[id] ?? { passedSteps: 0, completed: false }),
-    }))
-  return { lessons, warnings }
+  })
 }

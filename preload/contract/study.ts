@@ -1,0 +1,75 @@
+import type { ExamOptions } from './exam.ts'
+import type { LessonSummary } from './lessons.ts'
+
+/** How many unfinished lessons keep their clusters. */
+export const savedLessonsMax = 5
+
+export type Curriculum = ExamOptions['curriculum']
+
+export interface PathSection {
+  readonly title: string
+  readonly lessons: readonly LessonSummary[]
+}
+
+/** Lessons in teaching order: a built-in path, or a course folder. */
+export interface StudyPath {
+  /** A course's id is its folder. */
+  readonly id: string
+  readonly title: string
+  readonly description: string
+  readonly isCourse: boolean
+  /** The exam that it prepares for. */
+  readonly exam?: Curriculum
+  readonly sections: readonly PathSection[]
+  /** Why a course cannot be read. */
+  readonly error?: string
+}
+
+export interface NextLesson {
+  readonly path: Pick<StudyPath, 'id' | 'title' | 'isCourse' | 'exam'>
+  /** Absent when the rest of the path is complete. */
+  readonly lesson?: LessonSummary
+}
+
+/** An unfinished lesson whose cluster is kept. */
+export interface SavedLesson {
+  readonly id: string
+  readonly title: string
+  /** The page, such as `Step 2 of 3`. */
+  readonly label: string
+  /** Milliseconds since 1970. */
+  readonly savedAt: number
+}
+
+export interface Competency {
+  /** Such as `cka/rbac`. */
+  readonly topic: string
+  readonly title: string
+  readonly status: 'new' | 'started' | 'weak' | 'due' | 'strong'
+  /** The evidence for the status, as a sentence. */
+  readonly reason: string
+  readonly completedLessons: number
+  readonly lessonCount: number
+  /** What to take to practise it. */
+  readonly lesson?: Pick<LessonSummary, 'id' | 'title'>
+}
+
+export interface CurriculumProgress {
+  readonly domains: readonly {
+    readonly title: string
+    /** In percent of the exam. */
+    readonly weight: number
+    readonly competencies: readonly Competency[]
+  }[]
+  /** What to practise next, most urgent first, each with a different lesson. */
+  readonly suggestions: readonly Competency[]
+}
+
+export interface StudyPlan {
+  readonly paths: readonly StudyPath[]
+  /** The path from which the learner last opened a lesson. */
+  readonly currentPath?: string
+  readonly progress: Readonly<Record<Curriculum, CurriculumProgress>>
+  readonly saved: readonly SavedLesson[]
+  readonly warnings: readonly string[]
+}
