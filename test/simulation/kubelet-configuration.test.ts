@@ -130,3 +130,10 @@ test('the static CPU manager gives Guaranteed pods processors of their own', asy
   await lab.cluster.kernel.runFor(45_000)
   expect(await run('cat /var/lib/kubelet/cpu_manager_state')).toContain(`"defaultCpuSet":"0-${cpus - 1}"`)
 })
+
+test('flags in /etc/default/kubelet override the configuration file', async () => {
+  expect(await run('cat /etc/default/kubelet')).toBe('KUBELET_EXTRA_ARGS=\n')
+  await run("sed -i 's/=$/=--max-pods=37/' /etc/default/kubelet; systemctl restart kubelet")
+  await lab.cluster.kernel.runFor(12_000)
+  expect((await node()).status!.capacity!.pods).toBe('37')
+})

@@ -29,6 +29,7 @@ const texts: Readonly<Record<string, string>> = {
   'etc/shells': '/bin/sh\n/bin/bash\n/bin/dash\n',
   'etc/resolv.conf': 'nameserver 192.168.64.1\n',
   'etc/fstab': '/dev/vda1 / ext4 errors=remount-ro 0 1\n',
+  'etc/default/kubelet': 'KUBELET_EXTRA_ARGS=\n',
   'etc/modules-load.d/k8s.conf': 'overlay\nbr_netfilter\n',
   'etc/sysctl.d/k8s.conf':
     'net.bridge.bridge-nf-call-iptables = 1\nnet.bridge.bridge-nf-call-ip6tables = 1\nnet.ipv4.ip_forward = 1\n',
