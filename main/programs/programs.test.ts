@@ -17,6 +17,17 @@ async function withClient(): Promise<{ node: NodeUnderTest; client: string }> {
   return { node, client: containerId }
 }
 
+test('curl reports a redirect that it has or has not followed', async () => {
+  const { node, client } = await withClient()
+  const script = 'mkdir /usr/share/nginx/html/docs; echo hi > /usr/share/nginx/html/docs/index.html'
+  const web = await node.run('nginx:1.29')
+  await node.kernel.runFor(500)
+  await node.exec(web.containerId, 'sh', '-c', script)
+  const report = ['-s', '-o', '/dev/null', '-w', '%{http_code} %{num_redirects} %{redirect_url}', `${web.ip}/docs`]
+  expect((await node.exec(client, 'curl', ...report)).out).toBe(`301 0 http://${web.ip}/docs/`)
+  expect((await node.exec(client, 'curl', '-L', ...report)).out).toBe('200 1 ')
+})
+
 test('curl and wget reach nginx by address and by name, and fail as they really do', async () => {
   const { node, client } = await withClient()
   const web = await node.run('nginx:1.29')
@@ -320,6 +331,7 @@ test('every image of the catalogue can be built, and finds its own command', asy
 })
 
 test.each([
+  ['awk \'BEGIN { print 1,\n 2; printf "%s-%s", ",",\n 4 }\'', '1 2\n,-4'],
   ['echo "a b c" | awk \'{print $2, NF}\'', 'b 3\n'],
   ["printf 'x:1\\ny:2\\n' | awk -F: '{s+=$2} END {print s, NR}'", '3 2\n'],
   ['seq 5 | awk \'$1 > 2 && /[34]/ {printf "%d;", $1*2} END {print ""}\'', '6;8;\n'],

@@ -255,17 +255,16 @@ async function transfer(
     }
     const { response } = result
     const location = response.headers.location
-    if (flags.has('L') && location !== undefined && response.status >= 300 && response.status < 400 && redirects < 50) {
-      const next = redirectTarget(address, location)
-      if (next) {
-        if (response.status === 303 || (response.status < 303 && method === 'POST')) {
-          method = 'GET'
-          body = undefined
-        }
-        referrer = result.downloaded && urlOf(address)
-        address = next
-        continue
+    const isRedirect = location !== undefined && response.status >= 300 && response.status < 400
+    const next: WebAddress | undefined = isRedirect ? redirectTarget(address, location) : undefined
+    if (flags.has('L') && next && redirects < 50) {
+      if (response.status === 303 || (response.status < 303 && method === 'POST')) {
+        method = 'GET'
+        body = undefined
       }
+      referrer = result.downloaded && urlOf(address)
+      address = next
+      continue
     }
     const isObject = response.body !== undefined && !(response.body instanceof Uint8Array)
     const bytes = isObject ? new TextEncoder().encode(`${JSON.stringify(response.body, null, 2)}\n`) : result.body
@@ -313,6 +312,7 @@ async function transfer(
             address,
             result.address.address,
             response.headers['content-type'] ?? '',
+            { count: redirects },
           ),
         )
       return say(22, `The requested URL returned error: ${response.status}`)
@@ -344,6 +344,7 @@ async function transfer(
           address,
           result.address.address,
           response.headers['content-type'] ?? '',
+          { count: redirects, next },
         ),
       )
     return 0
@@ -434,6 +435,7 @@ function writeOut(
   address: WebAddress,
   remote: string,
   type: string,
+  redirects: { readonly count: number; readonly next?: WebAddress } = { count: 0 },
 ): string {
   const seconds = (elapsedMs / 1000).toFixed(6)
   const values: Readonly<Record<string, string>> = {
@@ -449,7 +451,8 @@ function writeOut(
     remote_ip: remote,
     remote_port: String(address.port),
     content_type: type,
-    num_redirects: '0',
+    num_redirects: String(redirects.count),
+    redirect_url: redirects.next ? urlOf(redirects.next) : '',
     exitcode: status === 0 ? '7' : '0',
   }
   return format

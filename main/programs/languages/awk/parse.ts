@@ -134,7 +134,8 @@ function tokenize(source: string): Token[] {
       continue
     }
     if (rest.startsWith('\n')) {
-      tokens.push({ kind: 'newline', text: '\n' })
+      const continues = tokens.at(-1)?.kind === 'operator' && tokens.at(-1)!.text === ','
+      if (!continues) tokens.push({ kind: 'newline', text: '\n' })
       at++
       continue
     }
