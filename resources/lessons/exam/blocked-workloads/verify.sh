@@ -1,6 +1,7 @@
 . /opt/orrery/lesson.sh
 ns={{param.ns}}
 admitted() {
+  rolled_out deployment/billing 2 -n $ns && return
   kubectl -n $ns get deployment billing -o json --request-timeout=3s |
     jq '.spec.template + {apiVersion: "v1", kind: "Pod"} | .metadata.generateName = "billing-"' |
     kubectl -n $ns create --dry-run=server --request-timeout=3s -f -

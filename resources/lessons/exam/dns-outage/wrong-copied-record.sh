@@ -4,7 +4,8 @@ kubectl -n kube-system get {{param.server.object}} -o yaml |
 kubectl -n kube-system get service kube-dns -o yaml |
   sed 's|{{param.service.bad}}|{{param.service.fixed}}|' | kubectl replace -f -
 kubectl -n kube-system get configmap coredns -o json |
-  jq '.data.Corefile += "{{param.zone.name}}:53 {\n    hosts {\n192.0.2.31 mail.{{param.zone.name}}\n}\n}\n"' | kubectl replace -f -
+  jq '.data.Corefile += "{{param.zone.name}}:53 {\n    hosts {\n192.0.2.31 mail.{{param.zone.name}}\n}\n}\n"' |
+  kubectl replace -f -
 kubectl -n kube-system rollout restart deployment/coredns
 ssh node01 "sed -i 's|{{param.kubelet.bad}}|{{param.kubelet.good}}|' /var/lib/kubelet/config.yaml"
 ssh node01 systemctl restart kubelet
