@@ -6,6 +6,7 @@ import { parseSpec } from '../../main/cluster/spec/spec.ts'
 import { FileBacking } from '../../main/kernel/disk.node.ts'
 import { FileInode } from '../../main/node/runtime/files/inode.ts'
 import { runtimeState } from '../../main/node/runtime/state.ts'
+import type { Systemd } from '../../main/node/systemd/systemd.ts'
 import { bootedLab, createLab, type SimulatedLab } from './simulated-lab.ts'
 
 let folder: string
@@ -45,6 +46,20 @@ test('deleted and moved system files stay so, also over a run without a login', 
   expect(deleted.filter((path) => host.files.exists(path))).toEqual(['/etc/timezone'])
   expect(manifests.list().map(({ path }) => path)).not.toContain(manifest)
   expect(host.files.readText('/root/scheduler.yaml')).toContain('kube-scheduler')
+})
+
+test('a disabled service stays disabled, until it is enabled again', () => {
+  const reopened = (change: (systemd: Systemd) => unknown): Systemd => {
+    const { cluster } = open()
+    const { systemd } = cluster.nodes.get('controlplane')!
+    change(systemd)
+    cluster.saveFiles()
+    return open().cluster.nodes.get('controlplane')!.systemd
+  }
+  const enabled = (systemd: Systemd) => ['containerd', 'kubelet'].filter((name) => systemd.status(name).enabled)
+  expect(enabled(reopened((systemd) => systemd.enable('kubelet', false)))).toEqual(['containerd'])
+  expect(enabled(reopened(() => {}))).toEqual(['containerd'])
+  expect(enabled(reopened((systemd) => systemd.enable('kubelet', true)))).toEqual(['containerd', 'kubelet'])
 })
 
 test('a failed save is reported and tried again', () => {

@@ -19,7 +19,7 @@ import { dnsResolver } from '../../node/network/dns/client.ts'
 import { policyAgent } from '../../node/network/policy/policy-agent.ts'
 import { NodePodNetwork } from '../../node/network/pod-network.ts'
 import { standIn } from '../../programs/servers/placeholder.ts'
-import { Systemd } from '../../node/systemd/systemd.ts'
+import { Systemd, type UnitDeclaration } from '../../node/systemd/systemd.ts'
 import type { ClusterOptions } from '../cluster-options.ts'
 import type { History } from '../history/history.ts'
 import { machineEtcdctl } from '../node-tools/etcdctl.ts'
@@ -47,6 +47,7 @@ import { runtimeUnits } from './runtime-units.ts'
 import type { MachineSpec } from '../spec/spec.ts'
 import { startKubelet } from './components/kubelet.ts'
 import { programTable } from './components/program-table.ts'
+import { bootLinks } from './boot-links.ts'
 import { installDefaultCni } from './default-cni.ts'
 import { settingWarnings } from './setting-warnings.ts'
 
@@ -142,7 +143,7 @@ export class ClusterNode {
       machineMemoryBytes: spec.memoryBytes,
     }
     this.#containerTools = lazyContainerTools({ machine, runtime, images: options.images, host: () => this.host })
-    this.systemd = new Systemd(machine, [
+    const units: UnitDeclaration[] = [
       ...runtimeUnits(spec.containerRuntime, runtime),
       {
         name: 'kubelet',
@@ -184,7 +185,8 @@ export class ClusterNode {
           certificate: policyAgentCertificate,
         }),
       },
-    ])
+    ]
+    this.systemd = new Systemd(machine, units, bootLinks(machine, units, options.epoch))
   }
 
   /** The machine as root sees it. */

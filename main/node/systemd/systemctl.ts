@@ -1,7 +1,7 @@
 import type { Machine } from '../../kernel/machine.ts'
 import { outputFormats } from './journal-format.ts'
 import { CommandError, fullName, namesUnit, readArguments, systemdVersion, type Arguments } from './options.ts'
-import { processOf, type Systemd, type UnitStatus } from './systemd.ts'
+import { bootLinkPath, processOf, type Systemd, type UnitStatus } from './systemd.ts'
 import { properties, statusText, unitFile, type UnitFiles } from './unit-text.ts'
 
 /** What a command of a node prints and answers. */
@@ -162,7 +162,7 @@ async function change(invocation: Invocation, verb: string, { declaration, state
   const unit = fullName(name)
   let job: Promise<void> | undefined
   if (verb === 'enable' || verb === 'disable') {
-    const link = `/etc/systemd/system/multi-user.target.wants/${unit}`
+    const link = bootLinkPath(name)
     if (systemd.enable(name, verb === 'enable') && !options.has('quiet'))
       output.stderr += verb === 'enable' ? `Created symlink ${link} → ${path}.\n` : `Removed "${link}".\n`
     if (options.has('now')) await change(invocation, verb === 'enable' ? 'start' : 'stop', systemd.status(name))

@@ -21,6 +21,19 @@ export interface UnitDeclaration {
   readonly program: (process: Process) => Program
 }
 
+/** Records which units start at boot. */
+export interface BootLinks {
+  has(name: string): boolean
+  set(unit: UnitDeclaration, enabled: boolean): void
+}
+
+function linksInMemory(units: readonly UnitDeclaration[]): BootLinks {
+  const states = new Map(units.map(({ name, enabled }) => [name, enabled]))
+  return { has: (name) => states.get(name) === true, set: ({ name }, enabled) => void states.set(name, enabled) }
+}
+
+export const bootLinkPath = (name: string): string => `/etc/systemd/system/multi-user.target.wants/${name}.service`
+
 /** The name of a unit's main process. */
 export function processOf({ name, process = name }: UnitDeclaration): string {
   return process
@@ -65,7 +78,6 @@ interface Unit {
   /** Whether systemd shall start it again when it dies. */
   wanted: boolean
   timer: { cancel(): void } | undefined
-  enabled: boolean
   ended: string | undefined
   restarts: number
   readonly launches: { readonly time: number; readonly pid: number }[]
@@ -81,10 +93,12 @@ export class Systemd {
   readonly boots: number[] = []
   readonly #machine: Machine
   readonly #units = new Map<string, Unit>()
+  readonly #links: BootLinks
   #nextPid = 612
 
-  constructor(machine: Machine, units: readonly UnitDeclaration[]) {
+  constructor(machine: Machine, units: readonly UnitDeclaration[], links: BootLinks = linksInMemory(units)) {
     this.#machine = machine
+    this.#links = links
     for (const declaration of units) {
       const journal = new Journal(() => machine.kernel.now())
       this.#units.set(declaration.name, {
@@ -97,7 +111,6 @@ export class Systemd {
         mainPid: 0,
         wanted: false,
         timer: undefined,
-        enabled: declaration.enabled,
         ended: undefined,
         restarts: 0,
         launches: [],
@@ -112,8 +125,7 @@ export class Systemd {
   /** Starts what is enabled: the machine has booted. `without` are left for whoever starts them later. */
   boot(without: readonly string[] = []): void {
     this.boots.push(this.#machine.kernel.now())
-    for (const unit of this.#units.values())
-      if (unit.enabled && !without.includes(unit.declaration.name)) this.start(unit.declaration.name)
+    for (const name of this.#units.keys()) if (this.#links.has(name) && !without.includes(name)) this.start(name)
   }
 
   names(): string[] {
@@ -122,17 +134,17 @@ export class Systemd {
 
   /** Throws systemd's words for a unit that does not exist. */
   status(name: string): UnitStatus {
-    const { declaration, state, subState, since, mainPid, journal, enabled, ended, restarts, launches } =
-      this.#unit(name)
+    const { declaration, state, subState, since, mainPid, journal, ended, restarts, launches } = this.#unit(name)
+    const enabled = this.#links.has(name)
     const pidAt = (time: number): number => launches.findLast((launch) => launch.time <= time)?.pid ?? 0
     return { declaration, state, subState, since, mainPid, journal, enabled, ended, restarts, pidAt }
   }
 
   /** Whether the unit starts at boot; answers whether that was a change. */
   enable(name: string, enabled: boolean): boolean {
-    const unit = this.#unit(name)
-    const changed = unit.enabled !== enabled
-    unit.enabled = enabled
+    const { declaration } = this.#unit(name)
+    const changed = this.#links.has(name) !== enabled
+    if (changed) this.#links.set(declaration, enabled)
     return changed
   }
 
