@@ -17,6 +17,7 @@ function spawn(product: string, host: LabState['host']): Worker {
 
 /** Loads the next lab's thread while the caller loads its own code. Unused, it does not keep the process alive. */
 export function preloadThread(product: string, host: LabState['host']): void {
+  if (preloaded) return
   const worker = (preloaded = spawn(product, host))
   worker.unref()
   // Its replacement fails in the same way, and the lab reports that.

@@ -86,7 +86,7 @@ export class LabPool {
     while (this.#isShownReady) {
       const left = this.#others().find((task) => task.isLoaded && task.state.worked && !task.state.graded)
       const task = left ?? this.#nextToPrepare()
-      if (!task) return
+      if (!task) return this.#tasks.find(({ isLoaded }) => !isLoaded)?.preloadThread()
       try {
         if (left) await left.grade()
         else await this.#load(task, () => this.#isShownReady)

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { LabState } from '../../../../preload/contract/lab.ts'
 import { removePath } from '../../../kernel/busy-files.node.ts'
+import { preloadThread } from '../../cluster-thread.ts'
 import type { Lab, LabOptions } from '../../lab.ts'
 import { copyTree } from '../../store/folders.ts'
 import { commandsOf, lessonLab, runnerOf } from '../lesson-lab.ts'
@@ -66,6 +67,11 @@ export class TaskLab {
       }
     })
     return (this.#loading = loading)
+  }
+
+  /** Speeds up the next start, whichever task's it is. */
+  preloadThread(): void {
+    preloadThread(this.lab.options.product, this.lab.options.host)
   }
 
   /** Abandons the gradings that have been asked for, because the candidate is back. */
