@@ -6,7 +6,7 @@ is_narrow() {
   local verb
   field serviceaccount/report-runner .metadata.name $ns || return 1
   for verb in get list {{param.verb}}; do kubectl auth can-i $verb $crd --as=$account $ns || return 1; done
-  granted_only $account {{param.ns}} "(get|list|{{param.verb}}) $crd" && granted_only $account sales ''
+  only_rights "(get|list|{{param.verb}}) $crd" $account {{param.ns}} && only_rights '' $account sales
 }
 runner_works() {
   rolled_out deployment/runner 1 $ns &&
@@ -24,4 +24,4 @@ check 'Only the objects of the owner legacy are suspended' satisfies $crd \
 check 'report-runner has exactly the three rights, in one namespace' is_narrow
 check 'runner lists the objects as report-runner' runner_works
 guard 'The definition is unchanged' unchanged crd/$crd .metadata.generation
-guard 'The default ServiceAccount has no rights' granted_only system:serviceaccount:{{param.ns}}:default {{param.ns}} ''
+guard 'The default ServiceAccount has no rights' only_rights '' system:serviceaccount:{{param.ns}}:default {{param.ns}}
