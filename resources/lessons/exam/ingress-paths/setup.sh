@@ -15,7 +15,7 @@ kubectl create namespace {{param.ns}}
 # backend NAME PORT: answers with its name and the path that it was asked for.
 backend() {
   kubectl -n {{param.ns}} create configmap $1 \
-    --from-literal=default.conf="server { listen 80; location / { return 200 \"$1 \$request_uri\"; } }"
+    --from-literal=default.conf="server { listen 80; location / { return 200 \"$1 \$request_uri\\n\"; } }"
   eventually kubectl -n {{param.ns}} run $1 --image=nginx --override-type=strategic --overrides='{"spec": {
     "volumes": [{"name": "config", "configMap": {"name": "'$1'"}}],
     "containers": [{"name": "'$1'", "volumeMounts": [{"name": "config", "mountPath": "/etc/nginx/conf.d"}]}]}}'
