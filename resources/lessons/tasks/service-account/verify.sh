@@ -8,12 +8,12 @@ lists() {
 nothing_elsewhere() {
   local namespace
   for namespace in kube-node-lease $(field rolebindings '.items[*].metadata.namespace' -A | tr ' ' '\n' | sort -u); do
-    [ "$namespace" = default ] || granted_only $account:inventory "$namespace" '' || return
+    [ "$namespace" = default ] || only_rights '' $account:inventory "$namespace" || return
   done
 }
 check 'The Deployment uses ServiceAccount inventory' \
   equals inventory deployment/inventory .spec.template.spec.serviceAccountName
 check 'Its pod lists Services with its own token' lists
-check 'It can do nothing else in default' granted_only $account:inventory default '(get|list|watch) services'
+check 'It can do nothing else in default' only_rights '(get|list|watch) services' $account:inventory default
 check 'It has no permissions in other namespaces' nothing_elsewhere
-guard 'ServiceAccount default has no permissions' granted_only $account:default default ''
+guard 'ServiceAccount default has no permissions' only_rights '' $account:default default

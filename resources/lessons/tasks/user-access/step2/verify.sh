@@ -4,10 +4,10 @@ reads() { can get pods && can list pods; }
 nothing_elsewhere() {
   local namespace
   for namespace in default $(field rolebindings '.items[*].metadata.namespace' -A | tr ' ' '\n' | sort -u); do
-    [ "$namespace" = billing ] || granted_only auditor "$namespace" '' || return
+    [ "$namespace" = billing ] || only_rights '' auditor "$namespace" || return
   done
 }
 check 'auditor can get and list pods in billing' reads
 check 'auditor can read their logs' can get pods --subresource=log
-check 'auditor can do nothing else there' granted_only auditor billing '(get|list|watch) pods(/log)?'
+check 'auditor can do nothing else there' only_rights '(get|list|watch) pods(/log)?' auditor billing
 check 'auditor has no permissions in other namespaces' nothing_elsewhere
