@@ -1,8 +1,8 @@
 . /opt/orrery/lesson.sh
 endpoints=$(endpoints_of shop)
-serves() { [ "$(pods_of "$1" | grep -cFx "$endpoints")" = "$2" ]; }
+has_endpoints() { [ "$(pods_of "$1" | grep -cFx "$endpoints")" = "$2" ]; }
 check 'The Service has 4 ready endpoints' test "$(wc -w <<< "$endpoints")" = 4
-check '3 are replicas of blue' serves blue 3
-check '1 is a replica of green' serves green 1
+check '3 are replicas of blue' has_endpoints blue 3
+check '1 is a replica of green' has_endpoints green 1
 check 'The Service responds' responds shop 80
 for name in blue green; do guard "$name keeps its image" unchanged deployments/$name ..image; done
