@@ -1,0 +1,1 @@
+kubectl label "$(kubectl get pods -l state=suspect -o name)" app-

@@ -1,0 +1,1 @@
+echo 'env notin (prod), app in (shop)' > /root/selector.txt

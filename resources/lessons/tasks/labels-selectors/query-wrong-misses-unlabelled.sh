@@ -1,0 +1,1 @@
+echo 'app=shop,env in (dev,staging)' > /root/selector.txt

@@ -1,0 +1,1 @@
+echo 'env!=prod' > /root/selector.txt

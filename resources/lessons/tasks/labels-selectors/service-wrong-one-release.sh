@@ -1,0 +1,1 @@
+kubectl expose "$(kubectl get replicasets -o name)" --name=shop --port=80

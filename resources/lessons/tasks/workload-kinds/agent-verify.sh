@@ -1,0 +1,9 @@
+. /opt/orrery/lesson.sh
+nodes() {
+  kubectl get pods -o json | jq -r '[.items[] | select(.metadata.ownerReferences[0] | .kind == "DaemonSet" and .name == "agent")
+    | select(.status.containerStatuses[0].ready) | .spec.nodeName] | sort | join(" ")'
+}
+check 'agent is of a kind that follows new nodes' field daemonset/agent .metadata.name
+check 'It runs busybox' prints busybox field daemonset/agent '.spec.template.spec.containers[0].image'
+check 'Each of the 3 nodes has one ready pod of it' prints '^controlplane node01 node02$' nodes
+guard 'controlplane keeps its taint' prints control-plane field node/controlplane '.spec.taints[*].key'
