@@ -22,6 +22,18 @@ export function addonName(text: string): AddonName {
   throw new LabUsageError(`unknown add-on ${JSON.stringify(text)}; the add-ons are ${names.join(', ')}`)
 }
 
+/** What enabling the add-on creates, in order. */
+export function addonObjects(name: AddonName, product: string): KubeObject[] {
+  const addon = addons[name]
+  return addon.files
+    .flatMap((file) => readManifest(join(product, 'resources', file)))
+    .map((object) => addon.adjust?.(object) ?? object)
+    .map((object) => {
+      const labels = { ...object.metadata.labels, [ownerLabel]: name }
+      return { ...object, metadata: { ...object.metadata, labels } }
+    })
+}
+
 /** Installs and removes the add-ons of one cluster. Only objects that an add-on created carry its label. */
 export class Addons {
   readonly #client: ObjectClient
@@ -48,10 +60,7 @@ export class Addons {
     const status = await this.#status(name)
     if (status === 'unavailable') throw new LabUsageError(addons[name].unavailable!(this.#spec))
     if (status === 'installed') throw new LabUsageError(`${name} is already installed, from a manifest or a chart`)
-    for (const object of this.#objects(name)) {
-      const labels = { ...object.metadata.labels, [ownerLabel]: name }
-      await this.#client.create({ ...object, metadata: { ...object.metadata, labels } })
-    }
+    for (const object of this.#objects(name)) await this.#client.create(object)
   }
 
   async disable(name: AddonName): Promise<void> {
@@ -80,10 +89,7 @@ export class Addons {
   }
 
   #objects(name: AddonName): KubeObject[] {
-    const addon = addons[name]
-    return addon.files
-      .flatMap((file) => readManifest(join(this.#product, 'resources', file)))
-      .map((object) => addon.adjust?.(object) ?? object)
+    return addonObjects(name, this.#product)
   }
 }
 

@@ -98,6 +98,7 @@ const index = v.object({
       finish: v.optional(page),
       assets: v.optional(v.record(string, list(asset)), {}),
       samples: list(string),
+      addons: list(string),
     }),
     {},
   ),

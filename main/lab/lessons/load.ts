@@ -5,6 +5,7 @@ import type { TrafficRequest } from '../../../preload/contract/traffic.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { checkRequest } from '../../cluster/traffic/inputs.ts'
 import { productFolder } from '../paths.ts'
+import { addonAsset } from './addon-assets.ts'
 import { readIndex, type IndexFile, type IndexPage, type IndexTraffic } from './index-file.ts'
 import { LessonFolder } from './lesson-folder.ts'
 import { lessonSpec, type Asset, type Lesson, type Page, type Step, type StepTraffic } from './lesson.ts'
@@ -48,6 +49,7 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
     throw folder.error('kind', 'must be "incident" if a step has "traffic"')
   const spec = folder.inField('backend.spec', () => lessonSpec(/2nodes/i.test(backend.imageid) ? 1 : 0, backend.spec))
   const samples = folder.inField('details.samples', () => details.samples.map(sampleAsset))
+  const addons = folder.inField('details.addons', () => details.addons.map((name) => addonAsset(name, spec)))
   const [intro, finish] = [
     details.intro && pageOf(details.intro, 'intro'),
     details.finish && pageOf(details.finish, 'finish'),
@@ -59,7 +61,7 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
     id,
     ...summary,
     spec,
-    assets: [...samples, ...assetsOf(folder, details.assets, spec)],
+    assets: [...samples, ...addons, ...assetsOf(folder, details.assets, spec)],
     folder: resolve(path),
     isScenario: summary.kind === undefined && backend.spec === undefined,
     notes: scenarioNotes(backend.imageid, [intro, ...steps, finish]),

@@ -4,6 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import type { CheckLine, CheckResult } from '../../../preload/contract/lessons.ts'
 import type { CommandResult, RunCommand } from '../../cluster/console/run-command.ts'
 import type { ScoreTraffic } from '../../cluster/traffic/inputs.ts'
+import { installAddons, isAddonAsset } from './addon-assets.ts'
 import { builtInFolder } from './catalogue.ts'
 import { Incident } from './incident.ts'
 import type { Asset, Lesson, Step } from './lesson.ts'
@@ -30,12 +31,16 @@ export class LessonRunner {
     return this.#incident
   }
 
-  /** Copies the assets and the shell helpers, and waits for the cluster's DNS. */
+  /** Copies the assets and the shell helpers, and waits for the cluster's DNS and the lesson's add-ons. */
   async install(lesson: Lesson): Promise<void> {
     const content = readFileSync(join(builtInFolder(), 'lesson.sh'))
     const assets = [{ machine: '', path: '/opt/orrery/lesson.sh', content }, ...lesson.assets]
     for (const asset of assets) await this.#copy(asset)
     await this.script('kubectl -n kube-system rollout status deployment/coredns --timeout=60s')
+    if (lesson.assets.some(isAddonAsset)) {
+      const { exitCode, output } = await this.script(installAddons)
+      if (exitCode !== 0) throw new Error(`details.addons: an add-on did not start\n${output}`)
+    }
     if (!lesson.isScenario) return
     const { exitCode, output } = await this.script(readFileSync(join(builtInFolder(), 'killercoda.sh'), 'utf8'))
     if (exitCode !== 0) throw new Error(`the cluster could not be prepared for a Killercoda scenario\n${output}`)
