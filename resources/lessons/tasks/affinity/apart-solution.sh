@@ -1,0 +1,13 @@
+kubectl patch deployment cache -p '
+spec:
+  # Only two nodes qualify, so a third pod has nowhere to go. An old pod must leave first.
+  strategy:
+    rollingUpdate: {maxSurge: 0, maxUnavailable: 1}
+  template:
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchLabels: {app: cache}
+            topologyKey: kubernetes.io/hostname'

@@ -1,0 +1,3 @@
+kubectl get deployment cache -o json |
+  jq '.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms =
+    [("ssd", "nvme") | {matchExpressions: [{key: "disk", operator: "In", values: [.]}]}]' | kubectl replace -f -

@@ -1,0 +1,3 @@
+kubectl get deployment cache -o json |
+  jq '.spec.template.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution =
+    [{weight: 100, preference: {matchExpressions: [{key: "disk", operator: "In", values: ["ssd", "nvme"]}]}}]' | kubectl replace -f -

@@ -1,0 +1,1 @@
+kubectl patch deployment web -p '{"spec": {"template": {"spec": {"nodeSelector": {"disk": "ssd"}}}}}'

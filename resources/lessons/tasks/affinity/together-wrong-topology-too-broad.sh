@@ -1,0 +1,4 @@
+# Every node has the same value of this label, so any node is "together".
+kubectl get deployment web -o json |
+  jq '.spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution = [{
+    labelSelector: {matchLabels: {app: "cache"}}, topologyKey: "kubernetes.io/os"}]' | kubectl replace -f -

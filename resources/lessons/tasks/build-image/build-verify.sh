@@ -1,0 +1,17 @@
+. /opt/orrery/lesson.sh
+tool=docker
+docker inspect site:1.0 >/dev/null 2>&1 || tool=podman
+inside() { $tool run --rm --pull=never --entrypoint sh site:1.0 -c "$1"; }
+no_token() {
+  local work layer status=0
+  work=$(mktemp -d)
+  $tool save site:1.0 | tar -xC "$work" || status=1
+  for layer in $(jq -r '.[0].Layers[]' "$work/manifest.json"); do
+    if tar -xOf "$work/$layer" | grep -aq DEPLOY_TOKEN; then status=1; fi
+  done
+  rm -r "$work"
+  return $status
+}
+check 'site:1.0 is based on the Alpine build of nginx 1.27' prints 'nginx/1\.27' inside 'test -f /etc/alpine-release && nginx -v 2>&1'
+check 'It has both files of the site' inside 'cd /usr/share/nginx/html && grep "Opening soon" index.html && grep teal style.css'
+check 'No layer has the token' no_token

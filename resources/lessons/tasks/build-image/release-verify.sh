@@ -1,0 +1,18 @@
+. /opt/orrery/lesson.sh
+image_id() {
+  curl -fsS -m 2 -H 'Accept: application/vnd.oci.image.manifest.v1+json, application/vnd.docker.distribution.manifest.v2+json' \
+    "localhost:5000/v2/site/manifests/$1" | jq -er .config.digest
+}
+is_new() { local id; id=$(image_id 1.1) && [ "$id" != "$(cat /opt/orrery/first-image)" ]; }
+updated() {
+  equals localhost:5000/site:1.1 deployment/site '.spec.template.spec.containers[0].image' && rolled_out deployment/site 2
+}
+served() {
+  curl -fsS -m 1 "http://$(field pods '.items[0].status.podIP' -l "$(selector_of deployment/site)")"
+}
+archived() { local id; id=$(image_id 1.1) && prints "${id#sha256:}" tar -xOf /root/site-1.1.tar manifest.json; }
+check 'The registry has a new image as site:1.1' is_new
+check 'The Deployment has 2 ready replicas of it' updated
+check 'They serve the new heading' prints 'Now open' served
+check '/root/site-1.1.tar is an archive of that image' archived
+guard 'The tag 1.0 is unchanged' test "$(image_id 1.0)" = "$(cat /opt/orrery/first-image)"

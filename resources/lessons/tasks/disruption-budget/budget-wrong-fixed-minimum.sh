@@ -1,0 +1,1 @@
+kubectl create poddisruptionbudget web --selector=component=web --min-available=2

@@ -1,0 +1,1 @@
+kubectl create poddisruptionbudget web --selector=app=shop --max-unavailable=1

@@ -1,0 +1,1 @@
+# The chart's default values.

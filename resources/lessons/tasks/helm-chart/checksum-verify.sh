@@ -1,0 +1,13 @@
+. /opt/orrery/lesson.sh
+pod_template() {
+  helm template one /root/greeter "$@" | yq -o json -I0 | jq -ec 'select(.kind == "Deployment").spec.template'
+}
+first=$(pod_template --set message=first 2>/dev/null)
+differs() { local other; other=$(pod_template "$@") && [ "$other" != "$first" ]; }
+stable() {
+  sleep 1
+  [ "$(pod_template --set message=first,replicas=4 --is-upgrade)" = "${first:-none}" ]
+}
+check 'A new message changes the pod template' differs --set message=second
+guard 'Nothing else does' stable
+guard 'The pods still take the message from the ConfigMap' prints 'configMap(Key)?Ref' echo "$first"

@@ -1,0 +1,10 @@
+. /opt/orrery/lesson.sh
+kinds() { kubectl wait --for=condition=Established --timeout=0s crd/{issuers,clusterissuers,certificates,certificaterequests}.cert-manager.io; }
+running() { for name in cert-manager{,-cainjector,-webhook}; do rolled_out deployment/$name 1 -n cert-manager || return; done; }
+validates() {
+  echo '{"apiVersion": "cert-manager.io/v1", "kind": "Issuer", "metadata": {"name": "empty"}, "spec": {}}' |
+    kubectl create --dry-run=server --request-timeout=3s -f - 2>&1
+}
+check 'The API has its 4 kinds' kinds
+check 'Its 3 Deployments are ready' running
+check 'Its webhook rejects an invalid Issuer' prints 'denied the request' validates

@@ -1,0 +1,2 @@
+kubectl apply -f /root/cert-manager
+kubectl delete validatingwebhookconfiguration cert-manager-webhook

@@ -1,0 +1,2 @@
+kubectl create priorityclass critical --value=100000 --global-default
+kubectl rollout restart deployment/checkout

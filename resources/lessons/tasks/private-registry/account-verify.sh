@@ -1,0 +1,5 @@
+. /opt/orrery/lesson.sh
+check 'A new pod gets the Secret without naming it' prints registry-login \
+  kubectl -n billing run probe-of-the-check --image=busybox --dry-run=server -o 'jsonpath={.spec.imagePullSecrets}'
+check 'The Job has completed' equals True job/export '.status.conditions[?(@.type=="Complete")].status' -n billing
+guard 'The Job was not replaced' unchanged job/export .metadata.uid -n billing

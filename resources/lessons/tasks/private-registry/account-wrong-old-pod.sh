@@ -1,0 +1,1 @@
+kubectl -n billing patch serviceaccount default -p '{"imagePullSecrets": [{"name": "registry-login"}]}'

@@ -1,0 +1,1 @@
+kubectl label node node04 topology.kubernetes.io/zone-

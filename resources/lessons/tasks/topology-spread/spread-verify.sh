@@ -1,0 +1,11 @@
+. /opt/orrery/lesson.sh
+constrained() {
+  local selector
+  selector=$(selector_of deployment/web '.spec.template.spec.topologySpreadConstraints | map(select(.maxSkew == 1
+    and .topologyKey == "topology.kubernetes.io/zone" and .whenUnsatisfiable == "DoNotSchedule"))[0].labelSelector') &&
+    equals "$(field pods '.items[*].metadata.name' -l app=web)" pods '.items[*].metadata.name' -l "$selector"
+}
+check 'web enforces a skew of at most 1 between zones, counting its own pods' constrained
+check 'It has 6 ready, up-to-date replicas' rolled_out deployment/web 6
+check 'Each zone has 2 of them' satisfies pods \
+  '[.items[].spec.nodeName | {node01: "a", node02: "a", node03: "b", node04: "c"}[.]] | sort | add == "aabbcc"' -l app=web
