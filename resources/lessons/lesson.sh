@@ -169,3 +169,14 @@ granted_only() {
       | .resources[] | select(test("^(selfsubject|clustertrustbundles$)") | not)
       | "\($verb) \(.)\(if $group == "" then "" else ".\($group)" end)"] | all(test($allowed))' <<< "$review"
 }
+
+# selector_of OBJECT [JQ PATH] [KUBECTL FLAGS]: prints a label selector, by default .spec.selector, in the form that
+# -l takes. Fails if it is missing or empty.
+selector_of() {
+  local json
+  json=$(kubectl get "$1" -o json --request-timeout=3s "${@:3}") && jq -er "${2:-.spec.selector}"'
+    | [(.matchLabels // {} | to_entries[] | "\(.key)=\(.value)"), (.matchExpressions[]?
+      | if .operator == "Exists" then .key elif .operator == "DoesNotExist" then "!" + .key
+        else "\(.key) \(.operator | ascii_downcase) (\(.values | join(",")))" end)]
+    | select(length > 0) | join(",")' <<< "$json"
+}
