@@ -628,7 +628,8 @@ class SedParser {
       const found = rest(/^[ \t]*(?:\\\n?)?([\s\S]*?)(?:(?<!\\)\n|$)/)
       if (found[1] === '' && found[0].trim() === '')
         throw new Bad("expected \\ after `a', `c' or `i'", 'expected \\ after a, i, or c')
-      return { ...base, text: found[1]!.replace(/\\(.|\n)/g, '$1') }
+      const controls: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
+      return { ...base, text: found[1]!.replace(/\\(.|\n)/g, (_, char: string) => controls[char] ?? char) }
     }
     if (name === ':') return { ...base, text: rest(this.#busybox ? /^[ \t]*([^\s;]*)/ : /^[ \t]*([^\s;]*)/)[1]! }
     if ('btT'.includes(name)) return { ...base, text: rest(/^[ \t]*([^\s;}]*)/)[1]! }

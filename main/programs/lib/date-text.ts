@@ -125,7 +125,10 @@ export function formatDate(pattern: string, time: number, zone: Zone = utc): str
 
 /** What `date -d` and `touch -d` of GNU read: a date, a time and things relative to them, in any order. NaN when it is none. */
 export function parseDate(text: string, now: number, zone: Zone = utc): number {
-  let rest = text.trim().replace(/\([^)]*\)/g, ' ')
+  let rest = text
+    .trim()
+    .replace(/\([^)]*\)/g, ' ')
+    .replace(/\s+/g, ' ')
   const seconds = /^@(-?\d+(?:\.\d+)?)$/.exec(rest)
   if (seconds) return Number(seconds[1]) * 1000
   const take = (pattern: RegExp): RegExpExecArray | null => {
