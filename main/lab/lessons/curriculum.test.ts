@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { builtInIds, builtInLesson } from './catalogue.ts'
 import { topicTitles } from './curriculum.ts'
 
-test('every competency has a task or repair, except the two that docs/curriculum.md names', () => {
+test('every competency has a task or repair', () => {
   const lessons = builtInIds().map((id) => builtInLesson(id))
   const covered = new Set<string>(lessons.filter(({ kind }) => kind !== 'tour').flatMap(({ topics }) => topics))
-  expect(Object.keys(topicTitles).filter((topic) => !covered.has(topic))).toEqual(['ckad/images', 'ckad/helm'])
+  expect(Object.keys(topicTitles).filter((topic) => !covered.has(topic))).toEqual([])
 })

@@ -1,7 +1,7 @@
 . /opt/orrery/lesson.sh
 tool=docker
 docker inspect site:1.0 >/dev/null 2>&1 || tool=podman
-inside() { $tool run --rm --pull=never --entrypoint sh site:1.0 -c "$1"; }
+inside() { $tool inspect site:1.0 >/dev/null && $tool run --rm --entrypoint sh site:1.0 -c "$1"; }
 no_token() {
   local work layer status=0
   work=$(mktemp -d)

@@ -1,7 +1,11 @@
 . /opt/orrery/lesson.sh
 pod() { satisfies deployment/invoices ".spec.template.spec | $1" -n billing; }
-check 'registry-login holds credentials for localhost:5001' satisfies secret/registry-login \
-  '.type == "kubernetes.io/dockerconfigjson" and (.data[".dockerconfigjson"] | @base64d | contains("localhost:5001"))' -n billing
+has_login() {
+  field secret/registry-login '.data.\.dockerconfigjson' -n billing | base64 -d | jq -e '.auths | to_entries
+    | any(.[]; (.key | contains("localhost:5001"))
+      and (.value | if .auth then .auth | @base64d else .username + ":" + .password end) == "orrery:orrery-password")'
+}
+check 'registry-login holds the credentials for localhost:5001' has_login
 check 'The pod template names it' pod 'any(.imagePullSecrets[]?; .name == "registry-login")'
 check 'The Deployment has 2 ready replicas' rolled_out deployment/invoices 2 -n billing
 guard 'It still uses the private image' pod '.containers[0].image == "localhost:5001/billing/invoices:2.0"'
