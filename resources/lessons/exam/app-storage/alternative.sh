@@ -13,7 +13,8 @@ $k patch deployment photos --type=json -p '
 - op: add
   path: /spec/template/spec/volumes
   value:
-  - {name: d, projected: {sources: [{downwardAPI: {items: [{path: file, fieldRef: {fieldPath: {{param.info.path}}}}]}}]}}
+  - name: d
+    projected: {sources: [{downwardAPI: {items: [{path: file, fieldRef: {fieldPath: {{param.info.path}}}}]}}]}
   - name: c
     ephemeral:
       volumeClaimTemplate:

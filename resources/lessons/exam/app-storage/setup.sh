@@ -14,8 +14,14 @@ spec:
     spec:
       terminationGracePeriodSeconds: 1
       containers:
-      - {name: photos, image: busybox, command: [sleep, infinity]}
+      - name: photos
+        image: busybox
+        command: [sleep, infinity]
+        volumeMounts:
+        - {name: data, mountPath: /data}
+      volumes:
+      - {name: data, emptyDir: {}}
 EOF
 $k rollout status deployment/photos
 for album in 1 2 3 4 5 6 7 8; do echo "album $album $(uuidgen)"; done > /opt/orrery/catalog.db
-$k exec -i deployment/photos -- sh -c 'mkdir /data && cat > /data/catalog.db' < /opt/orrery/catalog.db
+$k exec -i deployment/photos -- sh -c 'cat > /data/catalog.db' < /opt/orrery/catalog.db

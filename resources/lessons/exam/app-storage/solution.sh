@@ -1,5 +1,5 @@
 k='kubectl -n {{param.ns}}'
-# Save the file first. Any change to the template replaces the container, and its files with it.
+# Save the file first. Any change to the template replaces the pod, and its emptyDir with it.
 $k exec deployment/photos -- cat /data/catalog.db > catalog.db
 $k apply -f - <<'EOF'
 apiVersion: v1
@@ -25,7 +25,7 @@ spec:
         - {name: scratch, mountPath: /scratch}
         - {name: info, mountPath: /etc/pod}
       volumes:
-      - {name: data, persistentVolumeClaim: {claimName: photos-data}}
+      - {name: data, emptyDir: null, persistentVolumeClaim: {claimName: photos-data}}
       - {name: cache, emptyDir: {medium: Memory, sizeLimit: {{param.cache}}}}
       - name: scratch
         ephemeral:

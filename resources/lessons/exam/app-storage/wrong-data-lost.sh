@@ -10,6 +10,6 @@ spec:
     spec:
       containers:
       - {name: photos, volumeMounts: [{name: data, mountPath: /data}]}
-      volumes: [{name: data, persistentVolumeClaim: {claimName: photos-data}}]'
+      volumes: [{name: data, emptyDir: null, persistentVolumeClaim: {claimName: photos-data}}]'
 $k rollout status deployment/photos
 $k exec deployment/photos -- touch /data/catalog.db

@@ -13,7 +13,7 @@ $k patch deployment tracker --type=json --patch-file /dev/stdin <<'EOF'
   - name: shipper
     image: busybox
     restartPolicy: Always
-    command: [sh, -c, 'until [ -f /in/logs/{{param.stream.file}} ]; do sleep 1; done; tail -f /in/logs/{{param.stream.file}}']
+    command: [sh, -c, 'log=/in/logs/{{param.stream.file}}; until [ -f $log ]; do sleep 1; done; tail -f $log']
     volumeMounts: [{name: shared, mountPath: /in, readOnly: true}]
   - name: render
     image: busybox
@@ -24,5 +24,6 @@ $k patch deployment tracker --type=json --patch-file /dev/stdin <<'EOF'
     volumeMounts: [{name: shared, mountPath: /out, subPath: www}]
 EOF
 $k get job export -o json | jq 'del(.spec.selector, .spec.template.metadata, .metadata.labels, .status) |
-  .spec.template.spec |= (.initContainers = [.containers[1] + {restartPolicy: "Always"}] | del(.containers[1]))' > export.json
+  .spec.template.spec |= (.initContainers = [.containers[1] + {restartPolicy: "Always"}] |
+  del(.containers[1]))' > export.json
 $k replace --force -f export.json

@@ -4,7 +4,9 @@ echo '{apiVersion: v1, kind: ServiceAccount, metadata: {name: receipts}, automou
 # Everything on the container, with a primary group in place of fsGroup.
 $k patch deployment receipts --type=json -p '
 - {op: add, path: /spec/template/spec/serviceAccountName, value: receipts}
-- {op: replace, path: /spec/template/spec/volumes, value: [{name: spool, emptyDir: {}}, {name: run, emptyDir: {medium: Memory}}]}
+- op: replace
+  path: /spec/template/spec/volumes
+  value: [{name: spool, emptyDir: {}}, {name: run, emptyDir: {medium: Memory}}]
 - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: run, mountPath: /tmp}}
 - op: replace
   path: /spec/template/spec/containers/0/securityContext

@@ -18,12 +18,13 @@ tokenless() {
     (.volumes | tostring | contains("serviceAccountToken") | not))' -l app=receipts $ns
 }
 check 'The namespace has the modes enforce and {{param.mode.label}} at the level restricted' \
-  equals 'restricted restricted' namespace/{{param.ns}} \
-  '.metadata.labels.pod-security\.kubernetes\.io/enforce} {.metadata.labels.pod-security\.kubernetes\.io/{{param.mode.label}}'
+  satisfies namespace/{{param.ns}} \
+  '[.metadata.labels["pod-security.kubernetes.io/" + ("enforce", "{{param.mode.label}}")]] | all(. == "restricted")'
 check 'Both replicas meet the standard and respond' restricted
 check 'They run as user {{param.user}}, and their files belong to group {{param.group}}' identity
 check 'Their root file system is read-only' container .readOnlyRootFilesystem
 check 'They are given the required capabilities, and no others' container \
-  '(.privileged | not) and any(.capabilities.drop[]?; . == "ALL") and (.capabilities.add // []) == {{param.extra.added}}'
+  '(.privileged | not) and any(.capabilities.drop[]?; . == "ALL") and
+  (.capabilities.add // []) == {{param.extra.added}}'
 check 'They run as the ServiceAccount receipts, without a token' tokenless
 guard 'The command is unchanged' unchanged deployment/receipts '.spec.template.spec.containers[0].command' $ns

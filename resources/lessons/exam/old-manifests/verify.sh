@@ -2,7 +2,8 @@
 ns='-n {{param.ns}}'
 # migrated KIND FILTER: the file's object is valid, and the filter is true of it and of the one in the cluster.
 migrated() {
-  yq "(., .items[]) | select(.kind == \"$1\")" news/app.yaml | kubectl apply --dry-run=server -o json -f - $ns | jq -e "$2" &&
+  yq "(., .items[]) | select(.kind == \"$1\")" news/app.yaml | kubectl apply --dry-run=server -o json -f - $ns |
+    jq -e "$2" &&
     satisfies "$1/news" "$2" $ns
 }
 running() {
@@ -14,7 +15,8 @@ check 'Its pods select the stable label for the operating system' migrated Deplo
   '.spec.template.spec.nodeSelector == {"kubernetes.io/os": "linux"}'
 check 'The Ingress is migrated, with the path type {{param.path.type}}' migrated Ingress \
   '.spec.rules[0] | .host == "news.example" and (.http.paths | length == 1) and (.http.paths[0] | .path == "/today" and
-    .pathType == "{{param.path.type}}" and (.backend.service | .name == "news" and (.port.name == "http" or .port.number == 80)))'
+    .pathType == "{{param.path.type}}" and (.backend.service | .name == "news" and
+    (.port.name == "http" or .port.number == 80)))'
 check 'It names its class in the field, and not in the annotation' migrated Ingress \
   '.spec.ingressClassName == "public" and .metadata.annotations["kubernetes.io/ingress.class"] == null'
 check 'The HorizontalPodAutoscaler is migrated, with its metric and target' migrated HorizontalPodAutoscaler \

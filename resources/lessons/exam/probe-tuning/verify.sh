@@ -21,7 +21,8 @@ check 'A startup probe on /alive allows {{param.budget}} to 120 seconds' probe s
   '.httpGet.path == "/alive" and (.httpGet.port | own) and
     ((.initialDelaySeconds // 0) + .periodSeconds * .failureThreshold | . >= {{param.budget}} and . <= 120)'
 check 'The liveness probe makes {{param.live.text}}, with the given timing' probe livenessProbe \
-  '({{param.live.test}}) and .periodSeconds == {{param.period}} and .failureThreshold == 2 and .initialDelaySeconds == null'
+  '({{param.live.test}}) and .periodSeconds == {{param.period}} and .failureThreshold == 2 and
+  .initialDelaySeconds == null'
 check 'The readiness probe requests /ready, with the given thresholds' probe readinessProbe \
   '.httpGet.path == "/ready" and (.httpGet.port | own) and .failureThreshold == 1 and .successThreshold == 2'
 check 'Both replicas of maps pass a readiness probe' maps_is_ready

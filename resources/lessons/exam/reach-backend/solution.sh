@@ -1,8 +1,13 @@
 k='kubectl -n {{param.ns}}'
 # The selector must match the pods, and a named targetPort must be a name that they declare.
-$k patch service records -p '{"spec": {"selector": {"app": "records"}, "ports": [{"port": {{param.port}}, "targetPort": "web"}]}}'
+$k patch service records -p '
+spec:
+  selector: {app: records}
+  ports:
+  - {port: {{param.port}}, targetPort: web}'
 # records-clients asks for both labels. In the template, they also reach replacement pods.
-$k patch deployment portal -p '{"spec": {"template": {"metadata": {"labels": {"{{param.label}}": "granted", "tier": "front"}}}}}'
+$k patch deployment portal \
+  -p '{"spec": {"template": {"metadata": {"labels": {"{{param.label}}": "granted", "tier": "front"}}}}}'
 # A policy sees the pod's port, not the Service's. DNS needs a rule of its own.
 $k apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1

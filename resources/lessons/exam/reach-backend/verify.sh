@@ -4,13 +4,15 @@ fetch() { kubectl exec "$1" $ns -- wget -q -T 1 -O - "http://$2" 2>&1; }
 address() { kubectl get pods -l "$1" $ns -o 'jsonpath={.items[0].status.podIP}'; }
 records=$(address app=records) scanner=$(address run=scanner) portal=$(address app=portal)
 admitted() {
-  satisfies deployment/portal '.spec.template.metadata.labels | .["{{param.label}}"] == "granted" and .tier == "front"' $ns &&
+  satisfies deployment/portal '.spec.template.metadata.labels | .["{{param.label}}"] == "granted" and
+    .tier == "front"' $ns &&
     prints '12 records' fetch deployment/portal $records:8000
 }
 # A port that is allowed and closed refuses the connection instead.
 confined() {
   field networkpolicy/portal-egress .spec $ns && prints 'timed out' fetch deployment/portal $scanner &&
-    prints 'timed out' fetch deployment/portal $records:81 && prints 'timed out' fetch deployment/portal $scanner:8000 &&
+    prints 'timed out' fetch deployment/portal $records:81 &&
+    prints 'timed out' fetch deployment/portal $scanner:8000 &&
     prints 'timed out' fetch deployment/portal 10.96.0.10:9153 && prints nginx fetch scanner $portal
 }
 works_by_name() {

@@ -2,7 +2,8 @@
 k='kubectl -n {{param.ns}}'
 $k delete service records
 $k expose deployment records --port={{param.port}} --target-port=8000
-$k patch deployment portal -p '{"spec": {"template": {"metadata": {"labels": {"{{param.label}}": "granted", "tier": "front"}}}}}'
+$k patch deployment portal \
+  -p '{"spec": {"template": {"metadata": {"labels": {"{{param.label}}": "granted", "tier": "front"}}}}}'
 $k apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -17,12 +17,14 @@ has_password() {
     [ "$(inside printenv DB_PASS)" = 'example$only 9' ]
 }
 has_file() {
-  container 'any(mounted("/etc/{{param.file}}"); tostring | contains("\"ledger-files\""))' && inside test -f /etc/passwd &&
+  container 'any(mounted("/etc/{{param.file}}"); tostring | contains("\"ledger-files\""))' &&
+    inside test -f /etc/passwd &&
     equals "$(inside cat /etc/{{param.file}})" configmap/ledger-files ".data.$(sed 's/\./\\./' <<< {{param.file}})" $ns
 }
 has_token() {
   container 'any(mounted("/run/ledger/api-token"); tostring | contains("\"ledger-api\""))' &&
-    [ "$(inside ls /run/ledger)" = api-token ] && prints '^{{param.mode.stat}}$' inside stat -L -c %a /run/ledger/api-token &&
+    [ "$(inside ls /run/ledger)" = api-token ] &&
+    prints '^{{param.mode.stat}}$' inside stat -L -c %a /run/ledger/api-token &&
     not prints ledger-01 inside cat /run/ledger/api-token
 }
 check 'ledger-env holds the three settings and is immutable' satisfies configmap/ledger-env \

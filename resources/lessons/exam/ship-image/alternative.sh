@@ -15,4 +15,5 @@ podman build --build-arg RELEASE={{param.version}} -t kiosk .
 podman tag kiosk localhost:5000/kiosk:{{param.version}}
 podman push localhost:5000/kiosk:{{param.version}}
 podman save localhost:5000/kiosk:{{param.version}} > /root/answers/kiosk.tar
-kubectl -n {{param.ns}} get deployment kiosk -o yaml | sed 's/kiosk:0.9.0/kiosk:{{param.version}}/' | kubectl replace -f -
+kubectl -n {{param.ns}} get deployment kiosk -o yaml | sed 's/kiosk:0.9.0/kiosk:{{param.version}}/' |
+  kubectl replace -f -

@@ -11,7 +11,8 @@ layers=$(tail -n +2 <<< "$digests")
 unpack() { get "blobs/$1" | gzip -dcf | tar "${@:2}"; }
 configured() { [ -n "$config" ] && get "blobs/$config" | jq -e ".config | $1"; }
 released() {
-  for layer in $layers; do unpack $layer -xOf - app/site/version.txt; done | tail -1 | grep -Fx 'kiosk {{param.version}}'
+  for layer in $layers; do unpack $layer -xOf - app/site/version.txt; done | tail -1 |
+    grep -Fx 'kiosk {{param.version}}'
 }
 keyless() {
   [ -n "$layers" ] && not prints 'deploy\.key' eval 'for layer in $layers; do unpack $layer -tf -; done'
@@ -23,7 +24,7 @@ deployed() {
 }
 check 'The registry has the image, built for release {{param.version}}' released
 check 'It runs as user {{param.uid}}' configured '.User | test("^{{param.uid}}(:|$)")'
-check 'It has {{param.mark.text}}' configured '{{param.mark.test}}'
+check 'It has {{param.mark.plain}}' configured '{{param.mark.test}}'
 check 'No layer contains deploy.key' keyless
 check 'The archive holds the same image' archived
 check 'Both replicas run it and respond' deployed

@@ -6,7 +6,8 @@ mkdir -p answers
 # NAME:POOL:MEGABYTES
 for worker in a:batch:30 b:batch:70 c:batch:120 d:live:180 e:live:10; do
   IFS=: read -r name pool size <<< "$worker"
-  $k run worker-$name --image=polinux/stress --labels=pool=$pool --command -- stress --vm 1 --vm-bytes ${size}M --vm-hang 0
+  $k run worker-$name --image=polinux/stress --labels=pool=$pool --command -- stress --vm 1 --vm-bytes ${size}M \
+    --vm-hang 0
 done
 $k create serviceaccount mailer
 $k create configmap mailer --from-literal=smtp-host=mail.internal
@@ -65,7 +66,8 @@ spec:
         env:
         - {name: SMTP_HOST, valueFrom: {configMapKeyRef: {name: mailer, key: {{param.fault.key}}}}}
 EOF
-eventually equals '1 true' pod/importer '.status.containerStatuses[0].restartCount} {..containerStatuses[0].ready' -n {{param.ns}}
+eventually equals '1 true' pod/importer \
+  '.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready' -n {{param.ns}}
 $k wait --for=condition=Ready pod/gateway --timeout=60s
 $k logs importer --previous | tail -1 > /opt/orrery/crash.txt
 $k logs gateway --all-containers | grep '^{{param.severity}} ' | sort > /opt/orrery/lines.txt

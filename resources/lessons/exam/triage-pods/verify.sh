@@ -6,10 +6,12 @@ answers() { [ "$(answer $1)" = "$2" ]; }
 # A debug container is not started again after it has ended, or after its node has restarted.
 inspects() {
   satisfies pod/gateway 'any(.spec.ephemeralContainers[]?; .name == "inspector" and .targetContainerName == "auth" and
-    (.image | contains("busybox"))) and any(.status.ephemeralContainerStatuses[]?; .name == "inspector" and .containerID)' $ns
+    (.image | contains("busybox"))) and
+    any(.status.ephemeralContainerStatuses[]?; .name == "inspector" and .containerID)' $ns
 }
 repaired() {
-  rolled_out deployment/mailer 1 $ns && satisfies deployment/mailer '.spec.template.spec | .serviceAccountName == "mailer" and
+  rolled_out deployment/mailer 1 $ns &&
+    satisfies deployment/mailer '.spec.template.spec | .serviceAccountName == "mailer" and
     any(.containers[0].env[]?; .name == "SMTP_HOST" and .valueFrom.configMapKeyRef.name == "mailer")' $ns &&
     prints '^mail.internal$' kubectl exec deployment/mailer $ns -- printenv SMTP_HOST &&
     prints nginx kubectl exec deployment/mailer $ns -- curl -fs -m 1 localhost

@@ -2,7 +2,8 @@
 pod() { field deployment/storefront ".spec.template.spec.$1" -n shop; }
 configured() {
   local name
-  prints /etc/nginx pod 'containers[0].volumeMounts[*].mountPath' && not prints . pod 'containers[0].command' || return 1
+  prints /etc/nginx pod 'containers[0].volumeMounts[*].mountPath' && not prints . pod 'containers[0].command' ||
+    return 1
   for name in $(pod 'volumes[*].configMap.name'); do
     prints 'open for orders' field "configmap/$name" .data -n shop && return 0
   done

@@ -1,6 +1,8 @@
 . /opt/orrery/lesson.sh
 pod=pod/kube-scheduler-controlplane
-healthy() { ready $pod -n kube-system && prints /kube-scheduler: field $pod '.spec.containers[0].image' -n kube-system; }
+healthy() {
+  ready $pod -n kube-system && prints /kube-scheduler: field $pod '.spec.containers[0].image' -n kube-system
+}
 uses_admin() {
   local file
   for file in $(field $pod '.spec.volumes[*].hostPath.path' -n kube-system); do

@@ -7,5 +7,6 @@ restarts_hung() {
 }
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
 check 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop
-guard 'The command is unchanged' prints '^echo "[a-z0-9 ]*"; sleep 20; exec nginx -g "daemon off;"$' container 'command[2]'
+guard 'The command is unchanged' prints '^echo "[a-z0-9 ]*"; sleep 20; exec nginx -g "daemon off;"$' container \
+  'command[2]'
 guard 'A container that hangs would be restarted within a minute' restarts_hung
