@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { EyeOff, Lock } from '@lucide/vue'
+import { EyeOff } from '@lucide/vue'
 import { useDiagnosisVisibility } from './visibility.ts'
 
 const visibility = useDiagnosisVisibility()
@@ -12,10 +12,7 @@ function reveal(event: Event): void {
 </script>
 
 <template>
-  <p v-if="visibility.mode === 'locked'" class="notice second">
-    <Lock :size="14" aria-hidden="true" />Diagnosis is off during the exam.
-  </p>
-  <p v-else class="notice second">
+  <p class="notice second">
     <EyeOff :size="14" aria-hidden="true" />Diagnosis is hidden for this task.
     <button class="button" @click="reveal">Show diagnosis</button>
   </p>

@@ -23,11 +23,9 @@ test('counts what Problems lists, and nothing where a lesson hides it', async ()
 
   const visibility = useDiagnosisVisibility()
   useNavigation().go('problems')
-  for (const mode of ['locked', 'on-request'] as const) {
-    visibility.setMode(mode)
-    await pass()
-    expect(badge.text()).toBe('')
-  }
+  visibility.setMode('on-request')
+  await pass()
+  expect(badge.text()).toBe('')
   visibility.reveal()
   await pass()
   expect(badge.text()).toBe(String(entries))

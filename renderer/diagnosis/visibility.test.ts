@@ -15,7 +15,7 @@ const object = {
 test.each([
   ['the inspector', ObjectDiagnosis, { object }],
   ['Problems', Problems, {}],
-])('%s gives nothing away until asked, and never when locked', async (_, component, props) => {
+])('%s gives nothing away until asked', async (_, component, props) => {
   withLab('broken')
   const visibility = useDiagnosisVisibility()
   const view = show(component, { props })
@@ -27,11 +27,5 @@ test.each([
   expect(shown()).toBe(false)
   await view.get('button').trigger('click')
   expect(shown()).toBe(true)
-
-  visibility.setMode('locked')
-  visibility.reveal()
-  await nextTick()
-  expect(shown()).toBe(false)
-  expect(view.find('button').exists()).toBe(false)
   view.unmount()
 })

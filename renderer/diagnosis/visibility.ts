@@ -1,10 +1,10 @@
 import { defineStore } from 'pinia'
 import { computed, ref } from 'vue'
 
-/** `on-request` hides diagnoses behind a button; `locked` offers no way to see them. */
-export type DiagnosisMode = 'shown' | 'on-request' | 'locked'
+/** `on-request` hides diagnoses behind a button. */
+export type DiagnosisMode = 'shown' | 'on-request'
 
-/** Lets lessons and exams hide what would give their answers away: diagnoses, Problems and the graph's broken links. */
+/** Lets lessons hide what would give their answers away: diagnoses, Problems and the graph's broken links. */
 export const useDiagnosisVisibility = defineStore('diagnosis-visibility', () => {
   const mode = ref<DiagnosisMode>('shown')
   const revealed = ref(false)

@@ -17,7 +17,7 @@ const visibility = useDiagnosisVisibility()
 const dismissed = reactive(new Set<string>())
 
 const waiting = computed(() => {
-  if (images.missing.length === 0 || isPast.value || visibility.mode === 'locked') return []
+  if (images.missing.length === 0 || isPast.value) return []
   const found = new Map<MissingImage, string>()
   for (const pod of cluster.pods) {
     const { initContainerStatuses = [], containerStatuses = [] } = (pod as Pod).status ?? {}

@@ -116,7 +116,7 @@ test('the strip shows totals, the split, marks, and causes that link to their ob
   expect(useNavigation().selection).toMatchObject({ reference: { kind: 'Pod', name: 'web-v1' } })
   expect(viewedAt.value).toBe(now - 2_000)
 
-  useDiagnosisVisibility().setMode('locked')
+  useDiagnosisVisibility().setMode('on-request')
   await nextTick()
   expect(strip.text()).not.toContain('refused')
 })
