@@ -20,6 +20,7 @@ import { labCalls } from './lab-calls.ts'
 import type { Lab } from './lab.ts'
 import { recordLastUsedLab } from './last-used.ts'
 import { withExams, type OtherServices } from './lessons/exam/services.ts'
+import { resultCalls } from './lessons/results/calls.ts'
 import { lessonServices } from './lessons/services.ts'
 import { PortForwards } from './port-forwards.ts'
 import type { SimulationServices } from './remote/services.ts'
@@ -116,6 +117,7 @@ export function labServices(
       ...labs,
       ...branch.calls,
       ...lessons.calls,
+      ...resultCalls(current.own.options.home),
       ...downloads.calls,
       'lab.openExternal': async ({ url }) => {
         if (!/^https?:\/\//.test(url))

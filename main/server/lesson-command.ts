@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { downloadFlagOptions, parseDownloadFlags } from '../lab/downloads/flags.ts'
@@ -7,16 +7,23 @@ import { builtInFolder, builtInIds, builtInLesson, examTaskIds, findLessons } fr
 import { drill } from '../lab/lessons/drill.ts'
 import type { Lesson } from '../lab/lessons/lesson.ts'
 import { loadLesson } from '../lab/lessons/load.ts'
+import { homeFolder } from '../lab/paths.ts'
 import { copyMissing } from '../lab/store/copy-missing.ts'
 import { LabUsageError } from '../lab/usage-error.ts'
 
-const usage = `List, create and test lessons. Take them in the window.
+const usage = `List, create and test lessons, and export your results. Take lessons in the window.
 
 Usage:
   orrery lesson list            the built-in lessons, one a line
   orrery lesson new DIR         create a working lesson to edit
   orrery lesson test [DIR…]     test that each check accepts the right answers and rejects the wrong ones;
                                 DIR is a lesson, a folder of lessons or a built-in ID (default: all built-in)
+  orrery lesson results         print your lesson progress, incident scores and exam results
+
+Flags of results:
+      --format csv|json         default: csv
+      --name NAME               the learner's name, to tell several files apart
+      --output FILE             write a new file instead of printing
 
 Flags of test:
       --drills FIRST[-LAST]     test the drills with these seeds, such as 1-200
@@ -50,7 +57,8 @@ export async function lessonCommand(argv: readonly string[]): Promise<number> {
     else if (command === 'list') list(args)
     else if (command === 'new') create(args)
     else if (command === 'test') return await test(args)
-    else throw new LabUsageError(`unknown command ${JSON.stringify(command)}; use list, new or test`)
+    else if (command === 'results') return await results(args)
+    else throw new LabUsageError(`unknown command ${JSON.stringify(command)}; use list, new, test or results`)
     return 0
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException
@@ -74,6 +82,23 @@ function create(args: string[]): void {
   }
   copyMissing(join(builtInFolder(), 'template'), folder)
   print(`created ${join(folder, 'index.json')}; test the folder with "orrery lesson test"`)
+}
+
+/** Exits with 1 if a damaged file had to be left out. */
+async function results(args: string[]): Promise<number> {
+  const text = { type: 'string' } as const
+  const {
+    format = 'csv',
+    name,
+    output,
+  } = parseArgs({ args, options: { format: text, name: text, output: text } }).values
+  const { exportResults } = await import('../lab/lessons/results/export.ts')
+  const exported = exportResults(homeFolder(), format, name)
+  if (output === undefined) process.stdout.write(exported.text)
+  else if (existsSync(output)) throw new LabUsageError(`${output} exists; choose another name`)
+  else writeFileSync(output, exported.text, { flag: 'wx' })
+  for (const warning of exported.warnings) process.stderr.write(`orrery lesson: left out: ${warning}\n`)
+  return exported.warnings.length > 0 ? 1 : 0
 }
 
 async function test(args: string[]): Promise<number> {

@@ -8,7 +8,7 @@ Usage:
   orrery connect [flags]        show a real cluster from your kubeconfig, read-only (orrery connect --help)
   orrery lab …                  manage stored labs and their checkpoints (orrery lab help)
   orrery addon …                list, enable and disable the add-ons of a lab (orrery addon help)
-  orrery lesson list|new|test   list, create and test lessons
+  orrery lesson COMMAND         list, create and test lessons, and export results
   orrery kubectl …              the terminal's kubectl; likewise etcdctl, systemctl, journalctl, crictl, ssh
   orrery version                print the version
 `

@@ -14,6 +14,7 @@ import type { ObserveCalls, ObserveStreams } from './observe.ts'
 import type { PacketCalls } from './packet.ts'
 import type { ForwardCalls, ForwardStreams } from './port-forward.ts'
 import type { RemoteCalls } from './remote.ts'
+import type { ResultCalls } from './results.ts'
 import type { SettingsCalls, SettingsStreams } from './settings.ts'
 import type { TerminalCalls, TerminalStreams } from './terminal.ts'
 import type { TimeCalls, TimeStreams } from './time.ts'
@@ -43,6 +44,7 @@ export interface Calls
     ForwardCalls,
     WorkspaceCalls,
     RemoteCalls,
+    ResultCalls,
     PacketCalls {}
 
 /** Every stream by name: what it takes and what its events are. */

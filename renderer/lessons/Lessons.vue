@@ -5,6 +5,7 @@ import { useLab } from '../app/lab.ts'
 import { useNavigation } from '../app/navigation.ts'
 import Dashboard from '../design/Dashboard.vue'
 import CompetencyProgress from './CompetencyProgress.vue'
+import ExportResults from './ExportResults.vue'
 import { lessonsOn, tally } from './format.ts'
 import LessonRow from './LessonRow.vue'
 import OpenFolder from './OpenFolder.vue'
@@ -64,6 +65,7 @@ function showTab(id: string): void {
       <button class="button" :aria-expanded="choosingFolder" @click="choosingFolder = !choosingFolder">
         Open a lesson folder
       </button>
+      <ExportResults />
     </template>
     <OpenFolder v-if="choosingFolder" @added="((choosingFolder = false), (search = ''))" />
     <p v-for="warning in study.warnings" :key="warning" class="warning selectable" role="alert">{{ warning }}</p>

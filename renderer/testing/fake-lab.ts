@@ -258,6 +258,7 @@ export function fakeLab(
       'lesson.trafficUrl': () => '',
       'lesson.openDrill': () => null,
       'exam.list': () => ({ results: [], unfinished: [], warnings: [] }),
+      'results.export': unsupported,
       'exam.review': unsupported,
       'exam.start': () => null,
       'exam.resume': () => null,

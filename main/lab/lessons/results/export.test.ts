@@ -1,0 +1,89 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { parse } from 'csv-parse/sync'
+import fc from 'fast-check'
+import { afterAll, expect, test } from 'vitest'
+import { lessonSpec, type Lesson } from '../lesson.ts'
+import { ProgressFile } from '../progress-file.ts'
+import type { Results } from './collect.ts'
+import { resultsCsv } from './csv.ts'
+import { exportResults } from './export.ts'
+
+const home = mkdtempSync(join(tmpdir(), 'orrery-results-'))
+afterAll(() => rmSync(home, { recursive: true, force: true }))
+
+const store = (progress: unknown): void => writeFileSync(join(home, 'lesson-progress.json'), JSON.stringify(progress))
+const rowsOf = (csv: string) => parse<Record<string, string>>(csv, { bom: true, columns: true })
+
+function csvWith(text: string): string {
+  const unknown = { checkedSteps: undefined, bestScore: undefined, attemptCount: undefined }
+  const lesson = { id: 'a', title: text, kind: 'task', completed: true, passedSteps: 1, attempts: [], ...unknown }
+  return resultsCsv({ version: 1, learner: text, exportedAt: '', lessons: [lesson], exams: [], warnings: [] })
+}
+
+test('attempts and incident scores are in both formats', () => {
+  const attempt = { startedAt: 0, updatedAt: 90_000, seconds: 90, skippedSteps: 0, failedChecks: 0, solutions: 0 }
+  const score = { lost: 0, requests: 900 }
+  const lesson: Lesson = {
+    ...{ id: 'incidents/a', title: 'Errors', description: '', kind: 'incident', topics: [] },
+    ...{ spec: lessonSpec(0, { nodes: 0 }), assets: [], steps: [{ text: '', verify: 'true' }] },
+  }
+  const progress = new ProgressFile(join(home, 'lesson-progress.json'))
+  store({ version: 2, lessons: {} })
+  progress.record(lesson, { ...attempt, passedSteps: 0, completed: false, hints: 2 })
+  progress.record(lesson, { ...attempt, startedAt: 1, passedSteps: 1, completed: true, hints: 1, score })
+  expect(exportResults(home, 'csv', ' Zoë ').text.split('\r\n')).toEqual([
+    '\uFEFFlearner,kind,id,title,date,passed,percent,points,points_max,seconds,' +
+      'attempts,hints,solutions,requests_lost,requests,exam,domain,weight',
+    'Zoë,incident,incidents/a,Errors,1970-01-01 00:01:30,yes,100,1,1,180,2,3,0,0,900,,,',
+    '',
+  ])
+  expect(JSON.parse(exportResults(home, 'json', '=1').text)).toMatchObject({
+    learner: '=1',
+    lessons: [{ bestScore: score, attempts: [{ hints: 2 }, { score }] }],
+  })
+})
+
+test('progress of the first releases gets its titles, and unknown counts stay empty', () => {
+  store({ version: 1, lessons: { 'tour/02-api-server': { passedSteps: 1, completed: false } } })
+  expect(rowsOf(exportResults(home, 'csv').text)).toMatchObject([
+    { title: 'The API server', kind: 'tour', passed: 'no', points: '1', attempts: '', hints: '', date: '' },
+  ])
+})
+
+test('a damaged file is named, and a bad request is refused', () => {
+  store({ version: 2, lessons: 7 })
+  const { text, warnings } = exportResults(home, 'json')
+  expect(warnings).toEqual([expect.stringContaining('lesson-progress.json cannot be read')])
+  expect((JSON.parse(text) as Results).warnings).toEqual(warnings)
+  expect(() => exportResults(home, 'xlsx')).toThrow('use csv or json')
+  expect(() => exportResults(home, 'csv', 'x'.repeat(201))).toThrow('at most 200 characters')
+})
+
+test.each([
+  ...['=1+1', '+1', '-A1', '@SUM(A1)', '\t=1', '\r=1', ' =1', '\n=1', '＝1'],
+  ...['007', '1.10', '3-1', '1/2', '1e5', '12:30 PM', '50%', '$5', '(3)', 'May 5', '2-March', 'TRUE', '#N/A'],
+])('a spreadsheet is told that %j is text', (text) => {
+  expect(rowsOf(csvWith(text))).toMatchObject([{ title: `'${text}`, learner: `'${text}` }])
+})
+
+test.each(['1. Pods', 'May', 'etcd 3', 'Say "hi", twice', 'a\r\nb\nc', '日本語 🚀', 'a=b'])(
+  '%j is unchanged',
+  (text) => {
+    expect(rowsOf(csvWith(text))).toMatchObject([{ title: text }])
+  },
+)
+
+test('any text stays in its cell, and none starts a formula', () => {
+  const unit = fc.constantFrom(...'=+-@\t\r\n",; \'1aé🚀')
+  fc.assert(
+    fc.property(fc.string({ unit }), (text) => {
+      const rows = rowsOf(csvWith(text))
+      expect(rows).toHaveLength(1)
+      expect([text, `'${text}`]).toContain(rows[0]!['title'])
+      expect(rows[0]!['title']).not.toMatch(/^\s*[=+@-]/)
+    }),
+    { seed: 1, numRuns: 300 },
+  )
+})

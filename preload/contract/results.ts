@@ -1,0 +1,12 @@
+export const resultFormats = ['csv', 'json'] as const
+export type ResultFormat = (typeof resultFormats)[number]
+/** In characters. */
+export const learnerNameMax = 200
+
+export interface ResultCalls {
+  /** Lesson progress, incident scores and exam results as a file's text. `warnings` name what had to be left out. */
+  'results.export': {
+    readonly argument: { readonly format: ResultFormat; readonly learner?: string }
+    readonly result: { readonly text: string; readonly warnings: readonly string[] }
+  }
+}
