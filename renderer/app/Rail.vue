@@ -1,15 +1,19 @@
 <script setup lang="ts">
 import { PanelLeftClose, PanelLeftOpen } from '@lucide/vue'
-import { defineAsyncComponent } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { useNavigation } from './navigation.ts'
 import { useSettings } from './settings.ts'
+import { useTerminals } from './terminals.ts'
 import { availableViews } from './views.ts'
 
 const ProblemCount = defineAsyncComponent(() => import('../diagnosis/ProblemCount.vue'))
 
-defineProps<{ current: string }>()
+const props = defineProps<{ current: string }>()
 const navigation = useNavigation()
 const settings = useSettings()
+const terminals = useTerminals()
+/** A maximised terminal covers the current view. */
+const shown = computed(() => (terminals.maximised ? undefined : props.current))
 </script>
 
 <template>
@@ -17,8 +21,8 @@ const settings = useSettings()
     <ul>
       <li v-for="view in availableViews()" :key="view.name" :class="{ last: view.name === 'settings' }">
         <button
-          :class="{ here: current === view.name }"
-          :aria-current="current === view.name ? 'page' : undefined"
+          :class="{ here: shown === view.name }"
+          :aria-current="shown === view.name ? 'page' : undefined"
           :aria-label="view.title"
           :aria-describedby="view.name === 'problems' ? 'problem-count' : undefined"
           :title="settings.railOpen ? undefined : view.title"

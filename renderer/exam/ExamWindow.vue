@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { watchEffect } from 'vue'
 import type { ExamSession } from '../../preload/contract/exam.ts'
+import { useLab } from '../app/lab.ts'
 import { useSettings } from '../app/settings.ts'
 import Toasts from '../app/Toasts.vue'
 import { useToasts } from '../app/toasts.ts'
@@ -9,8 +10,11 @@ import EmptyState from '../design/EmptyState.vue'
 import ExamBar from './ExamBar.vue'
 import ExamDesk from './ExamDesk.vue'
 import ExamReview from './ExamReview.vue'
+import { useExam } from './store.ts'
 
 const props = defineProps<{ session: ExamSession }>()
+const exam = useExam()
+const lab = useLab()
 const toasts = useToasts()
 // Applies the theme.
 useSettings()
@@ -31,7 +35,17 @@ useEvents(
       <ExamReview :id="session.id" />
     </main>
     <main v-else-if="session.phase === 'grading'" aria-label="Grading">
-      <EmptyState :title="session.remainingMs > 0 ? 'Grading the exam' : 'Time is up. Grading the exam'" busy>
+      <EmptyState v-if="!lab.connected" title="The lab cannot be reached" busy>
+        Your work is saved. If Orrery has stopped, start it again and choose Resume the exam.
+      </EmptyState>
+      <EmptyState v-else-if="session.error" title="The exam has no result yet">
+        <span class="selectable">{{ session.error }}</span>
+        <template #actions>
+          <button class="button primary" @click="exam.finish()">Try again</button>
+          <button class="button" @click="exam.close()">Leave for now</button>
+        </template>
+      </EmptyState>
+      <EmptyState v-else :title="session.remainingMs > 0 ? 'Grading the exam' : 'Time is up. Grading the exam'" busy>
         {{ session.graded }} of {{ session.tasks.length }} tasks graded
       </EmptyState>
     </main>

@@ -21,7 +21,7 @@ const dismiss = (): void => void (dismissed.value = true)
   <section v-if="unfinished && !dismissed" class="resume" aria-label="Unfinished exam">
     <p>
       <strong>{{ unfinished.title }}</strong>
-      <span class="second">is unfinished: {{ unfinishedText(unfinished) }}.</span>
+      <span class="second"> is unfinished: {{ unfinishedText(unfinished) }}.</span>
     </p>
     <button class="button primary" @click="exam.resume(unfinished.id)">Resume the exam</button>
     <button class="button" @click="dismiss">Later</button>

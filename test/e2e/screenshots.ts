@@ -1,9 +1,10 @@
-/** `npm run screenshots`: every view in both themes and sizes, on two clusters, healthy and broken, and a branch.
- *  `npm run screenshots -- branch` takes only the branch. */
+/** `npm run screenshots`: every view in both themes and sizes, on two clusters, healthy and broken, a branch and
+ *  an exam. `npm run screenshots -- branch` or `-- exam` takes only those. */
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { playBranchStory } from './branch-story.ts'
 import { launchBrowser } from './browser.ts'
+import { examPage } from './exam-page.ts'
 import { orrery, root, startLab } from './lab-process.ts'
 
 const folder = join(root, 'test-results', 'screenshots')
@@ -82,9 +83,37 @@ async function captureBranchStory(): Promise<void> {
   }
 }
 
+/** exam-1280-dark.png is resources/screenshots/exam-dark.png. */
+async function captureExam(): Promise<void> {
+  const lab = await startLab(['--ephemeral', '--no-open'])
+  try {
+    const page = await browser.newPage({ reducedMotion: 'reduce', viewport: sizes[0] })
+    const exam = examPage(page)
+    await page.goto(lab.facts.window!)
+    await exam.start('cka', 'full', 1)
+    await exam.button('Flag').click()
+    await exam.open(2)
+    await exam.ssh()
+    await exam.type('kubectl get nodes; kubectl get namespaces')
+    await exam.terminalShows(/kube-system|refused/)
+    await captureSizes(page, 'exam')
+    await exam.button('End exam').click()
+    await exam.button('End and grade').click()
+    await exam.button(/^2\. /).waitFor()
+    await captureSizes(page, 'exam-result')
+    await exam.button(/^2\. /).click()
+    await captureSizes(page, 'exam-review')
+    await page.close()
+  } finally {
+    await lab.stop()
+  }
+}
+
+const only = process.argv.slice(2)
 const browser = await launchBrowser()
-await captureBranchStory()
-for (const [cluster, flags] of process.argv.includes('branch') ? [] : Object.entries(clusters)) {
+if (only.length === 0 || only.includes('branch')) await captureBranchStory()
+if (only.length === 0 || only.includes('exam')) await captureExam()
+for (const [cluster, flags] of only.length > 0 ? [] : Object.entries(clusters)) {
   const lab = await startLab(['--ephemeral', '--no-open', ...flags])
   const kubectl = async (...args: string[]): Promise<void> => {
     const { code, stderr } = await orrery(['kubectl', ...args], { KUBECONFIG: lab.facts.kubeconfig })
