@@ -3,6 +3,8 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { examPool, planExam } from '../../main/lab/lessons/exam/plan.ts'
+import { scoreExam } from '../../main/lab/lessons/exam/score.ts'
 import { ExamStore } from '../../main/lab/lessons/exam/store.ts'
 import { fixturePlan } from '../../main/lab/lessons/exam/testing/fixtures.ts'
 import type { Bridge } from '../../preload/contract/bridge.ts'
@@ -132,4 +134,16 @@ test('the exam ends when its time is up, and lists the points of a task that was
     points: 0,
     checks: [1, 2].map((n) => ({ text: `file ${n} exists`, passed: false })),
   })
+})
+
+test('a task of a finished exam opens as a lesson with the same parameters', async () => {
+  const plan = planExam({ curriculum: 'cka', length: 'short', seed: 7 }, examPool())
+  const finished = store.create(plan)
+  const grades = plan.tasks.map(() => ({ checks: [] }))
+  store.saveResult(finished, scoreExam(plan, store.read(finished).state, grades))
+  await bridge.call('exam.retry', { id: finished, number: 2 })
+  const state = await lessonState()
+  expect(state).toMatchObject({ id: plan.tasks[1]!.id, kind: 'task', page: { solution: plan.tasks[1]!.solution } })
+  expect(state?.page.text).toContain(plan.tasks[1]!.question)
+  expect(state?.exam).toBeUndefined()
 })

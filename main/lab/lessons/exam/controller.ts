@@ -13,12 +13,14 @@ import { ExamStore } from './store.ts'
 export class ExamController {
   readonly #current: CurrentLab<Lab>
   readonly #onChange: () => void
+  readonly #closeLesson: () => Promise<void>
   readonly #store: ExamStore
   #attempt: ExamAttempt | undefined
 
-  constructor(current: CurrentLab<Lab>, onChange: () => void) {
+  constructor(current: CurrentLab<Lab>, onChange: () => void, closeLesson: () => Promise<void>) {
     this.#current = current
     this.#onChange = onChange
+    this.#closeLesson = closeLesson
     this.#store = new ExamStore(current.own.options.home)
     this.#store.removeLeftovers().catch(() => {})
   }
@@ -70,10 +72,13 @@ export class ExamController {
     return this.resume(this.#store.create(planExam(options, examPool())))
   }
 
-  resume(id: string): Promise<void> {
+  async resume(id: string): Promise<void> {
     this.refuseDuringExam()
-    this.#attempt = new ExamAttempt(id, { current: this.#current, store: this.#store, onChange: this.#onChange })
-    return this.#attempt.start()
+    const attempt = new ExamAttempt(id, { current: this.#current, store: this.#store, onChange: this.#onChange })
+    this.#attempt = attempt
+    // Showing the exam reports the same failures.
+    await this.#closeLesson().catch(() => {})
+    await attempt.start()
   }
 
   discard(id: string): Promise<void> {

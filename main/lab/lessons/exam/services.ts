@@ -17,6 +17,8 @@ export interface OtherServices {
 
 type Handlers = Record<string, (argument: never) => unknown>
 
+const allowedInExam = ['lesson.list', 'lesson.saved']
+
 /** Adds the exam calls, and changes those of lessons, labs and terminals while an exam is open. */
 export function withExams(
   { calls, streams }: OtherServices,
@@ -25,11 +27,12 @@ export function withExams(
 ): SimulationServices {
   const listeners = new Set<() => void>()
   let controller: ExamController | undefined
+  const closeLesson = async (): Promise<void> => (await lessons()).close()
   const ask = async <T>(question: (exams: ExamController) => T | Promise<T>): Promise<T> => {
     try {
       if (!controller) {
         const { ExamController } = await import('./controller.ts')
-        controller ??= new ExamController(current, () => listeners.forEach((listener) => listener()))
+        controller ??= new ExamController(current, () => listeners.forEach((listener) => listener()), closeLesson)
       }
       return await question(controller)
     } catch (error) {
@@ -56,7 +59,7 @@ export function withExams(
   })
 
   const refuse = (): Promise<null> => act((exams) => exams.refuseDuringExam())
-  const lessonCalls = Object.keys(calls).filter((name) => name.startsWith('lesson.') && name !== 'lesson.list')
+  const lessonCalls = Object.keys(calls).filter((name) => name.startsWith('lesson.') && !allowedInExam.includes(name))
   const duringExam: Partial<OtherServices['calls']> = {
     ...Object.fromEntries([...lessonCalls, 'lab.safeStart'].map((name) => [name, refuse])),
     'lesson.restart': resetTask,
