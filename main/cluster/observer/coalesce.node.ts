@@ -4,6 +4,7 @@ export class Coalescer {
   readonly #flush: () => void
   #timer: ReturnType<typeof setTimeout> | undefined
   #pendingPeriodMs = 0
+  #pokedAt = 0
   #last = 0
   #stopped = false
 
@@ -12,7 +13,15 @@ export class Coalescer {
     this.#flush = flush
   }
 
-  readonly poke = (): void => this.pokeWithin(this.#periodMs)
+  readonly poke = (): void => {
+    this.#pokedAt = Date.now()
+    this.pokeWithin(this.#periodMs)
+  }
+
+  /** Wall time since the last `poke`; `pokeWithin` does not count. */
+  get sincePokeMs(): number {
+    return Date.now() - this.#pokedAt
+  }
 
   /** Like `poke`, with another period. The shortest one asked for wins. */
   pokeWithin(periodMs: number): void {

@@ -36,7 +36,6 @@ export class MessageFeed {
   readonly #coalescer: Coalescer
   #flows = new Map<string, OpenFlow>()
   #dropped = 0
-  #liveUntil = 0
   #unsubscribe: (() => void) | undefined
 
   constructor(kernel: Kernel, network: Network) {
@@ -104,9 +103,8 @@ export class MessageFeed {
       known.bytes += flow.bytes
     } else if (this.#flows.size < flowsMax) this.#flows.set(key, flow)
     else this.#dropped++
-    const now = Date.now()
-    if (isEventful(flow)) this.#liveUntil = now + liveMs
-    this.#coalescer.pokeWithin(now < this.#liveUntil ? batchPeriodMs : routinePeriodMs)
+    if (isEventful(flow)) this.#coalescer.poke()
+    else this.#coalescer.pokeWithin(this.#coalescer.sincePokeMs < liveMs ? batchPeriodMs : routinePeriodMs)
   }
 
   #flush(): void {
