@@ -1,0 +1,16 @@
+. /opt/orrery/lesson.sh
+# Within the last cycle, so that the restart lies in the time without a lost request.
+restarted() {
+  local at
+  at=$(field deployment/storefront '.spec.template.metadata.annotations.kubectl\.kubernetes\.io/restartedAt' -n shop)
+  [ -n "$at" ] && (($(date +%s) - $(date -d "$at" +%s) < 65)) && rolled_out deployment/storefront 2 -n shop
+}
+waits() {
+  satisfies deployment/storefront '.spec.template.spec.containers[0] | .readinessProbe // .startupProbe' -n shop
+}
+check 'A probe keeps requests from pods that are not ready' waits
+check 'The latest restart has finished, with 2 ready replicas' restarted
+guard 'The CronJob rotate runs every minute, as before' \
+  unchanged cronjob/rotate '.spec.schedule} {.spec.suspend} {.spec.jobTemplate' -n shop
+guard 'storefront runs the program of its image, with nothing mounted over it' satisfies deployment/storefront \
+  '.spec.template.spec.containers[0] | (.command // .args // .volumeMounts) == null' -n shop

@@ -1,0 +1,31 @@
+. /opt/orrery/lesson.sh
+# calls NAMESPACE POD ADDRESS
+calls() { kubectl -n "$1" exec "$2" -- curl -fs -m 0.5 "http://$3"; }
+addresses() {
+  kubectl -n shop get endpointslices -l "kubernetes.io/service-name=$1" -o json |
+    jq -r '.items[] | .ports[0].port as $port | .endpoints[]? | select(.conditions.ready) | "\(.addresses[0]):\($port)"'
+}
+catalogs=$(addresses catalog)
+reaches_both() {
+  local address answers=''
+  for address in $catalogs; do answers+=$(calls shop deployment/storefront "$address") || return 1; done
+  [[ $answers == *3.1* && $answers == *4.0* ]]
+}
+resolves() { kubectl -n shop exec deployment/storefront -- timeout 1 getent hosts catalog.shop.svc.cluster.local.; }
+# closed NAMESPACE POD ADDRESS...
+closed() {
+  local address
+  for address in "${@:3}"; do ! calls "$1" "$2" "$address" || return 1; done
+}
+lockdown() {
+  unchanged networkpolicy/default-deny .spec -n shop && unchanged networkpolicy/reports .spec -n shop &&
+    ready pod/reports -n shop && ready pod/proxy -n edge
+}
+check 'The storefront reaches both versions of the catalogue' reaches_both
+check 'The storefront has what it needs to start again' resolves
+guard 'The policies default-deny and reports are unchanged, and the pods reports and proxy run' lockdown
+guard 'reports reaches neither the storefront nor the catalogue' \
+  closed shop reports $catalogs "$(addresses storefront | head -1)"
+guard 'edge does not reach the catalogue' closed edge proxy $catalogs
+guard 'The storefront reaches neither reports nor edge' closed shop deployment/storefront \
+  "$(field pod/reports .status.podIP -n shop)" "$(field pod/proxy .status.podIP -n edge)"

@@ -1,0 +1,2 @@
+kubectl -n shop delete hpa search
+kubectl -n shop scale deployment search --replicas=8
