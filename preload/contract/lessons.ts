@@ -10,6 +10,17 @@ export interface IncidentScore {
   readonly requests: number
 }
 
+export interface IncidentState {
+  /** Requests a second. */
+  readonly rate: number
+  /** Seconds without a lost request after which a repair holds. */
+  readonly hold: number
+  /** The requests that the reference solution loses. */
+  readonly reference?: number
+  /** Once the repair has held. Until then, see the run's score in `traffic.state`. */
+  readonly score?: IncidentScore
+}
+
 export interface LessonSummary {
   readonly id: string
   readonly title: string
@@ -82,6 +93,7 @@ export interface LessonState {
   readonly exam?: ExamState
   /** Leaving keeps the cluster, so that the lesson can be continued. */
   readonly saved?: boolean
+  readonly incident?: IncidentState
   /** An incident's best score before this attempt. */
   readonly bestScore?: IncidentScore
   readonly completed: boolean

@@ -4,7 +4,9 @@ import { computed, ref } from 'vue'
 import type { LessonState } from '../../preload/contract/lessons.ts'
 import Splitter from '../app/Splitter.vue'
 import { useExplain } from '../explain/store.ts'
+import { useTraffic } from '../traffic/store.ts'
 import Debrief from './Debrief.vue'
+import IncidentScore from './IncidentScore.vue'
 import { useLessonLayout } from './layout.ts'
 import LessonFinish from './LessonFinish.vue'
 import LessonText from './LessonText.vue'
@@ -15,10 +17,12 @@ import { useLesson } from './store.ts'
 const props = defineProps<{ state: LessonState }>()
 const lesson = useLesson()
 const explain = useExplain()
+const traffic = useTraffic()
 const page = computed(() => props.state.page)
 const ready = computed(() => props.state.phase === 'ready')
 const isLast = computed(() => props.state.pageIndex === props.state.pageCount - 1)
 const done = computed(() => page.value.check === 'none' || page.value.result?.passed)
+const isBriefing = computed(() => props.state.incident !== undefined && page.value.check === 'none' && !isLast.value)
 const skipping = ref(false)
 const confirming = ref<'restart' | 'close'>()
 const { width, isDebrief } = useLessonLayout(() => props.state)
@@ -61,6 +65,7 @@ async function skipMinute(): Promise<void> {
       </button>
       <button class="button" @click="confirming = undefined">Cancel</button>
     </div>
+    <IncidentScore v-if="state.incident" :incident="state.incident" :best="state.bestScore" :briefing="isBriefing" />
     <div :key="`page ${state.pageIndex}`" class="body" tabindex="0">
       <pre v-if="state.error" class="error selectable" role="alert">{{ state.error }}</pre>
       <pre v-if="page.setup?.error" class="error selectable" role="alert">
@@ -105,7 +110,7 @@ Setup is incomplete: {{ page.setup.error }}</pre>
           :disabled="!ready"
           @click="lesson.goTo(state.pageIndex + 1)"
         >
-          {{ done ? 'Continue' : 'Skip this step' }}
+          {{ isBriefing && !traffic.score ? 'Start the incident' : done ? 'Continue' : 'Skip this step' }}
         </button>
       </div>
     </footer>

@@ -42,6 +42,8 @@ export const useTraffic = defineStore('traffic', () => {
     now: computed(() => state.value?.now ?? 0),
     /** Whether the lab has any run, also one that starts after the instant shown. */
     exists: computed(() => available.value && Boolean(live.value?.runs.length)),
+    /** Of an incident's traffic. Always as of now. */
+    score: computed(() => live.value?.runs.find(({ run }) => run.score)?.run.score),
     /** Where requests go, over all runs that are sending. Keeps its identity while there are none. */
     flows: computed(() => flowsOf(runs.value)),
     /** The run in the strip: the chosen one, or else the newest. */

@@ -1,7 +1,13 @@
-import type { CheckResult } from '../../../preload/contract/lessons.ts'
+import type { CheckResult, IncidentScore, IncidentState } from '../../../preload/contract/lessons.ts'
 import type { TrafficScore } from '../../../preload/contract/traffic.ts'
 import type { ScoreTraffic } from '../../cluster/traffic/inputs.ts'
-import type { StepTraffic } from './lesson.ts'
+import type { Lesson, StepTraffic } from './lesson.ts'
+
+/** Undefined for other lessons. */
+export function incidentState({ steps }: Lesson, score: IncidentScore | undefined): IncidentState | undefined {
+  const traffic = steps[0]?.traffic
+  return traffic && { rate: traffic.request.rate, hold: traffic.hold, reference: traffic.reference, score }
+}
 
 /** A step under scored traffic. It passes when its check does and the repair holds, and then stays passed. */
 export class Incident {
@@ -39,7 +45,6 @@ export class Incident {
     const line = { passed: score?.cleanSeconds === hold, text: `No request is lost for ${hold} seconds` }
     const result = { passed: false, checks: [...checks, line], output }
     if (!score?.final) return result
-    const scored = { ...result, passed: true, score: { lost: score.lost, requests: score.requests } }
-    return (this.#passed = scored)
+    return (this.#passed = { ...result, passed: true, score: { lost: score.lost, requests: score.requests } })
   }
 }

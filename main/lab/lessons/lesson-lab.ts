@@ -43,5 +43,5 @@ export function commandsOf(lab: Lab): RunCommand {
 }
 
 export function runnerOf(lab: Lab): LessonRunner {
-  return new LessonRunner(commandsOf(lab))
+  return new LessonRunner(commandsOf(lab), (command) => consoleOf(lab).call('console.score', command))
 }

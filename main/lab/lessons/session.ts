@@ -1,5 +1,6 @@
 import type { LessonPage, LessonState } from '../../../preload/contract/lessons.ts'
 import { LabUsageError } from '../usage-error.ts'
+import { incidentState } from './incident.ts'
 import type { Lesson, Step } from './lesson.ts'
 import { readPicture } from './pictures.ts'
 import type { AttemptRecord } from './progress-file.ts'
@@ -85,6 +86,7 @@ export class LessonSession {
       pageCount: this.#pages.length,
       page: { label, title, text, hints, hintsShown, solution, view, result, setup, check, settled: this.#isSettled },
       completed: this.#record().completed,
+      incident: incidentState(this.lesson, this.#record().score),
     }
   }
 
