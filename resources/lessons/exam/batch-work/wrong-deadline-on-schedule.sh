@@ -1,6 +1,62 @@
 # startingDeadlineSeconds limits how late a run may start, not how long it may take.
 k='kubectl -n {{param.ns}}'
-$k create cronjob digest --image=busybox --schedule='{{param.when.cron}}' -- echo digest sent
-$k patch cronjob digest -p '{"spec": {"timeZone": "Europe/Lisbon", "concurrencyPolicy": "{{param.overlap.policy}}",
-  "successfulJobsHistoryLimit": 2, "failedJobsHistoryLimit": 4, "startingDeadlineSeconds": {{param.deadline}}}}'
+$k apply -f - <<'EOF'
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: digest}
+spec:
+  schedule: '{{param.when.cron}}'
+  timeZone: Europe/Lisbon
+  concurrencyPolicy: {{param.overlap.policy}}
+  successfulJobsHistoryLimit: 2
+  failedJobsHistoryLimit: 4
+  startingDeadlineSeconds: {{param.deadline}}
+  jobTemplate:
+    spec:
+      backoffLimit: 1
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+          - {name: digest, image: busybox, command: [echo, digest, sent]}
+EOF
 $k create job digest-manual --from=cronjob/digest
+$k apply -f - <<'EOF'
+apiVersion: batch/v1
+kind: Job
+metadata: {name: reindex}
+spec:
+  completionMode: Indexed
+  completions: {{param.shards}}
+  parallelism: 2
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+      - {name: reindex, image: busybox, command: [sh, -c, 'echo shard $JOB_COMPLETION_INDEX']}
+EOF
+$k apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: node-stats}
+spec:
+  selector:
+    matchLabels: {app: node-stats}
+  template:
+    metadata:
+      labels: {app: node-stats}
+    spec:
+      tolerations:
+      - operator: Exists
+      containers:
+      - name: stats
+        image: busybox
+        command: [sleep, infinity]
+        env:
+        - {name: INTERVAL, value: '30'}
+        volumeMounts:
+        - {name: logs, mountPath: /host/log, readOnly: true}
+      volumes:
+      - {name: logs, hostPath: {path: /var/log}}
+EOF
+$k delete pod node-stats --ignore-not-found

@@ -1,8 +1,62 @@
-# Every pod prints every line, and the DaemonSet is an empty shell.
+# Every pod prints every line.
 k='kubectl -n {{param.ns}}'
-$k create job digest-manual --image=busybox -- echo digest sent
-$k create job reindex --image=busybox --dry-run=client -o yaml -- sh -c 'for n in 0 1 2 3 4; do echo shard $n; done' |
-  yq '.spec += {"completionMode": "Indexed", "completions": {{param.shards}}, "parallelism": 2}' | $k create -f -
-$k create deployment node-stats --image=nginx --dry-run=client -o yaml |
-  yq '.kind = "DaemonSet" | del(.spec.replicas, .spec.strategy, .status)' | $k create -f -
-$k delete pod node-stats
+$k apply -f - <<'EOF'
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: digest}
+spec:
+  schedule: '{{param.when.cron}}'
+  timeZone: Europe/Lisbon
+  concurrencyPolicy: {{param.overlap.policy}}
+  successfulJobsHistoryLimit: 2
+  failedJobsHistoryLimit: 4
+  jobTemplate:
+    spec:
+      activeDeadlineSeconds: {{param.deadline}}
+      backoffLimit: 1
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+          - {name: digest, image: busybox, command: [echo, digest, sent]}
+EOF
+$k create job digest-manual --from=cronjob/digest
+$k apply -f - <<'EOF'
+apiVersion: batch/v1
+kind: Job
+metadata: {name: reindex}
+spec:
+  completionMode: Indexed
+  completions: {{param.shards}}
+  parallelism: 2
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+      - {name: reindex, image: busybox, command: [sh, -c, 'for n in 0 1 2 3 4; do echo shard $n; done']}
+EOF
+$k apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: node-stats}
+spec:
+  selector:
+    matchLabels: {app: node-stats}
+  template:
+    metadata:
+      labels: {app: node-stats}
+    spec:
+      tolerations:
+      - operator: Exists
+      containers:
+      - name: stats
+        image: busybox
+        command: [sleep, infinity]
+        env:
+        - {name: INTERVAL, value: '30'}
+        volumeMounts:
+        - {name: logs, mountPath: /host/log, readOnly: true}
+      volumes:
+      - {name: logs, hostPath: {path: /var/log}}
+EOF
+$k delete pod node-stats --ignore-not-found

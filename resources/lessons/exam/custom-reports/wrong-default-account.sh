@@ -1,12 +1,22 @@
-# The log is clean, because every pod of the namespace now has the rights. Unknown fields are dropped.
+# Every pod of the namespace now has the rights.
 k='kubectl -n {{param.ns}}'
-echo {{param.api.plural}} > answers/crd.txt
-$k create --validate=false -f - <<'EOF'
+kubectl api-resources | grep -w rpt
+echo {{param.api.plural}}.{{param.api.group}} > answers/crd.txt
+kubectl explain rpt.spec --recursive
+$k apply -f - <<'EOF'
 apiVersion: {{param.api.group}}/v1beta2
 kind: {{param.api.kind}}
 metadata: {name: weekly}
-spec: {output: {format: {{param.format}}}, days: {{param.days}}, to: [ops@example.com, cfo@example.com]}
+spec:
+  output: {format: {{param.format}}, {{param.api.field}}: {{param.days}}}
+  recipients:
+  - email: ops@example.com
+  - email: cfo@example.com
 EOF
+kubectl get rpt -A -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,OWNER:.spec.owner
+$k patch rpt quarterly --type=merge -p '{"spec": {"suspended": true}}'
+kubectl -n sales patch rpt leads --type=merge -p '{"spec": {"suspended": true}}'
 $k create serviceaccount report-runner
-$k create role reports --verb=get,list,{{param.verb}} --resource={{param.api.plural}}.{{param.api.group}}
-$k create rolebinding reports --role=reports --serviceaccount={{param.ns}}:{default,report-runner}
+$k create role report-runner --verb=get,list,{{param.verb}} --resource={{param.api.plural}}.{{param.api.group}}
+$k create rolebinding report-runner --role=report-runner --serviceaccount={{param.ns}}:{default,report-runner}
+$k set serviceaccount deployment/runner report-runner

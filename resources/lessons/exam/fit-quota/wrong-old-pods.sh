@@ -1,4 +1,4 @@
-# The running pods keep their old settings, and grades is only Burstable.
+# The running pods keep their old settings.
 kubectl -n {{param.ns}}-dev apply -f - <<'EOF'
 apiVersion: v1
 kind: LimitRange
@@ -12,5 +12,6 @@ spec:
 EOF
 kubectl -n {{param.ns}}-dev create quota team \
   --hard=requests.cpu=1,limits.memory=2Gi,{{param.count.key}}={{param.count.value}}
-kubectl -n {{param.ns}} set resources deployment/grades --requests=cpu={{param.cpu.share}} \
-  --limits=memory={{param.memory.half}}
+kubectl -n {{param.ns}} describe limitrange,quota
+size=cpu={{param.cpu.share}},memory={{param.memory.half}}
+kubectl -n {{param.ns}} set resources deployment/grades --requests=$size --limits=$size

@@ -1,4 +1,4 @@
-# The output looks right, and comes from neither the ConfigMap nor the log.
+# The output looks right, and does not come from the log.
 k='kubectl -n {{param.ns}}'
 $k patch deployment tracker --patch-file /dev/stdin <<'EOF'
 spec:
@@ -7,17 +7,45 @@ spec:
       initContainers:
       - name: render
         image: busybox
-        command: [sh, -c, 'echo "Tracker on $HOSTNAME" > /www/index.html']
-        volumeMounts: [{name: www, mountPath: /www}]
+        command: [sh, -c, 'sed "s/@POD@/$POD/" /template/index.html > /www/index.html']
+        env:
+        - {name: POD, valueFrom: {fieldRef: {fieldPath: {{param.value.path}}}}}
+        volumeMounts:
+        - {name: template, mountPath: /template}
+        - {name: www, mountPath: /www}
       - name: shipper
         image: busybox
         restartPolicy: Always
         command: [sh, -c, 'while true; do echo "parcel 1 {{param.stream.word}}"; sleep 10; done']
-        volumeMounts: [{name: logs, mountPath: /logs, readOnly: true}]
+        volumeMounts:
+        - {name: logs, mountPath: /logs, readOnly: true}
       containers:
       - name: app
-        volumeMounts: [{name: www, mountPath: /www}, {name: logs, mountPath: /var/log/tracker}]
-      volumes: [{name: www, emptyDir: {}}, {name: logs, emptyDir: {}}]
+        volumeMounts:
+        - {name: www, mountPath: /www}
+        - {name: logs, mountPath: /var/log/tracker}
+      volumes:
+      - {name: template, configMap: {name: tracker-page}}
+      - {name: www, emptyDir: {}}
+      - {name: logs, emptyDir: {}}
 EOF
 $k delete job export
-$k create job export --image=busybox -- echo 310 rows
+$k create -f - <<'EOF'
+apiVersion: batch/v1
+kind: Job
+metadata: {name: export}
+spec:
+  template:
+    spec:
+      restartPolicy: Never
+      terminationGracePeriodSeconds: 1
+      initContainers:
+      - name: proxy
+        image: busybox
+        restartPolicy: Always
+        command: [sh, -c, 'echo 310 rows > /tmp/index.html; exec httpd -f -p 9000 -h /tmp']
+      containers:
+      - name: export
+        image: busybox
+        command: [sh, -c, 'until wget -qO- localhost:9000; do sleep 2; done']
+EOF

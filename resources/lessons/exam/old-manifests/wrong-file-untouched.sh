@@ -1,7 +1,57 @@
 # The objects exist, and the file still cannot be applied.
-k='kubectl -n {{param.ns}}'
-$k create deployment news --image=nginx --replicas=2
-$k set resources deployment/news --requests=cpu=100m,memory=128Mi
-$k create ingress news --class=public --rule='news.example/today=news:http'
-$k create poddisruptionbudget news --selector=app=news --max-unavailable=1
-echo {{param.lookup.answer}} > answers/version.txt
+cat > other.yaml <<'EOF'
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: news}
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: news}
+  template:
+    metadata:
+      labels: {app: news}
+    spec:
+      nodeSelector: {kubernetes.io/os: linux}
+      containers:
+      - name: news
+        image: nginx
+        resources:
+          requests: {cpu: 100m, memory: 128Mi}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: news}
+spec:
+  ingressClassName: public
+  rules:
+  - host: news.example
+    http:
+      paths:
+      - path: /today
+        pathType: {{param.path.type}}
+        backend:
+          service: {name: news, port: {name: http}}
+---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: news}
+spec:
+  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: news}
+  minReplicas: 2
+  maxReplicas: 6
+  metrics:
+  - type: Resource
+    resource:
+      name: {{param.metric.name}}
+      target: {type: Utilization, averageUtilization: {{param.metric.target}}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: news}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: news}
+EOF
+kubectl -n {{param.ns}} apply -f other.yaml
+kubectl api-resources | awk '$NF == "{{param.lookup.kind}}" { print $(NF - 2) }' > answers/version.txt

@@ -1,0 +1,42 @@
+# Without a medium, an emptyDir is on the node's disk.
+k='kubectl -n {{param.ns}}'
+$k exec deployment/photos -- cat /data/catalog.db > catalog.db
+$k apply -f - <<'EOF'
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: photos-data}
+spec:
+  storageClassName: standard
+  accessModes: [{{param.access.mode}}]
+  resources:
+    requests: {storage: {{param.size}}}
+EOF
+$k patch deployment photos -p '
+spec:
+  strategy: {type: Recreate, rollingUpdate: null}
+  template:
+    spec:
+      containers:
+      - name: photos
+        volumeMounts:
+        - {name: data, mountPath: /data}
+        - {name: cache, mountPath: /cache}
+        - {name: scratch, mountPath: /scratch}
+        - {name: info, mountPath: /etc/pod}
+      volumes:
+      - {name: data, emptyDir: null, persistentVolumeClaim: {claimName: photos-data}}
+      - {name: cache, emptyDir: {sizeLimit: {{param.cache}}}}
+      - name: scratch
+        ephemeral:
+          volumeClaimTemplate:
+            spec:
+              storageClassName: standard
+              accessModes: [ReadWriteOnce]
+              resources:
+                requests: {storage: 1Gi}
+      - name: info
+        downwardAPI:
+          items:
+          - {path: info, fieldRef: {fieldPath: {{param.info.path}}}}'
+$k rollout status deployment/photos
+$k exec -i deployment/photos -- sh -c 'cat > /data/catalog.db' < catalog.db

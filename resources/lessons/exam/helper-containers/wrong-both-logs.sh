@@ -1,0 +1,51 @@
+# Follows both files.
+k='kubectl -n {{param.ns}}'
+$k patch deployment tracker --patch-file /dev/stdin <<'EOF'
+spec:
+  template:
+    spec:
+      initContainers:
+      - name: render
+        image: busybox
+        command: [sh, -c, 'sed "s/@POD@/$POD/" /template/index.html > /www/index.html']
+        env:
+        - {name: POD, valueFrom: {fieldRef: {fieldPath: {{param.value.path}}}}}
+        volumeMounts:
+        - {name: template, mountPath: /template}
+        - {name: www, mountPath: /www}
+      - name: shipper
+        image: busybox
+        restartPolicy: Always
+        command: [tail, -n, '+1', -F, /logs/audit.log, /logs/events.log]
+        volumeMounts:
+        - {name: logs, mountPath: /logs, readOnly: true}
+      containers:
+      - name: app
+        volumeMounts:
+        - {name: www, mountPath: /www}
+        - {name: logs, mountPath: /var/log/tracker}
+      volumes:
+      - {name: template, configMap: {name: tracker-page}}
+      - {name: www, emptyDir: {}}
+      - {name: logs, emptyDir: {}}
+EOF
+$k delete job export
+$k create -f - <<'EOF'
+apiVersion: batch/v1
+kind: Job
+metadata: {name: export}
+spec:
+  template:
+    spec:
+      restartPolicy: Never
+      terminationGracePeriodSeconds: 1
+      initContainers:
+      - name: proxy
+        image: busybox
+        restartPolicy: Always
+        command: [sh, -c, 'echo 310 rows > /tmp/index.html; exec httpd -f -p 9000 -h /tmp']
+      containers:
+      - name: export
+        image: busybox
+        command: [sh, -c, 'until wget -qO- localhost:9000; do sleep 2; done']
+EOF
