@@ -148,26 +148,17 @@ only_rights() {
 # pods_of DEPLOYMENT [KUBECTL FLAGS]: prints the names of its pods that are not terminating. It follows owner
 # references, so a pod with the same labels does not count.
 pods_of() {
-  kubectl get replicasets,pods -o json --request-timeout=3s "${@:2}" | jq -r --arg name "$1" '
-    [.items[].metadata | select(.ownerReferences[0] | .kind == "Deployment" and .name == $name).uid] as $sets
-    | [.items[].metadata | select(.deletionTimestamp == null and (.ownerReferences[0].uid | IN($sets[]))).name]
-    | sort[]'
+  local columns=:.kind,:.metadata.name,:.metadata.ownerReferences[0].name,:.metadata.deletionTimestamp
+  kubectl get replicasets,pods --no-headers -o "custom-columns=$columns" --request-timeout=3s "${@:2}" |
+    awk -v name="$1" '$1 == "ReplicaSet" && $3 == name { sets[$2] = 1 }
+      $1 == "Pod" && ($3 in sets) && $4 == "<none>" { print $2 }' | sort
 }
 
 # endpoints_of SERVICE [KUBECTL FLAGS]: prints the names of the ready pods behind it, sorted like those of pods_of.
+# An endpoint that is no pod is an empty line.
 endpoints_of() {
-  kubectl get endpointslices -l "kubernetes.io/service-name=$1" -o json --request-timeout=3s "${@:2}" |
-    jq -r '[.items[].endpoints[]? | select(.conditions.ready) | .targetRef.name // .addresses[0]] | unique[]'
-}
-
-# granted_only USER NAMESPACE REGEX: beyond what every user may do, each of the user's permissions there matches as a
-# whole. They read "get pods/log" or "list deployments.apps". With '', the user has none.
-granted_only() {
-  local review='{"apiVersion":"authorization.k8s.io/v1","kind":"SelfSubjectRulesReview","spec":{"namespace":"'$2'"}}'
-  review=$(kubectl create --raw /apis/authorization.k8s.io/v1/selfsubjectrulesreviews --as "$1" -f - <<< "$review") &&
-    jq -e --arg allowed "^($3)\$" '[.status.resourceRules[] | .verbs[] as $verb | .apiGroups[] as $group
-      | .resources[] | select(test("^(selfsubject|clustertrustbundles$)") | not)
-      | "\($verb) \(.)\(if $group == "" then "" else ".\($group)" end)"] | all(test($allowed))' <<< "$review"
+  kubectl get endpointslices -l "kubernetes.io/service-name=$1" --request-timeout=3s "${@:2}" \
+    -o 'jsonpath={range .items[*].endpoints[?(@.conditions.ready==true)]}{.targetRef.name}{"\n"}{end}' | sort -u
 }
 
 # selector_of OBJECT [JQ PATH] [KUBECTL FLAGS]: prints a label selector, by default .spec.selector, in the form that
