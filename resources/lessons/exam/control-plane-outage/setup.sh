@@ -4,7 +4,7 @@ kubectl create namespace {{param.ns}}
 kubectl -n {{param.ns}} create deployment dispatch --image=nginx
 kubectl -n {{param.ns}} rollout status deployment/dispatch
 remember deployment/dispatch .metadata.uid -n {{param.ns}}
-remember deployment/dispatch .spec.template -n {{param.ns}}
+remember deployment/dispatch .spec.template.spec -n {{param.ns}}
 cd /etc/kubernetes
 sed -i 's|{{param.scheduler.good}}|{{param.scheduler.bad}}|' manifests/kube-scheduler.yaml
 sed -i 's|{{param.manager.good}}|{{param.manager.bad}}|' {{param.manager.file}}

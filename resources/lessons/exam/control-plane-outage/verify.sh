@@ -6,16 +6,12 @@ leads() {
   local renewed
   renewed=$(field "lease/$1" .spec.renewTime -n kube-system) && (($(date +%s) - $(date -d "$renewed" +%s) < 15))
 }
-static_pods() {
-  for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
-    ready "pod/$name-controlplane" -n kube-system || return
-  done
-}
-same_template() { ! has_data || unchanged deployment/dispatch .spec.template -n {{param.ns}}; }
+# Asks the runtime, because a mirror pod's status can lag by over a minute after an outage.
+works() { prints . crictl ps -q --label "io.kubernetes.pod.name=$1-controlplane" && leads "$1"; }
+same_template() { ! has_data || unchanged deployment/dispatch .spec.template.spec -n {{param.ns}}; }
 check 'The API server is ready, with its earlier data' has_data
-check 'The controller manager works' leads kube-controller-manager
-check 'The scheduler works' leads kube-scheduler
-check 'All four static pods are Ready' static_pods
+check 'The controller manager works, as a static pod' works kube-controller-manager
+check 'The scheduler works, as a static pod' works kube-scheduler
 check 'dispatch has {{param.replicas}} ready replicas' rolled_out deployment/dispatch {{param.replicas}} -n {{param.ns}}
 guard 'The pod template of dispatch is unchanged' same_template
 guard 'The API server still authorizes with Node and RBAC' \

@@ -10,11 +10,11 @@ validates() {
   accepts '{"partitions": 1, "retentionHours": 5, "durable": false}' && accepts '{"partitions": {{param.max}}}' &&
     not accepts '{"partitions": 0}' && not accepts "{\"partitions\": $(({{param.max}} + 1))}" && not accepts '{}'
 }
-can() { kubectl auth can-i --request-timeout=3s --as system:serviceaccount:messaging:queue-operator -n messaging "$@"; }
+operator=system:serviceaccount:messaging:queue-operator
+can() { kubectl auth can-i --request-timeout=3s --as $operator -n messaging "$@"; }
 operator_works() {
   can list queues.messaging.example.com && can create configmaps && field configmap/queue-orders .data -n messaging &&
-    not can delete queues.messaging.example.com && not can delete configmaps && not can update configmaps &&
-    not can get secrets
+    granted_only $operator messaging '(get|list|watch) queues\.messaging\.example(\.com)?|(get|create) configmaps'
 }
 check 'v1 is stored, and v1beta1 is served as deprecated' crd '.spec.versions
   | any(.[]; .name == "v1" and .served and .storage) and any(.[]; .name == "v1beta1" and .served and .deprecated)'

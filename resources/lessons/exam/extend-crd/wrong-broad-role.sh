@@ -1,4 +1,4 @@
-# Gives the operator every right in its namespace.
+# Also lets the operator read nearly everything in its namespace.
 kubectl patch crd queues.messaging.example.com --type=json -p '
 - {op: add, path: /spec/names/shortNames, value: [qu]}
 - {op: replace, path: /spec/versions/0/storage, value: false}
@@ -33,4 +33,4 @@ spec: {partitions: 3}
 EOF
 kubectl -n messaging patch role queue-operator --type=json -p '
 - {op: add, path: /rules/-, value: {{param.missing.rule}}}'
-kubectl -n messaging create rolebinding everything --clusterrole=cluster-admin --serviceaccount=messaging:queue-operator
+kubectl -n messaging create rolebinding viewer --clusterrole=view --serviceaccount=messaging:queue-operator

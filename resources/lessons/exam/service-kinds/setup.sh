@@ -45,4 +45,6 @@ eventually kubectl -n {{param.ns}} run client --image=busybox -- sleep infinity
 kubectl -n datacenter run mainframe --image=busybox \
   --overrides='{"spec": {"hostNetwork": true, "nodeName": "node01"}}' -- sh -c "$(serve 7070 ledger) sleep infinity"
 kubectl -n {{param.ns}} wait --for=condition=Ready pod/client pod/store-0
-remember deployments,statefulsets '.items[*].spec' -n {{param.ns}}
+for workload in deployment/web deployment/web-debug statefulset/store; do
+  remember $workload .spec.template.spec -n {{param.ns}}
+done

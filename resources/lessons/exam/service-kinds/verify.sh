@@ -19,9 +19,14 @@ is_alias() {
   satisfies service/accounts '.spec | .type == "ExternalName"
     and (.externalName | rtrimstr(".")) == "ledger.{{param.ns}}.svc.cluster.local"' -n $ns
 }
+same_workloads() {
+  for workload in deployment/web deployment/web-debug statefulset/store; do
+    unchanged $workload .spec.template.spec -n $ns || return
+  done
+}
 check 'web leads to both ports of the right pods' web_routes
 check 'It has the node port and the traffic setting' web_is_published
 check 'Both pods of store have DNS names' pods_have_names
 check 'ledger leads to the outside server' prints ledger responds ledger 80 -n $ns
 check 'accounts is an alias of ledger' is_alias
-guard 'The workloads are unchanged' unchanged deployments,statefulsets '.items[*].spec' -n $ns
+guard 'The workloads are unchanged' same_workloads

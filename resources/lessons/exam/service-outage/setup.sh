@@ -45,6 +45,6 @@ spec:
       podSelector: {matchLabels: {role: {{param.policy.role}}}}
     ports: [{port: {{param.policy.port}}}]
 EOF
-remember deployment/quotes .spec -n {{param.ns}}
+remember deployment/quotes .spec.template.spec -n {{param.ns}}
 remember namespace/portal .metadata.labels
 remember pod/client .metadata.labels -n portal

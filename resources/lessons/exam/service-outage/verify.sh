@@ -21,7 +21,7 @@ proxies_work() {
   done
 }
 untouched() {
-  unchanged deployment/quotes .spec -n $ns && unchanged namespace/portal .metadata.labels &&
+  unchanged deployment/quotes .spec.template.spec -n $ns && unchanged namespace/portal .metadata.labels &&
     unchanged pod/client .metadata.labels -n portal
 }
 check 'The Service sends TCP port 80 to both replicas' has_endpoints

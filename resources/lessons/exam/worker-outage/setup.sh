@@ -21,4 +21,4 @@ EOF
 eventually not ready node/node01
 kubectl create namespace {{param.ns}}
 kubectl -n {{param.ns}} create deployment render --image=nginx --replicas=2
-remember deployment/render .spec -n {{param.ns}}
+remember deployment/render .spec.template.spec -n {{param.ns}}

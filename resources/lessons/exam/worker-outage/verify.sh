@@ -16,4 +16,4 @@ check 'The runtime and the kubelet start at boot' \
   ssh node01 'systemctl is-enabled containerd && systemctl is-enabled kubelet'
 check 'node01 has room for {{param.pods}} pods' equals {{param.pods}} node/node01 .status.capacity.pods
 guard 'node01 was not joined again' unchanged node/node01 .metadata.uid
-guard 'The Deployment render is unchanged' unchanged deployment/render .spec -n {{param.ns}}
+guard 'The Deployment render is unchanged' unchanged deployment/render .spec.template.spec -n {{param.ns}}
