@@ -124,9 +124,9 @@ li .status {
   color: var(--added);
 }
 .weak {
-  color: var(--danger);
+  color: var(--warning);
 }
 .due {
-  color: var(--accent-text);
+  color: var(--syntax-key);
 }
 </style>

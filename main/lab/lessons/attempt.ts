@@ -81,9 +81,11 @@ export class Attempt {
     const { lab } = this.options
     const { runner } = this.session
     // A broken cluster never becomes ready, and takes a minute to be called degraded.
-    await Promise.race([labReady, listening(lab)])
-    await runner.skip(settleSeconds)
-    await labReady
+    const settled = listening(lab).then(() => runner.skip(settleSeconds))
+    await Promise.all([labReady, settled]).catch((cause: Error) => {
+      // The advice after the semicolon is for the user's own labs.
+      throw new Error(`The saved cluster did not start (${cause.message.split(';')[0]}). Restart the lesson.`, { cause })
+    })
     // A learner may have switched off the control plane's node, which runs the command.
     if (await restoreOutages(lab, this.#outages)) await runner.skip(settleSeconds).catch(() => {})
   }

@@ -87,7 +87,7 @@ export class SavedAttempts {
   /** What can be continued, latest first. Removes the rest, and what is past the limits. */
   list(): { readonly attempts: readonly SavedAttempt[]; readonly warnings: readonly string[] } {
     const warnings: string[] = []
-    const found = this.#idleFolders()
+    const found = this.#idleFolders(warnings)
       .flatMap((folder) => {
         try {
           const attempt = read(folder)
@@ -138,11 +138,15 @@ export class SavedAttempts {
     removePathSync(folder)
   }
 
-  #idleFolders(): string[] {
-    if (!statSync(this.#root, { throwIfNoEntry: false })?.isDirectory()) return []
-    return readdirSync(this.#root)
-      .filter((name) => /^attempt-\w+$/.test(name) && lockHolder(this.#root, name) === undefined)
-      .map((name) => join(this.#root, name))
+  #idleFolders(warnings: string[]): string[] {
+    try {
+      return (existsSync(this.#root) ? readdirSync(this.#root) : [])
+        .filter((name) => /^attempt-\w+$/.test(name) && lockHolder(this.#root, name) === undefined)
+        .map((name) => join(this.#root, name))
+    } catch (error) {
+      warnings.push(`Unfinished lessons cannot be listed: ${(error as Error).message}`)
+      return []
+    }
   }
 }
 
