@@ -18,13 +18,19 @@ export const tokenPattern = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 
 const alphabet = '0123456789abcdefghijklmnopqrstuvwxyz'
 
-/** A new one, from a stream of random numbers. */
-export function randomToken(random: { below(bound: number): number }): {
+/** A reopened lab repeats its random streams, so the time is mixed in to avoid the tokens that it has stored. */
+export function randomToken(
+  random: { below(bound: number): number },
+  now: number = 0,
+): {
   readonly id: string
   readonly secret: string
 } {
+  const base = alphabet.length
   const text = (length: number): string =>
-    Array.from({ length }, () => alphabet[random.below(alphabet.length)]).join('')
+    Array.from({ length }, (_, place) => alphabet[(random.below(base) + Math.floor(now / base ** place)) % base]).join(
+      '',
+    )
   return { id: text(6), secret: text(16) }
 }
 
