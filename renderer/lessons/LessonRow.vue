@@ -104,7 +104,7 @@ strong {
 }
 .facts {
   display: grid;
-  grid-template-columns: 60px 80px 48px;
+  grid-template-columns: 60px 84px 52px;
   font-size: var(--size-2);
   white-space: nowrap;
 }

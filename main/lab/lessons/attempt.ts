@@ -84,7 +84,9 @@ export class Attempt {
     const settled = listening(lab).then(() => runner.skip(settleSeconds))
     await Promise.all([labReady, settled]).catch((cause: Error) => {
       // The advice after the semicolon is for the user's own labs.
-      throw new Error(`The saved cluster did not start (${cause.message.split(';')[0]}). Restart the lesson.`, { cause })
+      throw new Error(`The saved cluster did not start (${cause.message.split(';')[0]}). Restart the lesson.`, {
+        cause,
+      })
     })
     // A learner may have switched off the control plane's node, which runs the command.
     if (await restoreOutages(lab, this.#outages)) await runner.skip(settleSeconds).catch(() => {})
