@@ -117,6 +117,9 @@ function showTab(id: string): void {
   color: var(--danger);
   overflow-wrap: anywhere;
 }
+[type='search'] {
+  width: 200px;
+}
 .page {
   flex: none;
   max-width: 1100px;

@@ -1,5 +1,5 @@
-/** `npm run screenshots`: every view in both themes and sizes, on two clusters, healthy and broken, a branch and
- *  an exam. `npm run screenshots -- branch` or `-- exam` takes only those. */
+/** `npm run screenshots`: every view in both themes and sizes, on two clusters, healthy and broken, a branch, an
+ *  exam and the study paths. `npm run screenshots -- branch`, `-- exam` or `-- paths` takes only those. */
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { playBranchStory } from './branch-story.ts'
@@ -109,10 +109,37 @@ async function captureExam(): Promise<void> {
   }
 }
 
+/** paths-1280-dark.png is resources/screenshots/paths-dark.png. */
+async function capturePaths(): Promise<void> {
+  const lab = await startLab(['--ephemeral', '--no-open'])
+  try {
+    const page = await browser.newPage({ reducedMotion: 'reduce', viewport: sizes[0] })
+    const click = (name: string | RegExp): Promise<void> => page.getByRole('button', { name, exact: true }).click()
+    await page.goto(lab.facts.window!)
+    await click('Choose a study path')
+    await click(/^CKA \d/)
+    await click(/\d\. Roll out and roll back/)
+    await page.getByRole('img', { name: 'Not yet' }).first().waitFor()
+    await click('Show a hint')
+    await page.getByText('Hint 1 of').waitFor()
+    await click('Leave the lesson')
+    await page.getByRole('complementary', { name: 'Lesson' }).waitFor({ state: 'detached' })
+    await click('Lessons')
+    await click(/^Hide the terminal/)
+    await captureSizes(page, 'paths')
+    await click('Progress')
+    await captureSizes(page, 'progress')
+    await page.close()
+  } finally {
+    await lab.stop()
+  }
+}
+
 const only = process.argv.slice(2)
 const browser = await launchBrowser()
 if (only.length === 0 || only.includes('branch')) await captureBranchStory()
 if (only.length === 0 || only.includes('exam')) await captureExam()
+if (only.length === 0 || only.includes('paths')) await capturePaths()
 for (const [cluster, flags] of only.length > 0 ? [] : Object.entries(clusters)) {
   const lab = await startLab(['--ephemeral', '--no-open', ...flags])
   const kubectl = async (...args: string[]): Promise<void> => {

@@ -1,3 +1,4 @@
 set -e
-kubectl run web --image=nginx
+# Without the toleration, the pod is evicted if its node stays NotReady for five minutes.
+kubectl run web --image=nginx --overrides='{"spec":{"tolerations":[{"operator":"Exists","effect":"NoExecute"}]}}'
 kubectl wait --for=condition=Ready pod/web
