@@ -49,8 +49,9 @@ export class Attempt {
   get state(): LessonState {
     const { state } = this.session
     const { lab, bestScore } = this.options
+    const notes = this.#note && state.phase === 'ready' ? [this.#note, ...(state.notes ?? [])] : state.notes
     const saved = lab.options.keptIn !== undefined && !state.completed
-    return { ...state, saved, bestScore, notes: this.#note ? [this.#note, ...(state.notes ?? [])] : state.notes }
+    return { ...state, saved, bestScore, notes }
   }
 
   /** Call once the lab has been launched. Failures are reported through `state`. */

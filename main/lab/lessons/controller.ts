@@ -61,9 +61,9 @@ export class LessonController {
     return { lessons, warnings }
   }
 
-  plan(): StudyPlan {
+  async plan(): Promise<StudyPlan> {
+    const saved = await this.#listSaved()
     const { progress, lessons, warnings } = this.#read()
-    const saved = this.#store.list()
     const inProgress = new Set([...saved.attempts, this.state ?? []].flat().map(({ id }) => id))
     return {
       ...studyPlan(
@@ -78,8 +78,8 @@ export class LessonController {
     }
   }
 
-  saved(): SavedLesson[] {
-    return this.#store.list().attempts.map(savedLesson)
+  async saved(): Promise<SavedLesson[]> {
+    return (await this.#listSaved()).attempts.map(savedLesson)
   }
 
   next(): NextLesson | undefined {
@@ -209,6 +209,12 @@ export class LessonController {
     } catch (error) {
       return { lab: lessonLab(lesson, options), note: `This attempt cannot be saved: ${(error as Error).message}` }
     }
+  }
+
+  /** Waits for a lesson that is being left, which is listed only once its lab has stopped. */
+  async #listSaved(): Promise<ReturnType<SavedAttempts['list']>> {
+    await this.#current.exclusive(() => Promise.resolve())
+    return this.#store.list()
   }
 
   #savedAttempt(id: string): SavedAttempt | undefined {
