@@ -1,5 +1,5 @@
-/** `ENTRY=exam.ts node test/bench/in-process.mjs [cka|ckad [SEED]]`: takes a full exam with its solutions. Compares each
- *  switch of tasks with the launch of a standard lab, and reports peak memory. Linux only; run it after a build. */
+/** `ENTRY=exam.ts node test/bench/in-process.mjs [cka|ckad [SEED]]`: takes a full exam with its solutions. Compares
+ *  each switch of tasks with the launch of a standard lab, and reports peak memory. Run it after a build. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'

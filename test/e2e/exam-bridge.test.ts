@@ -21,7 +21,7 @@ let lab: LabProcess
 let bridge: Bridge
 
 async function launch(): Promise<void> {
-  lab = await startLab(['--ephemeral', '--no-open', '--nodes', '0'], { home })
+  lab = await startLab(['--lab', 'own', '--no-open', '--nodes', '0'], { home })
   bridge = await connectBridge(lab.facts.window!)
   for (const name of ['exam.state', 'lesson.state', 'lab.state'] as const) {
     bridge.listen(name, null, (state) => sent.push(state))
@@ -72,7 +72,8 @@ test('invalid requests, and anything that would leave or reveal the exam, are re
   await expect(bridge.call('exam.discard', { id: '../labs' })).rejects.toThrow('not the ID of an exam')
   await expect(bridge.call('exam.review', { id })).rejects.toThrow('end the exam first')
   await expect(bridge.call('lesson.openDrill', { seed: 1 })).rejects.toThrow('end the exam first')
-  expect(await bridge.call('lab.list', null)).toEqual([])
+  const labs = await bridge.call('lab.list', null)
+  expect(labs.map(({ name, usedBy }) => [name, usedBy])).toEqual([['own', undefined]])
 })
 
 test('an exam survives kill -9 with its work, flags, notes and time', async () => {

@@ -16,7 +16,7 @@ const gibibyte = 2 ** 30
 
 const hosts = new WeakMap<Cluster, Host>()
 
-/** Where an exam's terminals start: a machine outside the cluster, with ssh and without kubectl. Call inside an event. */
+/** Where an exam's terminals start: a machine outside the cluster, without kubectl. Call inside an event. */
 export function jumpHostOf(cluster: Cluster): Host {
   let host = hosts.get(cluster)
   if (!host) hosts.set(cluster, (host = createHost(cluster)))

@@ -132,7 +132,7 @@ export class TaskLab {
     })
   }
 
-  /** Gives back the points that a stop and start took, which the copy made at that start reveals. Call when unloaded. */
+  /** Gives back the points that a stop and start took, as the copy from that start shows. Call when unloaded. */
   withoutRestartLosses(final: Grade): Promise<Grade> {
     return this.#run(async () => {
       let grade = final
