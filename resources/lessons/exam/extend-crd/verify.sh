@@ -14,7 +14,7 @@ operator=system:serviceaccount:messaging:queue-operator
 can() { kubectl auth can-i --request-timeout=3s --as $operator -n messaging "$@"; }
 operator_works() {
   can list queues.messaging.example.com && can create configmaps && field configmap/queue-orders .data -n messaging &&
-    granted_only $operator messaging '(get|list|watch) queues\.messaging\.example(\.com)?|(get|create) configmaps'
+    only_rights '(get|list|watch) queues\.messaging\.example(\.com)?|(get|create) configmaps' $operator messaging
 }
 check 'v1 is stored, and v1beta1 is served as deprecated' crd '.spec.versions
   | any(.[]; .name == "v1" and .served and .storage) and any(.[]; .name == "v1beta1" and .served and .deprecated)'
