@@ -24,15 +24,18 @@ const terminals = useTerminals()
 const root = useTemplateRef('root')
 const notes = useNotes(() => props.session)
 const failed = computed(() => props.session.phase === 'failed' || lab.state?.phase === 'failed')
-settings.openTerminalTemporarily()
+
+function focusTerminal(): void {
+  if (exam.taskReady) terminals.focus()
+}
 
 function open(number: number): void {
   if (number !== props.session.taskNumber) void exam.open(number)
-  else terminals.focus()
+  else focusTerminal()
 }
 
 const focusOn = (selector: string) => root.value?.querySelector<HTMLElement>(selector)?.focus()
-const toggleFocus = () => (document.activeElement?.closest('.xterm') ? focusOn('.question') : terminals.focus())
+const toggleFocus = () => (document.activeElement?.closest('.xterm') ? focusOn('.question') : focusTerminal())
 // The terminal keeps Tab for completion, and passes only these keys on.
 useShortcuts(() => [
   { keys: 'mod+k', says: 'Task list', group: 'Everywhere', always: true, run: () => focusOn('nav [aria-current]') },
@@ -44,7 +47,9 @@ watch(
   () => exam.taskReady,
   (ready) => {
     const busyElsewhere = document.activeElement?.closest('textarea, .question, [role=alertdialog]')
-    if (ready && !busyElsewhere) terminals.focus()
+    // Until then, these may be the stores of the user's own lab.
+    if (ready) settings.openTerminalTemporarily()
+    if (!busyElsewhere) focusTerminal()
   },
   { immediate: true },
 )

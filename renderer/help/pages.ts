@@ -13,7 +13,7 @@ export interface ManualPage {
 
 /** Pages that are not named here are listed at the end of the last group. */
 const contents: Readonly<Record<string, string>> = {
-  Start: 'getting-started install lessons differences',
+  Start: 'getting-started install lessons exams differences',
   'The window': 'window map objects diagnosis time traffic branches terminal node-shell vim helm workspace',
   'Labs and clusters':
     'labs checkpoints recovery images building-images downloads addons real-clusters cli kubeconfig testing',

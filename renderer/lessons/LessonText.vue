@@ -82,7 +82,9 @@ async function onClick(event: MouseEvent): Promise<void> {
   height: auto;
 }
 .text :deep(code[data-action]) {
-  padding: 1px 3px;
+  /* A name or command that fits on a line is not broken at a hyphen. */
+  display: inline-block;
+  padding: 0 3px;
   border-radius: 4px;
   background: color-mix(in srgb, var(--text) 7%, transparent);
   cursor: copy;
