@@ -18,7 +18,7 @@ $k patch deployment photos --type=json -p '
   - name: c
     ephemeral:
       volumeClaimTemplate:
-        spec: {storageClassName: standard, accessModes: [ReadWriteOncePod], resources: {requests: {storage: 1024Mi}}}
+        spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 1024Mi}}}
   - {name: b, emptyDir: {medium: Memory, sizeLimit: {{param.cache}}}}
   - {name: a, persistentVolumeClaim: {claimName: photos-data}}'
 $k rollout status deployment/photos

@@ -17,9 +17,11 @@ kept() { on_claim && [ "$(inside cat /data/catalog.db)" = "$(cat /opt/orrery/cat
 in_memory() {
   between {{param.cache}} {{param.cache}} "$(volume /cache '.emptyDir | select(.medium == "Memory").sizeLimit')"
 }
+# A template without a class gets the default, which is standard.
 per_pod() {
   between 1Gi 1Gi "$(volume /scratch \
-    '.ephemeral.volumeClaimTemplate.spec | select(.storageClassName == "standard").resources.requests.storage')"
+    '.ephemeral.volumeClaimTemplate.spec |
+    select((.storageClassName // "standard") == "standard").resources.requests.storage')"
 }
 has_info() {
   volume '/etc/pod(/info)?' 'tostring | contains("{{param.info.path}}")' &&
