@@ -28,5 +28,8 @@ spec:
 EOF
 kubectl -n shop expose deployment storefront --port=80
 kubectl -n shop rollout status deployment/storefront
+# So that powering it on from the window is no shortcut.
+ssh node01 systemctl disable kubelet
 ssh node01 poweroff || true
 eventually equals '' deployment/storefront .status.readyReplicas -n shop
+forget_history

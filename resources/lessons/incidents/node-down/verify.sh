@@ -13,4 +13,4 @@ both='[.items[] | select(.metadata.deletionTimestamp == null and .metadata.owner
 check 'storefront has 4 ready replicas' rolled_out deployment/storefront 4 -n shop
 check 'They run on node02 and node03' satisfies pods "$both" -n shop -l app=storefront
 check 'A rule spreads its pods over nodes' satisfies deployment/storefront "$spread" -n shop
-guard 'node01 stays off' not ready node/node01
+guard 'node01 stayed out of service; otherwise, restart the incident' not happened 'start node01 kubelet'
