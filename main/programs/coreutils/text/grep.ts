@@ -194,7 +194,8 @@ export const grep: Program = async (context) => {
         if (binary && binaryFiles === 'without-match') break
         const text = view(line.text)
         number++
-        if (matches(text) !== flags.has('v')) {
+        const isPastLimit = limit > 0 && count >= limit
+        if (!isPastLimit && matches(text) !== flags.has('v')) {
           count++
           matched = true
           if (flags.has('q')) return 0
@@ -224,7 +225,6 @@ export const grep: Program = async (context) => {
             }
             printAfter = after
           }
-          if (count >= limit) break
         } else if (printAfter > 0) {
           printAfter--
           await show(text, number, '-', offset)
@@ -232,6 +232,8 @@ export const grep: Program = async (context) => {
           kept.push({ text, number })
           if (kept.length > before) kept.shift()
         }
+        // After its last match, GNU grep still prints the trailing context.
+        if (count > 0 && count >= limit && (busybox || flags.has('o') || printAfter === 0)) break
         if (flags.has('b')) offset += splitBytes(text).length + 1
       }
       if (withheld && binaryFiles !== 'without-match') await complain(context, `${label}: binary file matches`)
