@@ -2,7 +2,8 @@
 keeps_apart() {
   local selector
   selector=$(selector_of deployment/cache '.spec.template.spec.affinity.podAntiAffinity
-    .requiredDuringSchedulingIgnoredDuringExecution | map(select(.topologyKey == "kubernetes.io/hostname" and .matchLabelKeys == null))[0].labelSelector') &&
+    .requiredDuringSchedulingIgnoredDuringExecution
+      | map(select(.topologyKey == "kubernetes.io/hostname" and .matchLabelKeys == null))[0].labelSelector') &&
     equals "$(field pods '.items[*].metadata.name' -l app=cache)" pods '.items[*].metadata.name' -l "$selector"
 }
 one_at_a_time() {
@@ -14,6 +15,7 @@ one_at_a_time() {
 check 'A pod of cache may never share a node with another, of any release' keeps_apart
 check 'An update can stop one old pod first, but not both' one_at_a_time
 check 'It has 2 ready, up-to-date replicas' rolled_out deployment/cache 2
-check 'They are on node02 and node03' prints '^(node02 node03|node03 node02)$' field pods '.items[*].spec.nodeName' -l app=cache
+check 'They are on node02 and node03' \
+  prints '^(node02 node03|node03 node02)$' field pods '.items[*].spec.nodeName' -l app=cache
 guard 'It keeps the disk rule' prints '"disk"' field deployment/cache \
   .spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution

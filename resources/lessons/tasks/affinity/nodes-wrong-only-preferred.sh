@@ -1,3 +1,4 @@
 kubectl get deployment cache -o json |
   jq '.spec.template.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution =
-    [{weight: 100, preference: {matchExpressions: [{key: "disk", operator: "In", values: ["ssd", "nvme"]}]}}]' | kubectl replace -f -
+    [{weight: 100, preference: {matchExpressions: [{key: "disk", operator: "In", values: ["ssd", "nvme"]}]}}]' |
+      kubectl replace -f -

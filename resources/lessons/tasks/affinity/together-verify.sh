@@ -2,7 +2,8 @@
 follows() {
   local selector
   selector=$(selector_of deployment/web '.spec.template.spec.affinity.podAffinity
-    .requiredDuringSchedulingIgnoredDuringExecution | map(select(.topologyKey == "kubernetes.io/hostname"))[0].labelSelector') &&
+    .requiredDuringSchedulingIgnoredDuringExecution
+      | map(select(.topologyKey == "kubernetes.io/hostname"))[0].labelSelector') &&
     equals "$(field pods '.items[*].metadata.name' -l app=cache)" pods '.items[*].metadata.name' -l "$selector"
 }
 check 'web requires a pod of cache on its node' follows

@@ -12,6 +12,8 @@ no_token() {
   rm -r "$work"
   return $status
 }
-check 'site:1.0 is based on the Alpine build of nginx 1.27' prints 'nginx/1\.27' inside 'test -f /etc/alpine-release && nginx -v 2>&1'
-check 'It has both files of the site' inside 'cd /usr/share/nginx/html && grep "Opening soon" index.html && grep teal style.css'
+check 'site:1.0 is based on the Alpine build of nginx 1.27' \
+  prints 'nginx/1\.27' inside 'test -f /etc/alpine-release && nginx -v 2>&1'
+check 'It has both files of the site' \
+  inside 'cd /usr/share/nginx/html && grep "Opening soon" index.html && grep teal style.css'
 check 'No layer has the token' no_token

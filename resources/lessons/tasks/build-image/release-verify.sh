@@ -1,11 +1,13 @@
 . /opt/orrery/lesson.sh
 image_id() {
-  curl -fsS -m 2 -H 'Accept: application/vnd.oci.image.manifest.v1+json, application/vnd.docker.distribution.manifest.v2+json' \
-    "localhost:5000/v2/site/manifests/$1" | jq -er .config.digest
+  curl -fsS -m 2 "localhost:5000/v2/site/manifests/$1" \
+    -H 'Accept: application/vnd.oci.image.manifest.v1+json, application/vnd.docker.distribution.manifest.v2+json' |
+    jq -er .config.digest
 }
 is_new() { local id; id=$(image_id 1.1) && [ "$id" != "$(cat /opt/orrery/first-image)" ]; }
 updated() {
-  equals localhost:5000/site:1.1 deployment/site '.spec.template.spec.containers[0].image' && rolled_out deployment/site 2
+  equals localhost:5000/site:1.1 deployment/site '.spec.template.spec.containers[0].image' &&
+    rolled_out deployment/site 2
 }
 served() {
   curl -fsS -m 1 "http://$(field pods '.items[0].status.podIP' -l "$(selector_of deployment/site)")"

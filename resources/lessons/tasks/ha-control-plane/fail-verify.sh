@@ -1,5 +1,8 @@
 . /opt/orrery/lesson.sh
-is_off() { ! timeout 5 ssh controlplane-3 true && equals Unknown node/controlplane-3 '.status.conditions[?(@.type=="Ready")].status'; }
+is_off() {
+  ! timeout 5 ssh controlplane-3 true &&
+    equals Unknown node/controlplane-3 '.status.conditions[?(@.type=="Ready")].status'
+}
 created_since() {
   local created heartbeat
   created=$(field deployment/web .metadata.creationTimestamp) &&

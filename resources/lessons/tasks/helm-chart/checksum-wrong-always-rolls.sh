@@ -1,1 +1,2 @@
-sed -i '/^    metadata:/a\      annotations:\n        roll: {{ randAlphaNum 8 | quote }}' /root/greeter/templates/deployment.yaml
+sed -i '/^    metadata:/a\      annotations:\n        roll: {{ randAlphaNum 8 | quote }}' \
+  /root/greeter/templates/deployment.yaml

@@ -1,1 +1,2 @@
-sed -i '/^metadata:/a\  annotations:\n    checksum/config: {{ .Values.message | sha256sum }}' /root/greeter/templates/deployment.yaml
+sed -i '/^metadata:/a\  annotations:\n    checksum/config: {{ .Values.message | sha256sum }}' \
+  /root/greeter/templates/deployment.yaml

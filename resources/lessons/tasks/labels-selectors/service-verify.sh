@@ -1,6 +1,7 @@
 . /opt/orrery/lesson.sh
 endpoints() {
-  kubectl get endpointslices -l kubernetes.io/service-name=shop -o json | jq -r '.items[].endpoints[]?.targetRef.name' | sort
+  kubectl get endpointslices -l kubernetes.io/service-name=shop -o json |
+    jq -r '.items[].endpoints[]?.targetRef.name' | sort
 }
 production=$(field pods '.items[*].metadata.name' -l app=shop,env=prod | tr ' ' '\n' | sort)
 check 'The Service selects by app and env alone' equals '{"app":"shop","env":"prod"}' service/shop .spec.selector

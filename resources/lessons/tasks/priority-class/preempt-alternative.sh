@@ -5,4 +5,5 @@ metadata: {name: critical}
 value: 100000
 preemptionPolicy: PreemptLowerPriority
 EOF
-kubectl get deployment checkout -o json | jq '.spec.template.spec.priorityClassName = "critical"' | kubectl replace --force -f -
+kubectl get deployment checkout -o json | jq '.spec.template.spec.priorityClassName = "critical"' |
+  kubectl replace --force -f -

@@ -6,5 +6,6 @@ check 'checkout runs with that class' satisfies pods \
 check 'The scheduler preempted a pod of batch' prints '(^| )batch-' field events '.items[*].involvedObject.name' \
   --field-selector reason=Preempted
 guard 'batch is unchanged' unchanged deployment/batch '.metadata.uid} {.spec'
-guard 'checkout still requests 1100m' equals 1100m deployment/checkout '.spec.template.spec.containers[0].resources.requests.cpu'
+guard 'checkout still requests 1100m' \
+  equals 1100m deployment/checkout '.spec.template.spec.containers[0].resources.requests.cpu'
 guard 'The nodes are unchanged' unchanged nodes '.items[*].spec.taints} {.items[*].status.allocatable.cpu'

@@ -4,7 +4,9 @@ check 'next-in-line ranks between batch and critical, and is not the default' \
 check 'It never preempts' equals Never priorityclass/next-in-line .preemptionPolicy
 check 'checkout is scaled to 0' equals 0 deployment/checkout .spec.replicas
 check 'reports runs with that class' satisfies pods \
-  'any(.items[]; .spec.priorityClassName == "next-in-line" and .spec.preemptionPolicy == "Never" and .status.phase == "Running")' \
+  'any(.items[]; .spec.priorityClassName == "next-in-line" and .spec.preemptionPolicy == "Never"
+    and .status.phase == "Running")' \
   -l app=reports
 guard 'batch is unchanged' unchanged deployment/batch '.metadata.uid} {.spec'
-guard 'reports still requests 1100m' equals 1100m deployment/reports '.spec.template.spec.containers[0].resources.requests.cpu'
+guard 'reports still requests 1100m' \
+  equals 1100m deployment/reports '.spec.template.spec.containers[0].resources.requests.cpu'

@@ -9,4 +9,5 @@ check 'registry-login holds the credentials for localhost:5001' has_login
 check 'The pod template names it' pod 'any(.imagePullSecrets[]?; .name == "registry-login")'
 check 'The Deployment has 2 ready replicas' rolled_out deployment/invoices 2 -n billing
 guard 'It still uses the private image' pod '.containers[0].image == "localhost:5001/billing/invoices:2.0"'
-guard 'The registry still demands a password' prints '^401$' curl -s -m 2 -o /dev/null -w '%{http_code}' localhost:5001/v2/
+guard 'The registry still demands a password' \
+  prints '^401$' curl -s -m 2 -o /dev/null -w '%{http_code}' localhost:5001/v2/

@@ -5,4 +5,5 @@ manifest() {
 }
 check 'The registry has billing/invoices:2.0' manifest
 check 'It is the image invoices:2.0' prints "$(cat /opt/orrery/image-id)" manifest
-guard 'The registry still demands a password' prints '^401$' curl -s -m 2 -o /dev/null -w '%{http_code}' localhost:5001/v2/
+guard 'The registry still demands a password' \
+  prints '^401$' curl -s -m 2 -o /dev/null -w '%{http_code}' localhost:5001/v2/

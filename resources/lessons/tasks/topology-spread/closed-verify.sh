@@ -7,6 +7,7 @@ constrained() {
 }
 check 'web has 6 ready, up-to-date replicas' rolled_out deployment/web 6
 check 'Zones a and b have 3 each' satisfies pods \
-  '[.items[].spec.nodeName | {node01: "a", node02: "a", node03: "b", node04: "c"}[.]] | sort | add == "aaabbb"' -l app=web
+  '[.items[].spec.nodeName | {node01: "a", node02: "a", node03: "b", node04: "c"}[.]] | sort
+    | add == "aaabbb"' -l app=web
 guard 'web still enforces a skew of at most 1 between zones' constrained
 guard 'The nodes are unchanged' unchanged nodes '.items[*].metadata.labels} {.items[*].spec.unschedulable'

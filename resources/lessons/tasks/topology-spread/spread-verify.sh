@@ -8,4 +8,5 @@ constrained() {
 check 'web enforces a skew of at most 1 between zones, counting its own pods' constrained
 check 'It has 6 ready, up-to-date replicas' rolled_out deployment/web 6
 check 'Each zone has 2 of them' satisfies pods \
-  '[.items[].spec.nodeName | {node01: "a", node02: "a", node03: "b", node04: "c"}[.]] | sort | add == "aabbcc"' -l app=web
+  '[.items[].spec.nodeName | {node01: "a", node02: "a", node03: "b", node04: "c"}[.]] | sort
+    | add == "aabbcc"' -l app=web

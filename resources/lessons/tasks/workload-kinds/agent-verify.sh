@@ -1,6 +1,7 @@
 . /opt/orrery/lesson.sh
 nodes() {
-  kubectl get pods -o json | jq -r '[.items[] | select(.metadata.ownerReferences[0] | .kind == "DaemonSet" and .name == "agent")
+  kubectl get pods -o json |
+    jq -r '[.items[] | select(.metadata.ownerReferences[0] | .kind == "DaemonSet" and .name == "agent")
     | select(.status.containerStatuses[0].ready) | .spec.nodeName] | sort | join(" ")'
 }
 check 'agent is of a kind that follows new nodes' field daemonset/agent .metadata.name
