@@ -76,10 +76,10 @@ const serverOnlyFields = ['deletionTimestamp', 'deletionGracePeriodSeconds', 'se
 const generateAttemptsMax = 8
 const conflictRetriesMax = 60
 
-/** Everything the store shares with its siblings. */
 /** Hears of each change once it is stored. `resource` is the changed object's, which need not be the request's. */
 export type ChangeListener = (context: RequestContext, resource: string, change: ObjectChange) => void
 
+/** Everything the store shares with its siblings. */
 export interface StoreParts {
   readonly process: Process
   readonly storage: Storage
