@@ -3,10 +3,6 @@ import { DefaultDeserializer, serialize } from 'node:v8'
 
 const headerBytes = 4
 const readAheadBytes = 256 * 1024
-const jsonLengthMax = 8_192
-const jsonDepthMax = 6
-/** The first byte of all that V8 serialises, and of no UTF-8 text. */
-const serializerTag = 0xff
 
 /** The part of a record file that has been written. */
 export interface RecordRange {
@@ -17,35 +13,7 @@ export interface RecordRange {
 type Encoded<T> = Buffer & { readonly holds?: T }
 
 /** A copy, so that later changes to the value do not reach the file. */
-export function encodeRecord<T>(value: T): Encoded<T> {
-  // Most records are small requests, for which JSON is several times faster than creating a serializer.
-  return jsonLength(value, 0) <= jsonLengthMax ? Buffer.from(JSON.stringify(value)) : serialize(value)
-}
-
-/** Roughly the length of a value as JSON; infinite if JSON would lose more than undefined properties. */
-function jsonLength(value: unknown, depth: number): number {
-  if (typeof value === 'string') return value.length
-  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0) ? 8 : Infinity
-  if (typeof value === 'boolean' || value === null) return 4
-  if (typeof value !== 'object' || depth > jsonDepthMax) return Infinity
-  let length = 2
-  if (Array.isArray(value)) {
-    for (let at = 0; at < value.length && length <= jsonLengthMax; at++) length += 1 + jsonLength(value[at], depth + 1)
-    return length
-  }
-  if (Object.getPrototypeOf(value) !== Object.prototype) return Infinity
-  for (const [key, item] of Object.entries(value)) {
-    if (item !== undefined) length += key.length + jsonLength(item, depth + 1)
-  }
-  return length
-}
-
-function decodeRecord(bytes: Buffer): unknown {
-  if (bytes[0] !== serializerTag) return JSON.parse(bytes.toString())
-  const deserializer = new CopyingDeserializer(bytes)
-  deserializer.readHeader()
-  return deserializer.readValue()
-}
+export const encodeRecord = <T>(value: T): Encoded<T> => serialize(value)
 
 /** An append-only file of structured-cloneable values. Only the process that wrote it reads it, so it is never synced. */
 export class RecordWriter<T> {
@@ -120,9 +88,10 @@ export class RecordReader<T> implements Iterable<T, void> {
     }
     for (let position = 0; position < this.#length;) {
       const size = bytesAt(position, headerBytes).readUInt32LE()
-      const record = decodeRecord(bytesAt(position + headerBytes, size)) as T
+      const deserializer = new CopyingDeserializer(bytesAt(position + headerBytes, size))
       position += headerBytes + size
-      yield record
+      deserializer.readHeader()
+      yield deserializer.readValue() as T
     }
   }
 

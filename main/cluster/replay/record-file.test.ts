@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { encodeRecord, RecordReader, RecordWriter } from './record-file.node.ts'
 
-test('records come back as they were, whether or not JSON can hold them', () => {
+test('records come back exactly as they were', () => {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-records-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const records = [
     { label: 'api', data: { body: '{"a":"ÿ\ud800"}', headers: {}, list: [1.5, null, true] } },
     'ÿ',
     undefined,
-    [undefined],
+    { absent: undefined },
     { zero: -0 },
     { time: Infinity },
     { bytes: Uint8Array.of(255, 0) },
