@@ -87,7 +87,7 @@ test('the paths show the progress of an earlier release, and search knows short 
   await button(/Namespaces and configuration.*Best attempt: 1 of/).waitFor()
   await review('foundations', 'main')
   await button(/^CKA 0\//).click()
-  await button(/Autoscale a Deployment/).waitFor()
+  await button(/^\d+\. Autoscale a Deployment/).waitFor()
   await review('cka', 'main')
   const results = page.getByRole('list', { name: 'Search results' })
   for (const [query, title] of [
