@@ -331,7 +331,11 @@ export function violationsIn(file: string, text: string): Violation[] {
         .split(sep)
         .join('/')
       const allowed = layer.may.some((path) => target === path || target.startsWith(`${path}/`))
-      if (!allowed && !(isTest && target.startsWith('main/')) && !(isNode && target.startsWith('main/kernel')))
+      if (
+        !allowed &&
+        !(isTest && /^(main|test\/support)\//.test(target)) &&
+        !(isNode && target.startsWith('main/kernel'))
+      )
         violations.push({ file, line, imported, instead: layer.instead })
       else if (importsAnotherController(file, target) && !isTest)
         violations.push({

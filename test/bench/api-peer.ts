@@ -6,6 +6,7 @@ import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startRealControlPlane } from '../support/real-control-plane.ts'
 // @ts-expect-error A JavaScript module without declarations.
+import { until } from '../support/until.ts'
 import { customResource, definition, http1Client, http2Client } from './api.mjs'
 // @ts-expect-error A JavaScript module without declarations.
 import { cpuSeconds, startLab } from './lab.mjs'
@@ -116,7 +117,7 @@ try {
   console.log(`Orrery against kube-apiserver ${gitVersion}, HTTP/${httpVersion}, ${rounds} rounds`)
   for (const server of servers) {
     await server.call('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', definition as object)
-    for (let tries = 0; tries < 100 && !(await server.call('GET', base).catch(() => false)); tries++) await sleep(100)
+    await until('the kind is served', 10_000, async () => Boolean(await server.call('GET', base).catch(() => false)))
   }
   const created = await alternate(creates)
   const rates = created.map((side) => side.map(({ rate }) => rate))

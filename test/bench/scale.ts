@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { ConfigMap, CoreEvent, Deployment } from '../../main/api/generated/types.ts'
 // @ts-expect-error A JavaScript module without declarations.
+import { until } from '../support/until.ts'
 import { startLab } from './lab.mjs'
 
 interface Lab {
@@ -67,21 +67,19 @@ async function deploy(lab: Lab, replicas: number, name = 'bench', image = pinned
     metadata: { name },
     spec: { replicas, selector: { matchLabels: labels }, template },
   })
-  while ((await lab.call<Deployment>('GET', `${deployments}/${name}`)).status?.readyReplicas !== replicas) {
-    if (performance.now() - started > timeoutMs) throw new Error(`${replicas} pods were not Ready in time`)
-    await sleep(50)
-  }
+  const isReady = async (): Promise<boolean> =>
+    (await lab.call<Deployment>('GET', `${deployments}/${name}`)).status?.readyReplicas === replicas
+  await until(`${replicas} pods Ready`, timeoutMs, isReady, 50)
   return { seconds: (performance.now() - started) / 1000, cpuSeconds: lab.cpuSeconds() - cpu, peakMiB: peakMiB(lab) }
 }
 
 /** A new lab starts behind the wall clock and skips all waiting until it has caught up. */
 async function catchUp(lab: Lab): Promise<void> {
-  for (;;) {
+  await until('the lab catches up', timeoutMs, async () => {
     const path = '/api/v1/namespaces/default/configmaps?dryRun=All'
     const { metadata } = await lab.call<ConfigMap>('POST', path, { metadata: { name: 'clock' } })
-    if (Date.now() - Date.parse(metadata.creationTimestamp!) < 200) return
-    await sleep(50)
-  }
+    return Date.now() - Date.parse(metadata.creationTimestamp!) < 200
+  })
 }
 
 function print(name: string, cost: Cost): Cost {

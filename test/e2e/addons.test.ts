@@ -4,9 +4,10 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { AddonState } from '../../preload/contract/addons.ts'
+import { until } from '../support/until.ts'
 import { expectAccessible } from './accessibility.ts'
 import { launchBrowser } from './browser.ts'
-import { eventually, orrery, startLab, type LabProcess } from './lab-process.ts'
+import { orrery, startLab, type LabProcess } from './lab-process.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'orrery-addons-'))
 let lab: LabProcess
@@ -56,7 +57,7 @@ test('Problems offers the add-ons that a LoadBalancer Service and an Ingress lac
   expect(await kubectl('get service web')).toContain('172.30.255.1')
   const nodePort = await kubectl('get service web -o jsonpath={.spec.ports[0].nodePort}')
   const fetchPage = () => fetch(`http://127.0.0.1:${nodePort}`).then((response) => response.text(), String)
-  await eventually('the node port on the host', 20_000, async () => (await fetchPage()) === 'web')
+  await until('the node port on the host', 20_000, async () => (await fetchPage()) === 'web')
 })
 
 test('Settings and the command show and change the same add-ons', async () => {

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { eventually, root, run, startLab, type CommandOutcome, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { root, run, startLab, type CommandOutcome, type LabProcess } from './lab-process.ts'
 
 /**
  * Runs the commands and manifests of the architecture guide verbatim, in a shell with the terminal's environment.
@@ -59,25 +60,25 @@ describe('the commands of the architecture guide', () => {
 
   test('a pod that selects an SSD node stays Pending until a node has the label', async () => {
     expect(await outputOf('kubectl apply -f nginx-node-selector.yaml')).toBe('pod/nginx created\n')
-    await eventually('the scheduler reports why the pod is Pending', 10_000, async () =>
+    await until('the scheduler reports why the pod is Pending', 10_000, async () =>
       (await outputOf('kubectl get events --field-selector involvedObject.name=nginx')).includes(
         "didn't match Pod's node affinity/selector",
       ),
     )
     expect(await outputOf('kubectl label node worker-2 disktype=ssd')).toBe('node/worker-2 labeled\n')
-    await eventually(
+    await until(
       'it runs there',
       20_000,
       async () =>
         (await outputOf('kubectl get pod nginx -o jsonpath={.spec.nodeName}/{.status.phase}')) === 'worker-2/Running',
     )
     await outputOf('kubectl delete pod nginx --wait=false')
-    await eventually('it is gone', 20_000, async () => (await shell('kubectl get pod nginx')).code === 1)
+    await until('it is gone', 20_000, async () => (await shell('kubectl get pod nginx')).code === 1)
   })
 
   test('creates a pod imperatively', async () => {
     expect(await outputOf('kubectl run nginx --image=nginx:1.14')).toBe('pod/nginx created\n')
-    await eventually(
+    await until(
       'it runs',
       20_000,
       async () => (await outputOf('kubectl get pod nginx -o jsonpath={.status.phase}')) === 'Running',
@@ -87,13 +88,13 @@ describe('the commands of the architecture guide', () => {
   test('creates a Deployment and its Service declaratively', async () => {
     expect(await outputOf('kubectl apply -f nginx-deployment.yaml')).toBe('deployment.apps/nginx-deployment created\n')
     expect(await outputOf('kubectl apply -f nginx-service.yaml')).toBe('service/nginx-service created\n')
-    await eventually(
+    await until(
       'three pods are ready',
       30_000,
       async () =>
         (await outputOf('kubectl get deployment nginx-deployment -o jsonpath={.status.readyReplicas}')) === '3',
     )
-    await eventually(
+    await until(
       'the service has its endpoints',
       10_000,
       async () =>
@@ -106,7 +107,7 @@ describe('the commands of the architecture guide', () => {
     expect(await outputOf('kubectl apply -f nginx-deployment.yaml')).toBe(
       'deployment.apps/nginx-deployment unchanged\n',
     )
-    await eventually('the page is served through the Service name', 10_000, async () =>
+    await until('the page is served through the Service name', 10_000, async () =>
       (await shell('kubectl exec nginx-pod -- curl -s nginx-service')).stdout.includes('Welcome to nginx!'),
     )
   })

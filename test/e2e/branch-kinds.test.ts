@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseSpec } from '../../main/cluster/spec/spec.ts'
 import { currentMoment } from '../../main/lab/branches/branch.ts'
+import { until } from '../support/until.ts'
 import { mirror, output, shell, testBranch, testLab } from './branching.ts'
-import { eventually } from './lab-process.ts'
 
 const pods = "kubectl get pods -o 'custom-columns=NAME:.metadata.name,UID:.metadata.uid,IP:.status.podIP'"
 const deploy = (name: string): string =>
@@ -38,9 +38,9 @@ test('a download in progress at the split is repeated in the branch', async () =
   const held = new Promise<void>((resolve) => (answer = resolve))
   const lab = await testLab({ downloads: await mirror(async () => (asked++, await held, Buffer.from('late'))) })
   await shell(lab, 'kubectl run get --image=curlimages/curl --restart=Never -- curl -s https://example.org/a', false)
-  await eventually('the request', 90_000, () => asked === 1)
+  await until('the request', 90_000, () => asked === 1)
   const branch = await testBranch(lab, await currentMoment(lab))
-  await eventually('the second request', 60_000, () => asked === 2)
+  await until('the second request', 60_000, () => asked === 2)
   answer()
   const log = 'kubectl wait pod/get --for=jsonpath={.status.phase}=Succeeded >/dev/null; kubectl logs get'
   for (const each of [branch, lab]) expect(await output(each, log)).toBe('late')

@@ -7,8 +7,8 @@ import type { StorageBridge } from '../../main/cluster/worker/storage-layout.ts'
 import { type branchLab, currentMoment, keepBranch, momentBefore } from '../../main/lab/branches/branch.ts'
 import { Checkpoints } from '../../main/lab/checkpoints/checkpoints.ts'
 import type { Lab } from '../../main/lab/lab.ts'
+import { until } from '../support/until.ts'
 import { advance, kubectl, mirror, output, shell, testBranch, testLab } from './branching.ts'
-import { eventually } from './lab-process.ts'
 
 function first<T>(listen: (emit: (event: T) => void) => () => void): Promise<T> {
   let stop = (): void => {}
@@ -68,7 +68,7 @@ test('a large download is replayed without its server, and open terminals end', 
     (event) => (text += event.type),
     () => {},
   )
-  await eventually('the terminal', 60_000, () => text !== '')
+  await until('the terminal', 60_000, () => text !== '')
   const branch = await testBranch(lab, await currentMoment(lab))
   expect(await output(branch, 'tail -c 1000 big | sha256sum')).toContain(
     createHash('sha256').update(body.subarray(-1_000)).digest('hex'),

@@ -2,8 +2,9 @@
 import { join } from 'node:path'
 import type { Locator, Page } from 'playwright-core'
 import type { Bridge } from '../../preload/contract/bridge.ts'
+import { until } from '../support/until.ts'
 import { connectBridge } from './bridge-client.ts'
-import { eventually, orrery, root, type LabProcess } from './lab-process.ts'
+import { orrery, root, type LabProcess } from './lab-process.ts'
 
 export type Scene = 'traffic' | 'rollout' | 'loss' | 'branch' | 'fix' | 'no-loss' | 'compare'
 
@@ -39,7 +40,7 @@ export async function skip(bridge: Bridge, durationMs: number): Promise<void> {
 }
 
 async function finishRollout(bridge: Bridge): Promise<void> {
-  await eventually('the rollout ends', 90_000, async () => {
+  await until('the rollout ends', 90_000, async () => {
     await skip(bridge, 5_000)
     const { body } = await bridge.call('api.request', { method: 'GET', path: `${deployments}/web` })
     const { status } = JSON.parse(body) as { status: Record<string, number | undefined> }

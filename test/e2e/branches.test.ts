@@ -4,11 +4,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { BranchState } from '../../preload/contract/branch.ts'
 import type { Bridge } from '../../preload/contract/bridge.ts'
 import { realKubectl } from '../parity/real-tools.ts'
+import { until } from '../support/until.ts'
 import { expectAccessible } from './accessibility.ts'
 import { button, playBranchStory, region, runInPalette } from './branch-story.ts'
 import { connectBridge } from './bridge-client.ts'
 import { launchBrowser } from './browser.ts'
-import { eventually, run, startLab, type LabProcess } from './lab-process.ts'
+import { run, startLab, type LabProcess } from './lab-process.ts'
 
 let lab: LabProcess
 let browser: Browser
@@ -110,6 +111,6 @@ test('a branch from the timeline can be discarded, and a lesson has none', async
   await runInPalette(page, 'Discard the branch')
   await button(dialog(), 'Discard').click()
   await button(page, /^Lab\s*with-probe$/).waitFor()
-  await eventually("the branch's files are removed", 60_000, () => !existsSync(kubeconfigPath))
+  await until("the branch's files are removed", 60_000, () => !existsSync(kubeconfigPath))
   expect(errors).toEqual([])
 })

@@ -2,7 +2,8 @@ import { connect, createServer, type AddressInfo } from 'node:net'
 import { PassThrough, Writable } from 'node:stream'
 import * as k8s from 'client-node-1'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { eventually, startLab, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { startLab, type LabProcess } from './lab-process.ts'
 
 /**
  * The library features that client-node.test.ts does not cover: untyped objects, custom resources, attach,
@@ -18,7 +19,7 @@ describe('the rest of @kubernetes/client-node', { timeout: 180_000 }, () => {
     lab = await startLab(['--headless', '--ephemeral', '--speed', '5'])
     config.loadFromFile(lab.facts.kubeconfig)
     core = config.makeApiClient(k8s.CoreV1Api)
-    await eventually(
+    await until(
       'the default service account is there',
       30_000,
       async () => (await core.listNamespacedServiceAccount({ namespace })).items.length > 0,
@@ -36,7 +37,7 @@ describe('the rest of @kubernetes/client-node', { timeout: 180_000 }, () => {
         },
       },
     })
-    await eventually(
+    await until(
       'the pod runs',
       60_000,
       async () =>
@@ -104,7 +105,7 @@ describe('the rest of @kubernetes/client-node', { timeout: 180_000 }, () => {
     })
     const custom = config.makeApiClient(k8s.CustomObjectsApi)
     const at = { group: 'surface.example.com', version: 'v1', namespace, plural: 'things' }
-    await eventually('things are served', 30_000, () =>
+    await until('things are served', 30_000, () =>
       custom.listNamespacedCustomObject(at).then(
         () => true,
         () => false,
@@ -152,11 +153,11 @@ describe('the rest of @kubernetes/client-node', { timeout: 180_000 }, () => {
     })
     await core.createNamespacedConfigMap({ namespace, body: body('1') })
     await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'unseen' } } })
-    await eventually('it was added', 20_000, () => informer.get('seen', namespace)?.data?.['v'] === '1')
+    await until('it was added', 20_000, () => informer.get('seen', namespace)?.data?.['v'] === '1')
     await core.replaceNamespacedConfigMap({ namespace, name: 'seen', body: body('2') })
-    await eventually('it was changed', 20_000, () => informer.get('seen', namespace)?.data?.['v'] === '2')
+    await until('it was changed', 20_000, () => informer.get('seen', namespace)?.data?.['v'] === '2')
     await core.deleteNamespacedConfigMap({ namespace, name: 'seen' })
-    await eventually('it was deleted', 20_000, () => informer.list(namespace).length === 0)
+    await until('it was deleted', 20_000, () => informer.list(namespace).length === 0)
     expect(seen).toEqual(['add seen 1', 'update seen 2', 'delete seen 2'])
     await informer.stop()
   })
@@ -166,7 +167,7 @@ describe('the rest of @kubernetes/client-node', { timeout: 180_000 }, () => {
     const input = new PassThrough()
     const socket = await new k8s.Attach(config).attach(namespace, 'web', 'echo', output.sink, null, input, false)
     input.write('hello\n')
-    await eventually('the container responds', 30_000, () => output.text().includes('heard hello'))
+    await until('the container responds', 30_000, () => output.text().includes('heard hello'))
     socket.close()
   })
 
@@ -178,7 +179,7 @@ describe('the rest of @kubernetes/client-node', { timeout: 180_000 }, () => {
     let answer = ''
     socket.on('data', (chunk: Buffer) => (answer += chunk.toString()))
     socket.write('GET / HTTP/1.1\r\nHost: web\r\n\r\n')
-    await eventually('the page is served', 30_000, () => answer.includes('Welcome to nginx!'))
+    await until('the page is served', 30_000, () => answer.includes('Welcome to nginx!'))
     expect(answer).toMatch(/^HTTP\/1\.1 200 OK\r\n/)
     socket.destroy()
     server.close()
@@ -201,19 +202,19 @@ describe('the rest of @kubernetes/client-node', { timeout: 180_000 }, () => {
         },
       },
     })
-    await eventually('it prints output', 60_000, async () =>
+    await until('it prints output', 60_000, async () =>
       ['Running', 'Succeeded'].includes(
         (await core.readNamespacedPod({ name: 'talker', namespace })).status?.phase ?? '',
       ),
     )
     const output = gathering()
     await new k8s.Log(config).log(namespace, 'talker', 'main', output.sink, { follow: true })
-    await eventually('all lines arrived', 30_000, () => output.text() === 'line 1\nline 2\nline 3\n')
+    await until('all lines arrived', 30_000, () => output.text() === 'line 1\nline 2\nline 3\n')
   })
 
   test('metrics of nodes and pods, and top', async () => {
     const metrics = new k8s.Metrics(config)
-    await eventually('metrics are served', 90_000, async () =>
+    await until('metrics are served', 90_000, async () =>
       metrics.getPodMetrics('kube-system').then(
         ({ items }) => items.length > 0,
         () => false,

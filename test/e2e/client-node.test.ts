@@ -1,7 +1,8 @@
 import { Writable } from 'node:stream'
 import * as k8s from 'client-node-1'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { eventually, startLab, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { startLab, type LabProcess } from './lab-process.ts'
 
 /** Unmodified @kubernetes/client-node (1.x: 2.x cannot be imported on Node 20) against the built lab. */
 describe('@kubernetes/client-node', () => {
@@ -16,7 +17,7 @@ describe('@kubernetes/client-node', () => {
     core = config.makeApiClient(k8s.CoreV1Api)
     apps = config.makeApiClient(k8s.AppsV1Api)
     await core.createNamespace({ body: { metadata: { name: namespace } } })
-    await eventually(
+    await until(
       'the default service account is there',
       10_000,
       async () => (await core.listNamespacedServiceAccount({ namespace })).items.length > 0,
@@ -48,7 +49,7 @@ describe('@kubernetes/client-node', () => {
         },
       },
     })
-    await eventually(
+    await until(
       'two pods are ready',
       30_000,
       async () => (await apps.readNamespacedDeploymentStatus({ name: 'web', namespace })).status?.readyReplicas === 2,
@@ -56,7 +57,7 @@ describe('@kubernetes/client-node', () => {
     expect(events).toEqual(['add web', 'add web'])
     const scale = await apps.readNamespacedDeploymentScale({ name: 'web', namespace })
     await apps.replaceNamespacedDeploymentScale({ name: 'web', namespace, body: { ...scale, spec: { replicas: 1 } } })
-    await eventually('one pod is deleted', 60_000, () => events.includes('delete web'))
+    await until('one pod is deleted', 60_000, () => events.includes('delete web'))
     await informer.stop()
   })
 
@@ -72,7 +73,7 @@ describe('@kubernetes/client-node', () => {
     )
     await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'seen' }, data: { a: '1' } } })
     await core.deleteNamespacedConfigMap({ namespace, name: 'seen' })
-    await eventually('both events arrived', 10_000, () => seen.length >= 2)
+    await until('both events arrived', 10_000, () => seen.length >= 2)
     expect(seen).toEqual(['ADDED seen', 'DELETED seen'])
     request.abort()
   })

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { realKubectl } from '../parity/real-tools.ts'
-import { eventually, run, startLab, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { run, startLab, type LabProcess } from './lab-process.ts'
 
 /** The source address of every external connection in the simulated network. */
 const outsideAddress = '192.168.64.1'
@@ -27,7 +28,7 @@ describe('a lab on cloud instances', { timeout: 60_000 }, () => {
     const line = new RegExp(
       `load balancer of default/${service}: 203\\.0\\.113\\.\\d+:${port} is at http://127\\.0\\.0\\.1:(\\d+)\\n`,
     )
-    await eventually(`a host port for ${service}`, 15_000, () => line.test(labLog))
+    await until(`a host port for ${service}`, 15_000, () => line.test(labLog))
     return Number(line.exec(labLog)![1])
   }
   const fetchText = async (port: number, path = '/'): Promise<string | undefined> => {
@@ -42,7 +43,7 @@ describe('a lab on cloud instances', { timeout: 60_000 }, () => {
     }
   }
   const waitForResponse = (port: number, text: string): Promise<void> =>
-    eventually(`"${text}" at ${port}`, 15_000, async () => (await fetchText(port))?.includes(text) ?? false)
+    until(`"${text}" at ${port}`, 15_000, async () => (await fetchText(port))?.includes(text) ?? false)
 
   beforeAll(async () => {
     lab = await startLab(['--headless', '--ephemeral', '--cloud', '--nodes', '2', '--speed', '10', '--seed', '3'])
@@ -70,7 +71,7 @@ describe('a lab on cloud instances', { timeout: 60_000 }, () => {
       /EnsuringLoadBalancer[^]*EnsuredLoadBalancer/,
     )
     await kubectl('delete service web')
-    await eventually('the host port closed', 10_000, async () => (await fetchText(hostPort)) === undefined)
+    await until('the host port closed', 10_000, async () => (await fetchText(hostPort)) === undefined)
     expect(await kubectl(['exec', 'box', '--', 'curl', '-s', `${cloudApi}/load-balancers`])).toMatch(/"items": ?\[\]/)
   })
 
@@ -112,7 +113,7 @@ describe('a lab on cloud instances', { timeout: 60_000 }, () => {
     const hostPort = await hostPortOf('narrow')
     await waitForResponse(hostPort, 'Welcome to nginx!')
     await kubectl(['patch', 'service', 'narrow', '-p', '{"spec":{"loadBalancerSourceRanges":["10.0.0.0/8"]}}'])
-    await eventually('the client is blocked', 20_000, async () => (await fetchText(hostPort)) === undefined)
+    await until('the client is blocked', 20_000, async () => (await fetchText(hostPort)) === undefined)
     expect(await kubectl('events --for service/narrow --no-headers')).toContain('[192.168.64.0/24] -> [10.0.0.0/8]')
     await kubectl([
       'patch',
@@ -159,7 +160,7 @@ describe('a lab with an autoscaled node group', { timeout: 60_000 }, () => {
     const node = await kubectl('get pod picky -o jsonpath={.spec.nodeName}')
     expect(node).toMatch(/^pool-[a-z0-9]{5}$/)
     expect(await kubectl('events --for pod/picky')).toContain('pod triggered scale-up: [{pool 0->1 (max: 2)}]')
-    await eventually('the autoscaler status counts the node', 10_000, async () =>
+    await until('the autoscaler status counts the node', 10_000, async () =>
       /cloudProviderTarget: 1/.test(
         await kubectl('-n kube-system get configmap cluster-autoscaler-status -o jsonpath={.data.status}'),
       ),

@@ -4,7 +4,8 @@ import mysql from 'mysql2/promise'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { realKubectl } from '../parity/real-tools.ts'
-import { eventually, run, startLab, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { run, startLab, type LabProcess } from './lab-process.ts'
 
 /** Unmodified client drivers against databases in a lab. */
 describe('databases for clients on the host', { timeout: 120_000 }, () => {
@@ -57,7 +58,7 @@ describe('databases for clients on the host', { timeout: 120_000 }, () => {
     beforeAll(async () => {
       const port = await serve('postgres', 'postgres:17', 5432, { POSTGRES_PASSWORD: 'secret', POSTGRES_DB: 'shop' })
       settings = { host: '127.0.0.1', port, user: 'postgres', password: 'secret', database: 'shop' }
-      await eventually('a login', 30_000, async () => {
+      await until('a login', 30_000, async () => {
         const client = new pg.Client(settings)
         client.on('error', () => {})
         const inside = await client.connect().then(
@@ -144,7 +145,7 @@ describe('databases for clients on the host', { timeout: 120_000 }, () => {
         MYSQL_PASSWORD: 'till',
       })
       settings = { host: '127.0.0.1', port, user: 'root', password: 'secret', database: 'shop' }
-      await eventually('a login', 30_000, () =>
+      await until('a login', 30_000, () =>
         mysql.createConnection(settings).then(
           (connection) => connection.end().then(() => true),
           () => false,

@@ -10,7 +10,8 @@ import { ExamStore } from '../../main/lab/lessons/exam/store.ts'
 import { fixturePlan } from '../../main/lab/lessons/exam/testing/fixtures.ts'
 import { runnerOf } from '../../main/lab/lessons/lesson-lab.ts'
 import { lessonSpec } from '../../main/lab/lessons/lesson.ts'
-import { eventually, root } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { root } from './lab-process.ts'
 
 /** A restart empties /run, and keeps /opt. */
 const verify = `. /opt/orrery/lesson.sh
@@ -39,7 +40,7 @@ function setUp(tasks: readonly Partial<PlannedTask>[]) {
   const resume = () => new ExamAttempt(id, { current, store, loadedMax: 2, onChange() {} })
   const open = async (exam: ExamAttempt, number: number) => {
     await exam.open(number)
-    await eventually('the task is set up', 100_000, () => exam.session?.phase !== 'preparing')
+    await until('the task is set up', 100_000, () => exam.session?.phase !== 'preparing')
     return exam.session!
   }
   const work = async (exam: ExamAttempt, number: number, script: string) => {

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import * as k8s from 'client-node-1'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import WebSocket from 'ws'
-import { eventually, orrery, startLab, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { orrery, startLab, type LabProcess } from './lab-process.ts'
 
 /**
  * The built product with three control-plane nodes. Faults are injected through the window's bridge, as a user's are.
@@ -104,7 +105,7 @@ describe('orrery serve --spec ha', () => {
       await new Promise((resolve) => setTimeout(resolve, 700))
       const before = acknowledged.length
       await call('faults.kill', { processId: `kube-apiserver@${machine}` })
-      await eventually(`writes go on without ${machine}`, 10_000, () => acknowledged.length > before + 50)
+      await until(`writes go on without ${machine}`, 10_000, () => acknowledged.length > before + 50)
       expect((await kubectl('get', 'nodes')).code).toBe(0)
     }
     stopped = true
@@ -113,14 +114,14 @@ describe('orrery serve --spec ha', () => {
       .map((object) => object.metadata!.name!)
       .filter((name) => name.startsWith('load-'))
     expect(stored.sort()).toEqual(acknowledged.sort())
-    await eventually('the informer has synced', 10_000, () => acknowledged.every((name) => seen.has(name)))
+    await until('the informer has synced', 10_000, () => acknowledged.every((name) => seen.has(name)))
     // Requests in flight may fail with connection errors, but none may get an error status.
     expect(codes.filter((code) => code.startsWith('status'))).toEqual([])
     await informer.stop()
     console.log(
       `ha: ${acknowledged.length} writes, ${codes.length} broken (${[...new Set(codes)].join()}), ${reconnects} watch breaks`,
     )
-    await eventually(
+    await until(
       'all servers are back',
       60_000,
       async () => (await servers()) === '192.168.64.10 192.168.64.11 192.168.64.12',
@@ -129,9 +130,9 @@ describe('orrery serve --spec ha', () => {
 
   test("removes a dead machine's address from the kubernetes Service", async () => {
     await call('faults.powerOff', { machine: 'controlplane-3' })
-    await eventually('two servers are left', 60_000, async () => (await servers()) === '192.168.64.10 192.168.64.11')
+    await until('two servers are left', 60_000, async () => (await servers()) === '192.168.64.10 192.168.64.11')
     expect((await kubectl('create', 'deployment', 'web', '--image=nginx', '--replicas=2')).code).toBe(0)
-    await eventually(
+    await until(
       'two pods are ready',
       60_000,
       async () => (await kubectl('get', 'deployment', 'web', '-o', 'jsonpath={.status.readyReplicas}')).stdout === '2',

@@ -10,7 +10,8 @@ import { Pkcs10CertificateRequestGenerator } from '@peculiar/x509'
 import * as k8s from 'client-node-1'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { realKubectl } from '../parity/real-tools.ts'
-import { bundle, eventually, run, startLab, type CommandOutcome, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { bundle, run, startLab, type CommandOutcome, type LabProcess } from './lab-process.ts'
 
 /** Typical workflows with the real kubectl, run in order against one built lab. */
 describe('kubectl', { timeout: 120_000 }, () => {
@@ -39,7 +40,7 @@ describe('kubectl', { timeout: 120_000 }, () => {
     return stdout.trim()
   }
   /** Starts a long-running command, and resolves once its output matches. */
-  async function until(
+  async function startAndMatch(
     command: string,
     words: readonly string[],
     pattern: RegExp,
@@ -48,7 +49,7 @@ describe('kubectl', { timeout: 120_000 }, () => {
     let text = ''
     child.stdout.on('data', (chunk: Buffer) => (text += chunk.toString()))
     child.stderr.on('data', (chunk: Buffer) => (text += chunk.toString()))
-    await eventually(`${words.join(' ')} prints ${pattern}`, 20_000, () => pattern.test(text))
+    await until(`${words.join(' ')} prints ${pattern}`, 20_000, () => pattern.test(text))
     return { child, match: pattern.exec(text)!, text: () => text }
   }
 
@@ -212,14 +213,14 @@ describe('kubectl', { timeout: 120_000 }, () => {
       ['logs', '-f', 'talker'],
       ['attach', 'talker'],
     ]) {
-      const { child } = await until(realKubectl(), words, /line \d+\nline \d+\n/)
+      const { child } = await startAndMatch(realKubectl(), words, /line \d+\nline \d+\n/)
       child.kill('SIGINT')
     }
     expect(await kubectl('logs talker --tail=1')).toMatch(/^line \d+$/)
-    await eventually('metrics', 60_000, async () => (await attempt(wordsOf('top pod talker --no-headers'))).code === 0)
+    await until('metrics', 60_000, async () => (await attempt(wordsOf('top pod talker --no-headers'))).code === 0)
     expect(await kubectl('top nodes --no-headers')).toMatch(/^controlplane\s+\d+m/)
     await kubectl(['debug', 'web', '--image=busybox', '-c', 'look', '--profile=general', '--', 'sh', '-c', 'echo seen'])
-    await eventually(
+    await until(
       'the ephemeral container ends',
       30_000,
       async () =>
@@ -227,7 +228,7 @@ describe('kubectl', { timeout: 120_000 }, () => {
         'Completed',
     )
     expect(await kubectl('logs web -c look')).toBe('seen')
-    const forward = await until(realKubectl(), ['port-forward', 'pod/web', ':80'], /127\.0\.0\.1:(\d+) -> 80/)
+    const forward = await startAndMatch(realKubectl(), ['port-forward', 'pod/web', ':80'], /127\.0\.0\.1:(\d+) -> 80/)
     expect(await (await fetch(`http://127.0.0.1:${forward.match[1]!}/`)).text()).toContain('Welcome to nginx!')
     forward.child.kill('SIGINT')
   })
@@ -245,7 +246,7 @@ describe('kubectl', { timeout: 120_000 }, () => {
       ])
       const pod = /node-debugger-\S+/.exec(stdout + stderr)![0]
       const phase = (): Promise<string> => kubectl(`get pod ${pod} -o jsonpath={.status.phase}`)
-      await eventually('it ends', 30_000, async () => /Succeeded|Failed/.test(await phase()))
+      await until('it ends', 30_000, async () => /Succeeded|Failed/.test(await phase()))
       return { phase: await phase(), log: await kubectl(`logs ${pod}`) }
     }
     expect(await run('systemctl', 'is-active', 'kubelet')).toEqual({ phase: 'Succeeded', log: 'active' })
@@ -306,7 +307,7 @@ describe('kubectl', { timeout: 120_000 }, () => {
     file('library/sub/two', 'two\n')
     await kubectl('exec box -- mkdir -p /tmp/library')
     await copy.cpToPod('default', 'box', 'box', join(folder, 'library'), '/tmp/library')
-    await eventually(
+    await until(
       'both files are in the pod',
       20_000,
       async () =>
@@ -322,7 +323,7 @@ describe('kubectl', { timeout: 120_000 }, () => {
         return ''
       }
     }
-    await eventually('both files are back', 20_000, () => read() === 'one\ntwo\n')
+    await until('both files are back', 20_000, () => read() === 'one\ntwo\n')
   })
 
   test('kustomize', async () => {
@@ -362,7 +363,7 @@ describe('kubectl', { timeout: 120_000 }, () => {
   ])('proxy, %s', (_name, tool) => {
     test('serves on a system-assigned port, and with path prefixes', async () => {
       const { command, before } = tool()
-      const plain = await until(
+      const plain = await startAndMatch(
         command,
         [...before, 'proxy', '-p', '0', '--disable-filter'],
         /Starting to serve on 127\.0\.0\.1:(\d+)/,
@@ -372,7 +373,7 @@ describe('kubectl', { timeout: 120_000 }, () => {
         versions: ['v1'],
       })
       plain.child.kill('SIGTERM')
-      const prefixed = await until(
+      const prefixed = await startAndMatch(
         command,
         [...before, 'proxy', '--port=0', '--api-prefix=/k8s'],
         /Starting to serve on 127\.0\.0\.1:(\d+)/,
@@ -388,7 +389,7 @@ describe('kubectl', { timeout: 120_000 }, () => {
     test('serves a Unix socket', async () => {
       const { command, before } = tool()
       const socketPath = join(folder, `proxy-${before.length}.sock`)
-      const served = await until(
+      const served = await startAndMatch(
         command,
         [...before, 'proxy', `--unix-socket=${socketPath}`],
         /Starting to serve on (.*)\n/,

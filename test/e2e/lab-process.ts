@@ -88,16 +88,3 @@ export function run(
     child.on('close', (code) => resolve({ code, stdout, stderr }))
   })
 }
-
-/** Polls every 100 ms until `condition` is true; throws after `limitMs`. */
-export async function eventually(
-  what: string,
-  limitMs: number,
-  condition: () => Promise<boolean> | boolean,
-): Promise<void> {
-  const deadline = Date.now() + limitMs
-  while (!(await condition())) {
-    if (Date.now() > deadline) throw new Error(`${what}: not within ${limitMs} ms`)
-    await new Promise((resolve) => setTimeout(resolve, 100))
-  }
-}

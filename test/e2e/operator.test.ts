@@ -1,7 +1,8 @@
 import Operator, { ResourceEventType, type ResourceEvent } from '@dot-i/k8s-operator'
 import * as k8s from 'client-node-1'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { eventually, startLab, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { startLab, type LabProcess } from './lab-process.ts'
 
 interface Garden extends k8s.KubernetesObject {
   readonly spec: { readonly beds: number }
@@ -103,7 +104,7 @@ describe('an operator built on a public framework', { timeout: 120_000 }, () => 
       (await definitions.readCustomResourceDefinition({ name: `${api.plural}.${api.group}` })).status?.conditions?.some(
         ({ type, status }) => type === 'Established' && status === 'True',
       ) === true
-    await eventually('the kind is established', 30_000, established)
+    await until('the kind is established', 30_000, established)
     operator = new GardenOperator(core)
     await operator.start()
   }, 200_000)
@@ -136,7 +137,7 @@ describe('an operator built on a public framework', { timeout: 120_000 }, () => 
         spec: { beds: 2 },
       },
     })
-    await eventually('two beds are planted', 60_000, async () => (await read()).status?.planted === 2)
+    await until('two beds are planted', 60_000, async () => (await read()).status?.planted === 2)
     expect(await beds()).toEqual(['kitchen-0', 'kitchen-1'])
     expect((await read()).metadata!.finalizers).toEqual(['gardens.operators.example.com'])
   })
@@ -146,7 +147,7 @@ describe('an operator built on a public framework', { timeout: 120_000 }, () => 
       { ...api, namespace, name: 'kitchen', body: { spec: { beds: 3 } } },
       k8s.setHeaderOptions('Content-Type', k8s.PatchStrategy.MergePatch),
     )
-    await eventually('three beds are planted', 60_000, async () => (await read()).status?.planted === 3)
+    await until('three beds are planted', 60_000, async () => (await read()).status?.planted === 3)
     const { metadata, status } = await read()
     expect([metadata!.generation, status!.observedGeneration]).toEqual([2, 2])
     expect(await beds()).toHaveLength(3)
@@ -154,7 +155,7 @@ describe('an operator built on a public framework', { timeout: 120_000 }, () => 
 
   test('cleans up in a finalizer before the object is deleted', async () => {
     await custom.deleteNamespacedCustomObject({ ...api, namespace, name: 'kitchen' })
-    await eventually(
+    await until(
       'the garden is gone',
       60_000,
       async () =>

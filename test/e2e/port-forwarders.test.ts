@@ -7,7 +7,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createPki } from '../../main/control-plane/apiserver/pki/pki.node.ts'
 import { realKubectl } from '../parity/real-tools.ts'
-import { eventually, root, run, startLab, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { root, run, startLab, type LabProcess } from './lab-process.ts'
 
 /** Sends an HTTPS request with this server name to a host port. Returns the certificate's subject and the response. */
 function httpsGet(port: number, servername: string, ca?: string): Promise<string> {
@@ -92,10 +93,10 @@ describe('node ports on the host', { timeout: 60_000 }, () => {
         (response) => response.text(),
         () => '',
       )
-    await eventually('an answer', 10_000, async () => /^web-/.test(await hostname()))
+    await until('an answer', 10_000, async () => /^web-/.test(await hostname()))
     expect(await askByDatagram(udp, 'hostname')).toBe(await hostname())
     await kubectl('delete service web')
-    await eventually('the host port closed', 10_000, async () => (await hostname()) === '')
+    await until('the host port closed', 10_000, async () => (await hostname()) === '')
   })
 
   test("serve TLS with the certificate from an Ingress's Secret", async () => {
@@ -117,7 +118,7 @@ describe('node ports on the host', { timeout: 60_000 }, () => {
         '-n ingress-nginx get service ingress-nginx-controller -o jsonpath={.spec.ports[?(@.name=="https")].nodePort}',
       ),
     )
-    await eventually(
+    await until(
       'the certificate',
       10_000,
       async () =>

@@ -2,7 +2,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { realKubectl } from '../parity/real-tools.ts'
-import { eventually, run, startLab, type LabProcess } from './lab-process.ts'
+import { until } from '../support/until.ts'
+import { run, startLab, type LabProcess } from './lab-process.ts'
 
 /** The subset of amqplib that this test uses. */
 interface Amqplib {
@@ -130,11 +131,11 @@ test('amqplib declares, routes, publishes with confirms, and consumes with a pre
   await channel.prefetch(10)
   const taken: Delivery[] = []
   const { consumerTag } = await channel.consume(queue, (message) => void taken.push(message))
-  await eventually('the first ten', 10_000, () => taken.length === 10)
+  await until('the first ten', 10_000, () => taken.length === 10)
   await new Promise((resolve) => setTimeout(resolve, 200))
   expect(taken).toHaveLength(10)
   for (let at = 0; at < 100; at++) {
-    await eventually(`message ${at}`, 10_000, () => taken.length > at)
+    await until(`message ${at}`, 10_000, () => taken.length > at)
     channel.ack(taken[at]!)
   }
   expect(taken.map(({ content }) => Number(content.toString()))).toEqual(Array.from({ length: 100 }, (_, at) => at * 2))

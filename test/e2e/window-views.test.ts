@@ -1,8 +1,9 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { until } from '../support/until.ts'
 import { axeViolations, outsideTerminal } from './accessibility.ts'
 import { launchBrowser } from './browser.ts'
-import { eventually, orrery, startLab, type LabProcess } from './lab-process.ts'
+import { orrery, startLab, type LabProcess } from './lab-process.ts'
 
 const views = [
   'map',
@@ -50,7 +51,7 @@ describe('the views of the window', () => {
     ;[lab, browser] = await Promise.all([startLab(['--ephemeral', '--no-open']), launchBrowser()])
     expect((await kubectl('create', 'deployment', 'web', '--image=nginx', '--replicas=2')).code).toBe(0)
     expect((await kubectl('run', 'nope', '--image=no-such-image:1')).code).toBe(0)
-    await eventually(
+    await until(
       'two pods are ready',
       30_000,
       async () => (await kubectl('get', 'deployment', 'web', '-o', 'jsonpath={.status.readyReplicas}')).stdout === '2',
@@ -74,7 +75,7 @@ describe('the views of the window', () => {
     expect(text).toContain('deployment-controller')
     expect(text).toContain('spec.replicas 2 3')
     await history.getByRole('button', { name: 'Trace' }).last().click()
-    await eventually('the trace of its creation is shown', 5_000, async () =>
+    await until('the trace of its creation is shown', 5_000, async () =>
       (await page.locator('main').innerText()).includes('KV/Txn /registry/deployments/default/web'),
     )
   })
@@ -103,7 +104,7 @@ describe('the views of the window', () => {
     await page.locator('main').focus()
     await page.keyboard.press('g')
     await page.keyboard.press('o')
-    await eventually('the objects are shown', 3_000, () => page.url().includes('#/objects'))
+    await until('the objects are shown', 3_000, () => page.url().includes('#/objects'))
     await go('objects/pods')
     await page.getByRole('grid').focus()
     await page.keyboard.press('ArrowDown')
@@ -116,7 +117,7 @@ describe('the views of the window', () => {
     await page.getByRole('dialog').waitFor()
     await page.keyboard.type('etcd')
     await page.keyboard.press('Enter')
-    await eventually('the palette went to etcd', 3_000, () => page.url().includes('#/etcd'))
+    await until('the palette went to etcd', 3_000, () => page.url().includes('#/etcd'))
     await page.locator('main').focus()
     await page.keyboard.press('?')
     await page.getByRole('dialog').waitFor()

@@ -1,8 +1,9 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { until } from '../support/until.ts'
 import { axeViolations, outsideTerminal } from './accessibility.ts'
 import { launchBrowser } from './browser.ts'
-import { eventually, orrery, startLab, type LabProcess } from './lab-process.ts'
+import { orrery, startLab, type LabProcess } from './lab-process.ts'
 
 /** The built window against a real lab, in a real browser, served by the Node shell. */
 describe('the window', () => {
@@ -32,14 +33,14 @@ describe('the window', () => {
     await page.locator('.xterm').first().click()
     await page.keyboard.type('kubectl apply -f nginx-deployment.yaml\n')
     const kubectl = (...args: string[]) => orrery(['kubectl', ...args], { KUBECONFIG: lab.facts.kubeconfig })
-    await eventually(
+    await until(
       'three nginx pods are ready',
       30_000,
       async () =>
         (await kubectl('get', 'deployment', 'nginx-deployment', '-o', 'jsonpath={.status.readyReplicas}')).stdout ===
         '3',
     )
-    await eventually('the terminal shows the answer', 10_000, async () =>
+    await until('the terminal shows the answer', 10_000, async () =>
       (await page.locator('.xterm').first().innerText()).includes('deployment.apps/nginx-deployment created'),
     )
   })

@@ -9,11 +9,12 @@ const labels = { app: 'a' }
 
 /** Creates a workload and counts its pods and all writes after a minute. */
 async function afterAMinute(kind: string, spec: object, podSpec: object = {}) {
-  const { client, settle, cluster } = await bootedLab({ workers: 0 })
+  const lab = await bootedLab({ workers: 0 })
+  const { client, settle, cluster } = lab
   const metadata = { name: 'a', namespace: 'default' }
   const quota = await settle(client.create(resourceQuotaKind, { metadata, spec: { hard: { pods: '3' } } }))
   // Admission ignores a quota until its controller has written the status.
-  while (!(await settle(client.get(resourceQuotaKind, 'a', 'default'))).status?.hard) await cluster.kernel.runFor(100)
+  await lab.until(async () => Boolean((await client.get(resourceQuotaKind, 'a', 'default')).status?.hard))
   const template = { metadata: { labels }, spec: { containers: [{ name: 'a', image: 'nginx' }], ...podSpec } }
   const object = { metadata, spec: { ...(kind !== 'Job' && { selector: { matchLabels: labels } }), template, ...spec } }
   await settle(client.create(kindFor(kind === 'Job' ? 'batch' : 'apps', kind)!, object))

@@ -1,4 +1,4 @@
-import { expect } from 'vitest'
+import { advanceUntil } from '../support/advance-until.ts'
 import { bootedLab } from './simulated-lab.ts'
 import { runOnMachine } from './test-terminal.ts'
 
@@ -14,13 +14,10 @@ export async function controlPlaneLab() {
   }
   /** Repeats a command, for up to six virtual minutes, until its output matches. */
   const eventually = async (command: string, wanted: RegExp) => {
-    const deadline = lab.cluster.kernel.now() + 360_000
-    let output = await run(command)
-    while (!wanted.test(output) && lab.cluster.kernel.now() < deadline) {
-      await lab.cluster.kernel.runFor(3_000)
-      output = await run(command)
-    }
-    expect(output).toMatch(wanted)
+    let output = ''
+    const matches = async (): Promise<boolean> => wanted.test((output = await run(command)))
+    const what = (): string => `${wanted} in the output of ${command}, last ${JSON.stringify(output)}`
+    await advanceUntil(lab.cluster.kernel, what, 360_000, matches, 3_000)
   }
   /** Applies a sed script to a component's original manifest, and waits for the running instance to stop. */
   const configure = async (component: string, script: string) => {

@@ -1,4 +1,5 @@
 import { expect } from 'vitest'
+import { advanceUntil } from '../support/advance-until.ts'
 import type { SimulatedLab } from './simulated-lab.ts'
 import { runOnMachine } from './test-terminal.ts'
 
@@ -19,12 +20,13 @@ export function etcdShell(lab: SimulatedLab) {
     run,
     view,
     async until(command: string, node?: string) {
-      const deadline = lab.cluster.kernel.now() + 200_000
-      while (lab.cluster.kernel.now() < deadline) {
-        if ((await attempt(command, node)).code === 0) return
-        await lab.cluster.kernel.runFor(2_000)
+      let lastError = ''
+      const succeeds = async (): Promise<boolean> => {
+        const { code, err } = await attempt(command, node)
+        lastError = `exit code ${code}: ${err}`
+        return code === 0
       }
-      await run(command, node)
+      await advanceUntil(lab.cluster.kernel, () => `${command} (${lastError})`, 200_000, succeeds, 2_000)
     },
     async stopEtcd(node?: string) {
       await run(`mv ${manifest} /root/`, node)

@@ -16,16 +16,6 @@ const run = async (command: string, machine = 'worker-1'): Promise<string> => {
   return out + err
 }
 
-/** `condition` runs the kernel itself. */
-async function until(condition: () => Promise<boolean>, limitMs: number, what = 'the condition'): Promise<void> {
-  const deadline = lab.cluster.kernel.now() + limitMs
-  while (!(await condition())) {
-    if (lab.cluster.kernel.now() > deadline)
-      throw new Error(`${what} did not come true within ${limitMs} ms of virtual time`)
-    await lab.cluster.kernel.runFor(1_000)
-  }
-}
-
 async function nodeIs(status: string, node = 'worker-1'): Promise<boolean> {
   const found = await lab.settle(lab.client.get<Node>(nodeKind, node))
   return found.status?.conditions?.find((condition) => condition.type === 'Ready')?.status === status
@@ -92,19 +82,19 @@ describe('the kubelet and its files', () => {
   test('a broken configuration makes the node NotReady until it is fixed, and containers keep running', async () => {
     const before = await run('crictl ps -q')
     await run('sed -i "s/ca.crt/none.crt/" /var/lib/kubelet/config.yaml; systemctl restart kubelet')
-    await until(() => nodeIs('Unknown'), 120_000)
+    await lab.pollEachSecond(() => nodeIs('Unknown'), 120_000)
     expect(await run('crictl ps -q')).toBe(before)
     await run('sed -i "s/none.crt/ca.crt/" /var/lib/kubelet/config.yaml')
     // systemd restarts the kubelet automatically.
-    await until(() => nodeIs('True'), 60_000)
+    await lab.pollEachSecond(() => nodeIs('True'), 60_000)
   })
 
   test('a kubelet.conf with a wrong server disconnects the node', async () => {
     await run('sed -i s/:6443/:6444/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet')
-    await until(() => nodeIs('Unknown'), 120_000)
+    await lab.pollEachSecond(() => nodeIs('Unknown'), 120_000)
     expect(await run('journalctl -u kubelet -n 30')).toContain('192.168.64.10:6444')
     await run('sed -i s/:6444/:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet')
-    await until(() => nodeIs('True'), 60_000)
+    await lab.pollEachSecond(() => nodeIs('True'), 60_000)
   })
 })
 
@@ -121,13 +111,17 @@ spec:
   - name: web
     image: nginx:1.27
 EOF`)
-    await until(
+    await lab.pollEachSecond(
       async () => (await podsNamed('web-worker-1')).join() === 'web-worker-1 Running',
       120_000,
       'the static pod to run',
     )
     await run('rm /etc/kubernetes/manifests/web.yaml')
-    await until(async () => (await podsNamed('web-worker-1')).length === 0, 120_000, 'the static pod to be removed')
+    await lab.pollEachSecond(
+      async () => (await podsNamed('web-worker-1')).length === 0,
+      120_000,
+      'the static pod to be removed',
+    )
   })
 
   test('editing one restarts its component', async () => {
@@ -136,7 +130,7 @@ EOF`)
       "sed -i 's/- --leader-elect=true/- --leader-elect=true\\n    - --v=4/' /etc/kubernetes/manifests/kube-scheduler.yaml",
       'controlplane',
     )
-    await until(
+    await lab.pollEachSecond(
       async () => {
         const now = await run('crictl ps -q --name kube-scheduler', 'controlplane')
         return now !== '' && now !== old
@@ -147,7 +141,7 @@ EOF`)
     expect(await run('crictl inspect $(crictl ps -q --name kube-scheduler) | grep -- --v=4', 'controlplane')).toContain(
       '--v=4',
     )
-    await until(
+    await lab.pollEachSecond(
       async () => (await podsNamed('kube-scheduler')).join() === 'kube-scheduler-controlplane Running',
       120_000,
     )
@@ -159,13 +153,13 @@ EOF`)
     expect(await run('journalctl -u kubelet -n 50', 'controlplane')).toMatch(
       /"Could not process manifest file" err="\/etc\/kubernetes\/manifests\/kube-scheduler\.yaml: couldn't parse as pod\(/,
     )
-    await until(
+    await lab.pollEachSecond(
       async () => (await run('crictl ps -q --name kube-scheduler', 'controlplane')) === '',
       60_000,
       'the scheduler to stop',
     )
     await run(`mv /root/kube-scheduler.yaml ${path}`, 'controlplane')
-    await until(
+    await lab.pollEachSecond(
       async () => (await podsNamed('kube-scheduler')).join() === 'kube-scheduler-controlplane Running',
       120_000,
       'the scheduler to be back',

@@ -23,16 +23,6 @@ async function conditionIs(type: string, status: string): Promise<boolean> {
   return found?.conditions?.find((condition) => condition.type === type)?.status === status
 }
 
-/** Polls once per virtual second, for conditions that take minutes. */
-async function until(condition: () => Promise<boolean>, limitMs: number, what: string): Promise<void> {
-  const deadline = lab.cluster.kernel.now() + limitMs
-  while (!(await condition())) {
-    if (lab.cluster.kernel.now() > deadline)
-      throw new Error(`${what} did not come true within ${limitMs} ms of virtual time`)
-    await lab.cluster.kernel.runFor(1_000)
-  }
-}
-
 const podOf = (name: string): Promise<Pod> => lab.settle(lab.client.get<Pod>(podKind, name, 'default'))
 
 async function start(name: string, spec: object): Promise<void> {
@@ -44,7 +34,7 @@ async function start(name: string, spec: object): Promise<void> {
       spec: { nodeName: 'worker-1', ...spec },
     } as Pod),
   )
-  await until(async () => (await podOf(name)).status?.phase === 'Running', 60_000, `${name} to run`)
+  await lab.pollEachSecond(async () => (await podOf(name)).status?.phase === 'Running', 60_000, `${name} to run`)
 }
 
 describe('eviction follows the kubelet configuration', () => {
@@ -82,7 +72,7 @@ describe('eviction follows the kubelet configuration', () => {
     await run(
       `sed -i 's/^evictionPressureTransitionPeriod: 0s/evictionPressureTransitionPeriod: 40s/' ${configPath}; printf 'evictionHard:\\n  memory.available: 7Gi\\n' >> ${configPath}; systemctl restart kubelet`,
     )
-    await until(async () => (await podOf('hungry')).status?.phase === 'Failed', 60_000, 'the eviction')
+    await lab.pollEachSecond(async () => (await podOf('hungry')).status?.phase === 'Failed', 60_000, 'the eviction')
     expect((await podOf('hungry')).status).toMatchObject({
       reason: 'Evicted',
       message: expect.stringMatching(
@@ -91,7 +81,7 @@ describe('eviction follows the kubelet configuration', () => {
     })
     expect(await conditionIs('MemoryPressure', 'True')).toBe(true)
     expect((await podOf('idle')).status?.phase).toBe('Running')
-    await until(() => conditionIs('MemoryPressure', 'False'), 90_000, 'the end of the pressure')
+    await lab.pollEachSecond(() => conditionIs('MemoryPressure', 'False'), 90_000, 'the end of the pressure')
   })
 
   test('unused images are deleted when disk usage reaches imageGCHighThresholdPercent', async () => {
@@ -136,7 +126,7 @@ describe('graceful node shutdown', () => {
       message: 'Pod was terminated in response to imminent node shutdown.',
     })
     expect((await podOf('stubborn')).status?.phase).toBe('Running')
-    await until(() => Promise.resolve(!machine.poweredOn), 40_000, 'the machine to be off')
+    await lab.pollEachSecond(() => Promise.resolve(!machine.poweredOn), 40_000, 'the machine to be off')
     expect((await podOf('stubborn')).status).toMatchObject({ phase: 'Failed', reason: 'Terminated' })
   })
 
@@ -151,14 +141,14 @@ describe('graceful node shutdown', () => {
   })
 
   test('reboot --force does not wait for pods, and the machine boots again', async () => {
-    await until(() => conditionIs('Ready', 'True'), 120_000, 'the node to be back')
+    await lab.pollEachSecond(() => conditionIs('Ready', 'True'), 120_000, 'the node to be back')
     await start('again', { containers: [{ name: 'main', image: 'nginx:1.27' }] })
     const machine = lab.cluster.machines.get('worker-1')!
     await runOnMachine(lab, 'reboot --force', 'worker-1')
     await lab.cluster.kernel.runFor(1_000)
     expect(machine.poweredOn).toBe(false)
     expect((await podOf('again')).status?.phase).toBe('Running')
-    await until(() => Promise.resolve(machine.poweredOn), 30_000, 'the machine to be on')
-    await until(() => conditionIs('Ready', 'True'), 120_000, 'the node to be ready')
+    await lab.pollEachSecond(() => Promise.resolve(machine.poweredOn), 30_000, 'the machine to be on')
+    await lab.pollEachSecond(() => conditionIs('Ready', 'True'), 120_000, 'the node to be ready')
   })
 })

@@ -13,6 +13,7 @@ import type { DiskBacking } from '../../main/kernel/disk.ts'
 import { nodeHost } from '../../main/kernel/host.node.ts'
 import { HttpClient } from '../../main/kernel/http.ts'
 import type { Machine } from '../../main/kernel/machine.ts'
+import { advanceUntil } from '../support/advance-until.ts'
 
 /** The virtual time at which these runs start. Any fixed value works. */
 export const epoch = Date.UTC(2026, 0, 5, 9)
@@ -26,6 +27,8 @@ export interface SimulatedLab {
   readonly client: ApiClient
   /** Runs until `condition` returns true; throws after `limitMs` of virtual time. */
   until(condition: () => boolean | Promise<boolean>, limitMs?: number, what?: string): Promise<void>
+  /** Like `until`, for a slow condition that settles its own requests. */
+  pollEachSecond(condition: () => boolean | Promise<boolean>, limitMs: number, what?: string): Promise<void>
   settle<T>(promise: Promise<T>): Promise<T>
   /** A digest of every span so far, with its place, time and parent. */
   traceDigest(): string
@@ -83,16 +86,13 @@ export function createLab(
     settle,
     fingerprint: () => ({ executed: cluster.kernel.executed, digest: `${spans} spans ${hash.copy().digest('hex')}` }),
     traceDigest: () => `${spans} spans ${hash.copy().digest('hex')}`,
-    async until(condition, limitMs = 120_000, what = 'the condition') {
-      const deadline = cluster.kernel.now() + limitMs
-      for (;;) {
+    until: (condition, limitMs = 120_000, what = 'the condition') =>
+      advanceUntil(cluster.kernel, what, limitMs, () => {
         const outcome = condition()
-        if (typeof outcome === 'boolean' ? outcome : await settle(outcome)) return
-        if (cluster.kernel.now() > deadline)
-          throw new Error(`${what} did not come true within ${limitMs} ms of virtual time`)
-        await cluster.kernel.runFor(100)
-      }
-    },
+        return typeof outcome === 'boolean' ? outcome : settle(outcome)
+      }),
+    pollEachSecond: (condition, limitMs, what = 'the condition') =>
+      advanceUntil(cluster.kernel, what, limitMs, condition, 1_000),
   }
 }
 

@@ -6,8 +6,8 @@ import { request } from 'node:https'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { createPki, issueClientCertificate, kubeconfigText } from '../../main/control-plane/apiserver/pki/pki.node.ts'
+import { until } from './until.ts'
 
 export interface RealControlPlaneOptions {
   readonly scheduler?: boolean
@@ -129,14 +129,20 @@ export async function startRealControlPlane(options: RealControlPlaneOptions = {
     daemons.set(program, startDaemon(folder, program, flags))
   }
   async function waitFor(path: string): Promise<unknown> {
-    for (const deadline = Date.now() + startTimeoutMs; ; await sleep(100)) {
+    let response: unknown
+    let lastError: unknown
+    const responds = async (): Promise<boolean> => {
       for (const { failure } of daemons.values()) if (failure) throw new Error(failure)
       try {
-        return await call('GET', path)
+        response = await call('GET', path)
+        return true
       } catch (error) {
-        if (Date.now() > deadline) throw error
+        lastError = error
+        return false
       }
     }
+    await until(() => `GET ${path} (${String(lastError)})`, startTimeoutMs, responds)
+    return response
   }
   async function startApiserver(): Promise<void> {
     start('kube-apiserver', [

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { advanceUntil } from '../../../test/support/advance-until.ts'
 import { SimulatedDisk } from '../../kernel/disk.ts'
 import { HttpClient } from '../../kernel/http.ts'
 import { nodeHost } from '../../kernel/host.node.ts'
@@ -35,15 +36,20 @@ function world(seed = 1, options: Partial<EtcdServerOptions> = {}): World {
 }
 
 /** Retries until the server is reachable. */
-async function eventually<T>(kernel: Kernel, attempt: () => Promise<T>): Promise<T> {
-  for (let tries = 0; ; tries++) {
+async function onceReachable<T>(kernel: Kernel, attempt: () => Promise<T>): Promise<T> {
+  let response!: T
+  let lastError: unknown
+  const responds = async (): Promise<boolean> => {
     try {
-      return await kernel.settle(attempt())
+      response = await kernel.settle(attempt())
+      return true
     } catch (error) {
-      if (tries > 20) throw error
-      await kernel.runFor(100)
+      lastError = error
+      return false
     }
   }
+  await advanceUntil(kernel, () => `a response (${String(lastError)})`, 60_000, responds)
+  return response
 }
 
 describe('etcdServer', () => {
@@ -129,7 +135,7 @@ describe('etcdServer', () => {
         'connection error: desc = "transport: Error while dialing: dial tcp 192.168.64.10:2379: connect: connection refused"',
     })
     machine.start('etcd', etcdServer({ name: 'controlplane' }))
-    const { kvs } = await eventually(kernel, () => etcd.range({ key: 'k' }))
+    const { kvs } = await onceReachable(kernel, () => etcd.range({ key: 'k' }))
     expect(kvs).toHaveLength(1)
     expect(await kernel.settle(etcd.status())).toMatchObject({ raftTerm: 2 })
   })
@@ -150,7 +156,7 @@ describe('etcdServer', () => {
       { reason: 'lost', error: { message: 'keepalive ping failed to receive ACK within timeout' } },
     ])
     network.heal('controlplane', 'other')
-    await eventually(kernel, () => etcd.put({ key: 'k', value: bytes('') }))
+    await onceReachable(kernel, () => etcd.put({ key: 'k', value: bytes('') }))
   })
 
   it('serves health and metrics on the loopback address', async () => {
@@ -186,7 +192,7 @@ describe('etcdServer', () => {
     machine.powerOff()
     machine.powerOn()
     machine.start('etcd', etcdServer({ name: 'controlplane' }))
-    const after = await eventually(kernel, () => etcd.range(all))
+    const after = await onceReachable(kernel, () => etcd.range(all))
     expect(after.kvs).toEqual(before.kvs)
     expect(after.header.revision).toBe(before.header.revision)
     expect(await kernel.settle(etcd.leaseTimeToLive(id, true))).toMatchObject({ ttlSeconds: 99, keys: ['leased'] })
@@ -263,7 +269,7 @@ function startWorkload({ kernel, etcd, client }: World): Workload {
 }
 
 async function check({ kernel, etcd }: World, workload: Workload, at: number): Promise<string> {
-  const { kvs, header } = await eventually(kernel, () => etcd.range({ key: '\0', rangeEnd: '\0' }))
+  const { kvs, header } = await onceReachable(kernel, () => etcd.range({ key: '\0', rangeEnd: '\0' }))
   const state = new Map(kvs.map((kv) => [kv.key, text(kv.value)]))
   for (const [key, value] of workload.acknowledged) {
     const found = state.get(key)

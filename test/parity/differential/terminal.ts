@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { NodeUnderTest } from '../../../main/node/runtime/testing/node-under-test.ts'
+import { until } from '../../support/until.ts'
 
 /** Keys to type, and the output to wait for before the next step. */
 export type Step = readonly [keys: string, until: RegExp]
@@ -17,22 +18,19 @@ export async function realSession(command: string, steps: readonly Step[]): Prom
   const child = spawn('script', ['-qfc', `exec ${command}`, '/dev/null'], { cwd: home, env })
   let output = ''
   child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text))
-  const until = async (pattern: RegExp): Promise<string> => {
-    const deadline = Date.now() + 30_000
-    while (!pattern.test(output)) {
-      if (Date.now() > deadline) throw new Error(`no ${pattern} in ${JSON.stringify(output)}`)
-      await new Promise((resolve) => setTimeout(resolve, 1))
-    }
+  const readThrough = async (pattern: RegExp): Promise<string> => {
+    const what = (): string => `${pattern} in ${JSON.stringify(output)}`
+    await until(what, 30_000, () => pattern.test(output), 1)
     const text = output
     output = ''
     return text
   }
   try {
-    await until(/\$ $/)
+    await readThrough(/\$ $/)
     const outputs: string[] = []
     for (const [keys, pattern] of steps) {
       child.stdin.write(keys)
-      outputs.push(await until(pattern))
+      outputs.push(await readThrough(pattern))
     }
     return outputs
   } finally {

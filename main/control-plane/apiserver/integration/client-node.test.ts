@@ -3,6 +3,7 @@ import { PassThrough } from 'node:stream'
 import { CoreV1Api, Exec, KubeConfig, Log, PortForward, Watch, makeInformer } from 'client-node-1'
 import type { V1Pod, V1Status } from 'client-node-1'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../../../test/support/until.ts'
 import { fakeNode, podOnFakeNode, startFakeKubelet } from '../testing/fake-kubelet.ts'
 import type { DevServer } from '../testing/dev-server.node.ts'
 import { startDevServer } from '../testing/dev-server.node.ts'
@@ -26,10 +27,6 @@ beforeAll(async () => {
 })
 afterAll(() => dev.close())
 
-const until = async (done: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 250 && !done(); tries++) await new Promise((resolve) => setTimeout(resolve, 20))
-  expect(done()).toBe(true)
-}
 function collector(): { readonly stream: PassThrough; readonly text: () => string } {
   const stream = new PassThrough()
   let text = ''
@@ -73,14 +70,14 @@ describe('@kubernetes/client-node', () => {
       input,
     )
     input.write('ping')
-    await until(() => out.text() === 'you said: ping')
+    await until('the echo', 5_000, () => out.text() === 'you said: ping')
     ;(socket as unknown as { close(): void }).close()
   })
 
   it('follows logs, and runs watches and informers', async () => {
     const log = collector()
     await new Log(config).log('default', 'streams', 'main', log.stream, { follow: true })
-    await until(() => log.text() === 'one\ntwo\n')
+    await until('both log lines', 5_000, () => log.text() === 'one\ntwo\n')
     const seen: string[] = []
     const watch = await new Watch(config).watch(
       '/api/v1/namespaces/default/pods',
@@ -88,7 +85,7 @@ describe('@kubernetes/client-node', () => {
       (type, pod: V1Pod) => seen.push(`${type} ${pod.metadata?.name}`),
       () => undefined,
     )
-    await until(() => seen.length > 0)
+    await until('a watch event', 5_000, () => seen.length > 0)
     expect(seen[0]).toBe('ADDED streams')
     watch.abort()
     const api = config.makeApiClient(CoreV1Api)
@@ -104,7 +101,7 @@ describe('@kubernetes/client-node', () => {
       name: 'streams',
       body: [{ op: 'add', path: '/metadata/labels', value: { x: 'y' } }],
     })
-    await until(() => events.includes('update y'))
+    await until('the informer sees the update', 5_000, () => events.includes('update y'))
     expect(events[0]).toBe('add streams')
     await informer.stop()
   })

@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../../../test/support/until.ts'
 import type { FuzzedServer } from '../testing/fuzzing.node.ts'
 import { checkProperty, startFuzzed } from '../testing/fuzzing.node.ts'
 
@@ -595,8 +596,7 @@ function valueFor(schema: Schema | undefined, given: readonly unknown[], at: { n
 
 async function tryObjects(group: string, openAPIV3Schema: Schema, values: readonly unknown[]): Promise<void> {
   const path = `/apis/${group}/v1/things`
-  for (let tries = 0; tries < 100 && (await server.send('GET', path)).status !== 200; tries++)
-    await new Promise((resolve) => setTimeout(resolve, 5))
+  await until('the kind is served', 2_000, async () => (await server.send('GET', path)).status === 200)
   for (let round = 0; round < 3; round++) {
     const body = {
       ...(valueFor(openAPIV3Schema, values, { next: round }) as object),
@@ -765,8 +765,7 @@ describe('random CRDs', { timeout: 3_600_000 }, () => {
           (await define(bounded)) ?? (await define({ ...bounded, 'x-kubernetes-validations': [{ rule: first }] }))
         if (group === undefined) return
         const path = `/apis/${group}/v1/things`
-        for (let tries = 0; tries < 100 && (await server.send('GET', path)).status !== 200; tries++)
-          await new Promise((resolve) => setTimeout(resolve, 5))
+        await until('the kind is served', 2_000, async () => (await server.send('GET', path)).status === 200)
         for (const part of [{ a: 'x', b: ['y', 'z'], c: 'aaaa', d: { k: 'v' } }, given])
           if (
             (

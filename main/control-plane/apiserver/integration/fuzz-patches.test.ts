@@ -1,6 +1,7 @@
 /** Fuzzes patches on objects of several kinds, over real HTTPS. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../../../test/support/until.ts'
 import type { FuzzedServer } from '../testing/fuzzing.node.ts'
 import { checkProperty, startFuzzed } from '../testing/fuzzing.node.ts'
 
@@ -214,8 +215,7 @@ beforeAll(async () => {
     (await server.send('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', definition)).status,
   ).toBe(201)
   await server.send('POST', '/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } })
-  for (let tries = 0; tries < 50 && (await server.send('GET', collection('thing'))).status !== 200; tries++)
-    await new Promise((resolve) => setTimeout(resolve, 20))
+  await until('the kind is served', 2_000, async () => (await server.send('GET', collection('thing'))).status === 200)
   for (const name of names) {
     const made = await server.send('POST', collection(name), objectOf(name))
     expect(made.status, made.text).toBe(201)

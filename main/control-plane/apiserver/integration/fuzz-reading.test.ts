@@ -1,6 +1,7 @@
 /** Fuzzes label selectors, field selectors and continue tokens, over real HTTPS. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../../../test/support/until.ts'
 import type { FuzzedServer } from '../testing/fuzzing.node.ts'
 import { checkProperty, startFuzzed } from '../testing/fuzzing.node.ts'
 
@@ -58,8 +59,7 @@ beforeAll(async () => {
     },
   })
   for (const metadata of labelled) expect((await server.send('POST', configMaps, { metadata })).status).toBe(201)
-  for (let tries = 0; tries < 100 && (await server.send('GET', collections[13]!)).status !== 200; tries++)
-    await new Promise((resolve) => setTimeout(resolve, 20))
+  await until('the kind is served', 2_000, async () => (await server.send('GET', collections[13]!)).status === 200)
 })
 afterAll(() => server.close())
 

@@ -1,6 +1,7 @@
 /** Tests the API server over HTTPS with the real kubectl, one fake kubelet and no controllers. */
 import { createConnection } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../../../test/support/until.ts'
 import type { DevServer } from '../testing/dev-server.node.ts'
 import { startDevServer } from '../testing/dev-server.node.ts'
 import { fakeNode, podOnFakeNode, startFakeKubelet } from '../testing/fake-kubelet.ts'
@@ -95,13 +96,9 @@ describe.skipIf(!binary)('the real kubectl', () => {
     const child = kubectl.start(['get', 'configmaps', 'watched', '-w', '-o', 'name'])
     let seen = ''
     child.stdout!.on('data', (bytes: Buffer) => (seen += bytes.toString()))
-    const until = async (text: string): Promise<void> => {
-      for (let tries = 0; tries < 200 && !seen.includes(text); tries++)
-        await new Promise((resolve) => setTimeout(resolve, 20))
-    }
-    await until('watched')
+    await until('the first line', 4_000, () => seen.includes('watched'))
     await ok('annotate configmap watched a=b')
-    await until('watched\nconfigmap/watched')
+    await until('the second line', 4_000, () => seen.includes('watched\nconfigmap/watched'))
     expect(await ok('wait --for=jsonpath={.metadata.annotations.a}=b configmap/watched --timeout=10s')).toBe(
       'configmap/watched condition met\n',
     )
@@ -174,8 +171,7 @@ describe.skipIf(!binary)('the real kubectl', () => {
       let log = ''
       child.stdout!.on('data', (bytes: Buffer) => (text += bytes.toString()))
       child.stderr!.on('data', (bytes: Buffer) => (log += bytes.toString()))
-      for (let tries = 0; tries < 250 && !/127\.0\.0\.1:(\d+)/.test(text); tries++)
-        await new Promise((resolve) => setTimeout(resolve, 20))
+      await until('the forwarded port', 5_000, () => /127\.0\.0\.1:(\d+)/.test(text))
       const port = Number(/127\.0\.0\.1:(\d+)/.exec(text)?.[1])
       const response = await new Promise<string>((resolve, reject) => {
         const socket = createConnection(port, '127.0.0.1', () => socket.write('ping'))

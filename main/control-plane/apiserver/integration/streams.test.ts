@@ -1,6 +1,7 @@
 /** Tests streaming over WebSockets, as clients without SPDY use it. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
+import { until } from '../../../../test/support/until.ts'
 import { fakeNode, podOnFakeNode, startFakeKubelet } from '../testing/fake-kubelet.ts'
 import type { DevServer } from '../testing/dev-server.node.ts'
 import { startDevServer } from '../testing/dev-server.node.ts'
@@ -46,11 +47,6 @@ function open(path: string, protocols: string[] = []): Promise<Session> {
     })
     socket.on('error', reject)
   })
-}
-
-const until = async (done: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 250 && !done(); tries++) await new Promise((resolve) => setTimeout(resolve, 20))
-  expect(done()).toBe(true)
 }
 
 describe('streams over WebSockets', () => {
@@ -103,7 +99,7 @@ describe('streams over WebSockets', () => {
     expect(received).toContainEqual([3, 'connection refused on 81'])
     const one = await open(`${pod}/portforward?ports=80`, ['v4.base64.channel.k8s.io'])
     one.socket.send(`0${btoa('ping')}`)
-    await until(() => one.messages.length === 3)
+    await until('three messages', 5_000, () => one.messages.length === 3)
     expect(one.messages.map(String)).toEqual([`0${btoa('P\0')}`, `1${btoa('P\0')}`, `0${btoa('you said: ping')}`])
     one.socket.close()
     await expect(open(`${pod}/portforward`, ['v4.channel.k8s.io'])).rejects.toThrow(

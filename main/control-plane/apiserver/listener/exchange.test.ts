@@ -5,6 +5,7 @@ import type { TLSSocket } from 'node:tls'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
+import { until } from '../../../../test/support/until.ts'
 import { serveHttp } from '../../../kernel/http.ts'
 import type { Machine } from '../../../kernel/machine.ts'
 import { fakeNode, podOnFakeNode, startFakeKubelet } from '../testing/fake-kubelet.ts'
@@ -17,10 +18,6 @@ let dev: DevServer
 let edge: EdgeCaller
 let backend: Machine
 const pod = '/api/v1/namespaces/default/pods/streams'
-const until = async (done: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 250 && !done(); tries++) await new Promise((resolve) => setTimeout(resolve, 20))
-  expect(done()).toBe(true)
-}
 const running = (): number => {
   const { recent } = dev.controlplane.process('kube-apiserver')!.view('requests') as {
     recent: { durationMs?: number }[]
@@ -84,12 +81,12 @@ describe('streams with a misbehaving client', () => {
       const { socket, text, closed } = await upgraded(`${pod}/exec?container=main&command=cat&stdin=1`, spdy)
       expect(text()).toContain('101 Switching Protocols')
       socket.write(bytes)
-      if (bytes.length < 20) await until(closed)
+      if (bytes.length < 20) await until('the connection closes', 5_000, closed)
       socket.destroy()
     }
     const gone = await upgraded(`${pod}/exec?container=main&command=cat&stdin=1`, spdy)
     gone.socket.end()
-    await until(() => running() === 0)
+    await until('all requests end', 5_000, () => running() === 0)
   })
 
   it('are rejected with a plain HTTP response before the upgrade', async () => {
@@ -107,7 +104,7 @@ describe('streams with a misbehaving client', () => {
     expect(broken.text()).toContain('404 Not Found')
     const keyless = await upgraded(`${pod}/exec?container=main&command=cat`, { Upgrade: 'websocket' })
     expect(keyless.text()).toMatch(/^HTTP\/1\.1 40[05]/)
-    await until(() => running() === 0)
+    await until('all requests end', 5_000, () => running() === 0)
   })
 
   it('close when a WebSocket message is too large or malformed', async () => {
@@ -119,7 +116,7 @@ describe('streams with a misbehaving client', () => {
     const code = new Promise<number>((resolve) => socket.on('close', resolve))
     socket.on('open', () => socket.send(Buffer.alloc(5 * 1024 * 1024)))
     expect(await code).toBe(1009)
-    await until(() => running() === 0)
+    await until('all requests end', 5_000, () => running() === 0)
   })
 
   it('close with their connection, with or without a close frame', async () => {
@@ -141,7 +138,7 @@ describe('streams with a misbehaving client', () => {
     await Promise.all(sockets.map((socket) => new Promise((resolve) => socket.on('open', resolve))))
     expect((await edge.call('GET', pod)).status).toBe(200)
     for (const socket of sockets) socket.terminate()
-    await until(() => running() === 0)
+    await until('all requests end', 5_000, () => running() === 0)
   })
 })
 
@@ -170,9 +167,9 @@ describe('a proxy', () => {
     expect(text()).toContain('HTTP/1.1 101 Switching Protocols')
     expect(text()).toContain('x-mine: 1')
     socket.write('hello')
-    await until(() => text().endsWith('\r\n\r\nhello'))
+    await until('the response body', 5_000, () => text().endsWith('\r\n\r\nhello'))
     socket.end()
-    await until(() => running() === 0)
+    await until('all requests end', 5_000, () => running() === 0)
     const refused = await upgraded(`${pod}:8080/proxy/`, { Upgrade: 'other' })
     expect(refused.text()).toContain('HTTP/1.1 400 Bad Request')
   })
@@ -206,8 +203,7 @@ describe('large responses', () => {
     stream.on('data', (part: Buffer) => (bytes += part.length))
     await new Promise((resolve) => stream.on('end', resolve))
     expect(bytes).toBeGreaterThan(5_000_000)
-    for (let tries = 0; tries < 100 && (await executing()) > 1; tries++)
-      await new Promise((resolve) => setTimeout(resolve, 20))
+    await until('the seat is released', 2_000, async () => (await executing()) <= 1)
     expect(await executing()).toBe(1)
     session.close()
   })
@@ -238,12 +234,12 @@ describe('a server that is shutting down', () => {
     session.on('goaway', () => (away = true))
     session.on('close', () => (away = true))
     dev.kernel.input('test', {}, () => void dev.server.stop?.())
-    await until(() => running() === 0)
+    await until('all requests end', 5_000, () => running() === 0)
     const late = await send('/api/v1/namespaces')
     expect(late.status).toBe(503)
     expect(late.headers['retry-after']).toBe('1')
     expect(late.headers).not.toHaveProperty('connection')
-    await until(() => away)
+    await until('the server sends GOAWAY', 5_000, () => away)
     const plain = await edge.call('GET', '/api/v1/namespaces')
     expect(plain).toMatchObject({ status: 503, headers: { connection: 'close' } })
     expect(JSON.parse(plain.text)).toMatchObject({

@@ -6,6 +6,7 @@ import { connect as connectTls } from 'node:tls'
 import type { TLSSocket } from 'node:tls'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
+import { until } from '../../../../test/support/until.ts'
 import { edgeLabel, replayEdge } from './input.ts'
 import type { DevServer } from '../testing/dev-server.node.ts'
 import { startDevServer } from '../testing/dev-server.node.ts'
@@ -72,11 +73,6 @@ function openSocket(): Promise<TLSSocket> {
     )
     socket.on('error', reject)
   })
-}
-
-const until = async (done: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 250 && !done(); tries++) await new Promise((resolve) => setTimeout(resolve, 20))
-  expect(done()).toBe(true)
 }
 
 describe('the HTTPS listener', () => {
@@ -154,7 +150,7 @@ describe('the HTTPS listener', () => {
     let text = ''
     socket.on('data', (bytes: Buffer) => (text += bytes.toString()))
     socket.write('hello\r\n\r\n')
-    await until(() => text.startsWith('HTTP/1.1 400 Bad Request'))
+    await until('a 400 response', 5_000, () => text.startsWith('HTTP/1.1 400 Bad Request'))
     const half = await openSocket()
     half.write(
       `POST ${configMaps} HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 1000\r\n\r\n{"api`,
@@ -164,7 +160,7 @@ describe('the HTTPS listener', () => {
     let result = ''
     closing.on('data', (bytes: Buffer) => (result += bytes.toString()))
     closing.end('GET /livez HTTP/1.1\r\nHost: x\r\n\r\n')
-    await until(() => result.includes('200 OK'))
+    await until('a 200 response', 5_000, () => result.includes('200 OK'))
     expect((await call('GET', '/readyz')).text).toBe('ok')
   })
 
@@ -174,14 +170,14 @@ describe('the HTTPS listener', () => {
     const before = watches()
     const leaving = await openSocket()
     leaving.write(`GET ${configMaps}?watch=true HTTP/1.1\r\nHost: x\r\n\r\n`)
-    await until(() => watches() === before + 1)
+    await until('the watch starts', 5_000, () => watches() === before + 1)
     leaving.destroy()
-    await until(() => watches() === before)
+    await until('the watch ends', 5_000, () => watches() === before)
     const slow = await openSocket()
     slow.on('error', () => {})
     slow.pause()
     slow.write(`GET ${configMaps}?watch=true HTTP/1.1\r\nHost: x\r\n\r\n`)
-    await until(() => watches() === before + 1)
+    await until('the watch starts', 5_000, () => watches() === before + 1)
     await call(
       'POST',
       configMaps,
@@ -197,7 +193,7 @@ describe('the HTTPS listener', () => {
         'content-type': 'application/merge-patch+json',
       })
     }
-    await until(() => watches() === before)
+    await until('the watch ends', 5_000, () => watches() === before)
     slow.destroy()
   })
 
@@ -207,7 +203,9 @@ describe('the HTTPS listener', () => {
     socket.on('message', (data: Buffer) => events.push(JSON.parse(data.toString()) as never))
     await new Promise((resolve) => socket.on('open', resolve))
     await call('POST', configMaps, JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'seen' } }))
-    await until(() => events.some(({ type, object }) => type === 'ADDED' && object.metadata.name === 'seen'))
+    await until('the ADDED event', 5_000, () =>
+      events.some(({ type, object }) => type === 'ADDED' && object.metadata.name === 'seen'),
+    )
     socket.close()
   })
 

@@ -6,6 +6,7 @@ import type { ClientHttp2Session, ClientHttp2Stream, OutgoingHttpHeaders } from 
 import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../../../test/support/until.ts'
 import type { DevServer } from '../testing/dev-server.node.ts'
 import { startDevServer } from '../testing/dev-server.node.ts'
 
@@ -59,10 +60,6 @@ function send(
 
 const watches = (): number =>
   (dev.controlplane.process('kube-apiserver')!.view('requests') as { watches: number }).watches
-const until = async (done: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 2_000 && !done(); tries++) await new Promise((resolve) => setTimeout(resolve, 10))
-  expect(done()).toBe(true)
-}
 
 /** Checks that a client on another connection gets a response. */
 async function othersAreServed(): Promise<void> {
@@ -80,7 +77,7 @@ describe('the server survives clients that', { timeout: 30_000 }, () => {
     }
     await othersAreServed()
     session.destroy()
-    await until(() => watches() === 0)
+    await until('all watches end', 20_000, () => watches() === 0)
   })
 
   it('send oversized headers', async () => {
@@ -98,10 +95,10 @@ describe('the server survives clients that', { timeout: 30_000 }, () => {
     for (const session of idle)
       for (let index = 0; index < 200; index++)
         start(session, { ':path': `/api/v1/namespaces/nothing-${index}/configmaps?watch=true` })
-    await until(() => watches() === 1000)
+    await until('1000 watches start', 20_000, () => watches() === 1000)
     await othersAreServed()
     for (const session of idle) session.destroy()
-    await until(() => watches() === 0)
+    await until('all watches end', 20_000, () => watches() === 0)
   })
 
   it('send arbitrary bodies in any media type, including decoder bombs', async () => {

@@ -1,5 +1,6 @@
 import { execFile, execFileSync, spawn } from 'node:child_process'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../../../test/support/until.ts'
 import { liveEtcd, type LiveEtcd } from '../testing/live-etcd.ts'
 
 const found = ((): boolean => {
@@ -110,9 +111,11 @@ describe.skipIf(!found)('the real etcdctl on the simulated etcd', () => {
     await new Promise((resolve) => setTimeout(resolve, 500))
     await etcdctl('put', '/w/1', 'v')
     await etcdctl('del', '/w/1')
-    for (let tries = 0; tries < 50 && !output.includes('DELETE'); tries++)
-      await new Promise((resolve) => setTimeout(resolve, 20))
-    child.kill()
+    await until(
+      () => `DELETE in ${JSON.stringify(output)}`,
+      1_000,
+      () => output.includes('DELETE'),
+    ).finally(() => child.kill())
     expect(output).toBe('PUT\n/w/1\nv\nDELETE\n/w/1\n\n')
   })
 
