@@ -67,6 +67,12 @@ export interface HttpResponse {
   readonly body?: Uint8Array | object
 }
 
+const encoder = new TextEncoder()
+
+export function textResponse(status: number, text: string, type = 'text/plain; charset=utf-8'): HttpResponse {
+  return { status, headers: { 'content-type': type }, body: encoder.encode(text) }
+}
+
 /** How a request is drawn on the map and how long it may take. */
 export interface RequestOptions {
   readonly kind?: TrafficKind

@@ -1,9 +1,9 @@
 import { nodeKind } from '../../api/kinds/core/node.ts'
 import { isInNetwork } from '../../api/machinery/ip.ts'
+import { textResponse } from '../../kernel/http.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { flagValue } from '../../programs/servers/sample-apps.ts'
-import { textResponse } from '../../programs/network/http-text.ts'
 
 const subnetPath = '/run/flannel/subnet.env'
 

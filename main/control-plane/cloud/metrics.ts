@@ -1,7 +1,7 @@
 import type { ControllerView, WorkQueueMetrics } from '../../../preload/contract/topics/controllers.ts'
 import type { LeaderElection } from '../../api/client/leader-election.ts'
 import { queueTotals } from '../../api/client/queue-totals.ts'
-import type { HttpHandler } from '../../kernel/http.ts'
+import { textResponse, type HttpHandler } from '../../kernel/http.ts'
 
 /** /healthz, /livez, /readyz and /metrics of a component with controllers. */
 export function cloudMetricsHandler(
@@ -11,12 +11,12 @@ export function cloudMetricsHandler(
 ): HttpHandler {
   return (exchange) => {
     const path = exchange.request.path.split('?')[0]!
-    const respond = (status: number, text: string, type = 'text/plain; charset=utf-8'): void =>
-      exchange.respond({ status, headers: { 'content-type': type }, body: new TextEncoder().encode(text) })
-    if (path === '/healthz' || path === '/livez' || path === '/readyz') respond(200, 'ok')
+    if (path === '/healthz' || path === '/livez' || path === '/readyz') exchange.respond(textResponse(200, 'ok'))
     else if (path === '/metrics')
-      respond(200, text(component, controllers(), election()), 'text/plain; version=0.0.4; charset=utf-8')
-    else respond(404, '404 page not found\n')
+      exchange.respond(
+        textResponse(200, text(component, controllers(), election()), 'text/plain; version=0.0.4; charset=utf-8'),
+      )
+    else exchange.respond(textResponse(404, '404 page not found\n'))
   }
 }
 

@@ -1,4 +1,4 @@
-import { serveHttp, type HttpResponse } from '../../kernel/http.ts'
+import { serveHttp, textResponse } from '../../kernel/http.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { Scope } from '../../kernel/scope.ts'
@@ -7,12 +7,6 @@ import type { Replica } from './replica.ts'
 
 /** Health and Prometheus metrics under etcd's names, as `--listen-metrics-urls` serves them. */
 export function serveMetrics(stack: NetworkStack, scope: Scope, { address, port }: Endpoint, replica: Replica): void {
-  const encoder = new TextEncoder()
-  const textResponse = (status: number, type: string, text: string): HttpResponse => ({
-    status,
-    headers: { 'content-type': type },
-    body: encoder.encode(text),
-  })
   serveHttp(
     stack,
     port,
@@ -20,7 +14,7 @@ export function serveMetrics(stack: NetworkStack, scope: Scope, { address, port 
       const [path, query = ''] = exchange.request.path.split('?')
       const hasLeader = replica.log.leader !== ''
       if (path === '/metrics')
-        exchange.respond(textResponse(200, 'text/plain; version=0.0.4; charset=utf-8', metricsText(replica)))
+        exchange.respond(textResponse(200, metricsText(replica), 'text/plain; version=0.0.4; charset=utf-8'))
       else if (path === '/health') {
         const alarm = [...replica.member.state.alarms].find((name) => !query.includes(`exclude=${name}`))
         const reason = alarm
@@ -29,23 +23,20 @@ export function serveMetrics(stack: NetworkStack, scope: Scope, { address, port 
             ? ''
             : 'RAFT NO LEADER'
         exchange.respond(
-          textResponse(reason ? 503 : 200, 'application/json', JSON.stringify({ health: String(!reason), reason })),
+          textResponse(reason ? 503 : 200, JSON.stringify({ health: String(!reason), reason }), 'application/json'),
         )
       } else if (path === '/readyz' && !hasLeader)
-        exchange.respond(
-          textResponse(503, 'text/plain; charset=utf-8', '[-]linearizable_read failed: etcdserver: no leader\n'),
-        )
-      else if (path === '/livez' || path === '/readyz')
-        exchange.respond(textResponse(200, 'text/plain; charset=utf-8', 'ok\n'))
+        exchange.respond(textResponse(503, '[-]linearizable_read failed: etcdserver: no leader\n'))
+      else if (path === '/livez' || path === '/readyz') exchange.respond(textResponse(200, 'ok\n'))
       else if (path === '/version')
         exchange.respond(
           textResponse(
             200,
-            'application/json',
             JSON.stringify({ etcdserver: replica.member.options.version, etcdcluster: '3.6.0', storage: '3.6.0' }),
+            'application/json',
           ),
         )
-      else exchange.respond(textResponse(404, 'text/plain; charset=utf-8', '404 page not found\n'))
+      else exchange.respond(textResponse(404, '404 page not found\n'))
     },
     { scope, address },
   )

@@ -22,6 +22,7 @@ import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
 import {
   HttpClient,
   serveHttp,
+  textResponse,
   type ClientCertificate,
   type HttpResponse,
   type HttpTransport,
@@ -265,20 +266,15 @@ function transportOf(process: Process, options: KubeSchedulerOptions): HttpTrans
 }
 
 function responseFor(url: string, pages: Readonly<Record<string, () => string>>): HttpResponse {
-  const respond = (status: number, text: string, type = 'text/plain; charset=utf-8'): HttpResponse => ({
-    status,
-    headers: { 'content-type': type },
-    body: new TextEncoder().encode(text),
-  })
   const [path = ''] = url.split('?')
   switch (path) {
     case '/healthz':
     case '/livez':
     case '/readyz':
-      return respond(200, 'ok')
+      return textResponse(200, 'ok')
     default:
       return Object.hasOwn(pages, path)
-        ? respond(200, pages[path]!(), 'text/plain; version=0.0.4; charset=utf-8')
-        : respond(404, '404 page not found\n')
+        ? textResponse(200, pages[path]!(), 'text/plain; version=0.0.4; charset=utf-8')
+        : textResponse(404, '404 page not found\n')
   }
 }

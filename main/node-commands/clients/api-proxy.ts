@@ -6,7 +6,7 @@ import {
   type ApiProxy,
   type ApiProxyOptions,
 } from '../../cli/kubectl/connection/api-proxy.ts'
-import type { ServerExchange } from '../../kernel/http.ts'
+import { textResponse, type ServerExchange } from '../../kernel/http.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { freeEndpoint, hostLink, type PublishPort } from './listening.ts'
 
@@ -57,6 +57,5 @@ async function forward(exchange: ServerExchange, options: ApiProxyOptions): Prom
 }
 
 function respondText(exchange: ServerExchange, status: number, text: string): void {
-  const headers = { 'content-type': 'text/plain; charset=utf-8' }
-  exchange.respond({ status, headers, body: encoder.encode(`${text}\n`) })
+  exchange.respond(textResponse(status, `${text}\n`))
 }

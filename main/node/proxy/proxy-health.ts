@@ -1,5 +1,5 @@
 import type { Node } from '../../api/generated/types.ts'
-import { serveHttp, type HttpResponse } from '../../kernel/http.ts'
+import { serveHttp, textResponse, type HttpResponse } from '../../kernel/http.ts'
 import type { DaemonHost } from '../network/daemon-host.ts'
 import type { NodeRules } from './node-rules.ts'
 import type { ProxyMetrics } from './proxy-metrics.ts'
@@ -43,7 +43,7 @@ export class ProxyHealth {
   }
 
   #health(path: string): HttpResponse {
-    if (path !== '/healthz' && path !== '/livez') return text(404, '404 page not found\n')
+    if (path !== '/healthz' && path !== '/livez') return textResponse(404, '404 page not found\n')
     const now = new Date(this.#host.clock.now()).toISOString()
     const updated = new Date(this.#metrics.syncedAt ?? this.#startedAt).toISOString()
     const healthy = this.isHealthy
@@ -72,12 +72,10 @@ export class ProxyHealth {
   }
 
   #own(path: string): HttpResponse {
-    if (path === '/healthz') return text(200, 'ok')
-    if (path === '/proxyMode') return text(200, this.#rules.mode)
-    return path === '/metrics' ? text(200, this.#metrics.text(this.#rules)) : text(404, '404 page not found\n')
+    if (path === '/healthz') return textResponse(200, 'ok')
+    if (path === '/proxyMode') return textResponse(200, this.#rules.mode)
+    return path === '/metrics'
+      ? textResponse(200, this.#metrics.text(this.#rules))
+      : textResponse(404, '404 page not found\n')
   }
-}
-
-function text(status: number, body: string): HttpResponse {
-  return { status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: new TextEncoder().encode(body) }
 }

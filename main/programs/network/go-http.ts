@@ -1,13 +1,18 @@
 import { goPort } from '../../api/machinery/go-ports.ts'
 import { goTrustError } from '../../api/machinery/x509/trust.ts'
-import type { HttpHandler, HttpRequest, HttpResponse, ServerExchange } from '../../kernel/http.ts'
+import {
+  textResponse,
+  type HttpHandler,
+  type HttpRequest,
+  type HttpResponse,
+  type ServerExchange,
+} from '../../kernel/http.ts'
 import { hostPort } from '../../kernel/network/connection.ts'
 import type { TlsServer } from '../../kernel/tls.ts'
 import { goLog } from '../lib/go-log.ts'
 import { bodyBytes } from '../../node/runtime/http/http1.ts'
 import { lookUp, readResolvConf } from './name-lookup.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { textResponse } from './http-text.ts'
 import { UntrustedServer, type TlsChoice } from './tls/peers.ts'
 import { fetchWeb, parseWebAddress, type WebFailure } from './http-client.ts'
 import { bindAll, type BindError } from './bind.ts'

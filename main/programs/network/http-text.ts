@@ -1,13 +1,6 @@
-import type { HttpResponse } from '../../kernel/http.ts'
 import { dayNames, monthNames } from '../lib/date-text.ts'
 
-/** Helpers that web servers share: text responses, date formats and content types. */
-
-const encoder = new TextEncoder()
-
-export function textResponse(status: number, text: string, type = 'text/plain; charset=utf-8'): HttpResponse {
-  return { status, headers: { 'content-type': type }, body: encoder.encode(text) }
-}
+/** Helpers that web servers share: date formats and content types. */
 
 const two = (value: number): string => String(value).padStart(2, '0')
 

@@ -1,11 +1,10 @@
-import type { HttpResponse, ServerExchange } from '../../kernel/http.ts'
+import { textResponse, type HttpResponse, type ServerExchange } from '../../kernel/http.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { goFetch, goListen } from '../network/go-http.ts'
 import { splitHostPort } from '../network/bind.ts'
 import { certificateOf } from './placeholder.ts'
 import { flagValue, pathAndQuery } from './sample-apps.ts'
-import { textResponse } from '../network/http-text.ts'
 
 /** In every text, `${NAME}` or `${NAME:-default}` is an environment variable or one of `hostname`, `namespace`,
  *  `podIP`, `prefix` (the host name up to its first dash), `port`, `client`, `method`, `path` and `random`. */

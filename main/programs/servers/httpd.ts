@@ -1,4 +1,4 @@
-import type { HttpResponse, ServerExchange } from '../../kernel/http.ts'
+import { textResponse, type HttpResponse, type ServerExchange } from '../../kernel/http.ts'
 import { FileError } from '../../node/file-error.ts'
 import { absolutePath, joinPath } from '../../node/runtime/files/path.ts'
 import { bodyBytes } from '../../node/runtime/http/http1.ts'
@@ -6,7 +6,6 @@ import { asciiTime, contentTypeOf, httpDate, logDate } from '../network/http-tex
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { bindAll, portNumber, splitHostPort, type BindError } from '../network/bind.ts'
 
-const encoder = new TextEncoder()
 const mebibyte = 1_048_576
 const serverRoot = '/usr/local/apache2'
 
@@ -193,10 +192,10 @@ function listing(context: ProcessContext, path: string, uri: string): HttpRespon
     return `<li><a href="${encodeURI(shown)}"> ${shown}</a></li>\n`
   })
   const text = `<!DOCTYPE HTML PUBLIC "-//W3C//DTD HTML 4.01//EN" "http://www.w3.org/TR/html4/strict.dtd">\n<html>\n <head>\n  <title>Index of ${uri}</title>\n </head>\n <body>\n<h1>Index of ${uri}</h1>\n<ul>${rows.join('')}</ul>\n</body></html>\n`
-  return { status: 200, headers: { 'content-type': 'text/html;charset=ISO-8859-1' }, body: encoder.encode(text) }
+  return textResponse(200, text, 'text/html;charset=ISO-8859-1')
 }
 
 function errorPage(status: number, title: string, text: string): HttpResponse {
   const page = `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${title}</title>\n</head><body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body></html>\n`
-  return { status, headers: { 'content-type': 'text/html; charset=iso-8859-1' }, body: encoder.encode(page) }
+  return textResponse(status, page, 'text/html; charset=iso-8859-1')
 }

@@ -1,4 +1,4 @@
-import type { HttpRequest, HttpResponse } from '../../kernel/http.ts'
+import { textResponse, type HttpRequest, type HttpResponse } from '../../kernel/http.ts'
 import { ownCertificate } from '../../api/machinery/x509/self-signed-server.ts'
 import type { ServerCertificate } from '../../kernel/tls.ts'
 import { bodyBytes } from '../../node/runtime/http/http1.ts'
@@ -114,11 +114,7 @@ function answer(context: ProcessContext, request: HttpRequest): HttpResponse {
       headers: { 'content-type': 'application/json' },
       body: new TextEncoder().encode(JSON.stringify(review)),
     }
-  return {
-    status: 200,
-    headers: { 'content-type': 'text/plain; charset=utf-8' },
-    body: new TextEncoder().encode(textFor(context, request.path)),
-  }
+  return textResponse(200, textFor(context, request.path))
 }
 
 /** Names the image and the pod, so that rollouts and traffic splits show which one answered. */

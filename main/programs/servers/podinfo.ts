@@ -1,10 +1,9 @@
-import type { HttpResponse } from '../../kernel/http.ts'
+import { textResponse, type HttpResponse } from '../../kernel/http.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { goError, goFetch, goListen, goRoutes, type GoRoute } from '../network/go-http.ts'
 import { canonicalHeader } from '../../node/runtime/http/http1.ts'
 import { answerOn } from './placeholder.ts'
 import { flagValue } from './sample-apps.ts'
-import { textResponse } from '../network/http-text.ts'
 
 const json = (value: unknown, status = 200): HttpResponse =>
   textResponse(status, JSON.stringify(value, null, 2), 'application/json; charset=utf-8')

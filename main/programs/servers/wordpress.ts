@@ -1,7 +1,6 @@
-import type { ServerExchange } from '../../kernel/http.ts'
+import { textResponse, type ServerExchange } from '../../kernel/http.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { pathAndQuery } from './sample-apps.ts'
-import { textResponse } from '../network/http-text.ts'
 import { ByteStream } from '../network/byte-stream.ts'
 import { dialServer } from '../databases/dial-server.ts'
 import { MysqlClient } from '../databases/mysql/client.ts'

@@ -4,8 +4,8 @@ import { eventRecorder } from '../../../api/client/event-recorder.ts'
 import { InformerSet } from '../../../api/client/informer.ts'
 import { leaderElection } from '../../../api/client/leader-election.ts'
 import { rateLimitFlags } from '../../../api/client/rate-limit.ts'
+import { textResponse } from '../../../kernel/http.ts'
 import type { Machine, Process } from '../../../kernel/machine.ts'
-import { textResponse } from '../../../node/network/gateway-api/proxy.ts'
 import { inClusterClient, tokenPath } from '../../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { podProgram } from '../../nodes/component-programs.ts'
@@ -26,7 +26,7 @@ const controllerRateLimit = { qps: 20, burst: 50 }
 
 const controller: SetUp = (flags, context) => {
   const namespace = flags.get('cluster-resource-namespace', 'kube-system')
-  context.serveHttp(9403, (exchange) => exchange.respond(textResponse(200, 'ok')))
+  context.serveHttp(9403, (exchange) => exchange.respond(textResponse(200, 'ok\n', 'text/plain')))
   return [
     issuersController(issuerKind, namespace),
     issuersController(clusterIssuerKind, namespace),
@@ -52,7 +52,9 @@ const webhook: SetUp = (flags, context, process) => {
   })
   context.serveHttp(Number(flags.get('healthz-port', '6080')), (exchange) => {
     const isHealthy = authority.isReady || exchange.request.path.startsWith('/livez')
-    exchange.respond(isHealthy ? textResponse(200, 'ok') : textResponse(500, 'no serving certificate'))
+    exchange.respond(
+      isHealthy ? textResponse(200, 'ok\n', 'text/plain') : textResponse(500, 'no serving certificate\n', 'text/plain'),
+    )
   })
   return [authority.controller(flags.get('dynamic-serving-ca-secret-namespace'), secretName)]
 }
@@ -72,7 +74,9 @@ function manager(machine: Machine, name: string, setUp: SetUp, lease?: string): 
         events: eventRecorder(process, client, definition.name),
       }),
     )
-    context.serveHttp(9402, (exchange) => exchange.respond(textResponse(200, '# Metrics are not simulated.')))
+    context.serveHttp(9402, (exchange) =>
+      exchange.respond(textResponse(200, '# Metrics are not simulated.\n', 'text/plain')),
+    )
     const start = (): void => {
       informers.start()
       void informers.whenSynced().then(() => {

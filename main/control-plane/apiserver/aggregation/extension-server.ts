@@ -6,7 +6,7 @@
 import type { CustomResourceDefinition } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { selfSignedServer } from '../../../api/machinery/x509/self-signed-server.ts'
-import { serveHttp } from '../../../kernel/http.ts'
+import { serveHttp, textResponse } from '../../../kernel/http.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
 import type { ServerCertificate } from '../../../kernel/tls.ts'
 import type { EtcdClient } from '../../etcd/client.ts'
@@ -134,12 +134,7 @@ export function extensionServer({
       port,
       (exchange) => {
         if (isReady || isHealthCheck(exchange.request.path)) handle(exchange)
-        else
-          exchange.respond({
-            status: 503,
-            headers: { 'content-type': 'text/plain; charset=utf-8' },
-            body: new TextEncoder().encode('the server is starting\n'),
-          })
+        else exchange.respond(textResponse(503, 'the server is starting\n'))
       },
       { scope: process.scope, tls },
     )

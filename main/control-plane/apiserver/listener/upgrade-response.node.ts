@@ -26,7 +26,3 @@ export function headOf(status: number, headers: Readonly<Record<string, string>>
     .join('')
   return Buffer.from(`HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\n${lines}\r\n`, 'latin1')
 }
-
-export function textResponse(status: number, text: string): HttpResponse {
-  return { status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: Buffer.from(text) }
-}

@@ -1,6 +1,7 @@
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import { badRequest, internalError } from '../../../api/machinery/status-error.ts'
+import { textResponse } from '../../../kernel/http.ts'
 import type { ApiRequest } from '../handlers/request.ts'
 import type { Parts } from '../dependencies.ts'
 import type { Query } from '../request-info/query.ts'
@@ -74,11 +75,7 @@ function refuse(request: ApiRequest, kind: SessionKind, status: number, text: st
   const { exchange } = request
   const spdy = /spdy/i.test(exchange.request.headers['upgrade'] ?? '')
   if (spdy || kind === 'portforward') {
-    request.respond({
-      status,
-      headers: { 'content-type': 'text/plain; charset=utf-8' },
-      body: new TextEncoder().encode(text),
-    })
+    request.respond(textResponse(status, text))
     return
   }
   request.open({ status: 101, headers: {} })

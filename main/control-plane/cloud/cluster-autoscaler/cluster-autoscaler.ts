@@ -13,7 +13,7 @@ import { podDisruptionBudgetKind } from '../../../api/kinds/policy/pod-disruptio
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { isPodTerminal } from '../../../api/machinery/pod.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
-import { HttpClient, serveHttp, type HttpTransport } from '../../../kernel/http.ts'
+import { HttpClient, serveHttp, textResponse, type HttpTransport } from '../../../kernel/http.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
 import { instanceIdOf, type Instance, type NodeGroup } from '../cloud-api.ts'
@@ -72,11 +72,7 @@ export function clusterAutoscaler(options: ClusterAutoscalerOptions): (process: 
           : exchange.request.path.startsWith('/health')
             ? 'OK'
             : (run?.metrics() ?? '')
-        exchange.respond({
-          status: known ? 200 : 404,
-          headers: { 'content-type': 'text/plain; charset=utf-8' },
-          body: new TextEncoder().encode(text),
-        })
+        exchange.respond(textResponse(known ? 200 : 404, text))
       },
       { scope: process.scope },
     )

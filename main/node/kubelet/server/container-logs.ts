@@ -1,9 +1,10 @@
 import { joinBytes } from '../../../kernel/bytes.ts'
 import type { ContainerStatus as ApiContainerStatus } from '../../../api/generated/types.ts'
+import { textResponse } from '../../../kernel/http.ts'
 import { runtimeIdOf } from '../container/container-id.ts'
 import { newestContainer } from '../pleg/pod-runtime.ts'
 import { LogPrinter, logQuery, selectLines } from './log-query.ts'
-import { findWorker, plain, type KubeletRequest } from './request.ts'
+import { findWorker, type KubeletRequest } from './request.ts'
 
 /** How long to wait for final log lines after a container exits. */
 const lastLinesMs = 20
@@ -12,23 +13,22 @@ const lastLinesMs = 20
 export function serveLogs({ exchange, segments, query, parts }: KubeletRequest): void {
   const { dependencies, registry } = parts
   const [namespace, podName, containerName] = segments
-  if (!namespace) return plain(exchange, 400, '{"message": "Missing podNamespace."}')
-  if (!podName) return plain(exchange, 400, '{"message": "Missing podID."}')
-  if (!containerName) return plain(exchange, 400, '{"message": "Missing container name."}')
+  if (!namespace) return exchange.respond(textResponse(400, '{"message": "Missing podNamespace."}'))
+  if (!podName) return exchange.respond(textResponse(400, '{"message": "Missing podID."}'))
+  if (!containerName) return exchange.respond(textResponse(400, '{"message": "Missing container name."}'))
   const logOptions = logQuery(query, dependencies.process.clock.now())
-  if (typeof logOptions === 'string') return plain(exchange, 400, '{"message": "Unable to decode query."}')
+  if (typeof logOptions === 'string')
+    return exchange.respond(textResponse(400, '{"message": "Unable to decode query."}'))
   const worker = findWorker(registry, namespace, podName)
-  if (!worker) return plain(exchange, 404, `pod ${JSON.stringify(podName)} not found\n`)
+  if (!worker) return exchange.respond(textResponse(404, `pod ${JSON.stringify(podName)} not found\n`))
   const spec = worker.pod.spec!
   if (
     ![...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])].some(
       (each) => each.name === containerName,
     )
   ) {
-    return plain(
-      exchange,
-      404,
-      `container ${JSON.stringify(containerName)} not found in pod ${JSON.stringify(podName)}\n`,
+    return exchange.respond(
+      textResponse(404, `container ${JSON.stringify(containerName)} not found in pod ${JSON.stringify(podName)}\n`),
     )
   }
   const status = dependencies.status.get(worker.uid)
@@ -38,11 +38,13 @@ export function serveLogs({ exchange, segments, query, parts }: KubeletRequest):
     ...(status?.ephemeralContainerStatuses ?? []),
   ].find((each) => each.name === containerName)
   const found = containerForLogs(own, containerName, podName, logOptions.previous)
-  if ('problem' in found) return plain(exchange, 400, found.problem)
+  if ('problem' in found) return exchange.respond(textResponse(400, found.problem))
   const runtime = dependencies.cache.known(worker.uid)
   const container = runtime.containers.find((each) => each.id === found.id)
   if (!container)
-    return plain(exchange, 500, `failed to try resolving symlinks in path "": lstat: no such file or directory`)
+    return exchange.respond(
+      textResponse(500, `failed to try resolving symlinks in path "": lstat: no such file or directory`),
+    )
 
   const path = container.config.logPath
   const lines = selectLines(dependencies.runtime.readLog(path), logOptions)

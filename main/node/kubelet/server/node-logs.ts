@@ -1,4 +1,5 @@
-import { plain, type KubeletRequest } from './request.ts'
+import { textResponse } from '../../../kernel/http.ts'
+import type { KubeletRequest } from './request.ts'
 
 /** A read-only view of the node's /var/log. Paths start with a slash and are relative to it. */
 export interface NodeLogs {
@@ -19,14 +20,15 @@ export function serveNodeLogs({ exchange, segments, parts }: KubeletRequest): vo
     const links = [...names]
       .sort()
       .map((name) => `<a href="${encodeURI(name)}">${name.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</a>\n`)
-    return plain(
-      exchange,
-      200,
-      `<!doctype html>\n<meta name="viewport" content="width=device-width">\n<pre>\n${links.join('')}</pre>\n`,
-      'text/html; charset=utf-8',
+    return exchange.respond(
+      textResponse(
+        200,
+        `<!doctype html>\n<meta name="viewport" content="width=device-width">\n<pre>\n${links.join('')}</pre>\n`,
+        'text/html; charset=utf-8',
+      ),
     )
   }
   const content = nodeLogs?.read(path)
-  if (!content) return plain(exchange, 404, '404 page not found\n')
+  if (!content) return exchange.respond(textResponse(404, '404 page not found\n'))
   exchange.respond({ status: 200, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: content })
 }

@@ -1,7 +1,8 @@
+import { textResponse } from '../../../kernel/http.ts'
 import type { Connection } from '../../../kernel/network/connection.ts'
 import { isServerHello, isTlsAlert } from '../../../kernel/tls.ts'
 import { activeSandbox } from '../pleg/pod-runtime.ts'
-import { findWorker, plain, type KubeletRequest } from './request.ts'
+import { findWorker, type KubeletRequest } from './request.ts'
 import type { PortForwardFrame, RelayedMessage } from '../../../api/contracts/kubelet-streams.ts'
 
 /**
@@ -11,10 +12,10 @@ import type { PortForwardFrame, RelayedMessage } from '../../../api/contracts/ku
 export function servePortForward({ exchange, segments, parts }: KubeletRequest): void {
   const { dependencies, registry } = parts
   const worker = findWorker(registry, segments[0], segments[1])
-  if (!worker) return plain(exchange, 404, 'pod does not exist')
+  if (!worker) return exchange.respond(textResponse(404, 'pod does not exist'))
   const sandbox = activeSandbox(dependencies.cache.known(worker.uid))
   const stack = sandbox && dependencies.runtime.sandboxStack(sandbox.id)
-  if (!sandbox || !stack) return plain(exchange, 500, 'unable to do port forwarding: pod is not running')
+  if (!sandbox || !stack) return exchange.respond(textResponse(500, 'unable to do port forwarding: pod is not running'))
 
   const connections = new Map<number, Promise<Connection | undefined>>()
   const send = (frame: PortForwardFrame | RelayedMessage, bytes = 0): void =>

@@ -40,16 +40,6 @@ export interface KubeletRequest {
   readonly parts: KubeletServerParts
 }
 
-/** Sends a text response. */
-export function plain(
-  exchange: ServerExchange,
-  status: number,
-  text: string,
-  type = 'text/plain; charset=utf-8',
-): void {
-  exchange.respond({ status, headers: { 'content-type': type }, body: new TextEncoder().encode(text) })
-}
-
 /** Finds a pod's worker by namespace and name. A static pod has the same name as its mirror pod. */
 export function findWorker(
   registry: PodRegistry,

@@ -1,11 +1,11 @@
-import { serveHttp, type ServerExchange } from '../../../kernel/http.ts'
+import { serveHttp, textResponse, type ServerExchange } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import type { Client } from './auth.ts'
 import { serveLogs } from './container-logs.ts'
 import { cadvisorMetricsText, probeMetricsText, resourceMetricsText, statsSummary } from './stats.ts'
 import { metricsText } from '../metrics/metrics-page.ts'
-import { plain, type KubeletRequest, type KubeletServerParts } from './request.ts'
+import type { KubeletRequest, KubeletServerParts } from './request.ts'
 import { serveNodeLogs } from './node-logs.ts'
 import { servePortForward } from './port-forward.ts'
 import { serveAttach, serveExec, serveRun } from './sessions.ts'
@@ -24,10 +24,11 @@ export function serveKubelet(process: Process, parts: KubeletServerParts): void 
     process.stack,
     10_248,
     (exchange) =>
-      plain(
-        exchange,
-        exchange.request.path === '/healthz' ? 200 : 404,
-        exchange.request.path === '/healthz' ? 'ok' : '404 page not found\n',
+      exchange.respond(
+        textResponse(
+          exchange.request.path === '/healthz' ? 200 : 404,
+          exchange.request.path === '/healthz' ? 'ok' : '404 page not found\n',
+        ),
       ),
     { scope: process.scope, address: '127.0.0.1' },
   )
@@ -35,8 +36,8 @@ export function serveKubelet(process: Process, parts: KubeletServerParts): void 
 }
 
 const routes: Readonly<Record<string, Route>> = {
-  healthz: { methods: ['GET'], serve: ({ exchange }) => plain(exchange, 200, 'ok') },
-  livez: { methods: ['GET'], serve: ({ exchange }) => plain(exchange, 200, 'ok') },
+  healthz: { methods: ['GET'], serve: ({ exchange }) => exchange.respond(textResponse(200, 'ok')) },
+  livez: { methods: ['GET'], serve: ({ exchange }) => exchange.respond(textResponse(200, 'ok')) },
   pods: { methods: ['GET'], serve: servePods },
   runningpods: { methods: ['GET'], serve: servePods },
   metrics: { methods: ['GET'], serve: serveMetrics },
@@ -93,7 +94,7 @@ function dispatch(exchange: ServerExchange, parts: KubeletServerParts): void {
   void authorizeAndRoute(exchange, parts).catch((error: unknown) => {
     if (process.scope.closed) return
     process.journal.error('Authorization error', { path: request.path, err: error })
-    plain(exchange, 500, 'Authorization error')
+    exchange.respond(textResponse(500, 'Authorization error'))
   })
 }
 
@@ -110,18 +111,19 @@ async function authorizeAndRoute(exchange: ServerExchange, parts: KubeletServerP
     parts.dependencies.process.journal.error('Unable to authenticate the request due to an error', { err: error })
     return undefined
   })
-  if (!client) return plain(exchange, 401, 'Unauthorized')
+  if (!client) return exchange.respond(textResponse(401, 'Unauthorized'))
   const verb = verbs[request.method] ?? ''
   const subresources = subresourcesOf(name)
   if (!(await isAllowed(parts, client, verb, subresources)))
-    return plain(
-      exchange,
-      403,
-      `Forbidden (user=${client.name}, verb=${verb}, resource=nodes, subresource(s)=[${subresources.join(' ')}])\n`,
+    return exchange.respond(
+      textResponse(
+        403,
+        `Forbidden (user=${client.name}, verb=${verb}, resource=nodes, subresource(s)=[${subresources.join(' ')}])\n`,
+      ),
     )
   const route = Object.hasOwn(routes, name) ? routes[name]! : undefined
-  if (!route) return plain(exchange, 404, '404 page not found\n')
-  if (!route.methods.includes(request.method)) return plain(exchange, 405, '405: Method Not Allowed')
+  if (!route) return exchange.respond(textResponse(404, '404 page not found\n'))
+  if (!route.methods.includes(request.method)) return exchange.respond(textResponse(405, '405: Method Not Allowed'))
   parts.dependencies.metrics.requested(request.method, name, longRunning.has(name))
   if (longRunning.has(name)) parts.dependencies.process.endSpan(parts.dependencies.process.span(`serve /${name}`))
   route.serve({ exchange, segments, query: url.searchParams, parts })
@@ -169,19 +171,22 @@ function servePods({ exchange, parts }: KubeletRequest): void {
 
 function serveMetrics({ exchange, segments, parts }: KubeletRequest): void {
   const type = 'text/plain; version=0.0.4; charset=utf-8'
-  if (segments.length === 0) return plain(exchange, 200, metricsText(parts), type)
-  if (segments[0] === 'probes') return plain(exchange, 200, probeMetricsText(parts), type)
-  if (segments[0] !== 'resource' && segments[0] !== 'cadvisor') return plain(exchange, 404, '404 page not found\n')
+  if (segments.length === 0) return exchange.respond(textResponse(200, metricsText(parts), type))
+  if (segments[0] === 'probes') return exchange.respond(textResponse(200, probeMetricsText(parts), type))
+  if (segments[0] !== 'resource' && segments[0] !== 'cadvisor')
+    return exchange.respond(textResponse(404, '404 page not found\n'))
   void (segments[0] === 'cadvisor' ? cadvisorMetricsText : resourceMetricsText)(parts).then(
-    (text) => plain(exchange, 200, text, type),
-    (error: unknown) => plain(exchange, 500, `${error instanceof Error ? error.message : String(error)}\n`),
+    (text) => exchange.respond(textResponse(200, text, type)),
+    (error: unknown) =>
+      exchange.respond(textResponse(500, `${error instanceof Error ? error.message : String(error)}\n`)),
   )
 }
 
 function serveStats({ exchange, segments, parts }: KubeletRequest): void {
-  if (segments[0] !== 'summary') return plain(exchange, 404, '404 page not found\n')
+  if (segments[0] !== 'summary') return exchange.respond(textResponse(404, '404 page not found\n'))
   void statsSummary(parts).then(
     (summary) => json(exchange, summary),
-    (error: unknown) => plain(exchange, 500, `${error instanceof Error ? error.message : String(error)}\n`),
+    (error: unknown) =>
+      exchange.respond(textResponse(500, `${error instanceof Error ? error.message : String(error)}\n`)),
   )
 }

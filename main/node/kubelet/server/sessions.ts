@@ -1,7 +1,8 @@
+import { textResponse } from '../../../kernel/http.ts'
 import type { StreamSession } from '../../cri.ts'
 import { newestContainer } from '../pleg/pod-runtime.ts'
 import { exitFrame, failureFrame, type StreamFrame } from '../../../api/contracts/kubelet-streams.ts'
-import { findWorker, plain, type KubeletRequest } from './request.ts'
+import { findWorker, type KubeletRequest } from './request.ts'
 
 /** How long /run waits for a command. */
 const runTimeoutMs = 60_000
@@ -22,17 +23,17 @@ function targetOf(
   const [namespace, podName] = segments
   const name = segments[segments.length - 1]
   if (segments.length < 3 || !name) {
-    plain(exchange, 404, '404: Page Not Found')
+    exchange.respond(textResponse(404, '404: Page Not Found'))
     return undefined
   }
   const worker = findWorker(parts.registry, namespace, podName)
   if (!worker) {
-    plain(exchange, 404, 'pod does not exist')
+    exchange.respond(textResponse(404, 'pod does not exist'))
     return undefined
   }
   const container = newestContainer(parts.dependencies.cache.known(worker.uid), name)
   if (!container || container.state !== 'running') {
-    plain(exchange, 500, missing(name, `${podName}_${namespace}`))
+    exchange.respond(textResponse(500, missing(name, `${podName}_${namespace}`)))
     return undefined
   }
   return { containerId: container.id, name }
@@ -50,7 +51,7 @@ export function serveExec(request: KubeletRequest): void {
   const command = query.getAll('command')
   const options = { stdin: hasFlag(query, 'input', 'stdin'), tty: hasFlag(query, 'tty') }
   if (!options.stdin && !hasFlag(query, 'output', 'stdout', 'error', 'stderr'))
-    return plain(exchange, 400, 'you must specify at least 1 of stdin, stdout, stderr')
+    return exchange.respond(textResponse(400, 'you must specify at least 1 of stdin, stdout, stderr'))
   relay(
     request,
     target,
@@ -141,9 +142,10 @@ export function serveRun(request: KubeletRequest): void {
   parts.dependencies.runtime.execSync(target.containerId, command, runTimeoutMs).then(
     (result) => {
       const output = decoder.decode(result.stdout) + decoder.decode(result.stderr)
-      if (result.exitCode === 0) plain(exchange, 200, output)
-      else plain(exchange, 500, `command '${command.join(' ')}' exited with ${result.exitCode}: ${output}`)
+      if (result.exitCode === 0) exchange.respond(textResponse(200, output))
+      else
+        exchange.respond(textResponse(500, `command '${command.join(' ')}' exited with ${result.exitCode}: ${output}`))
     },
-    (error: unknown) => plain(exchange, 500, error instanceof Error ? error.message : String(error)),
+    (error: unknown) => exchange.respond(textResponse(500, error instanceof Error ? error.message : String(error))),
   )
 }

@@ -1,6 +1,6 @@
 import { InformerSet } from '../../../api/client/informer.ts'
 import type { ApiClient } from '../../../api/client/contract.ts'
-import { serveHttp, type HttpResponse } from '../../../kernel/http.ts'
+import { serveHttp, textResponse, type HttpResponse } from '../../../kernel/http.ts'
 import type { Connection, Protocol } from '../../../kernel/network/connection.ts'
 import type { DaemonHost } from '../daemon-host.ts'
 import { answerChain, type DnsHandler, type ChainParts } from './answer-chain.ts'
@@ -182,13 +182,14 @@ export class DnsServer {
       serveHttp(
         this.#host.stack,
         port,
-        (exchange) => exchange.respond(exchange.request.path === path ? respond() : plain(404, '404 page not found\n')),
+        (exchange) =>
+          exchange.respond(exchange.request.path === path ? respond() : textResponse(404, '404 page not found\n')),
         { scope: this.#scope! },
       )
     }
-    page('health', ':8080', '/health', () => plain(200, 'OK'))
-    page('ready', ':8181', '/ready', () => (this.isReady ? plain(200, 'OK') : plain(503, 'kubernetes')))
-    page('prometheus', 'localhost:9153', '/metrics', () => plain(200, this.#metrics()))
+    page('health', ':8080', '/health', () => textResponse(200, 'OK'))
+    page('ready', ':8181', '/ready', () => (this.isReady ? textResponse(200, 'OK') : textResponse(503, 'kubernetes')))
+    page('prometheus', 'localhost:9153', '/metrics', () => textResponse(200, this.#metrics()))
   }
 
   #count(question: DnsQuestion, protocol: Protocol, { status }: DnsReply, block: ActiveBlock | undefined): void {
@@ -216,10 +217,6 @@ export class DnsServer {
       '',
     ].join('\n')
   }
-}
-
-function plain(status: number, text: string): HttpResponse {
-  return { status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: new TextEncoder().encode(text) }
 }
 
 /** `log [NAMES…] { class success|denial|error|all }`. The first directive that matches the name applies. */

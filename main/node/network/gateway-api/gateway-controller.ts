@@ -6,7 +6,7 @@ import type { Kind } from '../../../api/kinds/kind.ts'
 import { canonicalJson } from '../../../api/machinery/hash.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
-import type { ServerExchange } from '../../../kernel/http.ts'
+import { textResponse, type ServerExchange } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
 import type { DaemonHost } from '../daemon-host.ts'
 import { hosted, inClusterClient } from '../in-cluster.ts'
@@ -21,7 +21,7 @@ import {
   type Gateway,
 } from './kinds.ts'
 import { selectListener } from './matching.ts'
-import { GatewayProxy, refuse, textResponse } from './proxy.ts'
+import { GatewayProxy, refuse } from './proxy.ts'
 import { GatewayResources, listenerProblem } from './resources.ts'
 import { conditions, gatewayStatus, routeStatus } from './status.ts'
 
@@ -62,7 +62,7 @@ class GatewayController {
     this.#informers.start()
     void this.#informers.whenSynced().then(() => {
       this.#resources.onChange(() => void this.#syncUntilClean())
-      this.#context.serveHttp(8081, (exchange) => exchange.respond(textResponse(200, 'ok')))
+      this.#context.serveHttp(8081, (exchange) => exchange.respond(textResponse(200, 'ok\n', 'text/plain')))
     })
   }
 

@@ -1,16 +1,10 @@
-import { HttpClient, HttpTimeout, type HttpRequest, type HttpResponse } from '../../../kernel/http.ts'
+import { HttpClient, HttpTimeout, textResponse, type HttpRequest, type HttpResponse } from '../../../kernel/http.ts'
 import type { DaemonHost } from '../daemon-host.ts'
 import type { BackendRef, Filter, Gateway, HeaderModifier, Listener, Match, Rewrite, Rule } from './kinds.ts'
 import { hostOf, selectListener, selectRule, splitTarget, type Selection } from './matching.ts'
 import type { GatewayResources } from './resources.ts'
 
 type Headers = HttpRequest['headers']
-
-export const textResponse = (status: number, text: string): HttpResponse => ({
-  status,
-  headers: { 'content-type': 'text/plain' },
-  body: new TextEncoder().encode(`${text}\n`),
-})
 
 const proxy = 'the gateway'
 const statuses = { 'no-route': 404, 'bad-backend': 500, 'no-endpoints': 503 } as const
@@ -23,7 +17,7 @@ export function refuse(
   service?: string,
 ): HttpResponse {
   request.observer?.proxied({ proxy, outcome, service, text })
-  return textResponse(statuses[outcome], text)
+  return textResponse(statuses[outcome], `${text}\n`, 'text/plain')
 }
 
 /** The data plane: routes a request and forwards it to a pod. */
@@ -85,7 +79,7 @@ export class GatewayProxy {
     try {
       return await upstream.request(request, { kind: 'traffic' })
     } catch (error) {
-      return textResponse(error instanceof HttpTimeout ? 504 : 502, (error as Error).message)
+      return textResponse(error instanceof HttpTimeout ? 504 : 502, `${(error as Error).message}\n`, 'text/plain')
     } finally {
       upstream.close()
     }

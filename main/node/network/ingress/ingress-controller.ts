@@ -17,6 +17,7 @@ import {
   ConnectionLost,
   HttpClient,
   HttpTimeout,
+  textResponse,
   type HttpHandler,
   type HttpResponse,
   type ProxyDecision,
@@ -103,8 +104,8 @@ export async function ingressController(context: IngressContainer): Promise<numb
   const health: HttpHandler = (exchange) =>
     exchange.respond(
       exchange.request.path === '/healthz'
-        ? plain(controller.ready ? 200 : 500, controller.ready ? 'ok' : 'not synced')
-        : plain(404, '404 page not found\n'),
+        ? textResponse(controller.ready ? 200 : 500, controller.ready ? 'ok' : 'not synced')
+        : textResponse(404, '404 page not found\n'),
     )
   context.serveHttp(Number(flag('healthz-port', '10254')), health, flag('healthz-host', '*').replace('0.0.0.0', '*'))
   host.journal.info('Starting NGINX Ingress controller')
@@ -399,10 +400,6 @@ function splitOnce(path: string): [string, string | undefined] {
 
 function logTime(time: number): string {
   return new Date(time).toUTCString().replace(/^\w+, (\d+) (\w+) (\d+) ([\d:]+) GMT$/, '$1/$2/$3:$4 +0000')
-}
-
-function plain(status: number, text: string): HttpResponse {
-  return { status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: new TextEncoder().encode(text) }
 }
 
 const reasons: Readonly<Record<number, string>> = {

@@ -3,8 +3,8 @@ import type { InformerSet } from '../../../api/client/informer.ts'
 import type { LabelSelector, Service } from '../../../api/generated/types.ts'
 import { matchesSelector, selectorOf, type Labels } from '../../../api/machinery/labels.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
+import { textResponse } from '../../../kernel/http.ts'
 import type { DaemonHost } from '../daemon-host.ts'
-import { textResponse } from '../gateway-api/proxy.ts'
 import type { IngressContainer } from '../ingress/ingress-controller.ts'
 
 const namespacePath = '/var/run/secrets/kubernetes.io/serviceaccount/namespace'
@@ -32,7 +32,9 @@ export function balancedServices(context: IngressContainer, services: Informer<S
 
 export function serveHealth(context: IngressContainer): void {
   for (const port of new Set([Number(flagOf(context, 'port') ?? 7472), healthPort]))
-    context.serveHttp(port, (exchange) => exchange.respond(textResponse(200, '# Metrics are not simulated.')))
+    context.serveHttp(port, (exchange) =>
+      exchange.respond(textResponse(200, '# Metrics are not simulated.\n', 'text/plain')),
+    )
 }
 
 /** Runs `sync` after every change that the informers see, one at a time, and again after a failure. */

@@ -1,3 +1,4 @@
+import { textResponse } from '../../../kernel/http.ts'
 import type { Program, ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { answerOn, refuseCommand } from '../../servers/placeholder.ts'
 import type { Signal } from '../../../node/runtime/processes/signals.ts'
@@ -67,11 +68,7 @@ function listen(context: ProcessContext, settings: ServiceSettings): string | un
         context.serveHttp(port, (exchange) => {
           const answer = http[exchange.request.path.split('?')[0]!] ??
             http['*'] ?? { status: 404, body: '404 page not found\n' }
-          exchange.respond({
-            status: answer.status ?? 200,
-            headers: { 'content-type': answer.type ?? 'text/plain; charset=utf-8' },
-            body: new TextEncoder().encode(expand(context, answer.body ?? '')),
-          })
+          exchange.respond(textResponse(answer.status ?? 200, expand(context, answer.body ?? ''), answer.type))
         })
       } else {
         context.checkBind(port)

@@ -15,7 +15,7 @@ import { Connection, type ConnectionHost } from './connection.ts'
 import { control, type ControlRequest } from './control.ts'
 import { serveManagement } from './management-api.ts'
 import { metricsText } from './metrics.ts'
-import type { HttpHandler } from '../../../kernel/http.ts'
+import { textResponse, type HttpHandler } from '../../../kernel/http.ts'
 import { bindAddress, bindAll, BindError, isWildcard, portNumber } from '../../network/bind.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
 
@@ -228,11 +228,9 @@ export class RabbitServer {
     this.#stopPlugins.push(
       this.serveHttp('prometheus', configuration.metricsPort, (exchange) => {
         const isKnown = /^\/metrics(?:[/?]|$)/.test(exchange.request.path)
-        exchange.respond({
-          status: isKnown ? 200 : 404,
-          headers: { 'content-type': 'text/plain; version=0.0.4' },
-          body: new TextEncoder().encode(isKnown ? metricsText(this, broker) : ''),
-        })
+        exchange.respond(
+          textResponse(isKnown ? 200 : 404, isKnown ? metricsText(this, broker) : '', 'text/plain; version=0.0.4'),
+        )
       }),
     )
     this.log('info', `Prometheus metrics: HTTP (non-TLS) listener started on port ${configuration.metricsPort}`)

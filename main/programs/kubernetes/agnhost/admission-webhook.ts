@@ -1,7 +1,7 @@
+import { textResponse } from '../../../kernel/http.ts'
 import { readGoFlags } from '../../lib/go-flags.ts'
 import { goError, goListen, goRoutes, goText, untilKilled, type GoRoute } from '../../network/go-http.ts'
 import { klog } from '../../lib/go-log.ts'
-import { textResponse } from '../../network/http-text.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { goKeyPair } from '../../network/tls/key-pair.ts'
 

@@ -1,8 +1,8 @@
+import { textResponse } from '../../../kernel/http.ts'
 import { readGoFlags } from '../../lib/go-flags.ts'
 import { goError, goListen, goRoutes, goText, untilKilled } from '../../network/go-http.ts'
 import { klog } from '../../lib/go-log.ts'
 import { inClusterConfig } from '../in-cluster.ts'
-import { textResponse } from '../../network/http-text.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { goKeyPair } from '../../network/tls/key-pair.ts'
 

@@ -1,9 +1,8 @@
 import { selfSignedServer } from '../../../api/machinery/x509/self-signed-server.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
-import type { HttpResponse } from '../../../kernel/http.ts'
+import { textResponse, type HttpResponse } from '../../../kernel/http.ts'
 import { readGoFlags } from '../../lib/go-flags.ts'
 import { goError, goListen, goRoutes, goText, untilKilled, type GoRequest } from '../../network/go-http.ts'
-import { textResponse } from '../../network/http-text.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
 const group = 'external.metrics.k8s.io'

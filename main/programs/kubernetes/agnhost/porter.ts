@@ -1,10 +1,10 @@
+import { textResponse } from '../../../kernel/http.ts'
 import { listenDatagrams, type DatagramPeer } from '../../network/datagrams.ts'
 import { readGoFlags } from '../../lib/go-flags.ts'
 import { goListen, goText, untilKilled } from '../../network/go-http.ts'
 import { goLog } from '../../lib/go-log.ts'
 import { selfSignedServer } from '../../../api/machinery/x509/self-signed-server.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
-import { textResponse } from '../../network/http-text.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
 /**

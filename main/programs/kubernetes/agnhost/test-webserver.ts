@@ -1,8 +1,8 @@
-import type { HttpResponse } from '../../../kernel/http.ts'
+import { textResponse, type HttpResponse } from '../../../kernel/http.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { readGoFlags } from '../../lib/go-flags.ts'
 import { goListen, goRoutes, goText, untilKilled, type GoRequest } from '../../network/go-http.ts'
-import { contentTypeOf, httpDate, textResponse } from '../../network/http-text.ts'
+import { contentTypeOf, httpDate } from '../../network/http-text.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
 const always = {

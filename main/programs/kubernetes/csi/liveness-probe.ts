@@ -1,6 +1,6 @@
 import { callCsi } from '../../../api/contracts/csi.ts'
+import { textResponse } from '../../../kernel/http.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
-import { textResponse } from '../../network/http-text.ts'
 import { connectToDriver, flagValues } from './csi-socket.ts'
 
 /** The CSI livenessprobe sidecar, which serves /healthz for a driver that has no HTTP endpoint. */

@@ -14,7 +14,7 @@ import {
 } from '../../../api/machinery/status-error.ts'
 import { rowObject, tableOf } from '../../../api/machinery/table.ts'
 import { formatDuration, formatTime } from '../../../api/machinery/time.ts'
-import type { HttpHandler, HttpRequest, ServerExchange } from '../../../kernel/http.ts'
+import { textResponse, type HttpHandler, type HttpRequest, type ServerExchange } from '../../../kernel/http.ts'
 import type { MetricsStorage } from './metrics-storage.ts'
 import type { Usage } from './resource-metrics.ts'
 
@@ -67,11 +67,13 @@ export function metricsApi(parts: MetricsApiParts): HttpHandler {
   return (exchange) => {
     const { request } = exchange
     const [path = ''] = request.path.split('?')
-    if (path === '/livez' || path === '/healthz') return text(exchange, 200, 'ok')
+    if (path === '/livez' || path === '/healthz') return exchange.respond(textResponse(200, 'ok'))
     if (path === '/readyz')
       return parts.storage.ready
-        ? text(exchange, 200, 'ok')
-        : text(exchange, 500, '[-]metric-storage-ready failed: no metrics to serve\nreadyz check failed\n')
+        ? exchange.respond(textResponse(200, 'ok'))
+        : exchange.respond(
+            textResponse(500, '[-]metric-storage-ready failed: no metrics to serve\nreadyz check failed\n'),
+          )
     if (request.certificate?.commonName !== 'front-proxy-client' || !request.headers['x-remote-user'])
       return json(exchange, 401, failure(401, 'Unauthorized', 'Unauthorized'))
     try {
@@ -79,7 +81,7 @@ export function metricsApi(parts: MetricsApiParts): HttpHandler {
         ? documents[path.replace(/\/$/, '')]
         : answerOf(parts, request)
       if (document) json(exchange, 200, document)
-      else text(exchange, 404, '404 page not found\n')
+      else exchange.respond(textResponse(404, '404 page not found\n'))
     } catch (error) {
       const status = statusOf(error)
       json(exchange, status.code ?? 500, status)
@@ -249,14 +251,6 @@ function total({ containers }: PodMetrics): Readonly<Record<string, string>> {
       containers.map(({ usage }) => usage[resource]!).reduce(addQuantityTexts),
     ]),
   )
-}
-
-function text(exchange: ServerExchange, status: number, body: string): void {
-  exchange.respond({
-    status,
-    headers: { 'content-type': 'text/plain; charset=utf-8' },
-    body: new TextEncoder().encode(body),
-  })
 }
 
 function json(exchange: ServerExchange, status: number, body: object): void {

@@ -1,4 +1,4 @@
-import type { HttpResponse, ServerExchange } from '../../../kernel/http.ts'
+import { textResponse, type HttpResponse, type ServerExchange } from '../../../kernel/http.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { joinPath } from '../../../node/runtime/files/path.ts'
 import { contentTypeOf, httpDate, logDate } from '../../network/http-text.ts'
@@ -109,7 +109,7 @@ export class Responder {
     if (lastOf(picked?.location.block, 'deny')?.words[0] === 'all') return error(403)
     if (lastOf(picked?.location.block, 'stub_status')) {
       const text = `Active connections: ${this.#counters.active} \nserver accepts handled requests\n ${this.#counters.requests} ${this.#counters.requests} ${this.#counters.requests} \nReading: 0 Writing: 1 Waiting: 0 \n`
-      return decorated({ status: 200, headers: { 'content-type': 'text/plain' }, body: encoder.encode(text) })
+      return decorated(textResponse(200, text, 'text/plain'))
     }
     const pass = lastOf(picked?.location.block, 'proxy_pass')
     if (pass && picked) {
@@ -235,7 +235,7 @@ export class Responder {
       return `<a href="${encodeURI(shown)}">${shown}</a>\n`
     })
     const text = `<html>\n<head><title>Index of ${uri}</title></head>\n<body>\n<h1>Index of ${uri}</h1><hr><pre><a href="../">../</a>\n${rows.join('')}</pre><hr></body>\n</html>\n`
-    return { status: 200, headers: { 'content-type': 'text/html' }, body: encoder.encode(text) }
+    return textResponse(200, text, 'text/html')
   }
 
   async #proxy(
@@ -401,7 +401,7 @@ export class Responder {
   errorPage(status: number, reason?: string): HttpResponse {
     const title = `${status} ${errorTitles[status] ?? 'Error'}`
     const text = `<html>\r\n<head><title>${reason === undefined ? title : `${status} ${reason}`}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n${reason === undefined ? '' : `<center>${reason}</center>\r\n`}<hr><center>nginx/${this.#version}</center>\r\n</body>\r\n</html>\r\n`
-    return { status, headers: { 'content-type': 'text/html' }, body: encoder.encode(text) }
+    return textResponse(status, text, 'text/html')
   }
 }
 
