@@ -16,8 +16,9 @@ import { metricsAddon } from './addons/metrics-server.ts'
 import { ApiServers } from './gateway/api-servers.ts'
 import { ClusterNode } from './nodes/cluster-node.ts'
 import { etcdDataFiles } from './nodes/etcd/data-files.ts'
+import { settingWarnings } from './nodes/setting-warnings.ts'
 import type { ClusterOptions } from './cluster-options.ts'
-import { Gateway, windowSource } from './gateway/gateway.ts'
+import { ExternalInputs, windowSource } from './gateway/gateway.ts'
 import { History } from './history/history.ts'
 import type { Host } from '../node-commands/host/host.ts'
 import { kubeadmConfigMaps } from '../node-commands/kubeadm/config-maps.ts'
@@ -52,7 +53,7 @@ const etcdPort = 2379
 const hostAddress = '192.168.64.1'
 
 /**
- * A whole cluster on one kernel: the machines of a spec, their processes, and the gateway and observer that connect it
+ * A whole cluster on one kernel: the machines of a spec, their processes, and the inputs and observer that connect it
  * to the outside.
  */
 export class Cluster {
@@ -62,7 +63,7 @@ export class Cluster {
   readonly pacer: Pacer
   readonly observer: Observer
   readonly timeline: Timeline
-  readonly gateway: Gateway
+  readonly inputs: ExternalInputs
   /** The API servers' calls to webhooks outside the simulation. */
   readonly outsideCalls: RecordingEgress
   readonly nodes = new Map<string, ClusterNode>()
@@ -124,12 +125,12 @@ export class Cluster {
     this.images = new LabImages(this)
     this.outsideCalls = new RecordingEgress(
       this.kernel,
-      (label, data, run) => this.gateway.enter(label, data, run),
+      (label, data, run) => this.inputs.enter(label, data, run),
       options.performOutbound,
       () => this.pacer.state !== 'running' || this.pacer.speed === Infinity,
     )
     this.network.downloads.connect({
-      enter: (label, data, run) => this.gateway.enter(label, data, run),
+      enter: (label, data, run) => this.inputs.enter(label, data, run),
       download: options.download,
       isUnlimitedSpeed: () =>
         !this.pacer.suspended && (this.pacer.state !== 'running' || this.pacer.speed === Infinity),
@@ -191,10 +192,10 @@ export class Cluster {
     const hostStack = this.network.createStack('host', 'host', [hostAddress])
     this.traffic = new ExternalTraffic(hostStack, this.machines)
     this.load = new LiveTraffic(this, hostStack)
-    this.observer = new Observer(this.kernel, this.network, this.machines)
-    this.gateway = new Gateway(this.kernel, this.pacer, this.observer.messages, this.apiServers)
+    this.observer = new Observer(this.kernel, this.network, this.machines, settingWarnings)
+    this.inputs = new ExternalInputs(this.kernel, this.pacer, this.observer.messages, this.apiServers)
     this.timeline = new Timeline(this.network, this.machines, () => this.apiServers.machineFor(windowSource))
-    this.gateway.paused.onChange = () => this.#timeChanged()
+    this.inputs.paused.onChange = () => this.#timeChanged()
     this.pacer.onChange(() => this.#timeChanged())
   }
 
@@ -372,7 +373,7 @@ export class Cluster {
    */
   replay(inputs: Iterable<RecordedInput, void>): void {
     this.kernel.replay(inputs, (input) =>
-      input.label === 'fault' ? this.#applyFault(input.data as Fault) : this.gateway.replay(input),
+      input.label === 'fault' ? this.#applyFault(input.data as Fault) : this.inputs.replay(input),
     )
   }
 
@@ -397,7 +398,7 @@ export class Cluster {
       speed: pacer.speed === Infinity ? 0 : pacer.speed,
       behindMs: target === Infinity ? 0 : Math.max(0, Math.round(target - kernel.now())),
       executed: kernel.executed,
-      waitingWrites: this.gateway.paused.waitingWrites,
+      waitingWrites: this.inputs.paused.waitingWrites,
       ...(nextAt === undefined ? {} : { nextAt }),
     }
   }

@@ -1,10 +1,9 @@
-import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { LabCalls, LabState } from '../../preload/contract/lab.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
-import { SpecError } from '../cluster/spec/spec.ts'
 import type { CurrentLab } from './current-lab.ts'
 import { defaultSpec } from './default-spec.ts'
 import { Lab } from './lab.ts'
+import { rethrow } from './rethrow.ts'
 import type { SettingsFile } from './settings-file.ts'
 import { LabStore } from './store/lab-store.ts'
 import { specFromTemplate } from './templates.ts'
@@ -107,9 +106,4 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
 
 function checkStored({ state }: Lab): void {
   if (state.ephemeral) throw new LabUsageError('changing workers restarts the lab, which would erase an ephemeral lab')
-}
-
-export function rethrow(error: Error): never {
-  const invalid = error instanceof LabUsageError || error instanceof SpecError
-  throw new BridgeError({ code: invalid ? 'invalid' : 'unavailable', message: error.message })
 }

@@ -19,6 +19,7 @@ import type { AppLog } from './help/app-log.ts'
 import { labCalls } from './lab-calls.ts'
 import type { Lab } from './lab.ts'
 import { recordLastUsedLab } from './last-used.ts'
+import type { ExamEvidence } from './lessons/evidence.ts'
 import { withExams, type OtherServices } from './lessons/exam/services.ts'
 import { resultCalls } from './lessons/results/calls.ts'
 import { lessonServices } from './lessons/services.ts'
@@ -73,7 +74,11 @@ export function labServices(
   const downloads = downloadServices(current)
   const branch = branchServices(branches)
   const labs = protectingBranch(labCalls(current, settings), current, branches)
-  const lessons = lessonServices(current, labs, shell.chooseFolder)
+  const examResults = async (): Promise<readonly ExamEvidence[]> => {
+    const { ExamStore } = await import('./lessons/exam/store.ts')
+    return new ExamStore(current.lab.options.home).list().results
+  }
+  const lessons = lessonServices(current, labs, examResults, shell.chooseFolder)
   const services: OtherServices = {
     calls: {
       'api.request': relayCall('api.request'),

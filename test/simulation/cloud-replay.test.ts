@@ -37,7 +37,7 @@ test('a run with external load balancer traffic and a terminated instance replay
   const live = untouchedLab()
   const { cluster } = live
   const send = (path: string, body: object): void => {
-    cluster.gateway.send(
+    cluster.inputs.send(
       {
         method: 'POST',
         path,
@@ -49,7 +49,7 @@ test('a run with external load balancer traffic and a terminated instance replay
   }
   let received = ''
   const put = (input: TrafficInput): void =>
-    cluster.gateway.enter(trafficLabel, input, () =>
+    cluster.inputs.enter(trafficLabel, input, () =>
       cluster.traffic.apply(input, {
         onData: (bytes) => void (received += new TextDecoder().decode(bytes)),
         onEnd: () => {},

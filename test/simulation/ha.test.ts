@@ -218,7 +218,7 @@ describe('three control-plane nodes', () => {
       if (phase === 'start') spans.push(span)
     })
     let answered = false
-    lab.cluster.gateway.send(
+    lab.cluster.inputs.send(
       {
         method: 'POST',
         path: '/apis/apps/v1/namespaces/default/deployments',

@@ -361,7 +361,7 @@ test('a run with a pull and a placeholder replays without the registry', async (
   await cluster.kernel.runFor(30_000)
   const containers = ['course/web:v1', 'myapp:v1'].map((image, index) => ({ name: `c${index}`, image }))
   const body = new TextEncoder().encode(JSON.stringify({ metadata: { name: 'both' }, spec: { containers } }))
-  cluster.gateway.send(
+  cluster.inputs.send(
     { method: 'POST', path: '/api/v1/namespaces/default/pods', headers: { 'content-type': 'application/json' }, body },
     { onHead() {}, onData() {}, onEnd() {} },
   )

@@ -20,7 +20,7 @@ describe.each([
 
   async function enter(input: ConsoleInput) {
     screen = ''
-    cluster.gateway.enter(consoleLabel, input, () =>
+    cluster.inputs.enter(consoleLabel, input, () =>
       sessions.apply(input, { onOutput: (_, bytes) => (screen += Buffer.from(bytes).toString()), onExit: () => {} }),
     )
     await pacer.step(0)
@@ -81,7 +81,7 @@ describe.each([
 
   test('a host write is counted while it waits, and dropped if its client disconnects', async () => {
     const create = (name: string) =>
-      cluster.gateway.send(
+      cluster.inputs.send(
         {
           method: 'POST',
           path: '/api/v1/namespaces',

@@ -60,7 +60,7 @@ describe('a whole cluster', () => {
     const live = await withoutTester(11)
     const { cluster } = live
     const send = (method: string, path: string, body?: object): void => {
-      cluster.gateway.send(
+      cluster.inputs.send(
         {
           method,
           path,

@@ -57,7 +57,7 @@ interface Answer {
 function send(lab: SimulatedLab, method: string, path: string, body?: object): Promise<Answer> {
   return new Promise((resolve) => {
     const answer: Answer = { status: 0, body: {} }
-    lab.cluster.gateway.send(
+    lab.cluster.inputs.send(
       {
         method,
         path,

@@ -30,14 +30,14 @@ interface Services {
 /** Adds the logins of terminal tabs to the services of the cluster thread. */
 export function withConsoleServices(cluster: Cluster, services: Services, publish: PublishPort): Services {
   const sessions = new ConsoleSessions(cluster)
-  const enter = (input: LoginInput): void => cluster.gateway.enter(consoleLabel, input, () => sessions.apply(input))
+  const enter = (input: LoginInput): void => cluster.inputs.enter(consoleLabel, input, () => sessions.apply(input))
   const login = (open: ConsoleOpen, emit: (event: LoginEvent) => void): (() => void) => {
     const reason = whyUnreachable(cluster, open.machine)
     if (reason) {
       emit({ type: 'unreachable', reason })
       return () => {}
     }
-    cluster.gateway.enter(consoleLabel, open, () =>
+    cluster.inputs.enter(consoleLabel, open, () =>
       sessions.apply(open, {
         onOutput: (_, bytes) => emit({ type: 'output', bytes }),
         onExit: (exitCode, lost) => emit({ type: 'exit', exitCode, lost }),

@@ -72,7 +72,7 @@ function serve(cluster: Cluster, sessions: ConsoleSessions, socket: Socket, id: 
   let over = false
   let text = ''
   const decoder = new TextDecoder()
-  const enter = (input: ConsoleInput, run: () => void): void => cluster.gateway.enter(consoleLabel, input, run)
+  const enter = (input: ConsoleInput, run: () => void): void => cluster.inputs.enter(consoleLabel, input, run)
   const send = (value: object): void => {
     if (socket.destroyed) return
     socket.write(`${JSON.stringify(value)}\n`)

@@ -4,7 +4,8 @@ import { Machine } from '../../kernel/machine.ts'
 import { dnsResolver } from '../../node/network/dns/client.ts'
 import { FileInode, type DirectoryInode } from '../../node/runtime/files/inode.ts'
 import { Systemd } from '../../node/systemd/systemd.ts'
-import { Host } from '../../node-commands/host/host.ts'
+import { createHost } from '../../node-commands/create-host.ts'
+import type { Host } from '../../node-commands/host/host.ts'
 import { at } from '../../node-commands/host/installed-tools.ts'
 import type { Cluster } from '../cluster.ts'
 import { machineHosts } from '../nodes/node-files.ts'
@@ -27,7 +28,7 @@ function createHost(cluster: Cluster): Host {
   const { kernel, network, options } = cluster
   const disk = new SimulatedDisk(kernel, diskName, options.backingOf?.(diskName))
   const machine = new Machine(network, jumpHost, address, disk)
-  return new Host({
+  return createHost({
     machine,
     systemd: new Systemd(machine, []),
     cpus: 1,

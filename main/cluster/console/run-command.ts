@@ -35,7 +35,7 @@ export function commandRunner(cluster: Cluster, sessions: ConsoleSessions): RunC
         userSpeed = pacer.speed
         pacer.setSpeed(Infinity)
       }
-      cluster.gateway.enter(consoleLabel, open, () =>
+      cluster.inputs.enter(consoleLabel, open, () =>
         sessions.apply(open, {
           onOutput: (_, bytes) => (output = (output + decoder.decode(bytes, { stream: true })).slice(-outputMax)),
           onExit: (exitCode) => {

@@ -2,7 +2,14 @@ import type { EtcdMaintenance } from '../../control-plane/etcd/callers.ts'
 import { EtcdError, type EtcdClient, type RangeResponse } from '../../control-plane/etcd/client.ts'
 import { etcdClient } from '../../control-plane/etcd/network-client.ts'
 import type { Machine, Process } from '../../kernel/machine.ts'
-import type { Cluster } from '../cluster.ts'
+
+/** The nodes of a cluster, whose control-plane nodes run etcd. */
+export interface EtcdHosts {
+  readonly nodes: ReadonlyMap<
+    string,
+    { readonly machine: Machine; readonly spec: { readonly role: string; readonly address: string } }
+  >
+}
 
 type Client = EtcdClient & EtcdMaintenance
 
@@ -12,7 +19,7 @@ const clients = new WeakMap<Process, Client>()
  * Returns the etcd client for external calls. It runs as an `etcdctl` process on the node of the member at address
  * `member`, or else of the first member that has a leader. There is none while that node is off. Call inside an event.
  */
-export function externalEtcdClient(cluster: Cluster): (member?: string) => Client | undefined {
+export function externalEtcdClient(cluster: EtcdHosts): (member?: string) => Client | undefined {
   return (member) => {
     const machines = [...cluster.nodes.values()]
       .filter(({ spec, machine }) => spec.role === 'control-plane' && machine.poweredOn)
@@ -34,7 +41,7 @@ function hasLeader(machine: Machine): boolean {
 }
 
 /** Reads the first `limit` keys under a prefix, with their values. Call inside an event. */
-export async function rangeOfPrefix(cluster: Cluster, prefix: string, limit: number): Promise<RangeResponse> {
+export async function rangeOfPrefix(cluster: EtcdHosts, prefix: string, limit: number): Promise<RangeResponse> {
   const client = externalEtcdClient(cluster)()
   if (!client) throw new EtcdError('unavailable', 'the control-plane node is off')
   return client.range(

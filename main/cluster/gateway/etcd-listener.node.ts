@@ -23,7 +23,7 @@ export async function openEtcdEndpoints(cluster: Cluster, pki: Pki): Promise<Etc
   const listen = (member?: string): Promise<EtcdListener> =>
     listenEtcd({
       client: () => externalEtcdClient(cluster)(member),
-      enter: (label, data, run) => cluster.gateway.enter(label, member ? { ...data, member } : data, run),
+      enter: (label, data, run) => cluster.inputs.enter(label, member ? { ...data, member } : data, run),
       gate: cluster.options.outputGate,
       tls: { key: pki.server.key, cert: pki.server.certificate, ca: pki.ca.certificate },
     })

@@ -7,7 +7,7 @@ import type { ApiServers } from './api-servers.ts'
 import { PausedInputs } from './paused-inputs.ts'
 import { shortText } from '../../kernel/short-text.ts'
 import { commandFacts, shownPathMax } from '../../node-commands/clients/request-trace.ts'
-import type { MessageFeed } from '../observer/message-feed.ts'
+import type { TrafficKind } from '../../kernel/traffic-kind.ts'
 
 /** The window's identity, the same as in kubeadm's admin.conf. */
 export const adminCertificate: ClientCertificate = {
@@ -22,19 +22,24 @@ export interface ResponseListener {
   onEnd(): void
 }
 
+/** Is told of each API request from outside the simulated network. */
+export interface RequestListener {
+  addOutside(agent: string, machine: string, kind: TrafficKind, label: string, user: boolean): void
+}
+
 /** The entry point for all external input. Each input gets a virtual timestamp, is recorded, and starts a new trace. */
-export class Gateway {
+export class ExternalInputs {
   readonly paused: PausedInputs
   beforeInput: (() => void) | undefined
   readonly #kernel: Kernel
   readonly #pacer: Pacer
-  readonly #messages: MessageFeed
+  readonly #messages: RequestListener
   readonly #servers: ApiServers
   readonly #open = new Map<number, ExternalExchange>()
   #replayOther: ((input: RecordedInput) => void) | undefined
   #nextId = 1
 
-  constructor(kernel: Kernel, pacer: Pacer, messages: MessageFeed, servers: ApiServers) {
+  constructor(kernel: Kernel, pacer: Pacer, messages: RequestListener, servers: ApiServers) {
     this.#kernel = kernel
     this.#pacer = pacer
     this.paused = new PausedInputs(kernel)

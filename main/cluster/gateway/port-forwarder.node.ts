@@ -53,7 +53,7 @@ function enter(cluster: Cluster, input: TrafficInput, listener?: TrafficListener
     onHandshake: (message) => gate(() => listener.onHandshake?.(message)),
     onEnd: (...reason) => gate(() => listener.onEnd(...reason)),
   }
-  cluster.gateway.enter(trafficLabel, input, () => cluster.traffic.apply(input, gated))
+  cluster.inputs.enter(trafficLabel, input, () => cluster.traffic.apply(input, gated))
 }
 
 function openTcpForwarder(

@@ -1,13 +1,17 @@
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { ImagesState, PlaceholderContainer } from '../../../preload/contract/images.ts'
 import { SimulatedDisk } from '../../kernel/disk.ts'
+import type { Kernel } from '../../kernel/kernel.ts'
+import type { Machine } from '../../kernel/machine.ts'
+import type { Network } from '../../kernel/network/network.ts'
+import type { ExternalInputs } from '../gateway/gateway.ts'
 import { Kubelet } from '../../node/kubelet/kubelet.ts'
 import { ImageCatalogue } from '../../node/runtime/images/catalogue.ts'
 import { parseReference } from '../../node/runtime/images/reference.ts'
 import { LabRegistries } from '../../node/runtime/images/remote/lab-registries.ts'
 import type { LayerReader } from '../../node/runtime/images/remote/layer-reader.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
-import type { Cluster } from '../cluster.ts'
+import type { ClusterOptions } from '../cluster-options.ts'
 import { withImages } from '../spec/image-spec.ts'
 
 export const placeholderLabel = 'image-placeholder'
@@ -15,6 +19,14 @@ export const placeholderLabel = 'image-placeholder'
 export interface PlaceholderChoice {
   readonly image: string
   readonly placeholder: boolean
+}
+
+interface ImageCluster {
+  readonly kernel: Kernel
+  readonly network: Network
+  readonly options: ClusterOptions
+  readonly inputs: ExternalInputs
+  readonly nodes: ReadonlyMap<string, { readonly machine: Machine }>
 }
 
 /** No machine can have this name. */
@@ -27,9 +39,9 @@ const readLayer: LayerReader = async (...layer) =>
 /** The registries that a lab's nodes pull from, and the user's choices for images outside the catalogue. */
 export class LabImages {
   readonly registries: LabRegistries
-  readonly #cluster: Cluster
+  readonly #cluster: ImageCluster
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: ImageCluster) {
     const { kernel, network, options } = cluster
     this.#cluster = cluster
     this.registries = new LabRegistries({
@@ -50,7 +62,7 @@ export class LabImages {
     if (typeof image !== 'string' || image.length > referenceLengthMax || !parseReference(image))
       throw new BridgeError({ code: 'invalid', message: 'invalid image reference' })
     const choice = { image, placeholder: placeholder === true }
-    this.#cluster.gateway.enter(placeholderLabel, choice, () => this.apply(choice))
+    this.#cluster.inputs.enter(placeholderLabel, choice, () => this.apply(choice))
   }
 
   /** Call inside an event. */

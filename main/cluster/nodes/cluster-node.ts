@@ -5,13 +5,9 @@ import { bootstrappedKubeconfig } from '../../node/kubelet/config/credentials.ts
 import type { Machine } from '../../kernel/machine.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { Random } from '../../kernel/random.ts'
-import type { Scope } from '../../kernel/scope.ts'
-import type { ApiServer } from '../../control-plane/apiserver/server.ts'
-import type { Egress } from '../../control-plane/apiserver/outbound/egress.ts'
-import type { StoredObjects } from '../../control-plane/apiserver/storage/stored-objects.ts'
-import { Host } from '../../node-commands/host/host.ts'
+import { createHost } from '../../node-commands/create-host.ts'
+import type { Host } from '../../node-commands/host/host.ts'
 import { Kubelet } from '../../node/kubelet/kubelet.ts'
-import type { Registries } from '../../node/runtime/images/registry.ts'
 import { runtimeIdentities } from '../../node/runtime/identity.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import { FileInode } from '../../node/runtime/files/inode.ts'
@@ -21,7 +17,6 @@ import { NodePodNetwork } from '../../node/network/pod-network.ts'
 import { standIn } from '../../programs/servers/placeholder.ts'
 import { Systemd, type UnitDeclaration } from '../../node/systemd/systemd.ts'
 import type { ClusterOptions } from '../cluster-options.ts'
-import type { History } from '../history/history.ts'
 import { machineEtcdctl } from '../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../node-commands/clients/etcdutl.ts'
 import { machineKubectl } from '../../node-commands/clients/kubectl.ts'
@@ -38,6 +33,7 @@ import { controlPlaneManifests } from '../../node-commands/kubeadm/static-pods.t
 import { runtimeUnits } from './runtime-units.ts'
 import type { MachineSpec } from '../spec/spec.ts'
 import { startKubelet } from './components/kubelet.ts'
+import type { NodeDependencies } from './components/node-context.ts'
 import { programTable } from './components/program-table.ts'
 import { bootLinks } from './boot-links.ts'
 import { installDefaultCni } from './default-cni.ts'
@@ -49,28 +45,6 @@ import {
   kubeletCertificatePath,
   kubeletKubeconfigPath,
 } from '../../node-commands/kubeadm/kubeconfig.ts'
-
-/** The cluster-wide endpoints and services that a node needs. */
-export interface NodeDependencies {
-  /**
-   * The API server of this node's kubelet, scheduler and controller manager. As in kubeadm's kubeconfigs, it is the
-   * local one on a control-plane node, and the control-plane endpoint elsewhere.
-   */
-  readonly server: Endpoint
-  readonly controlPlaneEndpoint: Endpoint
-  readonly etcd: Endpoint
-  readonly registries: Registries
-  /** The cache of decoded objects. They are immutable, so all API servers share it. */
-  readonly stored: StoredObjects
-  /** The API servers' egress to webhooks outside the simulation. */
-  readonly outbound: Egress
-  readonly history: History
-  /** Resolves an ssh target to its host, or to an error message. */
-  readonly resolveSshTarget: (machine: string) => Host | string
-  readonly apiServerStarted: (apiServer: ApiServer, scope: Scope) => void
-  /** Routes to other nodes' pod CIDRs. In a cloud, the provider has them instead. */
-  readonly podRoutes: () => readonly { readonly destination: string; readonly via: string }[]
-}
 
 /** One node: its systemd services, and the components that its containers can run. */
 export class ClusterNode {
@@ -193,7 +167,7 @@ export class ClusterNode {
   get host(): Host {
     const { machine, systemd, spec } = this
     const firstControlPlane = this.#options.spec.machines.find(({ role }) => role === 'control-plane')
-    return (this.#host ??= new Host({
+    return (this.#host ??= createHost({
       workspace: spec.name === firstControlPlane?.name ? this.#options.workspace : undefined,
       machine,
       systemd,

@@ -1,6 +1,5 @@
 import { EtcdError, type KeyValue } from '../../control-plane/etcd/client.ts'
-import type { Cluster } from '../cluster.ts'
-import { externalEtcdClient } from '../gateway/etcd-client.ts'
+import { externalEtcdClient, type EtcdHosts } from '../gateway/etcd-client.ts'
 
 export interface KeyVersions {
   /** The store's revision when the newest version was read. */
@@ -15,7 +14,7 @@ export interface KeyVersions {
  * just before the previous result's modRevision. `atRevision` 0 starts at the current revision. Call inside an event.
  */
 export async function versionsOf(
-  cluster: Cluster,
+  cluster: EtcdHosts,
   key: string,
   limit: number,
   atRevision: number,

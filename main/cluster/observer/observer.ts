@@ -1,3 +1,4 @@
+import type { SettingWarning } from '../../../preload/contract/setting-warning.ts'
 import type { TopicName, TopicSnapshot } from '../../../preload/contract/topics/topics.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Machine, RunningProcess } from '../../kernel/machine.ts'
@@ -8,14 +9,15 @@ import { Coalescer, CoalescerGroup } from './coalesce.node.ts'
 import { MessageFeed } from './message-feed.ts'
 import { TraceFeed } from './trace-feed.ts'
 import { WriteLog } from './write-log.ts'
-import { settingWarnings } from '../nodes/setting-warnings.ts'
 import { MetricSampler } from './metrics/sampler.node.ts'
 import { RequestFeed } from './requests/request-feed.ts'
 
+/** A machine's warnings about settings that are not simulated. */
+type WarningsOf = (machine: Machine) => { onChange: (() => void) | undefined; list(): SettingWarning[] }
+
 /**
  * Serves the windows' views of a running cluster. This class and its feeds only read state, so they do not affect the
- * run. (`packet-trace.ts` and `key-history.ts` do send traffic, and enter as recorded inputs.) A view is built only
- * while it has a listener, at most a few times per second of wall time.
+ * run. A view is built only while it has a listener, at most a few times per second of wall time.
  */
 export class Observer {
   readonly messages: MessageFeed
@@ -26,6 +28,7 @@ export class Observer {
   readonly #machines: ReadonlyMap<string, Machine>
   readonly #network: Network
   readonly #kernel: Kernel
+  readonly #warningsOf: WarningsOf
   readonly #machineryListeners = new Set<() => void>()
   readonly #topicListeners = new Map<string, Set<() => void>>()
   /** Topics update together. Sampled at different instants, an etcd follower could appear ahead of its leader. */
@@ -33,8 +36,9 @@ export class Observer {
   readonly #endListeners = new Map<string, Set<() => void>>()
   readonly #stops: (() => void)[] = []
 
-  constructor(kernel: Kernel, network: Network, machines: ReadonlyMap<string, Machine>) {
+  constructor(kernel: Kernel, network: Network, machines: ReadonlyMap<string, Machine>, warningsOf: WarningsOf) {
     this.#kernel = kernel
+    this.#warningsOf = warningsOf
     this.#network = network
     this.#machines = machines
     this.messages = new MessageFeed(kernel, network)
@@ -46,7 +50,7 @@ export class Observer {
   }
 
   watchMachine(machine: Machine): void {
-    settingWarnings(machine).onChange = () => this.machineryChanged()
+    this.#warningsOf(machine).onChange = () => this.machineryChanged()
     this.#stops.push(
       machine.onEvent((event) => {
         if (event.type === 'changed') {
@@ -73,7 +77,7 @@ export class Observer {
         name: machine.name,
         address: machine.stack.address,
         poweredOn: machine.poweredOn,
-        settingWarnings: settingWarnings(machine).list(),
+        settingWarnings: this.#warningsOf(machine).list(),
         processes: machine.processes().map((process) => ({
           id: process.id,
           name: process.name,

@@ -1,7 +1,14 @@
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { PacketRequest, PacketTrace } from '../../../preload/contract/packet.ts'
+import type { Machine } from '../../kernel/machine.ts'
+import type { Host } from '../../node-commands/host/host.ts'
 import { followPacket, type PacketStep } from '../../node-commands/network/packet-path.ts'
-import type { Cluster } from '../cluster.ts'
+import type { ExternalInputs } from '../gateway/gateway.ts'
+
+interface TracedCluster {
+  readonly nodes: ReadonlyMap<string, { readonly machine: Machine; readonly host: Host }>
+  readonly inputs: ExternalInputs
+}
 
 /** The label of recorded packet trace requests. */
 export const packetLabel = 'packet'
@@ -11,7 +18,7 @@ export const packetLabel = 'packet'
  * real traffic, and the rules update counters and pick endpoints as for a real connection.
  */
 export async function packetTraceIn(
-  cluster: Cluster,
+  cluster: TracedCluster,
   { machine, pod, name, port, protocol }: PacketRequest,
 ): Promise<PacketTrace> {
   const node = cluster.nodes.get(machine)
@@ -27,7 +34,7 @@ export async function packetTraceIn(
 }
 
 /** Validates a request and runs `packetTraceIn` as a recorded input. */
-export function tracePacket(cluster: Cluster, request: PacketRequest): Promise<PacketTrace> {
+export function tracePacket(cluster: TracedCluster, request: PacketRequest): Promise<PacketTrace> {
   const { machine, pod, name, port, protocol } = request
   if (typeof machine !== 'string' || (pod !== undefined && typeof pod !== 'string'))
     throw new BridgeError({ code: 'invalid', message: 'the source must be a machine or a pod on it' })
@@ -39,7 +46,7 @@ export function tracePacket(cluster: Cluster, request: PacketRequest): Promise<P
     throw new BridgeError({ code: 'invalid', message: 'the protocol must be tcp or udp' })
   const wanted: PacketRequest = { machine, ...(pod !== undefined && { pod }), name, port, protocol }
   return new Promise((resolve, reject) => {
-    cluster.gateway.enter(packetLabel, wanted, () => {
+    cluster.inputs.enter(packetLabel, wanted, () => {
       packetTraceIn(cluster, wanted).then(resolve, (error: unknown) =>
         reject(error instanceof Error ? error : new Error(String(error))),
       )

@@ -28,10 +28,10 @@ export function replayRun(cluster: Cluster, inputs: Iterable<RecordedInput, void
   const api = replayEdge(cluster.apiServers.handler)
   const etcd = replayEtcd(externalEtcdClient(cluster))
   const consoles = new ConsoleSessions(cluster)
-  const clients = [consoles, cluster.traffic, api, cluster.gateway, etcd]
+  const clients = [consoles, cluster.traffic, api, cluster.inputs, etcd]
   cluster.outsideCalls.useRecorded()
   cluster.network.downloads.useRecorded()
-  cluster.gateway.onReplay(({ label, data }) => {
+  cluster.inputs.onReplay(({ label, data }) => {
     if (label === edgeLabel) api(data)
     else if (label === outboundLabel) cluster.outsideCalls.replay(data)
     else if (label === downloadLabel) cluster.network.downloads.replay(data)

@@ -1,5 +1,5 @@
-import type { Cluster } from '../cluster.ts'
 import type { ClusterNode } from '../nodes/cluster-node.ts'
+import type { StartingCluster } from './starting-cluster.ts'
 
 /** A process with a bad flag exists for a moment before it exits. */
 const uptimeMinMs = 1_000
@@ -8,7 +8,7 @@ const uptimeMinMs = 1_000
  * The first scheduler or controller manager that is running on no node. A reopened lab's nodes are Ready even without
  * them.
  */
-export function missingManager({ nodes, options }: Cluster): string | undefined {
+export function missingManager({ nodes, options }: StartingCluster): string | undefined {
   const controlPlanes = [...nodes.values()].filter(({ spec }) => spec.role === 'control-plane')
   return [
     'kube-controller-manager',

@@ -5,8 +5,8 @@ import { base64Bytes } from '../../api/machinery/x509/pem.ts'
 import { sha256Bytes } from '../../api/machinery/sha256.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import type { ClusterOptions } from '../cluster-options.ts'
-import type { Cluster } from '../cluster.ts'
 import { kubeadmCertificates, readAuthority } from '../../node-commands/kubeadm/certificates.ts'
+import type { StartingCluster } from './starting-cluster.ts'
 
 const dayMs = 86_400_000
 const renewWithinMs = 30 * dayMs
@@ -38,7 +38,7 @@ export function renewKeyPairs<T extends KeyPairs>(pairs: T, now: number): T {
 }
 
 /** Renews kubeadm's and the kubelets' certificates, which nothing rotates while a lab is closed. Call before boot. */
-export function renewNodeCertificates({ options: { keyPairs, epoch }, nodes }: Cluster): void {
+export function renewNodeCertificates({ options: { keyPairs, epoch }, nodes }: StartingCluster): void {
   if (!keyPairs || !isOld(keyPairs, epoch)) return
   for (const { machine } of nodes.values()) {
     const { files } = runtimeState(machine)

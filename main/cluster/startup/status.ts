@@ -1,6 +1,6 @@
 import { runtimeState } from '../../node/runtime/state.ts'
-import type { Cluster } from '../cluster.ts'
 import type { ClusterNode } from '../nodes/cluster-node.ts'
+import type { StartingCluster } from './starting-cluster.ts'
 
 export interface StartupStatus {
   readonly progress: string
@@ -14,7 +14,7 @@ const stalledAfterMs = 60_000
 const messageLengthMax = 300
 
 /** Reports what a starting cluster is waiting for. Has no side effects. */
-export function startupStatus(cluster: Cluster): StartupStatus {
+export function startupStatus(cluster: StartingCluster): StartupStatus {
   const { step, at, pendingNodes, manager } = cluster.initProgress
   const total = cluster.options.spec.machines.length
   const progress = manager
@@ -55,7 +55,7 @@ function controlPlaneFault(node: ClusterNode): string | undefined {
   return stopped && notRunning(node, stopped)
 }
 
-function managerFault({ nodes }: Cluster, component: string): string {
+function managerFault({ nodes }: StartingCluster, component: string): string {
   const node = [...nodes.values()].find(({ spec }) => spec.role === 'control-plane')!
   if (!node.machine.process(component)) return notRunning(node, component)
   return explain(`${component} on ${node.spec.name} cannot read its Lease`, lastLogLine(node, component))

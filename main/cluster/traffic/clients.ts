@@ -6,7 +6,8 @@ import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import { treatAsPod } from '../../node/network/policy/node-policies.ts'
 import { rulesOf } from '../../node/proxy/node-rules.ts'
-import type { ClusterNode } from '../nodes/cluster-node.ts'
+import type { Machine } from '../../kernel/machine.ts'
+import type { NodePodNetwork } from '../../node/network/pod-network.ts'
 import type { ClusterObjects } from './cluster-objects.ts'
 import type { Plan } from './targets.ts'
 
@@ -26,13 +27,20 @@ export interface Clients {
   close(): void
 }
 
-type Nodes = ReadonlyMap<string, ClusterNode>
+/** A node that clients can run on or connect to. */
+export interface ClientNode {
+  readonly machine: Machine
+  readonly network: NodePodNetwork
+  readonly spec: { readonly role: 'control-plane' | 'worker'; readonly address: string }
+}
+
+type Nodes = ReadonlyMap<string, ClientNode>
 
 const clientsMax = 3
 /** Time for kube-proxy to catch up on a node that comes back. */
 const settleMs = 10_000
 
-function isReady({ machine, network }: ClusterNode, objects: ClusterObjects): boolean {
+function isReady({ machine, network }: ClientNode, objects: ClusterObjects): boolean {
   if (!machine.poweredOn || !network.ready) return false
   const conditions = objects.get<Node>(nodeKind, undefined, machine.name)?.status?.conditions
   return conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
@@ -40,23 +48,23 @@ function isReady({ machine, network }: ClusterNode, objects: ClusterObjects): bo
 
 /** Chooses up to three Ready nodes, and keeps each while it is Ready. Control-plane nodes are the last resort. */
 class NodeChoice {
-  chosen: readonly ClusterNode[] = []
+  chosen: readonly ClientNode[] = []
   readonly #nodes: Nodes
   readonly #objects: ClusterObjects
-  readonly #unfitAt = new WeakMap<ClusterNode, number>()
+  readonly #unfitAt = new WeakMap<ClientNode, number>()
 
   constructor(nodes: Nodes, objects: ClusterObjects) {
     this.#nodes = nodes
     this.#objects = objects
   }
 
-  refresh(accepts: (node: ClusterNode) => boolean = () => true): void {
-    const fits = (node: ClusterNode): boolean => {
+  refresh(accepts: (node: ClientNode) => boolean = () => true): void {
+    const fits = (node: ClientNode): boolean => {
       if (isReady(node, this.#objects)) return accepts(node)
       this.#unfitAt.set(node, node.machine.kernel.now())
       return false
     }
-    const hasSettled = (node: ClusterNode): boolean =>
+    const hasSettled = (node: ClientNode): boolean =>
       node.machine.kernel.now() - (this.#unfitAt.get(node) ?? 0) > settleMs
     const chosen = this.chosen.filter((node) => node.spec.role === 'worker' && fits(node))
     for (const node of this.#nodes.values()) {
@@ -74,7 +82,7 @@ export class PodClients implements Clients {
   readonly #choice: NodeChoice
   readonly #pod: Pod
   readonly #sandboxId: string
-  readonly #clients = new Map<ClusterNode, Client>()
+  readonly #clients = new Map<ClientNode, Client>()
   #turn = 0
   #closed = false
 
@@ -110,7 +118,7 @@ export class PodClients implements Clients {
     for (const node of this.#clients.keys()) this.#remove(node)
   }
 
-  #remove(node: ClusterNode): void {
+  #remove(node: ClientNode): void {
     this.#clients.delete(node)
     void node.network.remove(this.#sandboxId)
   }
@@ -142,7 +150,7 @@ export class OutsideClients implements Clients {
     this.#nodePort = spec?.ports?.find(({ port }) => port === this.#plan.port)?.nodePort ?? this.#nodePort
     const name = `${metadata.namespace}/${metadata.name}`
     // With externalTrafficPolicy Local, a load balancer's health check passes only on nodes with a ready endpoint.
-    const hasEndpoint = ({ machine }: ClusterNode): boolean =>
+    const hasEndpoint = ({ machine }: ClientNode): boolean =>
       rulesOf(machine.stack)
         .rulesFor(name)
         .some(({ localReadyAddresses }) => localReadyAddresses.length > 0)

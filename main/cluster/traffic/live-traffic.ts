@@ -9,10 +9,13 @@ import {
   type TrafficState,
 } from '../../../preload/contract/traffic.ts'
 import { namespaceKind } from '../../api/kinds/core/namespace.ts'
+import type { Kernel } from '../../kernel/kernel.ts'
+import type { Machine } from '../../kernel/machine.ts'
+import type { Network } from '../../kernel/network/network.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
-import type { Cluster } from '../cluster.ts'
+import type { ExternalInputs } from '../gateway/gateway.ts'
 import { Backends } from './backends.ts'
-import { OutsideClients, PodClients } from './clients.ts'
+import { OutsideClients, PodClients, type ClientNode } from './clients.ts'
 import { ClusterObjects } from './cluster-objects.ts'
 import { checkId, checkRate, checkRequest, checkTime, loadLabel, type LoadInput, type ScoreCommand } from './inputs.ts'
 import { secondOf } from './results.ts'
@@ -20,12 +23,22 @@ import { Run } from './run.ts'
 import type { Scoring } from './score.ts'
 import { invalid, planFor } from './targets.ts'
 
+/** The cluster that the clients send to. */
+interface TrafficCluster {
+  readonly kernel: Kernel
+  readonly network: Network
+  readonly inputs: ExternalInputs
+  readonly machines: ReadonlyMap<string, Machine>
+  readonly nodes: ReadonlyMap<string, ClientNode>
+  readonly options: { readonly spec: { readonly clusterDomain: string; readonly dnsAddress: string } }
+}
+
 const recentMs = 3_000
 const shownMs = 120_000
 
 /** Simulated clients and their results. All state derives from recorded inputs, so a branch reproduces it. */
 export class LiveTraffic {
-  readonly #cluster: Cluster
+  readonly #cluster: TrafficCluster
   readonly #outside: NetworkStack
   readonly #objects: ClusterObjects
   readonly #backends: Backends
@@ -34,7 +47,7 @@ export class LiveTraffic {
   #scored: Run | undefined
 
   /** `outside` is the network stack of clients that are not in the cluster. */
-  constructor(cluster: Cluster, outside: NetworkStack) {
+  constructor(cluster: TrafficCluster, outside: NetworkStack) {
     this.#cluster = cluster
     this.#outside = outside
     this.#objects = new ClusterObjects(cluster.kernel)
@@ -118,7 +131,7 @@ export class LiveTraffic {
 
   #enter(input: LoadInput): Promise<TrafficRun> {
     return new Promise((resolve, reject) =>
-      this.#cluster.gateway.enter(loadLabel, input, () => {
+      this.#cluster.inputs.enter(loadLabel, input, () => {
         const result = this.apply(input)
         if (result instanceof BridgeError) reject(result)
         else resolve(result)

@@ -10,7 +10,7 @@ export function sendOnce(cluster: Cluster, request: ApiRequest): Promise<ApiResp
   return new Promise((resolve) => {
     let head: HttpResponse | undefined
     let rest = ''
-    cluster.gateway.send(
+    cluster.inputs.send(
       {
         method: request.method,
         path: request.path,
@@ -48,7 +48,7 @@ export function watch(
 ): () => void {
   checkPath(path)
   let failed = false
-  return cluster.gateway.send(
+  return cluster.inputs.send(
     { method: 'GET', path, headers: accept ? { accept } : {} },
     {
       onHead: (response) => {
@@ -78,7 +78,7 @@ export function stream(
 ): () => void {
   checkPath(path)
   let failed = false
-  return cluster.gateway.send(
+  return cluster.inputs.send(
     { method: 'GET', path, headers: {} },
     {
       onHead: (response) => {

@@ -16,7 +16,7 @@ export function readEtcd(
   if (typeof prefix !== 'string') throw new BridgeError({ code: 'invalid', message: 'a prefix is required' })
   const count = bounded(limit, 1, values ? 100 : 10_000)
   return new Promise((resolve, reject) => {
-    cluster.gateway.enter('etcd-range', { prefix, limit: count }, () => {
+    cluster.inputs.enter('etcd-range', { prefix, limit: count }, () => {
       rangeOfPrefix(cluster, prefix, count).then(
         (response) =>
           resolve({
@@ -51,7 +51,7 @@ export function readHistory(
   if (typeof key !== 'string' || key === '') throw new BridgeError({ code: 'invalid', message: 'a key is required' })
   const wanted = { key, limit: bounded(limit, 1, 100), atRevision: bounded(atRevision, 0, Number.MAX_SAFE_INTEGER) }
   return new Promise((resolve, reject) => {
-    cluster.gateway.enter('etcd-history', wanted, () => {
+    cluster.inputs.enter('etcd-history', wanted, () => {
       versionsOf(cluster, key, wanted.limit, wanted.atRevision).then(
         ({ revision, versions, end }) =>
           resolve({

@@ -62,7 +62,7 @@ export class RunRecording {
   goLive(): void {
     this.#isLive = true
     // A command often uses a file that was saved just before it.
-    this.#cluster.gateway.beforeInput = () => this.#history?.scanIfDue()
+    this.#cluster.inputs.beforeInput = () => this.#history?.scanIfDue()
     setInterval(() => this.#history?.scanIfDue(), scanPeriodMs).unref()
   }
 
@@ -93,9 +93,9 @@ export class RunRecording {
 
   /** Enters a no-op input, which orders the present relative to the inputs around it. */
   #atPresent<T>(use: (moment: ExactMoment) => T): Promise<T> {
-    const { gateway, kernel } = this.#cluster
+    const { inputs, kernel } = this.#cluster
     this.#history?.scan()
-    return gateway.call(momentLabel, {}, () => use({ time: kernel.now(), events: kernel.executed - 1 }))
+    return inputs.call(momentLabel, {}, () => use({ time: kernel.now(), events: kernel.executed - 1 }))
   }
 
   #plan(moment: Moment): ReplayPlan | ReplayRefusal {

@@ -87,7 +87,7 @@ export function withStorageCalls<T extends { readonly calls: object }>(
 
 /** Saves the nodes' files to their disks, as a recorded input, and calls `use` in the same event. */
 export function withSavedFiles<T>(cluster: Cluster, use: () => T): Promise<T> {
-  return cluster.gateway.call(saveFilesLabel, {}, () => {
+  return cluster.inputs.call(saveFilesLabel, {}, () => {
     if (!cluster.saveFiles()) throw new Error("the nodes' files could not be written; check the free disk space")
     return use()
   })

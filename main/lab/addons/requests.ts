@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises'
 import type { AddonCalls, AddonState } from '../../../preload/contract/addons.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
-import { rethrow } from '../lab-calls.ts'
+import { rethrow } from '../rethrow.ts'
 import type { Lab } from '../lab.ts'
 import { LabUsageError } from '../usage-error.ts'
 

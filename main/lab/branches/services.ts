@@ -2,7 +2,7 @@ import type { BranchCalls, BranchStreams } from '../../../preload/contract/branc
 import type { LabCalls } from '../../../preload/contract/lab.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import type { CurrentLab } from '../current-lab.ts'
-import { rethrow } from '../lab-calls.ts'
+import { rethrow } from '../rethrow.ts'
 import type { Lab } from '../lab.ts'
 import { LabUsageError } from '../usage-error.ts'
 import type { BranchController } from './controller.ts'

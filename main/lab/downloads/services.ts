@@ -1,7 +1,7 @@
 import type { DownloadCalls, DownloadStreams } from '../../../preload/contract/downloads.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import type { CurrentLab } from '../current-lab.ts'
-import { rethrow } from '../lab-calls.ts'
+import { rethrow } from '../rethrow.ts'
 import type { Lab } from '../lab.ts'
 import { cacheBytesMax } from './cache.ts'
 import type { Consent } from './consent.ts'

@@ -9,7 +9,7 @@ import { Attempt } from './attempt.ts'
 import { builtInIds, builtInLesson } from './catalogue.ts'
 import { readCourse } from './course.ts'
 import { drill } from './drill.ts'
-import { ExamStore } from './exam/store.ts'
+import type { ExamEvidence } from './evidence.ts'
 import { consoleOf, lessonLab } from './lesson-lab.ts'
 import type { Lesson } from './lesson.ts'
 import { loadLesson } from './load.ts'
@@ -61,7 +61,7 @@ export class LessonController {
     return { lessons, warnings }
   }
 
-  async plan(): Promise<StudyPlan> {
+  async plan(exams: readonly ExamEvidence[]): Promise<StudyPlan> {
     const saved = await this.#listSaved()
     const { progress, lessons, warnings } = this.#read()
     const inProgress = new Set([...saved.attempts, this.state ?? []].flat().map(({ id }) => id))
@@ -69,7 +69,7 @@ export class LessonController {
       ...studyPlan(
         lessons,
         progress,
-        new ExamStore(this.#current.lab.options.home).list().results,
+        exams,
         inProgress,
         Date.now(),
       ),

@@ -6,6 +6,7 @@ import type { CurrentLab } from '../current-lab.ts'
 import type { Lab } from '../lab.ts'
 import { LabUsageError } from '../usage-error.ts'
 import type { LessonController } from './controller.ts'
+import type { ExamEvidence } from './evidence.ts'
 
 type Overridden = Extract<keyof LabCalls, 'lab.list' | 'lab.restart' | 'lab.reset' | 'lab.switch'>
 
@@ -19,6 +20,7 @@ export interface LessonServices {
 export function lessonServices(
   current: CurrentLab<Lab>,
   labs: Pick<LabServices['calls'], Overridden>,
+  examResults: () => Promise<readonly ExamEvidence[]>,
   chooseFolder?: () => Promise<string | null>,
 ): LessonServices {
   const listeners = new Set<() => void>()
@@ -43,7 +45,7 @@ export function lessonServices(
     controller: load,
     calls: {
       'lesson.list': async () => (await load()).list(),
-      'lesson.plan': () => ask((lessons) => lessons.plan()),
+      'lesson.plan': () => ask(async (lessons) => lessons.plan(await examResults())),
       'lesson.saved': () => ask((lessons) => lessons.saved()),
       'lesson.next': () => ask((lessons) => lessons.next() ?? null),
       'lesson.open': (from) =>

@@ -1,4 +1,5 @@
 import type { Machine } from '../../kernel/machine.ts'
+import type { RuntimeIdentity } from '../../node/runtime/identity.ts'
 import type { RuntimeState } from '../../node/runtime/state.ts'
 import type { ProcessContext, Program, ProgramTable, Resolver } from '../../node/runtime/processes/program.ts'
 import { standardPrograms } from '../../programs/standard-programs.ts'
@@ -8,9 +9,7 @@ import type { SharedFolder } from '../../node/runtime/files/shared-folder.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import type { Systemd } from '../../node/systemd/systemd.ts'
 import { HostProcesses } from './host-processes.ts'
-import { hostPrograms } from './host-programs.ts'
 import { containerRootMounts, hostProc } from './host-proc.ts'
-import { installTools } from './installed-tools.ts'
 import { LoginFileSystem, startedByUser, workspaceMounts } from './login-files.ts'
 import { netnsDirectory } from './namespaces.ts'
 import { HostSession, type LoginOptions, type SessionListener } from './session.ts'
@@ -52,6 +51,13 @@ export interface HostFacts {
   readonly resolveSshTarget?: (machine: string) => Host | string
 }
 
+/** The commands that every machine has. */
+export interface HostTools {
+  readonly programs: (host: Host) => readonly (readonly [string, Program])[]
+  /** Writes their executables and configuration files. */
+  readonly install: (root: DirectoryInode, runtime: RuntimeIdentity) => void
+}
+
 /** A machine's login environment: its files, processes and commands, as root sees them. Created at the first login. */
 export class Host {
   readonly facts: HostFacts
@@ -64,19 +70,19 @@ export class Host {
   /** Virtual time of the last login. */
   lastLoginAt: number | undefined
 
-  constructor(facts: HostFacts) {
+  constructor(facts: HostFacts, tools: HostTools) {
     this.facts = facts
     const { machine } = facts
     this.state = runtimeState(machine)
     this.processes = new HostProcesses(facts, this.state)
     this.state.hostPids = this.processes
-    const own = [...hostPrograms(this), ...(facts.programs ?? [])]
+    const own = [...tools.programs(this), ...(facts.programs ?? [])]
     this.programs = new Map([
       ...standardPrograms,
       ...own.map(([name, program]) => [name, facts.wrap?.(name, program) ?? program] as const),
     ])
     this.state.kept.system.install(() => {
-      installTools(this.state.files.root, this.state.identity)
+      tools.install(this.state.files.root, this.state.identity)
       facts.populate?.(this.state.files.root)
     })
     const disk = {

@@ -8,7 +8,7 @@ import { Kernel } from '../../../main/kernel/kernel.ts'
 import { Machine } from '../../../main/kernel/machine.ts'
 import { Network } from '../../../main/kernel/network/network.ts'
 import { Systemd } from '../../../main/node/systemd/systemd.ts'
-import { Host } from '../../../main/node-commands/host/host.ts'
+import { createHost } from '../../../main/node-commands/create-host.ts'
 
 /** Where .ci/run installs yq. It is first on the PATH, because Debian's yq is a different program. */
 const yqFolder = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'orrery-ci/yq/bin')
@@ -27,7 +27,7 @@ export function simulatedShell(): (script: string, files?: Files) => Promise<Out
   const kernel = new Kernel({ host: nodeHost, seed: 7, epoch: Date.UTC(2026, 0, 2) })
   const machine = new Machine(new Network(kernel), 'node', '192.168.64.11', new SimulatedDisk(kernel, 'node'))
   const systemd = new Systemd(machine, [])
-  const host = new Host({ machine, systemd, cpus: 2, memoryBytes: 2 ** 32, storageBytes: 2 ** 34 })
+  const host = createHost({ machine, systemd, cpus: 2, memoryBytes: 2 ** 32, storageBytes: 2 ** 34 })
   let count = 0
   return (script, files = {}) => {
     const cwd = `/root/${count++}`

@@ -128,13 +128,13 @@ function nodeProblem({ machine }: KubeletNode, { configuration }: KubeletSetting
 }
 
 /** The node's default name server. It represents the internet, which pods cannot reach. */
-const gatewayAddress = '192.168.64.1'
+const defaultGateway = '192.168.64.1'
 
 function nodeNameservers(node: KubeletNode, { configuration }: KubeletSettings): string[] {
   const { files } = runtimeState(node.machine)
   const path = (configuration.resolvConf as string | undefined) ?? '/etc/resolv.conf'
   if (path === '' || files.find(path)?.kind !== 'file') return []
-  return nameserversOf(files.readText(path)).filter((address) => address !== gatewayAddress)
+  return nameserversOf(files.readText(path)).filter((address) => address !== defaultGateway)
 }
 
 /** The kubelet's serving certificate. It is read at every handshake, because the files can change. */

@@ -4,8 +4,36 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { ClusterOptions } from '../../cluster-options.ts'
 import { componentProgram } from '../component-programs.ts'
 import type { MachineSpec } from '../../spec/spec.ts'
-import type { NodeDependencies } from '../cluster-node.ts'
+import type { History } from '../../history/history.ts'
+import type { Endpoint } from '../../../kernel/network/connection.ts'
+import type { Scope } from '../../../kernel/scope.ts'
+import type { ApiServer } from '../../../control-plane/apiserver/server.ts'
+import type { Egress } from '../../../control-plane/apiserver/outbound/egress.ts'
+import type { StoredObjects } from '../../../control-plane/apiserver/storage/stored-objects.ts'
+import type { Registries } from '../../../node/runtime/images/registry.ts'
 import type { NodePodNetwork } from '../../../node/network/pod-network.ts'
+
+/** The cluster-wide endpoints and services that a node needs. */
+export interface NodeDependencies {
+  /**
+   * The API server of this node's kubelet, scheduler and controller manager. As in kubeadm's kubeconfigs, it is the
+   * local one on a control-plane node, and the control-plane endpoint elsewhere.
+   */
+  readonly server: Endpoint
+  readonly controlPlaneEndpoint: Endpoint
+  readonly etcd: Endpoint
+  readonly registries: Registries
+  /** The cache of decoded objects. They are immutable, so all API servers share it. */
+  readonly stored: StoredObjects
+  /** The API servers' egress to webhooks outside the simulation. */
+  readonly outbound: Egress
+  readonly history: History
+  /** Resolves an ssh target to its host, or to an error message. */
+  readonly resolveSshTarget: (machine: string) => Host | string
+  readonly apiServerStarted: (apiServer: ApiServer, scope: Scope) => void
+  /** Routes to other nodes' pod CIDRs. In a cloud, the provider has them instead. */
+  readonly podRoutes: () => readonly { readonly destination: string; readonly via: string }[]
+}
 
 /** A component's dependencies on its node. */
 export interface NodeContext extends NodeDependencies {

@@ -9,7 +9,7 @@ import { assembleImage, layerOf, sha256Digest } from '../../../node/runtime/imag
 import { applyLayers, LayerError, type LayerEntry } from '../../../node/runtime/images/layers.ts'
 import { parseReference } from '../../../node/runtime/images/reference.ts'
 import { readConfig } from '../../../node/runtime/images/remote/oci-documents.ts'
-import { pullImage } from '../commands/registry.ts'
+import { pullImage } from '../commands/registry-client.ts'
 import {
   blobOf,
   documentOf,

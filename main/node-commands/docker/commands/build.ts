@@ -5,7 +5,7 @@ import { Builder } from '../build/builder.ts'
 import { readContext } from '../build/file-trees.ts'
 import { Progress } from '../build/progress.ts'
 import { newTag, onHost, readInput, requirePlatform, type Command, type Invocation } from '../invocation.ts'
-import { pushImage } from './registry.ts'
+import { pushImage } from './registry-client.ts'
 
 export const build: Command = {
   usage: 'PATH | -',

@@ -6,7 +6,7 @@ import { attachTo } from '../../crictl/container-io.ts'
 import type { ContainerRequest, LocalContainer, PortMapping } from '../containers.ts'
 import { daemonError, findImage, pairsOf, requirePlatform, type Command, type Invocation } from '../invocation.ts'
 import { imageLabels } from './images.ts'
-import { pullImage } from './registry.ts'
+import { pullImage } from './registry-client.ts'
 
 const adjectives = 'amber brisk calm eager gentle keen lucid merry quiet vivid'.split(' ')
 const nouns = 'comet eclipse galaxy meteor nebula orbit pulsar quasar zenith'.split(' ')
