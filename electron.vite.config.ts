@@ -31,7 +31,7 @@ export default defineConfig({
           orrery: at('main/server/orrery.ts'),
           library: at('main/lab/library.ts'),
           loader: at('main/loader/loader.ts'),
-          worker: at('main/cluster/worker/worker.node.ts'),
+          worker: at('main/cluster-thread/worker.node.ts'),
         },
         output: {
           format: 'cjs',

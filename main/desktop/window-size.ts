@@ -1,6 +1,6 @@
 import type { Size } from 'electron'
 import { writeFileSync } from 'node:fs'
-import { readTextFile } from '../lab/read-text-file.ts'
+import { readTextFile } from '../lab/host/read-text-file.ts'
 
 export interface WindowSize extends Size {
   readonly maximized: boolean

@@ -1,10 +1,10 @@
 import { parseArgs } from 'node:util'
 import { downloadFlagOptions, downloadFlagsUsage, parseDownloadFlags } from './downloads/flags.ts'
 import type { DownloadFlags } from './downloads/gate.ts'
-import type { LabOptions } from './lab.ts'
+import type { LabOptions } from './lifecycle/lab.ts'
 import { lastUsedLab } from './last-used.ts'
-import { homeFolder, labNameProblem, productFolder } from './paths.ts'
-import { readTextFile } from './read-text-file.ts'
+import { homeFolder, labNameProblem, productFolder } from './host/paths.ts'
+import { readTextFile } from './host/read-text-file.ts'
 import {
   bareSpec,
   haSpec,
@@ -18,7 +18,7 @@ import {
   withDualStack,
   workersMax,
   type LabSpec,
-} from './specs.ts'
+} from './specs/specs.ts'
 
 const unknownImagePolicies = ['ask', 'placeholder', 'fail'] as const
 

@@ -1,14 +1,14 @@
 import type { LabCalls, LabState } from '../../preload/contract/lab.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
-import type { CurrentLab } from './current-lab.ts'
-import { defaultSpec } from './default-spec.ts'
-import { Lab } from './lab.ts'
-import { rethrow } from './rethrow.ts'
-import type { SettingsFile } from './settings-file.ts'
+import type { CurrentLab } from './lifecycle/current-lab.ts'
+import { defaultSpec } from './specs/default-spec.ts'
+import { Lab } from './lifecycle/lab.ts'
+import { rethrow } from './errors/rethrow.ts'
+import type { SettingsFile } from './store/settings-file.ts'
 import { LabStore } from './store/lab-store.ts'
-import { specFromTemplate } from './templates.ts'
-import { LabUsageError } from './usage-error.ts'
-import { deleteNode, withoutWorker, withWorker } from './workers.ts'
+import { specFromTemplate } from './specs/templates.ts'
+import { LabUsageError } from './errors/usage-error.ts'
+import { deleteNode, withoutWorker, withWorker } from './specs/workers.ts'
 
 type Calls = Pick<LabServices['calls'], Exclude<keyof LabCalls, 'lab.openExternal'>>
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { labNameProblem } from './paths.ts'
+import { labNameProblem } from './host/paths.ts'
 
 /** The stored lab that a window showed last, if it still exists. */
 export function lastUsedLab(home: string): string | undefined {

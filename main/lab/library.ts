@@ -4,7 +4,7 @@ import type { BranchProgress, ExactMoment } from '../../preload/contract/moment.
 import { parseDuration } from '../api/machinery/time.ts'
 import { branchLab, currentMoment } from './branches/branch.ts'
 import { labOptionsOf, parseServeFlags, type ServeFlags } from './flags.ts'
-import { Lab } from './lab.ts'
+import { Lab } from './lifecycle/lab.ts'
 import type { StartLabOptions, TestLab, TestTraffic } from './library-types.d.ts'
 
 const optionNames = ['spec', 'nodes', 'seed', 'speed', 'cloud', 'allowDownloads', 'mirrors', 'unknownImages']

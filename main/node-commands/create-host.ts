@@ -1,6 +1,6 @@
-import { hostPrograms } from './host/host-programs.ts'
+import { hostPrograms } from './host-programs.ts'
 import { Host, type HostFacts } from './host/host.ts'
-import { installTools } from './host/installed-tools.ts'
+import { installTools } from './installed-tools.ts'
 
 /** Creates a machine's login environment, with the standard node commands. */
 export function createHost(facts: HostFacts): Host {

@@ -5,10 +5,10 @@ import { undoCheckpoint } from '../../preload/contract/checkpoints.ts'
 import { Checkpoints } from '../lab/checkpoints/checkpoints.ts'
 import { askHolder } from '../lab/checkpoints/control.ts'
 import { perform, type CheckpointRequest } from '../lab/checkpoints/requests.ts'
-import { homeFolder } from '../lab/paths.ts'
+import { homeFolder } from '../lab/host/paths.ts'
 import type { LabStore } from '../lab/store/lab-store.ts'
 import { lockHolder, lockLab } from '../lab/store/lock.ts'
-import { LabUsageError } from '../lab/usage-error.ts'
+import { LabUsageError } from '../lab/errors/usage-error.ts'
 import { formatTable } from './table.ts'
 
 const text = { type: 'string' } as const

@@ -7,9 +7,9 @@ import { builtInFolder, builtInIds, builtInLesson, examTaskIds, findLessons } fr
 import { drill } from '../lab/lessons/drill.ts'
 import type { Lesson } from '../lab/lessons/lesson.ts'
 import { loadLesson } from '../lab/lessons/load.ts'
-import { homeFolder } from '../lab/paths.ts'
+import { homeFolder } from '../lab/host/paths.ts'
 import { copyMissing } from '../lab/store/copy-missing.ts'
-import { LabUsageError } from '../lab/usage-error.ts'
+import { LabUsageError } from '../lab/errors/usage-error.ts'
 
 const usage = `List, create and test lessons, and export your results. Take lessons in the window.
 

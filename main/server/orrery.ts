@@ -1,4 +1,4 @@
-import { productFolder } from '../lab/paths.ts'
+import { productFolder } from '../lab/host/paths.ts'
 
 /** `orrery`: the Node shell and the terminal's commands in one entry. Each command loads only what it needs. */
 const usage = `orrery hosts a working model of a Kubernetes cluster.
@@ -17,7 +17,7 @@ async function main(argv: readonly string[]): Promise<number> {
   const [command, ...rest] = argv
   switch (command) {
     case 'serve': {
-      const { preloadThread } = await import('../lab/cluster-thread.ts')
+      const { preloadThread } = await import('../lab/lifecycle/cluster-thread.ts')
       preloadThread(productFolder(), 'server')
       return (await import('./serve.ts')).serve(rest)
     }

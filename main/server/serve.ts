@@ -1,7 +1,7 @@
 import type { LabState } from '../../preload/contract/lab.ts'
-import { LabUsageError } from '../lab/lab.ts'
+import { LabUsageError } from '../lab/lifecycle/lab.ts'
 import { openLab } from '../lab/open-lab.ts'
-import { productFolder } from '../lab/paths.ts'
+import { productFolder } from '../lab/host/paths.ts'
 import {
   labOptionsOf,
   parseServeFlags,

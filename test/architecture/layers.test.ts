@@ -16,8 +16,11 @@ describe('layers', () => {
     ['main/control-plane/scheduler/x.ts', `import { y } from '../controllers/y.ts'`],
     ['main/control-plane/controllers/job/x.ts', `import { y } from '../deployment/y.ts'`],
     ['main/node/kubelet/x.ts', `import { y } from '../runtime/runtime.ts'`],
-    ['renderer/x.ts', `const y = await import('../main/lab/lab.ts')`],
+    ['renderer/x.ts', `const y = await import('../main/lab/open-lab.ts')`],
     ['main/desktop/x.ts', `import {\n  y,\n} from '../cluster/cluster.ts'`],
+    ['main/observer/x.ts', `import type { Cluster } from '../cluster/cluster.ts'`],
+    ['main/cluster/x.ts', `import { y } from '../cluster-thread/thread.ts'`],
+    ['main/lab/x.ts', `import { Cluster } from '../cluster/cluster.ts'`],
   ])('%s may not %s', (file, text) => {
     expect(violationsIn(file, text)).toHaveLength(1)
   })
@@ -33,6 +36,7 @@ describe('layers', () => {
 
   test('wall clocks are banned in simulation code, except in comments and *.node.ts files', () => {
     expect(bannedNamesIn('main/kernel/x.ts', 'const t = Date.now()')).toHaveLength(1)
+    expect(bannedNamesIn('main/replay/x.ts', 'const t = Date.now()')).toHaveLength(1)
     expect(bannedNamesIn('main/node/x.ts', '// Date.now() is the wall')).toEqual([])
     expect(bannedNamesIn('main/kernel/x.node.ts', 'const t = Date.now()')).toEqual([])
   })

@@ -34,6 +34,18 @@ const api = [...base, 'main/api/kinds', 'main/api/client', 'main/api/cel']
 /** etcd's gRPC messages, shared by the server and etcdctl. */
 const etcdApi = 'main/api/etcd'
 const nodeCommands = ['main/kernel', 'main/api', 'main/node', 'main/programs', 'main/node-commands']
+const simulation = [...nodeCommands, 'main/control-plane']
+/** The composition root and everything that it composes. */
+const cluster = [
+  ...simulation,
+  'main/lesson-history',
+  'main/observer',
+  'main/external-input',
+  'main/live-traffic',
+  'main/cluster',
+  'preload/contract',
+]
+const belowCluster = 'main/cluster composes this folder: declare an interface for what it should pass in'
 
 /** First match wins: put the narrower path first. `*.node.ts` files may also use `node:` modules and any package. */
 export const layers: readonly Layer[] = [
@@ -123,6 +135,12 @@ export const layers: readonly Layer[] = [
     packages: [],
     instead: 'components communicate through the API server',
   },
+  {
+    path: 'main/control-plane/load-balancer',
+    may: ['main/kernel', 'main/control-plane/load-balancer'],
+    packages: [],
+    instead: 'the load balancer reaches the API servers through the network',
+  },
   { path: 'main/api/contracts', may: base, packages: [], instead: 'contract files import only the lowest layer' },
   {
     path: 'main/node/kubelet/config',
@@ -207,20 +225,58 @@ export const layers: readonly Layer[] = [
     instead: 'node commands are below main/cluster: pass in what they need from it',
   },
   {
+    path: 'main/disk-storage',
+    may: ['main/kernel', 'main/disk-storage'],
+    packages: [],
+    instead: 'disk storage knows files and bytes, not clusters',
+  },
+  {
+    path: 'main/lesson-history',
+    may: [...simulation, 'main/lesson-history'],
+    packages: [],
+    instead: belowCluster,
+  },
+  {
+    path: 'main/observer',
+    may: [...simulation, 'main/observer', 'preload/contract'],
+    packages: [],
+    instead: belowCluster,
+  },
+  {
+    path: 'main/external-input',
+    may: [...simulation, 'main/external-input', 'preload/contract'],
+    packages: [],
+    instead: belowCluster,
+  },
+  {
+    path: 'main/live-traffic',
+    may: [...simulation, 'main/external-input', 'main/live-traffic', 'preload/contract'],
+    packages: [],
+    instead: belowCluster,
+  },
+  {
     path: 'main/cluster',
-    may: [
-      'main/kernel',
-      'main/api',
-      'main/control-plane',
-      'main/node',
-      'main/programs',
-      'main/node-commands',
-      'main/cluster',
-      'preload/contract',
-      'resources',
-    ],
-    packages: ['node:*', 'yaml', 'smol-toml'],
-    instead: 'the lab calls the composition root, not the reverse',
+    may: [...cluster, 'resources'],
+    packages: ['yaml', 'smol-toml'],
+    instead: 'main/cluster only composes a cluster: code that drives one belongs in a layer above it',
+  },
+  {
+    path: 'main/console',
+    may: [...cluster, 'main/console'],
+    packages: [],
+    instead: 'the console drives a cluster: main/cluster-thread passes in what it needs of recordings and storage',
+  },
+  {
+    path: 'main/replay',
+    may: [...cluster, 'main/console', 'main/replay'],
+    packages: [],
+    instead: 'main/cluster-thread passes in what a replay needs of the stored lab',
+  },
+  {
+    path: 'main/cluster-thread',
+    may: [...cluster, 'main/console', 'main/replay', 'main/disk-storage', 'main/cluster-thread'],
+    packages: [],
+    instead: 'the thread reaches the lab through the messages of thread.ts',
   },
   {
     path: 'main/cli',
@@ -233,14 +289,27 @@ export const layers: readonly Layer[] = [
     may: [
       'main/kernel',
       'main/api',
-      'main/cluster',
+      'main/cluster/spec',
+      'main/cluster-thread/thread.ts',
+      'main/cluster-thread/storage-layout.ts',
+      'main/console/console-services.ts',
+      'main/console/console-sessions.ts',
+      'main/console/headless-cluster.node.ts',
+      'main/console/jump-host-login.ts',
+      'main/console/run-command.ts',
+      'main/console/workspace-folder.node.ts',
+      'main/disk-storage/stored-disks.node.ts',
+      'main/live-traffic/inputs.ts',
+      'main/live-traffic/score.ts',
+      'main/replay/recording.ts',
       'main/node-commands/kubeadm/certificates.ts',
       'main/lab',
       'preload/contract',
       'resources',
     ],
     packages: ['*'],
-    instead: 'the lab talks to a cluster through main/cluster, and to a window through preload/contract',
+    instead:
+      'the lab talks to a cluster through main/cluster-thread/thread.ts, and to a window through preload/contract',
   },
   {
     path: 'main/loader',
@@ -384,7 +453,15 @@ const pureFolders = [
   'main/node/',
   'main/programs/',
   'main/node-commands/',
+  'main/disk-storage/',
+  'main/lesson-history/',
+  'main/observer/',
+  'main/external-input/',
+  'main/live-traffic/',
   'main/cluster/',
+  'main/console/',
+  'main/replay/',
+  'main/cluster-thread/',
 ]
 
 export function bannedNamesIn(file: string, text: string): Violation[] {

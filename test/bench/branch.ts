@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { standardSpec } from '../../main/cluster/spec/spec.ts'
 import { branchLab, currentMoment } from '../../main/lab/branches/branch.ts'
-import { Lab } from '../../main/lab/lab.ts'
+import { Lab } from '../../main/lab/lifecycle/lab.ts'
 import { roundedMedian } from './median.ts'
 
 const [minutes = 30, rounds = 5] = process.argv.slice(2).map(Number)

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { standardSpec } from '../../main/cluster/spec/spec.ts'
 import { Random } from '../../main/kernel/random.ts'
 import { currentMoment } from '../../main/lab/branches/branch.ts'
-import type { Lab } from '../../main/lab/lab.ts'
+import type { Lab } from '../../main/lab/lifecycle/lab.ts'
 import { advance, kubectl, mirror, output, shell, testBranch, testLab, workspaceFiles } from './branching.ts'
 
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1)

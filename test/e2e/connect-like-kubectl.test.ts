@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { readLoginShell } from '../../main/lab/host/login-environment.ts'
-import { RemoteCluster } from '../../main/lab/remote/remote-cluster.ts'
+import { RemoteCluster } from '../../main/lab/remote/client/remote-cluster.ts'
 import { realKubectl } from '../parity/real-tools.ts'
 import {
   execCredential,

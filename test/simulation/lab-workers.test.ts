@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseSpec, type ClusterSpec } from '../../main/cluster/spec/spec.ts'
-import { withoutWorker, withWorker } from '../../main/lab/workers.ts'
+import { withoutWorker, withWorker } from '../../main/lab/specs/workers.ts'
 import { createLab } from './simulated-lab.ts'
 
 async function instancesOf(spec: ClusterSpec) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withHeadlessCluster } from '../../main/cluster/console/headless-cluster.node.ts'
+import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
 import { addons } from '../../main/lab/addons/catalogue.ts'
 import { addonAsset } from '../../main/lab/lessons/addon-assets.ts'
 import { lessonSpec } from '../../main/lab/lessons/lesson.ts'

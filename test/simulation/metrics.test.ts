@@ -5,7 +5,7 @@ import { apiServiceKind } from '../../main/api/kinds/apiregistration/api-service
 import type { Deployment, Pod } from '../../main/api/generated/types.ts'
 import { conditionOf } from '../../main/api/machinery/conditions.ts'
 import { cpuMillis } from '../../main/api/machinery/quantity.ts'
-import { openApiListener } from '../../main/cluster/gateway/api-listener.node.ts'
+import { openApiListener } from '../../main/cluster-thread/listeners/api-listener.node.ts'
 import { createPki } from '../../main/control-plane/apiserver/pki/pki.node.ts'
 import { Kubectl, realKubectl } from '../../main/control-plane/apiserver/testing/real-kubectl.node.ts'
 import { bootedLab } from './simulated-lab.ts'

@@ -1,7 +1,7 @@
 import { get } from 'node:http'
 import { createServer, type AddressInfo } from 'node:net'
 import { afterEach, beforeAll, expect, onTestFinished, test } from 'vitest'
-import { publishPort } from '../../main/cluster/gateway/port-forwarder.node.ts'
+import { publishPort } from '../../main/cluster-thread/listeners/port-forwarder.node.ts'
 import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 import { runOnMachine, TestTerminal } from './test-terminal.ts'
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { replayRun } from '../../main/cluster/replay/replay.ts'
-import { consoleLabel } from '../../main/cluster/console/console-sessions.ts'
+import { replayRun } from '../../main/replay/replay.ts'
+import { consoleLabel } from '../../main/console/console-sessions.ts'
 import type { RecordedInput } from '../../main/kernel/input-log.ts'
 import { runOnMachine, TestTerminal } from './test-terminal.ts'
 import { bootedLab, createLab, type SimulatedLab } from './simulated-lab.ts'

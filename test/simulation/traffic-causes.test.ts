@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { replayRun } from '../../main/cluster/replay/replay.ts'
+import { replayRun } from '../../main/replay/replay.ts'
 import type { TrafficRequest, TrafficSummary } from '../../preload/contract/traffic.ts'
 import { apply, sample } from './admin-shell.ts'
 import { bootedLab, createLab } from './simulated-lab.ts'

@@ -16,7 +16,7 @@ import { policyAgent } from '../../node/network/policy/policy-agent.ts'
 import { NodePodNetwork } from '../../node/network/pod-network.ts'
 import { standIn } from '../../programs/servers/placeholder.ts'
 import { Systemd, type UnitDeclaration } from '../../node/systemd/systemd.ts'
-import type { ClusterOptions } from '../cluster-options.ts'
+import type { ClusterOptions } from '../spec/cluster-options.ts'
 import { machineEtcdctl } from '../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../node-commands/clients/etcdutl.ts'
 import { machineKubectl } from '../../node-commands/clients/kubectl.ts'
@@ -25,7 +25,7 @@ import type { ProgramTable } from '../../node/runtime/processes/program.ts'
 import { lazyContainerTools } from './lazy-container-tools.ts'
 import { lazyProgram } from './lazy-program.ts'
 import { kubeletCommand } from '../../node/kubelet/config/settings.ts'
-import { ManifestFolder } from './manifest-folder.ts'
+import { ManifestFolder } from './components/manifest-folder.ts'
 import { bootstrapKubeconfig, machineHosts, writeKubeletFiles, writeLoginFiles } from './node-files.ts'
 import { migrateNodeFiles } from './migrate-files.ts'
 import { ensureSelfSignedCertificate } from './serving-certificate.ts'
@@ -194,7 +194,7 @@ export class ClusterNode {
         [
           'kubeadm',
           lazyProgram(machine.kernel, async () =>
-            (await import('../../node-commands/kubeadm/command.ts')).kubeadm(
+            (await import('../../node-commands/kubeadm/commands/kubeadm.ts')).kubeadm(
               kubeadmEnvironment(this.#options, spec, machine, systemd),
             ),
           ),

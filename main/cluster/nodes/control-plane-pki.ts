@@ -8,7 +8,7 @@ import { matchesHostname, trustProblems } from '../../api/machinery/x509/trust.t
 import { Random } from '../../kernel/random.ts'
 import { FileSystem } from '../../node/runtime/files/file-system.ts'
 import { FileInode, type DirectoryInode } from '../../node/runtime/files/inode.ts'
-import type { ClusterOptions } from '../cluster-options.ts'
+import type { ClusterOptions } from '../spec/cluster-options.ts'
 import {
   createAuthority,
   kubeadmAuthorities,

@@ -3,7 +3,7 @@ import { FileInode, type DirectoryInode, type Inode } from '../../node/runtime/f
 import type { RuntimeIdentityName } from '../../node/runtime/identity.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { RandomSource } from '../../api/machinery/x509/numbers.ts'
-import type { ClusterOptions } from '../cluster-options.ts'
+import type { ClusterOptions } from '../spec/cluster-options.ts'
 import { runtimeFiles } from './runtime-units.ts'
 import { issueClient, readAuthority } from '../../node-commands/kubeadm/certificates.ts'
 import { bootstrappedKubeconfig } from '../../node/kubelet/config/credentials.ts'

@@ -1,4 +1,4 @@
-import type { ClusterOptions } from '../cluster-options.ts'
+import type { ClusterOptions } from '../spec/cluster-options.ts'
 import type { MachineSpec } from '../spec/spec.ts'
 
 /** Labs of up to this many nodes run every worker's TLS bootstrap and registration. */

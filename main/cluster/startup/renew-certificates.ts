@@ -4,7 +4,7 @@ import { issueCertificate, signerOf } from '../../api/machinery/x509/issue.ts'
 import { base64Bytes } from '../../api/machinery/x509/pem.ts'
 import { sha256Bytes } from '../../api/machinery/sha256.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
-import type { ClusterOptions } from '../cluster-options.ts'
+import type { ClusterOptions } from '../spec/cluster-options.ts'
 import { kubeadmCertificates, readAuthority } from '../../node-commands/kubeadm/certificates.ts'
 import type { StartingCluster } from './starting-cluster.ts'
 

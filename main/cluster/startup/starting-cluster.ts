@@ -1,5 +1,5 @@
 import type { Kernel } from '../../kernel/kernel.ts'
-import type { ClusterOptions } from '../cluster-options.ts'
+import type { ClusterOptions } from '../spec/cluster-options.ts'
 import type { ClusterNode } from '../nodes/cluster-node.ts'
 import type { InitProgress } from './bootstrap.ts'
 

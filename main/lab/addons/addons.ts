@@ -5,7 +5,7 @@ import type { AddonName, AddonState, AddonStatus } from '../../../preload/contra
 import type { DaemonSet, Deployment } from '../../api/generated/types.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { addons } from './catalogue.ts'
 import type { ObjectClient } from './object-client.ts'
 

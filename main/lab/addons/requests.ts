@@ -2,9 +2,9 @@ import { setTimeout } from 'node:timers/promises'
 import type { AddonCalls, AddonState } from '../../../preload/contract/addons.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
-import { rethrow } from '../rethrow.ts'
-import type { Lab } from '../lab.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { rethrow } from '../errors/rethrow.ts'
+import type { Lab } from '../lifecycle/lab.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 
 export interface AddonRequest {
   readonly addon: 'list' | 'enable' | 'disable'

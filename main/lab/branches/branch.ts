@@ -1,16 +1,16 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { BranchProgress, ExactMoment, Moment } from '../../../preload/contract/moment.ts'
-import type { RecordingBridge } from '../../cluster/replay/recording.ts'
-import { revisionFloorFile, untrustedFile } from '../../cluster/worker/storage-layout.ts'
+import type { RecordingBridge } from '../../replay/recording.ts'
+import { revisionFloorFile, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { Checkpoints } from '../checkpoints/checkpoints.ts'
-import { Lab } from '../lab.ts'
+import { Lab } from '../lifecycle/lab.ts'
 import { copyTree, flushTree } from '../store/folders.ts'
 import { readLabFile, writeLabFile, writePrivate } from '../store/lab-file.ts'
 import { LabStore } from '../store/lab-store.ts'
 import { declineSamples } from '../store/samples.ts'
-import { LabUsageError } from '../usage-error.ts'
-import { BranchError } from './branch-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
+import { BranchError } from '../errors/branch-error.ts'
 
 export { BranchError }
 

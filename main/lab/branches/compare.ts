@@ -3,7 +3,7 @@ import type { Comparison, TrafficComparison, TrafficSide } from '../../../preloa
 import type { TimeRange } from '../../../preload/contract/time.ts'
 import type { TrafficResults } from '../../../preload/contract/traffic.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { compareObjects, type ObjectSource } from './object-differences.ts'
 
 export type Sides<T> = Readonly<Record<'original' | 'branch', T>>

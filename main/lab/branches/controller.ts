@@ -2,9 +2,9 @@ import type { BranchPoint, BranchRequest, BranchState, RefusedBranch } from '../
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { Comparison } from '../../../preload/contract/comparison.ts'
 import type { Moment } from '../../../preload/contract/moment.ts'
-import type { CurrentLab } from '../current-lab.ts'
-import type { Lab } from '../lab.ts'
-import { LabUsageError } from '../usage-error.ts'
+import type { CurrentLab } from '../lifecycle/current-lab.ts'
+import type { Lab } from '../lifecycle/lab.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { BranchError, branchLab, currentMoment, keepBranch, momentBefore } from './branch.ts'
 import { compareLabs } from './compare.ts'
 

@@ -1,10 +1,10 @@
 import type { BranchCalls, BranchStreams } from '../../../preload/contract/branch.ts'
 import type { LabCalls } from '../../../preload/contract/lab.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
-import type { CurrentLab } from '../current-lab.ts'
-import { rethrow } from '../rethrow.ts'
-import type { Lab } from '../lab.ts'
-import { LabUsageError } from '../usage-error.ts'
+import type { CurrentLab } from '../lifecycle/current-lab.ts'
+import { rethrow } from '../errors/rethrow.ts'
+import type { Lab } from '../lifecycle/lab.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import type { BranchController } from './controller.ts'
 
 type ManagingCalls = Pick<LabServices['calls'], Exclude<keyof LabCalls, 'lab.openExternal'>>

@@ -7,9 +7,9 @@ import { createGunzip, createGzip } from 'node:zlib'
 import { extract, pack, type Header } from 'tar-stream'
 import { renamePath } from '../../kernel/busy-files.node.ts'
 import { archiveLimits } from '../../../preload/contract/checkpoints.ts'
-import { revisionFloorFile } from '../../cluster/worker/storage-layout.ts'
+import { revisionFloorFile } from '../../cluster-thread/storage-layout.ts'
 import { privateFolders, walk } from '../store/folders.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 
 const topFiles = ['lab.json', revisionFloorFile]
 const topFolders = ['disks', 'workspace']

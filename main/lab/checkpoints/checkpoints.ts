@@ -3,13 +3,13 @@ import { copyFile, lstat, mkdir, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { removePath, renamePath } from '../../kernel/busy-files.node.ts'
 import { undoCheckpoint, type CheckpointSummary } from '../../../preload/contract/checkpoints.ts'
-import { recoverDisks } from '../../cluster/storage/stored-disks.node.ts'
-import { revisionFloorFile } from '../../cluster/worker/storage-layout.ts'
-import { labNameProblem } from '../paths.ts'
+import { recoverDisks } from '../../disk-storage/stored-disks.node.ts'
+import { revisionFloorFile } from '../../cluster-thread/storage-layout.ts'
+import { labNameProblem } from '../host/paths.ts'
 import { copyTree, flushTree, privateFolders, walk } from '../store/folders.ts'
 import { NewerFormatError, readLabFile, writeLabFile, writePrivate, type LabFile } from '../store/lab-file.ts'
-import { LabUsageError } from '../usage-error.ts'
-import { checkRestorable, commitRestore, finishRestore, isLink } from './swap.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
+import { checkRestorable, commitRestore, finishRestore, isLink } from '../store/swap.ts'
 
 /** More revisions than a lab uses between two restores, even with etcdutl's customary --bump-revision of 1e9. */
 const revisionBump = 1e11

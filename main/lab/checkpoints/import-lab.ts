@@ -1,13 +1,13 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { controlPlanesMax, workersMax } from '../../cluster/spec/spec.ts'
-import { untrustedFile } from '../../cluster/worker/storage-layout.ts'
-import { productFolder } from '../paths.ts'
+import { untrustedFile } from '../../cluster-thread/storage-layout.ts'
+import { productFolder } from '../host/paths.ts'
 import { flushTree } from '../store/folders.ts'
 import { NewerFormatError, readLabFile, writeLabFile, writePrivate } from '../store/lab-file.ts'
 import type { LabStore } from '../store/lab-store.ts'
 import { declineSamples } from '../store/samples.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { extractArchive } from './archive.ts'
 
 /** The most that a spec file can ask for. */

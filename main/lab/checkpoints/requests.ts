@@ -1,7 +1,7 @@
-import type { StorageBridge } from '../../cluster/worker/storage-layout.ts'
-import type { CurrentLab } from '../current-lab.ts'
-import type { Lab } from '../lab.ts'
-import { LabUsageError } from '../usage-error.ts'
+import type { StorageBridge } from '../../cluster-thread/storage-layout.ts'
+import type { CurrentLab } from '../lifecycle/current-lab.ts'
+import type { Lab } from '../lifecycle/lab.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { Checkpoints, copyStoppedDisks } from './checkpoints.ts'
 
 export type CheckpointRequest =

@@ -2,7 +2,7 @@ import { open } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { archiveLimits, chunkBytes } from '../../../preload/contract/checkpoints.ts'
 import { createTemporaryFolder, removeTemporaryFolder } from '../store/temporary-folder.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 
 /** The temporary file on its way to or from the window. A new transfer replaces an abandoned one. */
 export class Transfers {

@@ -5,8 +5,8 @@ import type {
   DownloadsState,
 } from '../../../preload/contract/downloads.ts'
 import type { DownloadRequest } from '../../kernel/downloads.ts'
-import { SettingsFile } from '../settings-file.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { SettingsFile } from '../store/settings-file.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { coversRedirect, parseOrigin, redirectHostsOf, webUrl } from './origins.ts'
 import { Refusal } from './refusal.ts'
 

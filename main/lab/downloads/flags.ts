@@ -1,4 +1,4 @@
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import type { DownloadFlags } from './gate.ts'
 import { parseMirrorUrl, parseOrigin } from './origins.ts'
 

@@ -1,4 +1,4 @@
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 
 const dockerHub = 'https://registry-1.docker.io'
 const githubContent = [

@@ -1,5 +1,5 @@
 import type { Worker } from 'node:worker_threads'
-import type { FromThread, ToThread } from '../../cluster/worker/thread.ts'
+import type { FromThread, ToThread } from '../../cluster-thread/thread.ts'
 import type { DownloadGate } from './gate.ts'
 
 /** Serves a cluster thread's downloads until it exits. */

@@ -1,10 +1,10 @@
 import type { HelpCalls, HelpStreams, HelpTopic } from '../../../preload/contract/help.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
-import type { CurrentLab } from '../current-lab.ts'
+import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import { loginEnvironment } from '../host/login-environment.ts'
-import type { Lab } from '../lab.ts'
-import type { Connection } from '../remote/connection.ts'
+import type { Lab } from '../lifecycle/lab.ts'
+import type { Connection } from '../remote/client/connection.ts'
 import type { AppLog } from './app-log.ts'
 
 export interface Help {

@@ -1,7 +1,7 @@
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { addonName, addonObjects } from '../addons/addons.ts'
 import { addons } from '../addons/catalogue.ts'
-import { productFolder } from '../paths.ts'
+import { productFolder } from '../host/paths.ts'
 import type { Asset } from './lesson.ts'
 
 const folder = '/opt/orrery/addons'

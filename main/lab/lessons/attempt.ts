@@ -1,5 +1,5 @@
 import type { LessonState } from '../../../preload/contract/lessons.ts'
-import type { Lab } from '../lab.ts'
+import type { Lab } from '../lifecycle/lab.ts'
 import { runnerOf } from './lesson-lab.ts'
 import type { Lesson } from './lesson.ts'
 import { noOutages, restoreOutages, watchOutages, type Outages } from './outages.ts'

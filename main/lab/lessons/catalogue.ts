@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { productFolder } from '../paths.ts'
+import { productFolder } from '../host/paths.ts'
 import type { Lesson } from './lesson.ts'
 import { loadLesson } from './load.ts'
 

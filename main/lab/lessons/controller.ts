@@ -2,9 +2,9 @@ import { homedir } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import type { LessonCalls, LessonState } from '../../../preload/contract/lessons.ts'
 import type { NextLesson, SavedLesson, StudyPlan } from '../../../preload/contract/study.ts'
-import type { CurrentLab } from '../current-lab.ts'
-import type { Lab, LabOptions } from '../lab.ts'
-import { LabUsageError } from '../usage-error.ts'
+import type { CurrentLab } from '../lifecycle/current-lab.ts'
+import type { Lab, LabOptions } from '../lifecycle/lab.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { Attempt } from './attempt.ts'
 import { builtInIds, builtInLesson } from './catalogue.ts'
 import { readCourse } from './course.ts'
@@ -66,13 +66,7 @@ export class LessonController {
     const { progress, lessons, warnings } = this.#read()
     const inProgress = new Set([...saved.attempts, this.state ?? []].flat().map(({ id }) => id))
     return {
-      ...studyPlan(
-        lessons,
-        progress,
-        exams,
-        inProgress,
-        Date.now(),
-      ),
+      ...studyPlan(lessons, progress, exams, inProgress, Date.now()),
       saved: saved.attempts.map(savedLesson),
       warnings: [...warnings, ...saved.warnings],
     }

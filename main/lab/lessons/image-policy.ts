@@ -1,5 +1,5 @@
 import { isAbsolute } from 'node:path'
-import type { ThreadOptions } from '../../cluster/worker/thread.ts'
+import type { ThreadOptions } from '../../cluster-thread/thread.ts'
 import type { Lesson } from './lesson.ts'
 
 type Policy = ThreadOptions['unknownImages']

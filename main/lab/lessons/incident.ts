@@ -1,6 +1,6 @@
 import type { CheckResult, IncidentScore, IncidentState } from '../../../preload/contract/lessons.ts'
 import type { TrafficScore } from '../../../preload/contract/traffic.ts'
-import type { ScoreTraffic } from '../../cluster/traffic/inputs.ts'
+import type { ScoreTraffic } from '../../live-traffic/inputs.ts'
 import type { Lesson, StepTraffic } from './lesson.ts'
 
 /** Undefined for other lessons. */

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { isAbsolute, join, relative, sep } from 'node:path'
 import * as v from 'valibot'
 import { decodeText } from '../../kernel/text-file.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 
 const mebibyte = 2 ** 20
 const assetsMax = 1_000

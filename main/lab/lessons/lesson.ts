@@ -1,7 +1,7 @@
 import type { lessonKinds, lessonLevels } from '../../../preload/contract/lessons.ts'
 import type { TrafficRequest } from '../../../preload/contract/traffic.ts'
 import { parseSpec, type ClusterSpec } from '../../cluster/spec/spec.ts'
-import type { Scoring } from '../../cluster/traffic/score.ts'
+import type { Scoring } from '../../live-traffic/score.ts'
 import type { Topic } from './curriculum.ts'
 
 /** An intro, step or finish. Fields hold contents, not file names, so code can build lessons too. */

@@ -1,5 +1,5 @@
 import type { MachineryView } from '../../../preload/contract/observe.ts'
-import type { Lab } from '../lab.ts'
+import type { Lab } from '../lifecycle/lab.ts'
 import { consoleOf } from './lesson-lab.ts'
 
 /** What a learner has switched off. A lab's restart would end all of it, and so solve or spoil the step. */

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, join, relative } from 'node:path'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { LessonFolder } from './lesson-folder.ts'
 
 const bytesMax = 5 * 2 ** 20

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs'
 import { dirname, sep } from 'node:path'
 import * as v from 'valibot'
-import { readTextFile } from '../read-text-file.ts'
+import { readTextFile } from '../host/read-text-file.ts'
 import { writePrivate } from '../store/lab-file.ts'
 import type { Lesson } from './lesson.ts'
 

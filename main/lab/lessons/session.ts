@@ -1,5 +1,5 @@
 import type { LessonPage, LessonState } from '../../../preload/contract/lessons.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { incidentState } from './incident.ts'
 import type { Lesson, Step } from './lesson.ts'
 import { readPicture } from './pictures.ts'

@@ -1,5 +1,5 @@
 import type { CheckResult } from '../../../preload/contract/lessons.ts'
-import { withHeadlessCluster } from '../../cluster/console/headless-cluster.node.ts'
+import { withHeadlessCluster } from '../../console/headless-cluster.node.ts'
 import type { Downloader } from '../../kernel/downloads.ts'
 import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
 import type { Lesson, Page, Step } from './lesson.ts'

@@ -1,5 +1,5 @@
 import { Random } from '../../kernel/random.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { lessonSpec, type Lesson, type Page } from './lesson.ts'
 
 const namespaces = 'billing catalog media payments search shipping support travel weather warehouse'.split(' ')

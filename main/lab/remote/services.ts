@@ -3,13 +3,13 @@ import type { HelpCalls, HelpStreams } from '../../../preload/contract/help.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { RemoteCalls } from '../../../preload/contract/remote.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
-import type { CurrentLab } from '../current-lab.ts'
+import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import { loginEnvironment } from '../host/login-environment.ts'
-import { rethrow } from '../rethrow.ts'
-import type { Lab } from '../lab.ts'
-import { LabUsageError } from '../usage-error.ts'
-import type { Connection } from './connection.ts'
-import type { RemoteCluster } from './remote-cluster.ts'
+import { rethrow } from '../errors/rethrow.ts'
+import type { Lab } from '../lifecycle/lab.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
+import type { Connection } from './client/connection.ts'
+import type { RemoteCluster } from './client/remote-cluster.ts'
 
 export interface SimulationServices {
   readonly calls: Omit<LabServices['calls'], keyof RemoteCalls | keyof HelpCalls>
@@ -88,9 +88,9 @@ export function withRemoteClusters(
 
   const calls: Pick<LabServices['calls'], keyof RemoteCalls> = {
     'remote.contexts': async ({ kubeconfig }) =>
-      (await import('./kubeconfig.ts')).listContexts(kubeconfig || options.kubeconfig, await loginEnvironment()),
+      (await import('./client/kubeconfig.ts')).listContexts(kubeconfig || options.kubeconfig, await loginEnvironment()),
     'remote.connect': async (request) => {
-      const { RemoteCluster } = await import('./remote-cluster.ts')
+      const { RemoteCluster } = await import('./client/remote-cluster.ts')
       const kubeconfig = request.kubeconfig || options.kubeconfig
       const next = new RemoteCluster({ ...request, kubeconfig }, notify, await loginEnvironment())
       show(next)

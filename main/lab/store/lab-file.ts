@@ -3,9 +3,9 @@ import { dirname, join } from 'node:path'
 import { renamePathSync } from '../../kernel/busy-files.node.ts'
 import { syncDirectorySync } from '../../kernel/disk.node.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
-import type { Pki } from '../../cluster/worker/thread.ts'
-import { readTextFile } from '../read-text-file.ts'
-import { LabUsageError } from '../usage-error.ts'
+import type { Pki } from '../../cluster-thread/thread.ts'
+import { readTextFile } from '../host/read-text-file.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 
 /** Version of everything in a lab's folder; see docs/storage-format.md. */
 const labFormat = 2

@@ -1,7 +1,7 @@
 import { closeSync, constants, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { uptime } from 'node:os'
 import { join } from 'node:path'
-import { LabUsageError } from '../usage-error.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 
 /** Allows for clock adjustments when the boot time is derived from the uptime. */
 const bootToleranceMs = 60_000

@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { finishRestore } from '../checkpoints/swap.ts'
-import { LabUsageError } from '../usage-error.ts'
+import { finishRestore } from './swap.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { privateFolders } from './folders.ts'
 import { readLabFile } from './lab-file.ts'
 

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, lstatSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readTextFile } from '../read-text-file.ts'
+import { readTextFile } from '../host/read-text-file.ts'
 import { writePrivate } from './lab-file.ts'
 
 /** Names the samples that a lab has received, one to a line. */

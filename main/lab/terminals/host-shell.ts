@@ -1,6 +1,6 @@
 import { chmodSync, existsSync, readdirSync } from 'node:fs'
 import { posix, win32 } from 'node:path'
-import { unpacked } from '../paths.ts'
+import { unpacked } from '../host/paths.ts'
 
 /** The lab that a host terminal points at. */
 export interface TerminalPlace {

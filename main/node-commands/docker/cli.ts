@@ -1,4 +1,4 @@
-import { DockerError } from './docker-error.ts'
+import { DockerError } from './errors/docker-error.ts'
 import { parseArguments } from './flags.ts'
 import { CriError } from '../../node/cri.ts'
 import { FileError } from '../../node/file-error.ts'
@@ -13,7 +13,7 @@ import { exec, inspect, kill, logs, ps, rm, stop } from './commands/containers.t
 import { history, images, load, rmi, save, tag } from './commands/images.ts'
 import { login, logout, pull, push } from './commands/registry.ts'
 import { run } from './commands/run.ts'
-import type { Command, Engine } from './invocation.ts'
+import type { Command, Engine } from './engine/invocation.ts'
 
 const commands: ReadonlyMap<string, Command> = new Map(
   Object.entries({

@@ -1,4 +1,4 @@
-import { DockerError } from './docker-error.ts'
+import { DockerError } from './errors/docker-error.ts'
 import { parseArguments } from './flags.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import { ImageCatalogue, type CatalogueData } from '../../node/runtime/images/catalogue.ts'
@@ -8,12 +8,12 @@ import type { ContainerRuntimeOptions } from '../../node/runtime/runtime.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import { ctr } from '../containerd/ctr.ts'
 import type { Host } from '../host/host.ts'
-import { LayerCache } from './build/layer-cache.ts'
+import { LayerCache } from './engine/layer-cache.ts'
 import { reportFailure, runEngineCommand } from './cli.ts'
 import { loadArchive } from './commands/images.ts'
-import { LocalContainers } from './containers.ts'
+import { LocalContainers } from './engine/containers.ts'
 import { LocalImages } from './images/local-images.ts'
-import type { Engine } from './invocation.ts'
+import type { Engine } from './engine/invocation.ts'
 
 export interface ContainerToolsOptions {
   readonly machine: Machine

@@ -1,4 +1,4 @@
-import { DockerError } from './docker-error.ts'
+import { DockerError } from './errors/docker-error.ts'
 
 export interface ParsedArguments {
   /** Every value of each flag, keyed by the flag's first name. */

@@ -5,7 +5,7 @@ import type { Tokens } from '../../../control-plane/apiserver/pki/tokens.ts'
 import type { ApiServerOptions } from '../../../control-plane/apiserver/server.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
 import type { TlsClient } from '../../../kernel/tls.ts'
-import type { ClusterOptions } from '../../cluster-options.ts'
+import type { ClusterOptions } from '../../spec/cluster-options.ts'
 import type { ComponentFiles } from './component-files.ts'
 
 /** The certificates, CAs and keys that the API server's flags name. */

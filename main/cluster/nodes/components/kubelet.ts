@@ -6,18 +6,18 @@ import { runtimeState } from '../../../node/runtime/state.ts'
 import type { NodePodNetwork } from '../../../node/network/pod-network.ts'
 import type { ServerCertificate } from '../../../kernel/tls.ts'
 import { exitUnit } from '../../../node/systemd/systemd.ts'
-import type { ClusterOptions } from '../../cluster-options.ts'
+import type { ClusterOptions } from '../../spec/cluster-options.ts'
 import { completeConfiguration } from '../../../node/kubelet/config/defaults.ts'
-import { kubeletIdentity } from '../kubelet-identity.ts'
+import { kubeletIdentity } from './kubelet-identity.ts'
 import { startManagers } from '../../../node/kubelet/config/managers.ts'
 import {
   readKubeletSettings,
   type KubeletStartFailure,
   type KubeletSettings,
 } from '../../../node/kubelet/config/settings.ts'
-import type { ManifestFolder } from '../manifest-folder.ts'
-import { SafeRuntimeClient } from '../../startup/safe-runtime-client.ts'
-import { nodeLogs } from '../node-logs.ts'
+import type { ManifestFolder } from './manifest-folder.ts'
+import { SafeRuntimeClient } from './safe-runtime-client.ts'
+import { nodeLogs } from './node-logs.ts'
 import { addressesOfMachine, type MachineSpec } from '../../spec/spec.ts'
 import { notSimulated } from '../../../api/machinery/settings/settings.ts'
 import { warnNotSimulated } from '../setting-warnings.ts'

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import * as v from 'valibot'
 import { notesMax } from '../../../../preload/contract/exam.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
-import { readTextFile } from '../../read-text-file.ts'
+import { readTextFile } from '../../host/read-text-file.ts'
 import { writePrivate } from '../../store/lab-file.ts'
 
 const version = 1

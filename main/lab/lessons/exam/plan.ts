@@ -1,6 +1,6 @@
 import { examLengths, type ExamOptions } from '../../../../preload/contract/exam.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
-import { LabUsageError } from '../../usage-error.ts'
+import { LabUsageError } from '../../errors/usage-error.ts'
 import { builtInLesson, examTaskIds } from '../catalogue.ts'
 import { domains } from '../curriculum.ts'
 import type { Lesson } from '../lesson.ts'

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { withHeadlessCluster } from '../../../cluster/console/headless-cluster.node.ts'
+import { withHeadlessCluster } from '../../../console/headless-cluster.node.ts'
 import type { Lesson } from '../lesson.ts'
 import { LessonRunner } from '../runner.ts'
 import { checkTask, gradeTask, listedPoints, settleSeconds, type Grade } from './grade.ts'

@@ -5,7 +5,7 @@ import type { ExamCalls, ExamSummary, UnfinishedExam } from '../../../../preload
 import { removePath, renamePathSync } from '../../../kernel/busy-files.node.ts'
 import { privateFolders } from '../../store/folders.ts'
 import { lockHolder, lockLab } from '../../store/lock.ts'
-import { LabUsageError } from '../../usage-error.ts'
+import { LabUsageError } from '../../errors/usage-error.ts'
 import { planSchema, readExamFile, resultSchema, stateSchema, writeExamFile } from './files.ts'
 import type { AttemptState, StoredResult, TaskState } from './files.ts'
 import type { ExamPlan } from './plan.ts'

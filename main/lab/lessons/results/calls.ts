@@ -1,7 +1,7 @@
 import { BridgeError } from '../../../../preload/contract/bridge.ts'
 import type { ResultCalls } from '../../../../preload/contract/results.ts'
 import type { LabServices } from '../../../../preload/contract/services.ts'
-import { LabUsageError } from '../../usage-error.ts'
+import { LabUsageError } from '../../errors/usage-error.ts'
 
 export function resultCalls(home: string): Pick<LabServices['calls'], keyof ResultCalls> {
   return {

@@ -1,5 +1,5 @@
 import { learnerNameMax, resultFormats, type ResultCalls } from '../../../../preload/contract/results.ts'
-import { LabUsageError } from '../../usage-error.ts'
+import { LabUsageError } from '../../errors/usage-error.ts'
 import { collectResults } from './collect.ts'
 import { resultsCsv } from './csv.ts'
 

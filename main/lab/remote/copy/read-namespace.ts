@@ -1,7 +1,7 @@
 import type { BridgeError } from '../../../../preload/contract/bridge.ts'
 import type { CopyNote } from '../../../../preload/contract/remote.ts'
-import { LabUsageError } from '../../usage-error.ts'
-import type { RemoteCluster } from '../remote-cluster.ts'
+import { LabUsageError } from '../../errors/usage-error.ts'
+import type { RemoteCluster } from '../client/remote-cluster.ts'
 import { collectionPath, copiedKinds, type Manifest } from './kinds.ts'
 
 export interface NamespaceContents {

@@ -1,4 +1,4 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import { DockerfileError, type Dockerfile, type Instruction, type Stage } from './dockerfile.ts'
 import { Expansion } from './expansion.ts'
 import { FileError } from '../../../node/file-error.ts'
@@ -9,7 +9,7 @@ import { assembleImage, layerOf, sha256Digest } from '../../../node/runtime/imag
 import { applyLayers, LayerError, type LayerEntry } from '../../../node/runtime/images/layers.ts'
 import { parseReference } from '../../../node/runtime/images/reference.ts'
 import { readConfig } from '../../../node/runtime/images/remote/oci-documents.ts'
-import { pullImage } from '../commands/registry-client.ts'
+import { pullImage } from '../engine/registry-client.ts'
 import {
   blobOf,
   documentOf,
@@ -23,7 +23,7 @@ import {
   type OciImage,
 } from '../images/oci-image.ts'
 import { unpackLayer } from '../images/unpack.node.ts'
-import { findImage, onHost, pairsOf, requirePlatform, type Invocation } from '../invocation.ts'
+import { findImage, onHost, pairsOf, requirePlatform, type Invocation } from '../engine/invocation.ts'
 import { commandOf, configChange, withLabels } from './config-steps.ts'
 import { copyEntries, filesOf, missingDirectories } from './copy-step.ts'
 import type { Progress } from './progress.ts'

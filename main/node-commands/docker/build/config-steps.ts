@@ -1,12 +1,12 @@
 /** The instructions that change only an image's config. */
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import { jsonArray, type Instruction } from './dockerfile.ts'
 import type { Expansion } from './expansion.ts'
 import { baseLabel } from '../../../node/runtime/images/built-in-base.ts'
 import { parseSignal } from '../../../node/runtime/processes/signals.ts'
 import { sinceTime } from '../../crictl/container-io.ts'
 import type { RunConfig } from '../images/oci-image.ts'
-import { pairsOf } from '../invocation.ts'
+import { pairsOf } from '../engine/invocation.ts'
 
 export function commandOf({ json, text }: Pick<Instruction, 'json' | 'text'>, config: RunConfig): readonly string[] {
   return json ?? [...(config.Shell ?? ['/bin/sh', '-c']), text]

@@ -1,4 +1,4 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import type { Instruction } from './dockerfile.ts'
 import { pathMatcher } from './dockerignore.ts'
 import type { Expansion } from './expansion.ts'

@@ -1,4 +1,4 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 
 const lengthMax = 128 * 1024
 const depthMax = 32

@@ -1,4 +1,4 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import { parseDockerignore } from './dockerignore.ts'
 import type { FileSystem } from '../../../node/runtime/files/file-system.ts'
 import { DirectoryInode, FileInode, LinkInode, type Inode } from '../../../node/runtime/files/inode.ts'

@@ -1,5 +1,5 @@
 import { traceLocalStep } from '../../clients/request-trace.ts'
-import type { Invocation } from '../invocation.ts'
+import type { Invocation } from '../engine/invocation.ts'
 
 const outputLengthMax = 1024 ** 2
 

@@ -1,7 +1,7 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import type { ImageManifest } from '../../../node/runtime/images/image.ts'
 import type { LayerEntry } from '../../../node/runtime/images/layers.ts'
-import { untilExit, type Invocation } from '../invocation.ts'
+import { untilExit, type Invocation } from '../engine/invocation.ts'
 import { changesOf } from './file-trees.ts'
 
 const buildTools = new Set(

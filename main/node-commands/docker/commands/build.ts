@@ -1,11 +1,11 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import { dockerfileBytesMax, DockerfileError, parseDockerfile } from '../build/dockerfile.ts'
 import { DirectoryInode } from '../../../node/runtime/files/inode.ts'
 import { Builder } from '../build/builder.ts'
 import { readContext } from '../build/file-trees.ts'
 import { Progress } from '../build/progress.ts'
-import { newTag, onHost, readInput, requirePlatform, type Command, type Invocation } from '../invocation.ts'
-import { pushImage } from './registry-client.ts'
+import { newTag, onHost, readInput, requirePlatform, type Command, type Invocation } from '../engine/invocation.ts'
+import { pushImage } from '../engine/registry-client.ts'
 
 export const build: Command = {
   usage: 'PATH | -',

@@ -1,4 +1,4 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import { pathMatcher } from '../build/dockerignore.ts'
 import { familiarName } from '../../../node/runtime/identity.ts'
 import type { ImageManifest } from '../../../node/runtime/images/image.ts'
@@ -16,7 +16,7 @@ import {
   type Command,
   type Engine,
   type Invocation,
-} from '../invocation.ts'
+} from '../engine/invocation.ts'
 import { filterOf, forEachOperand, hasLabel, printTable } from './output.ts'
 
 const shownName = ({ name }: Engine, reference: string): string =>

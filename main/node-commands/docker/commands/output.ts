@@ -1,8 +1,8 @@
 import { GoTemplate } from '../../../api/machinery/go-template/execute.ts'
 import type { TemplateFunction } from '../../../api/machinery/go-template/functions.ts'
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import { dockerTable } from '../pod-containers/format.ts'
-import type { Invocation } from '../invocation.ts'
+import type { Invocation } from '../engine/invocation.ts'
 
 const functions: Readonly<Record<string, TemplateFunction>> = {
   json: { least: 1, most: 1, call: (value) => JSON.stringify(value ?? null) },

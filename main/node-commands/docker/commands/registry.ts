@@ -1,10 +1,10 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import { familiarName } from '../../../node/runtime/identity.ts'
 import { canonicalReference } from '../../../node/runtime/images/reference.ts'
 import { isLabRegistry } from '../../../node/runtime/images/remote/lab-registry.ts'
-import { readInput, referenceOf, requirePlatform, type Command, type Invocation } from '../invocation.ts'
-import { storeCredentials } from './credentials.ts'
-import { pullImage, pushImage, request, useAddon } from './registry-client.ts'
+import { readInput, referenceOf, requirePlatform, type Command, type Invocation } from '../engine/invocation.ts'
+import { storeCredentials } from '../engine/credentials.ts'
+import { pullImage, pushImage, request, useAddon } from '../engine/registry-client.ts'
 
 export const push: Command = {
   usage: 'NAME[:TAG]',

@@ -1,12 +1,19 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import type { Mount } from '../../../node/cri.ts'
 import { ExecSession } from '../../../node/runtime/exec-session.ts'
 import type { ImageManifest } from '../../../node/runtime/images/image.ts'
 import { attachTo } from '../../crictl/container-io.ts'
-import type { ContainerRequest, LocalContainer, PortMapping } from '../containers.ts'
-import { daemonError, findImage, pairsOf, requirePlatform, type Command, type Invocation } from '../invocation.ts'
+import type { ContainerRequest, LocalContainer, PortMapping } from '../engine/containers.ts'
+import {
+  daemonError,
+  findImage,
+  pairsOf,
+  requirePlatform,
+  type Command,
+  type Invocation,
+} from '../engine/invocation.ts'
 import { imageLabels } from './images.ts'
-import { pullImage } from './registry-client.ts'
+import { pullImage } from '../engine/registry-client.ts'
 
 const adjectives = 'amber brisk calm eager gentle keen lucid merry quiet vivid'.split(' ')
 const nouns = 'comet eclipse galaxy meteor nebula orbit pulsar quasar zenith'.split(' ')

@@ -1,5 +1,5 @@
 /** The OCI image layout, with the manifest.json that Docker adds to it. */
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import { readTar, writeTar } from '../../../cli/kubectl/pods/tar-archive.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
 import { familiarName } from '../../../node/runtime/identity.ts'

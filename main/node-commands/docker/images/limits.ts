@@ -1,4 +1,4 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 
 /** The size limits of a build context, and of what an image adds to its base. */
 export const imageLimits = { bytes: 32 * 1024 ** 2, entries: 20_000 }

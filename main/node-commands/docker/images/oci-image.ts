@@ -1,6 +1,6 @@
 /** Images as OCI documents and blobs, which is how they are built, saved and pushed. */
 import { gzip } from './compress.ts'
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import { writeTar, type TarEntry } from '../../../cli/kubectl/pods/tar-archive.ts'
 import { baseLabel, programFile } from '../../../node/runtime/images/built-in-base.ts'
 import { sha256Digest, type ImageManifest } from '../../../node/runtime/images/image.ts'

@@ -1,4 +1,4 @@
-import { DockerError } from '../docker-error.ts'
+import { DockerError } from '../errors/docker-error.ts'
 import type { ImageCatalogue } from '../../../node/runtime/images/catalogue.ts'
 import type { ImageLayer, ImageManifest } from '../../../node/runtime/images/image.ts'
 import type { LayerEntry } from '../../../node/runtime/images/layers.ts'

@@ -1,0 +1,101 @@
+import type { ExactMoment } from '../../preload/contract/moment.ts'
+import type { HostReading } from '../kernel/host-readings.ts'
+import type { RecordedInput } from '../kernel/input-log.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import type { PublishPort } from '../node-commands/clients/listening.ts'
+import { RecordReader } from '../replay/record-file.node.ts'
+import type { ReplayPlan, ReplayRefusal } from '../replay/recording.ts'
+import { MemoryDisks, type DiskRecord } from '../replay/starting-disks.ts'
+import { VerifiedReplay } from '../replay/verified-replay.ts'
+import type { WorkspaceHistory, WorkspaceRecord } from '../replay/workspace-history.node.ts'
+import type { FromThread, ThreadOptions } from './thread.ts'
+
+const progressPeriodMs = 100
+
+/** Starts a branch by replaying another thread's run up to a moment. */
+export class BranchStart {
+  readonly disks: MemoryDisks
+  readonly #plan: ReplayPlan
+  readonly #paused: boolean
+  readonly #inputs: RecordReader<RecordedInput>
+  readonly #readings: RecordReader<HostReading>
+  readonly #digests: RecordReader<Uint16Array>
+  readonly #workspace: RecordReader<WorkspaceRecord>
+  /** Opens the host ports of listeners that outlive the replay. Undefined once the branch is live. */
+  #unpublished: Set<() => void> | undefined = new Set()
+
+  constructor({ plan, paused }: NonNullable<ThreadOptions['branch']>) {
+    this.#paused = paused
+    const { files } = (this.#plan = plan)
+    this.#inputs = new RecordReader(files.inputs)
+    this.#readings = new RecordReader(files.readings)
+    this.#digests = new RecordReader(files.digests)
+    this.#workspace = new RecordReader(files.workspace)
+    const disks = new RecordReader<DiskRecord>(files.disks)
+    this.disks = new MemoryDisks(disks)
+    disks.close()
+  }
+
+  /** Defers publishing until the branch is live, so that a replay opens no port on the host. */
+  deferring(publish: PublishPort): PublishPort {
+    return (machine, to) => {
+      if (!this.#unpublished) return publish(machine, to)
+      let published: ReturnType<PublishPort> | undefined
+      const open = (): void => void (published = publish(machine, to))
+      this.#unpublished.add(open)
+      return { port: Promise.resolve(0), close: () => void (this.#unpublished?.delete(open) ?? published?.close()) }
+    }
+  }
+
+  async replay(
+    cluster: Cluster,
+    boot: () => void,
+    workspace: WorkspaceHistory,
+    { tell: post, isCancelled }: { tell: (message: FromThread) => void; isCancelled: () => boolean },
+  ): Promise<ExactMoment | ReplayRefusal> {
+    const replay = new VerifiedReplay(cluster, {
+      inputs: this.#inputs,
+      readings: this.#readings,
+      digests: this.#digests,
+    })
+    boot()
+    let toldAt = -Infinity
+    const reached = await replay.runTo(this.#plan.moment, this.#plan.eventsMax, (progress) => {
+      if (performance.now() - toldAt >= progressPeriodMs) {
+        post({ type: 'replaying', progress })
+        toldAt = performance.now()
+      }
+      return !isCancelled()
+    })
+    if (!('refusal' in reached)) {
+      const lacking = workspace.restore(this.#workspaceUntil(reached))
+      const message = `The branch's workspace is incomplete: ${lacking} and maybe other files could not be copied.`
+      if (lacking) post({ type: 'warning', message })
+      await replay.disconnectClients(reached)
+    }
+    for (const reader of [this.#inputs, this.#readings, this.#digests, this.#workspace]) reader.close()
+    return reached
+  }
+
+  /**
+   * Starts the clock, and performs the downloads, webhook calls and port publications that were pending at the branch
+   * point.
+   */
+  goLive({ pacer, network, outsideCalls }: Cluster, speed: number): void {
+    pacer.setSpeed(speed === 0 ? Infinity : speed)
+    if (this.#paused) pacer.startPaused()
+    else pacer.resume()
+    network.downloads.useLive()
+    outsideCalls.useLive()
+    for (const open of this.#unpublished ?? []) open()
+    this.#unpublished = undefined
+  }
+
+  *#workspaceUntil({ events, time }: ExactMoment): Iterable<WorkspaceRecord> {
+    const isExact = 'events' in this.#plan.moment
+    for (const record of this.#workspace) {
+      if (record.events > events || (!isExact && record.time > time)) return
+      yield record
+    }
+  }
+}

@@ -1,0 +1,31 @@
+import { listenHttps } from '../../control-plane/apiserver/listener/listener.node.ts'
+import { kubeconfigText, type Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+
+/** The API server's HTTPS listener on a real socket. */
+export interface ApiListener {
+  readonly port: number
+  readonly kubeconfig: string
+  close(): Promise<void>
+}
+
+/** Opens the HTTPS endpoint on 127.0.0.1. Rejects if the port cannot be bound. */
+export async function openApiListener(cluster: Cluster, pki: Pki, port: number): Promise<ApiListener> {
+  const listener = await listenHttps({
+    handler: cluster.apiServers.handler,
+    tls: { key: pki.server.key, cert: pki.server.certificate, ca: pki.ca.certificate },
+    port,
+    gate: cluster.options.outputGate,
+    enter: (label, data, run) => cluster.inputs.enter(label, data, run),
+  })
+  return {
+    port: listener.port,
+    kubeconfig: kubeconfigText({
+      server: `https://127.0.0.1:${listener.port}`,
+      ca: pki.ca.certificate,
+      user: 'kubernetes-admin',
+      client: pki.admin,
+    }),
+    close: () => listener.close(),
+  }
+}

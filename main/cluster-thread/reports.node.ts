@@ -1,0 +1,39 @@
+import type { Cluster } from '../cluster/cluster.ts'
+import { startupStatus } from '../cluster/startup/status.ts'
+import type { FromThread } from './thread.ts'
+
+/** Reports progress until the cluster is ready. */
+export function reportStartup(cluster: Cluster, post: (message: FromThread) => void): void {
+  let last = ''
+  const timer = setInterval(() => {
+    const status = startupStatus(cluster)
+    const text = JSON.stringify(status)
+    if (text !== last) post({ type: 'progress', ...status })
+    last = text
+  }, 500).unref()
+  void cluster.ready.then(() => clearInterval(timer))
+}
+
+/** Logs an error of one event or connection, and keeps the cluster running. Only the pacer's failure is fatal. */
+export function reportFaults({ kernel, pacer }: Cluster, post: (message: FromThread) => void): void {
+  const log = (error: unknown): void => {
+    const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
+    process.stderr.write(`orrery: an event of the simulation failed: ${text}\n`)
+  }
+  kernel.onFault(log)
+  process.on('uncaughtException', log)
+  pacer.onCrash((error) => post({ type: 'failed', message: `the lab's clock failed: ${String(error)}`, usage: false }))
+}
+
+/**
+ * Sends heartbeats to the lab's watchdog. An endless chain of events at one instant also counts as a hang, although the
+ * event loop keeps running.
+ */
+export function sendHeartbeats({ kernel, pacer }: Cluster, post: (message: FromThread) => void): void {
+  let last = 0
+  setInterval(() => {
+    const now = kernel.now()
+    if (pacer.state === 'paused' || now > last || kernel.nextTime() !== now) post({ type: 'heartbeat' })
+    last = now
+  }, 1_000).unref()
+}

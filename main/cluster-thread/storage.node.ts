@@ -1,0 +1,106 @@
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import type { OutboundTransport } from '../control-plane/apiserver/outbound/egress.ts'
+import { temporarySuffix } from '../kernel/disk.node.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { saveFilesLabel } from '../replay/replay.ts'
+import type { DiskStore } from '../replay/starting-disks.ts'
+import { redoLogFolder } from '../disk-storage/redo-log.node.ts'
+import { isDiskName } from '../disk-storage/redo-records.node.ts'
+import type { StoredDisks } from '../disk-storage/stored-disks.node.ts'
+import { revisionFloorFile, untrustedFile } from './storage-layout.ts'
+import type { FromThread, ThreadOptions } from './thread.ts'
+
+/** Wraps the transport to external webhooks, so that an untrusted lab's calls are refused. */
+export function guardedTransport(
+  { folder, disks, untrustedLesson }: ThreadOptions,
+  perform: OutboundTransport,
+): OutboundTransport {
+  const refuse = (problem: string): ReturnType<OutboundTransport> => Promise.resolve({ problem })
+  if (untrustedLesson)
+    return () => refuse('a lesson from a folder makes no outside calls; run the webhook as a Service in the lab')
+  const problem =
+    disks === undefined
+      ? 'a branch of an imported lab makes no outside calls; allow them for that lab under Labs, and branch again'
+      : 'an imported lab makes no outside calls until you allow them, under Labs or with ' +
+        `"orrery lab trust ${basename(folder)}"`
+  return (call) => (existsSync(join(folder, untrustedFile)) ? refuse(problem) : perform(call))
+}
+
+/** The disks in a stored lab's folder. */
+export function storedDisks(disks: string, { backingOf }: StoredDisks): DiskStore {
+  return {
+    backingOf,
+    // Folders named lab_* are the lab's own, such as its clock.
+    names: () =>
+      readdirSync(disks, { withFileTypes: true })
+        .filter((entry) => entry.isDirectory() && isDiskName(entry.name) && !entry.name.startsWith('lab_'))
+        .map(({ name }) => name),
+  }
+}
+
+/** A webhook call is output too: it reveals objects and their revisions, so it waits for durability. */
+export function gatedTransport(perform: OutboundTransport, stored: StoredDisks | undefined): OutboundTransport {
+  return stored ? (call) => new Promise<void>(stored.gate).then(() => perform(call)) : perform
+}
+
+/** A frame that has to wait is copied, since what it refers to may change meanwhile. */
+export function gatedFrames<T>(send: (frame: T) => void, stored: StoredDisks | undefined): (frame: T) => void {
+  return (frame) => {
+    if (!stored || stored.isDurable) return send(frame)
+    const copy = structuredClone(frame)
+    stored.gate(() => send(copy))
+  }
+}
+
+export function readRevisionFloor(folder: string): number | undefined {
+  const floor = join(folder, revisionFloorFile)
+  return existsSync(floor) ? Number(readFileSync(floor, 'utf8')) || 0 : undefined
+}
+
+/** Fails a start-up that a damaged write-ahead log blocks: waiting cannot help, and the user did not cause it. */
+export function damageFailure(message: FromThread, disks: string | undefined): FromThread | undefined {
+  const damage = message.type === 'progress' && /\bwal(?:pb)?: (?!file not found)[^"]*/.exec(message.cause ?? '')
+  if (!damage || disks === undefined) return undefined
+  const lab = basename(dirname(disks))
+  const advice =
+    `run "orrery lab restore ${lab} CHECKPOINT", or "orrery serve --lab ${lab} --safe" ` +
+    'and then restore an etcd snapshot or reset the lab in Settings'
+  return { type: 'failed', usage: false, message: `the lab's etcd data is damaged (${damage[0]}); ${advice}` }
+}
+
+export function withStorageCalls<T extends { readonly calls: object }>(
+  cluster: Cluster,
+  stored: StoredDisks | undefined,
+  services: T,
+): T {
+  const copy = async ({ from, to }: { from: string; to: string }): Promise<null> => {
+    const { copied } = await withSavedFiles(cluster, () => {
+      const copied = Promise.resolve(stored?.settle()).then(() => copyDisks(from, to))
+      cluster.kernel.hold(copied)
+      return { copied }
+    })
+    return copied
+  }
+  return { ...services, calls: { ...services.calls, 'storage.copyDisks': copy } }
+}
+
+/** Saves the nodes' files to their disks, as a recorded input, and calls `use` in the same event. */
+export function withSavedFiles<T>(cluster: Cluster, use: () => T): Promise<T> {
+  return cluster.inputs.call(saveFilesLabel, {}, () => {
+    if (!cluster.saveFiles()) throw new Error("the nodes' files could not be written; check the free disk space")
+    return use()
+  })
+}
+
+/** Synchronous, so the copy shows every disk at one instant of the simulation. */
+function copyDisks(from: string, to: string): null {
+  for (const entry of readdirSync(from, { recursive: true, withFileTypes: true })) {
+    if (!entry.isFile() || entry.name.endsWith(temporarySuffix) || entry.parentPath === join(from, redoLogFolder))
+      continue
+    const folder = join(to, entry.parentPath.slice(from.length))
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
+    copyFileSync(join(entry.parentPath, entry.name), join(folder, entry.name))
+  }
+  return null
+}

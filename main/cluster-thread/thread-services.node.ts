@@ -1,0 +1,91 @@
+import type { ApiCalls, ApiStreams } from '../../preload/contract/api.ts'
+import type { EtcdCalls } from '../../preload/contract/etcd.ts'
+import type { FaultCalls } from '../../preload/contract/faults.ts'
+import type { ImageCalls, ImageStreams } from '../../preload/contract/images.ts'
+import type { ObserveCalls, ObserveStreams } from '../../preload/contract/observe.ts'
+import type { PacketCalls } from '../../preload/contract/packet.ts'
+import type { ArgumentOf, EventOf, ResultOf } from '../../preload/contract/services.ts'
+import type { TimeCalls, TimeStreams } from '../../preload/contract/time.ts'
+import type { TrafficCalls, TrafficStreams } from '../../preload/contract/traffic.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { tracePacket } from '../external-input/packet-trace.ts'
+import { bounded } from './bounded.node.ts'
+import { sendOnce, stream, watch } from './api-service.node.ts'
+import { readEtcd, readHistory } from './etcd-service.node.ts'
+import { listenImages } from './images-service.node.ts'
+import { listenTime, listenTimeline, timeCalls } from './time-service.node.ts'
+import { listenTraffic, trafficCalls } from './traffic-service.node.ts'
+
+type ThreadCalls = ApiCalls &
+  EtcdCalls &
+  ObserveCalls &
+  TimeCalls &
+  FaultCalls &
+  ImageCalls &
+  PacketCalls &
+  TrafficCalls
+type ThreadStreams = ApiStreams & ImageStreams & ObserveStreams & TimeStreams & TrafficStreams
+
+/** The calls and streams of the window's contract that the cluster thread serves. */
+export interface ThreadServices {
+  readonly calls: {
+    readonly [N in keyof ThreadCalls]: (
+      argument: ArgumentOf<ThreadCalls[N]>,
+    ) => Promise<ResultOf<ThreadCalls[N]>> | ResultOf<ThreadCalls[N]>
+  }
+  readonly streams: {
+    readonly [N in keyof ThreadStreams]: (
+      argument: ArgumentOf<ThreadStreams[N]>,
+      emit: (event: EventOf<ThreadStreams[N]>) => void,
+      end: (error?: unknown) => void,
+    ) => () => void
+  }
+}
+
+export function threadServices(cluster: Cluster): ThreadServices {
+  const { observer } = cluster
+  return {
+    calls: {
+      'api.request': (request) => sendOnce(cluster, request),
+      'etcd.range': (range) => readEtcd(cluster, range),
+      'etcd.history': (wanted) => readHistory(cluster, wanted),
+      'observe.rootOf': ({ spanId }) => ({ rootId: observer.traces.rootOf(spanId) }),
+      'packet.trace': (request) => tracePacket(cluster, request),
+      'images.setPlaceholder': (choice) => (cluster.images.choose(choice), null),
+      ...timeCalls(cluster),
+      ...trafficCalls(cluster),
+      'faults.powerOff': ({ machine }) => (cluster.fault({ type: 'powerOff', machine }), null),
+      'faults.powerOn': ({ machine }) => (cluster.fault({ type: 'powerOn', machine }), null),
+      'faults.partition': ({ a, b }) => (cluster.fault({ type: 'partition', a, b }), null),
+      'faults.heal': ({ a, b }) => (cluster.fault({ type: 'heal', a, b }), null),
+      'faults.terminateInstance': ({ instance }) => (cluster.fault({ type: 'terminateInstance', instance }), null),
+      'faults.cloudTrouble': ({ latencyMs, errorRate }) => (
+        cluster.fault({
+          type: 'cloudTrouble',
+          trouble: { latencyMs: bounded(latencyMs, 0, 600_000), errorRate: bounded(errorRate, 0, 1), operations: [] },
+        }),
+        null
+      ),
+      'faults.kill': ({ processId }) => (cluster.fault({ type: 'kill', processId }), null),
+    },
+    streams: {
+      'api.watch': ({ path, accept }, emit, end) => watch(cluster, path, accept, emit, end),
+      'api.stream': ({ path }, emit, end) => stream(cluster, path, emit, end),
+      'observe.machinery': (_, emit) => observer.listenMachinery(emit),
+      'observe.messages': (_, emit) => observer.messages.listen(emit),
+      'observe.topic': ({ processId, topic }, emit, end) => observer.listenTopic(processId, topic, emit, end),
+      'observe.journal': ({ processId, tail }, emit, end) =>
+        observer.listenJournal(processId, bounded(tail, 0, 2_000), emit, end),
+      'observe.traces': ({ limit, userOnly }, emit) => observer.listenTraces(bounded(limit, 1, 400), userOnly, emit),
+      'observe.request': ({ spanId }, emit) => observer.requests.listenRequest(spanId, emit),
+      'observe.reconcileWrites': ({ spanIds }, emit) => observer.requests.listenReconciles(spanIds, emit),
+      'observe.metrics': ({ source }, emit) => observer.metrics.listen(source, emit),
+      'observe.explanation': ({ rootIds }, emit) => observer.traces.listenExplanation(rootIds, emit),
+      'observe.trace': ({ rootId }, emit) => observer.listenTrace(rootId, emit),
+      'images.state': (_, emit) => listenImages(cluster, emit),
+      'time.timeline': (_, emit) => listenTimeline(cluster, emit),
+      'traffic.state': (_, emit) => listenTraffic(cluster, emit),
+      'time.state': (_, emit) => listenTime(cluster, emit),
+    },
+  }
+}

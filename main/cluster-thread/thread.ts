@@ -1,0 +1,83 @@
+import type { LabFrame, WindowFrame } from '../../preload/contract/frames.ts'
+import type { BranchProgress, ExactMoment } from '../../preload/contract/moment.ts'
+import type { Pki } from '../control-plane/apiserver/pki/pki.node.ts'
+import type { DownloadRequest, DownloadResult } from '../kernel/downloads.ts'
+import type { UnknownImagePolicy } from '../node/runtime/images/remote/lab-registries.ts'
+import type { ReplayPlan, ReplayRefusal } from '../replay/recording.ts'
+import type { ClusterSpec } from '../cluster/spec/spec.ts'
+
+/** A cluster thread's options, sent as its first message. */
+export interface ThreadOptions {
+  readonly spec: ClusterSpec
+  /** Start with workloads stopped. */
+  readonly safe: boolean
+  readonly unknownImages: UnknownImagePolicy
+  /** The lab runs a lesson from a folder, so it may not call external webhooks. */
+  readonly untrustedLesson?: boolean
+  /** The API server's port on 127.0.0.1. 0 means any free port. */
+  readonly port: number
+  /** The lab's folder. */
+  readonly folder: string
+  /** The folder of the machines' disks. If absent, the lab is ephemeral. */
+  readonly disks?: string
+  /** The host folder that is mounted at ~/workspace on the first control-plane node. */
+  readonly workspace: string
+  /** The recording's folder and size limit. */
+  readonly recording: { readonly folder: string; readonly bytesMax?: number }
+  /** Starts as a branch, by replaying another thread's run. */
+  readonly branch?: { readonly plan: ReplayPlan; readonly paused: boolean }
+  /** Virtual ms per wall ms. 0 means unlimited. */
+  readonly speed: number
+  /** Certificates and keys, kept with the lab so that a kubeconfig stays valid over restarts. */
+  readonly pki?: Pki
+  /** The wall time at which the user started the lab, to measure start-up time. */
+  readonly launchedAt: number
+}
+
+export type DownloadReply =
+  | { readonly type: 'download-prompt'; readonly id: number }
+  | { readonly type: 'download-result'; readonly id: number; readonly result: DownloadResult }
+
+export type ToThread =
+  | { readonly type: 'frame'; readonly frame: WindowFrame }
+  | DownloadReply
+  | { readonly type: 'download-granted'; readonly origin: string }
+  | { readonly type: 'stop' }
+
+export type FromThread =
+  | { readonly type: 'frame'; readonly frame: LabFrame }
+  /** The API server is listening on this port. */
+  | {
+      readonly type: 'listening'
+      readonly port: number
+      readonly kubeconfig: string
+      readonly pki: Pki
+      readonly console: { readonly url: string; readonly token: string }
+    }
+  /** etcd's endpoint for etcdctl is open. */
+  | {
+      readonly type: 'etcd'
+      readonly access: {
+        readonly endpoint: string
+        readonly ca: string
+        readonly certificate: string
+        readonly key: string
+      }
+    }
+  /** The cluster is not ready yet. If `cause` is set, it needs a repair. */
+  | { readonly type: 'progress'; readonly progress: string; readonly cause?: string }
+  | { readonly type: 'download'; readonly id: number; readonly request: DownloadRequest }
+  | { readonly type: 'download-cancel'; readonly id: number }
+  | { readonly type: 'replaying'; readonly progress: BranchProgress }
+  /** The branch is live. */
+  | { readonly type: 'branched'; readonly moment: ExactMoment }
+  | ({ readonly type: 'branch-refused' } & ReplayRefusal)
+  | { readonly type: 'heartbeat' }
+  | { readonly type: 'warning'; readonly message: string }
+  /** Every node is Ready. */
+  | { readonly type: 'ready'; readonly startupMs: number }
+  /** A fatal error. `usage` marks one that the user can fix, such as a port in use. */
+  | { readonly type: 'failed'; readonly message: string; readonly usage: boolean }
+  | { readonly type: 'stopped' }
+
+export type { Pki } from '../control-plane/apiserver/pki/pki.node.ts'

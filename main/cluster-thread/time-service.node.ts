@@ -1,0 +1,115 @@
+import { BridgeError } from '../../preload/contract/bridge.ts'
+import type { LabServices } from '../../preload/contract/services.ts'
+import type { TimeCalls, TimelineEntry, TimelineState, TimeState } from '../../preload/contract/time.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { pastList } from '../observer/timeline/past-list.ts'
+import { isRequest } from '../observer/explain/trace-index.ts'
+import { bounded } from './bounded.node.ts'
+
+/** Twice a second while running, which is enough for the window's clock. */
+const clockPeriodMs = 500
+const steadyPeriodMs = 1_250
+const stepMaxMs = 60_000
+/** Lets a write's response reach its client, so that a step returns the prompt. */
+const responseMs = 0.45
+const replicationMs = 0.65
+
+export function timeCalls(cluster: Cluster): Pick<LabServices['calls'], keyof TimeCalls> {
+  const { pacer, timeline } = cluster
+  const requirePaused = (): void => {
+    if (pacer.state !== 'paused')
+      throw new BridgeError({ code: 'invalid', message: 'the clock is running: pause it before stepping' })
+  }
+  const instant = (at: number): number => Math.max(timeline.from, bounded(at, 0, Number.MAX_SAFE_INTEGER))
+  return {
+    'time.pause': async () => {
+      if (pacer.state === 'running') {
+        pacer.pause()
+        // Run the inputs that have already arrived first, or later ones would overtake them.
+        await pacer.stepTo(pacer.stamp())
+      }
+      return cluster.timeState()
+    },
+    'time.resume': () => (pacer.resume(), cluster.timeState()),
+    'time.step': async (step) => {
+      requirePaused()
+      if ('events' in step) await cluster.stepEvents(bounded(step.events, 1, 100_000))
+      else await cluster.stepDuration(bounded(step.durationMs, 0, 86_400_000))
+      return cluster.timeState()
+    },
+    'time.stepToChange': () => (requirePaused(), stepToChange(cluster)),
+    'time.setSpeed': ({ speed }) => {
+      pacer.setSpeed(speed === 0 ? Infinity : bounded(speed, Number.MIN_VALUE, 1_000))
+      return cluster.timeState()
+    },
+    'time.findChange': ({ at, direction }) => {
+      const start = instant(at)
+      const { changes, from } = timeline
+      if (direction === 'next') return changes.find(({ time }) => time > start) ?? null
+      return changes.findLast(({ time }) => time < start && time >= from) ?? null
+    },
+    'time.listAt': ({ at, path, table }) => {
+      const time = Math.min(instant(at), cluster.kernel.now())
+      return JSON.stringify(pastList(timeline.objects, String(path), time, table))
+    },
+    'time.range': () => ({ from: timeline.from, now: cluster.kernel.now() }),
+    'time.inventory': ({ since, at }) => timeline.objects.inventory(since, instant(at)),
+    'time.objectsAt': ({ at, storagePrefix, keys }) => timeline.objects.json(storagePrefix, keys, instant(at)),
+    'time.machineryAt': ({ at }) => timeline.machinery.at(instant(at)),
+  }
+}
+
+async function stepToChange({ kernel, pacer, loadBalancer, timeline: { changes } }: Cluster): Promise<TimelineEntry[]> {
+  const last = changes.at(-1)
+  const changed = (): boolean => changes.at(-1) !== last
+  let cause = 0
+  await pacer.stepTo(kernel.now() + stepMaxMs, () => {
+    cause = kernel.trace.current
+    return changed()
+  })
+  if (changed()) {
+    let request = kernel.trace.get(cause)
+    while (request && !isRequest(request)) request = kernel.trace.get(request.parent)
+    // Another API server may respond after this one sees the change. Waiting longer would admit the next write.
+    if (loadBalancer) await pacer.stepTo(kernel.now() + replicationMs, () => request?.end !== undefined)
+    await pacer.stepTo(kernel.now() + responseMs)
+  }
+  return changes.slice(last ? changes.lastIndexOf(last) + 1 : 0)
+}
+
+export function listenTimeline({ timeline }: Cluster, emit: (state: TimelineState) => void): () => void {
+  let sent: TimelineState | undefined
+  const send = (): void => {
+    const { from } = timeline
+    const marks = timeline.marks.filter(({ time }) => time >= from)
+    if (sent?.from !== from || sent.marks.at(-1) !== marks.at(-1)) emit((sent = { from, marks }))
+  }
+  const timer = setInterval(send, clockPeriodMs)
+  send()
+  return () => clearInterval(timer)
+}
+
+export function listenTime(cluster: Cluster, emit: (state: TimeState) => void): () => void {
+  let last = { wall: 0, now: 0 }
+  const post = (): void => {
+    const state = cluster.timeState()
+    last = { wall: performance.now(), now: state.now }
+    emit(state)
+  }
+  // The window extrapolates the clock between messages, and needs few of them while that stays accurate.
+  const isPredictable = (): boolean => {
+    const { now, speed } = cluster.timeState()
+    const elapsed = performance.now() - last.wall
+    const drift = Math.abs(now - last.now - elapsed)
+    return speed === 1 && elapsed < steadyPeriodMs && drift < clockPeriodMs / 2
+  }
+  const timer = setInterval(() => {
+    if (cluster.pacer.state === 'running' && !isPredictable()) post()
+  }, clockPeriodMs)
+  const forget = cluster.onTimeChange(post)
+  post()
+  return () => {
+    clearInterval(timer)
+    forget()
+  }
+}

@@ -1,0 +1,236 @@
+import { checkPrimeSync } from 'node:crypto'
+import { parentPort } from 'node:worker_threads'
+import type { LabFrame } from '../../preload/contract/frames.ts'
+import { serveWindow } from '../../preload/contract/serve.ts'
+import type { LabServices } from '../../preload/contract/services.ts'
+import { useNativeCurves } from '../api/machinery/x509/ecdsa.ts'
+import { usePrimalityTest } from '../api/machinery/x509/rsa.ts'
+import { nativeCurves } from '../api/machinery/x509/native-curves.node.ts'
+import { nodeHost } from '../kernel/host.node.ts'
+import { createPki } from '../control-plane/apiserver/pki/pki.node.ts'
+import { httpsTransport } from '../control-plane/apiserver/outbound/https.node.ts'
+import { requestSignatureProblem } from '../control-plane/apiserver/pki/request-signature.node.ts'
+import { es256Tokens } from '../control-plane/apiserver/pki/tokens.node.ts'
+import { Cluster } from '../cluster/cluster.ts'
+import { openConsole, type Console } from '../console/console.node.ts'
+import { withConsoleServices } from '../console/console-services.ts'
+import { publishPort } from './listeners/port-forwarder.node.ts'
+import type { PublishPort } from '../node-commands/clients/listening.ts'
+import { openPortForwarders, type PortForwarders } from './listeners/port-forwarders.node.ts'
+import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
+import { openApiListener, type ApiListener } from './listeners/api-listener.node.ts'
+import type { EtcdEndpoints } from './listeners/etcd-listener.node.ts'
+import type { FromThread, ThreadOptions, ToThread } from './thread.ts'
+import { renewKeyPairs, renewNodeCertificates } from '../cluster/startup/renew-certificates.ts'
+import type { RunStart } from '../replay/recording.ts'
+import { discardedDisks } from '../replay/starting-disks.ts'
+import { editedFiles } from '../node/runtime/persisted-files.ts'
+import { StoredDisks } from '../disk-storage/stored-disks.node.ts'
+import { BranchStart } from './branch.node.ts'
+import { threadDownloads } from './downloads.node.ts'
+import { RunRecording } from './recording.node.ts'
+import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'
+import {
+  damageFailure,
+  gatedFrames,
+  gatedTransport,
+  guardedTransport,
+  readRevisionFloor,
+  storedDisks,
+  withStorageCalls,
+} from './storage.node.ts'
+import { StoredClock } from './stored-clock.node.ts'
+import { threadServices } from './thread-services.node.ts'
+
+/**
+ * The cluster's worker thread. It boots and paces the cluster, serves its API on a real socket, and serves its views to
+ * the lab.
+ */
+const port = parentPort!
+const post = (message: FromThread): void => port.postMessage(message)
+
+/** etcd's endpoint opens after this long, even if not every node is Ready. */
+const etcdOpenTimeoutMs = 5_000
+
+/**
+ * The first part of a run is at full speed. A new lab starts this far in the past, so that boot ends at the host's
+ * time.
+ */
+const bootMs = 30_000
+/** A lead of up to this much over the host's clock results from quick restarts, and is slewed away. */
+const slewMaxMs = 600_000
+/** How much real time one write of the stored clock covers. */
+const clockMarginMs = 10_000
+
+const warn = (message: string): void => post({ type: 'warning', message })
+let clock: StoredClock | undefined
+let stored: StoredDisks | undefined
+
+/** Messages that arrive before the cluster exists. */
+const early: unknown[] = []
+const keep = (message: unknown): void => void early.push(message)
+
+async function run(): Promise<void> {
+  port.on('message', keep)
+  await new Promise((resolve) => port.once('message', resolve))
+  const options = early.shift() as ThreadOptions
+  let store = discardedDisks
+  if (options.disks !== undefined) {
+    stored = new StoredDisks(options.disks, { warn })
+    clock = new StoredClock(options.disks, (time) => stored?.saveClock(time), warn)
+    store = storedDisks(options.disks, stored)
+  }
+  useNativeCurves(nativeCurves)
+  usePrimalityTest(checkPrimeSync)
+  const start = options.branch?.plan.start ?? newRun(options)
+  const { epoch, pki, revisionFloor } = start
+  const branch = options.branch && new BranchStart(options.branch)
+  const disks = branch?.disks ?? store
+  const recording = new RunRecording(options, start, disks)
+  const outside = httpsTransport()
+  const downloads = threadDownloads(post)
+  const publish: PublishPort = (machine, to) => publishPort(cluster, machine, to)
+  const cluster: Cluster = new Cluster({
+    spec: options.spec,
+    host: nodeHost,
+    epoch,
+    safe: options.safe,
+    tokens: es256Tokens(pki.tokenKey),
+    verifyRequest: requestSignatureProblem,
+    caCertificate: pki.ca.certificate,
+    keyPairs: pki,
+    images: imageCatalogue,
+    unknownImages: options.unknownImages,
+    publishPort: branch?.deferring(publish) ?? publish,
+    download: downloads.download,
+    performOutbound: guardedTransport(options, gatedTransport(outside.perform, stored)),
+    outputGate: stored?.gate,
+    revisionFloor,
+    ...recording.clusterOptions,
+  })
+  if (stored) stored.unsaved = editedFiles(cluster.kernel)
+  recording.follow(cluster)
+  reportFaults(cluster, post)
+  sendHeartbeats(cluster, post)
+  const isCancelled = (): boolean => early.some((message) => (message as ToThread).type === 'stop')
+  const reached = await branch?.replay(cluster, () => boot(cluster), recording.workspace, { tell: post, isCancelled })
+  if (reached && 'refusal' in reached) {
+    recording.close()
+    post({ type: 'branch-refused', ...reached })
+    return port.close()
+  }
+  let apiListener: ApiListener
+  let etcdEndpoints: EtcdEndpoints | undefined
+  try {
+    apiListener = await openApiListener(cluster, pki, options.port)
+  } catch (error) {
+    const inUse =
+      (error as NodeJS.ErrnoException).code === 'EADDRINUSE' || (error as NodeJS.ErrnoException).code === 'EACCES'
+    return post({
+      type: 'failed',
+      message: inUse
+        ? `port ${options.port} on 127.0.0.1 cannot be used: ${(error as NodeJS.ErrnoException).code}`
+        : (error as Error).message,
+      usage: inUse,
+    })
+  }
+  const console = await openConsole(cluster)
+  const forwarders = openPortForwarders(cluster, (line) => process.stderr.write(`orrery: ${line}\n`))
+  const services = withConsoleServices(
+    cluster,
+    recording.withCalls(withStorageCalls(cluster, stored, threadServices(cluster))),
+    publish,
+  )
+  const window = serveWindow(
+    services as LabServices,
+    gatedFrames((frame: LabFrame) => post({ type: 'frame', frame }), stored),
+  )
+  const receive = (message: ToThread): void => {
+    if (message.type === 'frame') window.receive(message.frame)
+    else if (message.type === 'download-granted') cluster.network.downloads.granted(message.origin)
+    else if (message.type !== 'stop') downloads.receive(message)
+    else {
+      etcdEndpoints?.close()
+      downloads.close()
+      recording.close()
+      void stop(cluster, apiListener, console, forwarders).finally(() => outside.close())
+    }
+  }
+  recording.goLive()
+  if (branch) branch.goLive(cluster, options.speed)
+  else {
+    boot(cluster)
+    startClock(cluster, options)
+  }
+  reportStartup(cluster, (message) => post(options.safe ? message : (damageFailure(message, options.disks) ?? message)))
+  post({
+    type: 'listening',
+    port: apiListener.port,
+    kubeconfig: apiListener.kubeconfig,
+    pki,
+    console: { url: console.url, token: console.token },
+  })
+  port.on('message', receive).off('message', keep)
+  for (const message of early.splice(0)) receive(message as ToThread)
+  // gRPC is slow to load, so etcd's endpoint opens after the cluster is ready, or after a timeout.
+  let opening: Promise<void> | undefined
+  const openEtcd = (): Promise<void> =>
+    (opening ??= import('./listeners/etcd-listener.node.ts').then(async ({ openEtcdEndpoints }) => {
+      etcdEndpoints = await openEtcdEndpoints(cluster, pki)
+      post({ type: 'etcd', access: etcdEndpoints.access })
+    }))
+  const late = setTimeout(() => void openEtcd(), etcdOpenTimeoutMs)
+  // Deferred, so that it follows the `ready` message of a branch that is ready.
+  if (reached) setImmediate(() => post({ type: 'branched', moment: reached }))
+  await cluster.ready
+  if (stored) await stored.settle().catch(() => {})
+  post({ type: 'ready', startupMs: Date.now() - options.launchedAt })
+  clearTimeout(late)
+  openEtcd().catch(fail)
+}
+
+function newRun({ pki, folder }: ThreadOptions): RunStart {
+  const epoch = Math.max(Date.now() - bootMs, clock?.bound ?? 0)
+  return {
+    epoch,
+    pki: pki ? renewKeyPairs(pki, epoch) : createPki({ now: Date.now() }),
+    revisionFloor: readRevisionFloor(folder),
+  }
+}
+
+function boot(cluster: Cluster): void {
+  renewNodeCertificates(cluster)
+  cluster.boot()
+  // Node group instances exist only once the cloud has booted.
+  if (cluster.cloud) renewNodeCertificates(cluster)
+}
+
+function startClock({ pacer, kernel }: Cluster, options: ThreadOptions): void {
+  pacer.beforeAdvance((time) => clock?.reserve(time, clockMarginMs * Math.min(pacer.speed, 30)))
+  pacer.setSpeed(options.speed === 0 ? Infinity : options.speed)
+  const wall = Date.now()
+  const leadMs = Math.max(0, kernel.now() + bootMs - wall)
+  pacer.resume(wall + leadMs)
+  if (options.speed === 1 && leadMs <= slewMaxMs) pacer.slew(leadMs)
+}
+
+async function stop(
+  cluster: Cluster,
+  apiListener: ApiListener,
+  console: Console,
+  forwarders: PortForwarders,
+): Promise<void> {
+  await Promise.all([apiListener.close(), console.close(), forwarders.close()])
+  await cluster.stop()
+  clock?.save(cluster.kernel.now())
+  await stored?.close()
+  post({ type: 'stopped' })
+  port.close()
+}
+
+function fail(error: unknown): void {
+  post({ type: 'failed', message: error instanceof Error ? error.message : String(error), usage: false })
+}
+
+/** The loader saves this thread's bytecode once this resolves. */
+export const started = run().catch(fail)

@@ -1,0 +1,52 @@
+import type { OutboundTransport } from '../../control-plane/apiserver/outbound/egress.ts'
+import type { RequestVerifier } from '../../control-plane/apiserver/registry/signing-request-hooks.ts'
+import type { Tokens } from '../../control-plane/apiserver/pki/tokens.ts'
+import type { DiskBacking } from '../../kernel/disk.ts'
+import type { Downloader } from '../../kernel/downloads.ts'
+import type { Host } from '../../kernel/host.ts'
+import type { OutputGate } from '../../kernel/output-gate.ts'
+import type { CatalogueData } from '../../node/runtime/images/catalogue.ts'
+import type { UnknownImagePolicy } from '../../node/runtime/images/remote/lab-registries.ts'
+import type { SharedFolder } from '../../node/runtime/files/shared-folder.ts'
+import type { PublishPort } from '../../node-commands/clients/listening.ts'
+import type { ClusterSpec } from './spec.ts'
+
+export interface ClusterOptions {
+  readonly spec: ClusterSpec
+  readonly host: Host
+  /** The start time of the run, in virtual ms since the Unix epoch. */
+  readonly epoch: number
+  readonly tokens: Tokens
+  /** Verifies the signatures of certificate signing requests. If absent, they are not verified. */
+  readonly verifyRequest?: RequestVerifier
+  /** Calls webhooks outside the simulation. If absent, no request leaves it. */
+  readonly performOutbound?: OutboundTransport
+  /** The lab's download gate. If absent, every download is refused. */
+  readonly download?: Downloader
+  /** The cluster CA's certificate (PEM), for service accounts. */
+  readonly caCertificate: string
+  /**
+   * The keys and certificates (PEM) that kubeadm writes on a control-plane node. If absent, certificate signing
+   * requests are not signed, and kubelets authenticate without their own certificates.
+   */
+  readonly keyPairs?: Readonly<
+    Record<'ca' | 'server' | 'admin', { readonly certificate: string; readonly key: string }>
+  > & { /** The key (PEM) that signs service account tokens. */ readonly tokenKey?: string }
+  readonly images: CatalogueData
+  /** Default `fail`. */
+  readonly unknownImages?: UnknownImagePolicy
+  /** A machine's durable storage. If absent, disks are in memory only. */
+  readonly backingOf?: (machine: string) => DiskBacking
+  /** Delays output to real sockets until disk writes are durable. If absent, output is sent at once. */
+  readonly outputGate?: OutputGate
+  /** etcd skips ahead to this revision and compacts, so that clients from before a restore relist. */
+  readonly revisionFloor?: number
+  /** Mounted at ~/workspace on the first control-plane node. */
+  readonly workspace?: SharedFolder
+  /** Opens a host port for `kubectl port-forward` and `proxy`. If absent, they listen on the node only. */
+  readonly publishPort?: PublishPort
+  /** A safe start: only the cluster's own containers run. */
+  readonly safe?: boolean
+  /** Freezes shared objects, so that tests catch mutation. */
+  readonly freeze?: boolean
+}

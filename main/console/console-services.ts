@@ -1,0 +1,70 @@
+import type { TrafficScore } from '../../preload/contract/traffic.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import type { PublishPort } from '../node-commands/clients/listening.ts'
+import type { ScoreCommand } from '../live-traffic/inputs.ts'
+import { consoleLabel, ConsoleSessions, type ConsoleInput, type ConsoleOpen } from './console-sessions.ts'
+import { portPublisher, type NodePort } from './published-ports.ts'
+import { commandRunner, type CommandResult, type NodeCommand } from './run-command.ts'
+
+export type LoginEvent =
+  | { readonly type: 'output'; readonly bytes: Uint8Array }
+  | { readonly type: 'unreachable'; readonly reason: string }
+  | { readonly type: 'exit'; readonly exitCode: number; readonly lost: boolean }
+
+export type LoginInput = Exclude<ConsoleInput, ConsoleOpen>
+
+/** The login services, which only the lab can call, not a window. */
+export interface ConsoleBridge {
+  call(name: 'console.input', input: LoginInput): Promise<unknown>
+  call(name: 'console.run', command: NodeCommand): Promise<CommandResult>
+  call(name: 'console.publish', target: NodePort): Promise<number>
+  call(name: 'console.score', command: ScoreCommand): Promise<TrafficScore | undefined>
+  listen(name: 'console.login', open: ConsoleOpen, onEvent: (event: LoginEvent) => void, onEnd: () => void): () => void
+}
+
+interface Services {
+  readonly calls: object
+  readonly streams: object
+}
+
+/** Adds the logins of terminal tabs to the services of the cluster thread. */
+export function withConsoleServices(cluster: Cluster, services: Services, publish: PublishPort): Services {
+  const sessions = new ConsoleSessions(cluster)
+  const enter = (input: LoginInput): void => cluster.inputs.enter(consoleLabel, input, () => sessions.apply(input))
+  const login = (open: ConsoleOpen, emit: (event: LoginEvent) => void): (() => void) => {
+    const reason = whyUnreachable(cluster, open.machine)
+    if (reason) {
+      emit({ type: 'unreachable', reason })
+      return () => {}
+    }
+    cluster.inputs.enter(consoleLabel, open, () =>
+      sessions.apply(open, {
+        onOutput: (_, bytes) => emit({ type: 'output', bytes }),
+        onExit: (exitCode, lost) => emit({ type: 'exit', exitCode, lost }),
+      }),
+    )
+    return () => enter({ type: 'close', id: open.id })
+  }
+  return {
+    calls: {
+      ...services.calls,
+      'console.input': enter,
+      'console.run': commandRunner(cluster, sessions),
+      'console.publish': portPublisher(cluster, publish),
+      'console.score': (command: ScoreCommand) => cluster.load.score(command),
+    },
+    streams: { ...services.streams, 'console.login': login },
+  }
+}
+
+/** Has no side effects, so a tab that retries adds no inputs to the recording. */
+function whyUnreachable(cluster: Cluster, machine: string): string | undefined {
+  const nodes = [...cluster.nodes.values()]
+  const controlPlane = nodes.find(({ spec }) => spec.role === 'control-plane')
+  const node = machine === '' ? controlPlane : nodes.find(({ spec }) => [spec.name, spec.address].includes(machine))
+  if (!node || !controlPlane) return undefined
+  if (!node.machine.poweredOn) return `${node.spec.name} is down`
+  return cluster.network.isPartitioned(controlPlane.spec.name, node.spec.name)
+    ? `${node.spec.name} is unreachable`
+    : undefined
+}

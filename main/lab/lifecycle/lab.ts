@@ -1,0 +1,414 @@
+import { removePath, removePathSync } from '../../kernel/busy-files.node.ts'
+import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { basename, dirname, join, resolve as resolvePath } from 'node:path'
+import type { Worker } from 'node:worker_threads'
+import type { ReplayPlan } from '../../replay/recording.ts'
+import type { ClusterSpec } from '../../cluster/spec/spec.ts'
+import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
+import type { FromThread, ThreadOptions, ToThread } from '../../cluster-thread/thread.ts'
+import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
+import type { FramePort, LabFrame, PortState, WindowFrame } from '../../../preload/contract/frames.ts'
+import type { LabState } from '../../../preload/contract/lab.ts'
+import type { BranchProgress, ExactMoment } from '../../../preload/contract/moment.ts'
+import { BranchError } from '../errors/branch-error.ts'
+import { startThread } from './cluster-thread.ts'
+import { DownloadGate, type DownloadFlags } from '../downloads/gate.ts'
+import { serveDownloads } from '../downloads/thread-link.ts'
+import { mergeKubeconfigFile } from './kubeconfig-file.ts'
+import { readLabFile, writeLabFile, writePrivate } from '../store/lab-file.ts'
+import { lockLab } from '../store/lock.ts'
+import { prepareFolder } from '../store/prepare-folder.ts'
+import { addSamples } from '../store/samples.ts'
+import { createTemporaryFolder, removeTemporaryFolder } from '../store/temporary-folder.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
+import { Watchdog } from './watchdog.ts'
+import { initCommand } from '../specs/templates.ts'
+
+export { LabUsageError }
+
+/** A stop saves every volume, which takes a while if they are large. */
+const stopTimeoutMs = 30_000
+const unresponsiveStopTimeoutMs = 5_000
+
+const warningsMax = 5
+
+export interface LabOptions {
+  readonly name: string
+  readonly spec: ClusterSpec
+  /** Folder of all labs and settings. */
+  readonly home: string
+  /** The product's own folder (resources/, out/). */
+  readonly product: string
+  readonly ephemeral: boolean
+  /** Stores an ephemeral lab in this folder, which is its creator's to remove. It stays out of the list of labs. */
+  readonly keptIn?: string
+  readonly port: number
+  readonly speed: number
+  readonly safe?: boolean
+  /** Default `ask`. */
+  readonly unknownImages?: ThreadOptions['unknownImages']
+  readonly kubeconfigPath?: string
+  /** `temporaryCache`: the cache is in the lab's own folder, not shared under `home`. */
+  readonly downloads?: DownloadFlags & { readonly temporaryCache?: boolean }
+  /** Runs a lesson from a folder, which is trusted as little as an imported lab. */
+  readonly untrustedLesson?: boolean
+  /** Holds an exam task: its workspace gets no samples, and its terminals start on the jump host. */
+  readonly exam?: boolean
+  readonly host: LabState['host']
+  readonly launchedAt: number
+  /** Lowers the limit of the run's recording, for tests and benchmarks. 0 records nothing. */
+  readonly recordingBytesMax?: number
+}
+
+interface BranchSource {
+  /** The original's name. */
+  readonly lab: string
+  readonly plan: ReplayPlan
+  readonly paused: boolean
+  readonly onProgress?: (progress: BranchProgress) => void
+}
+
+/** One cluster and its files: starts it in a thread of its own, keeps what has to outlive it, tells how it is. */
+export class Lab {
+  readonly options: LabOptions
+  readonly folder: string
+  readonly kubeconfigPath: string
+  readonly gate: DownloadGate
+  /** Whether the next start leaves workloads stopped. */
+  safe: boolean
+  readonly #listeners = new Set<(state: LabState) => void>()
+  #state: LabState
+  #worker: Worker | undefined
+  #bridge: Bridge | undefined
+  #stopping: Promise<void> | undefined
+  #terminated: Promise<unknown> | undefined
+  #unlock: (() => void) | undefined
+  #error: Error | undefined
+  #origin: Lab['origin']
+
+  constructor(options: LabOptions) {
+    this.options = options
+    this.safe = options.safe ?? false
+    this.folder =
+      options.keptIn ??
+      (options.ephemeral ? createTemporaryFolder('orrery-') : join(options.home, 'labs', options.name))
+    this.kubeconfigPath = options.kubeconfigPath ?? this.ownKubeconfigPath
+    const isCacheTemporary = options.ephemeral && options.downloads?.temporaryCache
+    this.gate = new DownloadGate({
+      ...options.downloads,
+      cacheFolder: join(isCacheTemporary ? this.folder : options.home, 'cache', 'downloads'),
+      settingsPath: join(options.home, 'settings.json'),
+      isUntrusted: () => options.untrustedLesson === true || existsSync(join(this.folder, untrustedFile)),
+    })
+    this.#state = {
+      name: options.name,
+      phase: 'starting',
+      version: versionOf(options.product),
+      kubernetesVersion,
+      host: options.host,
+      platform: process.platform,
+      server: '',
+      kubeconfigPath: this.kubeconfigPath,
+      nodes: options.spec.machines.map((machine) => machine.name),
+      seed: options.spec.seed,
+      ephemeral: options.ephemeral,
+    }
+  }
+
+  get state(): LabState {
+    return this.#state
+  }
+
+  /** Why the phase is `failed`. */
+  get error(): Error | undefined {
+    return this.#error
+  }
+
+  /** Where a running branch split off. Undefined for any other lab. */
+  get origin(): { readonly lab: string; readonly moment: ExactMoment } | undefined {
+    return this.#worker && this.#origin
+  }
+
+  /** The stored spec; `options.spec` applies to a new lab only. */
+  get spec(): ClusterSpec {
+    return readLabFile(this.folder)?.spec ?? this.options.spec
+  }
+
+  /** Folder in which terminals start; the sample manifests are there. */
+  get workspace(): string {
+    return join(this.folder, 'workspace')
+  }
+
+  /** Where the terminal's systemctl, journalctl and ssh find the machines. */
+  get consolePath(): string {
+    return join(this.folder, 'console.json')
+  }
+
+  /** A kubeconfig that holds this lab only; `kubeconfigPath` may hold the user's other clusters too. */
+  get ownKubeconfigPath(): string {
+    return join(this.folder, 'kubeconfig')
+  }
+
+  /** Where etcdctl finds the cluster's etcd. */
+  get etcdPath(): string {
+    return join(this.folder, 'etcd.json')
+  }
+
+  /** The thread's services, for windows. Undefined while there is no thread. */
+  get bridge(): Bridge | undefined {
+    return this.#bridge
+  }
+
+  onChange(listener: (state: LabState) => void): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+
+  /** Takes the lab's lock until `release` or `dispose`. Throws LabUsageError if another process has it. */
+  acquire(): void {
+    const { home, name, ephemeral, keptIn } = this.options
+    if (keptIn) this.#unlock ??= this.#inFolder(() => lockLab(dirname(keptIn), basename(keptIn)))
+    else if (!ephemeral) this.#unlock ??= this.#inFolder(() => lockLab(home, name))
+  }
+
+  /** Releases the lock of a stopped lab. */
+  release(): void {
+    this.#unlock?.()
+    this.#unlock = undefined
+  }
+
+  /** Starts the cluster. Resolves when it is ready or degraded; rejects with LabUsageError or what broke. */
+  start(launchedAt = this.#state.phase === 'starting' ? this.options.launchedAt : Date.now()): Promise<LabState> {
+    if (this.origin) return Promise.resolve(this.#state)
+    this.#error = this.#origin = undefined
+    this.#state = { ...this.#state, warnings: undefined, crashed: undefined }
+    try {
+      this.acquire()
+      const warning = this.#inFolder(() => prepareFolder(this.folder))
+      if (warning) this.warn(warning)
+      if (this.options.exam) this.#inFolder(() => mkdirSync(this.workspace, { recursive: true }))
+      else this.#inFolder(() => addSamples(this.folder, this.options.product))
+      return this.#startThread(launchedAt, true)
+    } catch (error) {
+      return Promise.reject(this.#failed(error as Error))
+    }
+  }
+
+  /** Starts a new ephemeral lab by replaying another's run. Rejects with BranchError if that is not reproduced. */
+  startAsBranch(source: BranchSource): Promise<LabState> {
+    return this.#startThread(this.options.launchedAt, false, source)
+  }
+
+  #startThread(launchedAt: number, reusePort: boolean, branch?: BranchSource): Promise<LabState> {
+    const kept = readLabFile(this.folder)
+    const spec = kept?.spec ?? this.options.spec
+    const options: ThreadOptions = {
+      spec,
+      safe: this.safe,
+      unknownImages: this.options.unknownImages ?? 'ask',
+      untrustedLesson: this.options.untrustedLesson,
+      port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),
+      speed: this.options.speed,
+      launchedAt,
+      folder: this.folder,
+      workspace: this.workspace,
+      recording: { folder: join(this.folder, recordingFolder), bytesMax: this.options.recordingBytesMax },
+      ...(branch && { branch: { plan: branch.plan, paused: branch.paused } }),
+      ...(this.#isStored ? { disks: join(this.folder, 'disks') } : {}),
+      ...(kept?.pki ? { pki: kept.pki } : {}),
+    }
+    this.#update({
+      phase: 'starting',
+      server: '',
+      nodes: spec.machines.map((machine) => machine.name),
+      initCommand: initCommand(spec),
+      seed: spec.seed,
+      safe: this.safe,
+      progress: undefined,
+      cause: undefined,
+      failure: undefined,
+      startupMs: undefined,
+    })
+    // The last run's ports are gone, and the new ones open only after the ready line.
+    removePathSync(this.etcdPath)
+    removePathSync(options.recording.folder)
+    const worker = startThread(this.options.product, this.options.host, options)
+    this.#worker = worker
+    this.#bridge = bridgeOver(portOf(worker))
+    serveDownloads(worker, this.gate)
+    return new Promise((resolve, reject) => {
+      const isActive = (): boolean => this.#worker === worker && !this.#stopping
+      const fail = (error: Error): void => {
+        if (!isActive()) return
+        this.#worker = undefined
+        this.#bridge = undefined
+        this.#terminated = worker.terminate()
+        reject(this.#failed(error, this.#state.server !== '' && !(error instanceof LabUsageError)))
+      }
+      const watchdog = new Watchdog({
+        // Loading a large lab blocks its thread for a while.
+        onUnresponsive: (unresponsive) => isActive() && this.#state.server && this.#update({ unresponsive }),
+        onHung: fail,
+      })
+      worker.on('exit', () => watchdog.stop())
+      const receive = (message: FromThread): void => {
+        if (message.type === 'heartbeat') watchdog.heartbeat()
+        else if (message.type === 'warning') this.warn(message.message)
+        else if (message.type === 'replaying') branch?.onProgress?.(message.progress)
+        else if (message.type === 'branch-refused') fail(new BranchError(message.refusal, message.message))
+        else if (message.type === 'branched' && branch) {
+          this.#origin = { lab: branch.lab, moment: message.moment }
+          resolve(this.#state)
+        } else if (message.type === 'progress' && isActive()) {
+          // A crash-looping component runs now and then, which is no recovery.
+          const { progress, cause = progress === this.#state.progress ? this.#state.cause : undefined } = message
+          this.#update({ phase: cause ? 'degraded' : 'starting', progress, cause })
+          if (cause && !branch) resolve(this.#state)
+        } else if (message.type === 'listening') {
+          watchdog.heartbeat()
+          writeLabFile(this.folder, { spec, pki: message.pki, port: message.port })
+          this.#writeKubeconfig(message.kubeconfig)
+          writePrivate(this.consolePath, JSON.stringify(message.console))
+          this.#update({ server: `https://127.0.0.1:${message.port}` })
+        } else if (message.type === 'etcd') writePrivate(this.etcdPath, JSON.stringify(message.access))
+        else if (message.type === 'ready' && isActive()) {
+          this.#update({ phase: 'ready', startupMs: message.startupMs, progress: undefined, cause: undefined })
+          if (!branch) resolve(this.#state)
+        } else if (message.type === 'failed' && isActive()) {
+          // The remembered port is taken. Without `locking`, an older release may be running this very lab on it.
+          if (message.usage && options.port !== this.options.port && kept?.locking) {
+            void worker.terminate()
+            resolve(this.#startThread(launchedAt, false))
+          } else fail(message.usage ? new LabUsageError(message.message) : new Error(message.message))
+        }
+      }
+      worker.on('message', (message: FromThread) => {
+        try {
+          if (this.#worker === worker) receive(message)
+        } catch (error) {
+          fail(new LabUsageError((error as Error).message))
+        }
+      })
+      worker.on('error', (error: NodeJS.ErrnoException) => {
+        const outOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+        fail(outOfMemory ? new Error('the cluster ran out of memory; use fewer nodes or pods') : error)
+      })
+      worker.on('exit', (code) => fail(new Error(`the cluster's thread ended (code ${code})`)))
+    })
+  }
+
+  /** Stops the cluster in order: every acknowledged write is on disk. */
+  async stop(): Promise<void> {
+    const worker = this.#worker
+    if (!worker) return void (await (this.#stopping ?? this.#terminated))
+    this.#stopping ??= (async () => {
+      const timeoutMs = this.#state.unresponsive || !this.#isStored ? unresponsiveStopTimeoutMs : stopTimeoutMs
+      this.#update({ phase: 'stopping', unresponsive: false })
+      const stopped = new Promise<'timeout' | void>((resolve) => {
+        worker.on('message', (message: FromThread) => message.type === 'stopped' && resolve())
+        worker.on('exit', () => resolve())
+        setTimeout(() => resolve('timeout'), timeoutMs).unref()
+      })
+      worker.postMessage({ type: 'stop' } satisfies ToThread)
+      if (await stopped) this.warn('the cluster did not stop in time; recent changes to files and volumes may be lost')
+      this.#worker = undefined
+      this.#bridge = undefined
+      await worker.terminate()
+      // The next start tries again.
+      await removePath(join(this.folder, recordingFolder)).catch(() => {})
+      this.#update({ phase: 'stopped', server: '' })
+      this.#stopping = undefined
+    })()
+    await this.#stopping
+  }
+
+  /** Erases a stopped lab's disks, certificates and port. Its spec and workspace stay. */
+  erase(): void {
+    this.acquire()
+    const spec = { ...this.spec, name: this.options.name }
+    removePathSync(join(this.folder, 'disks'))
+    writeLabFile(this.folder, { spec })
+  }
+
+  /** Changes a stopped lab's machines, and erases the disks of those that were removed. */
+  setSpec(spec: ClusterSpec): void {
+    this.acquire()
+    const remaining = new Set(spec.machines.map(({ name }) => name))
+    for (const { name } of this.spec.machines) {
+      if (!remaining.has(name)) removePathSync(join(this.folder, 'disks', name))
+    }
+    writeLabFile(this.folder, { ...readLabFile(this.folder), spec })
+  }
+
+  /** Stops, releases the lock, and removes an ephemeral lab's files. */
+  async dispose(): Promise<void> {
+    await this.stop()
+    this.release()
+    if (!this.#isStored) removeTemporaryFolder(this.folder)
+  }
+
+  /** Shows a problem that does not stop the lab, once. */
+  warn(message: string): void {
+    const { warnings = [] } = this.#state
+    if (!warnings.includes(message)) this.#update({ warnings: [...warnings, message].slice(-warningsMax) })
+  }
+
+  get #isStored(): boolean {
+    return !this.options.ephemeral || this.options.keptIn !== undefined
+  }
+
+  #failed(error: Error, crashed = false): Error {
+    this.#error = error
+    this.#update({ phase: 'failed', failure: error.message, crashed, unresponsive: false })
+    return error
+  }
+
+  #update(change: Partial<LabState>): void {
+    this.#state = { ...this.#state, ...change }
+    for (const listener of this.#listeners) listener(this.#state)
+  }
+
+  #inFolder<T>(work: () => T): T {
+    try {
+      return work()
+    } catch (error) {
+      if (error instanceof LabUsageError) throw error
+      throw new LabUsageError(`cannot use the lab's folder ${this.folder}: ${(error as Error).message}`)
+    }
+  }
+
+  #writeKubeconfig(text: string): void {
+    writePrivate(this.ownKubeconfigPath, text)
+    if (resolvePath(this.kubeconfigPath) === resolvePath(this.ownKubeconfigPath)) return
+    const { name, ephemeral } = this.options
+    mergeKubeconfigFile(this.kubeconfigPath, text, ephemeral ? `${name}.ephemeral` : name)
+  }
+}
+
+function portOf(worker: Worker): FramePort {
+  let onState: (state: PortState) => void = () => {}
+  let exited = false
+  worker.on('exit', () => {
+    exited = true
+    onState('closed')
+  })
+  return {
+    send(frame: WindowFrame) {
+      // Closing again fails a call that came too late, which would otherwise never settle.
+      if (exited) setImmediate(() => onState('closed'))
+      else worker.postMessage({ type: 'frame', frame } satisfies ToThread)
+    },
+    onFrame: (handler: (frame: LabFrame) => void) =>
+      worker.on('message', (message: FromThread) => message.type === 'frame' && handler(message.frame)),
+    onState: (handler) => {
+      onState = handler
+      handler('open')
+    },
+  }
+}
+
+function versionOf(product: string): string {
+  const manifest = JSON.parse(readFileSync(join(product, 'package.json'), 'utf8')) as { version: string }
+  return manifest.version
+}

@@ -1,9 +1,0 @@
-import { BridgeError } from '../../preload/contract/bridge.ts'
-import { SpecError } from '../cluster/spec/spec.ts'
-import { LabUsageError } from './usage-error.ts'
-
-/** Throws an error as the BridgeError that a window expects. */
-export function rethrow(error: Error): never {
-  const invalid = error instanceof LabUsageError || error instanceof SpecError
-  throw new BridgeError({ code: invalid ? 'invalid' : 'unavailable', message: error.message })
-}

@@ -1,0 +1,15 @@
+/** What a shell may know of cluster specs: it asks the lab, never the cluster. */
+export {
+  bareSpec,
+  haSpec,
+  parseSpec,
+  runtimeNamed,
+  singleSpec,
+  SpecError,
+  standardSpec,
+  withCloud,
+  withContainerRuntime,
+  withDualStack,
+  workersMax,
+  type ClusterSpec as LabSpec,
+} from '../../cluster/spec/spec.ts'

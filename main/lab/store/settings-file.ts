@@ -1,0 +1,62 @@
+import { existsSync, mkdirSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { renamePathSync } from '../../kernel/busy-files.node.ts'
+import type { Settings } from '../../../preload/contract/settings.ts'
+import { readTextFile } from '../host/read-text-file.ts'
+import { writePrivate } from './lab-file.ts'
+
+const bytesMax = 64 * 1024
+
+/** The user's settings, kept as JSON. A damaged file counts as empty and is moved aside at the next change. */
+export class SettingsFile {
+  readonly #path: string
+  readonly #listeners = new Set<(settings: Settings) => void>()
+  #settings: Settings
+  readonly #warn: ((message: string) => void) | undefined
+
+  constructor(path: string, warn?: (message: string) => void) {
+    this.#warn = warn
+    this.#path = path
+    this.#settings = read(path) ?? {}
+  }
+
+  get(): Settings {
+    return this.#settings
+  }
+
+  /** Merges; a key set to null is removed. Throws when the result is too large to keep. */
+  set(changes: Readonly<Record<string, unknown>>): Settings {
+    // Read again: the processes of other labs share the file.
+    const merged: Record<string, unknown> = { ...this.#settings, ...read(this.#path) }
+    for (const [key, value] of Object.entries(changes)) {
+      if (value === null) delete merged[key]
+      else if (key !== '__proto__') merged[key] = value
+    }
+    const text = `${JSON.stringify(merged, null, 2)}\n`
+    if (text.length > bytesMax) throw new Error(`the settings take ${text.length} bytes, over the limit of ${bytesMax}`)
+    mkdirSync(dirname(this.#path), { recursive: true })
+    if (existsSync(this.#path) && !read(this.#path)) {
+      const aside = `${this.#path}.damaged-${Date.now()}`
+      renamePathSync(this.#path, aside)
+      this.#warn?.(`the settings file was damaged (moved to ${aside})`)
+    }
+    writePrivate(this.#path, text)
+    this.#settings = merged as Settings
+    for (const listener of this.#listeners) listener(this.#settings)
+    return this.#settings
+  }
+
+  onChange(listener: (settings: Settings) => void): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+}
+
+function read(path: string): Settings | undefined {
+  try {
+    const value: unknown = JSON.parse(readTextFile(path))
+    return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Settings) : undefined
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,86 @@
+import type { ChangeListener } from '../control-plane/apiserver/registry/store.ts'
+import type { Machine } from '../kernel/machine.ts'
+import { FileError } from '../node/file-error.ts'
+import type { FileSystem } from '../node/runtime/files/file-system.ts'
+import { FileInode } from '../node/runtime/files/inode.ts'
+import { ProgramExit, type Program } from '../node/runtime/processes/program.ts'
+import { runtimeState } from '../node/runtime/state.ts'
+import { installedVersion } from '../node-commands/packages/package-commands.ts'
+import { changeLine, isUserRequest } from './change-line.ts'
+import { commandLine, isRecordedTool } from './command-line.ts'
+
+const helpersPath = '/opt/orrery/lesson.sh'
+export const historyPath = '/opt/orrery/history'
+export const historyBytesMax = 256 * 1024
+const lineMax = 1_000
+const newline = 10
+const encoder = new TextEncoder()
+
+/**
+ * A log of users' API writes and commands, one per line, for lesson checks. It is a file on the first control-plane
+ * node, so it is stored with the lab. It is written only if a lesson has installed its helpers.
+ */
+export class History {
+  readonly #machine: () => Machine | undefined
+
+  constructor(machine: () => Machine | undefined) {
+    this.#machine = machine
+  }
+
+  readonly recordChange: ChangeListener = (context, resource, change) => {
+    if (isUserRequest(context)) this.#append(() => changeLine(context, resource, change))
+  }
+
+  recordKubeletStart(machine: Machine): void {
+    this.#append(() => `start ${machine.name} kubelet ${installedVersion(runtimeState(machine).files, 'kubelet')}`)
+  }
+
+  /** Wraps a program so that its successful runs are recorded. */
+  recorded(machine: string, name: string, program: Program): Program {
+    if (!isRecordedTool(name)) return program
+    return async (context) => {
+      const ended = (code: number): number => {
+        if (code === 0) this.#append(() => commandLine(machine, name, context.argv.slice(1)))
+        return code
+      }
+      try {
+        return ended(await program(context))
+      } catch (error) {
+        if (error instanceof ProgramExit) ended(error.code)
+        throw error
+      }
+    }
+  }
+
+  #append(describe: () => string | undefined): void {
+    const machine = this.#machine()
+    if (!machine) return
+    const { files, kept } = runtimeState(machine)
+    if (!hasHelpers(files)) return
+    const text = describe()
+    if (text === undefined) return
+    const line = encoder.encode(`${text.slice(0, lineMax).replace(/\p{Cc}/gu, ' ')}\n`)
+    const found = files.find(historyPath, false)
+    const file = found?.kind === 'file' ? found : new FileInode()
+    if (file !== found) files.place(historyPath, file)
+    // Exempt from the disk's capacity, because a lesson may fill the disk.
+    file.medium = undefined
+    if (file.size + line.length > historyBytesMax) {
+      const newest = file.slice(file.size - historyBytesMax / 2, file.size)
+      file.replace(newest.slice(newest.indexOf(newline) + 1))
+    }
+    file.writeAt(file.size, line)
+    file.mtime = machine.kernel.now()
+    kept.markEdited(machine.kernel)
+  }
+}
+
+function hasHelpers(files: FileSystem): boolean {
+  try {
+    return files.exists(helpersPath)
+  } catch (error) {
+    // /opt may be a file or a loop of links, which must not fail the user's request.
+    if (error instanceof FileError) return false
+    throw error
+  }
+}

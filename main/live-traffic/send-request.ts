@@ -1,0 +1,99 @@
+import { trafficLimits } from '../../preload/contract/traffic.ts'
+import { insecureClient } from '../api/machinery/x509/components.ts'
+import { Clock } from '../kernel/clock.ts'
+import { ConnectionLost, HttpClient } from '../kernel/http.ts'
+import { DialError } from '../kernel/network/connection.ts'
+import type { Random } from '../kernel/random.ts'
+import { Scope } from '../kernel/scope.ts'
+import { queryDns } from '../node/network/dns/client.ts'
+import type { Backends } from './backends.ts'
+import { diagnose, wrongAnswer, type Ending } from './causes.ts'
+import type { Client } from './clients.ts'
+import { RequestTrace } from './request-trace.ts'
+import { mismatch, type Scoring } from './score.ts'
+import type { Outcome } from './summary.ts'
+import type { Plan } from './targets.ts'
+
+export interface Sender {
+  readonly plan: Plan
+  readonly backends: Backends
+  readonly dnsAddress: string
+  readonly random: Random
+  readonly scoring?: Scoring | undefined
+}
+
+const userAgent = 'orrery-traffic'
+const dialEndings = { refused: 'refused', unreachable: 'unreachable', timeout: 'timed out' } as const
+
+/** Sends one GET as curl would: a DNS query and a new connection, with no retry. */
+export async function sendRequest(sender: Sender, client: Client): Promise<Outcome> {
+  const { kernel } = client.stack.network
+  const scope = new Scope()
+  const clock = new Clock(kernel, scope)
+  const trace = new RequestTrace(sender.backends)
+  const ending = await new Promise<Ending>((resolve, reject) => {
+    clock.after(trafficLimits.timeoutMs, () => resolve(timedOut(trace)))
+    exchange(sender, client, trace, scope, clock).then(resolve, reject)
+  })
+  scope.close()
+  return outcomeOf(trace, ending, client, sender)
+}
+
+async function exchange(
+  { plan, dnsAddress, random }: Sender,
+  { stack, entry }: Client,
+  trace: RequestTrace,
+  scope: Scope,
+  clock: Clock,
+): Promise<Ending> {
+  let server = entry
+  if (!server) {
+    const question = plan.lookup!
+    try {
+      const { status, answers } = await queryDns(stack, dnsAddress, question, 53, trace.lookup())
+      const records = answers.filter(({ type }) => type === question.type)
+      if (records.length === 0) return { type: 'unresolved', message: `${question.name} (${status})`, answered: true }
+      server = { address: random.pick(records).data, port: plan.port }
+      trace.steps.push(`DNS: ${question.name} is ${server.address}`)
+    } catch (error) {
+      return { type: 'unresolved', message: (error as Error).message, answered: false }
+    }
+  }
+  const host = { name: userAgent, stack, clock, scope, kernel: stack.network.kernel }
+  const http = new HttpClient(host, server, undefined, plan.secure ? insecureClient(plan.host) : 'plain')
+  const headers = { host: plan.host, 'user-agent': userAgent, accept: '*/*' }
+  try {
+    const request = { method: 'GET', path: plan.path, headers, observer: trace }
+    return { type: 'status', ...(await http.request(request, { kind: 'traffic' })) }
+  } catch (error) {
+    const { message } = error as Error
+    if (error instanceof DialError) return { type: dialEndings[error.code], message }
+    return { type: error instanceof ConnectionLost ? 'reset' : 'failed', message }
+  }
+}
+
+function timedOut(trace: RequestTrace): Ending {
+  const message = `no answer within ${trafficLimits.timeoutMs / 1000} s`
+  if (trace.hops.at(-1)?.role === 'dns') return { type: 'unresolved', message, answered: false }
+  // A node may have gone down under an open connection.
+  for (const hop of trace.hops) if (hop.role !== 'dns' && !hop.obstacle && !hop.broken) trace.inspect(hop)
+  return { type: 'timed out', message }
+}
+
+function outcomeOf(trace: RequestTrace, ending: Ending, { node, entry }: Client, { plan, scoring }: Sender): Outcome {
+  const first = trace.hops.find(({ role }) => role === 'client')
+  const last = entry ? trace.hops.findLast(({ role }) => role === 'proxy') : first
+  const path = {
+    from: node,
+    proxy: entry && first?.backend,
+    service: entry ? trace.decision?.service : plan.lookup?.name.split('.', 2).reverse().join('/'),
+    pod: last?.backend,
+  }
+  const answered = ending.type === 'status' && ending.status < 400
+  const unexpected = answered && scoring && mismatch(scoring.expect, ending, path.pod)
+  if (answered && !unexpected) return path
+  const diagnosis = unexpected ? wrongAnswer(path.pod, unexpected) : diagnose(trace, ending, plan.host + plan.path)
+  const verb = ending.type === 'status' ? `got HTTP ${ending.status}` : ending.type
+  const steps = [...trace.steps, `client: ${ending.type === 'status' ? `HTTP ${ending.status}` : ending.message}`]
+  return { ...path, failure: { ...diagnosis, verb, trace: steps } }
+}

@@ -1,0 +1,113 @@
+import type { Program } from '../node/runtime/processes/program.ts'
+import type { Host } from './host/host.ts'
+import { conntrack } from './network/conntrack.ts'
+import { crictl } from './crictl/crictl.ts'
+import { df, free, uptime } from './system/machine-commands.ts'
+import { iptables, iptablesSave } from './network/iptables.ts'
+import { column } from '../programs/coreutils/text/column.ts'
+import { uuidgen } from '../programs/coreutils/system/uuidgen.ts'
+import { yq } from '../programs/languages/yq/yq.ts'
+import { gpg } from './system/gpg.ts'
+import { ip } from './network/ip.ts'
+import { lsns } from './system/lsns.ts'
+import { man } from './system/man.ts'
+import { nodeNsenter } from './system/node-nsenter.ts'
+import { lsof, netstat, ss } from './network/socket-commands.ts'
+import { sshKeygen } from './ssh/ssh-keygen.ts'
+import { packetTrace } from './network/packet-trace.ts'
+import { ipvsadm, nft } from './network/proxy-commands.ts'
+import { journalctl, service, systemctl } from './system/service-commands.ts'
+import { lscpu, lsmod, modprobe, versionOf } from './system/kernel-commands.ts'
+import { jq } from '../programs/languages/jq/jq.ts'
+import { ssh } from './ssh/ssh.ts'
+import { scp } from './ssh/scp.ts'
+import { su, sudo } from './system/sudo.ts'
+import { aptMark, dpkg, installedVersion } from './packages/package-commands.ts'
+import { powerCommand, shutdown } from './system/power-commands.ts'
+import { apt } from './packages/apt.ts'
+import { apparmorParser, apparmorStatus } from './system/apparmor-commands.ts'
+import { containerd } from './containerd/containerd.ts'
+import { mkswap, swapoff, swapon } from './system/swap-commands.ts'
+
+/** The commands that only nodes have. All other commands are shared with container images. */
+export function hostPrograms(host: Host): readonly (readonly [string, Program])[] {
+  return [
+    ['aa-status', apparmorStatus(host)],
+    ['apparmor_parser', apparmorParser(host)],
+    ['apt', apt],
+    ['apt-mark', aptMark],
+    ['cni', networkPlugin],
+    ['containerd', containerd(host.state.identity.version)],
+    ['column', column],
+    ['crictl', crictl(host)],
+    ['df', df(host)],
+    ['dpkg', dpkg],
+    ['free', free(host)],
+    ['gpg', gpg],
+    ['ip', ip(host)],
+    ['iptables', iptables(host)],
+    ['conntrack', conntrack(host)],
+    ['iptables-save', iptablesSave(host)],
+    ['ipvsadm', ipvsadm(host)],
+    ['journalctl', journalctl(host)],
+    ['jq', jq()],
+    ['k9s', hostOnly('k9s')],
+    ['kubelet', kubeletVersion],
+    ['lscpu', lscpu(host)],
+    ['lsmod', lsmod],
+    ['lsns', lsns(host)],
+    ['lsof', lsof(host)],
+    ['man', man],
+    ['mkswap', mkswap(host)],
+    ['modprobe', modprobe],
+    ['netstat', netstat(host)],
+    ['nft', nft(host)],
+    ['nsenter', nodeNsenter(host)],
+    ['packet-trace', packetTrace(host)],
+    ['poweroff', powerCommand(host, 'poweroff')],
+    ['reboot', powerCommand(host, 'reboot')],
+    ['runc', versionOf('runc version 1.3.4\nspec: 1.2.1\ngo: go1.25.3\nlibseccomp: 2.5.4')],
+    ['scp', scp(host)],
+    ['service', service],
+    ['shutdown', shutdown(host)],
+    ['ss', ss(host)],
+    ['ssh', ssh(host)],
+    ['ssh-keygen', sshKeygen],
+    ['su', su],
+    ['sudo', sudo],
+    ['swapoff', swapoff(host)],
+    ['swapon', swapon(host)],
+    ['systemctl', systemctl(host)],
+    ['uptime', uptime(host)],
+    ['uuidgen', uuidgen],
+    ['yq', yq],
+  ]
+}
+
+function hostOnly(name: string): Program {
+  return async (context) => {
+    await context.stderr.write(`${name} does not run on a simulated node.\n`)
+    await context.stderr.write(
+      `Open a "This computer" tab: the ${name} installed on your computer uses this lab there.\n`,
+    )
+    return 127
+  }
+}
+
+/** A plugin from the kubernetes-cni package. Run by hand, it prints its version. */
+const networkPlugin: Program = async (context) => {
+  await context.stderr.write(
+    `CNI ${context.argv[0]!.split('/').at(-1)} plugin v1.8.0\nCNI protocol versions supported: 0.1.0, 0.2.0, 0.3.0, 0.3.1, 0.4.0, 1.0.0, 1.1.0\n`,
+  )
+  return 0
+}
+
+/** Only systemd starts the kubelet. Run by hand, it supports only --version. */
+const kubeletVersion: Program = async (context) => {
+  if (context.argv[1] === '--version') {
+    await context.stdout.write(`Kubernetes ${installedVersion(context.files, 'kubelet')}\n`)
+    return 0
+  }
+  await context.stderr.write('kubelet: systemd runs the kubelet: systemctl start kubelet\n')
+  return 1
+}

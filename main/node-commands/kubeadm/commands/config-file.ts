@@ -1,0 +1,87 @@
+import { parseYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
+import { decodeText } from '../../../kernel/text-file.ts'
+import { defaultDocuments } from './config.ts'
+import { Run } from '../run.ts'
+
+const fileBytesMax = 64 * 1_024
+
+/** The fields of kubeadm's configuration that take effect, with their flags. */
+const flagOfField = new Map(
+  Object.entries({
+    'apiServer.certSANs': 'apiserver-cert-extra-sans',
+    'bootstrapTokens.0.token': 'token',
+    'bootstrapTokens.0.ttl': 'token-ttl',
+    certificateKey: 'certificate-key',
+    'controlPlane.certificateKey': 'certificate-key',
+    'controlPlane.localAPIEndpoint.advertiseAddress': 'apiserver-advertise-address',
+    'controlPlane.localAPIEndpoint.bindPort': 'apiserver-bind-port',
+    controlPlaneEndpoint: 'control-plane-endpoint',
+    'discovery.bootstrapToken.apiServerEndpoint': 'endpoint',
+    'discovery.bootstrapToken.caCertHashes': 'discovery-token-ca-cert-hash',
+    'discovery.bootstrapToken.token': 'discovery-token',
+    'discovery.bootstrapToken.unsafeSkipCAVerification': 'discovery-token-unsafe-skip-ca-verification',
+    'discovery.tlsBootstrapToken': 'tls-bootstrap-token',
+    imageRepository: 'image-repository',
+    kubernetesVersion: 'kubernetes-version',
+    'localAPIEndpoint.advertiseAddress': 'apiserver-advertise-address',
+    'localAPIEndpoint.bindPort': 'apiserver-bind-port',
+    'networking.dnsDomain': 'service-dns-domain',
+    'networking.podSubnet': 'pod-network-cidr',
+    'networking.serviceSubnet': 'service-cidr',
+    'nodeRegistration.criSocket': 'cri-socket',
+    'nodeRegistration.ignorePreflightErrors': 'ignore-preflight-errors',
+    'nodeRegistration.name': 'node-name',
+    skipPhases: 'skip-phases',
+  }),
+)
+const kinds = { init: ['InitConfiguration', 'ClusterConfiguration'], join: ['JoinConfiguration'] }
+const combinable = ['ignore-preflight-errors', 'skip-phases', 'node-name', 'cri-socket']
+
+function leaves(value: unknown, path = ''): [path: string, values: string[]][] {
+  if (value === null) return []
+  const isLeaf = typeof value !== 'object' || (Array.isArray(value) && value.every((each) => typeof each !== 'object'))
+  if (isLeaf) return [[path, [value].flat().map(String)]]
+  return Object.entries(value).flatMap(([key, each]) => leaves(each, path === '' ? key : `${path}.${key}`))
+}
+
+/** Returns the run with the fields of its `--config` file as flags. Fields that are not simulated get a warning. */
+export async function withConfigFile(run: Run, command: 'init' | 'join'): Promise<Run> {
+  const path = run.text('config')
+  if (path === undefined) return run
+  const texts = new Map(run.flags.texts)
+  const lists = new Map(run.flags.lists)
+  const given = [...texts.keys(), ...lists.keys()]
+  const mixed = given.filter((flag) => [...flagOfField.values()].includes(flag) && !combinable.includes(flag))
+  if (mixed.length > 0) throw new Error(`can not mix '--config' with arguments [${mixed.join(' ')}]`)
+  const documents = readDocuments(run, path)
+  const own = documents.filter(({ kind }) => kinds[command].includes(String(kind)))
+  if (own.length === 0) throw new Error(`${path} has no ${kinds[command].join(' or ')}`)
+  for (const document of documents)
+    if (!own.includes(document)) await run.warn(`${path}: kind ${String(document.kind)} is not simulated here`)
+  const defaults = new Set(defaultDocuments(run, command).flatMap((each) => leaves(each).map(String)))
+  for (const { apiVersion, ...fields } of own) {
+    if (!/^kubeadm\.k8s\.io\/v1beta[34]$/.test(String(apiVersion)))
+      throw new Error(`${path}: apiVersion must be kubeadm.k8s.io/v1beta4`)
+    if (fields.controlPlane) texts.set('control-plane', 'true')
+    for (const [field, values] of leaves(fields)) {
+      const flag = command === 'join' && field === 'skipPhases' ? undefined : flagOfField.get(field)
+      if (flag === undefined) {
+        if (!defaults.has(String([field, values]))) await run.warn(`${path}: ${field} is not simulated`)
+      } else if (!given.includes(flag)) {
+        texts.set(flag, values.join())
+        lists.set(flag, values)
+      }
+    }
+  }
+  return new Run(run.context, run.environment, { ...run.flags, texts, lists })
+}
+
+function readDocuments({ context }: Run, path: string): Record<string, unknown>[] {
+  try {
+    const inode = context.files.get(context.path(path))
+    if (inode.kind !== 'file' || inode.size > fileBytesMax) throw new Error('it must be a file of at most 64 KiB')
+    return parseYamlDocuments(decodeText(inode.bytes())).filter(Boolean) as Record<string, unknown>[]
+  } catch (error) {
+    throw new Error(`unable to read config from ${JSON.stringify(path)}: ${(error as Error).message}`, { cause: error })
+  }
+}

@@ -1,0 +1,162 @@
+import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
+import { parseDuration } from '../../../api/machinery/time.ts'
+import { bootstrapTokenSecret, randomToken, tokenPattern, tokenText, type BootstrapToken } from '../bootstrap-token.ts'
+import {
+  checkFixedFlags,
+  clusterEndpoint,
+  configurationFromFlags,
+  localEndpoint,
+  type ClusterConfiguration,
+} from '../cluster-configuration.ts'
+import { joinCommand } from './token.ts'
+import { withConfigFile } from './config-file.ts'
+import { kubeadmConfigMaps } from '../config-maps.ts'
+import { authorityPhases, certificatePhases, kubeconfigPhases } from '../phases/certs.ts'
+import { manifestPhases, markControlPlane, waitForControlPlane, writeManifest } from '../phases/control-plane.ts'
+import { startKubelet, waitForKubelet, waitForKubeletCertificate } from '../phases/kubelet.ts'
+import { runPhases, type Phase } from '../phases/phase.ts'
+import { certificateKey, uploadCerts } from '../phases/upload-certs.ts'
+import { controlPlaneChecks, nodeChecks, preflight } from '../phases/preflight.ts'
+import type { Run } from '../run.ts'
+import { kubeletConfiguration } from '../kubelet-config.ts'
+import { finalizedKubeletKubeconfig, kubeletKubeconfigPath } from '../kubeconfig.ts'
+
+const serverUrl = (run: Run, config: ClusterConfiguration): string =>
+  `https://${clusterEndpoint(run, config).address}:6443`
+
+function initPhases(token: BootstrapToken, key: string): Phase[] {
+  return [
+    [
+      'preflight',
+      async (run) => {
+        await run.print('[preflight] Running pre-flight checks')
+        await preflight(run, [...(await controlPlaneChecks(run)), ...(await nodeChecks(run))])
+      },
+    ],
+    ...authorityPhases,
+    ...certificatePhases,
+    ...kubeconfigPhases('admin', 'super-admin', 'kubelet', 'controller-manager', 'scheduler'),
+    ['etcd/local', (run, config) => writeManifest(run, config, 'etcd')],
+    ...manifestPhases,
+    ['kubelet-start', (run, { spec }) => startKubelet(run, formatYaml(kubeletConfiguration(spec)))],
+    ['wait-control-plane', (run) => waitForKubelet(run).then(() => waitForControlPlane(run))],
+    ['upload-config/kubeadm', (run, config) => uploadConfigMap(run, config, 'upload-config', 'kubeadm-config')],
+    ['upload-config/kubelet', (run, config) => uploadConfigMap(run, config, 'kubelet', 'kubelet-config')],
+    ['upload-certs', (run) => uploadCerts(run, key)],
+    ['mark-control-plane', markControlPlane],
+    [
+      'bootstrap-token',
+      async (run, config) => {
+        await run.print(`[bootstrap-token] Using token: ${tokenText(token)}`)
+        await run.apply([bootstrapTokenSecret(token), ...run.environment.addons.networkPolicies()])
+        await uploadConfigMap(run, config, 'bootstrap-token', 'cluster-info')
+      },
+    ],
+    [
+      'kubelet-finalize',
+      async (run) => {
+        await run.print(
+          `[kubelet-finalize] Updating "${kubeletKubeconfigPath}" to point to a rotatable client certificate`,
+        )
+        await waitForKubeletCertificate(run)
+        run.write(
+          kubeletKubeconfigPath,
+          finalizedKubeletKubeconfig(localEndpoint(run), run.environment.caCertificate, run.environment.machine.name),
+          0o600,
+        )
+      },
+    ],
+    [
+      'addon/coredns',
+      async (run, { spec }) => {
+        await run.apply(run.environment.addons.coreDns(spec))
+        await run.print('[addons] Applied essential addon: CoreDNS')
+      },
+    ],
+    [
+      'addon/kube-proxy',
+      async (run, config) => {
+        await run.apply(run.environment.addons.kubeProxy(config.spec, serverUrl(run, config), config.version))
+        await run.print('[addons] Applied essential addon: kube-proxy')
+      },
+    ],
+    ['show-join-command', (run, config) => showJoinCommand(run, config, token, key)],
+  ]
+}
+
+/** `kubeadm init`, and `kubeadm init phase NAME`. */
+export async function init(command: Run): Promise<void> {
+  const run = await withConfigFile(command, 'init')
+  checkFixedFlags(run)
+  const config = configurationFromFlags(run)
+  const phases = initPhases(initialToken(run), certificateKey(run))
+  const select = (path: string): Phase[] => {
+    const found = phases.filter(([name]) => `${name}/`.startsWith(`${path.replace(/\/all$/, '')}/`))
+    if (found.length > 0) return found
+    throw new Error(`invalid phase name "${path}"; the phases are:\n${phases.map(([name]) => `  ${name}`).join('\n')}`)
+  }
+  const [subcommand, ...path] = run.flags.operands
+  if (subcommand === 'phase') return runPhases(run, config, select(path.join('/')))
+  if (subcommand !== undefined) throw new Error(`unknown command ${JSON.stringify(subcommand)} for "kubeadm init"`)
+  const first = run.environment.spec.machines.find(({ role }) => role === 'control-plane')!
+  if (first.name !== run.environment.machine.name)
+    throw new Error(`a lab has one cluster: run kubeadm init on ${first.name}, and kubeadm join here`)
+  if (run.environment.spec.cloud) throw new Error('kubeadm init is not simulated in a cloud lab')
+  const skipped = run.list('skip-phases').flatMap(select)
+  await run.print(`[init] Using Kubernetes version: ${config.version}`)
+  await runPhases(
+    run,
+    config,
+    phases.filter((phase) => !skipped.includes(phase)),
+  )
+}
+
+function initialToken(run: Run): BootstrapToken {
+  const [, id, secret] =
+    tokenPattern.exec(run.text('token') ?? tokenText(randomToken(run.context.random, run.now))) ?? []
+  if (!id || !secret) throw new Error('the bootstrap token must have the form [a-z0-9]{6}.[a-z0-9]{16}')
+  const ttlMs = parseDuration(run.text('token-ttl') ?? '24h')
+  if (ttlMs === undefined) throw new Error('--token-ttl must be a duration, such as 24h')
+  const description = "The default bootstrap token generated by 'kubeadm init'."
+  return { id, secret, description, expiresAt: ttlMs === 0 ? undefined : run.now + ttlMs }
+}
+
+async function uploadConfigMap(run: Run, config: ClusterConfiguration, prefix: string, name: string): Promise<void> {
+  const maps = kubeadmConfigMaps(config.spec, serverUrl(run, config), run.environment.caCertificate, config)
+  const map = maps.find(({ metadata }) => metadata.name === name)!
+  await run.print(`[${prefix}] Creating the "${name}" ConfigMap in the "${map.metadata.namespace}" namespace`)
+  await run.apply([map])
+}
+
+function showJoinCommand(run: Run, { spec }: ClusterConfiguration, token: BootstrapToken, key: string): Promise<void> {
+  const join = joinCommand(run, tokenText(token)).trim().replace(' --discovery', ' \\\n\t--discovery')
+  const controlPlane = run.isSet('upload-certs')
+    ? [
+        'To add a control-plane node within two hours, run on it:',
+        '',
+        `  ${join} \\\n\t--control-plane --certificate-key ${key}`,
+      ]
+    : [
+        'To add a control-plane node, copy the CAs and service account keys to it and run:',
+        '',
+        `  ${join} --control-plane`,
+      ]
+  return run.print(
+    '',
+    'Your Kubernetes control-plane has initialized successfully!',
+    '',
+    'To use kubectl on this node, run:',
+    '',
+    '  mkdir -p $HOME/.kube',
+    '  cp /etc/kubernetes/admin.conf $HOME/.kube/config',
+    '',
+    'Nodes stay NotReady until you install a pod network. The sample manifests include one:',
+    '',
+    '  kubectl apply -f kube-flannel.yaml',
+    '',
+    ...(spec.loadBalancerAddress === undefined ? [] : [...controlPlane, '']),
+    'To add a worker node, run on it:',
+    '',
+    join,
+  )
+}

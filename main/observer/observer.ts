@@ -1,0 +1,192 @@
+import type { SettingWarning } from '../../preload/contract/setting-warning.ts'
+import type { TopicName, TopicSnapshot } from '../../preload/contract/topics/topics.ts'
+import type { Kernel } from '../kernel/kernel.ts'
+import type { Machine, RunningProcess } from '../kernel/machine.ts'
+import type { Network } from '../kernel/network/network.ts'
+import { BridgeError } from '../../preload/contract/bridge.ts'
+import type { JournalLine, MachineryView, SpanView, TraceSummary } from '../../preload/contract/observe.ts'
+import { Coalescer, CoalescerGroup } from './coalesce.node.ts'
+import { MessageFeed } from './message-feed.ts'
+import { TraceFeed } from './trace-feed.ts'
+import { WriteLog } from './write-log.ts'
+import { MetricSampler } from './metrics/sampler.node.ts'
+import { RequestFeed } from './request-feed.ts'
+
+/** A machine's warnings about settings that are not simulated. */
+type WarningsOf = (machine: Machine) => { onChange: (() => void) | undefined; list(): SettingWarning[] }
+
+/**
+ * Serves the windows' views of a running cluster. This class and its feeds only read state, so they do not affect the
+ * run. A view is built only while it has a listener, at most a few times per second of wall time.
+ */
+export class Observer {
+  readonly messages: MessageFeed
+  readonly traces: TraceFeed
+  readonly writes: WriteLog
+  readonly requests: RequestFeed
+  readonly metrics: MetricSampler
+  readonly #machines: ReadonlyMap<string, Machine>
+  readonly #network: Network
+  readonly #kernel: Kernel
+  readonly #warningsOf: WarningsOf
+  readonly #machineryListeners = new Set<() => void>()
+  readonly #topicListeners = new Map<string, Set<() => void>>()
+  /** Topics update together. Sampled at different instants, an etcd follower could appear ahead of its leader. */
+  readonly #topicUpdates = new CoalescerGroup(250)
+  readonly #endListeners = new Map<string, Set<() => void>>()
+  readonly #stops: (() => void)[] = []
+
+  constructor(kernel: Kernel, network: Network, machines: ReadonlyMap<string, Machine>, warningsOf: WarningsOf) {
+    this.#kernel = kernel
+    this.#warningsOf = warningsOf
+    this.#network = network
+    this.#machines = machines
+    this.messages = new MessageFeed(kernel, network)
+    this.traces = new TraceFeed(kernel.trace)
+    this.writes = new WriteLog(kernel.trace)
+    this.requests = new RequestFeed(kernel.trace)
+    this.metrics = new MetricSampler(() => kernel.now(), machines)
+    for (const machine of machines.values()) this.watchMachine(machine)
+  }
+
+  watchMachine(machine: Machine): void {
+    this.#warningsOf(machine).onChange = () => this.machineryChanged()
+    this.#stops.push(
+      machine.onEvent((event) => {
+        if (event.type === 'changed') {
+          if (this.#topicListeners.size === 0) return
+          if (event.topic === 'health') this.machineryChanged()
+          for (const poke of this.#topicListeners.get(`${event.process.id}/${event.topic}`) ?? []) poke()
+          return
+        }
+        if (event.type === 'process-ended')
+          for (const end of [...(this.#endListeners.get(event.process.id) ?? [])]) end()
+        this.machineryChanged()
+      }),
+    )
+  }
+
+  /** Notifies listeners of a change to power states, partitions or processes. */
+  machineryChanged(): void {
+    for (const poke of this.#machineryListeners) poke()
+  }
+
+  machinery(): MachineryView {
+    return {
+      machines: [...this.#machines.values()].map((machine) => ({
+        name: machine.name,
+        address: machine.stack.address,
+        poweredOn: machine.poweredOn,
+        settingWarnings: this.#warningsOf(machine).list(),
+        processes: machine.processes().map((process) => ({
+          id: process.id,
+          name: process.name,
+          startedAt: process.startedAt,
+          topics: process.topics(),
+          ...(process.name === 'kube-apiserver' && { failingChecks: process.view('health') ?? [] }),
+        })),
+      })),
+      partitions: this.#network.partitions(),
+    }
+  }
+
+  listenMachinery(emit: (view: MachineryView) => void): () => void {
+    const coalescer = new Coalescer(200, () => emit(this.machinery()))
+    this.#machineryListeners.add(coalescer.poke)
+    // A window is open: start sampling now, so that its charts open with some history.
+    const release = this.metrics.retain()
+    emit(this.machinery())
+    return () => {
+      coalescer.stop()
+      this.#machineryListeners.delete(coalescer.poke)
+      release()
+    }
+  }
+
+  listenTopic(
+    processId: string,
+    topic: TopicName,
+    emit: (snapshot: TopicSnapshot) => void,
+    end: (error?: unknown) => void,
+  ): () => void {
+    const process = this.#process(processId)
+    if (!process.topics().includes(topic))
+      throw new BridgeError({
+        code: 'not-found',
+        message: `${processId} has no topic ${topic}; its topics are: ${process.topics().join(', ') || 'none'}`,
+      })
+    const send = (): void => emit({ time: this.#kernel.now(), value: process.view(topic) ?? null })
+    const forgetTopic = add(this.#topicListeners, `${processId}/${topic}`, () => this.#topicUpdates.poke(send))
+    const forgetEnd = add(this.#endListeners, processId, () => end())
+    send()
+    return () => {
+      this.#topicUpdates.cancel(send)
+      forgetTopic()
+      forgetEnd()
+    }
+  }
+
+  listenJournal(
+    processId: string,
+    tail: number,
+    emit: (lines: readonly JournalLine[]) => void,
+    end: (error?: unknown) => void,
+  ): () => void {
+    const process = this.#process(processId)
+    let waiting: JournalLine[] = tail > 0 ? process.journal.lines().slice(-tail) : []
+    const flush = (): void => {
+      const lines = waiting
+      waiting = []
+      if (lines.length > 0) emit(lines)
+    }
+    const coalescer = new Coalescer(100, flush)
+    const forgetLine = process.journal.onLine((line) => {
+      waiting.push(line)
+      if (waiting.length > 2_000) waiting = waiting.slice(-1_000)
+      coalescer.poke()
+    })
+    const forgetEnd = add(this.#endListeners, processId, () => {
+      flush()
+      end()
+    })
+    flush()
+    return () => {
+      coalescer.stop()
+      forgetLine()
+      forgetEnd()
+    }
+  }
+
+  listenTraces(limit: number, userOnly: boolean, emit: (traces: readonly TraceSummary[]) => void): () => void {
+    return this.traces.listenRoots(limit, userOnly, emit)
+  }
+
+  listenTrace(rootId: number, emit: (spans: readonly SpanView[]) => void): () => void {
+    return this.traces.listenTree(rootId, emit)
+  }
+
+  close(): void {
+    for (const stop of this.#stops.splice(0)) stop()
+    this.messages.close()
+    this.traces.close()
+    this.writes.close()
+    this.requests.close()
+    this.metrics.close()
+  }
+
+  #process(id: string): RunningProcess {
+    const at = id.lastIndexOf('@')
+    const process = this.#machines.get(id.slice(at + 1))?.process(id.slice(0, at))
+    if (!process) throw new BridgeError({ code: 'not-found', message: `no process ${id} is running` })
+    return process
+  }
+}
+
+function add(map: Map<string, Set<() => void>>, key: string, listener: () => void): () => void {
+  const set = map.get(key) ?? new Set()
+  map.set(key, set.add(listener))
+  return () => {
+    set.delete(listener)
+    if (set.size === 0) map.delete(key)
+  }
+}

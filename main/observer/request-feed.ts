@@ -1,0 +1,158 @@
+import { BridgeError } from '../../preload/contract/bridge.ts'
+import type { ReconcileWrite, RequestDetail } from '../../preload/contract/dashboards.ts'
+import type { ObjectChange } from '../api/contracts/object-change.ts'
+import type { RequestRecord, WatchDelivery } from '../control-plane/apiserver/pipeline/request-record.ts'
+import type { Span, Trace } from '../kernel/trace.ts'
+import { Queue } from '../kernel/queue.ts'
+import { Coalescer } from './coalesce.node.ts'
+import { isWrite, requestDetail, type ObservedRequest } from './request-stages.ts'
+
+const requestsMax = 1_000
+const bytesMax = 8 * 1024 * 1024
+const listMax = 30
+
+interface Entry extends ObservedRequest {
+  /** The span of the reconcile that sent it, or 0. */
+  readonly reconcile: number
+  readonly pool: Pool
+  bytes: number
+}
+
+interface Pool {
+  readonly queue: Queue<Entry>
+  bytes: number
+  lastEvicted: number
+}
+
+/** Keeps the newest API requests with their stages, writes and watch deliveries. */
+export class RequestFeed {
+  readonly #trace: Trace
+  readonly #entries = new Map<number, Entry>()
+  // Two pools, so that reads and lease renewals do not evict writes.
+  readonly #writes: Pool = { queue: new Queue(), bytes: 0, lastEvicted: 0 }
+  readonly #others: Pool = { queue: new Queue(), bytes: 0, lastEvicted: 0 }
+  readonly #listeners = new Set<(entry: Entry) => void>()
+  readonly #stops: (() => void)[]
+
+  constructor(trace: Trace) {
+    this.#trace = trace
+    this.#stops = [
+      trace.onEvent((spanId, event) => {
+        if (event.name === 'watch-delivery') this.#delivered(spanId, event as WatchDelivery)
+        else if (event.name === 'request-record') this.#begin(trace.get(spanId)!, event as RequestRecord)
+        else if (event.name === 'object-change') this.#written(spanId, event as ObjectChange)
+      }),
+      trace.onSpan((span, phase) => {
+        const entry = phase === 'end' && this.#entries.get(span.id)
+        if (entry) this.#changed(entry, sizeOf(entry.record))
+      }),
+    ]
+  }
+
+  listenRequest(spanId: number, emit: (detail: RequestDetail) => void): () => void {
+    const entry = this.#entries.get(spanId)
+    if (!entry) throw new BridgeError({ code: 'not-found', message: 'the request has expired' })
+    return this.#listen(
+      (changed) => changed === entry,
+      () => emit(requestDetail(entry)),
+    )
+  }
+
+  listenReconciles(spanIds: readonly number[], emit: (writes: Record<number, ReconcileWrite[]>) => void): () => void {
+    const send = (): void => {
+      const writes: Record<number, ReconcileWrite[]> = {}
+      for (const id of spanIds) if (id > this.#writes.lastEvicted) writes[id] = []
+      for (const {
+        reconcile,
+        span,
+        record: { attributes, error },
+      } of this.#writes.queue) {
+        // A token request only authenticates the controller, and stores nothing.
+        if (!attributes || attributes.subresource === 'token') continue
+        const { verb, resource, subresource } = attributes
+        writes[reconcile]?.push({
+          spanId: span.id,
+          title: `${verb} ${resource}${subresource && `/${subresource}`}`,
+          error,
+        })
+      }
+      emit(writes)
+    }
+    return this.#listen(({ reconcile }) => spanIds.includes(reconcile), send)
+  }
+
+  close(): void {
+    for (const stop of this.#stops) stop()
+  }
+
+  #listen(matches: (entry: Entry) => boolean, send: () => void): () => void {
+    send()
+    const coalescer = new Coalescer(250, send)
+    const listener = (entry: Entry): void => {
+      if (matches(entry)) coalescer.poke()
+    }
+    this.#listeners.add(listener)
+    return () => {
+      coalescer.stop()
+      this.#listeners.delete(listener)
+    }
+  }
+
+  #begin(span: Span, record: RequestRecord): void {
+    // A reconcile's later requests are caused by the responses to its earlier ones.
+    const reconcile = this.#trace.get(span.parent)?.name.startsWith('sync ')
+      ? span.parent
+      : (this.#entries.get(span.parent)?.reconcile ?? 0)
+    const pool = isWrite(span) && span.attributes.resource !== 'leases' ? this.#writes : this.#others
+    const entry: Entry = {
+      span,
+      record,
+      reconcile,
+      pool,
+      bytes: 0,
+      changes: [],
+      watchers: [],
+      changeCount: 0,
+      deliveryCount: 0,
+    }
+    this.#entries.set(span.id, entry)
+    pool.queue.push(entry)
+    this.#changed(entry, 0)
+  }
+
+  #written(spanId: number, change: ObjectChange): void {
+    const entry = this.#entries.get(spanId)
+    if (!entry || entry.changeCount++ >= listMax) return
+    entry.changes.push(change)
+    this.#changed(entry, change.bytes)
+  }
+
+  #delivered(spanId: number, watcher: WatchDelivery): void {
+    let span = this.#trace.get(spanId)
+    // Other API servers see the change under etcd's own span.
+    if (span?.where.startsWith('etcd@')) span = this.#trace.get(span.parent)
+    const entry = span?.name.startsWith('etcd ') && this.#entries.get(span.parent)
+    if (!entry) return
+    if (entry.deliveryCount++ < listMax) entry.watchers.push(watcher)
+    this.#changed(entry, 0)
+  }
+
+  #changed(entry: Entry, addedBytes: number): void {
+    const { pool } = entry
+    entry.bytes += addedBytes
+    pool.bytes += addedBytes
+    while (pool.queue.length > requestsMax || pool.bytes > bytesMax) {
+      const oldest = pool.queue.shift()!
+      pool.bytes -= oldest.bytes
+      pool.lastEvicted = oldest.span.id
+      this.#entries.delete(oldest.span.id)
+    }
+    for (const listener of this.#listeners) listener(entry)
+  }
+}
+
+function sizeOf({ admission, inputBytes, error }: RequestRecord): number {
+  let bytes = inputBytes + error.length
+  for (const { change } of admission) bytes += 64 + (change ? change.before.length + change.after.length : 0)
+  return bytes
+}

@@ -1,0 +1,166 @@
+import type { RequestDetail, RequestStage, StageName } from '../../preload/contract/dashboards.ts'
+import type { ObjectChange } from '../api/contracts/object-change.ts'
+import type { PolicyRule } from '../api/generated/types.ts'
+import { mastersGroup } from '../control-plane/apiserver/authn/user.ts'
+import type { Attributes } from '../control-plane/apiserver/authz/attributes.ts'
+import type { RequestRecord, WatchDelivery } from '../control-plane/apiserver/pipeline/request-record.ts'
+import type { Span } from '../kernel/trace.ts'
+import { shortened } from './explain/shorten.ts'
+
+export interface ObservedRequest {
+  readonly span: Span
+  readonly record: RequestRecord
+  /** `changes` and `watchers` are capped, but their counts are complete. */
+  readonly changes: ObjectChange[]
+  readonly watchers: WatchDelivery[]
+  changeCount: number
+  deliveryCount: number
+}
+
+type Result = Pick<RequestStage, 'summary'> & Partial<RequestStage>
+
+const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+
+export const isWrite = (span: Span): boolean => /^(create|update|patch|delete)/.test(String(span.attributes.verb))
+
+function authentication({ user, impersonated, authenticationError, client }: RequestRecord): Result | undefined {
+  if (authenticationError !== undefined)
+    return { outcome: 'failed', summary: 'Unauthorized', facts: [['Reason', authenticationError]] }
+  return (
+    user && {
+      summary: (impersonated ?? user).name.replace(/^system:serviceaccount:.*:/, ''),
+      facts: [
+        ['User', user.name],
+        ['Groups', user.groups.join(', ')],
+        ['Client', client ? `${client.agent} from ${client.source}` : ''],
+        ['Impersonated user', impersonated?.name ?? ''],
+        ['Impersonated groups', impersonated?.groups.join(', ') ?? ''],
+      ],
+    }
+  )
+}
+
+function flowControl({ span, record: { flow, attributes } }: ObservedRequest): Result | undefined {
+  if (!flow) return undefined
+  const rejected = !attributes && span.attributes.code === 429
+  return {
+    outcome: rejected ? 'failed' : 'passed',
+    summary: rejected ? 'Too many requests' : flow.queued ? 'Queued' : 'No wait',
+    facts: [
+      ['FlowSchema', flow.schema ?? ''],
+      ['Priority level', flow.level ?? ''],
+    ],
+  }
+}
+
+const ruleText = (rule: PolicyRule): string =>
+  Object.entries(rule)
+    .map(([field, values]) => `${field}: ${JSON.stringify(values)}`)
+    .join('\n')
+
+function requiredRule({ isResource, group, resource, subresource, verb, path }: Attributes): PolicyRule {
+  if (!isResource) return { nonResourceURLs: [path], verbs: [verb] }
+  return { apiGroups: [group], resources: [subresource ? `${resource}/${subresource}` : resource], verbs: [verb] }
+}
+
+function authorization({
+  span,
+  record: { attributes, authorizationResult: result },
+}: ObservedRequest): Result | undefined {
+  if (!attributes || !result)
+    return span.attributes.code === 403 ? { outcome: 'failed', summary: 'Impersonation denied' } : undefined
+  const { decision, reason, rule } = result
+  if (decision === 'allow') {
+    const bypass = attributes.user.groups.includes(mastersGroup) ? `${mastersGroup} bypasses authorization` : ''
+    return {
+      summary: rule ? 'Allowed by RBAC' : 'Allowed',
+      facts: [
+        ['Reason', reason || bypass || 'Allowed by an authorizer other than RBAC, such as Node'],
+        ['Matching rule', rule ? ruleText(rule) : ''],
+      ],
+    }
+  }
+  if (decision === 'deny') return { outcome: 'failed', summary: 'Denied', facts: [['Reason', reason]] }
+  const { namespace } = attributes
+  return {
+    outcome: 'failed',
+    summary: 'No rule allows it',
+    facts: [
+      ['Reason', result.error ?? reason],
+      ['Missing rule', ruleText(requiredRule(attributes))],
+      ['Grant it with', namespace ? `a Role and RoleBinding in ${namespace}` : 'a ClusterRole and ClusterRoleBinding'],
+    ],
+  }
+}
+
+function admission(record: RequestRecord, type: 'admit' | 'validate'): Result | undefined {
+  const steps = record.admission.filter((step) => step.type === type)
+  const last = steps.at(-1)
+  if (!last) return undefined
+  const plugins = [...new Set(steps.map(({ plugin }) => plugin))]
+  const deltas = steps.flatMap(({ plugin, change }) =>
+    change
+      ? { label: plugin, before: JSON.parse(change.before) as unknown, after: JSON.parse(change.after) as unknown }
+      : [],
+  )
+  const passed = type === 'admit' ? counted(deltas.length, 'change') : `${counted(plugins.length, 'plugin')} passed`
+  return {
+    outcome: last.rejected ? 'failed' : 'passed',
+    summary: last.rejected ? `Rejected by ${last.plugin}` : passed,
+    facts: [['Plugins', plugins.join(', ')]],
+    deltas,
+  }
+}
+
+function validation({ valid }: RequestRecord): Result | undefined {
+  if (valid === undefined) return undefined
+  return valid ? { summary: 'Valid' } : { outcome: 'failed', summary: 'Invalid' }
+}
+
+function storage({ span, record, changes, changeCount }: ObservedRequest): Result | undefined {
+  if (changeCount > 0)
+    return {
+      summary: counted(changeCount, 'write'),
+      deltas: changes.map(({ key, before, after }) => ({ label: `${after ? 'put' : 'delete'} ${key}`, before, after })),
+    }
+  if (span.attributes.code === 409) return { outcome: 'failed', summary: 'Conflict' }
+  if (record.error || span.end === undefined) return undefined
+  return { outcome: 'skipped', summary: record.dryRun ? 'Dry run' : 'No write' }
+}
+
+function watches({ watchers, changeCount, deliveryCount }: ObservedRequest): Result | undefined {
+  if (changeCount === 0) return undefined
+  return {
+    summary: `${counted(deliveryCount, 'event')} sent`,
+    facts: [...new Set(watchers)].map(({ user, userAgent }) => [userAgent.split('/')[0] || 'client', user]),
+  }
+}
+
+export function requestDetail(request: ObservedRequest): RequestDetail {
+  const { record, span } = request
+  const results: [StageName, Result | undefined][] = [
+    ['Authentication', authentication(record)],
+    ['Flow control', flowControl(request)],
+    ['Authorization', authorization(request)],
+    ['Mutating admission', admission(record, 'admit')],
+    ['Validation', validation(record)],
+    ['Validating admission', admission(record, 'validate')],
+    ['etcd', storage(request)],
+    ['Watchers', watches(request)],
+  ]
+  const reached = results.findLastIndex(([, result]) => result)
+  const stopped = isWrite(span) && (record.error !== '' || span.end === undefined)
+  return {
+    title: span.name,
+    code: Number(span.attributes.code ?? 0),
+    ...(span.end !== undefined && { durationMs: span.end - span.start }),
+    error: record.error,
+    stages: results.map(([name, result], index) => ({
+      name,
+      outcome: result ? (result.outcome ?? 'passed') : 'skipped',
+      summary: result?.summary ?? (stopped && index > reached ? 'Not reached' : 'Skipped'),
+      facts: result?.facts?.filter(([, value]) => value !== '') ?? [],
+      deltas: shortened(result?.deltas ?? []),
+    })),
+  }
+}

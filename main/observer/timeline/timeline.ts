@@ -1,0 +1,105 @@
+import type { TimelineEntry, TimelineMark } from '../../../preload/contract/time.ts'
+import type { KubeObject } from '../../api/machinery/object.ts'
+import type { CacheChange } from '../../control-plane/apiserver/storage/cache-change.ts'
+import type { CacheEvent } from '../../control-plane/apiserver/storage/watch-cache.ts'
+import type { Kernel } from '../../kernel/kernel.ts'
+import type { Machine } from '../../kernel/machine.ts'
+import type { Network } from '../../kernel/network/network.ts'
+import type { Span } from '../../kernel/trace.ts'
+import { isWrite } from '../../api/machinery/is-write.ts'
+import { MachineryHistory } from './machinery-history.ts'
+import { ObjectHistory } from './object-history.ts'
+
+// These limits are stated in docs/time.md.
+const ageMs = 30 * 60_000
+const mebibyte = 1_048_576
+const marksMax = 500
+const changesMax = 10_000
+
+const verbs = { ADDED: 'created', MODIFIED: 'updated', DELETED: 'deleted' } as const
+
+/** The recent past of a cluster: its states, its object changes, and the user's commands and faults. */
+export class Timeline {
+  readonly objects = new ObjectHistory({ ageMs, bytes: 96 * mebibyte })
+  readonly machinery: MachineryHistory
+  readonly marks: TimelineMark[] = []
+  /** Oldest first, without heartbeats and Events. */
+  readonly changes: TimelineEntry[] = []
+  readonly #kernel: Kernel
+  readonly #startedAt: number
+  readonly #stops: readonly (() => void)[]
+  #session: unknown
+
+  /** `followed` names the machine of the API server that the window uses. */
+  constructor(network: Network, machines: ReadonlyMap<string, Machine>, followed: () => string | undefined) {
+    const { kernel } = network
+    this.machinery = new MachineryHistory(network, machines, { ageMs, bytes: 4 * mebibyte })
+    for (const machine of machines.values()) this.machinery.watch(machine)
+    this.machinery.record()
+    this.#kernel = kernel
+    this.#startedAt = kernel.now()
+    this.#stops = [
+      kernel.trace.onEvent((_, event) => {
+        if (event.name !== 'cache-change') return
+        const change = event as CacheChange
+        if (this.objects.record(change, followed(), kernel.now())) this.#noteChange(change)
+      }),
+      kernel.trace.onSpan((span, phase) => {
+        if (phase === 'start' && span.parent === 0 && span.attributes.user === true) this.#markRequest(span)
+      }),
+    ]
+  }
+
+  /** The earliest instant that can be shown. */
+  get from(): number {
+    const { objects, machinery } = this
+    return Math.max(this.#startedAt, this.#kernel.now() - ageMs, objects.versions.from, machinery.versions.from)
+  }
+
+  mark(type: TimelineMark['type'], text: string): void {
+    if (this.marks.push({ type, text, time: this.#kernel.now() }) > marksMax) this.marks.shift()
+  }
+
+  close(): void {
+    for (const stop of this.#stops) stop()
+  }
+
+  #markRequest({ attributes: { method, path, command, session }, where }: Span): void {
+    if (typeof method !== 'string' || typeof path !== 'string' || !isWrite(method, path)) return
+    if (session !== undefined && session === this.#session) return
+    this.#session = session
+    const target = path.split('?')[0]!.replace(/^\/(api|apis\/[^/]+)\/[^/]+\/(namespaces\/[^/]+\/)?/, '')
+    if (!target.startsWith('leases'))
+      this.mark('command', `${command ?? `${where.split('@')[0]} ${method}`} (${target})`)
+  }
+
+  #noteChange({ kind: { kind }, event }: CacheChange): void {
+    if (!event || kind === 'Event' || isHeartbeat(kind, event)) return
+    const { namespace, name } = event.object.metadata
+    const text = `${kind} ${namespace ? `${namespace}/` : ''}${name} ${verbs[event.type]}`
+    if (this.changes.push({ time: this.#kernel.now(), text }) > changesMax * 1.1)
+      this.changes.splice(0, this.changes.length - changesMax)
+  }
+}
+
+const heartbeatFields = new Set(['lastHeartbeatTime', 'resourceVersion', 'managedFields'])
+
+function isHeartbeat(kind: string, { type, object, previous }: CacheEvent): boolean {
+  if (type !== 'MODIFIED' || !previous) return false
+  if (kind === 'Lease') return holderOf(object) === holderOf(previous)
+  return kind === 'Node' && equalExceptHeartbeat(object, previous)
+}
+
+function holderOf(lease: KubeObject): string | undefined {
+  return (lease as { spec?: { holderIdentity?: string } }).spec?.holderIdentity
+}
+
+function equalExceptHeartbeat(a: unknown, b: unknown): boolean {
+  if (a === b) return true
+  if (!a || !b || typeof a !== 'object' || typeof b !== 'object') return false
+  const [left, right] = [a as Record<string, unknown>, b as Record<string, unknown>]
+  for (const key in left) if (!heartbeatFields.has(key) && !equalExceptHeartbeat(left[key], right[key])) return false
+  for (const key in right)
+    if (left[key] === undefined && right[key] !== undefined && !heartbeatFields.has(key)) return false
+  return true
+}

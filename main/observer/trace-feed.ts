@@ -1,0 +1,185 @@
+import type { Span, Trace } from '../kernel/trace.ts'
+import { BridgeError } from '../../preload/contract/bridge.ts'
+import type { SpanView, TraceSummary } from '../../preload/contract/observe.ts'
+import type { Explanation } from '../../preload/contract/explain.ts'
+import type { ObjectChange } from '../api/contracts/object-change.ts'
+import { Coalescer } from './coalesce.node.ts'
+import { explain } from './explain/explain.ts'
+
+const treesMax = 400
+const spansPerTreeMax = 2_000
+/** Stored size of the object versions kept for explanations. */
+const changeBytesMax = 16 * 1024 * 1024
+
+interface Tree {
+  readonly root: Span
+  readonly spans: Span[]
+  lastAt: number
+  count: number
+  readonly changes: Map<number, ObjectChange[]>
+  changeBytes: number
+  partial: boolean
+}
+
+/** Groups spans into trees by their root as they arrive. Adding a span costs one lookup, not a walk to the root. */
+export class TraceFeed {
+  readonly #trees = new Map<number, Tree>()
+  /** Trees that no user request started, oldest first. */
+  readonly #background = new Set<Tree>()
+  readonly #treeOf = new Map<number, Tree>()
+  readonly #pokes = new Set<(tree: Tree) => void>()
+  readonly #stops: (() => void)[]
+  /** Trees that hold object versions, oldest first. */
+  readonly #withChanges = new Set<Tree>()
+  #changeBytes = 0
+
+  constructor(trace: Trace) {
+    this.#stops = [
+      trace.onSpan((span) => this.#note(span)),
+      trace.onEvent((spanId, event) => {
+        if (event.name === 'object-change') this.#keepChange(spanId, event as ObjectChange)
+      }),
+    ]
+  }
+
+  rootOf(spanId: number): number {
+    const tree = this.#treeOf.get(spanId)
+    if (!tree) throw new BridgeError({ code: 'not-found', message: `span ${spanId} has expired` })
+    return tree.root.id
+  }
+
+  listenRoots(limit: number, userOnly: boolean, emit: (traces: readonly TraceSummary[]) => void): () => void {
+    const collect = (): TraceSummary[] => {
+      const summaries: TraceSummary[] = []
+      for (const tree of [...this.#trees.values()].reverse()) {
+        if (summaries.length >= limit) break
+        const user = tree.root.attributes.user === true
+        if ((userOnly && !user) || tree.root.attributes.heartbeat === true) continue
+        summaries.push({ root: viewOf(tree.root), spanCount: tree.count, lastAt: tree.lastAt, user })
+      }
+      return summaries
+    }
+    const coalescer = new Coalescer(500, () => emit(collect()))
+    const poke = (tree: Tree): void => {
+      if (!userOnly || tree.root.attributes.user === true) coalescer.poke()
+    }
+    this.#pokes.add(poke)
+    emit(collect())
+    return () => {
+      coalescer.stop()
+      this.#pokes.delete(poke)
+    }
+  }
+
+  listenTree(rootId: number, emit: (spans: readonly SpanView[]) => void): () => void {
+    const tree = this.#trees.get(rootId)
+    if (!tree) throw new BridgeError({ code: 'not-found', message: `trace ${rootId} has expired` })
+    const send = (): void => emit([...tree.spans].sort((a, b) => a.start - b.start || a.id - b.id).map(viewOf))
+    const coalescer = new Coalescer(250, send)
+    const poke = (changed: Tree): void => {
+      if (changed === tree) coalescer.poke()
+    }
+    this.#pokes.add(poke)
+    send()
+    return () => {
+      coalescer.stop()
+      this.#pokes.delete(poke)
+    }
+  }
+
+  listenExplanation(rootIds: readonly number[], emit: (explanation: Explanation) => void): () => void {
+    const trees = new Set(rootIds.flatMap((id) => this.#trees.get(id) ?? []))
+    if (trees.size === 0) throw new BridgeError({ code: 'not-found', message: 'the trace has expired' })
+    let sent = ''
+    const send = (): void => {
+      const explanation = explain([...trees])
+      const text = JSON.stringify(explanation)
+      if (text !== sent) emit(explanation)
+      sent = text
+    }
+    const coalescer = new Coalescer(500, send)
+    const poke = (changed: Tree): void => {
+      if (trees.has(changed)) coalescer.poke()
+    }
+    this.#pokes.add(poke)
+    send()
+    return () => {
+      coalescer.stop()
+      this.#pokes.delete(poke)
+    }
+  }
+
+  close(): void {
+    for (const stop of this.#stops) stop()
+  }
+
+  #keepChange(spanId: number, change: ObjectChange): void {
+    const tree = this.#treeOf.get(spanId)
+    if (tree?.root.attributes.user !== true) return
+    const known = tree.changes.get(spanId)
+    if (known) known.push(change)
+    else tree.changes.set(spanId, [change])
+    tree.changeBytes += change.bytes
+    this.#changeBytes += change.bytes
+    this.#withChanges.add(tree)
+    for (const oldest of this.#withChanges) {
+      if (this.#changeBytes <= changeBytesMax) break
+      this.#dropChanges(oldest)
+    }
+  }
+
+  #dropChanges(tree: Tree): void {
+    if (!this.#withChanges.delete(tree)) return
+    this.#changeBytes -= tree.changeBytes
+    tree.changeBytes = 0
+    tree.changes.clear()
+    tree.partial = true
+  }
+
+  #note(span: Span): void {
+    let tree = this.#treeOf.get(span.id)
+    if (!tree) {
+      tree = this.#treeOf.get(span.parent) ?? this.#addTree(span)
+      tree.count++
+      if (tree.spans.length < spansPerTreeMax) {
+        tree.spans.push(span)
+        this.#treeOf.set(span.id, tree)
+      } else tree.partial = true
+    }
+    tree.lastAt = span.end ?? span.start
+    for (const poke of this.#pokes) poke(tree)
+  }
+
+  #addTree(root: Span): Tree {
+    const tree: Tree = {
+      root,
+      spans: [],
+      lastAt: root.start,
+      count: 0,
+      changes: new Map(),
+      changeBytes: 0,
+      partial: false,
+    }
+    this.#trees.set(root.id, tree)
+    if (root.attributes.user !== true) this.#background.add(tree)
+    if (this.#trees.size > treesMax) this.#evictOldest()
+    return tree
+  }
+
+  /** Evicts the oldest tree. Trees of user requests are evicted last. */
+  #evictOldest(): void {
+    const [oldest] = this.#background.size > 0 ? this.#background : this.#trees.values()
+    if (!oldest) return
+    this.#background.delete(oldest)
+    this.#dropChanges(oldest)
+    this.#trees.delete(oldest.root.id)
+    for (const span of oldest.spans) this.#treeOf.delete(span.id)
+  }
+}
+
+function viewOf(span: Span): SpanView {
+  const { id, parent, name, where, start, end, attributes } = span
+  return end === undefined
+    ? { id, parent, name, where, start, attributes }
+    : { id, parent, name, where, start, end, attributes }
+}

@@ -1,0 +1,70 @@
+import type { Span, Trace } from '../kernel/trace.ts'
+import type { EtcdWriteView } from '../../preload/contract/etcd.ts'
+
+const writesMax = 8_192
+const transaction = 'KV/Txn '
+const requestName = /^[A-Z]+ \//
+
+interface Write {
+  readonly span: Span
+  readonly request: Span | undefined
+  readonly cause: string
+}
+
+/** Maps each revision of a key to the request that wrote it. etcd has the values, and the spans identify the client. */
+export class WriteLog {
+  readonly #writes = new Map<string, Write>()
+  /** A ring buffer in insertion order. Finding a Map's first key instead would take time for each deleted one. */
+  readonly #keys: string[] = []
+  #count = 0
+  readonly #trace: Trace
+  readonly #stop: () => void
+
+  constructor(trace: Trace) {
+    this.#trace = trace
+    this.#stop = trace.onSpan((span, phase) => {
+      if (phase === 'end' && span.name.startsWith(transaction) && typeof span.attributes.revision === 'number')
+        this.#note(span, span.attributes.revision)
+    })
+  }
+
+  /** The write that created this version of the key, or undefined if it was not seen or has been evicted. */
+  of(key: string, modRevision: number): EtcdWriteView | undefined {
+    const write = this.#writes.get(`${modRevision} ${key}`)
+    if (!write) return undefined
+    const { span, request, cause } = write
+    // Read lazily: the request's span gets its user only when it ends, after the write.
+    return {
+      time: span.end ?? span.start,
+      spanId: span.id,
+      request: request?.name ?? '',
+      user: String(request?.attributes.user ?? ''),
+      cause,
+    }
+  }
+
+  close(): void {
+    this.#stop()
+  }
+
+  #note(span: Span, revision: number): void {
+    const key = `${revision} ${span.name.slice(transaction.length)}`
+    // A transaction whose comparison failed reports the revision of an earlier write to the same key.
+    if (this.#writes.has(key)) return
+    const root = this.#trace.root(span.id)
+    this.#writes.set(key, {
+      span,
+      request: this.#requestAbove(span),
+      cause: root?.where.endsWith('@outside') || root?.attributes.user === true ? root.name : '',
+    })
+    const slot = this.#count++ % writesMax
+    if (this.#count > writesMax) this.#writes.delete(this.#keys[slot]!)
+    this.#keys[slot] = key
+  }
+
+  #requestAbove(span: Span): Span | undefined {
+    let at: Span | undefined = span
+    while (at && !(requestName.test(at.name) && at.where.startsWith('kube-apiserver@'))) at = this.#trace.get(at.parent)
+    return at
+  }
+}
