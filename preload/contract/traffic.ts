@@ -96,7 +96,7 @@ export interface TrafficShare extends TrafficCounts {
 export interface TrafficPath extends TrafficCounts {
   /** The client's node, or '' for a client outside the cluster. */
   readonly from: string
-  /** The ingress or gateway pod that proxied them. */
+  /** The ingress or Gateway pod that proxied them. */
   readonly proxy?: { readonly namespace: string; readonly name: string; readonly node: string }
   /** The backend Service, as `namespace/name`. */
   readonly service?: string

@@ -8,7 +8,7 @@ export interface Load {
   /** Keyed by kind and name (`Service web`). Includes requests that reached no pod. */
   readonly targets: ReadonlyMap<string, TrafficCounts>
   readonly nodes: ReadonlyMap<string, TrafficCounts>
-  /** By `namespace/name`: backends, and the ingress or gateway pods in front of them. */
+  /** By `namespace/name`: backends, and the ingress or Gateway pods in front of them. */
   readonly pods: ReadonlyMap<string, TrafficCounts>
 }
 

@@ -24,7 +24,7 @@ export interface HostFacts {
   readonly resolver?: Resolver
   /** Routes to other nodes' pod CIDRs. */
   readonly podRoutes?: () => readonly { readonly destination: string; readonly via: string }[]
-  /** The node's gateway addresses for its pods, one per IP family. */
+  /** The pods' default gateway addresses on this node, one per IP family. */
   readonly gateways?: () => readonly string[]
   /** The veth interfaces of the node's pods. */
   readonly interfaces?: () => readonly {
