@@ -313,7 +313,7 @@ test('every image of the catalogue can be built, and finds its own command', asy
       const command = [...image.config.entrypoint, ...image.config.cmd][0]
       const path = image.config.env.find((pair) => pair.startsWith('PATH='))?.slice(5)
       // Whatever is called there is answered for.
-      if (image.standIn) continue
+      if (image.placeholder) continue
       if (command === undefined && withoutCommand.some((each) => name.startsWith(each))) continue
       try {
         loadExecutable(

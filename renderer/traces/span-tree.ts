@@ -80,12 +80,12 @@ const routine = /^(etcd |KV\/|GET |CRI (List|\w*Status|Usage))|\/(events(\/[^/]+
 
 /** Leaves out storage calls, reads, Events and reconciles without effect. Their children move up. */
 export function withoutRoutine(spans: readonly SpanView[], keepId: number): SpanView[] {
-  const standIn = new Map<number, number>()
+  const keptAncestor = new Map<number, number>()
   const kept: SpanView[] = []
   for (const span of spans) {
-    const parent = standIn.get(span.parent) ?? span.parent
+    const parent = keptAncestor.get(span.parent) ?? span.parent
     if (kept.length > 1 && span.id !== keepId && routine.test(span.name) && !span.attributes.error)
-      standIn.set(span.id, parent)
+      keptAncestor.set(span.id, parent)
     else kept.push({ ...span, parent })
   }
   const parents = new Set(kept.map(({ parent }) => parent))

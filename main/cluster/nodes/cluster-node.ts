@@ -14,7 +14,7 @@ import { FileInode } from '../../node/runtime/files/inode.ts'
 import { dnsResolver } from '../../node/network/dns/client.ts'
 import { policyAgent } from '../../node/network/policy/policy-agent.ts'
 import { NodePodNetwork } from '../../node/network/pod-network.ts'
-import { standIn } from '../../programs/servers/placeholder.ts'
+import { placeholder } from '../../programs/servers/placeholder.ts'
 import { Systemd, type UnitDeclaration } from '../../node/systemd/systemd.ts'
 import type { ClusterOptions } from '../spec/cluster-options.ts'
 import { machineEtcdctl } from '../../node-commands/clients/etcdctl.ts'
@@ -111,7 +111,7 @@ export class ClusterNode {
       network,
       registries: dependencies.registries,
       programs,
-      placeholder: standIn,
+      placeholder,
       resolver: dnsResolver,
       machineCpus: spec.cpuMillis / 1_000,
       machineMemoryBytes: spec.memoryBytes,

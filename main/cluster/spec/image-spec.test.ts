@@ -26,3 +26,9 @@ test('an image with `like` adds a layer to its base image', () => {
   expect(image.config).toMatchObject({ user: '1000', ports: [80] })
   expect(image.layers.filter(({ entries }) => entries)).toHaveLength(2)
 })
+
+test('an image that a lab stores with `standIn` is a placeholder, at every tag', () => {
+  const stored = [{ name: 'example.com/shop', like: 'docker.io/library/debian', standIn: true }]
+  const catalogue = new ImageCatalogue(withImages(bundledImages, stored))
+  expect(catalogue.find(parseReference('example.com/shop:v7')!)?.placeholder).toBe(true)
+})

@@ -5,7 +5,12 @@ import { parseReference, repositoryOf } from '../../node/runtime/images/referenc
 import { SpecError } from './spec-error.ts'
 
 /** A user-defined image. It inherits every field that it does not set from the image named by `like`. */
-export type ImageSpec = Pick<RepositoryDeclaration, 'name'> & Partial<RepositoryDeclaration> & { readonly like: string }
+export type ImageSpec = Pick<RepositoryDeclaration, 'name'> &
+  Partial<Omit<RepositoryDeclaration, 'placeholder'>> & {
+    readonly like: string
+    /** The name under which labs store `placeholder`. */
+    readonly standIn?: boolean
+  }
 
 const stringFields = ['workingDir', 'user', 'stopSignal'] as const
 const lists = ['cmd', 'entrypoint', 'packages'] as const
@@ -97,7 +102,9 @@ export function withImages(data: CatalogueData, own: readonly ImageSpec[] | unde
   const made = catalogues.get(own)
   if (made) return made
   const names = new Set(own.map(({ name }) => name))
-  const configs = own.map(({ files: _files, packages: _packages, ...config }) => config)
+  const configs = own.map(({ files: _files, packages: _packages, standIn, ...config }) =>
+    standIn === undefined ? config : { ...config, placeholder: standIn },
+  )
   const repositories = inherited([...data.repositories.filter(({ name }) => !names.has(name)), ...configs]).map(
     (repository) =>
       names.has(repository.name) ? { ...repository, layers: layersOf(repository.name, own) } : repository,

@@ -17,7 +17,7 @@ export class PlaceholderImages {
       return image
     }
     const found = this.#catalogue.permits(repository, undefined) && this.#catalogue.find(reference)
-    if (found) return found.standIn ? image : undefined
+    if (found) return found.placeholder ? image : undefined
     // Redefining a known repository would turn its other tags into placeholders too.
     return this.placeholderFor(`placeholder.invalid/${reference.path}:${reference.tag ?? 'latest'}`)
   }

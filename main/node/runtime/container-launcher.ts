@@ -48,7 +48,7 @@ export class ContainerLauncher {
   } {
     const { config, image } = container
     const placeholder =
-      image.standIn || image.foreign ? placeholderFor(container, this.#options.placeholder) : undefined
+      image.placeholder || image.foreign ? placeholderFor(container, this.#options.placeholder) : undefined
     const processes = new PidNamespace({
       kernel: this.#process.kernel,
       stack,
@@ -65,7 +65,7 @@ export class ContainerLauncher {
         ? withNativePrograms(container, this.#options.programs, placeholder)
         : this.#options.programs,
       expectedPorts: expectedPorts(container),
-      ...(placeholder && (image.standIn || container.ranPlaceholder)
+      ...(placeholder && (image.placeholder || container.ranPlaceholder)
         ? { otherwise: { program: placeholder, settings: { image: config.image } } }
         : {}),
       resolver: this.#options.resolver,
@@ -129,7 +129,7 @@ export class ContainerLauncher {
 
   launch(container: Container, sandbox: Sandbox, stack: NetworkStack): void {
     container.placeholderReason = initialReason(container)
-    if (container.image.foreign && container.image.standIn)
+    if (container.image.foreign && container.image.placeholder)
       note(container, `${container.config.image} is incomplete: ${container.placeholderReason}`)
     try {
       this.#start(container, sandbox, stack)
@@ -247,7 +247,7 @@ function note(container: Container, text: string): void {
 function expectedPorts({ config, image }: Container): readonly number[] {
   const annotation = config.annotations[containerPortsAnnotation]
   if (annotation === undefined) {
-    const isUnknown = image.config.ports.length === 0 && (image.foreign || image.standInReason !== undefined)
+    const isUnknown = image.config.ports.length === 0 && (image.foreign || image.placeholderReason !== undefined)
     return isUnknown ? (config.likelyPorts ?? []) : image.config.ports
   }
   return (JSON.parse(annotation) as readonly { readonly containerPort: number; readonly protocol?: string }[])

@@ -15,7 +15,7 @@ const missingFeature =
 
 /** Why a container is a placeholder from its start, if it is. */
 export function initialReason({ image }: Container): string | undefined {
-  return image.standIn ? (image.standInReason ?? 'Orrery does not simulate its programs') : undefined
+  return image.placeholder ? (image.placeholderReason ?? 'Orrery does not simulate its programs') : undefined
 }
 
 /** Adapts the placeholder program to one container. */

@@ -1,6 +1,6 @@
 import { callApi, inClusterConfig } from './in-cluster.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
-import { standIn } from '../servers/placeholder.ts'
+import { placeholder } from '../servers/placeholder.ts'
 
 const secretName = 'argocd-redis'
 
@@ -9,7 +9,7 @@ const secretName = 'argocd-redis'
  * a Secret.
  */
 export const argocd: Program = async (context) => {
-  if (context.argv.slice(1).join(' ') !== 'admin redis-initial-password') return standIn(context)
+  if (context.argv.slice(1).join(' ') !== 'admin redis-initial-password') return placeholder(context)
   const config = inClusterConfig(context)
   if (typeof config === 'string') {
     await context.stderr.write(`{"level":"fatal","msg":${JSON.stringify(config)}}\n`)

@@ -5,8 +5,8 @@ import { bodyBytes } from '../../node/runtime/http/http1.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { goKeyPair } from '../network/tls/key-pair.ts'
 
-/** What a stand-in needs to know. */
-interface StandInSettings {
+/** What a placeholder needs to know. */
+interface PlaceholderSettings {
   /** As the pod names it. */
   readonly image: string
 }
@@ -29,8 +29,8 @@ export async function refuseCommand(context: ProcessContext, image = 'this image
  * and allows every admission review; without ports, a command that looks like a one-off step exits at once. Probes and
  * hooks succeed, so that charts install. Each run reports on stderr that it is a placeholder.
  */
-export const standIn: Program = async (context) => {
-  const { image } = context.settings as StandInSettings
+export const placeholder: Program = async (context) => {
+  const { image } = context.settings as PlaceholderSettings
   if (context.fromExecSession) return refuseCommand(context, image)
   const ports = context.expectedPorts
   const command = context.argv.join(' ')
@@ -121,7 +121,7 @@ function answer(context: ProcessContext, request: HttpRequest): HttpResponse {
 function textFor({ settings, hostname }: ProcessContext, path: string): string {
   if (path.startsWith('/metrics')) return ''
   if (/health|ready|live|ping/.test(path)) return 'ok\n'
-  const { image } = (settings ?? {}) as Partial<StandInSettings>
+  const { image } = (settings ?? {}) as Partial<PlaceholderSettings>
   return `Placeholder${image ? ` for ${image}` : ''} on ${hostname}\n`
 }
 

@@ -523,17 +523,17 @@ export class Store {
   #defaultBeside(object: KubeObject, old: KubeObject): void {
     const target = object as unknown as Record<string, unknown>
     const stored = old as unknown as Readonly<Record<string, unknown>>
-    const standIn = { ...target }
+    const copy = { ...target }
     const shared: string[] = []
     for (const field in target) {
       const part = target[field]
       if (typeof part !== 'object' || part === null || part !== stored[field]) continue
-      standIn[field] = cloneJson(part)
+      copy[field] = cloneJson(part)
       shared.push(field)
     }
-    this.applyDefaults(standIn as unknown as KubeObject)
-    for (const field of shared) standIn[field] = target[field]
-    Object.assign(target, standIn)
+    this.applyDefaults(copy as unknown as KubeObject)
+    for (const field of shared) copy[field] = target[field]
+    Object.assign(target, copy)
   }
 
   #attributes(

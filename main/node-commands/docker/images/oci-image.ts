@@ -148,8 +148,10 @@ export function runConfigOf({ config }: ImageManifest): RunConfig {
 /** The OCI form of a catalogue image or a downloaded one. Throws DockerError. */
 export function exportImage(image: ImageManifest): OciImage {
   const name = `${image.repository}:${image.tag}`
-  if (image.standInReason !== undefined)
-    throw new DockerError(`${name} is a placeholder, because ${image.standInReason}; it cannot be copied or built on`)
+  if (image.placeholderReason !== undefined)
+    throw new DockerError(
+      `${name} is a placeholder, because ${image.placeholderReason}; it cannot be copied or built on`,
+    )
   const added = image.builtInBase === undefined ? [] : image.layers.flatMap(({ entries }) => (entries ? [entries] : []))
   return onBuiltInBase(image.builtInBase ?? name, runConfigOf(image), added)
 }

@@ -22,9 +22,9 @@ export const bundledImages: CatalogueData = {
       (file) => file.repositories as unknown as readonly WrittenRepository[],
     ),
   ).map(ofThisRelease),
-  standIns: new Map(
-    Object.entries(known.standIns).flatMap(([registry, names]) =>
-      names.split(' ').map((name) => [`${registry}/${name}`, standIn(`${registry}/${name}`)]),
+  placeholders: new Map(
+    Object.entries(known.placeholders).flatMap(([registry, names]) =>
+      names.split(' ').map((name) => [`${registry}/${name}`, placeholderRepository(`${registry}/${name}`)]),
     ),
   ),
 }
@@ -41,7 +41,7 @@ function ofThisRelease(repository: RepositoryDeclaration): RepositoryDeclaration
 }
 
 /** A repository known only by name. It has every tag, a generic base and placeholder programs. */
-function standIn(name: string): RepositoryDeclaration {
+function placeholderRepository(name: string): RepositoryDeclaration {
   const bitnami = /\/bitnami(?:legacy)?\/(.+)$/.exec(name)?.[1]
   return {
     name,
@@ -50,6 +50,6 @@ function standIn(name: string): RepositoryDeclaration {
     sizeMiB: 40,
     entrypoint: ['/entrypoint'],
     user: '65532',
-    standIn: true,
+    placeholder: true,
   }
 }

@@ -47,7 +47,7 @@ export interface RepositoryDeclaration extends Omit<BaseDeclaration, 'extends'> 
   readonly volumes?: readonly string[]
   readonly stopSignal?: string
   /** Its programs are not simulated, and run as placeholders. Every tag exists unless `tags` is set. */
-  readonly standIn?: boolean
+  readonly placeholder?: boolean
   /** Tags that are preloaded on every node, like kubeadm's images. */
   readonly preloaded?: readonly string[]
   /** Required to pull it. If unset, the repository is public. */
@@ -68,7 +68,7 @@ export interface CatalogueData {
   readonly bases: Readonly<Record<string, BaseDeclaration>>
   readonly repositories: readonly RepositoryDeclaration[]
   /** Real repositories that run as placeholders, by name. */
-  readonly standIns?: ReadonlyMap<string, RepositoryDeclaration>
+  readonly placeholders?: ReadonlyMap<string, RepositoryDeclaration>
 }
 
 const mebibyte = 1_048_576
@@ -82,18 +82,18 @@ const rootsOf = new WeakMap<RepositoryDeclaration, Map<string, DirectoryInode>>(
 export class ImageCatalogue {
   readonly #bases: Readonly<Record<string, BaseDeclaration>>
   readonly #repositories = new Map<string, RepositoryDeclaration>()
-  readonly #standIns: ReadonlyMap<string, RepositoryDeclaration>
+  readonly #placeholders: ReadonlyMap<string, RepositoryDeclaration>
   readonly #images = new Map<string, ImageManifest>()
   readonly #byDigest = new Map<string, ImageManifest[]>()
 
   constructor(data: CatalogueData) {
     this.#bases = data.bases
-    this.#standIns = data.standIns ?? new Map()
+    this.#placeholders = data.placeholders ?? new Map()
     for (const repository of data.repositories) this.#repositories.set(repository.name, repository)
   }
 
   hasRepository(name: string): boolean {
-    return this.#repositories.has(name) || this.#standIns.has(name) || this.#mirrored(name) !== undefined
+    return this.#repositories.has(name) || this.#placeholders.has(name) || this.#mirrored(name) !== undefined
   }
 
   repositories(): string[] {
@@ -102,7 +102,7 @@ export class ImageCatalogue {
 
   /** Whether the catalogue has any repository on this registry. */
   hasHost(host: string): boolean {
-    return [...this.#repositories.keys(), ...this.#standIns.keys()].some((name) => name.startsWith(`${host}/`))
+    return [...this.#repositories.keys(), ...this.#placeholders.keys()].some((name) => name.startsWith(`${host}/`))
   }
 
   /** Whether a pull with these credentials is allowed. */
@@ -130,7 +130,7 @@ export class ImageCatalogue {
   /** The image that a reference names, or undefined when the repository has no such tag or digest. */
   find(reference: ImageReference): ImageManifest | undefined {
     const name = repositoryOf(reference)
-    const repository = this.#repositories.get(name) ?? this.#standIns.get(name) ?? this.#mirrored(name)
+    const repository = this.#repositories.get(name) ?? this.#placeholders.get(name) ?? this.#mirrored(name)
     if (!repository) return undefined
     const { digest, tag } = reference
     if (digest === undefined) return this.#image(repository, tag ?? 'latest')
@@ -151,7 +151,7 @@ export class ImageCatalogue {
       .replace(officialMirrors, 'docker.io/library/')
       .replace(formerKubernetesRegistries, 'registry.k8s.io/')
       .replace('gcr.io/google_samples/', 'gcr.io/google-samples/')
-    const original = this.#repositories.get(current) ?? this.#standIns.get(current)
+    const original = this.#repositories.get(current) ?? this.#placeholders.get(current)
     const mirrored = original && { ...original, name, preloaded: [] }
     if (mirrored) this.#repositories.set(name, mirrored)
     return mirrored
@@ -198,7 +198,7 @@ export class ImageCatalogue {
         stopSignal: built.stopSignal ?? 'SIGTERM',
         ports: built.ports ?? [],
       },
-      standIn: built.standIn ?? false,
+      placeholder: built.placeholder ?? false,
       root: () => {
         let roots = rootsOf.get(repository)
         if (!roots) rootsOf.set(repository, (roots = new Map()))
@@ -338,7 +338,7 @@ function fillSettings(settings: unknown, fill: (text: string) => string): unknow
 function versionOf(repository: RepositoryDeclaration, tag: string): string | undefined {
   const known = repository.versions?.[tag]
   if (known !== undefined) return known
-  const tags = repository.tags ?? (repository.standIn ? '\\w[\\w.-]*' : undefined)
+  const tags = repository.tags ?? (repository.placeholder ? '\\w[\\w.-]*' : undefined)
   if (tags === undefined || !new RegExp(`^(?:${tags})$`).test(tag)) return undefined
   const spelled = /\d+(?:\.\d+)*/.exec(tag)?.[0]
   if (spelled === undefined) return repository.versions?.latest ?? tag

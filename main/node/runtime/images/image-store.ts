@@ -137,7 +137,7 @@ export class ImageStore {
 
 function originOf({ manifest, imported }: StoredImage): CriImage['origin'] {
   if (imported) return 'imported'
-  if (manifest.standIn) return 'placeholder'
+  if (manifest.placeholder) return 'placeholder'
   if (manifest.foreign) return 'registry'
   return manifest.layers.some(({ entries }) => entries) ? 'spec' : 'catalogue'
 }

@@ -32,9 +32,9 @@ export interface ImageManifest {
   readonly sizeBytes: number
   readonly config: ImageConfig
   /** A placeholder runs in place of every command that the image lacks. */
-  readonly standIn: boolean
+  readonly placeholder: boolean
   /** The reason, as a clause for the user. Unset if Orrery knows the image but does not simulate its programs. */
-  readonly standInReason?: string
+  readonly placeholderReason?: string
   /** Built for real machines, so its programs may need features that are not simulated. */
   readonly foreign?: boolean
   /** The catalogue image under its layers, or `scratch`. Absent in the catalogue's own images. */

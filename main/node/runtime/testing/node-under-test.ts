@@ -10,7 +10,7 @@ import type { MachineFileSystem } from '../files/machine-file-system.ts'
 import { bundledCatalogue } from '../images/bundled-catalogue.ts'
 import { catalogueRegistries } from '../images/registry.ts'
 import type { Resolver } from '../processes/program.ts'
-import { standIn } from '../../../programs/servers/placeholder.ts'
+import { placeholder } from '../../../programs/servers/placeholder.ts'
 import { standardPrograms } from '../../../programs/standard-programs.ts'
 import { RuntimeClient } from '../runtime-client.ts'
 import { containerRuntime } from '../runtime.ts'
@@ -63,7 +63,7 @@ export class NodeUnderTest {
       network: cni,
       registries: catalogueRegistries({ catalogue: this.catalogue }),
       programs: standardPrograms,
-      placeholder: standIn,
+      placeholder,
       resolver: this.resolver,
     }
     this.runtimeProcess = this.machine.start('containerd', containerRuntime(this.#options))

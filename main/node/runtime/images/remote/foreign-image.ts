@@ -66,8 +66,8 @@ export function foreignImage(catalogue: ImageCatalogue, reference: ImageReferenc
     // An image built in a lab gets no placeholder fallback, unless it contains native binaries.
     foreign: !exact || layers.some(({ entries = [] }) => entries.map(restoreProgram).some(isNative)),
     builtInBase: base ? `${base.repository}:${base.tag}` : 'scratch',
-    standIn: omitted !== undefined || (exact && base?.standIn === true),
-    ...(omitted === undefined ? {} : { standInReason: omitted }),
+    placeholder: omitted !== undefined || (exact && base?.placeholder === true),
+    ...(omitted === undefined ? {} : { placeholderReason: omitted }),
     root: () => root,
   }
 }
@@ -90,7 +90,12 @@ export function placeholderImage(catalogue: ImageCatalogue, reference: ImageRefe
       user: '65532',
     },
   })
-  return { ...image, digest: reference.digest ?? image.digest, standIn: true, standInReason: 'it was not downloaded' }
+  return {
+    ...image,
+    digest: reference.digest ?? image.digest,
+    placeholder: true,
+    placeholderReason: 'it was not downloaded',
+  }
 }
 
 function find(catalogue: ImageCatalogue, name: string): ImageManifest | undefined {
