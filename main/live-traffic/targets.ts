@@ -10,9 +10,9 @@ import {
   ownerLabel,
   type Gateway,
   type HttpRoute,
-} from '../node/network/gateway-api/kinds.ts'
-import { hostMatches } from '../node/network/gateway-api/matching.ts'
-import { redirectsToTls } from '../node/network/ingress/routes.ts'
+} from '../addons/shared/routing/gateway-api-kinds.ts'
+import { hostMatches } from '../addons/shared/routing/http-route-matching.ts'
+import { redirectsToTls } from '../addons/ingress-nginx/routes.ts'
 import type { ClusterObjects } from './cluster-objects.ts'
 
 /** What the clients request. It is fixed at the start, like a real client's URL. */

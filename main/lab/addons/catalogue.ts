@@ -3,7 +3,7 @@ import type { Deployment, Ingress, PersistentVolume, Service } from '../../api/g
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { pathOf, type ObjectClient } from './object-client.ts'
-import { privateRegistry } from './private-registry.ts'
+import { privateRegistry } from '../../addons/registry/private-registry.ts'
 
 export interface Addon {
   readonly title: string

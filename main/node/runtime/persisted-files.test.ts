@@ -6,7 +6,7 @@ import { Machine } from '../../kernel/machine.ts'
 import { Network } from '../../kernel/network/network.ts'
 import { DirectoryInode, FileInode } from './files/inode.ts'
 import { isData } from './persisted-files.ts'
-import { DiskArray } from '../../programs/kubernetes/csi/network-disks.ts'
+import { DiskArray } from './network-disks.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 
 /** An in-memory backing store that survives a simulated lab restart. */

@@ -1,20 +1,20 @@
 import { defaultRateLimits } from '../../../api/client/rate-limit.ts'
-import { localPathProvisioner } from '../../../control-plane/controllers/local-path-provisioner/local-path-provisioner.ts'
+import { localPathProvisioner } from '../../../addons/local-path-provisioner/local-path-provisioner.ts'
 import { hosted, inClusterClient, tokenPath } from '../../../node/network/in-cluster.ts'
-import { metricsServer } from '../../../programs/kubernetes/metrics-server/metrics-server.ts'
-import { coreDns } from '../../../node/network/dns/coredns.ts'
-import { ingressController } from '../../../node/network/ingress/ingress-controller.ts'
+import { metricsServer } from '../../../addons/metrics-server/programs.ts'
+import { coreDns } from '../../../addons/coredns/coredns.ts'
+import { ingressController } from '../../../addons/ingress-nginx/ingress-controller.ts'
 import { podProgram, setIdleUsage } from '../component-programs.ts'
-import { csiSidecars } from '../../addons/csi-sidecars.ts'
-import { draExampleDriver } from '../../addons/dra-example-driver.ts'
-import { storageHelperImage, storageNamespace } from '../../addons/local-storage.ts'
-import { sampleApiServer } from '../../addons/sample-apiserver.ts'
+import { csiSidecars } from '../../../addons/csi/sidecars.ts'
+import { draExampleDriver } from '../../../addons/dra-example-driver/programs.ts'
+import { storageHelperImage, storageNamespace } from '../../../addons/local-path-provisioner/manifest.ts'
+import { sampleApiServer } from '../../../addons/sample-apiserver/programs.ts'
 import { ComponentFiles } from './component-files.ts'
 import { component, type NodeContext, type ProgramEntry } from './node-context.ts'
 import { settingWarnings } from '../setting-warnings.ts'
-import { flanneld } from '../../addons/flannel.ts'
+import { flanneld } from '../../../addons/flannel/programs.ts'
 import { lazyProgram } from '../lazy-program.ts'
-import { calicoNode } from '../../addons/calico.ts'
+import { calicoNode } from '../../../addons/calico/programs.ts'
 
 export function addonPrograms({ machine, network, options }: NodeContext): ProgramEntry[] {
   return [
@@ -23,27 +23,27 @@ export function addonPrograms({ machine, network, options }: NodeContext): Progr
       'gateway-controller',
       lazyProgram(
         machine.kernel,
-        async () => (await import('../../../node/network/gateway-api/gateway-controller.ts')).gatewayController,
+        async () => (await import('../../../addons/gateway-api/gateway-controller.ts')).gatewayController,
       ),
     ],
     [
       'metallb-controller',
       lazyProgram(
         machine.kernel,
-        async () => (await import('../../../node/network/metallb/controller.ts')).metallbController,
+        async () => (await import('../../../addons/metallb/controller.ts')).metallbController,
       ),
     ],
     [
       'metallb-speaker',
       lazyProgram(
         machine.kernel,
-        async () => (await import('../../../node/network/metallb/speaker.ts')).metallbSpeaker,
+        async () => (await import('../../../addons/metallb/speaker.ts')).metallbSpeaker,
       ),
     ],
     ...['controller', 'cainjector', 'webhook', 'startupapicheck'].map((image): ProgramEntry => [
       `cert-manager-${image}`,
       lazyProgram(machine.kernel, async () =>
-        (await import('../../addons/cert-manager/programs.ts')).certManagerProgram(machine, image),
+        (await import('../../../addons/cert-manager/programs.ts')).certManagerProgram(machine, image),
       ),
     ]),
     ['flanneld', flanneld],

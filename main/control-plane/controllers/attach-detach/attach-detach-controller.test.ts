@@ -6,7 +6,7 @@ import { podKind } from '../../../api/kinds/core/pod.ts'
 import { csiDriverKind } from '../../../api/kinds/storage/csi-driver.ts'
 import { volumeAttachmentKind } from '../../../api/kinds/storage/volume-attachment.ts'
 import type { ControllerDefinition } from '../../../api/client/controller.ts'
-import { csiAttacherController } from '../csi-attacher/csi-attacher-controller.ts'
+import { csiAttacherController } from '../../../addons/csi/attacher/csi-attacher-controller.ts'
 import { controllerBench, type ControllerBench } from '../testing/controller-bench.ts'
 import {
   attachableNode,

@@ -18,7 +18,7 @@ import { resourceSliceKind } from '../../../../api/kinds/resource/resource-slice
 import { volumeAttributesClassKind } from '../../../../api/kinds/storage/volume-attributes-class.ts'
 import { formatTime } from '../../../../api/machinery/time.ts'
 import { attachDetachController } from '../../attach-detach/attach-detach-controller.ts'
-import { csiAttacherController } from '../../csi-attacher/csi-attacher-controller.ts'
+import { csiAttacherController } from '../../../../addons/csi/attacher/csi-attacher-controller.ts'
 import { ephemeralVolumeController } from '../../ephemeral-volume/ephemeral-volume-controller.ts'
 import { persistentVolumeBinderController } from '../../persistent-volume-binder/persistent-volume-binder-controller.ts'
 import { persistentVolumeExpanderController } from '../../persistent-volume-expander/persistent-volume-expander-controller.ts'

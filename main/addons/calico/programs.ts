@@ -1,0 +1,53 @@
+import { nodeKind } from '../../api/kinds/core/node.ts'
+import { addressAt, cidrText, maskedNetwork, parseCidr } from '../../api/machinery/ip.ts'
+import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
+import type { NodePodNetwork } from '../../node/network/pod-network.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import type { ClusterSpec } from '../../cluster/spec/spec.ts'
+
+const nodeNamePath = '/var/lib/calico/nodename'
+const blockPrefixLength = 24
+
+/** calico-node: registers the node for the CNI plugin. The lab routes pods and enforces NetworkPolicies itself. */
+export function calicoNode(network: NodePodNetwork, spec: ClusterSpec): Program {
+  return async (context) => {
+    const { argv, env, files, hostname } = context
+    if (argv.length > 1) return helper(context)
+    const { journal } = hosted(context, 'calico-node')
+    const name = env.get('NODENAME') ?? hostname
+    const node = await inClusterClient(context, 'calico-node')
+      .get(nodeKind, name)
+      .catch((err: unknown) => journal.error('Unable to query node configuration', { err }))
+    if (!node) return 1
+    // Calico has its own IPAM, so it also works where kubeadm was given no pod network.
+    if (!node.spec?.podCIDR) network.usePodCidrs(blockOf(spec, context.stack.machine))
+    files.makeDirectory('/var/lib/calico', { parents: true })
+    files.write(nodeNamePath, name)
+    journal.info(`Using node name: ${name}`)
+    journal.info('Calico node started successfully')
+    journal.warning(
+      "BGP, encapsulation, IPPools and Calico's own policy kinds are not simulated; Kubernetes NetworkPolicies apply",
+    )
+    await context.untilSignal('TERM', 'INT')
+    return 0
+  }
+}
+
+/** The calico-node binary also serves as the pod's init container, probes and preStop hook. */
+async function helper({ argv, files, stderr }: ProcessContext): Promise<number> {
+  const option = argv[1]!
+  if (/^--?(?:init|shutdown)$/.test(option)) return 0
+  const isProbe = /^--?(?:felix|bird6?)-(?:live|ready)$/.test(option)
+  if (isProbe && files.exists(nodeNamePath)) return 0
+  await stderr.write(isProbe ? 'calico/node is not ready\n' : `orrery: calico-node ${option} is not simulated\n`)
+  return 1
+}
+
+/** The node's block of the lab's pod CIDR. */
+function blockOf({ podCidr, machines }: ClusterSpec, machine: string): string[] {
+  const index = machines.findIndex(({ name }) => name === machine)
+  const range = parseCidr(podCidr.split(',')[0]!)
+  const address =
+    range && index >= 0 ? addressAt(maskedNetwork(range), index * 2 ** (32 - blockPrefixLength)) : undefined
+  return address?.family === 4 ? [cidrText({ address, prefixLength: blockPrefixLength })] : []
+}

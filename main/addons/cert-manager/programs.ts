@@ -1,0 +1,125 @@
+/** The programs of cert-manager's images. Each uses the API as its pod's ServiceAccount. */
+import { runController, type ControllerDefinition } from '../../api/client/controller.ts'
+import { eventRecorder } from '../../api/client/event-recorder.ts'
+import { InformerSet } from '../../api/client/informer.ts'
+import { leaderElection } from '../../api/client/leader-election.ts'
+import { rateLimitFlags } from '../../api/client/rate-limit.ts'
+import { textResponse } from '../../kernel/http.ts'
+import type { Machine, Process } from '../../kernel/machine.ts'
+import { inClusterClient, tokenPath } from '../../node/network/in-cluster.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { podProgram } from '../../cluster/nodes/component-programs.ts'
+import { settingWarnings } from '../../cluster/nodes/setting-warnings.ts'
+import { injectors } from './cainjector.ts'
+import { certificatesController } from './certificates.ts'
+import { Flags } from './flags.ts'
+import { ingressShim } from './ingress-shim.ts'
+import { issuersController } from './issuers.ts'
+import { clusterIssuerKind, group, issuerKind } from './kinds.ts'
+import { requestsController } from './requests.ts'
+import { startupApiCheck } from './startup-check.ts'
+import { admissionHandler, DynamicAuthority } from './webhook.ts'
+
+type SetUp = (flags: Flags, context: ProcessContext, process: Process) => ControllerDefinition[]
+
+const controllerRateLimit = { qps: 20, burst: 50 }
+
+const controller: SetUp = (flags, context) => {
+  const namespace = flags.get('cluster-resource-namespace', 'kube-system')
+  context.serveHttp(9403, (exchange) => exchange.respond(textResponse(200, 'ok\n', 'text/plain')))
+  return [
+    issuersController(issuerKind, namespace),
+    issuersController(clusterIssuerKind, namespace),
+    certificatesController(flags.get('enable-certificate-owner-ref') === 'true'),
+    requestsController(namespace),
+    ingressShim({
+      name: flags.get('default-issuer-name'),
+      kind: flags.get('default-issuer-kind', 'Issuer'),
+      group: flags.get('default-issuer-group', group),
+    }),
+  ]
+}
+
+const cainjector: SetUp = (_, { files }) => injectors(() => files.readText(tokenPath.replace(/token$/, 'ca.crt')))
+
+const webhook: SetUp = (flags, context, process) => {
+  const secretName = flags.get('dynamic-serving-ca-secret-name')
+  if (!secretName) throw new Error('serving without --dynamic-serving-ca-secret-name is not simulated')
+  const dnsNames = flags.all('dynamic-serving-dns-names').flatMap((names) => names.split(','))
+  const authority = new DynamicAuthority()
+  context.serveHttp(Number(flags.get('secure-port', '6443')), admissionHandler, undefined, {
+    certificateFor: () => authority.servingCertificate(process, dnsNames),
+  })
+  context.serveHttp(Number(flags.get('healthz-port', '6080')), (exchange) => {
+    const isHealthy = authority.isReady || exchange.request.path.startsWith('/livez')
+    exchange.respond(
+      isHealthy ? textResponse(200, 'ok\n', 'text/plain') : textResponse(500, 'no serving certificate\n', 'text/plain'),
+    )
+  })
+  return [authority.controller(flags.get('dynamic-serving-ca-secret-namespace'), secretName)]
+}
+
+/** With a `lease`, only the elected replica runs the controllers. */
+function manager(machine: Machine, name: string, setUp: SetUp, lease?: string): Program {
+  return podProgram(machine, name, (process, context) => {
+    const flags = new Flags(context.argv)
+    const limit = setUp === controller && rateLimitFlags((flag) => flags.all(flag).at(-1), controllerRateLimit)
+    const client = inClusterClient(context, name, limit ? { limit, journal: process.journal } : undefined)
+    const informers = new InformerSet(process, client)
+    const controllers = setUp(flags, context, process).map((definition) =>
+      runController(definition, {
+        process,
+        client,
+        informers,
+        events: eventRecorder(process, client, definition.name),
+      }),
+    )
+    context.serveHttp(9402, (exchange) =>
+      exchange.respond(textResponse(200, '# Metrics are not simulated.\n', 'text/plain')),
+    )
+    const start = (): void => {
+      informers.start()
+      void informers.whenSynced().then(() => {
+        if (process.scope.closed) return
+        for (const each of controllers) each.start()
+        process.journal.info('Started controllers')
+      })
+    }
+    const namespace = flags.get('leader-election-namespace', 'kube-system')
+    const elects = flags.get('leader-elect') !== 'false'
+    for (const flag of flags.unused()) process.journal.warning(`${flag} is not simulated`)
+    settingWarnings(machine).set(context.scope, name, flags.unused())
+    if (!lease || !elects) {
+      start()
+      return {}
+    }
+    let isStopping = false
+    const election = leaderElection(process, client, {
+      name: lease,
+      namespace,
+      identity: `${context.hostname}-external-${name}`,
+      leaseDurationMs: 60_000,
+      renewDeadlineMs: 40_000,
+      retryPeriodMs: 15_000,
+      onStarted: start,
+      onStopped: () => {
+        if (isStopping) return
+        process.journal.error('leader election lost')
+        machine.process(process.name)?.crash()
+      },
+    })
+    return {
+      stop: () => {
+        isStopping = true
+        return election.stop()
+      },
+    }
+  })
+}
+
+export function certManagerProgram(machine: Machine, image: string): Program {
+  const name = `cert-manager-${image}`
+  if (image === 'controller') return manager(machine, name, controller, name)
+  if (image === 'cainjector') return manager(machine, name, cainjector, `${name}-leader-election`)
+  return image === 'webhook' ? manager(machine, name, webhook) : startupApiCheck
+}

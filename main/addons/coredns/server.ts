@@ -1,0 +1,241 @@
+import { InformerSet } from '../../api/client/informer.ts'
+import type { ApiClient } from '../../api/client/contract.ts'
+import { serveHttp, textResponse, type HttpResponse } from '../../kernel/http.ts'
+import type { Connection, Protocol } from '../../kernel/network/connection.ts'
+import type { DaemonHost } from '../../node/network/daemon-host.ts'
+import { answerChain, type DnsHandler, type ChainParts } from './answer-chain.ts'
+import { informerRecords } from './cluster-records.ts'
+import { normalName, parseCorefile, zoneOf, type ServerBlock } from './corefile.ts'
+import type { DnsFrame, DnsQuestion, DnsReply } from '../../node/network/dns/message.ts'
+import { validateCorefile } from './corefile-validation.ts'
+
+export interface DnsServerOptions {
+  /** Called only if the Corefile has the kubernetes plugin. */
+  readonly client: () => ApiClient
+  readonly readText: (path: string) => string
+  /** Prints a log line. If unset, output is discarded. */
+  readonly print?: (line: string) => void
+  /** Called when the loop plugin receives its own probe. */
+  readonly onLoop?: () => void
+}
+
+interface ActiveBlock extends ServerBlock {
+  readonly answer: DnsHandler
+  /** Whether the log plugin logs this response. */
+  readonly isLogged: (name: string, reply: DnsReply) => boolean
+  readonly isShuffled: boolean
+}
+
+/** The simulated processing time of a query. */
+const answerMs = 0.15
+const loopProbeMs = 30_000
+
+/**
+ * The CoreDNS server: answers queries over UDP and TCP, and serves /health, /ready and /metrics, as its Corefile
+ * specifies.
+ */
+export class DnsServer {
+  readonly #host: DaemonHost
+  readonly #options: DnsServerOptions
+  readonly #counts = new Map<string, number>()
+  /** Zones by the names of the loop plugin's probes. */
+  readonly #probes = new Map<string, string>()
+  #blocks: readonly ActiveBlock[] = []
+  #records: ReturnType<ChainParts['records']> | undefined
+  #scope: DaemonHost['scope'] | undefined
+
+  constructor(host: DaemonHost, options: DnsServerOptions) {
+    this.#host = host
+    this.#options = options
+  }
+
+  /** Loads a new Corefile. If it is invalid, throws CorefileError and keeps the old one. */
+  use(corefile: string): void {
+    const { stack, scope, clock } = this.#host
+    const blocks = parseCorefile(corefile)
+    validateCorefile(blocks)
+    const parts: ChainParts = {
+      stack,
+      clock,
+      records: () => this.#informed(),
+      readText: this.#options.readText,
+      random: this.#host.random,
+      failed: () => {},
+    }
+    this.#blocks = blocks.map((block) => {
+      const has = (name: string): boolean => block.directives.some((directive) => directive.name === name)
+      const failed = (question: DnsQuestion, error: string): void =>
+        this.#options.print?.(`[ERROR] plugin/errors: 2 ${normalName(question.name)}. ${question.type}: ${error}`)
+      return {
+        ...block,
+        answer: answerChain(block.directives, block.zones, has('errors') ? { ...parts, failed } : parts),
+        isLogged: logRules(block),
+        isShuffled: has('loadbalance'),
+      }
+    })
+    this.#scope?.close()
+    this.#scope = scope.child()
+    for (const port of new Set(blocks.map((block) => block.port))) {
+      for (const protocol of ['udp', 'tcp'] as const)
+        this.#scope.onClose(stack.listen(port, (connection) => this.#accept(connection, port, protocol), protocol))
+    }
+    this.#servePages(blocks)
+    this.#probes.clear()
+    for (const block of this.#blocks)
+      if (block.directives.some(({ name }) => name === 'loop')) void this.#probeForLoop(block)
+  }
+
+  /** Resolves a random name until an upstream answers. If the query arrives here, forwarding loops. */
+  async #probeForLoop({ zones: [zone = ''], answer }: ActiveBlock): Promise<void> {
+    const { clock, random } = this.#host
+    const name = normalName(`${random.below(1e9)}.${random.below(1e9)}.${zone}`)
+    this.#probes.set(name, zone)
+    const deadline = clock.now() + loopProbeMs
+    while (this.#probes.has(name) && clock.now() < deadline) {
+      if ((await answer({ name, type: 'HINFO' })).status !== 'SERVFAIL') return
+      await clock.sleep(1_000)
+    }
+  }
+
+  /** Whether the kubernetes plugin's informers have synced. True if the plugin is not used. */
+  get isReady(): boolean {
+    return this.#records?.synced() ?? true
+  }
+
+  #informed(): ReturnType<ChainParts['records']> {
+    if (this.#records) return this.#records
+    const informers = new InformerSet(this.#host, this.#options.client())
+    this.#records = informerRecords(informers, () => this.#host.clock.now())
+    informers.start()
+    return this.#records
+  }
+
+  #accept(connection: Connection, port: number, protocol: Protocol): void {
+    connection.onMessage((message) => {
+      const { question } = message.body as Partial<DnsFrame>
+      if (!question) return
+      const zone = this.#probes.get(question.name)
+      if (zone !== undefined) {
+        const { remote } = connection
+        this.#options.print?.(
+          `[FATAL] plugin/loop: Loop (${remote.address}:${remote.port} -> :${port}) detected for zone "${zone}.". Query: "HINFO ${question.name}."`,
+        )
+        return this.#options.onLoop?.()
+      }
+      const askedAt = this.#host.clock.now()
+      this.#host.clock.after(answerMs, () => {
+        void this.#answer(question, port).then(({ reply, block }) => {
+          const bytes = 64 + 16 * reply.answers.length
+          this.#count(question, protocol, reply, block)
+          if (block?.isLogged(normalName(question.name), reply))
+            this.#log(connection, protocol, question, reply, bytes, askedAt)
+          connection.send({ kind: 'dns', label: `${reply.status} ${question.name}`, bytes, body: reply })
+        })
+      })
+    })
+  }
+
+  async #answer(question: DnsQuestion, port: number): Promise<{ reply: DnsReply; block?: ActiveBlock }> {
+    const here = this.#blocks.filter((block) => block.port === port)
+    const zone = zoneOf(
+      normalName(question.name),
+      here.flatMap(({ zones }) => zones),
+    )
+    const block = here.find(({ zones }) => zone !== undefined && zones.includes(zone))
+    if (!block) return { reply: { status: 'REFUSED', answers: [] } }
+    const reply = await block.answer(question)
+    return { block, reply: block.isShuffled ? { ...reply, answers: this.#shuffled(reply.answers) } : reply }
+  }
+
+  /** Shuffles address records, and keeps CNAMEs first. */
+  #shuffled(answers: DnsReply['answers']): DnsReply['answers'] {
+    if (answers.length < 2) return answers
+    const addresses = answers.filter(({ type }) => type !== 'CNAME')
+    for (let index = addresses.length - 1; index > 0; index--) {
+      const other = this.#host.random.below(index + 1)
+      ;[addresses[index], addresses[other]] = [addresses[other]!, addresses[index]!]
+    }
+    return [...answers.filter(({ type }) => type === 'CNAME'), ...addresses]
+  }
+
+  #log(
+    { remote }: Connection,
+    protocol: Protocol,
+    { name, type }: DnsQuestion,
+    { status, answers }: DnsReply,
+    bytes: number,
+    askedAt: number,
+  ): void {
+    const flags =
+      status === 'SERVFAIL' ? 'qr,rd' : answers.length > 0 || status === 'NXDOMAIN' ? 'qr,aa,rd' : 'qr,aa,rd,ra'
+    const seconds = ((this.#host.clock.now() - askedAt) / 1_000).toFixed(9)
+    this.#options.print?.(
+      `[INFO] ${remote.address}:${remote.port} - ${this.#host.random.below(65_536)} "${type} IN ${normalName(name)}. ${protocol} ${name.length + 18} false 512" ${status} ${flags} ${bytes} ${seconds}s`,
+    )
+  }
+
+  #servePages(blocks: readonly ServerBlock[]): void {
+    const page = (name: string, usual: string, path: string, respond: () => HttpResponse): void => {
+      const directive = blocks.flatMap(({ directives }) => directives).find((each) => each.name === name)
+      if (!directive) return
+      const port = Number((directive.args[0] ?? usual).split(':').at(-1))
+      serveHttp(
+        this.#host.stack,
+        port,
+        (exchange) =>
+          exchange.respond(exchange.request.path === path ? respond() : textResponse(404, '404 page not found\n')),
+        { scope: this.#scope! },
+      )
+    }
+    page('health', ':8080', '/health', () => textResponse(200, 'OK'))
+    page('ready', ':8181', '/ready', () => (this.isReady ? textResponse(200, 'OK') : textResponse(503, 'kubernetes')))
+    page('prometheus', 'localhost:9153', '/metrics', () => textResponse(200, this.#metrics()))
+  }
+
+  #count(question: DnsQuestion, protocol: Protocol, { status }: DnsReply, block: ActiveBlock | undefined): void {
+    const where = `server="dns://:${block?.port ?? 53}",view="",zone="${block?.zones[0] ? `${block.zones[0]}.` : '.'}"`
+    for (const key of [
+      `requests_total{family="1",proto="${protocol}",${where.replace(',view', `,type="${question.type}",view`)}}`,
+      `responses_total{plugin="",rcode="${status}",${where}}`,
+    ])
+      this.#counts.set(key, (this.#counts.get(key) ?? 0) + 1)
+  }
+
+  #metrics(): string {
+    const samples = (name: string): string[] =>
+      [...this.#counts]
+        .filter(([key]) => key.startsWith(name))
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .map(([key, count]) => `coredns_dns_${key} ${count}`)
+    return [
+      '# HELP coredns_dns_requests_total Counter of DNS requests made per zone, protocol and family.',
+      '# TYPE coredns_dns_requests_total counter',
+      ...samples('requests_total'),
+      '# HELP coredns_dns_responses_total Counter of response status codes.',
+      '# TYPE coredns_dns_responses_total counter',
+      ...samples('responses_total'),
+      '',
+    ].join('\n')
+  }
+}
+
+/** `log [NAMES…] { class success|denial|error|all }`. The first directive that matches the name applies. */
+function logRules({ directives, zones }: ServerBlock): (name: string, reply: DnsReply) => boolean {
+  const rules = directives
+    .filter(({ name }) => name === 'log')
+    .map(({ args, block }) => {
+      const names = args.filter((arg) => !arg.includes('{') && !arg.includes(' '))
+      return {
+        zones: names.length > 0 ? names.map(normalName) : zones,
+        classes: block.filter(([word]) => word === 'class').flatMap(([, ...classes]) => classes),
+      }
+    })
+  return (name, { status, answers }) => {
+    const rule = rules.find((each) => zoneOf(name, each.zones) !== undefined)
+    const kind =
+      status === 'NOERROR' ? (answers.length > 0 ? 'success' : 'denial') : status === 'NXDOMAIN' ? 'denial' : 'error'
+    return (
+      rule !== undefined && (rule.classes.length === 0 || rule.classes.includes('all') || rule.classes.includes(kind))
+    )
+  }
+}

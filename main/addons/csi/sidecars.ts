@@ -1,0 +1,91 @@
+import type { ApiClient } from '../../api/client/contract.ts'
+import { runController, type ControllerDefinition } from '../../api/client/controller.ts'
+import { eventRecorder } from '../../api/client/event-recorder.ts'
+import { InformerSet } from '../../api/client/informer.ts'
+import { defaultRateLimits } from '../../api/client/rate-limit.ts'
+import { csiAttacherController } from './attacher/csi-attacher-controller.ts'
+import { csiCapacityController } from './provisioner/csi-capacity-controller.ts'
+import { csiProvisionerController } from './provisioner/csi-provisioner-controller.ts'
+import { csiResizerController } from './resizer/csi-resizer-controller.ts'
+import { csiSnapshotterController } from './snapshots/csi-snapshotter-controller.ts'
+import { snapshotController } from './snapshots/snapshot-controller.ts'
+import type { Machine, Process } from '../../kernel/machine.ts'
+import type { RpcService } from '../../api/contracts/csi.ts'
+import { inClusterClient } from '../../node/network/in-cluster.ts'
+import { connectToDriver, flagValues } from '../shared/csi-socket.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { componentProgram } from '../../cluster/nodes/component-programs.ts'
+import { ComponentFiles } from '../../cluster/nodes/components/component-files.ts'
+
+interface Driver {
+  readonly driver: string
+  readonly service: RpcService
+}
+
+/** The CSI sidecar containers. Each runs a controller that watches the API and calls the driver's socket. */
+const sidecarControllers: Readonly<
+  Record<string, (driver: Driver, context: ProcessContext) => readonly ControllerDefinition[]>
+> = {
+  'csi-attacher': (driver) => [csiAttacherController(driver)],
+  'csi-provisioner': (driver, context) => {
+    const flags = flagValues(context.argv)
+    const options = {
+      ...driver,
+      identity: `${context.hostname}_${context.random.uuid()}`,
+      defaultFsType: flags.get('default-fstype') ?? '',
+    }
+    const tellsCapacity = flags.get('enable-capacity') === 'true'
+    return [
+      csiProvisionerController(options),
+      ...(tellsCapacity ? [csiCapacityController(options, context.env.get('NAMESPACE') ?? 'default')] : []),
+    ]
+  },
+  'csi-resizer': (driver) => [csiResizerController(driver)],
+  'csi-snapshotter': (driver) => [csiSnapshotterController(driver)],
+}
+
+/** The CSI sidecars and the snapshot controller, as entries of a node's program table. */
+export function csiSidecars(machine: Machine): [string, Program][] {
+  const program =
+    (name: string, definitions: () => readonly ControllerDefinition[]): Program =>
+    (context) =>
+      componentProgram(machine, freeName(machine, name), (process) => {
+        const limit = new ComponentFiles(context).rateLimit(defaultRateLimits['client-go'])
+        const client = inClusterClient(context, name, { limit, journal: process.journal })
+        return controllerProcess(process, client, definitions())
+      })(context)
+  const sidecars = Object.entries(sidecarControllers).map(([name, definitions]): [string, Program] => [
+    name,
+    async (context) => {
+      const driver = await connectToDriver(context, flagValues(context.argv))
+      await context.stderr.write(`CSI driver name: ${JSON.stringify(driver.driver)}\n`)
+      return program(name, () => definitions(driver, context))(context)
+    },
+  ])
+  return [...sidecars, ['snapshot-controller', program('snapshot-controller', () => [snapshotController])]]
+}
+
+/** Several drivers' pods may run on one node, so process names are numbered: `csi-attacher`, `csi-attacher-2` … */
+function freeName(machine: Machine, name: string): string {
+  let free = name
+  for (let number = 2; machine.process(free); number++) free = `${name}-${number}`
+  return free
+}
+
+/** Runs controllers in their own process. */
+function controllerProcess(process: Process, client: ApiClient, definitions: readonly ControllerDefinition[]): object {
+  const informers = new InformerSet(process, client)
+  const controllers = definitions.map((definition) =>
+    runController(definition, {
+      process,
+      client,
+      informers,
+      events: eventRecorder(process, client, definition.eventSource ?? definition.name),
+    }),
+  )
+  informers.start()
+  void informers.whenSynced().then(() => {
+    if (!process.scope.closed) for (const controller of controllers) controller.start()
+  })
+  return {}
+}

@@ -1,0 +1,89 @@
+import type { DeviceAllocationConfiguration, ResourceClaim } from '../../api/generated/types.ts'
+import { RpcError, type RpcService } from '../../api/contracts/csi.ts'
+import type { DraMethods, DriverClaim, PreparedDevice } from '../../node/dra.ts'
+import type { FileSystem } from '../../node/runtime/files/file-system.ts'
+import { DeviceFiles } from './device-files.ts'
+import { gpuEnvironment } from './gpu-environment.ts'
+
+export interface GpuDriverOptions {
+  readonly driver: string
+  readonly nodeName: string
+  readonly files: FileSystem
+  /** Where the runtime looks for devices. */
+  readonly cdiRoot: string
+  readonly isHere: (device: string) => boolean
+  readonly readClaim: (claim: DriverClaim) => Promise<ResourceClaim>
+}
+
+/** The kubelet plugin of the example DRA driver. It prepares GPUs for claims by writing CDI spec files. */
+export function gpuDriver({ driver, nodeName, files, cdiRoot, isHere, readClaim }: GpuDriverOptions): RpcService {
+  const specs = new DeviceFiles(files, cdiRoot, `k8s.${driver}/gpu`)
+  specs.write('common', [
+    { name: 'common', env: [`KUBERNETES_NODE_NAME=${nodeName}`, `DRA_RESOURCE_DRIVER_NAME=${driver}`] },
+  ])
+
+  const prepare = ({ metadata, status }: ResourceClaim): PreparedDevice[] => {
+    const { results = [], config = [] } = status!.allocation!.devices ?? {}
+    const own = results.filter((result) => result.driver === driver)
+    const isAdmin = results.some(({ adminAccess }) => adminAccess)
+    const devices = own.map((result) => {
+      const { device, pool, request, shareID: shareId } = result
+      if (!isHere(device)) throw new Error(`requested device is not allocatable: ${device}`)
+      const name = `${metadata.uid}-${device}${shareId === undefined ? '' : `-${shareId}`}`
+      const about = [
+        `GPU_DEVICE_${device.replaceAll('-', '_').toUpperCase()}_RESOURCE_CLAIM=${metadata.uid}`,
+        `DRA_ADMIN_ACCESS=${isAdmin}`,
+      ]
+      const prepared = {
+        requestNames: [request.split('/')[0]!],
+        poolName: pool,
+        deviceName: device,
+        cdiDeviceIds: [specs.nameOf('common'), specs.nameOf(name)],
+        ...(shareId !== undefined && { shareId }),
+      }
+      return { name, env: [...about, ...gpuEnvironment(result, parametersFor(config, driver, request))], prepared }
+    })
+    specs.write(metadata.uid!, devices)
+    return devices.map(({ prepared }) => prepared)
+  }
+
+  const methods: {
+    readonly [Method in keyof DraMethods]: (request: DraMethods[Method][0]) => Promise<DraMethods[Method][1]>
+  } = {
+    async NodePrepareResources({ claims }) {
+      const answers = await Promise.all(
+        claims.map(async (claim) => {
+          const current = await readClaim(claim)
+          try {
+            return [claim.uid, { devices: prepare(current), error: '' }] as const
+          } catch (error) {
+            return [
+              claim.uid,
+              {
+                devices: [],
+                error: `error preparing devices for claim ${claim.uid}: prepare failed: ${(error as Error).message}`,
+              },
+            ] as const
+          }
+        }),
+      )
+      return { claims: Object.fromEntries(answers) }
+    },
+    NodeUnprepareResources({ claims }) {
+      for (const { uid } of claims) specs.remove(uid)
+      return Promise.resolve({ claims: Object.fromEntries(claims.map(({ uid }) => [uid, { error: '' }])) })
+    },
+  }
+  return (method, request) => {
+    const answer = methods[method as keyof DraMethods] as ((request: object) => Promise<object>) | undefined
+    return answer ? answer(request) : Promise.reject(new RpcError('Unimplemented', `unknown method ${method}`))
+  }
+}
+
+/** What the claim says of a request's devices, or else their class; the last word counts. */
+function parametersFor(config: readonly DeviceAllocationConfiguration[], driver: string, request: string): unknown {
+  const mine = config.filter(
+    ({ opaque, requests = [] }) => opaque?.driver === driver && (requests.length === 0 || requests.includes(request)),
+  )
+  return (mine.findLast(({ source }) => source === 'FromClaim') ?? mine.at(-1))?.opaque?.parameters
+}

@@ -1,0 +1,71 @@
+import type { ApiClient } from '../../api/client/contract.ts'
+import { validatingWebhookConfigurationKind } from '../../api/kinds/admissionregistration/validating-webhook-configuration.ts'
+import { isNotFound } from '../../api/machinery/status-error.ts'
+import { ownCertificate } from '../../api/machinery/x509/self-signed-server.ts'
+import type { IngressContainer } from '../ingress-nginx/ingress-controller.ts'
+import type { IpAddressPool } from './kinds.ts'
+import { poolProblem } from './pools.ts'
+
+const configurationName = 'metallb-webhook-configuration'
+const serviceNames = ['metallb-webhook-service', 'webhook-service']
+
+interface Review {
+  readonly request: { readonly uid: string; readonly kind: { readonly kind: string }; readonly object?: IpAddressPool }
+}
+
+/** Serves the validating webhook. Returns the function that puts its certificate into the webhook configuration. */
+export function serveWebhook(
+  context: IngressContainer,
+  namespace: string,
+  pools: () => readonly IpAddressPool[],
+): (client: ApiClient) => Promise<void> {
+  const certificate = ownCertificate({
+    subject: [{ type: 'CN', value: `${serviceNames[0]}.${namespace}.svc` }],
+    names: { dnsNames: serviceNames.map((name) => `${name}.${namespace}.svc`) },
+    random: context.stack.network.kernel.random.stream(`certificate of ${context.hostname}`),
+    now: () => context.clock.now(),
+  })
+  context.serveHttp(
+    9443,
+    (exchange) => {
+      const { body } = exchange.request
+      const { request } = (body instanceof Uint8Array ? JSON.parse(new TextDecoder().decode(body)) : body) as Review
+      const response = { uid: request.uid, ...admissionResponse(request, namespace, pools()) }
+      const review = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response }
+      const headers = { 'content-type': 'application/json' }
+      exchange.respond({ status: 200, headers, body: new TextEncoder().encode(JSON.stringify(review)) })
+    },
+    undefined,
+    { certificateFor: certificate },
+  )
+  return async (client) => {
+    try {
+      const configuration = await client.get(validatingWebhookConfigurationKind, configurationName)
+      const caBundle = btoa(certificate().certificate)
+      if (configuration.webhooks?.every(({ clientConfig }) => clientConfig.caBundle === caBundle)) return
+      const webhooks = configuration.webhooks?.map((each) => ({
+        ...each,
+        clientConfig: { ...each.clientConfig, caBundle },
+      }))
+      await client.update(validatingWebhookConfigurationKind, { ...configuration, webhooks })
+    } catch (error) {
+      if (!isNotFound(error)) throw error
+    }
+  }
+}
+
+function admissionResponse(
+  { kind: { kind }, object }: Review['request'],
+  namespace: string,
+  pools: readonly IpAddressPool[],
+) {
+  const message =
+    object && object.metadata.namespace !== namespace
+      ? `resource must be created in ${namespace} namespace`
+      : object && kind === 'IPAddressPool'
+        ? poolProblem(object, pools)
+        : undefined
+  if (message) return { allowed: false, status: { code: 403, reason: 'Forbidden', message } }
+  const isSimulated = kind === 'IPAddressPool' || kind === 'L2Advertisement'
+  return { allowed: true, warnings: isSimulated ? [] : [`orrery: BGP is not simulated, so a ${kind} has no effect`] }
+}

@@ -1,0 +1,133 @@
+import { callCsi, RpcError, type RpcService } from '../../api/contracts/csi.ts'
+import { klog } from '../../programs/lib/go-log.ts'
+import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+
+/** Parses a Go program's flags: `--name=value`, `-name=value` or `--name`. The last occurrence wins. */
+export function flagValues(argv: readonly string[]): ReadonlyMap<string, string> {
+  return new Map(
+    argv.slice(1).flatMap((word) => {
+      const [, name, value = 'true'] = /^--?([\w-]+)(?:=(.*))?$/s.exec(word) ?? []
+      return name === undefined ? [] : [[name, value] as const]
+    }),
+  )
+}
+
+/** `unix:///csi/csi.sock` and `unix:/csi/csi.sock` name a socket as its path does. */
+function socketPath(address: string): string {
+  return address.replace(/^unix:(\/\/)?/, '')
+}
+
+/** gRPC's numbers of errors. */
+const codes = [
+  'OK',
+  'Canceled',
+  'Unknown',
+  'InvalidArgument',
+  'DeadlineExceeded',
+  'NotFound',
+  'AlreadyExists',
+  'PermissionDenied',
+  'ResourceExhausted',
+  'FailedPrecondition',
+  'Aborted',
+  'OutOfRange',
+  'Unimplemented',
+  'Internal',
+  'Unavailable',
+]
+
+function fullMethod(method: string): string {
+  const part = method.startsWith('Node') ? 'Node' : /^(?:GetPlugin|Probe)/.test(method) ? 'Identity' : 'Controller'
+  return `/csi.v1.${part}/${method}`
+}
+
+/** Fields as protocol buffers name them; what stands in them is left alone. */
+function protoFields(message: object): object {
+  return Object.fromEntries(
+    Object.entries(message).map(([name, value]: [string, unknown]) => [
+      name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
+      value,
+    ]),
+  )
+}
+
+/** Writes every call to the log as sig-storage's drivers do with -v=5. */
+function logged(context: ProcessContext, service: RpcService): RpcService {
+  const log = (method: string, request: object, response: object | undefined, error: unknown): void => {
+    if (method === 'Probe') return
+    const failure = error instanceof RpcError ? { code: codes.indexOf(error.code), message: error.description } : null
+    const text = {
+      Method: fullMethod(method),
+      Request: protoFields(request),
+      Response: response ? protoFields(response) : null,
+      Error: error instanceof Error ? error.message : '',
+      FullError: failure,
+    }
+    void klog(context, 'server.go:121', `gRPCCall: ${JSON.stringify(text)}`)
+  }
+  return async (method, request) => {
+    try {
+      const response = await service(method, request)
+      log(method, request, response, undefined)
+      return response
+    } catch (error) {
+      log(method, request, undefined, error)
+      throw error
+    }
+  }
+}
+
+/** Answers as a driver does: at the socket that `--endpoint` names, and with `-v=5` the log tells every call. */
+export function serveDriver(context: ProcessContext, flags: ReadonlyMap<string, string>, service: RpcService): void {
+  serveCsi(
+    context,
+    socketPath(flags.get('endpoint') ?? 'unix:///csi/csi.sock'),
+    Number(flags.get('v') ?? 0) >= 3 ? logged(context, service) : service,
+  )
+}
+
+/** Answers calls at a socket until the process ends; who waits for an answer then hears that it will not come. */
+export function serveCsi(context: ProcessContext, path: string, service: RpcService): void {
+  const waiting = new Set<(error: Error) => void>()
+  // What an earlier process left.
+  if (context.files.find(path, false)) context.files.remove(path)
+  const stop = context.files.listen(
+    path,
+    (method, request) =>
+      new Promise((resolve, reject) => {
+        waiting.add(reject)
+        void service(method, request)
+          .then(resolve, reject)
+          .finally(() => waiting.delete(reject))
+      }),
+  )
+  context.scope.onClose(() => {
+    stop()
+    for (const reject of waiting) reject(new RpcError('Unavailable', 'error reading from server: EOF'))
+  })
+}
+
+const retryMs = 1_000
+
+/**
+ * The driver behind a socket, each call on a connection of its own, and its name once it answers, as the containers
+ * beside drivers wait for it.
+ */
+export async function connectToDriver(
+  context: ProcessContext,
+  flags: ReadonlyMap<string, string>,
+): Promise<{ readonly driver: string; readonly service: RpcService }> {
+  const path = socketPath(flags.get('csi-address') ?? '/run/csi/socket')
+  const service: RpcService = async (method, request) => context.files.dial(path)(method, request)
+  for (;;) {
+    try {
+      const { name } = await callCsi(service, 'GetPluginInfo', {})
+      await callCsi(service, 'Probe', {})
+      return { driver: name, service }
+    } catch (error) {
+      if (!(error instanceof RpcError)) throw error
+      await context.stderr.write(`Still connecting to unix://${path}\n`)
+      await context.sleep(retryMs)
+    }
+  }
+}
