@@ -9,10 +9,9 @@ import { RecordingEgress } from '../control-plane/apiserver/outbound/egress.ts'
 import { StoredObjects } from '../control-plane/apiserver/storage/stored-objects.ts'
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { TimeState } from '../../preload/contract/time.ts'
-import { addonsOf } from '../addons/kube-proxy/manifest.ts'
-import { autoscalerAddon, cloudManagerAccess } from '../addons/cluster-autoscaler/manifest.ts'
+import { bootstrapObjects } from '../addons/table.ts'
+import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
 import { CloudSite, type CloudFault } from './cloud/cloud-site.ts'
-import { metricsAddon } from '../addons/metrics-server/manifest.ts'
 import { ApiServers } from '../external-input/api-servers.ts'
 import { ClusterNode } from './nodes/cluster-node.ts'
 import { etcdDataFiles } from './nodes/etcd/data-files.ts'
@@ -274,11 +273,12 @@ export class Cluster {
       // One event per node, so that a large lab stays responsive and reports progress.
       for (const node of nodes) this.kernel.schedule(0, () => node.join(tokenText(token)))
     }
+    const forAddons = { spec, serverUrl: url, version: kubernetesVersion }
     controlPlane.machine.start(
       'kubeadm',
       bootstrapCluster({
         server,
-        addons: [...(spec.cloud ? cloudManagerAccess() : []), ...addonsOf(spec, url)],
+        addons: bootstrapObjects('early', forAddons),
         configMaps: kubeadmConfigMaps(spec, url, this.options.caCertificate),
         // Instances that the cloud adds later join with the same token.
         ...(joining || (spec.cloud && this.options.keyPairs)
@@ -307,10 +307,7 @@ export class Cluster {
             })
           join([...this.nodes.values()].filter((node) => node.joins && templates.has(node.spec.name)))
         },
-        lateAddons: [
-          ...metricsAddon(),
-          ...(spec.cloud && spec.cloud.nodeGroups.length > 0 ? autoscalerAddon(spec.cloud.nodeGroups) : []),
-        ],
+        lateAddons: bootstrapObjects('late', forAddons),
         nodes: spec.machines.map((machine) => machine.name).filter((name) => this.nodes.has(name)),
         controlPlanes: spec.machines
           .filter((machine) => machine.role === 'control-plane')

@@ -12,7 +12,7 @@ import {
   type HttpRoute,
 } from '../addons/shared/routing/gateway-api-kinds.ts'
 import { hostMatches } from '../addons/shared/routing/http-route-matching.ts'
-import { redirectsToTls } from '../addons/ingress-nginx/routes.ts'
+import { redirectsToTls } from '../addons/shared/routing/ingress-tls.ts'
 import type { ClusterObjects } from './cluster-objects.ts'
 
 /** What the clients request. It is fixed at the start, like a real client's URL. */

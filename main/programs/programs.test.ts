@@ -3,6 +3,7 @@ import { HttpClient } from '../kernel/http.ts'
 import { NodeUnderTest } from '../node/runtime/testing/node-under-test.ts'
 import { FileSystem } from '../node/runtime/files/file-system.ts'
 import { findExecutable, loadExecutable } from '../node/runtime/processes/executable.ts'
+import { addonPrograms } from '../addons/table.ts'
 import { standardPrograms } from './standard-programs.ts'
 import { sha256 } from '../api/machinery/sha256.ts'
 import { md5, sha1 } from './lib/digest.ts'
@@ -284,21 +285,7 @@ test('every image of the catalogue can be built, and finds its own command', asy
   // The cluster gives machines these, for they need its clients.
   const given = new Map([
     ...standardPrograms,
-    ...[
-      'ingress-nginx',
-      'flanneld',
-      'gateway-controller',
-      'kubectl',
-      'git',
-      'registry',
-      'cert-manager-controller',
-      'cert-manager-cainjector',
-      'cert-manager-webhook',
-      'cert-manager-startupapicheck',
-      'metallb-controller',
-      'metallb-speaker',
-      'calico-node',
-    ].map((name) => [name, () => 0] as const),
+    ...['kubectl', 'git', 'registry', ...addonPrograms.keys()].map((name) => [name, () => 0] as const),
   ])
   for (const name of node.catalogue.repositories()) {
     const declared = node.catalogue.declaration(name)!

@@ -17,11 +17,6 @@ import * as copy from './coreutils/files/copy-tools.ts'
 import * as cron from './coreutils/processes/cron.ts'
 import { date } from './coreutils/system/date.ts'
 import { dd } from './coreutils/files/dd.ts'
-import { diskDriver } from '../addons/csi/drivers/disk-driver.ts'
-import { hostPathDriver } from '../addons/csi/drivers/hostpath-driver.ts'
-import { csiLivenessProbe } from '../addons/csi/liveness-probe.ts'
-import { sampleDevicePlugin } from '../addons/sample-device-plugin/programs.ts'
-import { nodeDriverRegistrar } from '../addons/csi/node-driver-registrar.ts'
 import { curl } from './network/curl.ts'
 import { openssl } from './network/openssl/openssl.ts'
 import { df, du } from './coreutils/files/disk-usage.ts'
@@ -117,7 +112,6 @@ import { tar } from './coreutils/archives/tar.ts'
 import { tr } from './coreutils/text/tr.ts'
 import { unzip } from './coreutils/archives/unzip.ts'
 import { wc } from './coreutils/text/wc.ts'
-import { webhookCertgen } from '../addons/webhook-certgen/programs.ts'
 import { wget } from './network/wget.ts'
 import { wordpress } from './servers/wordpress.ts'
 import { xargs } from './coreutils/processes/xargs.ts'
@@ -128,11 +122,6 @@ const silent = identity.silent
 export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['[', test],
   ['agnhost', agnhost],
-  ['csi-disk-driver', diskDriver],
-  ['csi-hostpath-driver', hostPathDriver],
-  ['csi-liveness-probe', csiLivenessProbe],
-  ['csi-node-driver-registrar', nodeDriverRegistrar],
-  ['sample-device-plugin', sampleDevicePlugin],
   ['apk', apk],
   ['amqp-consume', amqp.amqpConsume],
   ['amqp-declare-queue', amqp.amqpDeclareQueue],
@@ -323,7 +312,6 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['vish-stress', vishStress],
   ['watch', watch],
   ['wc', wc],
-  ['webhook-certgen', webhookCertgen],
   ['wget', wget],
   ['which', identity.which],
   ['whoami', identity.whoami],

@@ -1,5 +1,5 @@
-export type AddonName =
-  'ingress' | 'gateway-api' | 'load-balancer' | 'volume-snapshots' | 'registry' | 'private-registry'
+/** A key of the catalogue in `main/addons/table.ts`. */
+export type AddonName = string
 
 /**
  * `installed`: the user installed the same software by other means. `unavailable`: this lab does not need the add-on.

@@ -21,6 +21,13 @@ describe('layers', () => {
     ['main/observer/x.ts', `import type { Cluster } from '../cluster/cluster.ts'`],
     ['main/cluster/x.ts', `import { y } from '../cluster-thread/thread.ts'`],
     ['main/lab/x.ts', `import { Cluster } from '../cluster/cluster.ts'`],
+    ['main/addons/metallb/x.ts', `import { y } from '../gateway-api/y.ts'`],
+    ['main/addons/shared/x.ts', `import { y } from '../csi/y.ts'`],
+    ['main/addons/csi/x.ts', `import { y } from '../table.ts'`],
+    ['main/addons/csi/x.ts', `import type { Y } from '../../cluster/spec/spec.ts'`],
+    ['main/addons/csi/x.ts', `import type { Y } from '../../lab/addons/addons.ts'`],
+    ['main/cluster/x.ts', `import { y } from '../addons/csi/addon.ts'`],
+    ['main/lab/x.ts', `import { y } from '../addons/csi/catalogue.ts'`],
   ])('%s may not %s', (file, text) => {
     expect(violationsIn(file, text)).toHaveLength(1)
   })
@@ -30,6 +37,8 @@ describe('layers', () => {
     ['main/control-plane/controllers/job/x.ts', `import { y } from '../framework/y.ts'`],
     ['main/kernel/host.node.ts', `import { readFileSync } from 'node:fs'`],
     ['renderer/x.ts', `import { z } from '../main/api/kinds/registry.ts'`],
+    ['main/addons/csi/x.ts', `import { y } from '../shared/y.ts'`],
+    ['main/cluster/x.ts', `import { y } from '../addons/table.ts'`],
   ])('%s may %s', (file, text) => {
     expect(violationsIn(file, text)).toEqual([])
   })

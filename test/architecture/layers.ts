@@ -33,11 +33,24 @@ const base = ['main/kernel', 'main/api/machinery', 'main/api/generated', topics]
 const api = [...base, 'main/api/kinds', 'main/api/client', 'main/api/cel']
 /** etcd's gRPC messages, shared by the server and etcdctl. */
 const etcdApi = 'main/api/etcd'
+const addons = [
+  ...api,
+  ...contracts,
+  ...processInterface,
+  'main/addons',
+  'main/control-plane/controllers/framework',
+  'main/node/network',
+  'main/node/runtime/network-disks.ts',
+  'main/programs',
+]
 const nodeCommands = ['main/kernel', 'main/api', 'main/node', 'main/programs', 'main/node-commands']
 const simulation = [...nodeCommands, 'main/control-plane']
+/** What the rest of the product sees of the add-ons: never an add-on's folder. */
+const addonTable = ['main/addons/addon.ts', 'main/addons/table.ts']
 /** The composition root and everything that it composes. */
 const cluster = [
   ...simulation,
+  ...addonTable,
   'main/lesson-history',
   'main/observer',
   'main/external-input',
@@ -225,6 +238,19 @@ export const layers: readonly Layer[] = [
     instead: 'node commands are below main/cluster: pass in what they need from it',
   },
   {
+    path: 'main/addons/sample-apiserver',
+    may: [...addons, 'main/control-plane/apiserver/aggregation', 'main/control-plane/etcd/network-client.ts'],
+    packages: [],
+    instead: 'an aggregated API server uses only the extension server and an etcd client',
+  },
+  {
+    path: 'main/addons',
+    may: addons,
+    packages: [],
+    instead:
+      'add-ons are below main/cluster and main/lab: add what they need to the interfaces of main/addons/addon.ts',
+  },
+  {
     path: 'main/disk-storage',
     may: ['main/kernel', 'main/disk-storage'],
     packages: [],
@@ -250,7 +276,7 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'main/live-traffic',
-    may: [...simulation, 'main/external-input', 'main/live-traffic', 'preload/contract'],
+    may: [...simulation, 'main/addons/shared/routing', 'main/external-input', 'main/live-traffic', 'preload/contract'],
     packages: [],
     instead: belowCluster,
   },
@@ -289,6 +315,7 @@ export const layers: readonly Layer[] = [
     may: [
       'main/kernel',
       'main/api',
+      ...addonTable,
       'main/cluster/spec',
       'main/cluster-thread/thread.ts',
       'main/cluster-thread/storage-layout.ts',
@@ -413,6 +440,13 @@ export function violationsIn(file: string, text: string): Violation[] {
           imported,
           instead: 'controllers never import each other: move what both need to controllers/framework',
         })
+      else if (importsAnotherAddon(file, target) && !isTest)
+        violations.push({
+          file,
+          line,
+          imported,
+          instead: 'only the table imports an add-on: move what several add-ons need to main/addons/shared',
+        })
       continue
     }
     if (isTest || isNode || layer.packages.includes('*')) continue
@@ -431,6 +465,12 @@ function importsAnotherController(file: string, target: string): boolean {
   const to = controllerOf(target)
   const isInSubfolder = (path: string): boolean => path.slice(controllersFolder.length + 1).includes('/')
   return isInSubfolder(file) && isInSubfolder(target) && from !== to && to !== 'framework'
+}
+
+function importsAnotherAddon(file: string, target: string): boolean {
+  if (!file.startsWith('main/addons/') || !target.startsWith('main/addons/')) return false
+  const [from, to] = [file, target].map((path) => path.split('/')[2]!)
+  return from !== 'table.ts' && ![from, 'shared', 'addon.ts'].includes(to)
 }
 
 /** Wall clocks, timers and unseeded randomness, each with its deterministic replacement. */
@@ -452,6 +492,7 @@ const pureFolders = [
   'main/control-plane/',
   'main/node/',
   'main/programs/',
+  'main/addons/',
   'main/node-commands/',
   'main/disk-storage/',
   'main/lesson-history/',

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
-import { addons } from '../../main/lab/addons/catalogue.ts'
+import { catalogue } from '../../main/addons/table.ts'
 import { addonAsset } from '../../main/lab/lessons/addon-assets.ts'
 import { lessonSpec } from '../../main/lab/lessons/lesson.ts'
 import { LessonRunner } from '../../main/lab/lessons/runner.ts'
 
 test("a lesson's add-ons are running when its first script starts", () => {
   const spec = lessonSpec(1)
-  const assets = Object.keys(addons).map((name) => addonAsset(name, spec))
+  const assets = [...catalogue.keys()].map((name) => addonAsset(name, spec))
   return withHeadlessCluster(spec, async (run) => {
     const runner = new LessonRunner(run)
     await runner.install({ id: 'a', title: 'A', description: '', topics: [], spec, assets, steps: [] })

@@ -1,15 +1,14 @@
 import { nodeKind } from '../../api/kinds/core/node.ts'
 import { addressAt, cidrText, maskedNetwork, parseCidr } from '../../api/machinery/ip.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
-import type { NodePodNetwork } from '../../node/network/pod-network.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import type { ClusterSpec } from '../../cluster/spec/spec.ts'
+import type { AddonNode, AddonSpec } from '../addon.ts'
 
 const nodeNamePath = '/var/lib/calico/nodename'
 const blockPrefixLength = 24
 
 /** calico-node: registers the node for the CNI plugin. The lab routes pods and enforces NetworkPolicies itself. */
-export function calicoNode(network: NodePodNetwork, spec: ClusterSpec): Program {
+export function calicoNode({ network, spec }: AddonNode): Program {
   return async (context) => {
     const { argv, env, files, hostname } = context
     if (argv.length > 1) return helper(context)
@@ -44,7 +43,7 @@ async function helper({ argv, files, stderr }: ProcessContext): Promise<number> 
 }
 
 /** The node's block of the lab's pod CIDR. */
-function blockOf({ podCidr, machines }: ClusterSpec, machine: string): string[] {
+function blockOf({ podCidr, machines }: AddonSpec, machine: string): string[] {
   const index = machines.findIndex(({ name }) => name === machine)
   const range = parseCidr(podCidr.split(',')[0]!)
   const address =

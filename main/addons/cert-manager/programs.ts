@@ -5,11 +5,10 @@ import { InformerSet } from '../../api/client/informer.ts'
 import { leaderElection } from '../../api/client/leader-election.ts'
 import { rateLimitFlags } from '../../api/client/rate-limit.ts'
 import { textResponse } from '../../kernel/http.ts'
-import type { Machine, Process } from '../../kernel/machine.ts'
+import type { Process } from '../../kernel/machine.ts'
 import { inClusterClient, tokenPath } from '../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import { podProgram } from '../../cluster/nodes/component-programs.ts'
-import { settingWarnings } from '../../cluster/nodes/setting-warnings.ts'
+import type { AddonNode } from '../addon.ts'
 import { injectors } from './cainjector.ts'
 import { certificatesController } from './certificates.ts'
 import { Flags } from './flags.ts'
@@ -60,8 +59,8 @@ const webhook: SetUp = (flags, context, process) => {
 }
 
 /** With a `lease`, only the elected replica runs the controllers. */
-function manager(machine: Machine, name: string, setUp: SetUp, lease?: string): Program {
-  return podProgram(machine, name, (process, context) => {
+function manager(node: AddonNode, name: string, setUp: SetUp, lease?: string): Program {
+  return node.podProgram(name, (process, context) => {
     const flags = new Flags(context.argv)
     const limit = setUp === controller && rateLimitFlags((flag) => flags.all(flag).at(-1), controllerRateLimit)
     const client = inClusterClient(context, name, limit ? { limit, journal: process.journal } : undefined)
@@ -88,7 +87,7 @@ function manager(machine: Machine, name: string, setUp: SetUp, lease?: string): 
     const namespace = flags.get('leader-election-namespace', 'kube-system')
     const elects = flags.get('leader-elect') !== 'false'
     for (const flag of flags.unused()) process.journal.warning(`${flag} is not simulated`)
-    settingWarnings(machine).set(context.scope, name, flags.unused())
+    node.warnNotSimulated(context.scope, name, flags.unused())
     if (!lease || !elects) {
       start()
       return {}
@@ -105,7 +104,7 @@ function manager(machine: Machine, name: string, setUp: SetUp, lease?: string): 
       onStopped: () => {
         if (isStopping) return
         process.journal.error('leader election lost')
-        machine.process(process.name)?.crash()
+        node.machine.process(process.name)?.crash()
       },
     })
     return {
@@ -117,9 +116,9 @@ function manager(machine: Machine, name: string, setUp: SetUp, lease?: string): 
   })
 }
 
-export function certManagerProgram(machine: Machine, image: string): Program {
+export function certManagerProgram(node: AddonNode, image: string): Program {
   const name = `cert-manager-${image}`
-  if (image === 'controller') return manager(machine, name, controller, name)
-  if (image === 'cainjector') return manager(machine, name, cainjector, `${name}-leader-election`)
-  return image === 'webhook' ? manager(machine, name, webhook) : startupApiCheck
+  if (image === 'controller') return manager(node, name, controller, name)
+  if (image === 'cainjector') return manager(node, name, cainjector, `${name}-leader-election`)
+  return image === 'webhook' ? manager(node, name, webhook) : startupApiCheck
 }

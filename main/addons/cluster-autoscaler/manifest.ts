@@ -1,50 +1,20 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
+import type { NodeGroup } from '../addon.ts'
+import { clusterRoleFor, rule } from '../shared/rbac.ts'
 
 const systemNamespace = 'kube-system'
-const manager = 'system:cloud-controller-manager'
 const autoscaler = 'cluster-autoscaler'
-
-/** RBAC for the cloud-controller-manager's user, as a provider's manifest would install it. */
-export function cloudManagerAccess(): KubeObject[] {
-  const rule = (apiGroups: string[], resources: string[], verbs: string[]): object => ({ apiGroups, resources, verbs })
-  const rules = [
-    rule(['', 'events.k8s.io'], ['events'], ['create', 'patch', 'update']),
-    rule([''], ['nodes'], ['*']),
-    rule([''], ['nodes/status'], ['patch', 'update']),
-    rule([''], ['services'], ['get', 'list', 'patch', 'update', 'watch']),
-    rule([''], ['services/status'], ['get', 'patch', 'update']),
-    rule([''], ['serviceaccounts'], ['create', 'get', 'list', 'watch']),
-    rule(['coordination.k8s.io'], ['leases'], ['create', 'get', 'list', 'update', 'watch']),
-  ]
-  return access(manager, rules, { kind: 'User', apiGroup: 'rbac.authorization.k8s.io', name: manager })
-}
-
-function access(name: string, rules: readonly object[], subject: object): KubeObject[] {
-  return [
-    { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name }, rules } as KubeObject,
-    {
-      apiVersion: 'rbac.authorization.k8s.io/v1',
-      kind: 'ClusterRoleBinding',
-      metadata: { name },
-      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name },
-      subjects: [subject],
-    } as KubeObject,
-  ]
-}
 
 /**
  * The cluster autoscaler as the providers' examples install it: a Deployment on the control plane with its own
  * ServiceAccount.
  */
-export function autoscalerAddon(
-  groups: readonly { readonly name: string; readonly min: number; readonly max: number }[],
-): KubeObject[] {
+export function autoscalerObjects(groups: readonly NodeGroup[]): KubeObject[] {
   const labels = { app: autoscaler }
-  const rule = (apiGroups: string[], resources: string[], verbs: string[]): object => ({ apiGroups, resources, verbs })
   const read = ['get', 'list', 'watch']
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: autoscaler, namespace: systemNamespace, labels } },
-    ...access(
+    ...clusterRoleFor(
       autoscaler,
       [
         rule(['', 'events.k8s.io'], ['events'], ['create', 'patch', 'update']),

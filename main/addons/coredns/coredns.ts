@@ -18,7 +18,7 @@ const defaultCorefile = '.:53 {\n    whoami\n    log\n}\n'
  * CoreDNS as a container program. It serves the Corefile that `-conf` names (kubeadm's ConfigMap), and calls the API
  * with its service account. With the reload plugin, it picks up changes to the file.
  */
-export async function coreDns(
+export async function runCoreDns(
   context: ContainerProcess,
   onWarnings?: (settings: readonly string[]) => void,
 ): Promise<number> {

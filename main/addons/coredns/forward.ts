@@ -2,7 +2,7 @@ import { DialError, type Endpoint } from '../../kernel/network/connection.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { Random } from '../../kernel/random.ts'
 import type { DnsHandler } from './answer-chain.ts'
-import { queryDns } from '../../node/network/dns/client.ts'
+import { nameserversOf, queryDns } from '../../node/network/dns/client.ts'
 import { normalName, SetupError, zoneOf, type Directive } from './corefile.ts'
 import { upstreamReply, type DnsQuestion } from '../../node/network/dns/message.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
@@ -62,10 +62,6 @@ export function forward(
 
 /** Ends a forwarding loop that no loop plugin detects. */
 const concurrentLimit = 1_000
-
-export function nameserversOf(resolvConf: string): string[] {
-  return [...resolvConf.matchAll(/^[ \t]*nameserver[ \t]+(\S+)/gm)].map((match) => match[1]!)
-}
 
 function upstreamsOf(target: string, readText: ForwardParts['readText']): Endpoint[] {
   const bare = target.replace(/^(?:dns|tls):\/\//, '')

@@ -14,8 +14,7 @@ import type { RpcService } from '../../api/contracts/csi.ts'
 import { inClusterClient } from '../../node/network/in-cluster.ts'
 import { connectToDriver, flagValues } from '../shared/csi-socket.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import { componentProgram } from '../../cluster/nodes/component-programs.ts'
-import { ComponentFiles } from '../../cluster/nodes/components/component-files.ts'
+import type { AddonNode } from '../addon.ts'
 
 interface Driver {
   readonly driver: string
@@ -24,7 +23,10 @@ interface Driver {
 
 /** The CSI sidecar containers. Each runs a controller that watches the API and calls the driver's socket. */
 const sidecarControllers: Readonly<
-  Record<string, (driver: Driver, context: ProcessContext) => readonly ControllerDefinition[]>
+  Record<
+    `csi-${'attacher' | 'provisioner' | 'resizer' | 'snapshotter'}`,
+    (driver: Driver, context: ProcessContext) => readonly ControllerDefinition[]
+  >
 > = {
   'csi-attacher': (driver) => [csiAttacherController(driver)],
   'csi-provisioner': (driver, context) => {
@@ -44,25 +46,25 @@ const sidecarControllers: Readonly<
   'csi-snapshotter': (driver) => [csiSnapshotterController(driver)],
 }
 
-/** The CSI sidecars and the snapshot controller, as entries of a node's program table. */
-export function csiSidecars(machine: Machine): [string, Program][] {
-  const program =
-    (name: string, definitions: () => readonly ControllerDefinition[]): Program =>
-    (context) =>
-      componentProgram(machine, freeName(machine, name), (process) => {
-        const limit = new ComponentFiles(context).rateLimit(defaultRateLimits['client-go'])
-        const client = inClusterClient(context, name, { limit, journal: process.journal })
-        return controllerProcess(process, client, definitions())
-      })(context)
-  const sidecars = Object.entries(sidecarControllers).map(([name, definitions]): [string, Program] => [
-    name,
-    async (context) => {
-      const driver = await connectToDriver(context, flagValues(context.argv))
-      await context.stderr.write(`CSI driver name: ${JSON.stringify(driver.driver)}\n`)
-      return program(name, () => definitions(driver, context))(context)
-    },
-  ])
-  return [...sidecars, ['snapshot-controller', program('snapshot-controller', () => [snapshotController])]]
+export function sidecarProgram(node: AddonNode, name: keyof typeof sidecarControllers): Program {
+  return async (context) => {
+    const driver = await connectToDriver(context, flagValues(context.argv))
+    await context.stderr.write(`CSI driver name: ${JSON.stringify(driver.driver)}\n`)
+    return controllerProgram(node, name, () => sidecarControllers[name](driver, context))(context)
+  }
+}
+
+export function snapshotControllerProgram(node: AddonNode): Program {
+  return controllerProgram(node, 'snapshot-controller', () => [snapshotController])
+}
+
+function controllerProgram(node: AddonNode, name: string, definitions: () => readonly ControllerDefinition[]): Program {
+  return (context) =>
+    node.componentProgram(freeName(node.machine, name), (process) => {
+      const limit = node.flagsOf(context).rateLimit(defaultRateLimits['client-go'])
+      const client = inClusterClient(context, name, { limit, journal: process.journal })
+      return controllerProcess(process, client, definitions())
+    })(context)
 }
 
 /** Several drivers' pods may run on one node, so process names are numbered: `csi-attacher`, `csi-attacher-2` … */

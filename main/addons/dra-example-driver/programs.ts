@@ -5,22 +5,21 @@ import { defaultRateLimits, rateLimitFlags } from '../../api/client/rate-limit.t
 import { resourceClaimKind } from '../../api/kinds/resource/resource-claim.ts'
 import { resourceSliceController } from './resource-slice-controller.ts'
 import { serveHttp } from '../../kernel/http.ts'
-import type { Machine, Process, Program as Component } from '../../kernel/machine.ts'
+import type { Process, Program as Component } from '../../kernel/machine.ts'
 import { csiService } from '../../api/contracts/csi.ts'
 import { inClusterClient } from '../../node/network/in-cluster.ts'
 import { serveCsi } from '../shared/csi-socket.ts'
 import { gpuDriver } from './gpu-driver.ts'
 import { gpuSlices } from './gpu-devices.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import { podProgram } from '../../cluster/nodes/component-programs.ts'
-import { ComponentFiles } from '../../cluster/nodes/components/component-files.ts'
+import type { AddonNode } from '../addon.ts'
 
 /**
  * dra-example-kubeletplugin of the official example driver, with its mock device profile `gpu`. Publishes a node's
  * GPUs, registers with the kubelet and prepares claims.
  */
-export function draExampleDriver(machine: Machine): Program {
-  const run = podProgram(machine, 'dra-example-kubeletplugin', plugin)
+export function kubeletPlugin(node: AddonNode): Program {
+  const run = node.podProgram('dra-example-kubeletplugin', (process, context) => plugin(node, process, context))
   return async (context) => {
     const profile = context.env.get('DEVICE_PROFILE') ?? 'gpu'
     const problem = !context.env.get('NODE_NAME')
@@ -34,7 +33,7 @@ export function draExampleDriver(machine: Machine): Program {
   }
 }
 
-function plugin(process: Process, context: ProcessContext): Component {
+function plugin(node: AddonNode, process: Process, context: ProcessContext): Component {
   const setting = (name: string, otherwise: string): string => context.env.get(name) || otherwise
   const nodeName = setting('NODE_NAME', '')
   const driver = setting('DRIVER_NAME', 'gpu.example.com')
@@ -45,9 +44,9 @@ function plugin(process: Process, context: ProcessContext): Component {
     shared: setting('GPU_ALLOW_MULTIPLE_ALLOCATIONS', 'false') === 'true',
   })
   const names = new Set(slices.flatMap(({ devices = [] }) => devices.map(({ name }) => name)))
-  const files = new ComponentFiles(context)
+  const flags = node.flagsOf(context)
   const limit = rateLimitFlags(
-    (name) => files.flag(`--${name}`) ?? context.env.get(name.toUpperCase().replaceAll('-', '_')),
+    (name) => flags.flag(`--${name}`) ?? context.env.get(name.toUpperCase().replaceAll('-', '_')),
     defaultRateLimits['client-go'],
   )
   const client = inClusterClient(context, 'dra-example-kubeletplugin', { limit, journal: process.journal })

@@ -8,9 +8,8 @@ import type { KubeObject } from '../../api/machinery/object.ts'
 import { formatTime } from '../../api/machinery/time.ts'
 import { textResponse, type ServerExchange } from '../../kernel/http.ts'
 import type { TlsServer } from '../../kernel/tls.ts'
-import type { DaemonHost } from '../../node/network/daemon-host.ts'
+import type { DaemonHost, HttpContainer } from '../../node/network/daemon-host.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
-import type { IngressContainer } from '../ingress-nginx/ingress-controller.ts'
 import {
   controllerName,
   gatewayClassKind,
@@ -29,14 +28,14 @@ const firstTargetPort = 10_000
 const syncDelayMs = 500
 
 /** A Gateway API implementation in one pod. Each Gateway gets a NodePort Service that targets ports of that pod. */
-export async function gatewayController(context: IngressContainer): Promise<number> {
+export async function gatewayController(context: HttpContainer): Promise<number> {
   new GatewayController(context).start()
   await context.untilSignal('TERM', 'INT')
   return 0
 }
 
 class GatewayController {
-  readonly #context: IngressContainer
+  readonly #context: HttpContainer
   readonly #host: DaemonHost
   readonly #client: ApiClient
   readonly #informers: InformerSet
@@ -48,7 +47,7 @@ class GatewayController {
   #isDirty = false
   #isSyncing = false
 
-  constructor(context: IngressContainer) {
+  constructor(context: HttpContainer) {
     this.#context = context
     this.#host = hosted(context, 'gateway-controller')
     this.#client = inClusterClient(context, 'gateway-controller')

@@ -1,7 +1,22 @@
 import { HttpClient, HttpTimeout, textResponse, type HttpRequest, type HttpResponse } from '../../kernel/http.ts'
 import type { DaemonHost } from '../../node/network/daemon-host.ts'
-import type { BackendRef, Filter, Gateway, HeaderModifier, Listener, Match, Rewrite, Rule } from '../shared/routing/gateway-api-kinds.ts'
-import { hostOf, selectListener, selectRule, splitTarget, type Selection } from '../shared/routing/http-route-matching.ts'
+import type {
+  BackendRef,
+  Filter,
+  Gateway,
+  HeaderModifier,
+  Listener,
+  Match,
+  Rewrite,
+  Rule,
+} from '../shared/routing/gateway-api-kinds.ts'
+import {
+  hostOf,
+  selectListener,
+  selectRule,
+  splitTarget,
+  type Selection,
+} from '../shared/routing/http-route-matching.ts'
 import type { GatewayResources } from './resources.ts'
 
 type Headers = HttpRequest['headers']

@@ -17,7 +17,14 @@ import {
   httpRouteKind,
   referenceGrantKind,
 } from '../shared/routing/gateway-api-kinds.ts'
-import type { Gateway, GatewayClass, HttpRoute, Listener, Reference, ReferenceGrant } from '../shared/routing/gateway-api-kinds.ts'
+import type {
+  Gateway,
+  GatewayClass,
+  HttpRoute,
+  Listener,
+  Reference,
+  ReferenceGrant,
+} from '../shared/routing/gateway-api-kinds.ts'
 import { hostMatches } from '../shared/routing/http-route-matching.ts'
 
 /** Why a status condition is False. */

@@ -1,7 +1,13 @@
 import { conditionOf, type ConditionLike } from '../../api/machinery/conditions.ts'
 import { canonicalJson } from '../../api/machinery/hash.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
-import { controllerName, gatewayGroup, type Conditions, type Gateway, type HttpRoute } from '../shared/routing/gateway-api-kinds.ts'
+import {
+  controllerName,
+  gatewayGroup,
+  type Conditions,
+  type Gateway,
+  type HttpRoute,
+} from '../shared/routing/gateway-api-kinds.ts'
 import { listenerProblem, problemOf, type GatewayResources, type Problem } from './resources.ts'
 
 /** One condition for each key: True unless it has a problem. */

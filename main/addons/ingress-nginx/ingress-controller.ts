@@ -24,25 +24,12 @@ import {
   type ServerExchange,
 } from '../../kernel/http.ts'
 import { DialError, type Endpoint } from '../../kernel/network/connection.ts'
-import type { ServerCertificate, TlsClient, TlsServer } from '../../kernel/tls.ts'
-import type { ContainerProcess, DaemonHost } from '../../node/network/daemon-host.ts'
+import type { ServerCertificate, TlsClient } from '../../kernel/tls.ts'
+import type { DaemonHost, HttpContainer } from '../../node/network/daemon-host.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
+import { redirectsToTls, tlsSecretOf } from '../shared/routing/ingress-tls.ts'
 import { ingressAdmission } from './admission.ts'
-import {
-  isServedIngress,
-  redirectsToTls,
-  rewritten,
-  routeOf,
-  routeTable,
-  tlsSecretOf,
-  type IngressRoute,
-  type IngressTable,
-} from './routes.ts'
-
-/** The subset of the runtime's ProcessContext that an HTTP-serving controller needs. */
-export interface IngressContainer extends ContainerProcess {
-  serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): () => void
-}
+import { isServedIngress, rewritten, routeOf, routeTable, type IngressRoute, type IngressTable } from './routes.ts'
 
 const upstreamTimeoutMs = 60_000
 /** How long changes are batched before the route table is rebuilt (ingress-nginx's sync rate). */
@@ -60,7 +47,7 @@ const nonIdempotentMethods = ['POST', 'PATCH', 'LOCK']
  * Secrets that Ingresses name, and their hosts are redirected to HTTPS. The admission webhook rejects duplicate paths.
  * Not modelled: connection upgrades and most annotations.
  */
-export async function ingressController(context: IngressContainer): Promise<number> {
+export async function ingressController(context: HttpContainer): Promise<number> {
   const flag = (name: string, otherwise: string): string =>
     context.argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? otherwise
   const host = hosted(context, 'nginx-ingress-controller')

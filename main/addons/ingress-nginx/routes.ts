@@ -5,7 +5,6 @@ import { compareBytes } from '../../api/machinery/go-text.ts'
 const rewriteAnnotation = 'nginx.ingress.kubernetes.io/rewrite-target'
 const regexAnnotation = 'nginx.ingress.kubernetes.io/use-regex'
 const protocolAnnotation = 'nginx.ingress.kubernetes.io/backend-protocol'
-const redirectAnnotation = 'nginx.ingress.kubernetes.io/ssl-redirect'
 const classAnnotation = 'kubernetes.io/ingress.class'
 
 /** The backend for one host and path. */
@@ -143,36 +142,4 @@ export function rewritten(route: IngressRoute, path: string): string {
   if (rewrite === undefined) return path
   const caught = pattern?.exec(path)
   return rewrite.replace(/\$(\d)/g, (_, index: string) => caught?.[Number(index)] ?? '')
-}
-
-/** The TLS Secret for a host, from the Ingresses' `tls` sections. An exact host wins over a wildcard. */
-export function tlsSecretOf(
-  ingresses: readonly Ingress[],
-  serverName: string,
-): { readonly namespace: string; readonly name: string } | undefined {
-  const name = serverName.toLowerCase()
-  const wildcard = `*${name.slice(name.indexOf('.') >>> 0)}`
-  for (const wanted of [name, wildcard]) {
-    for (const { metadata, spec } of ingresses) {
-      const found = spec?.tls?.find(
-        ({ hosts = [], secretName }) => secretName && hosts.some((host) => host.toLowerCase() === wanted),
-      )
-      if (found) return { namespace: metadata.namespace ?? '', name: found.secretName! }
-    }
-  }
-  return undefined
-}
-
-/**
- * Whether HTTP requests for a host are redirected to HTTPS: its Ingress has a TLS Secret for it, and does not disable
- * ssl-redirect.
- */
-export function redirectsToTls(ingresses: readonly Ingress[], host: string): boolean {
-  const name = host.toLowerCase().replace(/:\d+$/, '')
-  return ingresses.some(
-    (ingress) =>
-      ingress.metadata.annotations?.[redirectAnnotation] !== 'false' &&
-      ingress.spec?.rules?.some((rule) => rule.host === name) === true &&
-      tlsSecretOf([ingress], name) !== undefined,
-  )
 }

@@ -8,14 +8,14 @@ import { secretKind } from '../../api/kinds/core/secret.ts'
 import { serviceKind } from '../../api/kinds/core/service.ts'
 import { isAlreadyExists } from '../../api/machinery/status-error.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
-import type { IngressContainer } from '../ingress-nginx/ingress-controller.ts'
+import type { HttpContainer } from '../../node/network/daemon-host.ts'
 import { allocate, assignedIps, keyOf, type Allocation } from './allocate.ts'
 import { poolAnnotation, poolKind } from './kinds.ts'
 import { balancedServices, flagOf, namespaceOf, serveHealth, syncOnChange } from './watch.ts'
 import { serveWebhook } from './webhook.ts'
 
 /** MetalLB's controller: gives LoadBalancer Services addresses from IPAddressPools, and validates the pools. */
-export async function metallbController(context: IngressContainer): Promise<number> {
+export async function metallbController(context: HttpContainer): Promise<number> {
   const host = hosted(context, 'metallb-controller')
   const client = inClusterClient(context, 'metallb-controller')
   const events = eventRecorder(host, client, 'metallb-controller')
@@ -84,7 +84,7 @@ async function publish(client: ApiClient, service: Service, allocation: Allocati
 
 /** The speaker pods mount this Secret. */
 async function createMemberlistSecret(
-  context: IngressContainer,
+  context: HttpContainer,
   client: ApiClient,
   name: string,
   namespace: string,

@@ -6,7 +6,7 @@ import { serviceKind } from '../../api/kinds/core/service.ts'
 import { endpointSliceKind, serviceNameLabel } from '../../api/kinds/discovery/endpoint-slice.ts'
 import { sha256 } from '../../api/machinery/sha256.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
-import type { IngressContainer } from '../ingress-nginx/ingress-controller.ts'
+import type { HttpContainer } from '../../node/network/daemon-host.ts'
 import { assignedIps } from './allocate.ts'
 import { advertisementKind, poolAnnotation, poolKind, type IpAddressPool, type L2Advertisement } from './kinds.ts'
 import { balancedServices, matchesAny, namespaceOf, serveHealth, syncOnChange } from './watch.ts'
@@ -14,7 +14,7 @@ import { balancedServices, matchesAny, namespaceOf, serveHealth, syncOnChange } 
 const excludedLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
 /** MetalLB's speaker: elects the node that announces each address. Nodes and pods reach it through kube-proxy. */
-export async function metallbSpeaker(context: IngressContainer): Promise<number> {
+export async function metallbSpeaker(context: HttpContainer): Promise<number> {
   const host = hosted(context, 'metallb-speaker')
   const client = inClusterClient(context, 'metallb-speaker')
   const events = eventRecorder(host, client, 'metallb-speaker')

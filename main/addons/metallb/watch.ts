@@ -4,19 +4,18 @@ import type { LabelSelector, Service } from '../../api/generated/types.ts'
 import { matchesSelector, selectorOf, type Labels } from '../../api/machinery/labels.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { textResponse } from '../../kernel/http.ts'
-import type { DaemonHost } from '../../node/network/daemon-host.ts'
-import type { IngressContainer } from '../ingress-nginx/ingress-controller.ts'
+import type { DaemonHost, HttpContainer } from '../../node/network/daemon-host.ts'
 
 const namespacePath = '/var/run/secrets/kubernetes.io/serviceaccount/namespace'
 /** Since v0.16; earlier manifests probe the metrics port. */
 const healthPort = 17_472
 const syncDelayMs = 200
 
-export function flagOf({ argv }: IngressContainer, name: string): string | undefined {
+export function flagOf({ argv }: HttpContainer, name: string): string | undefined {
   return argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)
 }
 
-export function namespaceOf(context: IngressContainer): string {
+export function namespaceOf(context: HttpContainer): string {
   return flagOf(context, 'namespace') ?? context.env.get('METALLB_NAMESPACE') ?? context.files.readText(namespacePath)
 }
 
@@ -25,12 +24,12 @@ export function matchesAny(selectors: readonly LabelSelector[], labels: Labels |
 }
 
 /** The LoadBalancer Services of this installation's class. */
-export function balancedServices(context: IngressContainer, services: Informer<Service>): Service[] {
+export function balancedServices(context: HttpContainer, services: Informer<Service>): Service[] {
   const own = flagOf(context, 'lb-class') ?? ''
   return services.list().filter(({ spec }) => spec?.type === 'LoadBalancer' && (spec.loadBalancerClass ?? '') === own)
 }
 
-export function serveHealth(context: IngressContainer): void {
+export function serveHealth(context: HttpContainer): void {
   for (const port of new Set([Number(flagOf(context, 'port') ?? 7472), healthPort]))
     context.serveHttp(port, (exchange) =>
       exchange.respond(textResponse(200, '# Metrics are not simulated.\n', 'text/plain')),

@@ -2,7 +2,7 @@ import type { ApiClient } from '../../api/client/contract.ts'
 import { validatingWebhookConfigurationKind } from '../../api/kinds/admissionregistration/validating-webhook-configuration.ts'
 import { isNotFound } from '../../api/machinery/status-error.ts'
 import { ownCertificate } from '../../api/machinery/x509/self-signed-server.ts'
-import type { IngressContainer } from '../ingress-nginx/ingress-controller.ts'
+import type { HttpContainer } from '../../node/network/daemon-host.ts'
 import type { IpAddressPool } from './kinds.ts'
 import { poolProblem } from './pools.ts'
 
@@ -15,7 +15,7 @@ interface Review {
 
 /** Serves the validating webhook. Returns the function that puts its certificate into the webhook configuration. */
 export function serveWebhook(
-  context: IngressContainer,
+  context: HttpContainer,
   namespace: string,
   pools: () => readonly IpAddressPool[],
 ): (client: ApiClient) => Promise<void> {

@@ -6,7 +6,7 @@ const rbac = 'rbac.authorization.k8s.io'
 const labels = { 'k8s-app': name }
 
 /** metrics-server, as the components.yaml of its releases installs it. */
-export function metricsAddon(): KubeObject[] {
+export function metricsServerObjects(): KubeObject[] {
   const subjects = [{ kind: 'ServiceAccount', name, namespace }]
   const aggregated = (role: string): Record<string, string> => ({ [`${rbac}/aggregate-to-${role}`]: 'true' })
   const binding = (kind: string, bound: string, role: string, roleKind: string): object => ({

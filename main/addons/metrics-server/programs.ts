@@ -3,37 +3,25 @@
  * metrics.k8s.io. Not modelled: its own certificates, and a non-default --kubelet-request-timeout.
  */
 import type { Node, Pod } from '../../api/generated/types.ts'
-import type { ApiClient } from '../../api/client/contract.ts'
 import { InformerSet } from '../../api/client/informer.ts'
-import type { ClientHost as ReflectorHost } from '../../api/client/reflector.ts'
 import { nodeKind } from '../../api/kinds/core/node.ts'
 import { podKind } from '../../api/kinds/core/pod.ts'
 import { parseDuration } from '../../api/machinery/time.ts'
 import { selfSignedServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { HttpClient } from '../../kernel/http.ts'
-import type { ClientHost } from '../../kernel/http.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
-import type { Program, ProcessContext } from '../../node/runtime/processes/program.ts'
+import { hosted, inClusterClient, tokenPath } from '../../node/network/in-cluster.ts'
+import type { Program } from '../../node/runtime/processes/program.ts'
 import { metricsApi } from './metrics-api.ts'
 import { MetricsStorage } from './metrics-storage.ts'
 import { parseScrape } from './resource-metrics.ts'
 import type { Scrape } from './resource-metrics.ts'
 import { goListen } from '../../programs/network/go-http.ts'
 
-export interface MetricsServerOptions {
-  /** The process as clients stand on it, and the API as its pod's service account. */
-  readonly connect: (context: ProcessContext) => {
-    readonly host: ReflectorHost & ClientHost
-    readonly client: ApiClient
-  }
-  /** Where the service account's token is. */
-  readonly tokenPath: string
-}
-
 const scrapeTimeoutMs = 10_000
 const memoryBytes = 22 * 1_048_576
 
-export function metricsServer(options: MetricsServerOptions): Program {
+export function metricsServerProgram(): Program {
   return async (context) => {
     const flag = (name: string): string | undefined =>
       context.argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)
@@ -41,7 +29,8 @@ export function metricsServer(options: MetricsServerOptions): Program {
     const stopping = context.untilSignal('TERM', 'INT')
     context.useMemory(memoryBytes)
     context.load(3)
-    const { host, client: api } = options.connect(context)
+    const host = hosted(context, 'metrics-server')
+    const api = inClusterClient(context, 'metrics-server/v0.8.0')
     const informers = new InformerSet(host, api)
     const nodes = informers.of(nodeKind)
     const pods = informers.of(podKind)
@@ -59,7 +48,7 @@ export function metricsServer(options: MetricsServerOptions): Program {
       let client = clients.get(key)
       if (!client) clients.set(key, (client = new HttpClient(host, endpoint)))
       try {
-        const token = context.files.readText(options.tokenPath).trim()
+        const token = context.files.readText(tokenPath).trim()
         const { status, body } = await client.request(
           { method: 'GET', path: '/metrics/resource', headers: { authorization: `Bearer ${token}`, host: key } },
           { timeoutMs: scrapeTimeoutMs },

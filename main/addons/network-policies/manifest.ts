@@ -1,14 +1,11 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
-import type { ClientCertificate } from '../../kernel/http.ts'
+import { policyAgentCertificate } from '../../node/network/policy/agent-certificate.ts'
 
 const name = 'kube-network-policies'
 const group = 'rbac.authorization.k8s.io'
 
-/** The client certificate of the NetworkPolicy agent, which runs as a systemd service on each node. */
-export const policyAgentCertificate: ClientCertificate = { commonName: `system:${name}`, organizations: [] }
-
 /** RBAC for the NetworkPolicy agent. */
-export function networkPolicies(): KubeObject[] {
+export function policyAgentAccess(): KubeObject[] {
   return [
     {
       apiVersion: `${group}/v1`,
@@ -24,7 +21,7 @@ export function networkPolicies(): KubeObject[] {
       kind: 'ClusterRoleBinding',
       metadata: { name },
       roleRef: { apiGroup: group, kind: 'ClusterRole', name },
-      subjects: [{ kind: 'User', apiGroup: group, name: `system:${name}` }],
+      subjects: [{ kind: 'User', apiGroup: group, name: policyAgentCertificate.commonName }],
     },
   ] as object[] as KubeObject[]
 }

@@ -6,9 +6,9 @@ import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { extensionServer } from '../../control-plane/apiserver/aggregation/extension-server.ts'
 import { etcdClient } from '../../control-plane/etcd/network-client.ts'
-import { etcdServer } from '../../control-plane/etcd/server.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { flag } from '../../programs/lib/long-flag.ts'
 import { goKeyPair } from '../../programs/network/tls/key-pair.ts'
 
 type Properties = NonNullable<
@@ -87,12 +87,7 @@ function convert(object: KubeObject, apiVersion: string): KubeObject {
   } as KubeObject
 }
 
-export const flag = ({ argv }: ProcessContext, name: string): string | undefined => {
-  const at = argv.findIndex((word) => word === `--${name}` || word.startsWith(`--${name}=`))
-  return at < 0 ? undefined : argv[at]!.includes('=') ? argv[at]!.slice(argv[at]!.indexOf('=') + 1) : argv[at + 1]
-}
-
-export function sampleApiServer(process: Process, context: ProcessContext): Program {
+export function wardleServer(process: Process, context: ProcessContext): Program {
   const endpoints = (flag(context, 'etcd-servers') ?? '').split(',').map((url) => {
     const [, address = '127.0.0.1', port = '2379'] = /^https?:\/\/\[?([^/\]]+?)\]?(?::(\d+))?\/?$/.exec(url) ?? []
     return { address, port: Number(port) }
@@ -109,13 +104,4 @@ export function sampleApiServer(process: Process, context: ProcessContext): Prog
     port: Number(flag(context, 'secure-port') ?? 443),
     ...(typeof pair === 'object' ? { serving: pair } : {}),
   })(process)
-}
-
-/** An etcd in a user's pod. Its data is deleted when the container exits. */
-export function podEtcd(process: Process, context: ProcessContext): Program {
-  const directory = `var/lib/containers/${process.name}-${context.containerStartedAt}`
-  process.scope.onClose(() => {
-    for (const path of process.disk.list(`${directory}/`)) process.disk.remove(path)
-  })
-  return etcdServer({ name: flag(context, 'name') ?? 'default', dataDir: directory })(process)
 }

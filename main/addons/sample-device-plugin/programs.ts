@@ -16,7 +16,7 @@ const lookMs = 1_000
  * test/images/sample-device-plugin: advertises two devices that are empty files. It registers again when the kubelet's
  * socket is recreated.
  */
-export const sampleDevicePlugin: Program = async (context) => {
+export const devicePlugin: Program = async (context) => {
   const { files, env, clock } = context
   const folder = (env.get('PLUGIN_SOCK_DIR') || devicePluginsFolder).replace(/\/$/, '')
   const endpoint = `dp.${Math.floor(clock.now() / 1_000)}`

@@ -42,7 +42,7 @@ class Fatal extends Error {
  * kube-webhook-certgen, which many charts run in install hooks. `create` stores a webhook serving certificate in a
  * Secret, and `patch` sets the caBundle of the webhook configuration.
  */
-export const webhookCertgen: Program = async (context) => {
+export const certgen: Program = async (context) => {
   const [command, ...words] = context.argv.slice(1)
   const read = await readGoFlags(context, words, flags)
   if (!read) return 1

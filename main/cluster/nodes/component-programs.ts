@@ -1,10 +1,11 @@
+import type { IdleUsage } from '../../addons/addon.ts'
 import type { LogLine } from '../../kernel/journal.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { Machine, Process, ProcessUsage, Program as Component, RunningProcess } from '../../kernel/machine.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 
 /** The idle CPU and memory usage of each component in a small cluster. */
-const footprints: Readonly<Record<string, readonly [millicores: number, mebibytes: number]>> = {
+const footprints: Readonly<Record<string, IdleUsage>> = {
   etcd: [18, 42],
   'kube-apiserver': [42, 265],
   'kube-controller-manager': [14, 52],
@@ -12,15 +13,10 @@ const footprints: Readonly<Record<string, readonly [millicores: number, mebibyte
   'cloud-controller-manager': [3, 28],
   'cluster-autoscaler': [3, 45],
   'kube-proxy': [1, 20],
-  coredns: [2, 15],
-  'ingress-nginx': [2, 90],
-  'sample-apiserver': [3, 45],
-  'local-path-provisioner': [1, 10],
 }
 
-/** Sets the container's usage to the component's idle footprint, varied randomly by up to 10 %. */
-export function setIdleUsage(context: ProcessContext, name: string): ProcessUsage {
-  const [millicores, mebibytes] = footprints[name] ?? [1, 10]
+/** Sets the container's usage to an idle footprint, varied randomly by up to 10 %. */
+export function setIdleUsage(context: ProcessContext, [millicores, mebibytes]: IdleUsage = [1, 10]): ProcessUsage {
   const vary = (amount: number): number => amount * (0.9 + 0.2 * context.random.float())
   const usage = { millicores: vary(millicores), bytes: Math.round(vary(mebibytes) * 1_048_576) }
   context.load(usage.millicores)
@@ -37,7 +33,7 @@ export function componentProgram(
   name: string,
   component: (process: Process, context: ProcessContext) => Component,
 ): Program {
-  return (context) => runComponent(machine, name, name, machine.stack, component, context)
+  return (context) => runComponent(machine, name, name, machine.stack, component, context, footprints[name])
 }
 
 /**
@@ -48,8 +44,10 @@ export function podProgram(
   machine: Machine,
   name: string,
   component: (process: Process, context: ProcessContext) => Component,
+  idleUsage = footprints[name],
 ): Program {
-  return (context) => runComponent(machine, name, `${name}-${context.hostname}`, context.stack, component, context)
+  return (context) =>
+    runComponent(machine, name, `${name}-${context.hostname}`, context.stack, component, context, idleUsage)
 }
 
 function runComponent(
@@ -59,10 +57,11 @@ function runComponent(
   stack: NetworkStack,
   component: (process: Process, context: ProcessContext) => Component,
   context: ProcessContext,
+  idleUsage: IdleUsage | undefined,
 ): Promise<number> {
   if (machine.process(processName))
     return commandFailed(context, new Error(`${name} is already running on this node: bind: address already in use`))
-  const usage = setIdleUsage(context, name)
+  const usage = setIdleUsage(context, idleUsage)
   let running: RunningProcess
   try {
     running = machine.start(processName, (process) => component(process, context), { stack })

@@ -1,9 +1,8 @@
+import { bootstrapObjects } from '../../addons/table.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import type { KubeadmEnvironment } from '../../node-commands/kubeadm/environment.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import type { Systemd } from '../../node/systemd/systemd.ts'
-import { coreDns, kubeProxy } from '../../addons/kube-proxy/manifest.ts'
-import { networkPolicies } from '../../addons/network-policies/manifest.ts'
 import type { ClusterOptions } from '../spec/cluster-options.ts'
 import type { MachineSpec } from '../spec/spec.ts'
 import { writeControlPlanePki } from './control-plane-pki.ts'
@@ -24,7 +23,7 @@ export function kubeadmEnvironment(
     files: runtimeState(host).files,
     caCertificate: options.caCertificate,
     kubeletFlags: kubeletFlags(options.spec, machine),
-    addons: { coreDns, kubeProxy, networkPolicies },
+    addonObjects: bootstrapObjects,
     writeLabPki: (root) => writeControlPlanePki(root, options, machine),
     reconcileEtcdFiles: () => etcdDataFiles(host).reconcile(),
   }

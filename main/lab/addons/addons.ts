@@ -2,11 +2,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
 import type { AddonName, AddonState, AddonStatus } from '../../../preload/contract/addons.ts'
+import type { CatalogueEntry } from '../../addons/addon.ts'
+import { catalogue } from '../../addons/table.ts'
 import type { DaemonSet, Deployment } from '../../api/generated/types.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
-import { addons } from './catalogue.ts'
 import type { ObjectClient } from './object-client.ts'
 
 const ownerLabel = 'orrery.example/addon'
@@ -14,19 +15,25 @@ const ownerLabel = 'orrery.example/addon'
 const applied = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Deleting these would delete the user's objects or images too. */
 const keptKinds = ['CustomResourceDefinition', 'Namespace', 'PersistentVolumeClaim']
-const names = Object.keys(addons) as AddonName[]
+const names = [...catalogue.keys()]
 const manifests = new Map<string, readonly KubeObject[]>()
 
 export function addonName(text: string): AddonName {
-  if (Object.hasOwn(addons, text)) return text as AddonName
-  throw new LabUsageError(`unknown add-on ${JSON.stringify(text)}; the add-ons are ${names.join(', ')}`)
+  catalogueEntry(text)
+  return text
+}
+
+export function catalogueEntry(name: AddonName): CatalogueEntry {
+  const entry = catalogue.get(name)
+  if (entry) return entry
+  throw new LabUsageError(`unknown add-on ${JSON.stringify(name)}; the add-ons are ${names.join(', ')}`)
 }
 
 /** What enabling the add-on creates, in order. */
 export function addonObjects(name: AddonName, product: string): KubeObject[] {
-  const addon = addons[name]
-  return addon.files
-    .flatMap((file) => readManifest(join(product, 'resources', file)))
+  const addon = catalogueEntry(name)
+  return addon.manifests
+    .flatMap((manifest) => readManifest(manifest, product))
     .map((object) => addon.adjust?.(object) ?? object)
     .map((object) => {
       const labels = { ...object.metadata.labels, [ownerLabel]: name }
@@ -49,7 +56,7 @@ export class Addons {
   list(): Promise<AddonState[]> {
     return Promise.all(
       names.map(async (name) => {
-        const addon = addons[name]
+        const addon = catalogueEntry(name)
         const summary = addon.unavailable?.(this.#spec) ?? addon.summary
         return { name, title: addon.title, summary, status: await this.#status(name) }
       }),
@@ -58,7 +65,7 @@ export class Addons {
 
   async enable(name: AddonName): Promise<void> {
     const status = await this.#status(name)
-    if (status === 'unavailable') throw new LabUsageError(addons[name].unavailable!(this.#spec))
+    if (status === 'unavailable') throw new LabUsageError(catalogueEntry(name).unavailable!(this.#spec))
     if (status === 'installed') throw new LabUsageError(`${name} is already installed, from a manifest or a chart`)
     for (const object of this.#objects(name)) await this.#client.create(object)
   }
@@ -72,14 +79,14 @@ export class Addons {
         object?.metadata.labels?.[ownerLabel] === name && !keptKinds.includes(object.kind!),
     )
     if (own.length === 0) return
-    const reason = await addons[name].inUse?.(this.#client)
+    const reason = await catalogueEntry(name).inUse?.(this.#client)
     if (reason) throw new LabUsageError(reason)
     for (const object of own.reverse()) await this.#client.delete(object)
-    await addons[name].cleanUp?.(this.#client)
+    await catalogueEntry(name).cleanUp?.(this.#client)
   }
 
   async #status(name: AddonName): Promise<AddonStatus> {
-    if (addons[name].unavailable?.(this.#spec)) return 'unavailable'
+    if (catalogueEntry(name).unavailable?.(this.#spec)) return 'unavailable'
     const wanted = this.#objects(name).filter(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')
     const found = (await Promise.all(wanted.map((object) => this.#client.get(object)))).filter((each) => !!each)
     if (found.length < wanted.length) return 'disabled'
@@ -97,11 +104,14 @@ function isAvailable(workload: KubeObject): boolean {
   return Boolean((workload as Deployment).status?.availableReplicas ?? (workload as DaemonSet).status?.numberAvailable)
 }
 
-function readManifest(path: string): readonly KubeObject[] {
-  if (!manifests.has(path))
+function readManifest(manifest: CatalogueEntry['manifests'][number], product: string): readonly KubeObject[] {
+  const source = 'sample' in manifest ? join(product, 'resources', 'manifests', manifest.sample) : manifest.yaml
+  if (!manifests.has(source)) {
+    const text = 'sample' in manifest ? readFileSync(source, 'utf8') : source
     manifests.set(
-      path,
-      parseAllDocuments(readFileSync(path, 'utf8')).map((document) => document.toJS() as KubeObject),
+      source,
+      parseAllDocuments(text).map((document) => document.toJS() as KubeObject),
     )
-  return manifests.get(path)!
+  }
+  return manifests.get(source)!
 }

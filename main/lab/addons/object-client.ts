@@ -1,4 +1,5 @@
 import type { ApiRequest, ApiResponse } from '../../../preload/contract/api.ts'
+import type { CatalogueClient } from '../../addons/addon.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 
 /** How long a new CustomResourceDefinition may take to be served. */
@@ -10,12 +11,12 @@ function collectionPath(apiVersion: string, kind: string, namespace?: string): s
   return `${group}${namespace ? `/namespaces/${namespace}` : ''}/${plural}`
 }
 
-export function pathOf({ apiVersion, kind, metadata }: KubeObject): string {
+function pathOf({ apiVersion, kind, metadata }: KubeObject): string {
   return `${collectionPath(apiVersion!, kind!, metadata.namespace)}/${encodeURIComponent(metadata.name)}`
 }
 
 /** The few API requests that add-ons need. Failures throw the server's message. */
-export class ObjectClient {
+export class ObjectClient implements CatalogueClient {
   readonly #send: (request: ApiRequest) => Promise<ApiResponse>
   readonly #pause: () => Promise<unknown>
 
@@ -50,7 +51,8 @@ export class ObjectClient {
     bodyOf(response, 409)
   }
 
-  async patch(path: string, patch: object): Promise<void> {
+  async patchStatus(object: KubeObject, patch: object): Promise<void> {
+    const path = `${pathOf(object)}/status`
     const headers = { 'content-type': 'application/merge-patch+json' }
     bodyOf(await this.#send({ method: 'PATCH', path, headers, body: JSON.stringify(patch) }), 404)
   }

@@ -1,6 +1,5 @@
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
-import { addonName, addonObjects } from '../addons/addons.ts'
-import { addons } from '../addons/catalogue.ts'
+import { addonName, addonObjects, catalogueEntry } from '../addons/addons.ts'
 import { productFolder } from '../host/paths.ts'
 import type { Asset } from './lesson.ts'
 
@@ -9,7 +8,7 @@ const folder = '/opt/orrery/addons'
 /** An add-on's objects as a file on the control plane, because a headless lesson has no client outside the cluster. */
 export function addonAsset(text: string, spec: ClusterSpec): Asset {
   const name = addonName(text)
-  const reason = spec.bare ? 'A bare lab has no cluster yet.' : addons[name].unavailable?.(spec)
+  const reason = spec.bare ? 'A bare lab has no cluster yet.' : catalogueEntry(name).unavailable?.(spec)
   if (reason) throw new Error(`${name} cannot be installed. ${reason}`)
   const documents = addonObjects(name, productFolder()).map((object) => JSON.stringify(object))
   return { machine: '', path: `${folder}/${name}.yaml`, content: Buffer.from(documents.join('\n---\n')) }

@@ -30,12 +30,8 @@ export interface ClusterSettings {
   readonly rateLimits?: RateLimitsSpec
 }
 
-/** The manifests that `kubeadm init` applies. */
-export interface AddonManifests {
-  readonly coreDns: (spec: ClusterSettings) => KubeObject[]
-  readonly kubeProxy: (spec: ClusterSettings, serverUrl: string, version: string) => KubeObject[]
-  readonly networkPolicies: () => KubeObject[]
-}
+/** The phases of `kubeadm init` that create add-ons' objects. */
+export type AddonPhase = 'bootstrap-token' | 'addon/coredns' | 'addon/kube-proxy'
 
 /** What kubeadm needs from its node and its lab. `main/cluster` supplies it. */
 export interface KubeadmEnvironment {
@@ -49,7 +45,10 @@ export interface KubeadmEnvironment {
   readonly caCertificate: string
   /** The content of this node's kubeadm-flags.env. */
   readonly kubeletFlags: string
-  readonly addons: AddonManifests
+  readonly addonObjects: (
+    phase: AddonPhase,
+    cluster: { readonly spec: ClusterSettings; readonly serverUrl: string; readonly version: string },
+  ) => KubeObject[]
   /** Writes the lab's own CAs, keys and certificates to /etc/kubernetes/pki under `root`. */
   readonly writeLabPki: (root: DirectoryInode) => void
   /** Applies deletions in etcd's data directory to the node's disk. */

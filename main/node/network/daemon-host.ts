@@ -1,9 +1,11 @@
 import type { Clock } from '../../kernel/clock.ts'
+import type { HttpHandler } from '../../kernel/http.ts'
 import type { Journal } from '../../kernel/journal.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { Random } from '../../kernel/random.ts'
 import type { Scope } from '../../kernel/scope.ts'
+import type { TlsServer } from '../../kernel/tls.ts'
 
 /**
  * The process facilities that network daemons such as kube-proxy and CoreDNS need. Process implements it, and `hosted`
@@ -31,4 +33,9 @@ export interface ContainerProcess {
   readonly files: { readText(path: string): string }
   readonly stdout: { write(data: string): Promise<void> }
   untilSignal(...signals: readonly ('TERM' | 'INT')[]): Promise<unknown>
+}
+
+/** The subset of the runtime's ProcessContext that an HTTP-serving controller needs. */
+export interface HttpContainer extends ContainerProcess {
+  serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): () => void
 }

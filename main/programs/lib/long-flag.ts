@@ -5,4 +5,3 @@ export const flag = ({ argv }: ProcessContext, name: string): string | undefined
   const at = argv.findIndex((word) => word === `--${name}` || word.startsWith(`--${name}=`))
   return at < 0 ? undefined : argv[at]!.includes('=') ? argv[at]!.slice(argv[at]!.indexOf('=') + 1) : argv[at + 1]
 }
-

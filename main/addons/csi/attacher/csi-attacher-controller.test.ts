@@ -3,7 +3,12 @@ import type { PersistentVolume, VolumeAttachment } from '../../../api/generated/
 import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
 import { volumeAttachmentKind } from '../../../api/kinds/storage/volume-attachment.ts'
 import { controllerBench } from '../../../control-plane/controllers/testing/controller-bench.ts'
-import { attachableNode, attachingDriver, boundCsiVolume, testCsiDriver } from '../../../control-plane/controllers/testing/storage-objects.ts'
+import {
+  attachableNode,
+  attachingDriver,
+  boundCsiVolume,
+  testCsiDriver,
+} from '../../../control-plane/controllers/testing/storage-objects.ts'
 import { csiAttacherController } from './csi-attacher-controller.ts'
 
 const attachment = (name: string, attacher: string, nodeName: string): VolumeAttachment => ({

@@ -3,7 +3,14 @@ import { DirectoryInode, FileInode } from '../../../node/runtime/files/inode.ts'
 import { sizeOf } from '../../../programs/lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { flagValues, serveDriver } from '../../shared/csi-socket.ts'
-import { copyOf, diskArray, shownOf, type DiskArray, type DiskSnapshot, type NetworkDisk } from '../../../node/runtime/network-disks.ts'
+import {
+  copyOf,
+  diskArray,
+  shownOf,
+  type DiskArray,
+  type DiskSnapshot,
+  type NetworkDisk,
+} from '../../../node/runtime/network-disks.ts'
 
 /** What the calls take, ms: attaching a disk is the slowest, as with real ones. */
 const costs: Readonly<Record<string, number>> = {

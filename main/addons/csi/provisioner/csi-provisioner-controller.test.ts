@@ -12,7 +12,12 @@ import {
   type BenchOptions,
   type ControllerBench,
 } from '../../../control-plane/controllers/testing/controller-bench.ts'
-import { boundCsiVolume, testClaim, testCsiDriver, testStorageClass } from '../../../control-plane/controllers/testing/storage-objects.ts'
+import {
+  boundCsiVolume,
+  testClaim,
+  testCsiDriver,
+  testStorageClass,
+} from '../../../control-plane/controllers/testing/storage-objects.ts'
 import { csiProvisionerController } from './csi-provisioner-controller.ts'
 
 const finalizer = 'external-provisioner.volume.kubernetes.io/finalizer'

@@ -3,12 +3,7 @@ import type { PersistentVolumeClaim } from '../../../api/generated/types.ts'
 import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
 import { csiService, type CsiSnapshot } from '../../../api/contracts/csi.ts'
 import { csiSnapshotterController } from './csi-snapshotter-controller.ts'
-import {
-  volumeSnapshotClassKind,
-  volumeSnapshotContentKind,
-  volumeSnapshotKind,
-  type VolumeSnapshot,
-} from './kinds.ts'
+import { volumeSnapshotClassKind, volumeSnapshotContentKind, volumeSnapshotKind, type VolumeSnapshot } from './kinds.ts'
 import {
   atEveryWrite,
   benchFaults,

@@ -7,7 +7,7 @@ import { apiserverPrograms } from './apiserver.ts'
 import { schedulerPrograms } from './scheduler.ts'
 import { managerPrograms } from './managers.ts'
 import { kubeProxyPrograms } from './kube-proxy.ts'
-import { addonPrograms } from './addons.ts'
+import { addonProgramsOf } from './addons.ts'
 import type { NodeContext } from './node-context.ts'
 import { asComponentBinary } from './component-binary.ts'
 import { machineKubectl } from '../../../node-commands/clients/kubectl.ts'
@@ -28,7 +28,8 @@ function otherPrograms(node: NodeContext): ProgramLookup {
   const components = [etcdPrograms, apiserverPrograms, schedulerPrograms, managerPrograms].flatMap((programs) =>
     programs(node),
   )
-  return new Map([
+  const addons = addonProgramsOf(node)
+  const programs = new Map([
     ['nsenter', nsenter(node.host)],
     ['kubectl', machineKubectl(node.host)],
     ['git', lazyProgram(node.machine.kernel, async () => (await import('../../../node-commands/git/git.ts')).git)],
@@ -42,6 +43,6 @@ function otherPrograms(node: NodeContext): ProgramLookup {
     ['jq', jq()],
     ['chroot', chroot(node.host)],
     ...components.map((entry) => asComponentBinary(node, entry)),
-    ...addonPrograms(node),
   ])
+  return { get: (name) => programs.get(name) ?? addons.get(name) }
 }

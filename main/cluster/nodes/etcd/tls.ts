@@ -2,7 +2,7 @@ import { requiredIdentity, verifyingClient } from '../../../api/machinery/x509/c
 import type { PeerTls } from '../../../control-plane/etcd/peers.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { flag } from '../../../addons/sample-apiserver/programs.ts'
+import { flag } from '../../../programs/lib/long-flag.ts'
 
 /** As upstream, files are read at every handshake. */
 function read(context: ProcessContext, name: string): string {

@@ -1,5 +1,6 @@
 import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import { parseDuration } from '../../../api/machinery/time.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
 import { bootstrapTokenSecret, randomToken, tokenPattern, tokenText, type BootstrapToken } from '../bootstrap-token.ts'
 import {
   checkFixedFlags,
@@ -11,6 +12,7 @@ import {
 import { joinCommand } from './token.ts'
 import { withConfigFile } from './config-file.ts'
 import { kubeadmConfigMaps } from '../config-maps.ts'
+import type { AddonPhase } from '../environment.ts'
 import { authorityPhases, certificatePhases, kubeconfigPhases } from '../phases/certs.ts'
 import { manifestPhases, markControlPlane, waitForControlPlane, writeManifest } from '../phases/control-plane.ts'
 import { startKubelet, waitForKubelet, waitForKubeletCertificate } from '../phases/kubelet.ts'
@@ -23,6 +25,9 @@ import { finalizedKubeletKubeconfig, kubeletKubeconfigPath } from '../kubeconfig
 
 const serverUrl = (run: Run, config: ClusterConfiguration): string =>
   `https://${clusterEndpoint(run, config).address}:6443`
+
+const addonObjects = (run: Run, config: ClusterConfiguration, phase: AddonPhase): KubeObject[] =>
+  run.environment.addonObjects(phase, { spec: config.spec, serverUrl: serverUrl(run, config), version: config.version })
 
 function initPhases(token: BootstrapToken, key: string): Phase[] {
   return [
@@ -48,7 +53,7 @@ function initPhases(token: BootstrapToken, key: string): Phase[] {
       'bootstrap-token',
       async (run, config) => {
         await run.print(`[bootstrap-token] Using token: ${tokenText(token)}`)
-        await run.apply([bootstrapTokenSecret(token), ...run.environment.addons.networkPolicies()])
+        await run.apply([bootstrapTokenSecret(token), ...addonObjects(run, config, 'bootstrap-token')])
         await uploadConfigMap(run, config, 'bootstrap-token', 'cluster-info')
       },
     ],
@@ -68,15 +73,15 @@ function initPhases(token: BootstrapToken, key: string): Phase[] {
     ],
     [
       'addon/coredns',
-      async (run, { spec }) => {
-        await run.apply(run.environment.addons.coreDns(spec))
+      async (run, config) => {
+        await run.apply(addonObjects(run, config, 'addon/coredns'))
         await run.print('[addons] Applied essential addon: CoreDNS')
       },
     ],
     [
       'addon/kube-proxy',
       async (run, config) => {
-        await run.apply(run.environment.addons.kubeProxy(config.spec, serverUrl(run, config), config.version))
+        await run.apply(addonObjects(run, config, 'addon/kube-proxy'))
         await run.print('[addons] Applied essential addon: kube-proxy')
       },
     ],

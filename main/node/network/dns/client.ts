@@ -107,3 +107,7 @@ export async function resolve(stack: NetworkStack, config: ResolverConfig, name:
   }
   return []
 }
+
+export function nameserversOf(resolvConf: string): string[] {
+  return [...resolvConf.matchAll(/^[ \t]*nameserver[ \t]+(\S+)/gm)].map((match) => match[1]!)
+}

@@ -1,0 +1,7 @@
+import type { Addon } from '../addon.ts'
+import { calicoNode } from './programs.ts'
+
+/** Calico's node agent. Users install it from its published manifest. */
+export const calico: Addon = {
+  programs: { 'calico-node': calicoNode },
+}

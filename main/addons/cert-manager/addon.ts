@@ -1,0 +1,17 @@
+import type { Program } from '../../node/runtime/processes/program.ts'
+import type { Addon, AddonNode } from '../addon.ts'
+
+const image =
+  (name: string) =>
+  (node: AddonNode): Program =>
+    node.lazyProgram(async () => (await import('./programs.ts')).certManagerProgram(node, name))
+
+/** cert-manager. Users install it from its published manifest or chart. */
+export const certManager: Addon = {
+  programs: {
+    'cert-manager-controller': image('controller'),
+    'cert-manager-cainjector': image('cainjector'),
+    'cert-manager-webhook': image('webhook'),
+    'cert-manager-startupapicheck': image('startupapicheck'),
+  },
+}

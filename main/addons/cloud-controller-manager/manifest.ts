@@ -1,0 +1,18 @@
+import type { KubeObject } from '../../api/machinery/object.ts'
+import { clusterRoleFor, rule } from '../shared/rbac.ts'
+
+const manager = 'system:cloud-controller-manager'
+
+/** RBAC for the cloud-controller-manager's user, as a provider's manifest would install it. */
+export function cloudManagerAccess(): KubeObject[] {
+  const rules = [
+    rule(['', 'events.k8s.io'], ['events'], ['create', 'patch', 'update']),
+    rule([''], ['nodes'], ['*']),
+    rule([''], ['nodes/status'], ['patch', 'update']),
+    rule([''], ['services'], ['get', 'list', 'patch', 'update', 'watch']),
+    rule([''], ['services/status'], ['get', 'patch', 'update']),
+    rule([''], ['serviceaccounts'], ['create', 'get', 'list', 'watch']),
+    rule(['coordination.k8s.io'], ['leases'], ['create', 'get', 'list', 'update', 'watch']),
+  ]
+  return clusterRoleFor(manager, rules, { kind: 'User', apiGroup: 'rbac.authorization.k8s.io', name: manager })
+}

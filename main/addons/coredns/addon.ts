@@ -1,0 +1,14 @@
+import type { Addon } from '../addon.ts'
+import { runCoreDns } from './coredns.ts'
+import { coreDnsObjects } from './manifest.ts'
+
+/** The cluster's DNS server, as kubeadm installs it. Its role is in the API server's bootstrap policy. */
+export const coreDns: Addon = {
+  bootstrap: { stage: 'early', kubeadmPhase: 'addon/coredns', objects: coreDnsObjects },
+  programs: {
+    coredns: (node) => (context) => {
+      node.setIdleUsage(context, [2, 15])
+      return runCoreDns(context, (settings) => node.warnNotSimulated(context.scope, 'coredns', settings))
+    },
+  },
+}

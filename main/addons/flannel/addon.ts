@@ -1,0 +1,7 @@
+import type { Addon } from '../addon.ts'
+import { flanneld } from './programs.ts'
+
+/** Flannel's node agent. Its manifest is the sample `resources/manifests/kube-flannel.yaml`. */
+export const flannel: Addon = {
+  programs: { flanneld: () => flanneld },
+}

@@ -1,0 +1,11 @@
+import type { Addon } from '../addon.ts'
+import { gatewayApiEntry } from './catalogue.ts'
+
+/** The Gateway API's CRDs, with a controller and proxy for one GatewayClass. */
+export const gatewayApi: Addon = {
+  catalogue: { 'gateway-api': gatewayApiEntry },
+  programs: {
+    'gateway-controller': (node) =>
+      node.lazyProgram(async () => (await import('./gateway-controller.ts')).gatewayController),
+  },
+}

@@ -1,0 +1,9 @@
+import type { Addon } from '../addon.ts'
+import { localStorage } from './manifest.ts'
+import { provisionerProgram } from './programs.ts'
+
+/** The default StorageClass and its provisioner. */
+export const localPathProvisioner: Addon = {
+  bootstrap: { stage: 'early', objects: localStorage },
+  programs: { 'local-path-provisioner': provisionerProgram },
+}

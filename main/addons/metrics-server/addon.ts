@@ -1,0 +1,9 @@
+import type { Addon } from '../addon.ts'
+import { metricsServerObjects } from './manifest.ts'
+import { metricsServerProgram } from './programs.ts'
+
+/** Serves metrics.k8s.io, for `kubectl top` and the HorizontalPodAutoscaler. */
+export const metricsServer: Addon = {
+  bootstrap: { stage: 'late', objects: metricsServerObjects },
+  programs: { 'metrics-server': metricsServerProgram },
+}

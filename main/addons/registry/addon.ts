@@ -1,0 +1,7 @@
+import type { Addon } from '../addon.ts'
+import { privateRegistryEntry, registryEntry } from './catalogue.ts'
+
+/** Image registries for the nodes. The program is the `registry` image, in `main/programs/servers/registry`. */
+export const registry: Addon = {
+  catalogue: { registry: registryEntry, 'private-registry': privateRegistryEntry },
+}

@@ -1,0 +1,7 @@
+import type { Addon } from '../addon.ts'
+import { devicePlugin } from './programs.ts'
+
+/** Kubernetes' example device plugin. Its manifest is the sample `resources/manifests/sample-device-plugin.yaml`. */
+export const sampleDevicePlugin: Addon = {
+  programs: { 'sample-device-plugin': () => devicePlugin },
+}

@@ -1,0 +1,7 @@
+import type { Addon } from '../addon.ts'
+import { certgen } from './programs.ts'
+
+/** The job that makes webhook certificates in many charts' install hooks. */
+export const webhookCertgen: Addon = {
+  programs: { 'webhook-certgen': () => certgen },
+}

@@ -1,0 +1,54 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { expect, test } from 'vitest'
+import { addonPrograms, addons, catalogue } from '../../main/addons/table.ts'
+import { deferAddonPrograms } from '../../main/loader/lazy-programs.ts'
+import { standardPrograms } from '../../main/programs/standard-programs.ts'
+
+const root = join(import.meta.dirname, '../..')
+const folders = readdirSync(join(root, 'main/addons'), { withFileTypes: true })
+  .filter((entry) => entry.isDirectory() && entry.name !== 'shared')
+  .map(({ name }) => name)
+
+/** The files that the built product loads together with `file`. */
+function loadedWith(file: string, loaded = new Set<string>()): Set<string> {
+  if (loaded.has(file) || !file.endsWith('.ts')) return loaded
+  loaded.add(file)
+  const source = readFileSync(join(root, file), 'utf8')
+  const built = file.endsWith('/addon.ts') ? deferAddonPrograms(source) : source
+  for (const [, target] of built.matchAll(/^import (?!type )[^']*'(\.[^']+)'/gm))
+    loadedWith(posix.join(posix.dirname(file), target!), loaded)
+  return loaded
+}
+
+test('the table lists the add-on of every folder once', async () => {
+  for (const folder of folders) {
+    const exported = Object.values((await import(`../../main/addons/${folder}/addon.ts`)) as Record<string, unknown>)
+    expect(addons, folder).toContain(exported[0])
+  }
+  expect(addons).toHaveLength(folders.length)
+})
+
+test('no two programs or catalogue entries have the same name', () => {
+  expect(addons.flatMap((addon) => Object.keys(addon.programs ?? {}))).toEqual([...addonPrograms.keys()])
+  expect(addons.flatMap((addon) => Object.keys(addon.catalogue ?? {}))).toEqual([...catalogue.keys()])
+  expect([...addonPrograms.keys()].filter((name) => standardPrograms.has(name))).toEqual([])
+})
+
+test('the samples that the catalogue names exist', () => {
+  const samples = [...catalogue.values()].flatMap(({ manifests }) =>
+    manifests.flatMap((manifest) => ('sample' in manifest ? manifest.sample : [])),
+  )
+  expect(samples).not.toEqual([])
+  expect(samples.filter((sample) => !existsSync(join(root, 'resources/manifests', sample)))).toEqual([])
+})
+
+test('loading the table loads no program', () => {
+  const loaded = [...loadedWith('main/addons/table.ts')]
+  expect(loaded).toContain('main/addons/coredns/manifest.ts')
+  expect(loaded.filter((file) => !/\/(table|addon|manifest|catalogue)\.ts$/.test(file)).sort()).toEqual([
+    'main/addons/registry/private-registry.ts',
+    'main/addons/shared/rbac.ts',
+    'main/node/network/policy/agent-certificate.ts',
+  ])
+})
