@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
-import { writeTar } from '../../main/cli/kubectl/pods/tar-archive.ts'
+import { writeTar } from '../../main/kernel/tar/writer.ts'
 import { runOurHelm, runRealHelm, writeFiles } from './helm-pair.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'orrery-helm-'))

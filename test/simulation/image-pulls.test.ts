@@ -136,7 +136,7 @@ describe('an image that can run', () => {
   })
 
   test('runs a flattened image on the built-in BusyBox', async () => {
-    const link = { type: 'symlink', linkname: 'busybox' } as const
+    const link = { type: 'symlink', target: 'busybox' } as const
     const files = { './bin/busybox': machineCode, './bin/sh': link, './bin/sleep': link }
     await registry.push('course/flat:v1', [copy(files), command('sh', '-c', 'echo flat; sleep 1d')])
     await run('flat')
@@ -169,8 +169,8 @@ describe('an image that cannot run', () => {
   const settings: Step = { by: 'ENV', config: ['--config.env=MODE=demo', '--config.user=1234'] }
   const node = officialSteps('NODE_VERSION=20.11.0', ['node'])
   let crowdedTar: Uint8Array
-  beforeAll(async () => {
-    const header = (await tarOf({ empty: '' })).subarray(0, 512)
+  beforeAll(() => {
+    const header = tarOf({ empty: '' }).subarray(0, 512)
     crowdedTar = Buffer.concat(Array<Uint8Array>(50_001).fill(header))
   })
   const cases: Record<string, readonly [RegExp, () => Step[]]> = {
@@ -247,19 +247,16 @@ describe('a pull that fails', () => {
     expect(await ok('crictl images')).not.toContain(name)
   })
 
-  const badLayers: Record<string, readonly [RegExp, () => Promise<Uint8Array>]> = {
+  const badLayers: Record<string, readonly [RegExp, () => Uint8Array]> = {
     bomb: [/a decompression bomb/, () => tarOf({ zeros: { content: Buffer.alloc(100 * 2 ** 20) } })],
-    short: [
-      /failed to extract layer.*end of data/,
-      async () => (await tarOf({ a: 'a'.repeat(5000) })).subarray(0, 2048),
-    ],
+    short: [/failed to extract layer.*unexpected EOF/, () => tarOf({ a: 'a'.repeat(5000) }).subarray(0, 2048)],
     escape: [/leaves the image's root/, () => tarOf({ '../../tmp/escaped': 'x' })],
-    loop: [/too many levels of symbolic links/, () => tarOf({ a: { type: 'symlink', linkname: 'a' }, 'a/b': 'x' })],
+    loop: [/too many levels of symbolic links/, () => tarOf({ a: { type: 'symlink', target: 'a' }, 'a/b': 'x' })],
   }
   test.each(Object.entries(badLayers))(
     'refuses the archive "%s", and the lab keeps running',
     async (name, [error, tar]) => {
-      await registry.push(`course/${name}:v1`, [...alpineSteps, { by: 'ADD', tar: await tar() }])
+      await registry.push(`course/${name}:v1`, [...alpineSteps, { by: 'ADD', tar: tar() }])
       expect(await pullError(`course/${name}:v1`)).toMatch(error)
       await ok('crictl pull course/web:v1')
     },

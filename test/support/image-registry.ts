@@ -5,11 +5,11 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { buffer } from 'node:stream/consumers'
-import { pack, type Header } from 'tar-stream'
+import type { TarAttributes } from '../../main/kernel/tar/header.ts'
+import { writeTar } from '../../main/kernel/tar/writer.ts'
 
 /** A file's text, or any tar entry. */
-export type TestFiles = Readonly<Record<string, string | (Partial<Header> & { readonly content?: Uint8Array })>>
+export type TestFiles = Readonly<Record<string, string | (Partial<TarAttributes> & { readonly content?: Uint8Array })>>
 
 /** A Dockerfile step: one that adds a layer, or one that passes flags to `umoci config`. */
 export type Step = { readonly by: string } & (
@@ -56,14 +56,14 @@ export function command(...words: string[]): Step {
 
 export const copy = (files: TestFiles): Step => ({ by: 'COPY . . # buildkit', files })
 
-export function tarOf(files: TestFiles): Promise<Buffer> {
-  const tar = pack()
-  for (const [name, file] of Object.entries(files)) {
-    if (typeof file === 'string') tar.entry({ name, mode: file.startsWith('#!') ? 0o755 : 0o644 }, file)
-    else tar.entry({ ...file, name }, file.content ?? new Uint8Array(0))
-  }
-  tar.finalize()
-  return buffer(tar as AsyncIterable<Uint8Array>)
+export function tarOf(files: TestFiles): Uint8Array {
+  return writeTar(
+    Object.entries(files).map(([name, file]) => {
+      const { content = new Uint8Array(), ...attributes } =
+        typeof file === 'string' ? { content: Buffer.from(file), mode: file.startsWith('#!') ? 0o755 : 0o644 } : file
+      return { type: 'file', mode: 0o644, modifiedMs: Date.now(), ...attributes, name, bytes: content }
+    }),
+  )
 }
 
 export const digestOf = (bytes: Uint8Array): string => `sha256:${createHash('sha256').update(bytes).digest('hex')}`
@@ -121,7 +121,7 @@ export class TestRegistry {
       const history = `--history.created_by=${step.by}`
       if ('config' in step) umoci('config', image, history, ...step.config)
       else {
-        writeFileSync(`${layout}.tar`, 'tar' in step ? step.tar : await tarOf(step.files))
+        writeFileSync(`${layout}.tar`, 'tar' in step ? step.tar : tarOf(step.files))
         umoci('raw', 'add-layer', image, history, `${layout}.tar`)
       }
     }

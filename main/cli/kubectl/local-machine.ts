@@ -1,7 +1,7 @@
+import type { TarEntry } from '../../kernel/tar/header.ts'
 import type { CommandContext } from './command.ts'
 import type { ApiProxy, ApiProxyOptions } from './connection/api-proxy.ts'
 import type { ForwardedPort } from './pods/forwarded-ports.ts'
-import type { TarEntry } from './pods/tar-archive.ts'
 
 /** The local side of `kubectl cp`. */
 export interface LocalTree {

@@ -1,13 +1,16 @@
 import { randomUUID } from 'node:crypto'
 import { createReadStream, createWriteStream, type Stats } from 'node:fs'
-import { lstat, mkdir, rm, writeFile } from 'node:fs/promises'
+import { lstat, mkdir, open, rm, type FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { pipeline as pipeStreams } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGunzip, createGzip } from 'node:zlib'
-import { extract, pack, type Header } from 'tar-stream'
 import { renamePath } from '../../kernel/busy-files.node.ts'
 import { archiveLimits } from '../../../preload/contract/checkpoints.ts'
 import { revisionFloorFile } from '../../cluster-thread/storage-layout.ts'
+import type { TarHeader } from '../../kernel/tar/header.ts'
+import { isHeader, TarError, TarParser, type MemberType } from '../../kernel/tar/reader.ts'
+import { endOfArchive, headerBlocks, padding } from '../../kernel/tar/writer.ts'
 import { privateFolders, walk } from '../store/folders.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 
@@ -47,19 +50,9 @@ export async function writeArchive(folder: string, file: string): Promise<string
   }
   // lab.json comes first, so a reader learns the format version before it meets anything unknown.
   entries.sort(([a], [b]) => Number(b === 'lab.json') - Number(a === 'lab.json'))
-  const tar = pack()
-  const fill = async (): Promise<void> => {
-    for (const [name, stats] of entries) {
-      const header = { name, mode: stats.mode & 0o700 }
-      if (stats.isDirectory()) tar.entry({ ...header, type: 'directory' }).on('error', () => {})
-      else await pipeline(createReadStream(join(folder, name)), writable(tar.entry({ ...header, size: stats.size })))
-    }
-    tar.finalize()
-  }
   const partial = join(dirname(file), `.${randomUUID()}.partial`)
   try {
-    fill().catch((error: Error) => tar.destroy(error))
-    await pipeline(tar, createGzip(), createWriteStream(partial, { mode: 0o600, flush: true }))
+    await pipeline(packed(folder, entries), createGzip(), createWriteStream(partial, { mode: 0o600, flush: true }))
     await renamePath(partial, file)
   } finally {
     await rm(partial, { force: true })
@@ -67,41 +60,56 @@ export async function writeArchive(folder: string, file: string): Promise<string
   return skipped
 }
 
+async function* packed(folder: string, entries: readonly [string, Stats][]): AsyncGenerator<Uint8Array> {
+  const modifiedMs = Date.now()
+  for (const [name, stats] of entries) {
+    const common = { name, mode: stats.mode & 0o700, modifiedMs }
+    if (stats.isDirectory()) {
+      yield* headerBlocks({ ...common, type: 'directory', size: 0 })
+      continue
+    }
+    yield* headerBlocks({ ...common, type: 'file', size: stats.size })
+    const content = createReadStream(join(folder, name))
+    yield* content as AsyncIterable<Uint8Array>
+    if (content.bytesRead !== stats.size) throw new Error(`${name} changed during the export`)
+    yield padding(stats.size)
+  }
+  yield endOfArchive()
+}
+
 /** Unpacks an untrusted archive into an empty folder. Creates plain files and folders only. */
 export async function extractArchive(file: string, folder: string): Promise<void> {
-  const tar = extract()
   let [bytes, entries] = [0, 0]
-  let writing = Promise.resolve()
-  const write = async ({ name, type, size, mode }: Header, content: AsyncIterable<Uint8Array>): Promise<void> => {
+  const create = async ({ name, type, size, mode }: TarHeader<MemberType>): Promise<FileHandle | undefined> => {
     const path = name.replace(/\/$/, '')
     const isFile = type === 'file'
-    if (!(isFile || (type === 'directory' && size === 0)) || !(size >= 0) || !isAllowed(path, isFile))
+    if (!(isFile || (type === 'directory' && size === 0)) || !isAllowed(path, isFile))
       throw new LabUsageError(`the entry ${JSON.stringify(name.slice(0, 200))} is not allowed in an exported lab`)
     checkSize((bytes += size), ++entries)
     if (topFiles.includes(path) && size > topFileBytesMax) throw new LabUsageError(`${path} is too large`)
     const target = join(folder, path)
     await mkdir(isFile ? dirname(target) : target, privateFolders)
-    if (isFile) await writeFile(target, content, { flag: 'wx', mode: 0o600 | (mode & 0o100) })
+    return isFile ? open(target, 'wx', 0o600 | (mode & 0o100)) : undefined
   }
-  tar.on('entry', (header, content, next) => {
-    // The pipeline reports the same error.
-    content.on('error', () => {})
-    writing = write(header, content as AsyncIterable<Uint8Array>).then(
-      () => next(),
-      (error: Error) => void tar.destroy(error),
-    )
-  })
-  /** Padding and extended headers belong to no entry, and must not be endless either. */
-  async function* bounded(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-    let read = 0
+  const parser = new TarParser()
+  let output: FileHandle | undefined
+  let read = 0
+  // Errors of both streams surface in the loop.
+  const chunks: AsyncIterable<Buffer> = pipeStreams(createReadStream(file), createGunzip(), () => {})
+  try {
     for await (const chunk of chunks) {
+      // Padding and extended headers belong to no entry, and must not be endless either.
       read += chunk.length
       if (read > bytes + entries * entryOverheadBytes + topFileBytesMax) throw new Error('too much padding')
-      yield chunk
+      for (const part of parser.push(chunk)) {
+        if (isHeader(part)) {
+          await output?.close()
+          output = await create(part)
+        } else await output?.writeFile(part)
+      }
     }
+  } finally {
+    await output?.close()
   }
-  await pipeline(createReadStream(file), createGunzip(), bounded, writable(tar)).finally(() => writing)
+  if (!parser.hasEnded) throw new TarError('truncated-content', parser.offset)
 }
-
-/** tar-stream's streams work with Node's, but their types differ. */
-const writable = (stream: object): NodeJS.WritableStream => stream as NodeJS.WritableStream

@@ -2,15 +2,15 @@ import { randomBytes } from 'node:crypto'
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { buffer } from 'node:stream/consumers'
-import { gzipSync } from 'node:zlib'
-import { pack } from 'tar-stream'
+import { gunzipSync, gzipSync } from 'node:zlib'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { StoredDisks } from '../../disk-storage/stored-disks.node.ts'
 import { guardedTransport } from '../../cluster-thread/storage.node.ts'
+import { headerBlocks, writeTar } from '../../kernel/tar/writer.ts'
 import { defaultSpec } from '../specs/default-spec.ts'
 import { LabStore } from '../store/lab-store.ts'
 import { prepareFolder } from '../store/prepare-folder.ts'
+import { extractArchive } from './archive.ts'
 import { Checkpoints } from './checkpoints.ts'
 import { importLab } from './import-lab.ts'
 
@@ -107,6 +107,21 @@ test('an import equals the export, and makes outside calls only once trusted', a
   expect(perform).toHaveBeenCalledTimes(1)
 })
 
+test('an archive in the format of release 0.3.0 unpacks whole', async () => {
+  // Written by tar-stream 3.2.2, which stores long and non-ASCII names in PAX headers or the ustar prefix.
+  const archive = [
+    'H4sIAAAAAAACA+2XQQrCMBBFs/YUuYE/TdKs3Lv0CsGmKkotaaU9mRfwYiIiUgOC0FRr522GLIfhZf40R7+vSrt2LB4ADMBvFWG9P4TSiTIG',
+    'CuAQQkjFmWYDcKpq6xnQQ5Od5kbCyrZLZzPn484/fTt/KYL5Q3PW0vyjk2he2nq7aB7/wLy4nGtXzRgxBX7Cf8gX/2GM4gzkf3RK25IEEyaP',
+    'xif+p13/tUqFGbn/z4WaRaMP/73Ld/QF0P7/4v6XUgX5X0jK/4Pk/wTBAfAn0AkzmvyvwvyvKf8PweFYbMgCgiCI6XEFMENWvAAaAAA=',
+  ].join('')
+  fs.writeFileSync(file, Buffer.from(archive, 'base64'))
+  await extractArchive(file, path('b'))
+  const names = ['nötes', `${'d'.repeat(90)}/${'f'.repeat(90)}`, 'n'.repeat(200)]
+  expect(names.map((name) => read(`b/workspace/${name}`))).toEqual(['pax', 'prefix', 'long'])
+})
+
+const plainFile = { type: 'file', mode: 0o644, modifiedMs: 0 } as const
+
 async function refused(bytes: Uint8Array, message: string) {
   fs.writeFileSync(file, bytes)
   await expect(importLab(store, file, 'b')).rejects.toThrow(message)
@@ -117,15 +132,13 @@ test.each([
   ...['../x', 'workspace/../../x', 'workspace/..\\x', 'workspace//x', 'workspace/nul', 'kubeconfig', 'workspace'].map(
     (name) => [{ name }, '', 'not allowed'] as const,
   ),
-  [{ name: 'workspace/x', type: 'symlink', linkname: '..' }, '', 'not allowed'],
-  [{ name: 'workspace/x', type: 'link', linkname: 'lab.json' }, '', 'not allowed'],
+  [{ name: 'workspace/x', type: 'symlink', target: '..' }, '', 'not allowed'],
+  [{ name: 'workspace/x', type: 'hardlink', target: 'lab.json' }, '', 'not allowed'],
   [{ name: 'lab.json' }, '{"format":3}', 'the file has format version 3'],
   [{ name: 'lab.json' }, '{"spec":{"machines":[]}}', 'no valid lab.json'],
 ] as const)('an archive with %j %s is refused', async (header, text, message) => {
-  const tar = pack()
-  tar.entry({ ...header }, text)
-  tar.finalize()
-  await refused(gzipSync(await buffer(tar)), message)
+  const tar = writeTar([{ ...plainFile, ...header, bytes: Buffer.from(text) }])
+  await refused(gzipSync(tar), message)
 })
 
 test('truncated, padded and oversized archives are refused', async () => {
@@ -134,9 +147,8 @@ test('truncated, padded and oversized archives are refused', async () => {
   const whole = fs.readFileSync(file)
   for (const length of [0, 100, whole.length >> 1, whole.length - 1])
     await refused(whole.subarray(0, length), 'damaged')
+  await refused(gzipSync(gunzipSync(whole).subarray(0, -1024)), 'unexpected EOF')
   await refused(gzipSync(Buffer.alloc(20 * 1024 ** 2)), 'padding')
-  const tar = pack()
-  tar.entry({ name: 'disks/large', size: 3 * 1024 ** 3 }).write(Buffer.alloc(1))
-  const { value: header } = await tar[Symbol.asyncIterator]().next()
-  await refused(gzipSync(header as Buffer), 'at most 2 GiB')
+  const [header] = headerBlocks({ ...plainFile, name: 'disks/large', size: 3 * 1024 ** 3 })
+  await refused(gzipSync(header!), 'at most 2 GiB')
 })

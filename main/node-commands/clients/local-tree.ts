@@ -1,6 +1,6 @@
 import { CliError } from '../../cli/kubectl/cli-error.ts'
 import type { LocalTree } from '../../cli/kubectl/local-machine.ts'
-import type { TarEntry } from '../../cli/kubectl/pods/tar-archive.ts'
+import type { TarEntry } from '../../kernel/tar/header.ts'
 import { FileError } from '../../node/file-error.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import { absolutePath, baseName, directoryName, joinPath } from '../../node/runtime/files/path.ts'
@@ -18,11 +18,11 @@ export function localTree(files: FileSystem): LocalTree {
         const place = absolutePath(target, `./${entry.name.slice(prefix.length)}`)
         if (place !== target && !place.startsWith(joinPath(target, ''))) {
           warn(`warning: file ${JSON.stringify(place)} is outside target destination, skipping\n`)
-        } else if (entry.type === 'link') {
+        } else if (entry.type === 'symlink') {
           warn(`warning: skipping symlink: ${JSON.stringify(place)} -> ${JSON.stringify(entry.target)}${advice}\n`)
         } else {
           opening(place, () => {
-            files.makeDirectory(entry.type === 'folder' ? place : directoryName(place), { parents: true })
+            files.makeDirectory(entry.type === 'directory' ? place : directoryName(place), { parents: true })
             if (entry.type === 'file') files.write(place, entry.bytes.slice(), { mode: entry.mode & 0o777 || 0o644 })
           })
         }
@@ -36,10 +36,10 @@ function entriesAt(files: FileSystem, path: string, shown: string, name: string)
     const inode = files.find(path, false)
     if (!inode) throw new CliError(`${shown} doesn't exist in local filesystem`)
     const entry = { name, mode: inode.mode, modifiedMs: inode.mtime, bytes: new Uint8Array() }
-    if (inode.kind === 'link') return [{ ...entry, type: 'link', target: inode.target }]
+    if (inode.kind === 'link') return [{ ...entry, type: 'symlink', target: inode.target }]
     if (inode.kind !== 'directory') return [{ ...entry, type: 'file', bytes: files.read(path) }]
     const names = files.list(path)
-    if (names.length === 0) return [{ ...entry, type: 'folder' }]
+    if (names.length === 0) return [{ ...entry, type: 'directory' }]
     return names.flatMap((child) => entriesAt(files, joinPath(path, child), joinPath(shown, child), `${name}/${child}`))
   })
 }

@@ -1,5 +1,6 @@
 import { gzipSync } from 'fflate'
-import { readTar, writeTar } from '../../kubectl/pods/tar-archive.ts'
+import { readTar } from '../../../kernel/tar/reader.ts'
+import { writeTar } from '../../../kernel/tar/writer.ts'
 import { cleanPath } from '../functions/strings.ts'
 import type { HelmMachine } from '../machine.ts'
 import type { ChartFiles } from './chart.ts'

@@ -1,5 +1,7 @@
 import { joinBytes } from '../../../kernel/bytes.ts'
 import type { Pod } from '../../../api/generated/types.ts'
+import { readTar } from '../../../kernel/tar/reader.ts'
+import { writeTar } from '../../../kernel/tar/writer.ts'
 import { pathsOf } from '../../host-paths.ts'
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
@@ -7,7 +9,6 @@ import type { LocalTree } from '../local-machine.ts'
 import { namedObject } from '../pods/choose-pod.ts'
 import { containerNamed, containerOrDefault } from '../pods/containers.ts'
 import { runSession, type SessionStreams } from '../pods/session.ts'
-import { readTar, writeTar } from '../pods/tar-archive.ts'
 import { requestJson } from '../resources/requests.ts'
 
 interface FileSpec {
@@ -147,7 +148,7 @@ async function copyTo(context: CommandContext, local: string, place: FileSpec): 
 async function copyFrom(context: CommandContext, place: FileSpec, local: string): Promise<void> {
   const { writeEntries } = await localTree(context)
   const archive = await downloadArchive(context, place)
-  const entries = readTar(archive)
+  const entries = readTar(archive).filter(({ type }) => type !== 'hardlink')
   const prefix = place.path.replace(/^\/+/, '').replace(/\/+$/, '')
   const advice = ` (consider using "kubectl exec -n ${JSON.stringify(place.namespace || context.factory.namespace())} ${JSON.stringify(place.pod)} -- tar cf - ${JSON.stringify(place.path)} | tar xf -")`
   await writeEntries(entries, prefix, atWorkingFolder(context, local), (text) => context.streams.err(text), advice)

@@ -1,8 +1,8 @@
 import { chmod, lstat, mkdir, readdir, readFile, readlink, stat, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, posix } from 'node:path'
+import type { TarEntry } from '../../../kernel/tar/header.ts'
 import { nativeFileName, nativePaths } from '../../host-paths.node.ts'
 import { CliError } from '../cli-error.ts'
-import type { TarEntry } from './tar-archive.ts'
 
 /** Reads a local file or folder as tar entries rooted at `name`. Throws CliError if the path does not exist. */
 export async function localEntries(path: string, shown: string, name: string): Promise<TarEntry[]> {
@@ -10,10 +10,10 @@ export async function localEntries(path: string, shown: string, name: string): P
   if (!stats) throw new CliError(`${shown} doesn't exist in local filesystem`)
   const common = { name, mode: stats.mode & 0o7777, modifiedMs: stats.mtimeMs }
   if (stats.isSymbolicLink())
-    return [{ ...common, type: 'link', bytes: new Uint8Array(), target: await readlink(path) }]
+    return [{ ...common, type: 'symlink', bytes: new Uint8Array(), target: await readlink(path) }]
   if (!stats.isDirectory()) return [{ ...common, type: 'file', bytes: await readFile(path) }]
   const inside = (await readdir(path)).sort()
-  if (inside.length === 0) return [{ ...common, type: 'folder', bytes: new Uint8Array() }]
+  if (inside.length === 0) return [{ ...common, type: 'directory', bytes: new Uint8Array() }]
   return (
     await Promise.all(inside.map((entry) => localEntries(join(path, entry), join(shown, entry), `${name}/${entry}`)))
   ).flat()
@@ -47,11 +47,11 @@ export async function writeEntries(
       warn(`warning: file ${JSON.stringify(place)} has a name that Windows does not allow, skipping\n`)
       continue
     }
-    if (entry.type === 'link') {
+    if (entry.type === 'symlink') {
       warn(`warning: skipping symlink: ${JSON.stringify(place)} -> ${JSON.stringify(entry.target)}${advice}\n`)
       continue
     }
-    if (entry.type === 'folder') {
+    if (entry.type === 'directory') {
       await mkdir(place, { recursive: true })
       continue
     }

@@ -1,3 +1,4 @@
+import { hasTarMagic } from '../../../kernel/tar/header.ts'
 import { DockerError } from '../errors/docker-error.ts'
 import type { Instruction } from './dockerfile.ts'
 import { pathMatcher } from './dockerignore.ts'
@@ -100,7 +101,7 @@ function tarOf(bytes: Uint8Array, name: string): Uint8Array | undefined {
   if (/\.(?:tar\.(?:xz|bz2|zst)|txz|tbz2?)$/.test(name)) throw new DockerError(`${name}: only gzip is simulated`)
   const plain = isGzip(bytes) ? gunzip(bytes, imageLimits.bytes) : bytes
   if (!plain) throw new DockerError(`${name} is damaged, or has more than ${limitsText}`)
-  return new TextDecoder().decode(plain.subarray(257, 262)) === 'ustar' ? plain : undefined
+  return hasTarMagic(plain) ? plain : undefined
 }
 
 function ownerOf(owner: string, root: DirectoryInode): { uid: number; gid: number } {

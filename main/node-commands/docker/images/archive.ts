@@ -1,6 +1,7 @@
 /** The OCI image layout, with the manifest.json that Docker adds to it. */
+import { readTar } from '../../../kernel/tar/reader.ts'
+import { writeTar } from '../../../kernel/tar/writer.ts'
 import { DockerError } from '../errors/docker-error.ts'
-import { readTar, writeTar } from '../../../cli/kubectl/pods/tar-archive.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
 import { familiarName } from '../../../node/runtime/identity.ts'
 import { sha256Digest } from '../../../node/runtime/images/image.ts'
@@ -70,7 +71,7 @@ export function writeArchive(images: readonly NamedImage[]): Uint8Array {
       name,
       bytes,
       modifiedMs: 0,
-      ...(name.endsWith('/') ? { type: 'folder', mode: 0o755 } : { type: 'file', mode: 0o644 }),
+      ...(name.endsWith('/') ? { type: 'directory', mode: 0o755 } : { type: 'file', mode: 0o644 }),
     })),
   )
 }
@@ -81,7 +82,11 @@ export function readArchive(bytes: Uint8Array): NamedImage[] {
   if (!tar) throw new DockerError(`the archive is damaged, or larger than ${archiveBytesMax / 1024 ** 2} MiB`)
   let entries
   try {
-    entries = new Map(readTar(tar).map((entry) => [absolutePath('/', entry.name), entry]))
+    entries = new Map(
+      readTar(tar)
+        .filter(({ type }) => type !== 'hardlink')
+        .map((entry) => [absolutePath('/', entry.name), entry]),
+    )
   } catch (error) {
     throw new DockerError(`not an image archive: ${(error as Error).message}`)
   }

@@ -1,7 +1,8 @@
 /** Images as OCI documents and blobs, which is how they are built, saved and pushed. */
+import type { TarEntry } from '../../../kernel/tar/header.ts'
+import { writeTar } from '../../../kernel/tar/writer.ts'
 import { gzip } from './compress.ts'
 import { DockerError } from '../errors/docker-error.ts'
-import { writeTar, type TarEntry } from '../../../cli/kubectl/pods/tar-archive.ts'
 import { baseLabel, programFile } from '../../../node/runtime/images/built-in-base.ts'
 import { sha256Digest, type ImageManifest } from '../../../node/runtime/images/image.ts'
 import type { LayerEntry } from '../../../node/runtime/images/layers.ts'
@@ -76,15 +77,15 @@ function tarEntry(entry: LayerEntry): TarEntry {
   const common = { name, type: 'file', uid, gid, mode, modifiedMs: mtime, bytes: new Uint8Array() } as const
   switch (entry.type) {
     case 'directory':
-      return { ...common, type: 'folder', name: `${name || '.'}/` }
+      return { ...common, type: 'directory', name: `${name || '.'}/` }
     case 'file':
       return { ...common, bytes: typeof entry.content === 'string' ? encoder.encode(entry.content) : entry.content }
     case 'program':
       return { ...common, bytes: encoder.encode(programFile(entry.program, entry.settings)) }
     case 'symlink':
-      return { ...common, type: 'link', target: entry.target }
+      return { ...common, type: 'symlink', target: entry.target }
     case 'hardlink':
-      return { ...common, type: 'link', target: `/${entry.target}` }
+      return { ...common, type: 'symlink', target: `/${entry.target}` }
     case 'whiteout':
       return { ...common, name: name.replace(/[^/]+$/, '.wh.$&') }
     case 'opaque':

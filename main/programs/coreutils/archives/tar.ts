@@ -1,5 +1,7 @@
+import { blockBytes, decodeHeader, paddingBytes, type TarEntry } from '../../../kernel/tar/header.ts'
+import { appendOffset, TarError, tarMembers, type MemberType } from '../../../kernel/tar/reader.ts'
+import { endOfArchive, headerBlocks, padding } from '../../../kernel/tar/writer.ts'
 import { inSharedFolder } from '../../../node/runtime/files/shared-folder.ts'
-import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
 import { joinBytes } from '../../../kernel/bytes.ts'
 import { FileError } from '../../../node/file-error.ts'
 import type { Inode } from '../../../node/runtime/files/inode.ts'
@@ -13,7 +15,6 @@ import { fail, hint, isBusybox, usageError } from '../../lib/distribution.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { printError, openInput, readAll } from '../../lib/text-input.ts'
 
-const block = 512
 const unzippedMax = 256 * 1024 * 1024
 
 /**
@@ -126,14 +127,14 @@ export const tar: Program = async (context) => {
       return fail(context, 'Child returned status 1\ntar: Error is not recoverable: exiting now', 'short read', 2)
     data = plain
   }
-  if (data.length < block)
+  if (data.length < blockBytes)
     return fail(
       context,
       'This does not look like a tar archive\ntar: Exiting with failure status due to previous errors',
       'short read',
       2,
     )
-  if (data[0] !== 0 && !hasHeader(data, 0))
+  if (data[0] !== 0 && !decodeHeader(data.subarray(0, blockBytes)))
     return fail(
       context,
       'This does not look like a tar archive\ntar: Skipping to next header\ntar: Exiting with failure status due to previous errors',
@@ -148,28 +149,6 @@ export const tar: Program = async (context) => {
     strip: Number(values.get('Σ') ?? 0),
     wanted: options.operands,
   })
-}
-
-/** Whether the sum of a header is right. */
-function hasHeader(data: Uint8Array, at: number): boolean {
-  let sum = 0
-  for (let index = 0; index < block; index++) sum += index >= 148 && index < 156 ? 32 : data[at + index]!
-  return (
-    parseInt(
-      decodeBytes(data.subarray(at + 148, at + 156))
-        .replace(/\0/g, ' ')
-        .trim(),
-      8,
-    ) === sum
-  )
-}
-
-/** Where the last member of an archive ends. */
-function endOfMembers(data: Uint8Array): number {
-  let at = 0
-  while (at + block <= data.length && data[at] !== 0)
-    at += block + Math.ceil((parseInt(decodeBytes(data.subarray(at + 124, at + 135)).trim(), 8) || 0) / block) * block
-  return at
 }
 
 async function create(
@@ -193,7 +172,12 @@ async function create(
   const itself = file === '-' ? undefined : context.path(file)
   if (append && itself !== undefined && context.files.exists(itself)) {
     const inode = context.files.fileForWriting(itself, { create: false })
-    inode.truncate(endOfMembers(inode.bytes()))
+    try {
+      inode.truncate(appendOffset(inode.bytes()))
+    } catch (error) {
+      if (!(error instanceof TarError)) throw error
+      return fail(context, 'This does not look like a tar archive', 'invalid tar magic', 2)
+    }
   }
   const output = file === '-' ? context.descriptors[1] : openPath(context, file, append ? 'append' : 'write')
   let code = 0
@@ -248,7 +232,7 @@ async function create(
       code = busybox ? 1 : 2
     }
   }
-  await put(new Uint8Array(2 * block))
+  await put(endOfArchive())
   if (zipped) await output?.write(zipped.end())
   if (code !== 0)
     await printError(
@@ -258,76 +242,46 @@ async function create(
   return code
 }
 
-/** Header, contents and padding of one member; names beyond 100 bytes get a GNU long-name member before it. */
+/** The header and the padded content of one member. */
 function entry(context: ProcessContext, name: string, inode: Inode): Uint8Array[] {
-  const shown = inode.kind === 'directory' ? `${name.replace(/\/$/, '')}/` : name
-  const content =
-    inode.kind === 'file'
-      ? inode.program === undefined
-        ? inode.bytes().slice()
-        : new Uint8Array(0)
-      : new Uint8Array(0)
-  const parts: Uint8Array[] = []
-  if (encodeBytes(shown).length > 100) {
-    const long = encodeBytes(`${shown}\0`)
-    parts.push(header('././@LongLink', { mode: 0o644, uid: 0, gid: 0, mtime: 0 }, long.length, 'L', ''), padded(long))
+  const content = inode.kind === 'file' && inode.program === undefined ? inode.bytes() : new Uint8Array()
+  const header = headerBlocks({
+    name: inode.kind === 'directory' ? `${name.replace(/\/$/, '')}/` : name,
+    type: inode.kind === 'directory' ? 'directory' : inode.kind === 'link' ? 'symlink' : 'file',
+    mode: inode.mode,
+    uid: inode.uid,
+    gid: inode.gid,
+    user: accountName(context, '/etc/passwd', inode.uid),
+    group: accountName(context, '/etc/group', inode.gid),
+    modifiedMs: inode.mtime,
+    size: content.length,
+    target: inode.kind === 'link' ? inode.target : undefined,
+  })
+  return content.length > 0 ? [...header, joinBytes([content, padding(content.length)])] : header
+}
+
+/** Yields the members, and an error for each damaged place. After an invalid header it resumes at the next valid one. */
+function* membersOrErrors(data: Uint8Array): Generator<TarEntry<MemberType> | TarError> {
+  for (let at = 0; at < data.length;) {
+    try {
+      return yield* tarMembers(data.subarray(at))
+    } catch (error) {
+      if (!(error instanceof TarError)) throw error
+      yield error
+      at += error.offset + paddingBytes(error.offset)
+      while (at < data.length && !decodeHeader(data.subarray(at, at + blockBytes))) at += blockBytes
+    }
   }
-  const kind = inode.kind === 'directory' ? '5' : inode.kind === 'link' ? '2' : '0'
-  parts.push(
-    header(
-      shown,
-      inode,
-      content.length,
-      kind,
-      inode.kind === 'link' ? inode.target : '',
-      accountName(context, '/etc/passwd', inode.uid),
-      accountName(context, '/etc/group', inode.gid),
-    ),
-  )
-  if (content.length > 0) parts.push(padded(content))
-  return parts
 }
 
-function padded(bytes: Uint8Array): Uint8Array {
-  return joinBytes([bytes, new Uint8Array((block - (bytes.length % block)) % block)])
-}
-
-function header(
-  name: string,
-  attributes: { readonly mode: number; readonly uid: number; readonly gid: number; readonly mtime: number },
-  size: number,
-  kind: string,
-  target: string,
-  user = 'root',
-  group = 'root',
-): Uint8Array {
-  const bytes = new Uint8Array(block)
-  const text = (at: number, value: string, length: number): void =>
-    bytes.set(encodeBytes(value).subarray(0, length), at)
-  const octal = (at: number, value: number, length: number): void =>
-    text(
-      at,
-      `${Math.floor(value)
-        .toString(8)
-        .padStart(length - 1, '0')}\0`,
-      length,
-    )
-  text(0, name, 100)
-  octal(100, attributes.mode & 0o7777, 8)
-  octal(108, attributes.uid, 8)
-  octal(116, attributes.gid, 8)
-  octal(124, size, 12)
-  octal(136, Math.max(0, attributes.mtime / 1000), 12)
-  text(148, '        ', 8)
-  text(156, kind, 1)
-  text(157, target, 100)
-  text(257, 'ustar\x0000', 8)
-  text(265, user, 32)
-  text(297, group, 32)
-  let sum = 0
-  for (const byte of bytes) sum += byte
-  text(148, `${sum.toString(8).padStart(6, '0')}\0 `, 8)
-  return bytes
+/** Reports damage, and returns the exit code unless it is fatal. BusyBox stops at any damage. */
+async function reportDamage(context: ProcessContext, { problem }: TarError): Promise<number> {
+  const isTruncated = problem === 'truncated-content' || problem === 'truncated-header'
+  if (isBusybox(context)) return fail(context, isTruncated ? 'short read' : 'invalid tar header checksum')
+  if (problem === 'truncated-header') return 0
+  if (isTruncated) return fail(context, 'Unexpected EOF in archive\ntar: Error is not recoverable: exiting now', '', 2)
+  await printError(context, 'Skipping to next header')
+  return 2
 }
 
 async function unpack(
@@ -345,31 +299,15 @@ async function unpack(
 ): Promise<number> {
   const busybox = isBusybox(context)
   const missing = new Set(options.wanted)
-  let at = 0
   let code = 0
-  let longName: string | undefined
-  const field = (offset: number, length: number): string =>
-    decodeBytes(data.subarray(at + offset, at + offset + length)).replace(/\0[\s\S]*$/, '')
-  while (at + block <= data.length && data[at] !== 0) {
-    const size = parseInt(field(124, 12).trim() || '0', 8)
-    const kind = field(156, 1)
-    const prefix = field(345, 155)
-    const mode = parseInt(field(100, 8).trim() || '644', 8)
-    const mtime = parseInt(field(136, 12).trim() || '0', 8) * 1000
-    const target = field(157, 100)
-    const content = data.subarray(at + block, at + block + size)
-    let name = longName ?? (prefix === '' ? field(0, 100) : `${prefix}/${field(0, 100)}`)
-    longName = undefined
-    at += block + Math.ceil(size / block) * block
-    if (kind === 'L') {
-      longName = decodeBytes(content).replace(/\0[\s\S]*$/, '')
+  for (const member of membersOrErrors(data)) {
+    if (member instanceof TarError) {
+      code = Math.max(code, await reportDamage(context, member))
       continue
     }
-    if (kind === 'x' || kind === 'g') {
-      const path = /\d+ path=([^\n]*)\n/.exec(decodeBytes(content))?.[1]
-      if (path !== undefined) longName = path
-      continue
-    }
+    const { type, mode, modifiedMs, bytes: content } = member
+    const size = content.length
+    let { name } = member
     if (
       options.wanted.length > 0 &&
       !options.wanted.some((wanted) => name === wanted || name.startsWith(`${wanted.replace(/\/$/, '')}/`))
@@ -380,8 +318,8 @@ async function unpack(
     if (options.list) {
       await context.stdout.write(
         options.verbose
-          ? `${modeText({ kind: kind === '5' ? 'directory' : kind === '2' ? 'link' : 'file', mode } as Inode)} root/root ${String(size).padStart(9)} ${new Date(
-              mtime,
+          ? `${modeText({ kind: type === 'directory' ? 'directory' : type === 'symlink' ? 'link' : 'file', mode } as Inode)} root/root ${String(size).padStart(9)} ${new Date(
+              modifiedMs,
             )
               .toISOString()
               .slice(0, busybox ? 19 : 16)
@@ -400,15 +338,7 @@ async function unpack(
     try {
       if (options.keep && context.files.find(joinPath(base, name), false)?.kind === 'file')
         throw new FileError('EEXIST', name)
-      extract(
-        context,
-        joinPath(base, name.replace(/^\.\//, '').replace(/\/$/, '')),
-        kind,
-        content.slice(),
-        mode,
-        mtime,
-        target,
-      )
+      extract(context, joinPath(base, name.replace(/^\.\//, '').replace(/\/$/, '')), member)
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       await printError(
@@ -433,26 +363,22 @@ async function unpack(
 function extract(
   context: ProcessContext,
   path: string,
-  kind: string,
-  content: Uint8Array,
-  mode: number,
-  mtime: number,
-  target: string,
+  { type, bytes, mode, modifiedMs: mtime, target = '' }: TarEntry<MemberType>,
 ): void {
   const { files } = context
   const parent = directoryName(path)
   if (!files.exists(parent)) files.makeDirectory(parent, { parents: true })
-  if (kind === '5') {
+  if (type === 'directory') {
     if (files.find(path)?.kind !== 'directory') files.makeDirectory(path, { mode })
     return
   }
   const existing = files.find(path, false)
   // A workspace file is replaced in one step, so that a failure leaves it.
   if (existing && existing.kind !== 'directory' && !inSharedFolder(existing)) files.remove(path)
-  if (kind === '2') files.symbolicLink(target, path, true)
-  else if (kind === '1') files.hardLink(context.path(target), path)
+  if (type === 'symlink') files.symbolicLink(target, path, true)
+  else if (type === 'hardlink') files.hardLink(context.path(target), path)
   else {
-    files.write(path, content, { mode })
+    files.write(path, bytes.slice(), { mode })
     files.change(path, { mode, mtime })
   }
 }

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gunzip } from 'node:zlib'
-import { extract, type Header } from 'tar-stream'
+import type { TarEntry } from '../../../../kernel/tar/header.ts'
+import { tarMembers, type MemberType } from '../../../../kernel/tar/reader.ts'
 import { nativeProgram, type LayerEntry } from '../layers.ts'
 import type { LayerReader } from './layer-reader.ts'
 
 const pathLengthMax = 4_096
-const blockBytes = 512
 const whiteoutPrefix = '.wh.'
 const opaqueName = '.wh..wh..opq'
 
@@ -20,21 +20,11 @@ export const readLayer: LayerReader = async (blob, digest, limits) => {
     if (tar.length > limits.bytes) return { problem: 'too-large' }
     const entries: LayerEntry[] = []
     let count = 0
-    const archive = extract()
-    // `umoci insert` does not pad its last file, and Go's reader accepts that.
-    const unpadded = tar.length % blockBytes
-    let lastBytes = 0
-    archive.write(tar)
-    archive.end(Buffer.alloc(unpadded && blockBytes - unpadded))
-    for await (const stream of archive) {
+    for (const member of tarMembers(tar)) {
       if (++count > limits.entries) return { problem: 'too-many-entries' }
-      lastBytes = stream.header.size
-      const chunks: Uint8Array[] = []
-      for await (const chunk of stream) chunks.push(chunk as Uint8Array)
-      const entry = entryOf(stream.header, chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks))
+      const entry = entryOf(member)
       if (entry) entries.push(entry)
     }
-    if (unpadded > 0 && unpadded !== lastBytes % blockBytes) throw new Error('Unexpected end of data')
     return { entries, unpackedBytes: tar.length }
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
@@ -43,8 +33,9 @@ export const readLayer: LayerReader = async (blob, digest, limits) => {
 }
 
 /** Undefined for devices and pipes, which an image does not need. */
-function entryOf(header: Header, content: Uint8Array): LayerEntry | undefined {
-  const path = checkedPath(header.name)
+function entryOf(member: TarEntry<MemberType>): LayerEntry | undefined {
+  const { mode, uid = 0, gid = 0, modifiedMs, target = '', bytes: content } = member
+  const path = checkedPath(member.name)
   const slash = path.lastIndexOf('/') + 1
   const [directory, name] = [path.slice(0, slash), path.slice(slash)]
   if (name === opaqueName) return { type: 'opaque', path: directory }
@@ -53,24 +44,21 @@ function entryOf(header: Header, content: Uint8Array): LayerEntry | undefined {
     if (/^\.{0,2}$/.test(hidden)) throw new Error(`invalid whiteout ${JSON.stringify(path.slice(0, 200))}`)
     return { type: 'whiteout', path: directory + hidden }
   }
-  const mtime = header.mtime.getTime() || 0
-  const common = { path, mode: header.mode & 0o7777, uid: header.uid >>> 0, gid: header.gid >>> 0, mtime }
-  const target = header.linkname ?? ''
-  switch (header.type) {
+  const common = { path, mode: mode & 0o7777, uid: uid >>> 0, gid: gid >>> 0, mtime: modifiedMs }
+  switch (member.type) {
     case 'directory':
       return { ...common, type: 'directory' }
     case 'symlink':
       if (target.length > pathLengthMax) throw new Error('file name too long')
       return { ...common, type: 'symlink', target }
-    case 'link':
+    case 'hardlink':
       return { ...common, type: 'hardlink', target: checkedPath(target) }
     case 'file':
-    case 'contiguous-file':
       // Copy, so that the archive can be freed. Avoid Buffer, whose `slice` would share the image's bytes.
       return isMachineCode(content)
         ? { ...common, type: 'program', program: nativeProgram }
         : { ...common, type: 'file', content: new Uint8Array(content) }
-    default:
+    case 'other':
       return undefined
   }
 }

@@ -1,15 +1,12 @@
-import { buffer } from 'node:stream/consumers'
-import { pack } from 'tar-stream'
 import { expect, test } from 'vitest'
+import { writeTar } from '../../../../kernel/tar/writer.ts'
 import { sha256Digest } from '../image.ts'
 import { readLayer } from './layer-reader.node.ts'
 
 /** Reads the first bytes of an archive with a 512-byte header and a file of five bytes. */
-async function readFirst(bytes: number) {
-  const archive = pack()
-  archive.entry({ name: 'page' }, 'hello')
-  archive.finalize()
-  const blob = (await buffer(archive)).subarray(0, bytes)
+function readFirst(bytes: number) {
+  const content = new TextEncoder().encode('hello')
+  const blob = writeTar([{ name: 'page', type: 'file', mode: 0o644, modifiedMs: 0, bytes: content }]).subarray(0, bytes)
   return readLayer(blob, sha256Digest(blob), { bytes: 10_000, entries: 10 })
 }
 
