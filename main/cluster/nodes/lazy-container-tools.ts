@@ -1,7 +1,7 @@
 import type { ProgramTable } from '../../node/runtime/processes/program.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import type { ContainerTools, ContainerToolsOptions } from '../../node-commands/docker/container-tools.ts'
-import { lazyProgram } from './lazy-program.ts'
+import { lazyProgram } from './components/lazy-program.ts'
 
 const directory = '/var/lib/local-images'
 

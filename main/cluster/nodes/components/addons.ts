@@ -1,9 +1,9 @@
 import type { AddonNode } from '../../../addons/addon.ts'
 import { addonPrograms } from '../../../addons/table.ts'
 import type { Program, ProgramLookup } from '../../../node/runtime/processes/program.ts'
-import { componentProgram, podProgram, setIdleUsage } from '../component-programs.ts'
-import { lazyProgram } from '../lazy-program.ts'
-import { settingWarnings } from '../setting-warnings.ts'
+import { componentProgram, podProgram, setIdleUsage } from './component-programs.ts'
+import { lazyProgram } from './lazy-program.ts'
+import { settingWarnings } from './setting-warnings.ts'
 import { ComponentFiles } from './component-files.ts'
 import type { NodeContext } from './node-context.ts'
 

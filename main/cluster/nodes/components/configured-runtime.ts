@@ -4,7 +4,7 @@ import { ConfiguredNetwork, type CniPlugin } from '../../../node/runtime/cni-con
 import { containerRuntime, type ContainerRuntimeOptions } from '../../../node/runtime/runtime.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import { exitUnit } from '../../../node/systemd/systemd.ts'
-import { warnNotSimulated } from '../setting-warnings.ts'
+import { warnNotSimulated } from './setting-warnings.ts'
 import type { RuntimeSettings } from './containerd-settings.ts'
 import { readRuntimeSettings } from './runtime-settings.ts'
 

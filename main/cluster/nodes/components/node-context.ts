@@ -2,7 +2,7 @@ import type { Program as Component, Machine, Process } from '../../../kernel/mac
 import type { Host } from '../../../node-commands/host/host.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { ClusterOptions } from '../../spec/cluster-options.ts'
-import { componentProgram } from '../component-programs.ts'
+import { componentProgram } from './component-programs.ts'
 import type { MachineSpec } from '../../spec/spec.ts'
 import type { History } from '../../../lesson-history/history.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'

@@ -12,7 +12,7 @@ import type { NodeContext } from './node-context.ts'
 import { asComponentBinary } from './component-binary.ts'
 import { machineKubectl } from '../../../node-commands/clients/kubectl.ts'
 import { jq } from '../../../programs/languages/jq/jq.ts'
-import { lazyProgram } from '../lazy-program.ts'
+import { lazyProgram } from './lazy-program.ts'
 
 /** Every program that a container on this node can run. */
 export function programTable(node: NodeContext): ProgramLookup {

@@ -2,7 +2,7 @@ import { kubeScheduler } from '../../../control-plane/scheduler/kube-scheduler.t
 import type { NodeContext, ProgramEntry } from './node-context.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { componentProgram, podProgram } from '../component-programs.ts'
+import { componentProgram, podProgram } from './component-programs.ts'
 import { apiConnection } from './api-connection.ts'
 
 export function schedulerPrograms({ machine, options, server }: NodeContext): ProgramEntry[] {

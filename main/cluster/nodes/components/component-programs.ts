@@ -1,8 +1,8 @@
-import type { IdleUsage } from '../../addons/addon.ts'
-import type { LogLine } from '../../kernel/journal.ts'
-import type { NetworkStack } from '../../kernel/network/stack.ts'
-import type { Machine, Process, ProcessUsage, Program as Component, RunningProcess } from '../../kernel/machine.ts'
-import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import type { IdleUsage } from '../../../addons/addon.ts'
+import type { LogLine } from '../../../kernel/journal.ts'
+import type { NetworkStack } from '../../../kernel/network/stack.ts'
+import type { Machine, Process, ProcessUsage, Program as Component, RunningProcess } from '../../../kernel/machine.ts'
+import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 
 /** The idle CPU and memory usage of each component in a small cluster. */
 const footprints: Readonly<Record<string, IdleUsage>> = {

@@ -1,5 +1,5 @@
-import type { Kernel } from '../../kernel/kernel.ts'
-import type { Program } from '../../node/runtime/processes/program.ts'
+import type { Kernel } from '../../../kernel/kernel.ts'
+import type { Program } from '../../../node/runtime/processes/program.ts'
 
 /** A program whose code loads on first use. The virtual clock waits for the import. */
 export function lazyProgram(kernel: Kernel, load: () => Promise<Program>): Program {

@@ -1,7 +1,7 @@
-import type { SettingWarning } from '../../../preload/contract/setting-warning.ts'
-import { notSimulatedMessage } from '../../api/machinery/settings/settings.ts'
-import type { Machine, Process } from '../../kernel/machine.ts'
-import type { Scope } from '../../kernel/scope.ts'
+import type { SettingWarning } from '../../../../preload/contract/setting-warning.ts'
+import { notSimulatedMessage } from '../../../api/machinery/settings/settings.ts'
+import type { Machine, Process } from '../../../kernel/machine.ts'
+import type { Scope } from '../../../kernel/scope.ts'
 
 /** The "not simulated" warnings of the components that run on one machine, for the window. */
 class SettingWarnings {
