@@ -2,11 +2,12 @@
  * Lazy CEL views of JSON, typed by a schema: integers become ints, numbers doubles and formats their own types. Lists
  * keep their set or map semantics.
  */
+import { parseDurationNanos } from '../machinery/time.ts'
 import type { JSONSchemaProps } from '../generated/types.ts'
 import { isObject } from '../machinery/json-value.ts'
 import type { JsonObject } from '../machinery/json-value.ts'
 import { bytesOfBase64 } from './base64-text.ts'
-import { parseDurationNanos, parseTimestampNanos, zoneMinutesOf } from './functions/time.ts'
+import { parseTimestampNanos, zoneMinutesOf } from './functions/time.ts'
 import { valueOfJson } from './json-values.ts'
 import { escapedName, typeOfSchema } from './schema-types.ts'
 import { CelList, CelMap, Duration, EvaluationError, Timestamp } from './values.ts'

@@ -1,15 +1,35 @@
-/** Parses the command lines of Kubernetes components like Go's pflag. */
+/** The command lines of Kubernetes components. */
+import type { FlagDeclaration } from './flags/flag.ts'
+import { FlagError, parseFlags } from './flags/parse.ts'
+import { numberError, parseBool } from './go-strconv.ts'
 import { quote } from './go-text.ts'
 import { parseDuration } from './time.ts'
 
 /** A flag's value type. */
 export type FlagKind = 'bool' | 'int' | 'float' | 'duration' | 'pair' | 'text'
 
+/** A component's flags by name. */
+export type FlagTable = ReadonlyMap<string, FlagDeclaration>
+
+export function componentFlag(name: string, kind: FlagKind): FlagDeclaration {
+  if (name === 'v') {
+    const check = (value: string): string | undefined =>
+      /^\d+$/.test(value) ? undefined : numberError('ParseUint', value)
+    return { name, short: 'v', type: 'string', check }
+  }
+  if (kind === 'pair') {
+    const check = (value: string): string | undefined =>
+      value.includes('=') ? undefined : 'malformed pair, expect string=string'
+    return { name, type: 'array', check }
+  }
+  return { name, type: kind === 'text' ? 'string' : kind, ...(name === 'help' ? { short: 'h' } : {}) }
+}
+
 /** Builds a flag table from space-separated flag names per type. */
-export function flagTable(names: Partial<Record<FlagKind, string>>): ReadonlyMap<string, FlagKind> {
+export function flagTable(names: Partial<Record<FlagKind, string>>): FlagTable {
   return new Map(
     (Object.keys(names) as FlagKind[]).flatMap((kind) =>
-      names[kind]!.split(/\s+/).map((name) => [name, kind] as const),
+      names[kind]!.split(/\s+/).map((name) => [name, componentFlag(name, kind)] as const),
     ),
   )
 }
@@ -49,7 +69,7 @@ export class CommandLine {
 
   flag(name: string, otherwise: boolean): boolean {
     const value = this.text(name)
-    return value === undefined ? otherwise : trueValues.has(value)
+    return value === undefined ? otherwise : parseBool(value) === true
   }
 
   number(name: string, otherwise: number): number {
@@ -66,90 +86,14 @@ export class CommandLine {
   }
 }
 
-const trueValues = new Set(['1', 't', 'T', 'true', 'TRUE', 'True'])
-const falseValues = new Set(['0', 'f', 'F', 'false', 'FALSE', 'False'])
-
-/** An invalid command line. Programs print it without a log header. */
-export class FlagError extends Error {}
-
-/**
- * Parses the flags of a program without positional arguments (argv[0] not included). Throws FlagError with pflag's
- * message.
- */
-export function readFlags(
-  program: string,
-  kinds: ReadonlyMap<string, FlagKind>,
-  words: readonly string[],
-): CommandLine {
-  const values = new Map<string, string[]>()
-  const operands: string[] = []
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!
-    if (word === '--') {
-      operands.push(...words.slice(at + 1))
-      break
-    }
-    if (!word.startsWith('-') || word === '-') {
-      operands.push(word)
-      continue
-    }
-    const [, dashes, given, value] = /^(--?)([^=]*)(?:=([\s\S]*))?$/.exec(word) as unknown as [
-      string,
-      string,
-      string,
-      string | undefined,
-    ]
-    // Kubernetes normalizes underscores in flag names to dashes.
-    const name =
-      dashes === '-' ? (given.startsWith('v') ? 'v' : given.startsWith('h') ? 'help' : '') : given.replaceAll('_', '-')
-    const kind = kinds.get(name)
-    if (kind === undefined)
-      throw new FlagError(
-        dashes === '-' ? `unknown shorthand flag: ${quoteRune(given)} in ${word}` : `unknown flag: --${given}`,
-      )
-    let found = value ?? (dashes === '-' && name === 'v' && given.length > 1 ? given.slice(1) : undefined)
-    if (found === undefined) {
-      if (kind === 'bool') found = 'true'
-      else if (words[at + 1] === undefined) throw new FlagError(`flag needs an argument: --${given}`)
-      else found = words[++at]!
-    }
-    const problem = problemOf(name, kind, found)
-    if (problem !== undefined)
-      throw new FlagError(
-        `invalid argument ${quote(found)} for "${name === 'v' ? '-v, --v' : `--${name}`}" flag: ${problem}`,
-      )
-    const known = values.get(name)
-    if (known) known.push(found)
-    else values.set(name, [found])
-  }
-  if (operands.length > 0)
-    throw new FlagError(`"${program}" does not take any arguments, got [${operands.map(quote).join(' ')}]`)
-  return new CommandLine(values)
-}
-
-function quoteRune(text: string): string {
-  return `'${[...text][0] ?? ''}'`
-}
-
-function problemOf(name: string, kind: FlagKind, value: string): string | undefined {
-  if (kind === 'bool')
-    return trueValues.has(value) || falseValues.has(value)
-      ? undefined
-      : `strconv.ParseBool: parsing ${quote(value)}: invalid syntax`
-  if (kind === 'int')
-    return /^[+-]?\d{1,18}$/.test(value)
-      ? undefined
-      : `strconv.${name === 'v' ? 'ParseUint' : 'ParseInt'}: parsing ${quote(value)}: invalid syntax`
-  if (kind === 'float')
-    return value !== '' && Number.isFinite(Number(value))
-      ? undefined
-      : `strconv.ParseFloat: parsing ${quote(value)}: invalid syntax`
-  if (kind === 'pair') return value.includes('=') ? undefined : 'malformed pair, expect string=string'
-  if (kind === 'duration')
-    return parseDuration(value) === undefined
-      ? `time: ${value === '' ? 'invalid duration' : /\d$/.test(value) ? 'missing unit in duration' : 'invalid duration'} ${quote(value)}`
-      : undefined
-  return undefined
+/** Parses the flags of a program without positional arguments (argv[0] not included). Throws FlagError. */
+export function readFlags(program: string, flags: FlagTable, words: readonly string[]): CommandLine {
+  const { values, args } = parseFlags([...flags.values()], words, { underscores: true })
+  if (args.length > 0)
+    throw new FlagError(`"${program}" does not take any arguments, got [${args.map(quote).join(' ')}]`)
+  const given = new Map<string, string[]>()
+  for (const { flag, value } of values.typed) given.set(flag.name, [...(given.get(flag.name) ?? []), value])
+  return new CommandLine(given)
 }
 
 /** Files that flags name, as a component's container sees them. */

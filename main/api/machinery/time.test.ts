@@ -2,11 +2,13 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   ageOf,
+  durationError,
   formatDuration,
   formatMicroTime,
   formatTime,
   humanDuration,
   parseDuration,
+  parseDurationNanos,
   parseTime,
   shortHumanDuration,
 } from './time.ts'
@@ -50,12 +52,48 @@ describe('durations', () => {
     ['-1.5h', -1.5 * hour],
     ['0', 0],
     ['1us', 0.001],
+    ['1\u00b5s', 0.001],
+    ['1\u03bcs', 0.001],
+    ['-0', 0],
+    ['+5s', 5 * second],
+    ['.5m', 30 * second],
+    ['5.s', 5 * second],
+    ['1.004s', 1004],
+    ['1s1h', hour + second],
+    ['0000000000000000000000001s', second],
   ])('%s', (text, ms) => {
     expect(parseDuration(text)).toBe(ms)
   })
 
-  it.each(['', '1', 'h', '1x', '1h-2m'])('rejects %j', (text) => {
+  it.each<[string, bigint]>([
+    ['1.9ns', 1n],
+    ['0.3333333333333333333h', 1_200_000_000_000n],
+    ['0.100000000000000000000h', 360_000_000_000n],
+    ['9007199254740993ns', 2n ** 53n + 1n],
+    ['9223372036854775.807us', 2n ** 63n - 1n],
+    ['-9223372036854775808ns', -(2n ** 63n)],
+  ])('%s is exact', (text, nanos) => {
+    expect(parseDurationNanos(text)).toBe(nanos)
+  })
+
+  it.each([
+    ['', 'invalid'],
+    ['-', 'invalid'],
+    ['h', 'invalid'],
+    ['.s', 'invalid'],
+    [' 1s', 'invalid'],
+    ['9223372036854775808ns', 'invalid'],
+    ['2562047h1h', 'invalid'],
+    ['1', 'missing unit in'],
+    ['00', 'missing unit in'],
+    ['1h30', 'missing unit in'],
+    ['1.2.3s', 'missing unit in'],
+    ['1d', 'unknown unit "d" in'],
+    ['1h-2m', 'unknown unit "h-" in'],
+    ['1constructor', 'unknown unit "constructor" in'],
+  ])('rejects %j', (text, problem) => {
     expect(parseDuration(text)).toBeUndefined()
+    expect(durationError(text)).toBe(`time: ${problem} duration "${text}"`)
   })
 
   it.each<[number, string]>([

@@ -1,4 +1,5 @@
 /** API timestamps and Go durations. All times are virtual milliseconds since the epoch. */
+import { quote } from './go-text.ts'
 
 /** metav1.Time: RFC 3339 in UTC, whole seconds (truncated). */
 export function formatTime(ms: number): string {
@@ -72,26 +73,66 @@ export function timeOr0(text: string | undefined): number {
   return parseTime(text) ?? 0
 }
 
-const unitNanos: { readonly [unit: string]: number } = {
-  ns: 1,
-  us: 1e3,
-  µs: 1e3,
-  μs: 1e3,
-  ms: 1e6,
-  s: 1e9,
-  m: 60e9,
-  h: 3600e9,
+const unitNanos: ReadonlyMap<string, number> = new Map([
+  ['ns', 1],
+  ['us', 1e3],
+  ['\u00b5s', 1e3],
+  ['\u03bcs', 1e3],
+  ['ms', 1e6],
+  ['s', 1e9],
+  ['m', 60e9],
+  ['h', 3600e9],
+])
+const int64Max = 2n ** 63n - 1n
+/** Digits beyond this many overflow an int64. */
+const digitsMax = 19
+
+/** Go's time package quotes text that is not ASCII byte by byte. */
+function quoteBytes(text: string): string {
+  return quote(text).replace(/[\u0080-\uffff]+/g, (run) =>
+    [...new TextEncoder().encode(run)].map((byte) => `\\x${byte.toString(16)}`).join(''),
+  )
+}
+
+/** Go's time.ParseDuration. Returns nanoseconds, or Go's error message. */
+function readDuration(text: string): bigint | string {
+  const failure = (problem = 'invalid'): string => `time: ${problem} duration ${quoteBytes(text)}`
+  const isNegative = text.startsWith('-')
+  const body = text.replace(/^[+-]/, '')
+  if (body === '0') return 0n
+  if (body === '') return failure()
+  const term = /(\d*)(?:\.(\d*))?([^\d.]*)/y
+  let nanos = 0n
+  while (term.lastIndex < body.length) {
+    const [, whole = '', fraction = '', unitName = ''] = term.exec(body)!
+    const digits = whole.replace(/^0+/, '')
+    if (whole + fraction === '' || digits.length > digitsMax) return failure()
+    if (unitName === '') return failure('missing unit in')
+    const unit = unitNanos.get(unitName)
+    if (unit === undefined) return failure(`unknown unit ${quoteBytes(unitName)} in`)
+    // Go computes the fraction in floating point, and truncates it.
+    const decimals = fraction.slice(0, digitsMax)
+    nanos += BigInt(digits) * BigInt(unit) + BigInt(Math.trunc(Number(decimals) * (unit / 10 ** decimals.length)))
+    if (nanos > (isNegative ? int64Max + 1n : int64Max)) return failure()
+  }
+  return isNegative ? -nanos : nanos
 }
 
 /** A Go duration (`1h2m3.5s`, `-300ms`) in ms, or undefined. */
 export function parseDuration(text: string): number | undefined {
-  const match = /^([+-]?)((?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+$/.exec(text)
-  if (text === '0' || text === '+0' || text === '-0') return 0
-  if (!match) return undefined
-  let nanos = 0
-  for (const [, number, unit] of text.matchAll(/(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h)/g))
-    nanos += Number(number) * (unitNanos[unit as string] as number)
-  return (match[1] === '-' ? -nanos : nanos) / 1e6
+  const nanos = parseDurationNanos(text)
+  return nanos === undefined ? undefined : Number(nanos) / 1e6
+}
+
+export function parseDurationNanos(text: string): bigint | undefined {
+  const result = readDuration(text)
+  return typeof result === 'bigint' ? result : undefined
+}
+
+/** The error that Go's time.ParseDuration returns for `text`, or undefined if it is valid. */
+export function durationError(text: string): string | undefined {
+  const result = readDuration(text)
+  return typeof result === 'string' ? result : undefined
 }
 
 /** A duration of ms as Go prints it: `1h2m3.5s`, `150ms`, `0s`. */

@@ -1,11 +1,12 @@
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
+import type { Flag } from '../../api/machinery/flags/flag.ts'
 import type { Environment, Streams } from '../streams.ts'
 import type { Connection } from './connection.ts'
-import type { Flags, FlagSpec } from './flags.ts'
 import type { Printer } from './printing/printer.ts'
 
 /** The flags, arguments and dependencies passed to a command. */
 export interface Context {
-  readonly flags: Flags
+  readonly flags: FlagValues
   readonly args: readonly string[]
   readonly streams: Streams
   readonly environment: Environment
@@ -20,15 +21,15 @@ export interface Command {
   /** The usage line, such as `lease grant <ttl>`. */
   readonly use: string
   readonly summary: string
-  readonly flags: readonly FlagSpec[]
+  readonly flags: readonly Flag[]
   run(context: Context): Promise<void>
 }
 
 export const flag = {
-  bool: (name: string, help: string, value = false): FlagSpec => ({ name, type: 'bool', default: String(value), help }),
-  text: (name: string, help: string, value = ''): FlagSpec => ({ name, type: 'string', default: value, help }),
-  integer: (name: string, help: string, value = 0): FlagSpec => ({ name, type: 'int', default: String(value), help }),
-  duration: (name: string, help: string, value: string): FlagSpec => ({ name, type: 'duration', default: value, help }),
+  bool: (name: string, help: string, value = false): Flag => ({ name, type: 'bool', default: String(value), help }),
+  text: (name: string, help: string, value = ''): Flag => ({ name, type: 'string', default: value, help }),
+  integer: (name: string, help: string, value = 0): Flag => ({ name, type: 'int', default: String(value), help }),
+  duration: (name: string, help: string, value: string): Flag => ({ name, type: 'duration', default: value, help }),
 }
 
 /** Formats an error as Go's etcd client does, with only its message. */

@@ -1,18 +1,19 @@
 import { readFileSync } from 'node:fs'
 import { Client, credentials, status, type ChannelCredentials, type ServiceError } from '@grpc/grpc-js'
+import { urlsOf } from './flags.ts'
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import { rpcMethods, type RpcName } from '../../api/etcd/messages.ts'
 import { decodeMessage, encodeMessage } from '../../api/etcd/protobuf.ts'
 import { CliError, exitCodes } from './cli-error.ts'
 import { RpcError, type Connection, type Message, type RpcStream } from './connection.ts'
-import type { Flags } from './flags.ts'
 import { labAccess, type LabAccess } from './lab-access.node.ts'
 
 /** Creates a gRPC connection from the flags. In a lab's terminal it defaults to the lab's etcd. */
-export function grpcConnection(flags: Flags, variables: Readonly<Record<string, string | undefined>>): Connection {
+export function grpcConnection(flags: FlagValues, variables: Readonly<Record<string, string | undefined>>): Connection {
   const lab = labAccess(variables)
-  const endpoints = flags.list('endpoints')
+  const endpoints = urlsOf(flags, 'endpoints')
   const clients = new Map<string, Client>()
-  const timeoutMs = flags.durationMs('command-timeout')
+  const timeoutMs = flags.duration('command-timeout')
   const clientFor = (endpoint: string): Client => {
     let client = clients.get(endpoint)
     if (!client) {
@@ -103,7 +104,7 @@ const localEndpoints = /^(?:https?:\/\/)?(?:127\.0\.0\.1|localhost|192\.168\.64\
 
 function targetOf(
   endpoint: string,
-  flags: Flags,
+  flags: FlagValues,
   lab: LabAccess | undefined,
 ): { address: string; credentials: ChannelCredentials } {
   const node = /^(?:https?:\/\/)?([\d.]+):2379$/.exec(endpoint)?.[1] ?? ''

@@ -1,3 +1,6 @@
+import { readFlags } from './flags.ts'
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
+import type { Flag } from '../../api/machinery/flags/flag.ts'
 import type { Environment, Streams } from '../streams.ts'
 import { CliError, exitCodes } from './cli-error.ts'
 import { errorText, flag, type Command, type Context } from './command.ts'
@@ -19,7 +22,6 @@ import { snapshotSave } from './commands/snapshot.ts'
 import { txn } from './commands/txn.ts'
 import { watch } from './commands/watch.ts'
 import type { Connection } from './connection.ts'
-import { parseFlags, type Flags, type FlagSpec } from './flags.ts'
 import { fieldsPrinter } from './printing/fields-printer.ts'
 import { jsonPrinter } from './printing/json-printer.ts'
 import type { Printer } from './printing/printer.ts'
@@ -28,11 +30,11 @@ import { tablePrinter } from './printing/table-printer.ts'
 
 export const etcdctlVersion = '3.6.8'
 
-const globalFlags: readonly FlagSpec[] = [
+const globalFlags: readonly Flag[] = [
   flag.text('endpoints', 'Client addresses of etcd members, separated by commas', '127.0.0.1:2379'),
   {
     name: 'write-out',
-    shorthand: 'w',
+    short: 'w',
     type: 'string',
     default: 'simple',
     help: 'Output format: fields, json, simple or table',
@@ -46,7 +48,7 @@ const globalFlags: readonly FlagSpec[] = [
   flag.text('key', 'Private key file of the client certificate'),
   flag.bool('insecure-skip-tls-verify', "Do not verify the server's certificate (unsafe)"),
   flag.bool('insecure-transport', 'Connect without TLS', true),
-  { name: 'help', shorthand: 'h', type: 'bool', default: 'false', help: 'Show this help' },
+  { name: 'help', short: 'h', type: 'bool', default: 'false', help: 'Show this help' },
 ]
 
 const commands: Readonly<Record<string, Command | Readonly<Record<string, Command>>>> = {
@@ -84,7 +86,7 @@ export async function runEtcdctl(
   argv: readonly string[],
   streams: Streams,
   environment: Environment,
-  connect: (flags: Flags) => Connection,
+  connect: (flags: FlagValues) => Connection,
   saveFile: Context['saveFile'] = () => {
     throw new Error('files cannot be written here')
   },
@@ -98,7 +100,7 @@ export async function runEtcdctl(
       )
       return 0
     }
-    const { flags, args } = parseFlags(words, [...(command?.flags ?? []), ...globalFlags], environment.variables)
+    const { flags, args } = readFlags(words, [...(command?.flags ?? []), ...globalFlags], environment.variables)
     if (!command) {
       streams.out(overview(path))
       return 0
@@ -131,7 +133,7 @@ function choose(argv: readonly string[]): {
       const word = rest[index]!
       if (word === '--') return undefined
       if (!word.startsWith('-')) return rest.splice(index, 1)[0]
-      const spec = globalFlags.find(({ name, shorthand }) => word === `--${name}` || word === `-${shorthand}`)
+      const spec = globalFlags.find(({ name, short }) => word === `--${name}` || word === `-${short}`)
       if (spec && spec.type !== 'bool') index++
     }
     return undefined
@@ -155,7 +157,7 @@ function choose(argv: readonly string[]): {
   return { command: nested, words: rest, path: `${first} ${second}` }
 }
 
-function printerFor(flags: Flags, streams: Streams): Printer {
+function printerFor(flags: FlagValues, streams: Streams): Printer {
   const format = flags.text('write-out')
   const hex = flags.bool('hex')
   switch (format) {
@@ -204,12 +206,12 @@ function helpOf(command: Command): string {
   return `NAME:\n\t${command.use.split(' ').filter((word) => !/[[<(]/.test(word))[0]} - ${command.summary}\n\nUSAGE:\n\tetcdctl ${command.use} [flags]\n\n${options}GLOBAL OPTIONS:\n${optionsText(globalFlags)}`
 }
 
-export function optionsText(specs: readonly FlagSpec[]): string {
+export function optionsText(specs: readonly Flag[]): string {
   return [...specs]
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map(
-      ({ name, shorthand, type, default: value, help }) =>
-        `\t${`${shorthand ? `-${shorthand}, ` : '    '}--${name}${type === 'bool' ? `[=${value}]` : `=${type === 'string' ? JSON.stringify(value) : value}`}`.padEnd(46)}\t${help}\n`,
+      ({ name, short, type, default: value, help }) =>
+        `\t${`${short ? `-${short}, ` : '    '}--${name}${type === 'bool' ? `[=${value}]` : `=${type === 'string' ? JSON.stringify(value) : value}`}`.padEnd(46)}\t${help}\n`,
     )
     .join('')
 }

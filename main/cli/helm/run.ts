@@ -1,5 +1,8 @@
+import { FlagError } from '../../api/machinery/flags/parse.ts'
+import { parseCommandFlags, type CommandFlags } from '../kubectl/flags.ts'
+import { FlagValues } from '../../api/machinery/flags/values.ts'
+import type { Flag } from '../../api/machinery/flags/flag.ts'
 import { Factory, type Connector } from '../kubectl/connection/factory.ts'
-import { FlagValues, parseFlags, type Flag } from '../kubectl/flags.ts'
 import { globalFlags as kubectlFlags } from '../kubectl/global-flags.ts'
 import type { Environment, Streams } from '../streams.ts'
 import { helmVersion } from './chart/built-in-objects.ts'
@@ -140,12 +143,12 @@ export async function runHelm(argv: readonly string[], host: HelmHost): Promise<
   }
 }
 
-function parseCommandLine(command: HelmCommand, words: readonly string[]): ReturnType<typeof parseFlags> {
+function parseCommandLine(command: HelmCommand, words: readonly string[]): CommandFlags {
   try {
-    return parseFlags([...(command.flags ?? []), ...globalFlags], words)
+    return parseCommandFlags([...(command.flags ?? []), ...globalFlags], words)
   } catch (error) {
-    const { message } = error as Error
-    throw new Error(message.startsWith('unknown') ? `${message} (or not simulated)` : message, { cause: error })
+    if (!(error instanceof FlagError) || error.unknownFlag === undefined) throw error
+    throw new Error(`${error.message} (or not simulated)`, { cause: error })
   }
 }
 

@@ -1,5 +1,6 @@
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
+import type { Flag } from '../../api/machinery/flags/flag.ts'
 import type { Environment, Streams } from '../streams.ts'
-import type { Flag, FlagValues } from './flags.ts'
 import type { Factory } from './connection/factory.ts'
 
 /** A kubectl command. Each has a file in `commands/`, and gets its streams and clients through CommandContext. */

@@ -1,6 +1,8 @@
-import { quote } from '../../api/machinery/go-text.ts'
+import { numberError } from '../../api/machinery/go-strconv.ts'
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
+import type { Flag } from '../../api/machinery/flags/flag.ts'
+import { parseDuration } from '../../api/machinery/time.ts'
 import { CliError } from './cli-error.ts'
-import { parseDurationMs, type Flag, type FlagValues } from './flags.ts'
 
 /** Flags that every command takes. */
 export const globalFlags: readonly Flag[] = [
@@ -83,8 +85,7 @@ export const globalFlags: readonly Flag[] = [
     short: 'v',
     type: 'string',
     default: '0',
-    check: (value) =>
-      /^[-+]?\d+$/.test(value) ? undefined : `strconv.ParseInt: parsing ${quote(value)}: invalid syntax`,
+    check: (value) => (/^[-+]?\d+$/.test(value) ? undefined : numberError('ParseInt', value)),
     help: 'Log verbosity; higher levels log more',
   },
   {
@@ -109,7 +110,7 @@ export function ignoredFlags(values: FlagValues): string[] {
 /** Parses --request-timeout into milliseconds. Zero means no limit. */
 export function requestTimeoutMs(values: FlagValues): number {
   const text = values.text('request-timeout')
-  const ms = /^\d+$/.test(text) ? Number(text) * 1000 : parseDurationMs(text)
+  const ms = /^\d+$/.test(text) ? Number(text) * 1000 : parseDuration(text)
   if (ms !== undefined) return ms
   throw new CliError(
     'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',

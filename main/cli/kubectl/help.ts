@@ -1,5 +1,5 @@
+import type { Flag } from '../../api/machinery/flags/flag.ts'
 import type { Command } from './command.ts'
-import type { Flag } from './flags.ts'
 import { examplesOf } from './help-examples.ts'
 
 /** Builds the output of `--help`. */
@@ -42,6 +42,7 @@ export function flagText(flag: Flag): string {
     bool: flag.default ?? 'false',
     string: `'${flag.default ?? ''}'`,
     int: flag.default ?? '0',
+    float: flag.default ?? '0',
     duration: flag.default ?? '0s',
     list: `[${flag.default ?? ''}]`,
     array: `[${flag.default ?? ''}]`,

@@ -1,6 +1,6 @@
+import type { Flag } from '../../api/machinery/flags/flag.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { CommandContext } from './command.ts'
-import type { Flag } from './flags.ts'
 
 export const changeCauseAnnotation = 'kubernetes.io/change-cause'
 

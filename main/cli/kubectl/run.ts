@@ -1,10 +1,12 @@
+import { FlagError } from '../../api/machinery/flags/parse.ts'
+import { parseCommandFlags } from './flags.ts'
+import { FlagValues } from '../../api/machinery/flags/values.ts'
 import { StatusError } from '../../api/machinery/status-error.ts'
 import type { Environment, Streams } from '../streams.ts'
 import { CliError, ManyErrors, UsageError, usageError } from './cli-error.ts'
 import type { Command } from './command.ts'
 import { Factory, type Connector } from './connection/factory.ts'
 import { ConnectionError } from './connection/connection-error.ts'
-import { FlagValues, parseFlags } from './flags.ts'
 import { globalFlags, ignoredFlags, requestTimeoutMs } from './global-flags.ts'
 import { helpText } from './help.ts'
 import { statusErrorText } from './status-error-text.ts'
@@ -34,9 +36,9 @@ export async function runKubectl(
       try {
         if (command.verbatim)
           return { values: new FlagValues([...own, ...globalFlags]), args: rest, argsBeforeDash: -1, help: false }
-        return parseFlags([...own, ...globalFlags.filter((flag) => !shadowed(flag.name))], rest)
+        return parseCommandFlags([...own, ...globalFlags.filter((flag) => !shadowed(flag.name))], rest)
       } catch (error) {
-        throw error instanceof CliError ? new UsageError(error.message, path) : error
+        throw error instanceof FlagError ? new UsageError(error.message, path) : error
       }
     })()
     for (const { flag } of parsed.values.typed)
@@ -55,7 +57,7 @@ export async function runKubectl(
     const missing = parsed.values.missing()
     if (missing.length > 0)
       throw new CliError(`required flag(s) ${missing.map((name) => `"${name}"`).join(', ')} not set`)
-    const globals = parsed.values.forConnection(globalFlags, shadowed)
+    const globals = parsed.values.inherited(globalFlags, shadowed)
     const factory = new Factory(globals, streams, environment, connect, path)
     failureCode = command.failureCode ?? 0
     // Validate --request-timeout even for commands that send no request.

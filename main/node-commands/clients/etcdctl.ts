@@ -1,10 +1,11 @@
+import { urlsOf } from '../../cli/etcdctl/flags.ts'
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import { rpcMethods, type RpcName } from '../../api/etcd/messages.ts'
 import { decodeMessage, encodeMessage } from '../../api/etcd/protobuf.ts'
 import { insecureClient, verifyingClient } from '../../api/machinery/x509/components.ts'
 import { keyPairProblem } from '../../api/machinery/x509/key-pair.ts'
 import { CliError, exitCodes } from '../../cli/etcdctl/cli-error.ts'
 import { RpcError, type Connection, type Message } from '../../cli/etcdctl/connection.ts'
-import type { Flags } from '../../cli/etcdctl/flags.ts'
 import { runEtcdctl } from '../../cli/etcdctl/run.ts'
 import type { EtcdMaintenance } from '../../control-plane/etcd/callers.ts'
 import { EtcdError, type EtcdClient } from '../../control-plane/etcd/client.ts'
@@ -49,12 +50,12 @@ class NetworkConnection implements Connection {
   readonly #warn: (line: string) => void
   readonly #clients = new Map<string, Promise<Client>>()
 
-  constructor(context: ProcessContext, kernel: Kernel, flags: Flags, warn: (line: string) => void) {
+  constructor(context: ProcessContext, kernel: Kernel, flags: FlagValues, warn: (line: string) => void) {
     this.#context = context
     this.#process = { name: 'etcdctl', stack: context.stack, clock: context.clock, scope: context.scope, kernel }
-    this.#urls = flags.list('endpoints')
+    this.#urls = urlsOf(flags, 'endpoints')
     this.endpoints = this.#urls
-    this.#timeoutMs = flags.durationMs('command-timeout')
+    this.#timeoutMs = flags.duration('command-timeout')
     this.#security = securityOf(context, flags, this.#urls[0] ?? '')
     this.#warn = warn
   }
@@ -146,7 +147,7 @@ class NetworkConnection implements Connection {
  * Reads --cacert, --cert, --key and --insecure-skip-tls-verify. TLS is used for https:// endpoints, and for those
  * without a scheme if one of these flags is set.
  */
-function securityOf(context: ProcessContext, flags: Flags, url: string): TlsClient | 'plain' {
+function securityOf(context: ProcessContext, flags: FlagValues, url: string): TlsClient | 'plain' {
   const read = (name: string): string | undefined => {
     const file = flags.text(name)
     if (file === '') return undefined

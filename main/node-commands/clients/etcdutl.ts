@@ -1,6 +1,8 @@
+import { readFlags, urlsOf } from '../../cli/etcdctl/flags.ts'
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
+import type { Flag } from '../../api/machinery/flags/flag.ts'
 import { badArguments, CliError, exitCodes } from '../../cli/etcdctl/cli-error.ts'
 import { errorText, flag } from '../../cli/etcdctl/command.ts'
-import { parseFlags, type Flags, type FlagSpec } from '../../cli/etcdctl/flags.ts'
 import { humanBytes } from '../../cli/etcdctl/printing/printer.ts'
 import { tableText } from '../../cli/etcdctl/printing/rows.ts'
 import { etcdctlVersion, optionsText } from '../../cli/etcdctl/run.ts'
@@ -9,11 +11,11 @@ import { initialMembers } from '../../control-plane/etcd/bootstrap.ts'
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 
-const globalFlags: readonly FlagSpec[] = [
-  { ...flag.text('write-out', 'output format: fields, json, simple or table', 'simple'), shorthand: 'w' },
-  { ...flag.bool('help', 'show this help'), shorthand: 'h' },
+const globalFlags: readonly Flag[] = [
+  { ...flag.text('write-out', 'output format: fields, json, simple or table', 'simple'), short: 'w' },
+  { ...flag.bool('help', 'show this help'), short: 'h' },
 ]
-const restoreFlags: readonly FlagSpec[] = [
+const restoreFlags: readonly Flag[] = [
   flag.text('data-dir', 'directory to create (default: NAME.etcd)'),
   flag.text('name', 'name of the member that will use it', 'default'),
   flag.text('initial-cluster', 'all members of the restored cluster', 'default=http://localhost:2380'),
@@ -49,7 +51,7 @@ export const etcdutl: Program = async (context) => {
 }
 
 async function run(context: ProcessContext): Promise<string> {
-  const { flags, args } = parseFlags(context.argv.slice(1), [...globalFlags, ...restoreFlags], {})
+  const { flags, args } = readFlags(context.argv.slice(1), [...globalFlags, ...restoreFlags], {})
   const [group = 'help', command, ...files] = args
   if (flags.bool('help') || group === 'help' || (group === 'snapshot' && command === undefined)) return usage()
   if (group === 'version') return `etcdutl version: ${etcdctlVersion}\nAPI version: 3.6\n`
@@ -65,8 +67,8 @@ async function run(context: ProcessContext): Promise<string> {
   return ''
 }
 
-function status(bytes: Uint8Array, flags: Flags): string {
-  for (const { name } of restoreFlags) if (flags.given(name)) throw new CliError(`unknown flag: --${name}`)
+function status(bytes: Uint8Array, flags: FlagValues): string {
+  for (const { name } of restoreFlags) if (flags.changed(name)) throw new CliError(`unknown flag: --${name}`)
   const { state, hash } = decodeBackup(bytes)
   const { revision, keyCount } = storeOf(state)
   const version = '3.6.0'
@@ -88,14 +90,14 @@ function status(bytes: Uint8Array, flags: Flags): string {
 }
 
 /** Returns the data directory that it restored into. */
-function restore(context: ProcessContext, bytes: Uint8Array, flags: Flags): string {
+function restore(context: ProcessContext, bytes: Uint8Array, flags: FlagValues): string {
   const { files } = context
   const name = flags.text('name')
-  const bump = flags.integer('bump-revision')
+  const bump = flags.int('bump-revision')
   if (bump < 0 || bump > bumpMax) throw badArguments(`--bump-revision must be between 0 and ${bumpMax}`)
   if (bump > 0 !== flags.bool('mark-compacted'))
     throw badArguments('--bump-revision and --mark-compacted must be used together')
-  const self = { name, peerUrls: flags.list('initial-advertise-peer-urls') }
+  const self = { name, peerUrls: urlsOf(flags, 'initial-advertise-peer-urls') }
   const members = initialMembers(flags.text('initial-cluster'), flags.text('initial-cluster-token'), self)
   const directory = context.path(flags.text('data-dir') || `${name}.etcd`)
   if (files.exists(directory) && files.list(directory).length > 0)

@@ -1,3 +1,4 @@
+import { parseDuration } from '../../api/machinery/time.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
 import { joinBytes } from '../../kernel/bytes.ts'
 import type { ContainerStatus, LogLineOfContainer, StreamSession } from '../../node/cri.ts'
@@ -42,9 +43,10 @@ export interface LogOptions {
 
 /** A duration before now, such as `1h30m`, or a timestamp. NaN for anything else. */
 export function sinceTime(text: string, now: number): number {
-  if (!/^(\d+(\.\d+)?[smh])+$/.test(text)) return /^\d{4}-/.test(text) ? Date.parse(text) : NaN
-  const units = { s: 1_000, m: 60_000, h: 3_600_000 }
-  return text.match(/[\d.]+./g)!.reduce((time, part) => time - parseFloat(part) * units[part.at(-1) as 's'], now)
+  // A bare 0 is a Unix timestamp to these tools, not a duration.
+  const agoMs = text === '0' ? undefined : parseDuration(text)
+  if (agoMs !== undefined) return now - agoMs
+  return /^\d{4}-/.test(text) ? Date.parse(text) : NaN
 }
 
 /** Prints a container's log, and follows it if requested. */

@@ -18,7 +18,9 @@ export const consumerErrors = {
  * given time.
  */
 export const resourceConsumer: Program = async (context) => {
-  const flags = await readGoFlags(context, context.argv.slice(1), { port: 8080 })
+  // The real program uses Go's flag package, in which `-port` means `--port`.
+  const words = context.argv.slice(1).map((word) => word.replace(/^-(?=[a-z]{2})/, '--'))
+  const flags = await readGoFlags(context, words, { port: 8080 })
   if (!flags) return 1
   const metrics = new Map<string, number>()
   const bump = (metric: string, delta: number): void => void metrics.set(metric, (metrics.get(metric) ?? 0) + delta)

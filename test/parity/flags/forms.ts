@@ -1,5 +1,5 @@
+import type { Flag } from '../../../main/api/machinery/flags/flag.ts'
 import type { Command } from '../../../main/cli/kubectl/command.ts'
-import type { Flag } from '../../../main/cli/kubectl/flags.ts'
 
 const deployment = (name: string, tier: string, image: string): string => `apiVersion: apps/v1
 kind: Deployment

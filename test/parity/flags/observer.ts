@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { FlagValues } from '../../../main/cli/kubectl/flags.ts'
+import { FlagValues } from '../../../main/api/machinery/flags/values.ts'
 import { globalFlags } from '../../../main/cli/kubectl/global-flags.ts'
 import { nodeConnector } from '../../../main/cli/kubectl/main.ts'
 import { processEnvironment } from '../../../main/cli/process-streams.node.ts'

@@ -1,4 +1,5 @@
 /** CEL's standard functions and operators. The logical operators are in the interpreter. */
+import { parseDurationNanos } from '../../machinery/time.ts'
 import { quote } from '../../machinery/go-text.ts'
 import { compilePattern, PatternError } from '../regex.ts'
 import {
@@ -40,7 +41,6 @@ import type { Library, Overload } from './overload.ts'
 import {
   durationOf,
   durationText,
-  parseDurationNanos,
   parseTimestampNanos,
   timestampOf,
   timestampPart,

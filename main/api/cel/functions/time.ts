@@ -1,43 +1,11 @@
 /** Durations and timestamps. */
 import { Duration, EvaluationError, Timestamp } from '../values.ts'
 
-const units: Readonly<Record<string, bigint>> = {
-  ns: 1n,
-  us: 1_000n,
-  µs: 1_000n,
-  μs: 1_000n,
-  ms: 1_000_000n,
-  s: 1_000_000_000n,
-  m: 60_000_000_000n,
-  h: 3_600_000_000_000n,
-}
 const secondNanos = 1_000_000_000n
 const int64Max = 2n ** 63n - 1n
 /** 0001-01-01 and 9999-12-31T23:59:59.999999999, in nanoseconds. */
 const timestampMin = -62_135_596_800n * secondNanos
 const timestampMax = 253_402_300_799n * secondNanos + 999_999_999n
-
-/** Go's time.ParseDuration. Returns undefined for invalid input. */
-export function parseDurationNanos(text: string): bigint | undefined {
-  const match = /^([-+]?)(.*)$/s.exec(text)!
-  const rest = match[2]!
-  if (rest === '0') return 0n
-  if (rest === '') return undefined
-  let nanos = 0n
-  const pattern = /(\d+)?(?:\.(\d*))?(ns|us|µs|μs|ms|s|m|h)/y
-  let at = 0
-  while (at < rest.length) {
-    pattern.lastIndex = at
-    const part = pattern.exec(rest)
-    if (!part || (part[1] === undefined && !part[2])) return undefined
-    const unit = units[part[3]!]!
-    nanos += BigInt(part[1] ?? '0') * unit
-    if (part[2]) nanos += (BigInt(part[2]) * unit) / 10n ** BigInt(part[2].length)
-    at += part[0].length
-  }
-  if (nanos > int64Max) return undefined
-  return match[1] === '-' ? -nanos : nanos
-}
 
 export function durationOf(nanos: bigint): Duration | EvaluationError {
   return nanos > int64Max || nanos < -int64Max - 1n ? new EvaluationError('integer overflow') : new Duration(nanos)

@@ -3,7 +3,7 @@
  * descriptors such as `@hourly` and `@every 5m`, and a leading `TZ=` or `CRON_TZ=`.
  */
 import { quote } from '../../machinery/go-text.ts'
-import { parseDuration } from '../../machinery/time.ts'
+import { parseDuration, durationError } from '../../machinery/time.ts'
 
 export interface CronSchedule {
   /**
@@ -71,11 +71,9 @@ function parseDescriptor(spec: string, zone: string): CronSchedule {
   const known = descriptors[spec]
   if (known) return parseCronSchedule(known, zone)
   if (spec.startsWith('@every ')) {
-    const duration = parseDuration(spec.slice('@every '.length))
-    if (duration === undefined)
-      throw new Error(
-        `failed to parse duration ${spec}: time: invalid duration ${JSON.stringify(spec.slice('@every '.length))}`,
-      )
+    const text = spec.slice('@every '.length)
+    const duration = parseDuration(text)
+    if (duration === undefined) throw new Error(`failed to parse duration ${spec}: ${durationError(text)}`)
     const everyMs = Math.max(1000, Math.floor(duration / 1000) * 1000)
     return { next: (after) => Math.floor(after / 1000) * 1000 + everyMs }
   }

@@ -1,7 +1,7 @@
+import { formatDuration } from '../../../api/machinery/time.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { badArguments, CliError } from '../cli-error.ts'
 import { errorText, flag, type Command, type Context } from '../command.ts'
-import { goDuration } from '../flags.ts'
 import type { Health, Member, StatusResponse } from '../printing/printer.ts'
 import { tableText } from '../printing/rows.ts'
 
@@ -31,7 +31,7 @@ export const endpointHealth: Command = {
       try {
         await connection.call('KV/Range', { key: 'health' }, endpoint)
         const { alarms } = (await connection.call('Maintenance/Alarm', { action: 0 }, endpoint)) as Alarms
-        const took = goDuration(environment.now() - startedAt)
+        const took = formatDuration(environment.now() - startedAt)
         const active = alarms.map(({ alarm }) => ['NONE', 'NOSPACE', 'CORRUPT'][alarm]).join('')
         responses.push(
           active === ''
@@ -42,7 +42,7 @@ export const endpointHealth: Command = {
         responses.push({
           endpoint,
           health: false,
-          took: goDuration(environment.now() - startedAt),
+          took: formatDuration(environment.now() - startedAt),
           error: errorText(error),
         })
       }
@@ -86,7 +86,7 @@ export const endpointHashKv: Command = {
       throw new CliError(`${printer.format} output of endpoint hashkv is not simulated`)
     const rows: string[][] = []
     for (const endpoint of await endpointsOf(context)) {
-      const response = await connection.call('Maintenance/HashKV', { revision: flags.integer('rev') }, endpoint)
+      const response = await connection.call('Maintenance/HashKV', { revision: flags.int('rev') }, endpoint)
       rows.push([endpoint, String(response['hash']), String(response['hash_revision'])])
     }
     if (printer.format === 'table') streams.out(tableText(['ENDPOINT', 'HASH', 'HASH REVISION'], rows))
@@ -138,11 +138,11 @@ export const defrag: Command = {
       try {
         await connection.call('Maintenance/Defragment', {}, endpoint)
         streams.out(
-          `Finished defragmenting etcd member[${endpoint}]. took ${goDuration(environment.now() - startedAt)}\n`,
+          `Finished defragmenting etcd member[${endpoint}]. took ${formatDuration(environment.now() - startedAt)}\n`,
         )
       } catch (error) {
         throw new CliError(
-          `Failed to defragment etcd member[${endpoint}]. took ${goDuration(environment.now() - startedAt)}. (${errorText(error)})`,
+          `Failed to defragment etcd member[${endpoint}]. took ${formatDuration(environment.now() - startedAt)}. (${errorText(error)})`,
         )
       }
     }

@@ -1,6 +1,6 @@
+import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { badArguments } from '../cli-error.ts'
 import { flag, keyOf, type Command } from '../command.ts'
-import type { Flags } from '../flags.ts'
 import type { DeleteRangeResponse } from '../printing/printer.ts'
 import { spanOf } from './get.ts'
 
@@ -19,7 +19,7 @@ export const del: Command = {
 }
 
 /** Builds a DeleteRange request from the flags and arguments. */
-export function delRequest(flags: Flags, args: readonly string[]): Record<string, unknown> {
+export function delRequest(flags: FlagValues, args: readonly string[]): Record<string, unknown> {
   if (args.length === 0 || args.length > 2)
     throw badArguments('del command needs one argument as key and an optional argument as range_end')
   const [prefix, fromKey] = [flags.bool('prefix'), flags.bool('from-key')]

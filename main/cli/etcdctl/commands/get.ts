@@ -1,6 +1,6 @@
+import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { badArguments, CliError, exitCodes } from '../cli-error.ts'
 import { flag, keyOf, prefixEnd, type Command } from '../command.ts'
-import type { Flags } from '../flags.ts'
 import type { RangeResponse } from '../printing/printer.ts'
 
 const sortTargets = ['KEY', 'VERSION', 'CREATE', 'MODIFY', 'VALUE']
@@ -34,7 +34,7 @@ export const get: Command = {
 }
 
 /** Builds a Range request from the flags and arguments. Transactions use it too. */
-export function getRequest(flags: Flags, args: readonly string[]): Record<string, unknown> {
+export function getRequest(flags: FlagValues, args: readonly string[]): Record<string, unknown> {
   if (args.length === 0 || args.length > 2)
     throw badArguments('get command needs one argument as key and an optional argument as range_end')
   const [prefix, fromKey] = [flags.bool('prefix'), flags.bool('from-key')]
@@ -58,8 +58,8 @@ export function getRequest(flags: Flags, args: readonly string[]): Record<string
   const span = args[1] !== undefined ? { key, range_end: keyOf(args[1]) } : spanOf(key, prefix, fromKey)
   return {
     ...span,
-    limit: flags.integer('limit'),
-    revision: flags.integer('rev'),
+    limit: flags.int('limit'),
+    revision: flags.int('rev'),
     sort_order: sortOrder,
     sort_target: by === '' ? 0 : sortTargets.indexOf(by),
     serializable: consistency === 's',

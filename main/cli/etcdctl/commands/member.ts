@@ -1,3 +1,4 @@
+import { urlsOf } from '../flags.ts'
 import type { RpcHeader } from '../../../api/etcd/messages.ts'
 import { badArguments, CliError } from '../cli-error.ts'
 import { flag, type Command, type Context } from '../command.ts'
@@ -14,8 +15,8 @@ function memberId({ args }: Context): string {
 }
 
 function peerUrls({ flags }: Context): string[] {
-  if (flags.list('peer-urls').length === 0) throw badArguments('member peer urls not provided')
-  return flags.list('peer-urls')
+  if (urlsOf(flags, 'peer-urls').length === 0) throw badArguments('member peer urls not provided')
+  return urlsOf(flags, 'peer-urls')
 }
 
 function report({ printer, streams }: Context, response: Members, id: string, what: string): void {

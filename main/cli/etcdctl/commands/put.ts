@@ -1,7 +1,7 @@
+import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { badArguments } from '../cli-error.ts'
 import { flag, keyOf, type Command } from '../command.ts'
-import type { Flags } from '../flags.ts'
 import type { PutResponse } from '../printing/printer.ts'
 
 export const put: Command = {
@@ -21,7 +21,7 @@ export const put: Command = {
 
 /** Builds a Put request from the flags and arguments. The value may come from standard input. */
 export async function putRequest(
-  flags: Flags,
+  flags: FlagValues,
   args: readonly string[],
   readInput: () => Promise<Uint8Array>,
 ): Promise<Record<string, unknown>> {

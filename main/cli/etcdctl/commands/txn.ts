@@ -1,6 +1,6 @@
+import { readFlags } from '../flags.ts'
 import { badArguments, CliError, exitCodes } from '../cli-error.ts'
 import { flag, keyOf, type Command } from '../command.ts'
-import { parseFlags } from '../flags.ts'
 import type { TxnResponse } from '../printing/printer.ts'
 import { del, delRequest } from './del.ts'
 import { get, getRequest } from './get.ts'
@@ -70,7 +70,7 @@ async function operationOf(line: string): Promise<Record<string, unknown>> {
   const commands = { get, put, del }
   const command = commands[name as keyof typeof commands]
   if (!command) throw new CliError(`invalid txn request: ${line}`, exitCodes.invalidInput)
-  const { flags, args } = parseFlags(words, command.flags, {})
+  const { flags, args } = readFlags(words, command.flags, {})
   if (command === get) return { request_range: getRequest(flags, args) }
   if (command === del) return { request_delete_range: delRequest(flags, args) }
   return { request_put: await putRequest(flags, args, async () => new Uint8Array(0)) }

@@ -38,7 +38,7 @@ export const watch: Command = {
       stream.send({
         create_request: {
           ...span,
-          start_revision: flags.integer('rev'),
+          start_revision: flags.int('rev'),
           prev_kv: flags.bool('prev-kv'),
           progress_notify: flags.bool('progress-notify'),
         },

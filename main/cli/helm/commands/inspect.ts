@@ -1,5 +1,5 @@
+import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import { LinearRegExp } from '../../../api/machinery/linear-regexp.ts'
-import type { Flag } from '../../kubectl/flags.ts'
 import { align } from '../../kubectl/printing/tab-writer.ts'
 import { computeValues } from '../chart/coalesce.ts'
 import { bool, text, type Helm, type HelmCommand } from '../helm.ts'

@@ -1,5 +1,5 @@
+import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
-import type { Flag } from '../../kubectl/flags.ts'
 import { offlineCapabilities, type Capabilities } from '../chart/built-in-objects.ts'
 import { crdsOf } from '../chart/chart.ts'
 import { globMatcher } from '../glob.ts'

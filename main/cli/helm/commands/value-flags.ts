@@ -1,6 +1,6 @@
+import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import { isMap } from '../../../api/machinery/go-template/values.ts'
 import { decodeBytes } from '../../../kernel/byte-text.ts'
-import type { Flag } from '../../kubectl/flags.ts'
 import { readValuesFile } from '../chart/load.ts'
 import type { Helm } from '../helm.ts'
 import { fetchFile } from '../repository/repositories.ts'

@@ -1,9 +1,8 @@
+import { durationError, parseDuration } from '../../../api/machinery/time.ts'
 import { isMap } from '../../../api/machinery/go-template/values.ts'
 import { formatTime, layouts } from '../time.ts'
 import { fn, withMethods, withMust, type Functions } from './define.ts'
 import { integerOf } from './numbers.ts'
-
-const unitsMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 }
 
 function timeObject(timeMs: number): object {
   const date = new Date(timeMs)
@@ -34,12 +33,7 @@ export function dateFunctions(now: number): Functions {
     if (!['UTC', 'Local', ''].includes(zone)) throw new Error(`the time zone ${zone} is not simulated`)
     return formatTime(timeOf(time), layout)
   }
-  const dateModify = fn('sa', (duration, time) => {
-    const parts = [...duration.matchAll(/([\d.]+)(ms|[smh])/g)].map(
-      ([, count, unit]) => Number(count) * unitsMs[unit!]!,
-    )
-    return timeObject(timeOf(time) + (duration.startsWith('-') ? -1 : 1) * parts.reduce((a, b) => a + b, 0))
-  })
+  const dateModify = fn('sa', (duration, time) => timeObject(timeOf(time) + (parseDuration(duration) ?? 0)))
   const functions: Functions = {
     ago: fn('a', (time) => durationText(Math.round((now - timeOf(time)) / 1_000))),
     date: fn('sa', (layout, time) => inZone(layout, time, '')),
@@ -50,6 +44,11 @@ export function dateFunctions(now: number): Functions {
     duration: fn('a', (seconds) => durationText(typeof seconds === 'number' ? 0 : Number(integerOf(seconds)))),
     htmlDate: fn('a', (time) => inZone('2006-01-02', time, '')),
     htmlDateInZone: fn('as', (time, zone) => inZone('2006-01-02', time, zone)),
+    mustDateModify: fn('sa', (duration, time) => {
+      const durationMs = parseDuration(duration)
+      if (durationMs === undefined) throw new Error(durationError(duration))
+      return timeObject(timeOf(time) + durationMs)
+    }),
     now: fn('', () => timeObject(now)),
     toDate: fn('ss', (layout, text) => {
       if (!/^2006-01-02(T15:04:05(Z|Z07:00))?$/.test(layout))
@@ -58,5 +57,5 @@ export function dateFunctions(now: number): Functions {
     }),
     unixEpoch: fn('a', (time) => String(Math.floor(timeOf(time) / 1_000))),
   }
-  return withMust(functions, 'dateModify toDate')
+  return withMust(functions, 'toDate')
 }

@@ -1,5 +1,5 @@
+import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import { sha256 } from '../../../api/machinery/sha256.ts'
-import type { Flag } from '../../kubectl/flags.ts'
 import type { Chart } from '../chart/chart.ts'
 import { chartFromArchive, loadChart } from '../chart/load.ts'
 import { bool, text, type Helm } from '../helm.ts'

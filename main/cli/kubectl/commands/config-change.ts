@@ -1,3 +1,4 @@
+import { parseBool } from '../../../api/machinery/go-strconv.ts'
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import {
@@ -13,7 +14,6 @@ import {
 import { helpText } from '../help.ts'
 import { decodeBase64, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { pathsOf } from '../../host-paths.ts'
-import { parseBool } from '../flags.ts'
 
 function oneName(context: CommandContext, command: Command): string {
   if (context.args.length !== 1) {

@@ -1,3 +1,4 @@
+import { parseBool } from '../../../api/machinery/go-strconv.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { CliError, throwCollected } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
@@ -10,7 +11,6 @@ import { isMissing, untilDeleted } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf } from '../settings.ts'
 import { withSource } from '../status-error-text.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
-import { parseBool } from '../flags.ts'
 
 export const deleteCommand: Command = {
   name: 'delete',

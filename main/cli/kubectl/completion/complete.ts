@@ -1,7 +1,8 @@
+import { parseCommandFlags } from '../flags.ts'
+import type { FlagValues } from '../../../api/machinery/flags/values.ts'
+import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import { CliError } from '../cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
-import type { Flag, FlagValues } from '../flags.ts'
-import { parseFlags } from '../flags.ts'
 import { globalFlags } from '../global-flags.ts'
 import { Factory } from '../connection/factory.ts'
 import { completeArgument, completeFlag, directives, type Completion } from './candidates.ts'
@@ -59,7 +60,7 @@ async function choices(
   const given = valued?.separate ? rest.slice(0, -1) : rest
   let parsed
   try {
-    parsed = parseFlags(flags, given)
+    parsed = parseCommandFlags(flags, given)
   } catch (error) {
     streams.err(
       `[Debug] [Error] Error while parsing flags from args [${given.join(' ')}]: ${(error as Error).message}\n`,
@@ -73,7 +74,7 @@ async function choices(
     args: parsed.args,
     argsBeforeDash: parsed.argsBeforeDash,
     factory: new Factory(
-      parsed.values.forConnection(globalFlags, (name) => own.some((flag) => flag.name === name)),
+      parsed.values.inherited(globalFlags, (name) => own.some((flag) => flag.name === name)),
       streams,
       context.environment,
       context.factory.connector,

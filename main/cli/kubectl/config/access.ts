@@ -1,9 +1,9 @@
+import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { base64Bytes } from '../../../api/machinery/x509/pem.ts'
 import type { Environment } from '../../streams.ts'
 import { CliError } from '../cli-error.ts'
 import { fileLines } from '../file-text.ts'
-import type { FlagValues } from '../flags.ts'
 import type { KubeConfig, NamedCluster, NamedUser, ServerAccess } from './kubeconfig.ts'
 import type { ConfigFiles } from './load.ts'
 

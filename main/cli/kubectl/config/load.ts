@@ -1,10 +1,10 @@
 import { parse } from 'yaml'
+import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
 import type { Environment } from '../../streams.ts'
 import { CliError } from '../cli-error.ts'
 import { fileLines } from '../file-text.ts'
-import type { FlagValues } from '../flags.ts'
 import { entriesOf, sections, type ConfigFile, type KubeConfig, type Section } from './kubeconfig.ts'
 
 /** The file and path operations needed to read and write kubeconfig files, on the host or on a simulated node. */

@@ -1,7 +1,7 @@
+import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { pathsOf } from '../../host-paths.ts'
 import type { Environment } from '../../streams.ts'
-import type { FlagValues } from '../flags.ts'
 import { printYaml } from '../printing/go-yaml.ts'
 import { accessOf } from './access.ts'
 import {

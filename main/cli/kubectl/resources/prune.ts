@@ -1,7 +1,7 @@
+import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { CliError } from '../cli-error.ts'
 import type { CommandContext } from '../command.ts'
-import type { Flag } from '../flags.ts'
 import { lastAppliedAnnotation } from '../last-applied.ts'
 import { klogLine } from '../klog.ts'
 import { listObjects } from './objects.ts'

@@ -1,6 +1,6 @@
+import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import { CliError } from '../cli-error.ts'
 import type { CommandContext } from '../command.ts'
-import type { Flag } from '../flags.ts'
 import type { ApiResource } from './mapper.ts'
 
 /** The target of a command's arguments: a whole resource type, or one named object. */

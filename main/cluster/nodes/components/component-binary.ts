@@ -2,7 +2,7 @@ import { kubernetesVersion, setRunningVersion } from '../../../api/machinery/kub
 import { entriesOf, fileFlags, notSimulated } from '../../../api/machinery/settings/settings.ts'
 import { settingsTable } from '../../../api/machinery/settings/table.ts'
 import { admissionHelp } from '../../../control-plane/apiserver/configuration/admission.ts'
-import { flagKinds } from '../../../control-plane/apiserver/configuration/flag-names.ts'
+import { apiServerFlags } from '../../../control-plane/apiserver/configuration/flag-names.ts'
 import { managerFlags } from '../../../control-plane/controllers/flag-names.ts'
 import { schedulerFlags } from '../../../control-plane/scheduler/configuration/flags.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
@@ -16,7 +16,7 @@ import { loadKubeconfig } from '../../../node/kubelet/config/credentials.ts'
 /** All flags of each binary, if a list exists. */
 const knownFlags = {
   etcd: undefined,
-  'kube-apiserver': flagKinds,
+  'kube-apiserver': apiServerFlags,
   'kube-controller-manager': managerFlags,
   'kube-scheduler': schedulerFlags,
   'cloud-controller-manager': undefined,

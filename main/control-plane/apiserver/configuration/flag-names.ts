@@ -1,3 +1,5 @@
+import { componentFlag, type FlagTable } from '../../../api/machinery/command-line.ts'
+
 /** kube-apiserver's flags by value type, with their defaults. List defaults are in brackets. */
 const names = {
   bool: `aggregator-reject-forwarding-redirect=true allow-privileged=false anonymous-auth=true audit-log-batch-throttle-enable=false audit-log-compress=false
@@ -37,15 +39,13 @@ const names = {
     tls-private-key-file tls-sni-cert-key=[] token-auth-file tracing-config-file vmodule watch-cache-sizes=[events#0,events.events.k8s.io#0]`,
 }
 
-export type FlagKind = keyof typeof names
-
-const all = (Object.keys(names) as FlagKind[]).flatMap((kind) =>
+const all = (Object.keys(names) as (keyof typeof names)[]).flatMap((kind) =>
   names[kind].split(/\s+/).map((entry) => {
     const [name = '', ...value] = entry.split('=')
     return { name, kind, value: value.join('=') }
   }),
 )
 
-export const flagKinds: ReadonlyMap<string, FlagKind> = new Map(all.map(({ name, kind }) => [name, kind]))
+export const apiServerFlags: FlagTable = new Map(all.map(({ name, kind }) => [name, componentFlag(name, kind)]))
 
 export const flagDefaults: ReadonlyMap<string, string> = new Map(all.map(({ name, value }) => [name, value]))

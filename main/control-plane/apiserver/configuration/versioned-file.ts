@@ -4,7 +4,7 @@ import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { compareBytes, quote } from '../../../api/machinery/go-text.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
-import { parseDuration } from '../../../api/machinery/time.ts'
+import { durationError } from '../../../api/machinery/time.ts'
 
 /**
  * The expected type of a value. `duration` is a string (`5m`), `time.Duration` is a number, and `raw` accepts anything.
@@ -95,7 +95,8 @@ function decode(value: unknown, shape: Shape, place: Place): unknown {
   if (shape === 'raw') return value
   if (shape === 'duration') {
     if (typeof value !== 'string') throw mismatch(value, 'string', place)
-    if (parseDuration(value) === undefined) throw new Error(`time: invalid duration ${quote(value)}`)
+    const problem = durationError(value)
+    if (problem !== undefined) throw new Error(problem)
     return value
   }
   if (shape === 'string') return typeof value === 'string' ? value : fail(value, shape, place)

@@ -1,4 +1,4 @@
-import { FlagError } from '../../../api/machinery/command-line.ts'
+import { FlagError } from '../../../api/machinery/flags/parse.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { ApiServer } from '../server.ts'
 

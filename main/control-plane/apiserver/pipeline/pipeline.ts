@@ -7,7 +7,7 @@ import {
   StatusError,
   timeout,
 } from '../../../api/machinery/status-error.ts'
-import { formatTime, parseDuration } from '../../../api/machinery/time.ts'
+import { formatTime, parseDuration, durationError } from '../../../api/machinery/time.ts'
 import type { HttpHandler, HttpResponse, ServerExchange } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import { copyText, shortText } from '../../../kernel/short-text.ts'
@@ -299,7 +299,6 @@ export function isHealthCheck(path: string): boolean {
 const requestTimeoutMs = 60_000
 /** Long-running subresources, which have no timeout. */
 const longRunning = new Set(['attach', 'exec', 'log', 'portforward', 'proxy'])
-const timeoutTextMax = 100
 
 function isLongRunning({ verb, subresource }: RequestInfo): boolean {
   return verb === 'watch' || verb === 'proxy' || longRunning.has(subresource)
@@ -309,12 +308,8 @@ function isLongRunning({ verb, subresource }: RequestInfo): boolean {
 function checkTimeout(info: RequestInfo): void {
   if (info.query.text === '' || isLongRunning(info)) return
   const requested = info.query.get('timeout')
-  if (requested === '' || (requested.length <= timeoutTextMax && parseDuration(requested) !== undefined)) return
-  const shown = JSON.stringify(requested)
-  const problem = /^[+-]?(\d+\.?\d*|\.\d+)$/.test(requested.slice(0, timeoutTextMax))
-    ? `time: missing unit in duration ${shown}`
-    : `time: invalid duration ${shown}`
-  throw badRequest(`invalid timeout specified in the request URL - ${problem}`)
+  const problem = requested === '' ? undefined : durationError(requested)
+  if (problem !== undefined) throw badRequest(`invalid timeout specified in the request URL - ${problem}`)
 }
 
 /** The request timeout, or the client's `timeout` parameter if that is shorter. */

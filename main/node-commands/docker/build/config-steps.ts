@@ -1,10 +1,10 @@
 /** The instructions that change only an image's config. */
+import { parseDurationNanos } from '../../../api/machinery/time.ts'
 import { DockerError } from '../errors/docker-error.ts'
 import { jsonArray, type Instruction } from './dockerfile.ts'
 import type { Expansion } from './expansion.ts'
 import { baseLabel } from '../../../node/runtime/images/built-in-base.ts'
 import { parseSignal } from '../../../node/runtime/processes/signals.ts'
-import { sinceTime } from '../../crictl/container-io.ts'
 import type { RunConfig } from '../images/oci-image.ts'
 import { pairsOf } from '../engine/invocation.ts'
 
@@ -88,8 +88,7 @@ function healthcheckOf({ text, flags }: Instruction): Record<string, unknown> {
   if (command === undefined) throw new DockerError('HEALTHCHECK needs CMD and a command, or NONE')
   const json = jsonArray(command)
   const options = [...flags].map(([name, value]) => {
-    const milliseconds = /^\d+ms$/.test(value) ? parseInt(value) : -sinceTime(value, 0)
-    const number = name === 'retries' ? Number(value) : milliseconds * 1e6
+    const number = Number(name === 'retries' ? value : parseDurationNanos(value))
     if (!(number >= 0)) throw new DockerError(`invalid value for --${name}: ${value}`)
     return [name.replace(/(?:^|-)(.)/g, (_, letter: string) => letter.toUpperCase()), number] as const
   })

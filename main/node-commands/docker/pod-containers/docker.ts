@@ -1,3 +1,4 @@
+import { parseArguments } from '../flags.ts'
 import { CriError, type ContainerStatus } from '../../../node/cri.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { parseSignal } from '../../../node/runtime/processes/signals.ts'
@@ -58,32 +59,8 @@ export async function kubeletDocker(host: Host, context: ProcessContext, words: 
 }
 
 function read(command: Command, words: readonly string[]): Pick<Docker, 'flags' | 'operands'> {
-  const known = command.flags.split(' ')
-  const flags = new Map<string, string>()
-  const operands: string[] = []
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!
-    if (!/^-./.test(word) || (operands.length > 0 && command.names[0] === 'exec')) {
-      operands.push(...(command.names[0] === 'exec' ? words.slice(at) : [word]))
-      if (command.names[0] === 'exec') break
-      continue
-    }
-    const [name = '', given] = word.startsWith('--') ? word.slice(2).split(/=(.*)/s) : [word.slice(1)]
-    for (const each of word.startsWith('--') || known.some((one) => one.replace('=', '').split('|').includes(name))
-      ? [name]
-      : name) {
-      const flag = known.find((one) => one.replace('=', '').split('|').includes(each))
-      if (flag === undefined)
-        throw new Refusal(
-          word.startsWith('--') ? `unknown flag: --${each}` : `unknown shorthand flag: '${each}' in ${word}`,
-        )
-      flags.set(
-        flag.replace('=', '').split('|')[0]!,
-        flag.endsWith('=') ? (given ?? words[++at] ?? '') : (given ?? 'true'),
-      )
-    }
-  }
-  return { flags, operands }
+  const { flags, operands } = parseArguments(words, command.flags, command.names[0] === 'exec')
+  return { flags: new Map([...flags].map(([name, values]) => [name, values.at(-1)!])), operands }
 }
 
 function one({ host }: Docker, name: string): DockerContainer {

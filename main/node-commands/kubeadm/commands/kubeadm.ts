@@ -1,3 +1,4 @@
+import { FlagError } from '../../../api/machinery/flags/parse.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { checkExpiration, renew } from './certs.ts'
 import { configImagesList, configImagesPull, configPrint } from './config.ts'
@@ -7,7 +8,7 @@ import { reset } from './reset.ts'
 import { createToken, deleteTokens, generateToken, listTokens } from './token.ts'
 import { upgradeApply, upgradeNode, upgradePlan } from './upgrade.ts'
 import { version } from './version.ts'
-import { parseFlags, type FlagKind } from '../flags.ts'
+import { readFlags, type FlagKind } from '../flags.ts'
 import { Run } from '../run.ts'
 import { init } from './init.ts'
 import { certificateKey } from '../phases/upload-certs.ts'
@@ -132,7 +133,6 @@ const commands: readonly Command[] = [
 ]
 
 const valueHints = { text: ' string', list: ' strings', bool: '' }
-const shortFlags = { f: 'force', y: 'yes', o: 'output' } as const
 
 /** The kubeadm command. It works on the node's files and through the API server. */
 export function kubeadm(environment: KubeadmEnvironment): Program {
@@ -167,16 +167,16 @@ export function kubeadm(environment: KubeadmEnvironment): Program {
       )
       return 0
     }
-    const parsed = parseFlags(words.slice(command.words.split(' ').length), { ...command.flags, v: 'text' }, shortFlags)
-    if (typeof parsed === 'string')
-      return fail(`${parsed}\n'kubeadm ${command.words} --help' lists the simulated flags`)
     try {
+      const parsed = readFlags(words.slice(command.words.split(' ').length), command.flags)
       const run = new Run(context, environment, parsed)
       if (parsed.texts.has('config') && command.run !== init && command.run !== join)
         await run.warn(`--config is not simulated for kubeadm ${command.words}`)
       await command.run(run)
       return 0
     } catch (error) {
+      if (error instanceof FlagError)
+        return fail(`${error.message}\n'kubeadm ${command.words} --help' lists the simulated flags`)
       if (context.scope.closed || !(error instanceof Error)) throw error
       return fail(error.message)
     }

@@ -1,10 +1,9 @@
 import type { Secret } from '../../../api/generated/types.ts'
 import { secretKind } from '../../../api/kinds/core/secret.ts'
 import { isAlreadyExists } from '../../../api/machinery/status-error.ts'
-import { parseDuration, parseTime, shortHumanDuration } from '../../../api/machinery/time.ts'
+import { parseDuration, parseTime, shortHumanDuration, durationError } from '../../../api/machinery/time.ts'
 import { sha256 } from '../../../api/machinery/sha256.ts'
 import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'
-import { goDurationError } from '../../../node/kubelet/config/go-duration.ts'
 import { endpointOf, loadKubeconfig, textOfData } from '../../../node/kubelet/config/credentials.ts'
 import {
   bootstrapTokenSecret,
@@ -32,7 +31,7 @@ export async function createToken(run: Run): Promise<void> {
     )
   const token = match ? { id: match[1]!, secret: match[2]! } : randomToken(run.context.random, run.now)
   const ttl = run.text('ttl') ?? '24h0m0s'
-  const problem = goDurationError(ttl)
+  const problem = durationError(ttl)
   if (problem !== undefined) throw new Error(`invalid argument ${JSON.stringify(ttl)} for "--ttl" flag: ${problem}`)
   const lifeMs = parseDuration(ttl) ?? dayMs
   const groups = run.list('groups')

@@ -1,6 +1,6 @@
 import { quote } from '../../../api/machinery/go-text.ts'
 import { quantityError, quantityValue } from '../../../api/machinery/quantity.ts'
-import { formatDuration, parseDuration } from '../../../api/machinery/time.ts'
+import { formatDuration, parseDuration, durationError } from '../../../api/machinery/time.ts'
 import {
   conditionOfSignal,
   defaultThresholds,
@@ -10,7 +10,6 @@ import {
 import { defaultEviction, type EvictionSettings } from '../eviction/eviction-manager.ts'
 import { defaultImageGcPolicy, type ImageGcPolicy } from '../images/image-gc.ts'
 import { shutdownGroups, type ShutdownGroup } from '../lifecycle/node-shutdown.ts'
-import { goDurationError } from './go-duration.ts'
 
 /** The kubelet's eviction, image garbage collection and graceful shutdown settings. */
 export interface NodeProtectionSettings {
@@ -49,7 +48,7 @@ export function nodeProtectionDecodeProblem(config: Configuration): string | und
   for (const name of durationFields) {
     const value = config[name] ?? '0'
     if (typeof value !== 'string') return `json: cannot unmarshal ${goKind(value)} into Go value of type string`
-    const problem = goDurationError(value)
+    const problem = durationError(value)
     if (problem !== undefined) return problem
   }
   return undefined
@@ -205,7 +204,7 @@ function gracePeriods(statements: Statements): ReadonlyMap<EvictionSignal, numbe
   return new Map(
     Object.entries(statements).map(([name, text]): [EvictionSignal, number] => {
       const signal = signalNamed(name)
-      const problem = goDurationError(text)
+      const problem = durationError(text)
       if (problem !== undefined) throw new ConfigError(problem)
       const graceMs = parseDuration(text)!
       if (graceMs < 0)

@@ -1,8 +1,7 @@
-import { quote } from '../../../api/machinery/go-text.ts'
 import type { Taint } from '../../../api/generated/types.ts'
 import { FileError } from '../../file-error.ts'
 import type { ConfigFiles } from './files.ts'
-import { goDurationError } from './go-duration.ts'
+import { readKubeletFlags } from './flags.ts'
 import type { KubeletLimits } from '../kubelet.ts'
 import type { NodeReservation } from '../managers/node-reservation.ts'
 import {
@@ -56,13 +55,6 @@ export interface KubeletStartFailure {
   readonly containerManager?: string
   readonly executable?: string
 }
-
-/** Commonly used flags of kubelet 1.36. */
-const knownFlags = new Set(
-  'address allowed-unsafe-sysctls anonymous-auth authentication-token-webhook authorization-mode bootstrap-kubeconfig cert-dir cgroup-driver client-ca-file cloud-provider cluster-dns cluster-domain config config-dir container-runtime-endpoint cpu-manager-policy eviction-hard eviction-max-pod-grace-period eviction-minimum-reclaim eviction-pressure-transition-period eviction-soft eviction-soft-grace-period fail-swap-on feature-gates healthz-port hostname-override image-gc-high-threshold image-gc-low-threshold image-service-endpoint kube-reserved kubeconfig max-pods memory-manager-policy node-ip node-labels node-status-update-frequency pod-cidr pod-infra-container-image pod-manifest-path pod-max-pids pods-per-core port protect-kernel-defaults provider-id read-only-port register-node register-with-taints reserved-cpus reserved-memory resolv-conf root-dir rotate-certificates runtime-cgroups seccomp-default serialize-image-pulls system-reserved tls-cert-file tls-private-key-file topology-manager-policy topology-manager-scope v vmodule volume-plugin-dir'.split(
-    ' ',
-  ),
-)
 
 type FieldType = 'bool' | 'int32' | 'int64' | 'string' | '[]string' | 'object'
 
@@ -128,24 +120,8 @@ export function readKubeletSettings(
 ): KubeletSettings | KubeletStartFailure {
   const [executable = '', ...flags] = kubeletCommand(files)
   if (files.find(executable)?.kind !== 'file') return { executable }
-  const values = new Map<string, string>()
-  for (let at = 0; at < flags.length; at++) {
-    const word = flags[at]!
-    if (!word.startsWith('-')) continue
-    const name = word.replace(/^--?/, '').split('=')[0]!
-    if (!word.startsWith('--') && name.length > 1)
-      return { command: `failed to parse kubelet flag: unknown shorthand flag: '${name[0]}' in ${word}` }
-    if (!knownFlags.has(name) && !Object.hasOwn(rateLimitFields, name))
-      return { command: `failed to parse kubelet flag: unknown flag: --${name}` }
-    values.set(
-      name,
-      word.includes('=')
-        ? word.slice(word.indexOf('=') + 1)
-        : !flags[at + 1]?.startsWith('-')
-          ? (flags[++at] ?? '')
-          : 'true',
-    )
-  }
+  const values = readKubeletFlags(flags)
+  if (typeof values === 'string') return { command: values }
   const configPath = values.get('config')
   let config: Record<string, unknown> = {}
   if (configPath !== undefined) {
@@ -278,14 +254,12 @@ function readConfiguration(files: ConfigFiles, path: string): Record<string, unk
 }
 
 /** Flags that override a configuration field, and the format of each flag's value. */
-const fieldFlags: Readonly<
-  Record<string, readonly [field: string, kind: '<' | '=' | 'number' | 'duration' | 'text' | 'bool']>
-> = {
+const fieldFlags: Readonly<Record<string, readonly [field: string, kind: '<' | '=' | 'number' | 'text' | 'bool']>> = {
   'eviction-hard': ['evictionHard', '<'],
   'eviction-soft': ['evictionSoft', '<'],
   'eviction-soft-grace-period': ['evictionSoftGracePeriod', '='],
   'eviction-minimum-reclaim': ['evictionMinimumReclaim', '='],
-  'eviction-pressure-transition-period': ['evictionPressureTransitionPeriod', 'duration'],
+  'eviction-pressure-transition-period': ['evictionPressureTransitionPeriod', 'text'],
   'eviction-max-pod-grace-period': ['evictionMaxPodGracePeriod', 'number'],
   'kube-reserved': ['kubeReserved', '='],
   'system-reserved': ['systemReserved', '='],
@@ -313,20 +287,11 @@ function overlayFlags(config: Record<string, unknown>, values: ReadonlyMap<strin
     const text = values.get(flag)
     if (text === undefined) continue
     const invalid = (why: string): string => `invalid argument ${JSON.stringify(text)} for "--${flag}" flag: ${why}`
-    if (kind === 'bool') config[field] = text !== 'false'
-    else if (kind === 'number') {
-      if (!/^[+-]?\d+$/.test(text)) return invalid(`strconv.ParseInt: parsing ${quote(text)}: invalid syntax`)
-      config[field] = Number(text)
-    } else if (kind === 'text') config[field] = text
-    else if (kind === 'duration') {
-      const problem = goDurationError(text)
-      if (problem !== undefined) return invalid(problem)
-      config[field] = text
-    } else {
-      const pairs = text
-        .replace(/^"(.*)"$/, '$1')
-        .split(',')
-        .filter((pair) => pair !== '')
+    if (kind === 'bool') config[field] = text === 'true'
+    else if (kind === 'number') config[field] = Number(text)
+    else if (kind === 'text') config[field] = text
+    else {
+      const pairs = text.split(',').filter((pair) => pair !== '')
       if (pairs.some((pair) => !pair.includes(kind))) return invalid(`malformed pair, expect string${kind}string`)
       config[field] = Object.fromEntries(
         pairs.map((pair) => [pair.slice(0, pair.indexOf(kind)).trim(), pair.slice(pair.indexOf(kind) + 1).trim()]),

@@ -1,3 +1,4 @@
+import { parseDuration } from '../../../api/machinery/time.ts'
 import { klog } from '../../lib/go-log.ts'
 import { sizeOf } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
@@ -101,7 +102,7 @@ export const vishStress: Program = async (context) => {
   }
   const total = size(flag('mem-total'))
   const step = size(flag('mem-alloc-size') ?? '4Ki')
-  const pauseMs = Number(/^(\d+)ms$/.exec(flag('mem-alloc-sleep') ?? '1ms')?.[1] ?? 1000)
+  const pauseMs = parseDuration(flag('mem-alloc-sleep') ?? '1ms') ?? 1000
   const cpus = Number(flag('cpus') ?? 0)
   const log = (text: string): Promise<void> => klog(context, 'main.go:26', text)
   await log(

@@ -1,3 +1,5 @@
+import type { FlagDeclaration } from '../../../api/machinery/flags/flag.ts'
+import { FlagError, parseFlags } from '../../../api/machinery/flags/parse.ts'
 import { YqError } from './node.ts'
 import { operatorNames } from './operators.ts'
 
@@ -48,27 +50,21 @@ Operators:
 ${`and or as ref ireduce ${operatorNames.join(' ')} `.replace(/(.{1,76}) /g, '  $1\n')}`
 }
 
-/** Flags by long name, and operands. Follows Go's pflag: `-o=json`, `-ojson`, `-r=false`, `-Pi`. */
+const declared = flags.map(([short, name, value]): FlagDeclaration => ({
+  name,
+  short,
+  type: value ? 'string' : 'bool',
+}))
+
+/** Flags by long name, and operands. */
 export function readCommandLine(words: readonly string[]): { given: Map<string, string>; operands: string[] } {
-  const given = new Map<string, string>()
-  const operands: string[] = []
-  const rest = [...words]
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (word === '--') operands.push(...rest.splice(0))
-    else if (!/^-./.test(word)) operands.push(word)
-    else {
-      const [, long, short, tail = ''] = /^(?:--([^=]*)|-(.))([^]*)$/.exec(word)!
-      const flag = flags.find((each) => (long === undefined ? each[0] === short : each[1] === long))
-      if (!flag)
-        throw new YqError(`flag ${long === undefined ? `-${short}` : `--${long}`} is not supported; see yq --help`)
-      const value = tail.startsWith('=') ? tail.slice(1) : flag[2] ? tail || rest.shift() : 'true'
-      if (value === undefined) throw new YqError(`flag needs an argument: ${word}`)
-      if (!flag[2] && !/^(true|false)$/.test(value)) throw new YqError(`invalid argument "${value}" for --${flag[1]}`)
-      if (!flag[2] && /^[^=]/.test(tail)) rest.unshift(`-${tail}`)
-      given.set(flag[1], value)
-    }
+  try {
+    const { values, args } = parseFlags(declared, words)
+    return { given: new Map(values.typed.map(({ flag, value }) => [flag.name, value])), operands: [...args] }
+  } catch (error) {
+    if (!(error instanceof FlagError)) throw error
+    throw new YqError(error.unknownFlag ? `flag ${error.unknownFlag} is not supported; see yq --help` : error.message)
   }
-  return { given, operands }
 }
 
 const formatNames: Readonly<Record<string, string>> = {

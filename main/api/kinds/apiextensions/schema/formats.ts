@@ -1,4 +1,5 @@
 /** The string formats that upstream validates in custom resources. Other formats are ignored. */
+import { parseDuration } from '../../../machinery/time.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../../../machinery/names.ts'
 import { parseIp } from '../../../machinery/ip.ts'
 
@@ -47,16 +48,16 @@ const checks: Readonly<Record<string, (text: string) => boolean>> = {
     ),
   password: () => true,
   date: isDate,
-  duration: (text) => durationText.test(text) && text !== '',
+  duration: (text) => parseDuration(text) !== undefined || spelledDuration.test(text),
   datetime: isDateTime,
   'date-time': isDateTime,
   'k8s-short-name': (text) => isDns1123Label(text).length === 0,
   'k8s-long-name': (text) => isDns1123Subdomain(text).length === 0,
 }
 
-/** Go durations, and strfmt's extended forms such as `3 days`. */
-const durationText =
-  /^[-+]?(0|(\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h)((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))*)$|^(\d+\s*(nanoseconds?|nano|ns|microseconds?|micros?|us|µs|milliseconds?|millis?|ms|seconds?|secs?|s|minutes?|mins?|m|hours?|hrs?|h|days?|d|weeks?|wks?|w)\s*)+$/
+/** The forms that strfmt accepts besides Go durations, such as `3 days`. */
+const spelledDuration =
+  /^(\d+\s*(nanoseconds?|nano|ns|microseconds?|micros?|us|µs|milliseconds?|millis?|ms|seconds?|secs?|s|minutes?|mins?|m|hours?|hrs?|h|days?|d|weeks?|wks?|w)\s*)+$/
 
 /** Whether the format is validated. Upstream ignores dashes in format names. */
 export function isKnownFormat(format: string): boolean {

@@ -1,8 +1,8 @@
+import type { Flag } from '../../../../api/machinery/flags/flag.ts'
 import { isConfigMapKey } from '../../../../api/machinery/names.ts'
 import { pathsOf } from '../../../host-paths.ts'
 import { CliError } from '../../cli-error.ts'
 import type { CommandContext } from '../../command.ts'
-import type { Flag } from '../../flags.ts'
 import { envFileLines } from '../../file-text.ts'
 
 export const dataFlags: readonly Flag[] = [

@@ -1,6 +1,6 @@
+import type { Flag } from '../../../../api/machinery/flags/flag.ts'
 import { CliError } from '../../cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
-import type { Flag } from '../../flags.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'
 
 const group = 'rbac.authorization.k8s.io'

@@ -1,8 +1,8 @@
+import type { Flag } from '../../../../api/machinery/flags/flag.ts'
 import { quote } from '../../../../api/machinery/go-text.ts'
 import { isValidPortName } from '../../../../api/machinery/names.ts'
 import { CliError } from '../../cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
-import type { Flag } from '../../flags.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'
 
 const tcpFlag: Flag = { name: 'tcp', type: 'list', help: 'TCP ports as PORT:TARGET_PORT' }

@@ -18,9 +18,9 @@ export const setSubjectCommand: Command = {
   short: 'Add subjects to a role binding',
   flags: [
     ...setFlags,
-    { name: 'group', type: 'list', help: 'Group that gets the role (repeatable)' },
-    { name: 'serviceaccount', type: 'list', help: 'Service accounts to bind to the role, namespace:name.' },
-    { name: 'user', type: 'list', help: 'Users to bind to the role.' },
+    { name: 'group', type: 'array', help: 'Group that gets the role (repeatable)' },
+    { name: 'serviceaccount', type: 'array', help: 'Service accounts to bind to the role, namespace:name.' },
+    { name: 'user', type: 'array', help: 'Users to bind to the role.' },
   ],
   async run(context) {
     const added: Subject[] = []
