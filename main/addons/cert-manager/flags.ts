@@ -1,32 +1,50 @@
-/** The `--name=value` arguments of a cert-manager program. */
-export class Flags {
-  readonly #values = new Map<string, string[]>()
-  /**
-   * Accepted and ignored: verbosity and the ACME settings. An ACME issuer's status reports that it is not simulated.
-   */
-  readonly #known = new Set(['v', 'acme-http01-solver-image', 'max-concurrent-challenges'])
+import type { FlagDeclaration } from '../../api/machinery/flags/flag.ts'
+import { parseFlags } from '../../api/machinery/flags/parse.ts'
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
+import { group } from './kinds.ts'
 
-  constructor(argv: readonly string[]) {
-    argv.forEach((word, index) => {
-      const [, name, value] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? []
-      if (!name) return
-      const next = argv[index + 1]
-      const given = value ?? (next && !next.startsWith('-') ? next : 'true')
-      this.#values.set(name, [...(this.#values.get(name) ?? []), given])
-    })
-  }
+const managerFlags: readonly FlagDeclaration[] = [
+  { name: 'leader-elect', type: 'bool', default: 'true' },
+  { name: 'leader-election-namespace', type: 'string', default: 'kube-system' },
+  // These three have no effect. An ACME issuer's status reports that it is not simulated.
+  { name: 'v', short: 'v', type: 'string' },
+  { name: 'acme-http01-solver-image', type: 'string' },
+  { name: 'max-concurrent-challenges', type: 'int' },
+]
 
-  all(name: string): string[] {
-    this.#known.add(name)
-    return this.#values.get(name) ?? []
-  }
+export const controllerFlags: readonly FlagDeclaration[] = [
+  ...managerFlags,
+  { name: 'cluster-resource-namespace', type: 'string', default: 'kube-system' },
+  { name: 'default-issuer-group', type: 'string', default: group },
+  { name: 'default-issuer-kind', type: 'string', default: 'Issuer' },
+  { name: 'default-issuer-name', type: 'string' },
+  { name: 'enable-certificate-owner-ref', type: 'bool' },
+  { name: 'kube-api-burst', type: 'int', default: '50' },
+  { name: 'kube-api-qps', type: 'float', default: '20' },
+]
 
-  get(name: string, fallback = ''): string {
-    return this.all(name).at(-1) ?? fallback
-  }
+export const cainjectorFlags = managerFlags
 
-  /** The flags that the program has not read. */
-  unused(): string[] {
-    return [...this.#values.keys()].filter((name) => !this.#known.has(name)).map((name) => `--${name}`)
-  }
+export const webhookFlags: readonly FlagDeclaration[] = [
+  ...managerFlags,
+  { name: 'dynamic-serving-ca-secret-name', type: 'string' },
+  { name: 'dynamic-serving-ca-secret-namespace', type: 'string' },
+  { name: 'dynamic-serving-dns-names', type: 'list' },
+  { name: 'healthz-port', type: 'int', default: '6080' },
+  { name: 'secure-port', type: 'int', default: '6443' },
+]
+
+export const startupCheckFlags: readonly FlagDeclaration[] = [
+  { name: 'interval', type: 'duration' },
+  { name: 'namespace', short: 'n', type: 'string' },
+  { name: 'wait', type: 'duration' },
+]
+
+/** Parses a program's `argv`. The real programs have more flags, so others count as not simulated. Throws FlagError. */
+export function readFlags(
+  declared: readonly FlagDeclaration[],
+  argv: readonly string[],
+): { readonly flags: FlagValues; readonly notSimulated: string[] } {
+  const { values, unknown } = parseFlags(declared, argv.slice(1), { allowUnknown: true })
+  return { flags: values, notSimulated: [...new Set(unknown)] }
 }

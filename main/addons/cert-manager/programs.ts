@@ -1,9 +1,11 @@
 /** The programs of cert-manager's images. Each uses the API as its pod's ServiceAccount. */
+import type { FlagDeclaration } from '../../api/machinery/flags/flag.ts'
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import { runController, type ControllerDefinition } from '../../api/client/controller.ts'
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { leaderElection } from '../../api/client/leader-election.ts'
-import { rateLimitFlags } from '../../api/client/rate-limit.ts'
+import { effectiveRateLimit } from '../../api/client/rate-limit.ts'
 import { textResponse } from '../../kernel/http.ts'
 import type { Process } from '../../kernel/machine.ts'
 import { inClusterClient, tokenPath } from '../../node/network/in-cluster.ts'
@@ -11,30 +13,28 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import type { AddonNode } from '../addon.ts'
 import { injectors } from './cainjector.ts'
 import { certificatesController } from './certificates.ts'
-import { Flags } from './flags.ts'
+import { cainjectorFlags, controllerFlags, readFlags, webhookFlags } from './flags.ts'
 import { ingressShim } from './ingress-shim.ts'
 import { issuersController } from './issuers.ts'
-import { clusterIssuerKind, group, issuerKind } from './kinds.ts'
+import { clusterIssuerKind, issuerKind } from './kinds.ts'
 import { requestsController } from './requests.ts'
 import { startupApiCheck } from './startup-check.ts'
 import { admissionHandler, DynamicAuthority } from './webhook.ts'
 
-type SetUp = (flags: Flags, context: ProcessContext, process: Process) => ControllerDefinition[]
-
-const controllerRateLimit = { qps: 20, burst: 50 }
+type SetUp = (flags: FlagValues, context: ProcessContext, process: Process) => ControllerDefinition[]
 
 const controller: SetUp = (flags, context) => {
-  const namespace = flags.get('cluster-resource-namespace', 'kube-system')
+  const namespace = flags.text('cluster-resource-namespace')
   context.serveHttp(9403, (exchange) => exchange.respond(textResponse(200, 'ok\n', 'text/plain')))
   return [
     issuersController(issuerKind, namespace),
     issuersController(clusterIssuerKind, namespace),
-    certificatesController(flags.get('enable-certificate-owner-ref') === 'true'),
+    certificatesController(flags.bool('enable-certificate-owner-ref')),
     requestsController(namespace),
     ingressShim({
-      name: flags.get('default-issuer-name'),
-      kind: flags.get('default-issuer-kind', 'Issuer'),
-      group: flags.get('default-issuer-group', group),
+      name: flags.text('default-issuer-name'),
+      kind: flags.text('default-issuer-kind'),
+      group: flags.text('default-issuer-group'),
     }),
   ]
 }
@@ -42,27 +42,35 @@ const controller: SetUp = (flags, context) => {
 const cainjector: SetUp = (_, { files }) => injectors(() => files.readText(tokenPath.replace(/token$/, 'ca.crt')))
 
 const webhook: SetUp = (flags, context, process) => {
-  const secretName = flags.get('dynamic-serving-ca-secret-name')
+  const secretName = flags.text('dynamic-serving-ca-secret-name')
   if (!secretName) throw new Error('serving without --dynamic-serving-ca-secret-name is not simulated')
-  const dnsNames = flags.all('dynamic-serving-dns-names').flatMap((names) => names.split(','))
+  const dnsNames = flags.list('dynamic-serving-dns-names')
   const authority = new DynamicAuthority()
-  context.serveHttp(Number(flags.get('secure-port', '6443')), admissionHandler, undefined, {
+  context.serveHttp(flags.int('secure-port'), admissionHandler, undefined, {
     certificateFor: () => authority.servingCertificate(process, dnsNames),
   })
-  context.serveHttp(Number(flags.get('healthz-port', '6080')), (exchange) => {
+  context.serveHttp(flags.int('healthz-port'), (exchange) => {
     const isHealthy = authority.isReady || exchange.request.path.startsWith('/livez')
     exchange.respond(
       isHealthy ? textResponse(200, 'ok\n', 'text/plain') : textResponse(500, 'no serving certificate\n', 'text/plain'),
     )
   })
-  return [authority.controller(flags.get('dynamic-serving-ca-secret-namespace'), secretName)]
+  return [authority.controller(flags.text('dynamic-serving-ca-secret-namespace'), secretName)]
 }
 
 /** With a `lease`, only the elected replica runs the controllers. */
-function manager(node: AddonNode, name: string, setUp: SetUp, lease?: string): Program {
+function manager(
+  node: AddonNode,
+  name: string,
+  declared: readonly FlagDeclaration[],
+  setUp: SetUp,
+  lease?: string,
+): Program {
   return node.podProgram(name, (process, context) => {
-    const flags = new Flags(context.argv)
-    const limit = setUp === controller && rateLimitFlags((flag) => flags.all(flag).at(-1), controllerRateLimit)
+    const { flags, notSimulated } = readFlags(declared, context.argv)
+    const limit =
+      setUp === controller &&
+      effectiveRateLimit({ qps: Number(flags.text('kube-api-qps')), burst: flags.int('kube-api-burst') })
     const client = inClusterClient(context, name, limit ? { limit, journal: process.journal } : undefined)
     const informers = new InformerSet(process, client)
     const controllers = setUp(flags, context, process).map((definition) =>
@@ -84,10 +92,10 @@ function manager(node: AddonNode, name: string, setUp: SetUp, lease?: string): P
         process.journal.info('Started controllers')
       })
     }
-    const namespace = flags.get('leader-election-namespace', 'kube-system')
-    const elects = flags.get('leader-elect') !== 'false'
-    for (const flag of flags.unused()) process.journal.warning(`${flag} is not simulated`)
-    node.warnNotSimulated(context.scope, name, flags.unused())
+    const namespace = flags.text('leader-election-namespace')
+    const elects = flags.bool('leader-elect')
+    for (const flag of notSimulated) process.journal.warning(`${flag} is not simulated`)
+    node.warnNotSimulated(context.scope, name, notSimulated)
     if (!lease || !elects) {
       start()
       return {}
@@ -118,7 +126,7 @@ function manager(node: AddonNode, name: string, setUp: SetUp, lease?: string): P
 
 export function certManagerProgram(node: AddonNode, image: string): Program {
   const name = `cert-manager-${image}`
-  if (image === 'controller') return manager(node, name, controller, name)
-  if (image === 'cainjector') return manager(node, name, cainjector, `${name}-leader-election`)
-  return image === 'webhook' ? manager(node, name, webhook) : startupApiCheck
+  if (image === 'controller') return manager(node, name, controllerFlags, controller, name)
+  if (image === 'cainjector') return manager(node, name, cainjectorFlags, cainjector, `${name}-leader-election`)
+  return image === 'webhook' ? manager(node, name, webhookFlags, webhook) : startupApiCheck
 }

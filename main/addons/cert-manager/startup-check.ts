@@ -1,18 +1,26 @@
-import { parseDuration } from '../../api/machinery/time.ts'
+import { FlagError } from '../../api/machinery/flags/parse.ts'
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import { isNotFound } from '../../api/machinery/status-error.ts'
 import { inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { Flags } from './flags.ts'
+import { readFlags, startupCheckFlags } from './flags.ts'
 import { apiVersion, requestKind, type CertificateRequest } from './kinds.ts'
 import { encode } from './secrets.ts'
 import { newKeyPair } from './webhook.ts'
 
 /** `startupapicheck check api`: waits until a dry run of a CertificateRequest passes through both webhooks. */
 export async function startupApiCheck(context: ProcessContext): Promise<number> {
-  const flags = new Flags(context.argv)
+  let flags: FlagValues
+  try {
+    flags = readFlags(startupCheckFlags, context.argv).flags
+  } catch (error) {
+    if (!(error instanceof FlagError)) throw error
+    await context.stderr.write(`error: ${error.message}\n`)
+    return 1
+  }
   const client = inClusterClient(context, 'startupapicheck')
-  const deadline = context.clock.now() + (parseDuration(flags.get('wait')) ?? 0)
-  const namespace = flags.get('namespace', context.env.get('POD_NAMESPACE') ?? 'default')
+  const deadline = context.clock.now() + flags.duration('wait')
+  const namespace = flags.text('namespace') || (context.env.get('POD_NAMESPACE') ?? 'default')
   const create = (request: string) => {
     const metadata = { name: `cmapichecker-${context.random.suffix(5)}`, namespace }
     const spec = { request: encode(request), issuerRef: { name: 'cmapichecker' } }
@@ -39,7 +47,7 @@ export async function startupApiCheck(context: ProcessContext): Promise<number> 
         : (error as Error).message
       await context.stderr.write(`Not ready: ${cause}\n`)
       if (context.clock.now() >= deadline) return 1
-      await context.sleep(parseDuration(flags.get('interval')) || 5000)
+      await context.sleep(flags.duration('interval') || 5000)
     }
   }
 }
