@@ -33,6 +33,18 @@ const base = ['main/kernel', 'main/api/machinery', 'main/api/generated', topics]
 const api = [...base, 'main/api/kinds', 'main/api/client', 'main/api/cel']
 /** etcd's gRPC messages, shared by the server and etcdctl. */
 const etcdApi = 'main/api/etcd'
+const cliBase = [
+  ...api,
+  ...[
+    'common',
+    'host-paths.node.ts',
+    'host-paths.ts',
+    'host-programs.node.ts',
+    'process-streams.node.ts',
+    'streams.ts',
+    'windows-console.node.ts',
+  ].map((part) => `main/cli/${part}`),
+]
 const addons = [
   ...api,
   ...contracts,
@@ -303,6 +315,24 @@ export const layers: readonly Layer[] = [
     may: [...cluster, 'main/console', 'main/replay', 'main/disk-storage', 'main/cluster-thread'],
     packages: [],
     instead: 'the thread reaches the lab through the messages of thread.ts',
+  },
+  {
+    path: 'main/cli/common',
+    may: cliBase,
+    packages: ['*'],
+    instead: 'shared code imports no command: pass in what it needs',
+  },
+  {
+    path: 'main/cli/kubectl',
+    may: [...cliBase, 'main/cli/kubectl'],
+    packages: ['*'],
+    instead: 'kubectl is an API client: move what it shares with Helm to main/cli/common',
+  },
+  {
+    path: 'main/cli/helm',
+    may: [...cliBase, 'main/cli/helm'],
+    packages: ['*'],
+    instead: 'Helm is an API client: move what it shares with kubectl to main/cli/common',
   },
   {
     path: 'main/cli',

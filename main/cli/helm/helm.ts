@@ -1,6 +1,6 @@
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import type { Flag } from '../../api/machinery/flags/flag.ts'
-import type { Connector, Factory } from '../kubectl/connection/factory.ts'
+import type { Connector, Factory } from '../common/connection/factory.ts'
 import type { Environment, Streams } from '../streams.ts'
 import type { HelmMachine } from './machine.ts'
 import { Cluster } from './release/cluster.ts'

@@ -1,6 +1,6 @@
 import type { RandomSource } from '../../api/machinery/x509/numbers.ts'
 
-/** The node services that Helm needs in addition to kubectl's Connector. Failures throw Errors with Go's messages. */
+/** The node services that Helm needs in addition to the Connector. Failures throw Errors with Go's messages. */
 export interface HelmMachine {
   readonly random: RandomSource
   /** Creates or overwrites a file, and creates its parent directories. */

@@ -1,7 +1,7 @@
 import spawn from 'cross-spawn'
+import type { Captured } from '../common/connection/exec-credentials.ts'
 import type { Environment } from '../streams.ts'
-import { CliError } from './cli-error.ts'
-import type { Captured } from './local-machine.ts'
+import { CliError } from '../common/cli-error.ts'
 
 export function capture(
   environment: Environment,

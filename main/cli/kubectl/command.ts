@@ -1,7 +1,8 @@
+import type { KubectlConnector } from './connector.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import type { Flag } from '../../api/machinery/flags/flag.ts'
 import type { Environment, Streams } from '../streams.ts'
-import type { Factory } from './connection/factory.ts'
+import type { Factory } from '../common/connection/factory.ts'
 
 /** A kubectl command. Each has a file in `commands/`, and gets its streams and clients through CommandContext. */
 export interface Command {
@@ -44,5 +45,5 @@ export interface CommandContext {
   readonly streams: Streams
   readonly environment: Environment
   /** Provides the kubeconfig and the API clients, loading each on first use. */
-  readonly factory: Factory
+  readonly factory: Factory<KubectlConnector>
 }

@@ -5,7 +5,7 @@ import spawn from 'cross-spawn'
 import { nativeFileName } from '../host-paths.node.ts'
 import { findProgram } from '../host-programs.node.ts'
 import type { Environment } from '../streams.ts'
-import { CliError } from './cli-error.ts'
+import { CliError } from '../common/cli-error.ts'
 import type { Difference } from './local-machine.ts'
 
 /**

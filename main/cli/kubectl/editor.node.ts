@@ -3,7 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Environment } from '../streams.ts'
-import { CliError } from './cli-error.ts'
+import { CliError } from '../common/cli-error.ts'
 import type { EditedFile } from './local-machine.ts'
 import { randomInt } from 'node:crypto'
 

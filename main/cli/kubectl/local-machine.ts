@@ -1,6 +1,7 @@
+import type { ProgramRunner } from '../common/connection/exec-credentials.ts'
 import type { TarEntry } from '../../kernel/tar/header.ts'
 import type { CommandContext } from './command.ts'
-import type { ApiProxy, ApiProxyOptions } from './connection/api-proxy.ts'
+import type { ApiProxy, ApiProxyOptions } from './api-proxy.ts'
 import type { ForwardedPort } from './pods/forwarded-ports.ts'
 
 /** The local side of `kubectl cp`. */
@@ -29,13 +30,8 @@ export interface Difference {
   readonly after?: string
 }
 
-export interface Captured {
-  readonly code: number
-  readonly output: string
-}
-
 /** The host operations that kubectl needs, other than reading files. Failures throw CliError. */
-export interface LocalMachine {
+export interface LocalMachine extends ProgramRunner {
   /** Returns a random name suffix, like upstream's utilrand.String. */
   randomSuffix(length: number): string
   /** Opens the text in the user's editor (KUBE_EDITOR, EDITOR or vi), in a file with the given extension. */
@@ -46,15 +42,6 @@ export interface LocalMachine {
    * Runs the plugin whose name matches the most leading arguments. Returns its exit code, or undefined if none matches.
    */
   plugin(words: readonly string[], leastWords: number): Promise<number | undefined>
-  /**
-   * Runs a program with extra environment variables and captures its stdout. Returns undefined if the program is not
-   * found.
-   */
-  capture(
-    argv: readonly string[],
-    variables: Readonly<Record<string, string>>,
-    interactive: boolean,
-  ): Promise<Captured | undefined>
   /** Writes a text file, creating parent folders. */
   writeFile(path: string, text: string): Promise<void>
   download(url: string): Promise<Uint8Array>

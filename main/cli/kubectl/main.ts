@@ -1,18 +1,18 @@
 import { randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, promises as fs, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
+import type { KubectlConnector } from './connector.ts'
 import { renamePathSync } from '../../kernel/busy-files.node.ts'
 import type { Environment } from '../streams.ts'
 import { processEnvironment, processStreams } from '../process-streams.node.ts'
-import { CliError } from './cli-error.ts'
+import { CliError } from '../common/cli-error.ts'
 import { rootCommand } from './commands/root.ts'
-import type { ConfigFiles } from './config/load.ts'
-import { configStore } from './config/store.ts'
-import type { Connector } from './connection/factory.ts'
-import { HttpsTransport } from './connection/https-transport.node.ts'
+import type { ConfigFiles } from '../common/config/load.ts'
+import { configStore } from '../common/config/store.ts'
+import { HttpsTransport } from '../common/connection/https-transport.node.ts'
 import { localMachine } from './local-machine.node.ts'
 import { runKubectl } from './run.ts'
-import { withPauseNotice } from './connection/pause-notice.node.ts'
+import { withPauseNotice } from '../common/connection/pause-notice.node.ts'
 
 /** The entry point of `orrery kubectl`, and of `kubectl` in the lab's terminal. */
 export async function main(argv: readonly string[]): Promise<number> {
@@ -41,13 +41,16 @@ const configFiles: ConfigFiles = {
 }
 
 /**
- * Creates a Connector on the host's files and sockets. Relative paths start at the environment's working folder, and
+ * Creates a KubectlConnector on the host's files and sockets. Relative paths start at the environment's working folder, and
  * `close` closes all connections.
  */
-export function nodeConnector(environment: Environment): { readonly connector: Connector; readonly close: () => void } {
+export function nodeConnector(environment: Environment): {
+  readonly connector: KubectlConnector
+  readonly close: () => void
+} {
   const transports: HttpsTransport[] = []
   const at = (path: string): string => resolve(environment.workingFolder, path)
-  const connector: Connector = {
+  const connector: KubectlConnector = {
     machine: localMachine(environment),
     session: randomUUID(),
     ...configStore(environment, configFiles),
@@ -57,7 +60,7 @@ export function nodeConnector(environment: Environment): { readonly connector: C
       return withPauseNotice(transport, (text) => process.stderr.write(text))
     },
     webSocket: async (access, path, protocols, headers) =>
-      (await import('./connection/web-socket.node.ts')).openWebSocket(access, path, protocols, headers),
+      (await import('../common/connection/web-socket.node.ts')).openWebSocket(access, path, protocols, headers),
     readFile: (path) => fs.readFile(at(path)).catch(() => readFileNow(at(path), path)),
     readFileNow: (path) => readFileNow(at(path), path),
     kindOfPath: (path) => {

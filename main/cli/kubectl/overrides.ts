@@ -1,8 +1,8 @@
+import { definitionOf } from '../common/built-in-schema.ts'
 import type { JsonObject } from '../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
-import { CliError } from './cli-error.ts'
+import { CliError } from '../common/cli-error.ts'
 import type { CommandContext } from './command.ts'
-import { definitionOf } from './typed.ts'
 
 /** Applies --overrides to the object, with the patch type from --override-type. */
 export async function overridden({ flags }: CommandContext, object: KubeObject): Promise<KubeObject> {

@@ -2,7 +2,7 @@ import { accessSync, constants, readdirSync } from 'node:fs'
 import { delimiter, join, parse } from 'node:path'
 import spawn from 'cross-spawn'
 import { hasProgramExtension } from '../host-programs.node.ts'
-import { CliError } from './cli-error.ts'
+import { CliError } from '../common/cli-error.ts'
 
 export interface Plugin {
   readonly path: string

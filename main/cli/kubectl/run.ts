@@ -1,13 +1,14 @@
+import type { KubectlConnector } from './connector.ts'
 import { FlagError } from '../../api/machinery/flags/parse.ts'
-import { parseCommandFlags } from './flags.ts'
+import { parseCommandFlags } from '../common/flags.ts'
 import { FlagValues } from '../../api/machinery/flags/values.ts'
 import { StatusError } from '../../api/machinery/status-error.ts'
 import type { Environment, Streams } from '../streams.ts'
-import { CliError, ManyErrors, UsageError, usageError } from './cli-error.ts'
+import { CliError, ManyErrors, UsageError, usageError } from '../common/cli-error.ts'
 import type { Command } from './command.ts'
-import { Factory, type Connector } from './connection/factory.ts'
-import { ConnectionError } from './connection/connection-error.ts'
-import { globalFlags, ignoredFlags, requestTimeoutMs } from './global-flags.ts'
+import { Factory } from '../common/connection/factory.ts'
+import { ConnectionError } from '../common/connection/connection-error.ts'
+import { globalFlags, ignoredFlags, requestTimeoutMs } from '../common/global-flags.ts'
 import { helpText } from './help.ts'
 import { statusErrorText } from './status-error-text.ts'
 
@@ -17,7 +18,7 @@ export async function runKubectl(
   argv: readonly string[],
   streams: Streams,
   environment: Environment,
-  connect: Connector,
+  connect: KubectlConnector,
 ): Promise<number> {
   let failureCode = 0
   try {
@@ -100,7 +101,11 @@ function printHelp(root: Command, words: readonly string[], streams: Streams): n
 }
 
 /** Runs a plugin if no built-in command matches. Returns its exit code, or undefined if no plugin ran. */
-async function pluginCode(root: Command, argv: readonly string[], { machine }: Connector): Promise<number | undefined> {
+async function pluginCode(
+  root: Command,
+  argv: readonly string[],
+  { machine }: KubectlConnector,
+): Promise<number | undefined> {
   const [first, second = '-'] = argv
   if (first === undefined || first.startsWith('-') || first === 'help') return undefined
   const own = root.subcommands?.find(({ name, aliases }) => name === first || aliases?.includes(first))

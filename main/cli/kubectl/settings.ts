@@ -1,9 +1,9 @@
 /** Flags shared by the commands that modify objects, and their parsers. */
 import { parseBool } from '../../api/machinery/go-strconv.ts'
 import type { Flag } from '../../api/machinery/flags/flag.ts'
-import { CliError } from './cli-error.ts'
+import { CliError } from '../common/cli-error.ts'
 import type { CommandContext } from './command.ts'
-import { klogLine } from './klog.ts'
+import { klogLine } from '../common/klog.ts'
 
 export type DryRun = 'none' | 'client' | 'server'
 

@@ -1,17 +1,8 @@
+import { definitionOf } from '../common/built-in-schema.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
-import { definitionNames, schemaOf, type Definition, type SchemaType } from '../../api/machinery/schema.ts'
+import type { Definition, SchemaType } from '../../api/machinery/schema.ts'
 import { isObject, type JsonObject } from '../../api/machinery/json-value.ts'
 import { asStruct } from './printing/go-json.ts'
-
-/** Returns the schema of a built-in kind, or undefined for a custom resource. */
-export function definitionOf(apiVersion: string, kind: string): Definition | undefined {
-  const [group, version] = apiVersion.includes('/') ? (apiVersion.split('/') as [string, string]) : ['core', apiVersion]
-  const known = group.split('.')[0]!
-  const name = definitionNames().find(
-    (candidate) => candidate.endsWith(`.${known}.${version}.${kind}`) && candidate.startsWith('io.k8s.'),
-  )
-  return name ? schemaOf(name) : undefined
-}
 
 /**
  * Reorders an object's fields to match upstream's Go struct (kind before apiVersion), as commands that use typed

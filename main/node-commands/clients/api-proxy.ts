@@ -1,11 +1,11 @@
-import { CliError } from '../../cli/kubectl/cli-error.ts'
+import { CliError } from '../../cli/common/cli-error.ts'
 import {
   decodedPath,
   endToEndHeaders,
   proxyRejection,
   type ApiProxy,
   type ApiProxyOptions,
-} from '../../cli/kubectl/connection/api-proxy.ts'
+} from '../../cli/kubectl/api-proxy.ts'
 import { textResponse, type ServerExchange } from '../../kernel/http.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { freeEndpoint, hostLink, type PublishPort } from './listening.ts'

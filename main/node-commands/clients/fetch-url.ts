@@ -1,5 +1,5 @@
-import { CliError } from '../../cli/kubectl/cli-error.ts'
-import { ConnectionError } from '../../cli/kubectl/connection/connection-error.ts'
+import { CliError } from '../../cli/common/cli-error.ts'
+import { ConnectionError } from '../../cli/common/connection/connection-error.ts'
 import { routerAddress } from '../../api/machinery/internet.ts'
 import { refusalLine } from '../../kernel/downloads.ts'
 import { DialError } from '../../kernel/network/connection.ts'

@@ -1,7 +1,7 @@
 import { sha256 } from '../../api/machinery/sha256.ts'
 import type { HelmMachine } from '../../cli/helm/machine.ts'
 import { runHelm } from '../../cli/helm/run.ts'
-import { configStore } from '../../cli/kubectl/config/store.ts'
+import { configStore } from '../../cli/common/config/store.ts'
 import { refusalLine } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
 import { statusText } from '../../node/runtime/http/http1.ts'

@@ -1,4 +1,4 @@
-import type { ServerAccess } from '../../cli/kubectl/config/kubeconfig.ts'
+import type { ServerAccess } from '../../cli/common/config/kubeconfig.ts'
 import { hostPort } from '../../kernel/network/connection.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'

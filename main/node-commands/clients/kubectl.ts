@@ -1,4 +1,4 @@
-import type { Connector } from '../../cli/kubectl/connection/factory.ts'
+import type { KubectlConnector } from '../../cli/kubectl/connector.ts'
 import type { Host } from '../host/host.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { serveApiProxy } from './api-proxy.ts'
@@ -47,7 +47,7 @@ export function connectorOf(
   host: Host,
   publish: PublishPort | undefined,
   configStore: typeof Whole.configStore,
-): Connector {
+): KubectlConnector {
   const environment = environmentOf(context)
   const { config, ...files } = localFiles(context)
   const store = configStore(environment, config)

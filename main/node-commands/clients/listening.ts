@@ -1,4 +1,4 @@
-import { CliError } from '../../cli/kubectl/cli-error.ts'
+import { CliError } from '../../cli/common/cli-error.ts'
 import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
 import { startedByUser } from '../host/login-files.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'

@@ -1,11 +1,11 @@
-import type { ConfigFiles } from '../../cli/kubectl/config/load.ts'
-import type { Connector } from '../../cli/kubectl/connection/factory.ts'
+import type { KubectlConnector } from '../../cli/kubectl/connector.ts'
+import type { ConfigFiles } from '../../cli/common/config/load.ts'
 import { absolutePath } from '../../node/runtime/files/path.ts'
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
 
-type Files = Pick<Connector, 'readFile' | 'readFileNow' | 'kindOfPath' | 'listFiles' | 'plainFiles'> & {
+type Files = Pick<KubectlConnector, 'readFile' | 'readFileNow' | 'kindOfPath' | 'listFiles' | 'plainFiles'> & {
   readonly config: ConfigFiles
 }
 

@@ -1,4 +1,4 @@
-import { CliError } from '../../cli/kubectl/cli-error.ts'
+import { CliError } from '../../cli/common/cli-error.ts'
 import type { LocalMachine } from '../../cli/kubectl/local-machine.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { fetchUrl } from './fetch-url.ts'

@@ -1,4 +1,4 @@
-import { CliError } from '../../cli/kubectl/cli-error.ts'
+import { CliError } from '../../cli/common/cli-error.ts'
 import type { LocalTree } from '../../cli/kubectl/local-machine.ts'
 import type { TarEntry } from '../../kernel/tar/header.ts'
 import { FileError } from '../../node/file-error.ts'

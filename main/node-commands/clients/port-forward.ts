@@ -1,4 +1,4 @@
-import { CliError } from '../../cli/kubectl/cli-error.ts'
+import { CliError } from '../../cli/common/cli-error.ts'
 import type { CommandContext } from '../../cli/kubectl/command.ts'
 import type { ForwardedPort } from '../../cli/kubectl/pods/forwarded-ports.ts'
 import type { Streams } from '../../cli/streams.ts'

@@ -1,10 +1,10 @@
+import { readBody } from '../../cli/common/connection/responses.ts'
 import type { Status } from '../../api/generated/types.ts'
 import { StatusError } from '../../api/machinery/status-error.ts'
-import { CliError } from '../../cli/kubectl/cli-error.ts'
-import type { ServerAccess } from '../../cli/kubectl/config/kubeconfig.ts'
-import { ConnectionError, connectionErrorText } from '../../cli/kubectl/connection/connection-error.ts'
-import type { WebSocketConnection } from '../../cli/kubectl/connection/web-socket.ts'
-import { readBody } from '../../cli/kubectl/resources/requests.ts'
+import { CliError } from '../../cli/common/cli-error.ts'
+import type { ServerAccess } from '../../cli/common/config/kubeconfig.ts'
+import { ConnectionError, connectionErrorText } from '../../cli/common/connection/connection-error.ts'
+import type { WebSocketConnection } from '../../cli/common/connection/web-socket.ts'
 import { channelProtocols, decodeChannel, encodeChannel } from '../../control-plane/apiserver/streams/channel-frames.ts'
 import {
   HttpClient,

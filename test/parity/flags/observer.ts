@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { FlagValues } from '../../../main/api/machinery/flags/values.ts'
-import { globalFlags } from '../../../main/cli/kubectl/global-flags.ts'
+import { globalFlags } from '../../../main/cli/common/global-flags.ts'
 import { nodeConnector } from '../../../main/cli/kubectl/main.ts'
 import { processEnvironment } from '../../../main/cli/process-streams.node.ts'
 import { normalise } from '../normalise.ts'

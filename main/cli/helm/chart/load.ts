@@ -1,7 +1,7 @@
 import { splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import { isMap } from '../../../api/machinery/go-template/values.ts'
 import { decodeBytes } from '../../../kernel/byte-text.ts'
-import { fileText } from '../../kubectl/file-text.ts'
+import { fileText } from '../../common/file-text.ts'
 import { globMatcher } from '../glob.ts'
 import type { Helm } from '../helm.ts'
 import { parseVersion } from '../semver.ts'

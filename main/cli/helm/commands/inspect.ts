@@ -1,6 +1,6 @@
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import { LinearRegExp } from '../../../api/machinery/linear-regexp.ts'
-import { align } from '../../kubectl/printing/tab-writer.ts'
+import { align } from '../../common/tab-writer.ts'
 import { computeValues } from '../chart/coalesce.ts'
 import { bool, text, type Helm, type HelmCommand } from '../helm.ts'
 import { hooksText, outputFlag, printAs, statusText, table, timeText } from '../output.ts'

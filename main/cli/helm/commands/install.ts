@@ -1,6 +1,6 @@
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import { decodeBytes } from '../../../kernel/byte-text.ts'
-import { ConnectionError } from '../../kubectl/connection/connection-error.ts'
+import { ConnectionError } from '../../common/connection/connection-error.ts'
 import { offlineCapabilities } from '../chart/built-in-objects.ts'
 import { crdsOf, type Chart } from '../chart/chart.ts'
 import { computeValues, fillMap } from '../chart/coalesce.ts'

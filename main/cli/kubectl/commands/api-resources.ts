@@ -1,11 +1,11 @@
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 import { asStruct, printJson } from '../printing/go-json.ts'
 import { printYaml } from '../printing/go-yaml.ts'
 import { printKyaml } from '../printing/kyaml.ts'
 import { unknownFormat } from '../printing/output.ts'
-import { TabWriter } from '../printing/tab-writer.ts'
-import { groupVersionOf, typeName, type ApiResource } from '../resources/mapper.ts'
+import { TabWriter } from '../../common/tab-writer.ts'
+import { groupVersionOf, typeName, type ApiResource } from '../../common/connection/mapper.ts'
 
 export const apiResourcesCommand: Command = {
   name: 'api-resources',

@@ -1,6 +1,6 @@
-import { usageError } from '../cli-error.ts'
+import { usageError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
-import { groupVersionOf } from '../resources/mapper.ts'
+import { groupVersionOf } from '../../common/connection/mapper.ts'
 
 export const apiVersionsCommand: Command = {
   name: 'api-versions',

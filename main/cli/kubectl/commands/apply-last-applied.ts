@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 import { configurationOf, lastAppliedAnnotation } from '../last-applied.ts'
 import { printJson } from '../printing/go-json.ts'

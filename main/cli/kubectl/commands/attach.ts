@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/types.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { attachablePod, namedObject } from '../pods/choose-pod.ts'
 import { containerOrDefault } from '../pods/containers.ts'

@@ -1,6 +1,6 @@
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { createObject, deleteObject, objectPath } from '../resources/objects.ts'

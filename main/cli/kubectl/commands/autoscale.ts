@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 import { saveConfiguration } from '../last-applied.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { objectPath } from '../resources/objects.ts'

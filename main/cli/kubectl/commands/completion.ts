@@ -1,4 +1,4 @@
-import { CliError, usageError } from '../cli-error.ts'
+import { CliError, usageError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 
 /** `kubectl completion` prints a shell script that calls `kubectl __complete` on each Tab. */

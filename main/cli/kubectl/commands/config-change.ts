@@ -1,5 +1,5 @@
 import { parseBool } from '../../../api/machinery/go-strconv.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import {
   entriesOf,
@@ -10,7 +10,7 @@ import {
   type KubeConfig,
   type NamedUser,
   type Section,
-} from '../config/kubeconfig.ts'
+} from '../../common/config/kubeconfig.ts'
 import { helpText } from '../help.ts'
 import { decodeBase64, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { pathsOf } from '../../host-paths.ts'

@@ -1,4 +1,4 @@
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import {
   deleteClusterCommand,
@@ -9,11 +9,11 @@ import {
   setPropertyCommand,
   unsetPropertyCommand,
 } from './config-change.ts'
-import { canonicalConfig, entriesOf, fieldsOf, withEntry, type KubeConfig } from '../config/kubeconfig.ts'
+import { canonicalConfig, entriesOf, fieldsOf, withEntry, type KubeConfig } from '../../common/config/kubeconfig.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { asStruct } from '../printing/go-json.ts'
 import { objectFormats, objectOutputFlags, objectPrinter } from '../printing/output.ts'
-import { TabWriter } from '../printing/tab-writer.ts'
+import { TabWriter } from '../../common/tab-writer.ts'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 
 const redacted = 'DATA+OMITTED'

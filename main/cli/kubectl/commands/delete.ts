@@ -1,6 +1,6 @@
 import { parseBool } from '../../../api/machinery/go-strconv.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError, throwCollected } from '../cli-error.ts'
+import { CliError, throwCollected } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { rawPath, sendRaw } from '../resources/raw.ts'
 import { nameOf } from '../printing/output.ts'

@@ -1,5 +1,5 @@
 import { StatusError } from '../../../api/machinery/status-error.ts'
-import { CliError, throwCollected } from '../cli-error.ts'
+import { CliError, throwCollected } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import type { DescribeContext } from '../describe/describer.ts'
 import { filenameFlags } from '../resources/selection.ts'

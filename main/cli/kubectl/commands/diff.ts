@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError, usageError } from '../cli-error.ts'
+import { CliError, usageError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import type { Difference } from '../local-machine.ts'
 import { compactJson } from '../printing/go-json.ts'

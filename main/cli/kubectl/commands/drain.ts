@@ -1,7 +1,7 @@
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
-import { CliError, usageError } from '../cli-error.ts'
+import { CliError, usageError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { deleteObject, listObjects, objectPath, patchObject, readObject, type Target } from '../resources/objects.ts'
 import { requestJson } from '../resources/requests.ts'

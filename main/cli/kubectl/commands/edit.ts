@@ -1,7 +1,8 @@
+import { definitionOf } from '../../common/built-in-schema.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { saveConfiguration } from '../last-applied.ts'
 import { compactJson } from '../printing/go-json.ts'
@@ -11,7 +12,6 @@ import { filenameFlags, missingTypesText } from '../resources/selection.ts'
 import { collectInfos, fetchTarget, type Info } from '../resources/visit.ts'
 import { fieldManagerFlag, saveConfigFlag, validateFlag, validationOf } from '../settings.ts'
 import { editUntilSaved } from './edit-session.ts'
-import { definitionOf } from '../typed.ts'
 import { recorded, recordFlag } from '../record.ts'
 
 /** `kubectl edit` opens objects in the user's editor, and sends the changes as patches. */

@@ -1,4 +1,4 @@
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 import { requestJson } from '../resources/requests.ts'
 

@@ -1,6 +1,6 @@
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { saveConfiguration } from '../last-applied.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'

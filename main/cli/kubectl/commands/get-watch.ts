@@ -1,10 +1,10 @@
+import { statusErrorOf } from '../../common/connection/responses.ts'
 import { escapeFieldValue } from '../../../api/machinery/fields.ts'
 import type { KubeObject, WatchEventType } from '../../../api/machinery/object.ts'
 import { isNotFound, StatusError } from '../../../api/machinery/status-error.ts'
 import type { Table } from '../../../api/machinery/table.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
-import { statusErrorOf } from '../resources/requests.ts'
 import type { Selection } from '../resources/selection.ts'
 import { fetchObjects, fetchTable, pathOf, plainTable, tableAccept, tablePrinter } from './get-fetch.ts'
 

@@ -1,11 +1,11 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import type { Table } from '../../../api/machinery/table.ts'
-import { CliError, ManyErrors, throwCollected } from '../cli-error.ts'
+import { CliError, ManyErrors, throwCollected } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { objectPrinter, outputFlags } from '../printing/output.ts'
 import { printResponse } from '../resources/requests.ts'
-import type { ApiResource } from '../resources/mapper.ts'
+import type { ApiResource } from '../../common/connection/mapper.ts'
 import { rawPath } from '../resources/raw.ts'
 import { filenameFlags, selectionsOf, type Selection } from '../resources/selection.ts'
 import {

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/types.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
-import { CliError, usageError } from '../cli-error.ts'
+import { CliError, usageError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { byLogging, namedObject, podSelectorOf, sortedPods } from '../pods/choose-pod.ts'
 import { containerForLogs } from '../pods/containers.ts'

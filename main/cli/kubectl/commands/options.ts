@@ -1,5 +1,5 @@
 import type { Command } from '../command.ts'
-import { globalFlags } from '../global-flags.ts'
+import { globalFlags } from '../../common/global-flags.ts'
 import { flagText } from '../help.ts'
 
 export const optionsCommand: Command = {

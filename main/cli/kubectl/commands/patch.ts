@@ -1,8 +1,9 @@
+import { definitionOf } from '../../common/built-in-schema.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { compactJson } from '../printing/go-json.ts'
 import { objectFormats, objectOutputFlags, objectPrinter, operationPrinter } from '../printing/output.ts'
@@ -10,8 +11,7 @@ import { patchObject, patchTypes, type PatchKind } from '../resources/objects.ts
 import { filenameFlags, missingTypesText } from '../resources/selection.ts'
 import { fetchTarget, visitInfos } from '../resources/visit.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag } from '../settings.ts'
-import { definitionOf } from '../typed.ts'
-import { fileLines } from '../file-text.ts'
+import { fileLines } from '../../common/file-text.ts'
 import { recordFlag, recordPatch } from '../record.ts'
 
 export const patchCommand: Command = {

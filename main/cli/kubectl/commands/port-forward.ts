@@ -1,4 +1,4 @@
-import { CliError, usageError } from '../cli-error.ts'
+import { CliError, usageError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 import { attachablePod, namedObject } from '../pods/choose-pod.ts'
 import { forwardedPorts } from '../pods/forwarded-ports.ts'
@@ -37,7 +37,7 @@ export const portForwardCommand: Command = {
     if (machine.forwardPorts) return machine.forwardPorts(context, path, forwarded).then(() => 0)
     const [{ forwardPorts }, { openPortForward }] = await Promise.all([
       import('../pods/port-forwarder.node.ts'),
-      import('../connection/spdy-connection.node.ts'),
+      import('../../common/connection/spdy-connection.node.ts'),
     ])
     await forwardPorts({
       tunnel: await openPortForward(await factory.credentials(), path, factory.upgradeHeaders()),

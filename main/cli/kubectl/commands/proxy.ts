@@ -1,4 +1,4 @@
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 
 /** `kubectl proxy` serves the API on a local port. Static files (--www) are not implemented. */
@@ -44,7 +44,7 @@ export const proxyCommand: Command = {
   ],
   async run({ flags, factory, streams }) {
     const serveApiProxy =
-      factory.connector.machine.serveApiProxy ?? (await import('../connection/api-proxy.node.ts')).serveApiProxy
+      factory.connector.machine.serveApiProxy ?? (await import('../api-proxy.node.ts')).serveApiProxy
     const { perlPattern } = await import('../../../api/machinery/linear-regexp.ts')
     const patterns = (name: string): RegExp[] =>
       flags

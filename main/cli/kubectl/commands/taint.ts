@@ -1,6 +1,6 @@
 import { isLabelValue, isQualifiedName } from '../../../api/machinery/names.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError, usageError } from '../cli-error.ts'
+import { CliError, usageError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { patchObject } from '../resources/objects.ts'

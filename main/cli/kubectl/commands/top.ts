@@ -1,10 +1,10 @@
 import type { Node, Pod } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { floatOf, parseQuantity } from '../../../api/machinery/quantity.ts'
-import { CliError, usageError } from '../cli-error.ts'
+import { CliError, usageError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
-import { TabWriter } from '../printing/tab-writer.ts'
-import { aggregated } from '../resources/mapper.ts'
+import { TabWriter } from '../../common/tab-writer.ts'
+import { aggregated } from '../../common/connection/mapper.ts'
 import { requestJson } from '../resources/requests.ts'
 
 /** `kubectl top` shows usage from the Metrics API (metrics.k8s.io). */

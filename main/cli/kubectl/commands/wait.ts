@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError, ManyErrors, throwCollected } from '../cli-error.ts'
+import { CliError, ManyErrors, throwCollected } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { findAll, relaxedPath, valueText } from '../printing/json-path.ts'

@@ -1,5 +1,5 @@
 import type { CommandContext } from '../command.ts'
-import { typeName } from '../resources/mapper.ts'
+import { typeName } from '../../common/connection/mapper.ts'
 import { requestJson } from '../resources/requests.ts'
 import { objectPath } from '../resources/objects.ts'
 

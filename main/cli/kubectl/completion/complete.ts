@@ -1,10 +1,10 @@
-import { parseCommandFlags } from '../flags.ts'
+import { parseCommandFlags } from '../../common/flags.ts'
 import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
-import { globalFlags } from '../global-flags.ts'
-import { Factory } from '../connection/factory.ts'
+import { globalFlags } from '../../common/global-flags.ts'
+import { Factory } from '../../common/connection/factory.ts'
 import { completeArgument, completeFlag, directives, type Completion } from './candidates.ts'
 
 const directiveNames: Readonly<Record<number, string>> = {

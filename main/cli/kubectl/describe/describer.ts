@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { CommandContext } from '../command.ts'
 import { requestJson } from '../resources/requests.ts'
-import type { ApiResource } from '../resources/mapper.ts'
+import type { ApiResource } from '../../common/connection/mapper.ts'
 
 /** The context that a describer receives along with the object. */
 export interface DescribeContext {

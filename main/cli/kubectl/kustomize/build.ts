@@ -2,7 +2,7 @@ import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import { splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import type { HostPaths } from '../../host-paths.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import { hashSuffix } from '../commands/create/hash-suffix.ts'
 import { printYaml } from '../printing/go-yaml.ts'
 import { generate } from './generators.ts'
@@ -17,7 +17,7 @@ import { readYaml } from './read-yaml.ts'
 import { isRemote } from './remote.ts'
 import { identitiesOf, idText, kindOf, metadataOf, typeText, withMetadata, type Resource } from './resource.ts'
 import { Vars } from './vars.ts'
-import { fileLines } from '../file-text.ts'
+import { fileLines } from '../../common/file-text.ts'
 
 /** The file system interface of a kustomize build. Paths are absolute. */
 export interface BuildFiles {

@@ -1,8 +1,8 @@
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import { identitiesOf, kindOf, type Resource } from './resource.ts'
-import { envFileLines } from '../file-text.ts'
+import { envFileLines } from '../../common/file-text.ts'
 
 export interface GeneratorOptions {
   readonly labels?: Readonly<Record<string, string>>

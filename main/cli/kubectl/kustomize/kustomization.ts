@@ -1,7 +1,7 @@
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import { readYaml } from './read-yaml.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { Generator, GeneratorOptions } from './generators.ts'
 import type { ImageChange } from './images.ts'
 import type { Patch } from './patches.ts'

@@ -1,5 +1,5 @@
 import { isObject } from '../../../api/machinery/json-value.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import { changeAt, templatePaths } from './paths.ts'
 import { groupVersionOf, identitiesOf, kindOf, typeText, type Resource } from './resource.ts'
 

@@ -1,6 +1,6 @@
 import type { ContainerStatus, Pod } from '../../../api/generated/types.ts'
 import { attachToPod, type AttachOptions } from '../commands/attach.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import { watchUntil } from '../resources/watch-until.ts'
 import { readLog } from './log-stream.ts'

@@ -3,9 +3,9 @@ import { formatSelector, selectorFromSet, selectorOf } from '../../../api/machin
 import { isPodReady, podCondition } from '../../../api/machinery/pod.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { timeOr0 } from '../../../api/machinery/time.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
-import type { ApiResource } from '../resources/mapper.ts'
+import type { ApiResource } from '../../common/connection/mapper.ts'
 import { requestJson } from '../resources/requests.ts'
 import { fetchTarget, type Info } from '../resources/visit.ts'
 

@@ -1,6 +1,6 @@
 import type { Container, Pod } from '../../../api/generated/types.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 
 const defaultContainerAnnotation = 'kubectl.kubernetes.io/default-container'
 

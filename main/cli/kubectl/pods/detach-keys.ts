@@ -1,4 +1,4 @@
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { SessionStreams } from './session.ts'
 
 /** Parses a key sequence such as `ctrl-p,ctrl-q` or `a,ctrl-x` into bytes. */

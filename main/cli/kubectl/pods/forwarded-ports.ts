@@ -1,7 +1,7 @@
 import type { Pod, Service } from '../../../api/generated/types.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 
 /** A local port and the pod port that it forwards to. A `local` of 0 lets the system choose. */
 export interface ForwardedPort {

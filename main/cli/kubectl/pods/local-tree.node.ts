@@ -2,7 +2,7 @@ import { chmod, lstat, mkdir, readdir, readFile, readlink, stat, writeFile } fro
 import { basename, dirname, join, posix } from 'node:path'
 import type { TarEntry } from '../../../kernel/tar/header.ts'
 import { nativeFileName, nativePaths } from '../../host-paths.node.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 
 /** Reads a local file or folder as tar entries rooted at `name`. Throws CliError if the path does not exist. */
 export async function localEntries(path: string, shown: string, name: string): Promise<TarEntry[]> {

@@ -1,9 +1,9 @@
+import { readBody } from '../../common/connection/responses.ts'
 import { joinBytes } from '../../../kernel/bytes.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
-import { readBody } from '../resources/requests.ts'
 
 export interface LogRequest {
   readonly path: string

@@ -1,7 +1,7 @@
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net'
 import type { Environment, Streams } from '../../streams.ts'
-import { CliError } from '../cli-error.ts'
-import type { SpdyConnection } from '../connection/spdy-connection.node.ts'
+import { CliError } from '../../common/cli-error.ts'
+import type { SpdyConnection } from '../../common/connection/spdy-connection.node.ts'
 import type { ForwardedPort } from './forwarded-ports.ts'
 
 interface ForwardOptions {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { WebSocketConnection } from '../connection/web-socket.ts'
+import type { WebSocketConnection } from '../../common/connection/web-socket.ts'
 import { runScripted } from '../testing/scripted.ts'
 import { detachable, parseDetachKeys } from './detach-keys.ts'
 

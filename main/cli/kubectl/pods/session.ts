@@ -2,9 +2,9 @@
 import { parseJson } from '../../../api/machinery/codec/json.ts'
 import type { Status } from '../../../api/generated/types.ts'
 import type { Streams } from '../../streams.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
-import type { WebSocketConnection } from '../connection/web-socket.ts'
+import type { WebSocketConnection } from '../../common/connection/web-socket.ts'
 
 /** Newest first. Only v5 can close standard input separately. */
 const sessionProtocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io'] as const

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import { findAll, relaxedPath, valueText, type JsonPathTemplate } from './json-path.ts'
-import { TabWriter } from './tab-writer.ts'
+import { TabWriter } from '../../common/tab-writer.ts'
 
 /** The printer for `-o custom-columns=NAME:.metadata.name,…`. */
 export function customColumns(spec: string, noHeaders: boolean): (objects: readonly KubeObject[]) => string {

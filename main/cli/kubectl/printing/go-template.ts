@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { decodeBase64 } from '../../../api/machinery/codec/base64.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import { GoTemplate } from '../../../api/machinery/go-template/execute.ts'
 import type { TemplateFunction } from '../../../api/machinery/go-template/functions.ts'
 import { isMap, valueText } from '../../../api/machinery/go-template/values.ts'

@@ -1,4 +1,4 @@
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import { compactJson, printJson } from './go-json.ts'
 
 /**

@@ -1,7 +1,7 @@
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import { sprintf } from '../../../api/machinery/go-template/sprintf.ts'
 import type { DryRun } from '../settings.ts'
@@ -11,7 +11,7 @@ import { inheritStructOrder, printJson } from './go-json.ts'
 import { printYaml } from './go-yaml.ts'
 import { printKyaml } from './kyaml.ts'
 import { compileJsonPath, printJsonPath, type JsonPathTemplate } from './json-path.ts'
-import { fileLines, fileText } from '../file-text.ts'
+import { fileLines, fileText } from '../../common/file-text.ts'
 
 export const objectFormats: readonly string[] = [
   'go-template',

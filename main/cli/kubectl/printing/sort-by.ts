@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { TableRow } from '../../../api/machinery/table.ts'
 import { parseQuantity, compareQuantities } from '../../../api/machinery/quantity.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import { findAll, relaxedPath } from './json-path.ts'
 
 /** Implements --sort-by: a stable sort by one JSONPath. Objects without the field come first. */

@@ -1,6 +1,6 @@
 import type { Table } from '../../../api/machinery/table.ts'
 import { shortHumanDuration } from '../../../api/machinery/time.ts'
-import { TabWriter } from './tab-writer.ts'
+import { TabWriter } from '../../common/tab-writer.ts'
 
 export interface TablePrintOptions {
   readonly wide: boolean

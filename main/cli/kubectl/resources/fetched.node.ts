@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { CliError } from '../cli-error.ts'
-import { ConnectionError } from '../connection/connection-error.ts'
+import { CliError } from '../../common/cli-error.ts'
+import { ConnectionError } from '../../common/connection/connection-error.ts'
 
 const attempts = 3
 

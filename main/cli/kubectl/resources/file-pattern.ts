@@ -1,5 +1,5 @@
 import { pathsOf } from '../../host-paths.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
 
 /**

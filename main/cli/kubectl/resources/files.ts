@@ -1,10 +1,10 @@
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
-import { fileLines } from '../file-text.ts'
+import { fileLines } from '../../common/file-text.ts'
 import { documentsOf } from './documents.ts'
 import { expandPattern } from './file-pattern.ts'
 import { compactJson } from '../printing/go-json.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError, throwCollected } from '../cli-error.ts'
+import { CliError, throwCollected } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import { kustomizeText } from '../commands/kustomize.ts'
 

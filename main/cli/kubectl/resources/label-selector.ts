@@ -1,4 +1,4 @@
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 
 /**
  * Parses a selector into the API's LabelSelector: equalities become matchLabels, and the rest matchExpressions. Throws

@@ -1,7 +1,7 @@
 /** Helpers that read and write API objects by resource, namespace and name. */
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { CommandContext } from '../command.ts'
-import { groupVersionOf, type ApiResource } from './mapper.ts'
+import { groupVersionOf, type ApiResource } from '../../common/connection/mapper.ts'
 import { compactJson } from '../printing/go-json.ts'
 import { requestJson } from './requests.ts'
 

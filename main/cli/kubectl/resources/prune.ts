@@ -1,12 +1,12 @@
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import { lastAppliedAnnotation } from '../last-applied.ts'
-import { klogLine } from '../klog.ts'
+import { klogLine } from '../../common/klog.ts'
 import { listObjects } from './objects.ts'
 import type { Info } from './visit.ts'
-import { groupVersionOf, type ApiResource } from './mapper.ts'
+import { groupVersionOf, type ApiResource } from '../../common/connection/mapper.ts'
 
 export const pruneFlags: readonly Flag[] = [
   {

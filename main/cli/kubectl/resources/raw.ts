@@ -1,8 +1,8 @@
-import { CliError } from '../cli-error.ts'
+import { readBody, statusErrorOf } from '../../common/connection/responses.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
-import { fileText } from '../file-text.ts'
+import { fileText } from '../../common/file-text.ts'
 import { fileSources } from './files.ts'
-import { readBody, statusErrorOf } from './requests.ts'
 
 /**
  * Returns the --raw path. Rejects any flag in `own` that is not in `allowed`, because a raw request would ignore it.

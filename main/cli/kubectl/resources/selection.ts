@@ -1,7 +1,7 @@
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
-import type { ApiResource } from './mapper.ts'
+import type { ApiResource } from '../../common/connection/mapper.ts'
 
 /** The target of a command's arguments: a whole resource type, or one named object. */
 export interface Selection {

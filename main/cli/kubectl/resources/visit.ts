@@ -1,15 +1,16 @@
 /**
  * The equivalent of kubectl's resource builder: visits the objects that files or arguments name, and collects errors.
  */
+import { readBody } from '../../common/connection/responses.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { CliError, ManyErrors, throwCollected } from '../cli-error.ts'
+import { CliError, ManyErrors, throwCollected } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import { listObjects, readObject, type Target } from './objects.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
-import { readBody, requestJson } from './requests.ts'
+import { requestJson } from './requests.ts'
 import { withPrefix } from '../status-error-text.ts'
-import type { ApiResource } from './mapper.ts'
+import type { ApiResource } from '../../common/connection/mapper.ts'
 import { selectionsOf, type Selection } from './selection.ts'
 import { fileSources, parseSource, type FileObject } from './files.ts'
 

@@ -4,7 +4,7 @@ import { StatusError } from '../../../api/machinery/status-error.ts'
 import type { CommandContext } from '../command.ts'
 import { objectPath, type Target } from './objects.ts'
 import { requestJson } from './requests.ts'
-import { CliError } from '../cli-error.ts'
+import { CliError } from '../../common/cli-error.ts'
 
 export type WatchDecision = 'continue' | 'done'
 

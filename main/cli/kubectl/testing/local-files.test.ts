@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { processEnvironment } from '../../process-streams.node.ts'
 import { rootCommand } from '../commands/root.ts'
-import type { ServerAccess } from '../config/kubeconfig.ts'
+import type { ServerAccess } from '../../common/config/kubeconfig.ts'
 import { nodeConnector } from '../main.ts'
 import { runKubectl } from '../run.ts'
 

@@ -1,9 +1,9 @@
+import type { KubectlConnector } from '../connector.ts'
 import type { HttpResponse, HttpTransport } from '../../../kernel/http.ts'
 import type { Streams } from '../../streams.ts'
 import { rootCommand } from '../commands/root.ts'
-import type { ServerAccess } from '../config/kubeconfig.ts'
-import type { Connector } from '../connection/factory.ts'
-import type { WebSocketConnection } from '../connection/web-socket.ts'
+import type { ServerAccess } from '../../common/config/kubeconfig.ts'
+import type { WebSocketConnection } from '../../common/connection/web-socket.ts'
 import type { Environment } from '../../streams.ts'
 import { localMachine } from '../local-machine.node.ts'
 import { runKubectl } from '../run.ts'
@@ -65,7 +65,7 @@ export async function runScripted({
     sleep: async () => {},
     after: (_delayMs: number, run: () => void) => (void Promise.resolve().then(run), () => {}),
   }
-  const connector: Connector = {
+  const connector: KubectlConnector = {
     machine: localMachine(environment),
     access: () => ({ ...access, namespace }),
     transport: () => scriptedTransport(answers),

@@ -1,4 +1,4 @@
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command } from '../../command.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'
 import { resourceRules, ruleFlags, verbsOf, type PolicyRule } from './role.ts'

@@ -1,6 +1,6 @@
 import type { Flag } from '../../../../api/machinery/flags/flag.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
-import { CliError, usageError } from '../../cli-error.ts'
+import { CliError, usageError } from '../../../common/cli-error.ts'
 import type { CommandContext } from '../../command.ts'
 import { saveConfiguration, withStructConfiguration } from '../../last-applied.ts'
 import { objectOutputFlags, operationPrinter } from '../../printing/output.ts'

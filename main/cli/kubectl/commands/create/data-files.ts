@@ -1,9 +1,9 @@
 import type { Flag } from '../../../../api/machinery/flags/flag.ts'
 import { isConfigMapKey } from '../../../../api/machinery/names.ts'
 import { pathsOf } from '../../../host-paths.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { CommandContext } from '../../command.ts'
-import { envFileLines } from '../../file-text.ts'
+import { envFileLines } from '../../../common/file-text.ts'
 
 export const dataFlags: readonly Flag[] = [
   {

@@ -1,5 +1,5 @@
 import { labelSelectorOf } from '../../resources/label-selector.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command } from '../../command.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'
 

@@ -1,4 +1,4 @@
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
 import { readObject } from '../../resources/objects.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'

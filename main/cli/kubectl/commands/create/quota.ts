@@ -1,5 +1,5 @@
 import { canonicalQuantity } from '../../../../api/machinery/quantity.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command } from '../../command.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'
 

@@ -1,5 +1,5 @@
 import type { Flag } from '../../../../api/machinery/flags/flag.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'
 

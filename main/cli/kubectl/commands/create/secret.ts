@@ -1,5 +1,5 @@
 import { encodeBase64 } from '../../../../api/machinery/codec/base64.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'
 import { dataFlags, readEntries } from './data-files.ts'

@@ -1,7 +1,7 @@
 import type { Flag } from '../../../../api/machinery/flags/flag.ts'
 import { quote } from '../../../../api/machinery/go-text.ts'
 import { isValidPortName } from '../../../../api/machinery/names.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'
 

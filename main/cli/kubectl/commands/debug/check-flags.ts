@@ -1,4 +1,4 @@
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { CommandContext } from '../../command.ts'
 import { filesGiven } from '../../resources/visit.ts'
 

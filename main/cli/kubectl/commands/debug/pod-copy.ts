@@ -1,6 +1,6 @@
 import type { Container, Pod, PodSpec } from '../../../../api/generated/types.ts'
 import type { CommandContext } from '../../command.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import { profiledContainer, profiledCopy, profileNamed } from './profiles.ts'
 
 /** Builds the pod copy for --copy-to. Also returns the name of its debug container, or '' if it has none. */

@@ -1,5 +1,5 @@
 import type { Container, Pod, PodSpec } from '../../../../api/generated/types.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 
 /** Where the debug container runs: as an ephemeral container, in a copy of the pod, or in a pod on a node. */
 export type DebugStyle = 'ephemeral' | 'copy' | 'node'

@@ -1,11 +1,11 @@
+import { definitionOf } from '../../../common/built-in-schema.ts'
 import { jsonEqual } from '../../../../api/machinery/equality.ts'
 import type { JsonObject } from '../../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { CommandContext } from '../../command.ts'
 import { listObjects } from '../../resources/objects.ts'
 import type { Info } from '../../resources/visit.ts'
-import { definitionOf } from '../../typed.ts'
 import type { Revision, Template } from './history.ts'
 import type { Workload } from './status.ts'
 

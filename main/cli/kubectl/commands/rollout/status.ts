@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../../api/machinery/object.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 
 export interface Workload extends KubeObject {
   readonly metadata: KubeObject['metadata'] & { readonly generation?: number }

@@ -1,5 +1,5 @@
 import { decodeBase64 } from '../../../../api/machinery/codec/base64.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { CommandContext } from '../../command.ts'
 import { readObject } from '../../resources/objects.ts'
 import type { Info } from '../../resources/visit.ts'

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../../api/machinery/object.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
 import { fetchTarget } from '../../resources/visit.ts'
 import {
@@ -12,7 +12,7 @@ import {
   type Container,
   type EnvVar,
 } from './pod-template.ts'
-import { fileLines } from '../../file-text.ts'
+import { fileLines } from '../../../common/file-text.ts'
 import { listVariables } from './env-list.ts'
 
 export const setEnvCommand: Command = {

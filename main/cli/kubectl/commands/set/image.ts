@@ -1,4 +1,4 @@
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command } from '../../command.ts'
 import { changePodSpecs, setFlags, splitWords, type Container } from './pod-template.ts'
 import { recordFlag } from '../../record.ts'

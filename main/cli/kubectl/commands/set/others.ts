@@ -1,5 +1,5 @@
 import { parseSelector } from '../../../../api/machinery/labels.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command } from '../../command.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
 import { changePodSpecs, sendChange, setFlags, visitForSet } from './pod-template.ts'

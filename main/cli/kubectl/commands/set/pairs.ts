@@ -1,4 +1,4 @@
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 
 /** Parses `key=value` arguments into a map. */
 export function parsePairs(words: readonly string[]): Record<string, string> {

@@ -1,7 +1,8 @@
+import { definitionOf } from '../../../common/built-in-schema.ts'
 import type { Flag } from '../../../../api/machinery/flags/flag.ts'
 import type { JsonObject } from '../../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { CommandContext } from '../../command.ts'
 import { compactJson } from '../../printing/go-json.ts'
 import { objectOutputFlags, operationPrinter } from '../../printing/output.ts'
@@ -9,7 +10,6 @@ import { patchObject } from '../../resources/objects.ts'
 import { filenameFlags } from '../../resources/selection.ts'
 import { checkAllAlone, filesGiven, visitInfos, type Info } from '../../resources/visit.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag } from '../../settings.ts'
-import { definitionOf } from '../../typed.ts'
 import { recorded } from '../../record.ts'
 
 export interface EnvVar {

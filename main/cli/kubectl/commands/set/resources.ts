@@ -1,5 +1,5 @@
 import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quantity.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command } from '../../command.ts'
 import { changePodSpecs, matchesWildcard, setFlags, type Container } from './pod-template.ts'
 import { recordFlag } from '../../record.ts'

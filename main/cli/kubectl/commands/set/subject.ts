@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../../api/machinery/object.ts'
-import { CliError } from '../../cli-error.ts'
+import { CliError } from '../../../common/cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
 import { missingTypesText } from '../../resources/selection.ts'
 import { sendChange, setFlags, visitForSet } from './pod-template.ts'

@@ -1,3 +1,4 @@
+import { readBody, statusErrorOf } from './responses.ts'
 import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { labTimeHeader } from '../../../api/machinery/lab-time.ts'
 import type { HttpRequest, HttpResponse, HttpStream, HttpTransport } from '../../../kernel/http.ts'
@@ -9,18 +10,16 @@ import type { ServerAccess } from '../config/kubeconfig.ts'
 import type { ConfigStore } from '../config/store.ts'
 import { CliError } from '../cli-error.ts'
 import { requestTimeoutMs } from '../global-flags.ts'
-import type { LocalMachine } from '../local-machine.ts'
-import { ResourceMapper } from '../resources/mapper.ts'
+import { ResourceMapper } from './mapper.ts'
 import type { WebSocketConnection } from './web-socket.ts'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { klogLine } from '../klog.ts'
-import { readBody, statusErrorOf } from '../resources/requests.ts'
-import { withExecCredentials } from './exec-credentials.ts'
+import { withExecCredentials, type ProgramRunner } from './exec-credentials.ts'
 import { logged, withRequestLog, type RequestLog } from './request-log.ts'
 
-/** The file and socket access that the entry point supplies to kubectl. */
+/** The file and socket access that the entry point supplies to kubectl or Helm. */
 export interface Connector extends ConfigStore {
-  readonly machine: LocalMachine
+  readonly machine: ProgramRunner
   /** The ID of this kubectl invocation, sent in the kubectl-session header. If absent, the header is omitted. */
   readonly session?: string
   /** On a node, the version of the installed kubectl package. */
@@ -38,19 +37,15 @@ export interface Connector extends ConfigStore {
    * Reads a file synchronously, for templates. Throws an Error with Go's message: `open x: no such file or directory`.
    */
   readFileNow(path: string): Uint8Array
-  /** Expands a path to the file itself, or to the manifests in a folder. Throws CliError if the path does not exist. */
-  listFiles(path: string, recursive: boolean): Promise<string[]>
   /** Returns whether the path is a file or a folder, or undefined if it does not exist. */
   kindOfPath(path: string): 'file' | 'folder' | undefined
-  /** Returns the file itself, or the regular files of a folder in byte order. Undefined if the path does not exist. */
-  plainFiles(path: string): Promise<{ readonly folder: boolean; readonly paths: readonly string[] } | undefined>
 }
 
 const userAgent = `kubectl/${kubernetesVersion} (orrery)`
 
 /** Lazily creates everything that depends on the kubeconfig or the API server, like kubectl's cmdutil.Factory. */
-export class Factory {
-  readonly connector: Connector
+export class Factory<C extends Connector = Connector> {
+  readonly connector: C
   readonly #flags: FlagValues
   readonly #streams: Streams
   readonly #environment: Environment
@@ -68,7 +63,7 @@ export class Factory {
   warningCount = 0
 
   /** `command` is the full command name, such as `kubectl create deployment`. */
-  constructor(flags: FlagValues, streams: Streams, environment: Environment, connector: Connector, command = '') {
+  constructor(flags: FlagValues, streams: Streams, environment: Environment, connector: C, command = '') {
     this.#environment = environment
     this.#command = command
     this.#flags = flags

@@ -1,4 +1,4 @@
-import type { HttpTransport } from '../../../kernel/http.ts'
+import type { HttpTransport } from '../../kernel/http.ts'
 
 export interface ApiProxyOptions {
   readonly address: string

@@ -2,8 +2,25 @@ import { quote } from '../../../api/machinery/go-text.ts'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { CliError } from '../cli-error.ts'
 import type { ExecConfig, ServerAccess } from '../config/kubeconfig.ts'
-import type { LocalMachine } from '../local-machine.ts'
 import { ConnectionError } from './connection-error.ts'
+
+export interface Captured {
+  readonly code: number
+  readonly output: string
+}
+
+/** Runs credential plugins. */
+export interface ProgramRunner {
+  /**
+   * Runs a program with extra environment variables and captures its stdout. Returns undefined if the program is not
+   * found.
+   */
+  capture(
+    argv: readonly string[],
+    variables: Readonly<Record<string, string>>,
+    interactive: boolean,
+  ): Promise<Captured | undefined>
+}
 
 interface ExecCredential {
   readonly apiVersion?: string
@@ -20,7 +37,7 @@ const versions = ['client.authentication.k8s.io/v1', 'client.authentication.k8s.
 export async function withExecCredentials(
   access: ServerAccess,
   exec: ExecConfig,
-  machine: LocalMachine,
+  machine: ProgramRunner,
   noInput: string | undefined,
 ): Promise<ServerAccess> {
   const { apiVersion = '', command = '', interactiveMode } = exec

@@ -1,7 +1,7 @@
+import { readBody } from './responses.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { HttpRequest, HttpResponse, HttpTransport } from '../../../kernel/http.ts'
 import type { ServerAccess } from '../config/kubeconfig.ts'
-import { readBody } from '../resources/requests.ts'
 
 export interface RequestLog {
   /** The value of -v, at least 6. */

@@ -1,8 +1,8 @@
+import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { pathsOf } from '../../host-paths.ts'
 import type { Environment } from '../../streams.ts'
-import { printYaml } from '../printing/go-yaml.ts'
 import { accessOf } from './access.ts'
 import {
   canonicalConfig,
@@ -93,7 +93,7 @@ export function configStore(environment: Environment, files: ConfigFiles): Confi
           )
         }
       }
-      for (const [path, config] of changed) files.replace(path, printYaml(canonicalConfig(config)))
+      for (const [path, config] of changed) files.replace(path, formatYaml(canonicalConfig(config)))
     },
   }
 }
