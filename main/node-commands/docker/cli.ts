@@ -1,5 +1,5 @@
 import { DockerError } from './errors/docker-error.ts'
-import { parseArguments } from './flags.ts'
+import { parseArguments } from './flags/parse-arguments.ts'
 import { CriError } from '../../node/cri.ts'
 import { FileError } from '../../node/file-error.ts'
 import { runtimeIdentities } from '../../node/runtime/identity.ts'

@@ -1,5 +1,5 @@
 import { DockerError } from './errors/docker-error.ts'
-import { parseArguments } from './flags.ts'
+import { parseArguments } from './flags/parse-arguments.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import { ImageCatalogue, type CatalogueData } from '../../node/runtime/images/catalogue.ts'
 import { ImageStore } from '../../node/runtime/images/image-store.ts'

@@ -1,4 +1,4 @@
-import { parseArguments } from '../flags.ts'
+import { parseArguments } from '../flags/parse-arguments.ts'
 import { CriError, type ContainerStatus } from '../../../node/cri.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { parseSignal } from '../../../node/runtime/processes/signals.ts'

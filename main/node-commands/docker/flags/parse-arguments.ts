@@ -1,6 +1,6 @@
-import type { FlagDeclaration } from '../../api/machinery/flags/flag.ts'
-import { FlagError, parseFlags } from '../../api/machinery/flags/parse.ts'
-import { DockerError } from './errors/docker-error.ts'
+import type { FlagDeclaration } from '../../../api/machinery/flags/flag.ts'
+import { FlagError, parseFlags } from '../../../api/machinery/flags/parse.ts'
+import { DockerError } from '../errors/docker-error.ts'
 
 export interface ParsedArguments {
   /** Every value of each flag, keyed by the flag's first name. A switch that is off is absent. */
