@@ -13,7 +13,7 @@ import { freeEndpoint, hostLink, type PublishPort } from './listening.ts'
 const encoder = new TextEncoder()
 const sessionPath = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach|portforward)(\/|$)/
 
-/** `kubectl proxy` on a node. */
+/** Runs `kubectl proxy` on a node. */
 export async function serveApiProxy(
   context: ProcessContext,
   publish: PublishPort | undefined,

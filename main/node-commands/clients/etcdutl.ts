@@ -89,7 +89,7 @@ function status(bytes: Uint8Array, flags: FlagValues): string {
   }
 }
 
-/** Returns the data directory that it restored into. */
+/** Restores an etcd snapshot, and returns the path of the new data directory. */
 function restore(context: ProcessContext, bytes: Uint8Array, flags: FlagValues): string {
   const { files } = context
   const name = flags.text('name')

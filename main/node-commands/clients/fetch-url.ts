@@ -10,7 +10,7 @@ import { readResolvConf } from '../../programs/network/name-lookup.ts'
 
 const attempts = 3
 
-/** The content of a URL, for `kubectl -f`. As upstream, it tries a server error three times. */
+/** Downloads a URL for `kubectl -f`. Like the real kubectl, it makes up to three attempts on a server error. */
 export async function fetchUrl(context: ProcessContext, url: string): Promise<Uint8Array> {
   const address = parseWebAddress(url)
   if (!address) throw new CliError(`the URL passed to filename ${JSON.stringify(url)} is not valid`)

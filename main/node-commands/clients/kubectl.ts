@@ -69,7 +69,7 @@ export function connectorOf(
   }
 }
 
-/** In a kubectl image, the version that its tag names. */
+/** The kubectl version given by the container image's tag, or undefined if there is none. */
 function imageVersion({ settings }: ProcessContext): string | undefined {
   const { version = '' } = (settings ?? {}) as { readonly version?: string }
   return /^1\.\d+$/.test(version) ? `v${version}.0` : /^1\.\d+\.\d+$/.test(version) ? `v${version}` : undefined

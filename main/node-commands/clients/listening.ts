@@ -8,7 +8,10 @@ export type PublishPort = (machine: string, to: Endpoint) => { readonly port: Pr
 
 const firstEphemeralPort = 40_000
 
-/** The endpoint to listen on (address `*` for all); port 0 picks a free one. Throws CliError as bind(2) would fail. */
+/**
+ * Returns the endpoint to listen on. Address `*` means all addresses, and port 0 picks a free port. Throws CliError
+ * where bind(2) would fail.
+ */
 export function freeEndpoint({ stack }: ProcessContext, given: string, port: number): Endpoint {
   const address = ['0.0.0.0', '::', ''].includes(given) ? '*' : given === 'localhost' ? '127.0.0.1' : given
   const refusal = (reason: string): CliError =>
@@ -39,7 +42,7 @@ export async function hostLink(
   context.scope.onClose(() => published.close())
   const { kernel } = context.stack.network
   let opened = 0
-  // The kernel waits while the real socket opens, and the process resumes in a separate event.
+  // Pause the simulation while the real socket opens, then resume the process in a separate event.
   kernel.hold(published.port.then((open) => (opened = open)))
   await context.sleep(1)
   const shown = kernel.readings.take('a port on this computer', () => opened)

@@ -5,7 +5,7 @@ import { FileError } from '../../node/file-error.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import { absolutePath, baseName, directoryName, joinPath } from '../../node/runtime/files/path.ts'
 
-/** The node's side of `kubectl cp`. */
+/** Gives `kubectl cp` access to the node's files. */
 export function localTree(files: FileSystem): LocalTree {
   return {
     localName: baseName,

@@ -7,7 +7,7 @@ export const shownPathMax = 500
 /** The process name of kubectl in a lesson's scripts. Its requests are neither traced as the user's nor drawn. */
 export const untracedClient = 'kubectl (lesson)'
 
-/** Starts a trace for a request of a node's kubectl, so that the window shows it as the user's own. */
+/** Starts a trace for a request from a node's kubectl, so that the UI shows it as a user request. */
 export function traceUserRequest({ trace }: Kernel, machine: string, request: HttpRequest): void {
   const { method, headers } = request
   const path = shortText(request.path, shownPathMax)
@@ -18,9 +18,9 @@ export function traceUserRequest({ trace }: Kernel, machine: string, request: Ht
 
 /** Work that a command does on its node, without the API server. */
 export interface LocalStep {
-  /** Such as `docker build`. */
+  /** The command's name, such as `docker build`. */
   readonly command: string
-  /** The same for all steps of one run. */
+  /** An ID shared by all steps of one command invocation. */
   readonly session: string
   /** Steps with the same title are merged. */
   readonly title: string
@@ -28,7 +28,7 @@ export interface LocalStep {
   readonly failed?: boolean
 }
 
-/** Records a step for Explain. */
+/** Records a local step in the trace, for the Explain view. */
 export function traceLocalStep({ trace }: Kernel, machine: string, step: LocalStep): void {
   const { command, session, failed = false } = step
   const [client, title] = [command.split(' ')[0]!, shortText(step.title, 80)]
@@ -36,7 +36,9 @@ export function traceLocalStep({ trace }: Kernel, machine: string, step: LocalSt
   trace.end(trace.start(`${client}@${machine}`, `${client}: ${title}`, attributes, 0))
 }
 
-/** Reads kubectl's headers that name a request's command, and the session that all requests of one run share. */
+/**
+ * Reads the `kubectl-command` and `kubectl-session` headers. All requests of one kubectl invocation share a session ID.
+ */
 export function commandFacts(headers: Readonly<Record<string, string>>): Record<string, string> {
   const command = headers['kubectl-command']
   const session = headers['kubectl-session']

@@ -144,7 +144,7 @@ export async function openChannels(
   }
 }
 
-/** The error for a response that refused to open a session. */
+/** Builds the error for a rejected exec or attach request. */
 export function refusalOf(response: HttpResponse): Error {
   const text = readBody(response)
   try {

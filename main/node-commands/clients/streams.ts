@@ -10,7 +10,7 @@ export function contextStreams(context: ProcessContext): {
   let writing: Promise<void> = Promise.resolve()
   const write = (descriptor: number, data: string | Uint8Array): void => {
     const file = context.descriptors[descriptor]
-    // Commands cannot wait for a blocked terminal, and a queue here would have no limit.
+    // Write to a terminal directly: the CLI code cannot wait on backpressure, so a queue here would grow without limit.
     if (file?.terminal && !context.stoppedBy) void file.write(typeof data === 'string' ? encodeBytes(data) : data)
     else writing = writing.then(() => context.write(descriptor, data))
   }

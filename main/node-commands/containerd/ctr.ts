@@ -2,7 +2,7 @@ import type { ImageStatus } from '../../node/cri.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
 
-/** The images of containerd's namespaces. The kubelet sees only those of k8s.io. */
+/** Access to the images in each containerd namespace. The kubelet sees only the k8s.io namespace. */
 export interface NamespaceImages {
   list(namespace: string): readonly ImageStatus[]
   importImages(context: ProcessContext, namespace: string, words: readonly string[]): Promise<number>

@@ -23,7 +23,7 @@ export interface Crictl {
 
 export interface Command {
   readonly names: readonly string[]
-  /** The operands, two spaces, and a description. */
+  /** The help line: the operands and a description, separated by two spaces. */
   readonly usage: string
   /** Flags that take a value. A flag's aliases are separated by `|`. */
   readonly values?: string
@@ -113,7 +113,7 @@ export async function structured({ words, print }: Crictl, value: () => object, 
   return true
 }
 
-/** `-v`: a block of `Name: value` lines for each item. */
+/** Formats one item for `-v` output, as a block of `Name: value` lines. */
 export function verboseBlock(
   fields: Readonly<Record<string, string | number>>,
   maps: Readonly<Record<string, Readonly<Record<string, string>>>> = {},

@@ -43,7 +43,7 @@ export interface LogOptions {
 
 /** A duration before now, such as `1h30m`, or a timestamp. NaN for anything else. */
 export function sinceTime(text: string, now: number): number {
-  // A bare 0 is a Unix timestamp to these tools, not a duration.
+  // crictl and docker read a bare 0 as a Unix timestamp, not as a duration.
   const agoMs = text === '0' ? undefined : parseDuration(text)
   if (agoMs !== undefined) return now - agoMs
   return /^\d{4}-/.test(text) ? Date.parse(text) : NaN

@@ -14,7 +14,7 @@ const notSimulated: Readonly<Record<string, string>> = {
   'update checkpoint events completion runtime-config update-runtime-config': 'see crictl help',
 }
 
-/** crictl of cri-tools, for the node's runtime. */
+/** The crictl command (cri-tools), connected to the node's container runtime. */
 export function crictl(host: Host): Program {
   return async (context) => {
     try {

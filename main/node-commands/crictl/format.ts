@@ -13,7 +13,7 @@ export function table(rows: readonly (readonly string[])[]): string {
     .join('')
 }
 
-/** For example `2 minutes ago`. */
+/** Formats an age, such as `2 minutes ago`. */
 export function ago(ms: number): string {
   return `${humanDuration(ms)} ago`
 }
@@ -34,7 +34,7 @@ function humanDuration(ms: number): string {
   return `${Math.floor(hours / 24 / 30)} months`
 }
 
-/** For example `62.9MB`: decimal units, three significant digits. */
+/** Formats a size in decimal units with three significant digits, such as `62.9MB`. */
 export function decimalSize(bytes: number): string {
   const units = ['B', 'kB', 'MB', 'GB', 'TB']
   let value = bytes
@@ -46,7 +46,7 @@ export function decimalSize(bytes: number): string {
   return `${Number(value.toPrecision(3))}${units[unit]}`
 }
 
-/** Thirteen characters of an id, without `sha256:`. */
+/** The first 13 characters of an ID, without the `sha256:` prefix. */
 export function shortId(id: string): string {
   return id.replace(/^sha256:/, '').slice(0, 13)
 }

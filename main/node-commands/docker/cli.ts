@@ -22,7 +22,9 @@ const commands: ReadonlyMap<string, Command> = new Map(
   }),
 )
 
-/** Two-word commands that are not simply their second word. */
+/**
+ * Two-word commands that need an explicit mapping. The others map to their second word, as `image pull` does to `pull`.
+ */
 const aliases: Readonly<Record<string, readonly string[]>> = {
   'container ls': ['ps'],
   'container list': ['ps'],
@@ -48,7 +50,7 @@ export async function reportFailure(context: ProcessContext, error: unknown, pre
   return error instanceof DockerError ? error.exitCode : 1
 }
 
-/** `docker` and `podman`. */
+/** Runs a `docker` or `podman` command line. */
 export async function runEngineCommand(engine: Engine, host: Host, context: ProcessContext): Promise<number> {
   const print = (text: string): Promise<void> => context.stdout.write(text)
   const given = context.argv.slice(1)

@@ -20,7 +20,7 @@ export interface ContainerToolsOptions {
   readonly host: () => Host
   readonly runtime: ContainerRuntimeOptions
   readonly images: CatalogueData
-  /** Holds one OCI layout for each image store. */
+  /** The directory that holds an OCI image layout for each image store. */
   readonly directory: string
 }
 

@@ -9,7 +9,7 @@ export interface CloneEntry {
 }
 
 export type CloneStep =
-  /** Without a body, this requests the list of refs. With one, it is the upload-pack request. */
+  /** Without a body, this is the ref discovery request. With a body, it is the upload-pack request. */
   | { readonly type: 'request'; readonly body?: Uint8Array }
   | { readonly type: 'done'; readonly entries: readonly CloneEntry[] }
   | { readonly type: 'failed'; readonly message: string }
@@ -23,8 +23,10 @@ export interface CloneResponse {
 const unsafeName = /^[. ]*$|[/\\\0]|^(\.git|git~1)[. ]*(:|$)/i
 const ignoredByMacOs = /[\u200c-\u200f\u202a-\u202e\u206a-\u206f\ufeff]/g
 
-/** Runs isomorphic-git in memory and stops at each request, which the simulation then makes itself.
- *  Returns the function that advances it; the first call takes no response. */
+/**
+ * Runs an isomorphic-git clone in memory, pausing at each HTTP request so that the simulation can send it. Returns a
+ * function that resumes the clone with the response; the first call takes none.
+ */
 export function cloneSession(
   url: string,
   branch: string | undefined,

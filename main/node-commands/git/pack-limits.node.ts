@@ -31,7 +31,7 @@ export function checkPackLimits(response: Uint8Array): void {
   }
 }
 
-/** Joins the packets of side band 1. */
+/** Extracts the packfile from an upload-pack response by joining the packets of side-band 1. */
 function packOf(response: Buffer): Buffer {
   const parts: Buffer[] = []
   for (let at = 0; at < response.length;) {
@@ -54,7 +54,7 @@ function readNumber(bytes: Buffer, start: number): { value: number; end: number 
 
 function inflate(bytes: Buffer, maxOutputLength: number): { buffer: Buffer; consumed: number } {
   try {
-    // Node's types lack the shape that `info` gives.
+    // Node's type definitions do not cover the result that `info: true` returns.
     const result: unknown = inflateSync(bytes, { info: true, maxOutputLength })
     const { buffer, engine } = result as { buffer: Buffer; engine: { bytesWritten: number } }
     return { buffer, consumed: engine.bytesWritten }

@@ -13,7 +13,7 @@ import type { PidTable } from '../../node/runtime/processes/pid-table.ts'
 
 const mebibyte = 1_048_576
 
-/** The processes that every node runs besides its services: pid, parent, command and resident memory. */
+/** The processes that every node runs besides its services: PID, parent PID, command and resident memory. */
 const systemProcesses: readonly (readonly [number, number, string, number])[] = [
   [1, 0, '/sbin/init', 12 * mebibyte],
   [2, 0, '[kthreadd]', 0],
@@ -100,7 +100,7 @@ export class HostProcesses implements PidTable {
     return found
   }
 
-  /** All processes, except those of the session `but`. */
+  /** Lists all processes, except those of the session `except`. */
   entries(except?: HostSession): ProcessEntry[] {
     const { machine, systemd } = this.#facts
     const now = machine.kernel.now()
@@ -197,7 +197,7 @@ export class HostProcesses implements PidTable {
     return undefined
   }
 
-  /** A pause process is older than its pod's containers, so it gets the lower PID. */
+  /** Assigns host PIDs to pause processes first, so that they are lower than those of their pods' containers. */
   #numberSandboxes(): void {
     for (const sandbox of this.#state.sandboxes.values()) this.pausePidOf(sandbox)
   }

@@ -37,7 +37,7 @@ export interface HostFacts {
   readonly programs?: ProgramTable
   /** Wraps each of the machine's commands. */
   readonly wrap?: (name: string, program: Program) => Program
-  /** Adds the files that only a logged-in user needs. */
+  /** Adds the files that only login sessions need. */
   readonly populate?: (files: DirectoryInode) => void
   /** Mounted at ~/workspace for the user's logins. */
   readonly workspace?: SharedFolder
@@ -54,7 +54,7 @@ export interface HostFacts {
 /** The commands that every machine has. */
 export interface HostTools {
   readonly programs: (host: Host) => readonly (readonly [string, Program])[]
-  /** Writes their executables and configuration files. */
+  /** Writes the commands' executables and configuration files. */
   readonly install: (root: DirectoryInode, runtime: RuntimeIdentity) => void
 }
 

@@ -5,7 +5,9 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 /** A node's files as the user's logins see them: the only view that can include the workspace. */
 export class LoginFileSystem extends FileSystem {}
 
-/** False for a container's processes, also after chroot, nsenter or ssh. */
+/**
+ * Whether the process belongs to a user's login. False for a container's processes, even after chroot, nsenter or ssh.
+ */
 export function startedByUser(context: ProcessContext): boolean {
   return context.files instanceof LoginFileSystem
 }

@@ -2,7 +2,7 @@ import type { Program } from '../../node/runtime/processes/program.ts'
 
 const onComputer = 'run it in a "This computer" tab, where it uses this lab'
 
-/** What to use instead, for tools that tutorials name and nodes lack. */
+/** Suggested alternatives for tools that tutorials use but nodes do not have. */
 const advice: Readonly<Record<string, string>> = {
   'minikube kind k3d k3s microk8s k0s kops eksctl vagrant multipass':
     'this lab is already a cluster; skip the step and use kubectl',

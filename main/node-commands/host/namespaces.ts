@@ -43,7 +43,10 @@ export function namespaceId(host: Host, { sandbox, container }: Membership, type
   return initial[type] + creator * namespaceTypes.length
 }
 
-/** The pods that have a network namespace of their own, by its name in /run/netns. Docker keeps its own elsewhere. */
+/**
+ * The pod sandboxes that have their own network namespace, keyed by its name in /run/netns. Empty for Docker, which
+ * stores its namespaces elsewhere.
+ */
 export function namedNetworks({ state }: Host): Map<string, Sandbox> {
   const prefix = { containerd: 'cni-', 'cri-o': '' }[state.identity.name]
   if (prefix === undefined) return new Map()

@@ -151,7 +151,7 @@ export class HostSession {
     if (!this.#over) this.terminal?.resize(columns, rows)
   }
 
-  /** The client disconnected: sends SIGHUP to the session's processes, and ends them. */
+  /** Handles a client disconnect: sends SIGHUP to the session's processes, and ends them. */
   close(): void {
     if (this.#over) return
     this.#over = true

@@ -5,7 +5,7 @@ import { formatTime } from '../../api/machinery/time.ts'
 export interface BootstrapToken {
   readonly id: string
   readonly secret: string
-  /** In ms since the Unix epoch. If absent, the token never expires. */
+  /** The expiry time in ms since the Unix epoch. If absent, the token never expires. */
   readonly expiresAt?: number
   readonly description?: string
   readonly usages?: readonly string[]
@@ -18,7 +18,10 @@ export const tokenPattern = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 
 const alphabet = '0123456789abcdefghijklmnopqrstuvwxyz'
 
-/** A reopened lab repeats its random streams, so the time is mixed in to avoid repeating a stored token. */
+/**
+ * Generates a bootstrap token. A reopened lab repeats its random streams, so the time is mixed in to avoid duplicating
+ * a stored token.
+ */
 export function randomToken(
   random: { below(bound: number): number },
   now: number = 0,

@@ -124,7 +124,7 @@ function apiServerNames(spec: ClusterSettings, machine: NodeSettings): Partial<A
 
 const yearMs = 365 * 24 * 3_600_000
 
-/** Returns undefined if the files are not a valid certificate and key. */
+/** Parses a CA's certificate and key. Returns undefined if either is invalid. */
 export function readAuthority({ certificate, key }: CertificateFiles): Authority | undefined {
   const [found] = certificatesOf(certificate)
   const signer = parsePrivateKey(key)

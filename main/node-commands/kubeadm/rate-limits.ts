@@ -20,8 +20,8 @@ const smallLabNodesMax = 50
 const largeLabLimit: RateLimit = { qps: 2_000, burst: 4_000 }
 
 /**
- * Returns undefined if the component keeps its default. Kubelets are not raised, because their load does not grow with
- * the cluster.
+ * Returns a component's API client rate limit, or undefined if it keeps its default. Large labs get a higher limit,
+ * except for kubelets, whose load does not grow with the cluster.
  */
 export function configuredRateLimit(lab: Lab, component: Component): RateLimit | undefined {
   const isRaised = component !== 'kubelet' && lab.machines.length > smallLabNodesMax

@@ -82,7 +82,7 @@ export class Run {
     this.context.files.write(path, text, { mode })
   }
 
-  /** Rejects unless something listens on this node's port. */
+  /** Checks that a port on this node accepts connections, and rejects if it does not. */
   async dial(port: number, address = '127.0.0.1'): Promise<void> {
     const connection = await this.context.stack.dial({ address, port })
     connection.close()
@@ -146,7 +146,7 @@ export class Run {
     )
   }
 
-  /** An API client with a bearer token, or an anonymous one without. */
+  /** An API client that uses the bearer token, or an anonymous client if there is none. */
   tokenClient(server: Endpoint, token?: string): ApiClient {
     return this.api(
       server,

@@ -5,8 +5,8 @@ import { standardSpec } from '../../cluster/spec/spec.ts'
 import { controlPlaneManifests } from './static-pods.ts'
 
 /**
- * What kubeadm 1.36.2 wrote on a machine called controlplane with the address 192.168.64.10, for a cluster called
- * standard (`kubeadm init phase control-plane all` and `etcd local`).
+ * Manifests recorded from kubeadm 1.36.2 (`kubeadm init phase control-plane all` and `etcd local`), for the node
+ * controlplane at 192.168.64.10 in a cluster named standard.
  */
 const recorded = new URL('./testing/kubeadm-manifests/', import.meta.url)
 

@@ -30,7 +30,7 @@ class IpError extends Error {
 interface Link {
   readonly index: number
   readonly name: string
-  /** The predictable interface name, which a virtual machine's interface also has. */
+  /** The predictable interface name, which `ip` shows as `altname` on a virtual machine. */
   readonly altName?: string
   /** The index, namespace and address of a veth's peer. */
   readonly peer?: { readonly index: number; readonly namespace: string; readonly address: string }

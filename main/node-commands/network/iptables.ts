@@ -3,7 +3,7 @@ import { rulesOf } from '../../node/proxy/node-rules.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
 
-/** kube-proxy's rules; none in its other modes, or in a pod's network namespace. */
+/** Returns kube-proxy's iptables rules. The tables are empty in other proxy modes and in a pod's network namespace. */
 function tables(host: Host, { stack }: ProcessContext): ReturnType<typeof iptablesTables> {
   if (stack !== host.facts.machine.stack) {
     const empty = (table: string, chains: string): string =>

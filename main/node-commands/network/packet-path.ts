@@ -21,7 +21,7 @@ export interface PacketStep extends Omit<FlowStep, 'part'> {
   readonly part: FlowStep['part'] | 'lookup'
 }
 
-/** The result of the dial, or why none was attempted. */
+/** The result of the connection attempt, or the reason that none was made. */
 export type PacketOutcome = 'connected' | DialError['code'] | 'no-such-pod' | 'no-such-name'
 
 /**

@@ -69,7 +69,7 @@ async function printed(context: ProcessContext, text: string): Promise<number> {
   return 0
 }
 
-/** These options only add columns, so the rest is still worth showing. */
+/** Warns about unsimulated options instead of failing. They only add columns, so the output is still useful. */
 async function warnOfDetails(context: ProcessContext, flags: ReadonlySet<string>, letters: string): Promise<void> {
   for (const letter of letters) if (flags.has(letter)) await printError(context, `-${letter} is not simulated`)
 }

@@ -9,7 +9,7 @@ export interface Socket {
   readonly local: Endpoint
   /** Absent for a listener. */
   readonly peer?: Endpoint
-  /** Not known for outgoing connections. */
+  /** The process that owns the socket. Unknown for outgoing connections. */
   readonly owner?: { readonly pid: number; readonly name: string; readonly user: string }
   readonly descriptor: number
 }

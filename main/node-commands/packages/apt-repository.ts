@@ -15,7 +15,7 @@ const index = ['kubeadm', 'kubectl', 'kubelet'].flatMap((name) =>
   patchReleases.map((release) => ({ name, version: `${release.slice(1)}-1.1` })),
 )
 
-/** Newest first. Empty before the first `apt-get update`. */
+/** A package's versions in the repository, newest first. Empty before the first `apt-get update`. */
 export function availableVersions(files: FileSystem, name: string): string[] {
   return files.exists(indexPath) ? index.filter((each) => each.name === name).map(({ version }) => version) : []
 }

@@ -64,7 +64,7 @@ export const apt: Program = async (context) => {
   }
 }
 
-/** Newest first, including the installed one. */
+/** A package's available and installed versions, newest first. */
 function versionsOf({ files }: ProcessContext, { name, version }: Package): string[] {
   return [...new Set([...availableVersions(files, name), version])]
 }
@@ -160,7 +160,7 @@ async function install(
   return 0
 }
 
-/** A running kubelet keeps its version until it is restarted. */
+/** Installs another version of a package. A running kubelet keeps its old version until it is restarted. */
 async function unpack(context: ProcessContext, old: Package, version: string): Promise<void> {
   await context.stdout.write(`Unpacking ${old.name} (${version}) over (${old.version}) ...\n`)
   await context.sleep(500)

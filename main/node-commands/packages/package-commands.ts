@@ -68,7 +68,7 @@ export function packageStatus(runtime: RuntimeIdentity): string {
 const textOf = ({ name, status, version, description }: Package): string =>
   `Package: ${name}\nStatus: ${status}\nPriority: optional\nSection: admin\nArchitecture: amd64\nVersion: ${version}\nDescription: ${description}\n`
 
-/** The status file lists the base packages only once it has been rewritten. */
+/** Lists the installed packages. Base packages are added here because the initial status file omits them. */
 export function packagesIn(files: FileSystem): Package[] {
   const recorded = recordedPackages(files)
   const base = basePackages

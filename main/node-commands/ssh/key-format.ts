@@ -10,7 +10,7 @@ import { joinBytes } from '../../kernel/bytes.ts'
 export type SshKey = PrivateKey | { readonly type: 'ed25519'; readonly seed: Uint8Array }
 
 export interface PublicKey {
-  /** The SSH wire encoding. */
+  /** The public key in SSH wire encoding. */
   readonly blob: Uint8Array
   readonly comment: string
 }
@@ -20,7 +20,7 @@ const privateLabel = 'OPENSSH PRIVATE KEY'
 
 const uint32 = (value: number): Uint8Array => bytesOf(BigInt(value), 4)
 
-/** RFC 4251's strings and multiple-precision integers. */
+/** Encodes values as RFC 4251 strings and multiple-precision integers (mpint). */
 function fields(...values: readonly (string | Uint8Array | bigint)[]): Uint8Array {
   return joinBytes(
     values.flatMap((value) => {
@@ -55,7 +55,7 @@ export function publicBlob(key: SshKey): Uint8Array {
   )
 }
 
-/** OpenSSH's own private key format, unencrypted. */
+/** Encodes a private key in OpenSSH's format, unencrypted. */
 export function privateKeyText(key: SshKey, comment: string, check: number): string {
   const blob = publicBlob(key)
   const secret =

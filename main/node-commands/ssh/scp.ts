@@ -48,7 +48,7 @@ export function scp(host: Host): Program {
   }
 }
 
-/** Resolves `[user@]host:path` or a local path; a string is ssh's connection error. */
+/** Resolves `[user@]host:path` or a local path. Returns ssh's error message if the connection fails. */
 function locate(context: ProcessContext, host: Host, operand: string, port: string): Location | string {
   const [, name, path = ''] = /^(?:[^/:@]+@)?([^/:]+):(.*)$/s.exec(operand) ?? []
   // `dir/.` names a directory's contents.
@@ -62,7 +62,7 @@ function locate(context: ProcessContext, host: Host, operand: string, port: stri
   return { files: remote.filesFor(context), path: absolute + suffix, remote }
 }
 
-/** Has the remote shell expand wildcards. The pattern is an argument, so nothing in it is executed. */
+/** Expands wildcards with the remote shell. The pattern is passed as an argument, so nothing in it is executed. */
 async function expand(location: Location): Promise<Location[]> {
   const { remote, files, path } = location
   if (!remote || !/[*?[]/.test(path)) return [location]

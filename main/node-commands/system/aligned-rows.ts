@@ -1,4 +1,4 @@
-/** Rows with one space between their columns. */
+/** Formats rows as aligned columns, one space apart. */
 export function alignedRows(rows: readonly (readonly string[])[], alignsRight: (column: number) => boolean): string {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]!.length)))
   const aligned = (cell: string, column: number): string =>

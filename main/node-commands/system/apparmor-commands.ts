@@ -7,7 +7,7 @@ import { readOptions } from '../../programs/lib/options.ts'
 import { printError } from '../../programs/lib/text-input.ts'
 import type { Host } from '../host/host.ts'
 
-/** Loads and removes profiles by name. */
+/** `apparmor_parser`: loads and removes profiles by name. */
 export function apparmorParser({ state }: Host): Program {
   return async (context) => {
     const options = await readOptions(context, 'arRCqvW', { add: 'a', replace: 'r', remove: 'R', quiet: 'q' })

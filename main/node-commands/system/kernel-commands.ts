@@ -15,7 +15,7 @@ const modules: readonly (readonly [name: string, bytes: number, users: string])[
   ['virtio_net', 77_824, ''],
 ]
 
-/** The modules that a node's kernel has loaded. */
+/** `lsmod`: lists the node's loaded kernel modules. */
 export const lsmod: Program = async (context) => {
   await context.stdout.write(
     `Module                  Size  Used by\n${modules.map(([name, bytes, users]) => `${name.padEnd(19)} ${String(bytes).padStart(8)}  ${users === '' ? 0 : users.split(',').length}${users === '' ? '' : ` ${users}`}\n`).join('')}`,
@@ -23,7 +23,7 @@ export const lsmod: Program = async (context) => {
   return 0
 }
 
-/** Succeeds for the modules that are already loaded. No others exist. */
+/** `modprobe`: succeeds for modules that are already loaded. No other modules exist. */
 export const modprobe: Program = async (context) => {
   const unknown = context.argv
     .slice(1)

@@ -16,7 +16,7 @@ Show what a command supports on this node. For a subcommand: man kubectl-create-
 const withSubcommands = ['kubectl', 'kubeadm', 'crictl', 'etcdctl']
 const notFound = 16
 
-/** The simulated executable, never a user's script of the same name. */
+/** Finds the path of a simulated executable, ignoring user scripts of the same name. */
 const installed = ({ files }: ProcessContext, name: string): string | undefined =>
   ['/usr/bin', '/usr/sbin', '/usr/local/bin']
     .map((folder) => `${folder}/${name}`)
@@ -82,7 +82,10 @@ async function pageOf(context: ProcessContext, topic: string): Promise<string | 
   return `${title.toUpperCase()}(1)\n\nNAME\n       ${title} - ${entry.summary}\n\nDESCRIPTION\n${indented}\n`
 }
 
-/** A dash in a page's name may separate two subcommands, or belong to one such as `port-forward`. */
+/**
+ * Lists the ways to split a man page name into subcommands. A dash may separate two subcommands or be part of one, such
+ * as `port-forward`.
+ */
 function spellings(subcommand: string): string[] {
   const [first = '', ...rest] = subcommand.split('-')
   if (rest.length === 0 || rest.length > 4) return [subcommand]

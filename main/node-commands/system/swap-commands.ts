@@ -15,7 +15,7 @@ export function mkswap({ state }: Host): Program {
     const file = state.files.fileForWriting(path, { create: false })
     const { size } = file
     if (size < 10 * pageBytes) throw new FileError('EINVAL', path, 'a swap area needs at least 40 KiB')
-    // Writing in place would make the lab hold the file's zeros in memory.
+    // Replace the file instead of writing in place, which would keep all of its zeros in memory.
     state.files.write(path, swapSignature.padStart(pageBytes, '\0'))
     file.allocate(size)
     await context.stdout.write(`Setting up swapspace version 1, size = ${size - pageBytes} bytes\n`)

@@ -29,7 +29,7 @@ import { copyEntries, filesOf, missingDirectories } from './copy-step.ts'
 import type { Progress } from './progress.ts'
 import { runStep } from './run-step.ts'
 
-/** An image part-way through a stage. */
+/** The state of the image after a build step. */
 interface Snapshot {
   /** The cache key: a digest of all steps so far. */
   readonly key: string
@@ -38,13 +38,13 @@ interface Snapshot {
   readonly root: DirectoryInode
   /** The ARGs in scope. */
   readonly args: ReadonlyMap<string, string>
-  /** Whether this stage has a CMD, which an ENTRYPOINT then keeps. */
+  /** Whether this stage has set CMD. ENTRYPOINT clears only a CMD inherited from the base image. */
   readonly hasCmd: boolean
 }
 
-/** What one instruction does. */
+/** The cache inputs, config changes and layer entries of one Dockerfile instruction. */
 interface Step {
-  /** What the result depends on, besides the earlier steps and the config. */
+  /** Extra input to the cache key, besides the earlier steps and the config. */
   readonly inputs?: unknown
   readonly changes?: Partial<Pick<Snapshot, 'args' | 'hasCmd' | 'document'>>
   readonly entries?: () => Promise<readonly LayerEntry[]> | readonly LayerEntry[]
@@ -64,7 +64,7 @@ export class Builder {
   readonly #progress: Progress
   readonly #given: ReadonlyMap<string, string>
   #globals: ReadonlyMap<string, string> = pairsOf(platformArgs)
-  /** Undefined while a stage is being built. */
+  /** The result of each stage. The value is undefined while that stage is being built. */
   readonly #built = new Map<Stage, Snapshot | undefined>()
 
   constructor(invocation: Invocation, dockerfile: Dockerfile, context: DirectoryInode, progress: Progress) {
@@ -211,7 +211,7 @@ export class Builder {
 
   #run({ document, root }: Snapshot, command: readonly string[], Env: string[]): Promise<LayerEntry[]> {
     const { config } = readConfig(jsonBytes({ os: 'linux', config: { ...document.config, Env } }))
-    // Never a placeholder: a step must not succeed by doing nothing.
+    // Use BusyBox as the base, never a placeholder image, in which a RUN step would succeed without running.
     const base = this.#invocation.engine.images.catalogue.find(parseReference('busybox')!)!
     const image = { ...assembleImage({ repository: 'build', tag: '', base, layers: [], config }), root: () => root }
     return runStep(this.#invocation, image, command, (text) => this.#progress.output(text))
@@ -240,7 +240,8 @@ export class Builder {
     const { history, rootfs } = next.document
     return {
       ...next,
-      // A step that ran again may have had another result, so later steps depend on that too.
+      // Include the layer's digest in the key: a rerun step can produce a different layer, which must invalidate later
+      // steps.
       key: sha256Digest(key + (layer?.diffId ?? '')),
       root,
       layers: layer ? [...before.layers, layer.blob] : before.layers,
@@ -254,7 +255,10 @@ export class Builder {
   }
 }
 
-/** A lone heredoc is the script itself. Otherwise the shell reads the heredocs. */
+/**
+ * Returns the shell script of a RUN instruction. If the instruction is only a heredoc, its body is the script.
+ * Otherwise the heredocs are appended for the shell to read.
+ */
 function scriptOf({ text, heredocs }: Instruction): string {
   const [first] = heredocs
   if (!first || !/^<<\S+$/.test(text)) return [text, ...heredocs.map(({ name, content }) => content + name)].join('\n')

@@ -17,7 +17,7 @@ export function withLabels({ Labels }: RunConfig, labels: ReadonlyMap<string, st
   return { Labels: { ...Labels, ...Object.fromEntries(labels) } }
 }
 
-/** The fields that the instruction sets. Throws DockerError. */
+/** Returns the image config fields that the instruction sets. Throws DockerError. */
 export function configChange(instruction: Instruction, config: RunConfig, expansion: Expansion): RunConfig {
   const { keyword, text, json } = instruction
   const setOf = (keys: readonly string[]): Record<string, object> => Object.fromEntries(keys.map((key) => [key, {}]))

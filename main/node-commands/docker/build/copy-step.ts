@@ -23,7 +23,7 @@ export interface CopyStep {
 
 export const filesOf = (root: DirectoryInode): FileSystem => new FileSystem({ root, now: () => 0 })
 
-/** The layer of a COPY or ADD. Throws DockerError. */
+/** Returns the layer entries that a COPY or ADD creates. Throws DockerError. */
 export async function copyEntries(step: CopyStep): Promise<LayerEntry[]> {
   const { instruction, expansion } = step
   const { keyword, json, text, flags } = instruction

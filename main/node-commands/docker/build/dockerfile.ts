@@ -9,7 +9,7 @@ export interface Heredoc {
 
 export interface Instruction {
   readonly keyword: string
-  /** Counted from 1. */
+  /** The 1-based line number. */
   readonly line: number
   readonly flags: ReadonlyMap<string, string>
   /** The text after the flags, without line continuations. */
@@ -99,7 +99,7 @@ function instructionOf(parsed: Parsed, lines: readonly string[], escape: string)
   if (keyword === 'ONBUILD') throw new DockerfileError(line, 'ONBUILD is not simulated')
   const allowed = supportedFlags.get(keyword)
   if (!allowed) throw new DockerfileError(line, `unknown instruction: ${parsed.getInstruction().slice(0, 80)}`)
-  // The parser's own argument text drops spaces around a continuation, and flags that it does not know.
+  // Rebuild the arguments from the source, because the parser drops unknown flags and spaces around line continuations.
   let joined = ''
   let last = start.line
   for (; last <= end.line; last++) {

@@ -8,7 +8,7 @@ export function pathMatcher(pattern: string): (path: string) => boolean {
 export interface IgnoreRules {
   /** The last rule that matches the path or one of its parents decides. */
   ignores(path: string): boolean
-  /** Whether something in an ignored directory may be included again. */
+  /** Whether there are `!` patterns, which can re-include files inside an ignored directory. */
   readonly hasExceptions: boolean
 }
 

@@ -3,7 +3,7 @@ import { DockerError } from '../errors/docker-error.ts'
 const lengthMax = 128 * 1024
 const depthMax = 32
 
-/** Quotes, escapes and variables in a Dockerfile's arguments. Methods throw DockerError. */
+/** Expands quotes, escapes and variables in a Dockerfile's arguments. Methods throw DockerError. */
 export class Expansion {
   readonly #variables: ReadonlyMap<string, string>
   readonly #escape: string

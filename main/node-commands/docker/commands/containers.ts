@@ -82,7 +82,7 @@ export const ps: Command = {
 export const logs: Command = {
   usage: 'CONTAINER',
   summary: 'Show the output of a container',
-  // --details adds the attributes of --log-opt, and no container has any.
+  // --details has no effect: it prints --log-opt attributes, which no simulated container has.
   flags: 'follow|f timestamps|t since= until= tail|n= details',
   operands: [1, 1],
   async run(invocation) {

@@ -158,7 +158,7 @@ export const save: Command = {
   flags: 'output|o= format= quiet|q',
   operands: [1, Infinity],
   async run({ engine, context, operands, flag }) {
-    // One archive is valid in both formats.
+    // The saved archive is valid as both docker-archive and oci-archive, so --format is only validated.
     if (!/^(?:docker|oci)-archive$/.test(flag('format') ?? 'oci-archive'))
       throw new DockerError(`--format ${flag('format')} is not simulated; use docker-archive or oci-archive`)
     const saved = new Map<string, NamedImage>()

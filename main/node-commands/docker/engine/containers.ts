@@ -103,7 +103,7 @@ export class LocalContainers {
     return local
   }
 
-  /** Gives the container its network. Call `launch` next. */
+  /** Sets up the container's network. Call `launch` next. */
   async connect({ sandbox }: LocalContainer): Promise<void> {
     const { hostNetwork, portMappings, namespace, name, uid } = sandbox.config
     const taken = [...this.all.values()].flatMap((other) =>

@@ -4,7 +4,7 @@ import type { RegistryAuth } from '../../../node/runtime/images/registry.ts'
 import { fieldsOf, jsonFields } from '../../../node/runtime/images/remote/oci-documents.ts'
 import type { Invocation } from './invocation.ts'
 
-/** The file to write comes first. Podman also reads Docker's. */
+/** The paths of the registry credential files. Logins are written to the first. Podman also reads Docker's file. */
 function authFiles({ engine, context: { env } }: Invocation): string[] {
   const docker = `${env.get('DOCKER_CONFIG') ?? `${env.get('HOME') ?? '/root'}/.docker`}/config.json`
   return engine.name === 'docker' ? [docker] : [env.get('REGISTRY_AUTH_FILE') ?? '/run/containers/0/auth.json', docker]

@@ -22,7 +22,7 @@ export interface Engine {
   readonly servesKubelet: boolean
 }
 
-/** One run of a command. */
+/** The context of one docker or podman invocation. */
 export interface Invocation {
   readonly engine: Engine
   readonly host: Host
@@ -37,7 +37,7 @@ export interface Invocation {
 export interface Command {
   readonly usage: string
   readonly summary: string
-  /** In the format of `parseArguments`. */
+  /** The accepted flags, in the format of `parseArguments`. */
   readonly flags: string
   readonly operands: readonly [least: number, most: number]
   readonly commandFollows?: boolean
@@ -60,7 +60,7 @@ export function referenceOf(name: string): ImageReference {
   throw new DockerError(`invalid reference format${hint}: ${name}`)
 }
 
-/** The name that a new tag gets. Podman puts names without a registry under `localhost/`. */
+/** Normalizes the name of a new tag. Podman puts names without a registry under `localhost/`. */
 export function newTag(engine: Engine, name: string): string {
   const reference = referenceOf(name)
   if (reference.digest !== undefined) throw new DockerError('refusing to create a tag with a digest reference')
@@ -68,7 +68,7 @@ export function newTag(engine: Engine, name: string): string {
   return canonicalReference(engine.name === 'podman' && isShort ? referenceOf(`localhost/${name}`) : reference)
 }
 
-/** The image, and its tag unless it was named by id or digest. */
+/** Looks up an image. The result includes the tag, unless `name` is an ID or a digest. */
 export function findImage(engine: Engine, name: string): { image: ImageManifest; tag?: string } | undefined {
   const { store } = engine.images
   for (const candidate of engine.name === 'podman' ? [`localhost/${name}`, name] : [name]) {
@@ -122,7 +122,7 @@ export async function readInput(
   return joinBytes(chunks)
 }
 
-/** `NAME=value` pairs. A bare name takes its value from `inherited`, or is left out. */
+/** Parses `NAME=value` pairs. A bare name takes its value from `inherited`, and is omitted if that map lacks it. */
 export function pairsOf(pairs: readonly string[], inherited?: ReadonlyMap<string, string>): Map<string, string> {
   return new Map(
     pairs.flatMap((pair) => {

@@ -3,12 +3,12 @@ import { FlagError, parseFlags } from '../../../api/machinery/flags/parse.ts'
 import { DockerError } from '../errors/docker-error.ts'
 
 export interface ParsedArguments {
-  /** Every value of each flag, keyed by the flag's first name. A switch that is off is absent. */
+  /** All values of each flag, keyed by the flag's first name. A boolean flag that is false is absent. */
   readonly flags: ReadonlyMap<string, readonly string[]>
   readonly operands: readonly string[]
 }
 
-/** `declared` is like `all|a name=`: names are joined by `|`, and `=` marks a value. */
+/** Parses a flag list such as `all|a name=`: aliases are joined by `|`, and `=` marks a flag that takes a value. */
 function declarationsOf(declared: string): FlagDeclaration[] {
   return (declared.match(/\S+/g) ?? []).map((entry) => {
     const [name = '', ...others] = entry.replace('=', '').split('|')
@@ -21,7 +21,7 @@ function declarationsOf(declared: string): FlagDeclaration[] {
   })
 }
 
-/** With `commandFollows`, flags end at the first operand. Throws DockerError. */
+/** Parses flags and operands. With `commandFollows`, flags end at the first operand. Throws DockerError. */
 export function parseArguments(words: readonly string[], declared: string, commandFollows = false): ParsedArguments {
   try {
     const { values, args } = parseFlags(declarationsOf(declared), words, { interspersed: !commandFollows })

@@ -29,7 +29,7 @@ import {
 } from './oci-image.ts'
 
 export interface NamedImage {
-  /** Canonical references. */
+  /** The image's names, as canonical references. */
   readonly names: readonly string[]
   readonly image: OciImage
 }
@@ -127,7 +127,7 @@ export function readLayout(read: ReadFile): NamedImage[] {
     while ('digest' in document) document = readManifest((manifest = blob(document)).bytes)
     const { [nameAnnotation]: name, [tagAnnotation]: tag } = fieldsOf(annotations)
     return {
-      // The second annotation is either a bare tag or a full reference.
+      // The OCI `ref.name` annotation holds either a bare tag or a full reference. Only a full reference is usable.
       names: canonicalNames([name ?? (typeof tag === 'string' && /[:/]/.test(tag) ? tag : undefined)]),
       image: { manifest, config: blob(document.config), layers: document.layers.map(blob) },
     }

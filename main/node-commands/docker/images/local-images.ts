@@ -36,7 +36,7 @@ export class LocalImages {
     for (const { names, image } of readLayout(read)) this.#name(await this.unpack(image), names, true)
   }
 
-  /** Runs outside virtual time. The image is not in the store until `add`. */
+  /** Unpacks an image outside virtual time. Call `add` to put it in the store. */
   async unpack(source: OciImage): Promise<ImageManifest> {
     const known = this.store.find(source.config.digest)
     const image = known?.digest === source.manifest.digest ? known : await unpackImage(this.catalogue, source)
@@ -44,12 +44,12 @@ export class LocalImages {
     return image
   }
 
-  /** Present for images that were built or loaded here. */
+  /** The original OCI form of an image that was built or loaded on this node, or undefined for other images. */
   sourceOf(image: ImageManifest): OciImage | undefined {
     return this.#sources.get(image.id)
   }
 
-  /** Throws DockerError. */
+  /** Returns an image's OCI form. Throws DockerError. */
   export(image: ImageManifest): OciImage {
     return this.sourceOf(image) ?? exportImage(image)
   }
@@ -91,7 +91,7 @@ export class LocalImages {
       try {
         if (!name.startsWith('blobs/') || !this.#files.exists(path)) this.#files.write(path, bytes)
       } catch (error) {
-        // A full disk must not leave half a blob for the next save to trust.
+        // Remove a partly written file (disk full), because the next save skips blobs that already exist.
         if (error instanceof FileError && this.#files.exists(path)) this.#files.remove(path)
         throw error
       }

@@ -1,4 +1,4 @@
-/** Images as OCI documents and blobs, which is how they are built, saved and pushed. */
+/** Images as OCI documents and blobs, the form used to build, save and push them. */
 import type { TarEntry } from '../../../kernel/tar/header.ts'
 import { writeTar } from '../../../kernel/tar/writer.ts'
 import { gzip } from './compress.ts'

@@ -69,7 +69,7 @@ function one({ host }: Docker, name: string): DockerContainer {
   return found[0]!
 }
 
-/** Finds one of a pod's own containers. Pause containers can only be inspected. */
+/** Finds a pod's workload container. Rejects pause containers, which can only be inspected. */
 function workload(docker: Docker, name: string): ContainerStatus {
   const { container } = one(docker, name)
   if (!container) throw new Refusal(`Error response from daemon: cannot do this with the pause container ${name}`)

@@ -44,7 +44,10 @@ function leaves(value: unknown, path = ''): [path: string, values: string[]][] {
   return Object.entries(value).flatMap(([key, each]) => leaves(each, path === '' ? key : `${path}.${key}`))
 }
 
-/** Returns the run with the fields of its `--config` file as flags. Fields that are not simulated get a warning. */
+/**
+ * Returns a copy of `run` with the fields of its `--config` file converted to flags. Warns about fields that are not
+ * simulated.
+ */
 export async function withConfigFile(run: Run, command: 'init' | 'join'): Promise<Run> {
   const path = run.text('config')
   if (path === undefined) return run

@@ -22,7 +22,7 @@ export async function configImagesList(run: Run): Promise<void> {
   await run.print(...images(run))
 }
 
-/** Pulls through the runtime, as crictl does. */
+/** `kubeadm config images pull`: pulls each image with crictl. */
 export async function configImagesPull(run: Run): Promise<void> {
   for (const image of images(run)) {
     const child = run.context.spawn(['crictl', 'pull', image])

@@ -47,7 +47,7 @@ export async function reset(run: Run): Promise<void> {
   for (const path of environment.files.mountsBelow(kubeletFolder)) environment.files.unmount(path)
   const folders = [...etcdData, `${folder}/manifests`, kubeletFolder, run.text('cert-dir') ?? `${folder}/pki`]
   await run.print(`[reset] Deleting contents of directories: [${folders.join(' ')}]`)
-  // Use the node's own disk: a path from a manifest must not reach the workspace.
+  // Delete through the node's own file system, so that a path from a manifest cannot reach the user's workspace.
   for (const path of folders)
     if (environment.files.exists(path))
       for (const name of environment.files.list(path)) environment.files.remove(`${path}/${name}`, { recursive: true })

@@ -33,7 +33,7 @@ async function announce(run: Run, pair: string): Promise<boolean> {
   return !exists
 }
 
-/** These keys are the lab's, so that the window and the host's kubeconfig work with the new cluster. */
+/** Reuse the lab's CAs and keys, so that the UI and the host's kubeconfig work with the new cluster. */
 export const authorityPhases = sharedPairs.map((pair): Phase => [
   `certs/${pair.replace('/', '-')}`,
   async (run) => {

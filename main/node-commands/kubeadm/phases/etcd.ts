@@ -25,7 +25,10 @@ async function otherMembers(run: Run): Promise<ReturnType<typeof etcdClient> | u
   return endpoints.length > 0 ? etcdClient(host, endpoints) : undefined
 }
 
-/** The new member is a learner until it has caught up, so a failed join cannot cost the quorum. */
+/**
+ * Adds this node to the etcd cluster. It joins as a learner until it has caught up, so a failed join cannot break
+ * quorum.
+ */
 export async function joinEtcd(run: Run, config: ClusterConfiguration): Promise<void> {
   const peerUrl = peerUrlOf(run)
   const etcd = await run.retry(callTimeoutMs, 'could not retrieve the list of etcd endpoints', async () => {

@@ -28,7 +28,7 @@ async function portAvailable(run: Run, port: number): Promise<Check> {
   )
 }
 
-/** The checks for every node. Swap is only a warning here, because the kubelet is what refuses to run with it. */
+/** The preflight checks common to all nodes. Swap is only a warning here; the kubelet itself refuses to run with it. */
 export async function nodeChecks(run: Run): Promise<Check[]> {
   const forwarding = '/proc/sys/net/ipv4/ip_forward'
   const hasSwap = run.read('/proc/swaps').trim().includes('\n')

@@ -22,7 +22,7 @@ function gcm(key: string, nonce: Uint8Array): ReturnType<typeof providers.aesgcm
 const randomBytes = ({ context }: Run, length: number): Uint8Array =>
   Uint8Array.from({ length }, () => context.random.below(256))
 
-/** `--certificate-key`, or a new AES-256 key. */
+/** Returns the value of `--certificate-key`, or a new AES-256 key. */
 export function certificateKey(run: Run): string {
   const key = run.text('certificate-key') ?? sha256(randomBytes(run, 32))
   if (!/^[\da-f]{64}$/i.test(key)) throw new Error('the certificate key must be 64 hexadecimal digits')
