@@ -30,7 +30,7 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
-          include: tier === 'rest' ? [...slowUnitTests] : ['{main,preload,test/architecture}/**/*.test.ts'],
+          include: tier === 'rest' ? [...slowUnitTests] : ['{main,preload,test/architecture,test/runner}/**/*.test.ts'],
           exclude: tier === 'quick' ? [...slowUnitTests] : [],
           setupFiles,
           experimental,
@@ -49,8 +49,9 @@ export default defineConfig({
         },
       },
       { test: { ...clusterSuite('simulation', '{simulation,conformance}'), isolate: false } },
-      { test: { ...clusterSuite('parity'), fileParallelism: false } },
-      { test: { ...clusterSuite('e2e'), fileParallelism: false } },
+      { test: { ...clusterSuite('lessons'), testTimeout: 600_000, isolate: false } },
+      { test: clusterSuite('parity') },
+      { test: clusterSuite('e2e') },
     ],
     maxWorkers: 2,
   },

@@ -6,8 +6,9 @@ export const slowUnitTests: readonly string[] = [
 ]
 
 /** What `npm test` runs of the suites that start whole clusters. */
-export const quickTests: Readonly<Record<'simulation' | 'parity' | 'e2e', readonly string[]>> = {
+export const quickTests: Readonly<Record<'simulation' | 'lessons' | 'parity' | 'e2e', readonly string[]>> = {
   simulation: ['run', 'tutorials', 'node-login', 'drills', 'explain'],
+  lessons: [],
   parity: ['shell'],
   e2e: ['serve', 'window', 'desktop'],
 }

@@ -1,40 +1,35 @@
 #!/usr/bin/env node
 /** Runs every suite, or the named ones. `--quick` runs the subset in test/quick.ts, `--rest` what that leaves out.
+ *  `--sample-lessons` is described in test/lessons/sample.ts, and `--shard=1/3` divides each suite's files.
  *  A suite that cannot run is reported as NOT RUN; in CI that, or a skipped test, is a failure. */
 import { spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { constants, getPriority, setPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
+import { runInLanes } from './runner/lanes.mjs'
+import { slowestFiles } from './runner/slowest-files.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const node = process.execPath
 const tier = ['quick', 'rest'].find((name) => process.argv.includes(`--${name}`))
 process.env.ORRERY_TEST_TIER = tier ?? ''
+if (process.argv.includes('--sample-lessons')) process.env.ORRERY_SAMPLE_LESSONS = '1'
+const shard = process.argv.filter((word) => word.startsWith('--shard='))
 const reports = mkdtempSync(join(tmpdir(), 'orrery-test-'))
 const bin = (name, file) => join(root, 'node_modules', name, file)
 const vueTsc = (project) => [node, bin('vue-tsc', 'bin/vue-tsc.js'), '-p', project, '--noEmit']
 const tsc = (project) => [node, bin('typescript-7', 'bin/tsc'), '-p', project]
 
-/** Installs a package where that is possible: on Debian and its like, as root. */
-function install(name) {
-  if (process.getuid?.() !== 0 || spawnSync('apt-get', ['--version']).status !== 0) return
-  console.log(`Installing ${name} from the distribution, once…`)
-  spawnSync('apt-get', ['update', '-qq'], { stdio: 'ignore' })
-  spawnSync('apt-get', ['install', '-y', '-qq', name], { stdio: 'ignore' })
-}
-
-/** Without the real etcdctl the tests that compare with it are skipped, and counted as that. */
 function wantEtcdctl() {
-  if (spawnSync('etcdctl', ['version']).error) install('etcd-client')
+  if (spawnSync('etcdctl', ['version']).error) console.log('No etcdctl found (Debian: apt-get install etcd-client): the tests that compare with it are skipped.')
 }
 
-/** Answers why a suite cannot run here, or undefined. Installs what is missing where that is possible. */
+/** Answers why a suite cannot run here, or undefined. */
 function needChromium() {
   const known = [process.env.CHROMIUM_PATH, '/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome', '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome']
   if (known.some((path) => path && existsSync(path))) return undefined
-  install('chromium')
-  if (existsSync('/usr/bin/chromium')) return undefined
   return 'no Chromium found: install one (Debian: apt-get install chromium) or set CHROMIUM_PATH'
 }
 
@@ -45,30 +40,33 @@ function needRealTools() {
 
 const vitest = (project) => ({ vitest: project })
 const types = [vueTsc('renderer/tsconfig.json'), tsc('main/tsconfig.json'), tsc('main/tsconfig.pure.json'), tsc('preload/tsconfig.json')]
-const lint = [[node, '--max-old-space-size=8192', bin('eslint', 'bin/eslint.js'), '.'], [node, bin('prettier', 'bin/prettier.cjs'), '--check', '**/*.{ts,vue}']]
+const lint = [[node, '--max-old-space-size=8192', bin('eslint', 'bin/eslint.js'), '--cache', '--cache-location', 'node_modules/.cache/eslint', '.'], [node, bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', '**/*.{ts,vue}']]
 const suites = [
   { name: 'generate', allQuick: true, run: [[node, 'main/api/generate/generate.mjs']] },
   { name: 'build', allQuick: true, run: [[node, bin('electron-vite', 'bin/electron-vite.js'), 'build', '--logLevel', 'warn']] },
-  { name: 'source', run: [...(tier === 'quick' ? [] : lint), ...(tier === 'rest' ? [] : types)] },
-  { name: 'unit', need: wantEtcdctl, ...vitest('unit') },
-  { name: 'window', allQuick: true, ...vitest('window') },
-  { name: 'simulation', ...vitest('simulation') },
-  { name: 'parity', need: needRealTools, ...vitest('parity') },
-  { name: 'e2e', need: needChromium, ...vitest('e2e') },
+  { name: 'source', lane: 'cpu', run: [...(tier === 'quick' ? [] : lint), ...(tier === 'rest' ? [] : types)] },
+  { name: 'unit', lane: 'cpu', need: wantEtcdctl, ...vitest('unit') },
+  { name: 'window', lane: 'cpu', allQuick: true, ...vitest('window') },
+  { name: 'simulation', lane: 'cpu', ...vitest('simulation') },
+  { name: 'lessons', lane: 'cpu', noneQuick: true, ...vitest('lessons') },
+  { name: 'parity', lane: 'realTime', need: needRealTools, ...vitest('parity') },
+  { name: 'e2e', lane: 'realTime', need: needChromium, ...vitest('e2e') },
 ]
 
 /** How many characters of a command's last output are kept, to say at the end what failed. */
 const keptOutput = 20_000
 
 /** Runs a command, shows what it prints while it prints, and keeps the end of that. */
-function execute(command) {
+function execute(command, suite) {
   return new Promise((resolve) => {
     const child = spawn(command[0], command.slice(1), { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, FORCE_COLOR: process.env.FORCE_COLOR ?? '0' } })
+    // The suites that run in real time get the processor first, so that their timing is that of an idle machine.
+    if (suite.lane === 'cpu' && child.pid) setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL))
     let output = ''
     for (const [from, to] of [[child.stdout, process.stdout], [child.stderr, process.stderr]])
-      from.setEncoding('utf8').on('data', (text) => {
-        to.write(text)
-        output = (output + text).slice(-2 * keptOutput)
+      createInterface({ input: from }).on('line', (line) => {
+        to.write(`${line}\n`)
+        output = `${output}${line}\n`.slice(-2 * keptOutput)
       })
     child.on('close', (code) => resolve({ code: code ?? 1, output }))
   })
@@ -89,11 +87,15 @@ function unhandledErrors(output) {
   return [(at < 0 ? plain : plain.slice(at)).slice(0, 6_000)]
 }
 
-async function runVitest(project) {
+const fileResults = []
+
+async function runVitest(suite) {
+  const project = suite.vitest
   const report = join(reports, `${project}.json`)
-  const { code, output } = await execute([node, bin('vitest', 'vitest.mjs'), 'run', '--project', project, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`])
+  const { code, output } = await execute([node, bin('vitest', 'vitest.mjs'), 'run', '--project', project, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...shard], suite)
   if (!existsSync(report)) return { passed: 0, failed: 1, skipped: 0, failures: [output.slice(-keptOutput)] }
   const result = JSON.parse(readFileSync(report, 'utf8'))
+  fileResults.push(...result.testResults)
   const failed = result.numFailedTests + (code !== 0 && result.numFailedTests === 0 ? 1 : 0)
   const failures = result.testResults.flatMap(failuresOf)
   if (failed > failures.length) failures.push(...unhandledErrors(output))
@@ -101,12 +103,12 @@ async function runVitest(project) {
 }
 
 /** Runs commands that do not need each other, two at a time. */
-async function runCommands(commands) {
+async function runCommands(suite) {
   const result = { passed: 0, failed: 0, skipped: 0, failures: [] }
-  const waiting = [...commands]
+  const waiting = [...suite.run]
   const lane = async () => {
     for (let command = waiting.shift(); command; command = waiting.shift()) {
-      const { code, output } = await execute(command)
+      const { code, output } = await execute(command, suite)
       if (code === 0) result.passed++
       else {
         result.failed++
@@ -118,32 +120,33 @@ async function runCommands(commands) {
   return result
 }
 
-const wanted = process.argv.slice(2).filter((word) => word !== `--${tier}`)
+const wanted = process.argv.slice(2).filter((word) => ![`--${tier}`, '--sample-lessons', ...shard].includes(word))
 const unknown = wanted.filter((name) => !suites.some((suite) => suite.name === name))
 if (unknown.length > 0) {
   console.error(`no such suite: ${unknown.join(', ')}; there are ${suites.map((suite) => suite.name).join(', ')}`)
   process.exit(2)
 }
 const total = { passed: 0, failed: 0, skipped: 0 }
-const lines = []
 const failures = []
-for (const suite of suites) {
-  if (wanted.length > 0 && !wanted.includes(suite.name)) continue
-  if (tier === 'rest' && suite.allQuick) continue
+const chosen = suites.filter((suite) => (wanted.length === 0 || wanted.includes(suite.name)) && !(tier === 'rest' && suite.allQuick) && !(tier === 'quick' && suite.noneQuick))
+const runStarted = Date.now()
+const lines = await runInLanes(chosen, async (suite) => {
   const started = Date.now()
   const reason = suite.need?.()
   if (reason) {
-    lines.push(`${suite.name.padEnd(12)} NOT RUN: ${reason}`)
     total.skipped++
-    continue
+    return `${suite.name.padEnd(12)} NOT RUN: ${reason}`
   }
   console.log(`\n== ${suite.name}`)
-  const result = await (suite.vitest ? runVitest(suite.vitest) : runCommands(suite.run))
+  const result = await (suite.vitest ? runVitest(suite) : runCommands(suite))
   for (const key of Object.keys(total)) total[key] += result[key]
   failures.push(...result.failures.map((failure) => `-- ${suite.name}: ${failure}`))
   const seconds = ((Date.now() - started) / 1000).toFixed(1)
-  lines.push(`${suite.name.padEnd(12)} ${result.failed > 0 ? 'FAILED' : 'ok'}: ${result.passed} passed, ${result.failed} failed${result.skipped ? `, ${result.skipped} skipped` : ''} (${seconds} s)`)
-}
+  return `${suite.name.padEnd(12)} ${result.failed > 0 ? 'FAILED' : 'ok'}: ${result.passed} passed, ${result.failed} failed${result.skipped ? `, ${result.skipped} skipped` : ''} (${seconds} s)`
+})
+lines.push(`${'total'.padEnd(12)} ${((Date.now() - runStarted) / 1000).toFixed(1)} s`)
+rmSync(reports, { recursive: true })
+if (fileResults.length > 0) console.log(`\n== slowest files\n${slowestFiles(fileResults, root).join('\n')}`)
 if (failures.length > 0) console.log(`\n== what failed\n${failures.join('\n')}`)
 console.log(`\n${lines.join('\n')}\n`)
 console.log(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`)
