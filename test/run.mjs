@@ -61,7 +61,7 @@ function execute(command, suite) {
   return new Promise((resolve) => {
     const child = spawn(command[0], command.slice(1), { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, FORCE_COLOR: process.env.FORCE_COLOR ?? '0' } })
     // The suites that run in real time get the processor first, so that their timing is that of an idle machine.
-    if (suite.lane === 'cpu' && child.pid) setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL))
+    if (suite.lane === 'cpu' && child.pid) setPriority(child.pid, Math.min(getPriority() + 10, constants.priority.PRIORITY_LOW))
     let output = ''
     for (const [from, to] of [[child.stdout, process.stdout], [child.stderr, process.stderr]])
       createInterface({ input: from }).on('line', (line) => {
