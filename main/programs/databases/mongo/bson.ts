@@ -10,7 +10,7 @@ export class ObjectId {
   }
 }
 
-/** MongoDB's own clock: seconds, and a count within them. */
+/** A BSON timestamp: seconds since the epoch, and a counter that orders operations within that second. */
 export class Timestamp {
   readonly seconds: number
   readonly count: number
@@ -173,7 +173,7 @@ export function encodeBson(document: Document): Uint8Array {
   return writer.done
 }
 
-/** The document that begins at an offset, and where it ends. Throws on what is none. */
+/** Decodes the BSON document at `offset` and returns it with its end offset. Throws on invalid BSON. */
 export function decodeBson(bytes: Uint8Array, offset = 0): { readonly document: Document; readonly end: number } {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   let at = offset

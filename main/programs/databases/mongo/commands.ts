@@ -9,7 +9,7 @@ import type { ReplicaSetConfig, ReplicaSetMember } from './replica-set.ts'
 import { keyOf, type Collection, type MongoStore } from './store.ts'
 import { fromQuery, projected, updated } from './update.ts'
 
-/** One change of the data, as members of a replica set pass it on. */
+/** One write operation, as replicated between replica set members (the equivalent of an oplog entry). */
 export type Entry = { readonly database: string; readonly collection: string } & (
   | { readonly put: Document }
   | { readonly remove: Value }
@@ -19,7 +19,7 @@ export type Entry = { readonly database: string; readonly collection: string } &
   | { readonly drop: true }
 )
 
-/** What commands work with. */
+/** The server state and services available to command handlers. */
 export interface MongoHost {
   readonly store: MongoStore
   readonly version: string
@@ -31,12 +31,12 @@ export interface MongoHost {
   random(): number
   uuid(): string
   objectId(): ObjectId
-  /** Makes a change, and passes it on. */
+  /** Applies a write and replicates it to the secondaries. */
   apply(entry: Entry): void
   salt(): string
 }
 
-/** What a connection keeps between commands. */
+/** Per-connection state that persists between commands. */
 export interface MongoClient {
   readonly id: number
   readonly remote: string
@@ -69,7 +69,7 @@ function collectionOf({ host, database }: Call, name: string): Collection | unde
   return host.store.collection(database, name)
 }
 
-/** The collection to write to, made where it is not there. */
+/** Returns the collection to write to, creating it if it does not exist. */
 function written(call: Call, name: string): Collection {
   const existing = collectionOf(call, name)
   if (existing) return existing
@@ -83,7 +83,7 @@ function found(call: Call, name: string, query: Value): Document[] {
   const collection = collectionOf(call, name)
   if (!collection) return []
   const filter = isDocument(query) ? query : {}
-  // The commonest question of all has its index.
+  // Fast path: look up a query on `_id` alone by key instead of scanning the collection.
   if (Object.keys(filter).length === 1 && '_id' in filter && !isDocument(filter._id)) {
     const one = collection.documents.get(keyOf(filter._id))
     return one ? [one] : []
@@ -91,7 +91,7 @@ function found(call: Call, name: string, query: Value): Document[] {
   return [...collection.documents.values()].filter((document) => matches(document, filter))
 }
 
-/** An answer with the first documents, and a cursor for the rest. */
+/** Builds a cursor reply with the first batch of documents, and keeps the rest for `getMore`. */
 function cursor({ client, database, host }: Call, name: string, list: readonly Document[], batchSize: Value): Document {
   const size = batchSize === undefined ? batchMax : Number(batchSize)
   const rest = list.slice(size)
@@ -104,7 +104,7 @@ function cursor({ client, database, host }: Call, name: string, list: readonly D
   return { cursor: { firstBatch: list.slice(0, size), id, ns: namespace }, ok: 1 }
 }
 
-/** Writes one after the other; what fails is told by its number. */
+/** Runs a batch of writes in order, and reports each failure with its index in `writeErrors`. */
 function writes(list: readonly Document[], ordered: Value, write: (one: Document, index: number) => void): Document {
   const writeErrors: Document[] = []
   for (const [index, one] of list.entries()) {
@@ -325,7 +325,7 @@ function listDatabases({ host, command }: Call): Document {
   return { databases, totalSize: databases.reduce((sum, each) => sum + each.sizeOnDisk, 0), ok: 1 }
 }
 
-/** What a server keeps of a user. */
+/** A user document, as stored in `admin.system.users`. */
 export interface MongoUser {
   readonly _id: string
   readonly user: string

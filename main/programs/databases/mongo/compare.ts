@@ -1,6 +1,6 @@
 import { Binary, isDocument, ObjectId, Pattern, Timestamp, type Document, type Value } from './bson.ts'
 
-/** The order of types that MongoDB sorts by. */
+/** Returns the position of a value's type in MongoDB's BSON comparison order. */
 function rank(value: Value): number {
   if (value === undefined || value === null) return 1
   if (typeof value === 'number' || typeof value === 'bigint') return 2
@@ -40,7 +40,7 @@ export function sameValue(a: Value, b: Value): boolean {
   return compareValues(a, b) === 0
 }
 
-/** What stands at a dotted path: through lists as well, so there may be several. */
+/** Returns all values at a dotted path. The path descends into arrays, so there may be several. */
 export function valuesAt(value: Value, path: readonly string[]): Value[] {
   const [name, ...rest] = path
   if (name === undefined) return [value]
@@ -54,7 +54,7 @@ export function valuesAt(value: Value, path: readonly string[]): Value[] {
   return isDocument(value) && name in value ? valuesAt(value[name], rest) : [undefined]
 }
 
-/** The value at a dotted path where lists are not looked into, as expressions read fields. */
+/** Resolves a dotted field path as aggregation expressions do: an array on the path yields one array of results. */
 export function valueAt(value: Value, path: string): Value {
   return path.split('.').reduce<Value>((from, name) => {
     if (Array.isArray(from))
@@ -63,7 +63,7 @@ export function valueAt(value: Value, path: string): Value {
   }, value)
 }
 
-/** Sorts by `{field: 1 | -1, …}`. */
+/** Sorts documents by a sort specification such as `{age: -1, name: 1}`. */
 export function sorted(documents: readonly Document[], order: Document): Document[] {
   const keys = Object.entries(order).map(([path, direction]) => ({
     path: path.split('.'),

@@ -41,7 +41,7 @@ const best = (values: readonly Value[], sign: number): Value =>
     .filter((value) => value !== null && value !== undefined)
     .reduce<Value>((found, value) => (found === null || compareValues(value, found) * sign > 0 ? value : found), null)
 
-/** Operators of expressions whose arguments are worked out first. */
+/** Aggregation operators whose arguments are evaluated before the operator is called. */
 const operators: Readonly<Record<string, Operator>> = {
   $add: (values) =>
     values[0] instanceof Date
@@ -126,7 +126,7 @@ const operators: Readonly<Record<string, Operator>> = {
   $second: ofDate((date) => date.getUTCSeconds()),
 }
 
-/** An expression of the aggregation pipeline, worked out for a document; `variables` are those that `$$name` reads. */
+/** Evaluates an aggregation expression against a document. `variables` holds the values of `$$name` references. */
 export function evaluate(expression: Value, document: Value, variables: Document = {}): Value {
   if (typeof expression === 'string' && expression.startsWith('$$')) {
     const [name = '', ...rest] = expression.slice(2).split('.')

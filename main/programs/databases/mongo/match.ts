@@ -58,9 +58,9 @@ export function matches(document: Document, query: Document): boolean {
   })
 }
 
-/** Whether any of the values at a path is what is wanted: a value, a pattern or operators. */
+/** Whether the values found at a field path satisfy a query condition: a literal, a regex or an operator document. */
 export function holds(found: readonly Value[], wanted: Value): boolean {
-  // A list matches by itself and by what is in it.
+  // A condition on an array can match the whole array or any of its elements.
   const each = found.flatMap((value) =>
     Array.isArray(value) ? [value as Value, ...(value as readonly Value[])] : [value],
   )

@@ -3,7 +3,7 @@ import { startOrReport } from '../../coreutils/processes/launch-tools.ts'
 import { readOptions } from './mongod.ts'
 
 const scripts = '/docker-entrypoint-initdb.d'
-/** How often the first server is asked whether it is up. */
+/** Interval between readiness checks of the temporary server that runs during initialization. */
 const askMs = 250
 const asksMax = 100
 
@@ -28,7 +28,7 @@ export const mongoEntrypoint: Program = async (context) => {
     return 1
   }
   const options = readOptions(context, command.slice(1))
-  // mongod says what is wrong with them.
+  // The options are invalid: start mongod anyway, so that it reports the error.
   if (typeof options === 'string') return startOrReport(context, command)
   const { folder, hosts } = options
   const isNew = !context.files.exists(`${folder}/collection.wt`)

@@ -37,7 +37,7 @@ test('mongod and its shell: documents, queries, updates, pipelines, indexes, and
   ).toBe(
     'name_1\nMongoServerError: E11000 duplicate key error collection: test.fruit index: name_1 dup key: { name: "fig" }\n',
   )
-  // A loop asks the server again and again, and goes on with each answer.
+  // A loop can make repeated server calls and use the result of each.
   expect(
     await shell(
       'let seen = 0; for (let at = 0; at < 5; at++) { db.numbers.insertOne({ at }); seen += db.numbers.countDocuments() } print(seen); db.numbers.deleteMany({ at: { $lt: 3 } }).deletedCount',

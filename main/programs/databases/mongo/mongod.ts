@@ -22,14 +22,14 @@ import { bindAll, isWildcard, portNumber } from '../../network/bind.ts'
 import { lookUp } from '../../network/name-lookup.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
 
-/** How long written data may be in memory only: as the journal's commit interval. */
+/** Maximum delay before a write is saved to disk, matching MongoDB's journal commit interval. */
 const journalMs = 100
 const memoryBytes = 160 * 1_048_576
 
 interface MongoOptions {
   readonly port: number
   readonly folder: string
-  /** Where it listens; '*' everywhere. Undefined: nothing says, which means localhost. */
+  /** Bind addresses; '*' means all interfaces. Undefined if not configured, which means localhost. */
   readonly hosts: readonly string[] | undefined
   readonly replicaSet: string | undefined
   readonly authorization: boolean
@@ -53,7 +53,7 @@ export const mongod: Program = async (context) => {
   return new MongoServer(context, version, options).run()
 }
 
-/** The options of a command line and its configuration file, or why they are refused. */
+/** Parses mongod's command line and configuration file. Returns an error message if they are invalid. */
 export function readOptions(context: ProcessContext, words = context.argv.slice(1)): MongoOptions | string {
   const flags = new Map<string, string>()
   const alone =
@@ -111,7 +111,7 @@ class MongoServer {
   readonly #host: MongoHost
   readonly #store = new MongoStore()
   readonly #member: ReplicaSetMember | undefined
-  /** Who hears of every write. */
+  /** Callbacks that stream each write to a connected secondary. */
   readonly #followers = new Set<(entry: Entry) => void>()
   #position = 0
   #saving: { cancel(): void } | undefined
@@ -210,7 +210,7 @@ class MongoServer {
     await this.#log('NETWORK', 23016, 'listener', 'Waiting for connections', { port, ssl: 'off' })
     const kept = this.#store.collection('local', 'system.replset')?.documents.values().next().value as unknown as
       ReplicaSetConfig | undefined
-    // A pod's own name may take a while to be known.
+    // Rejoin the replica set in the background: the pod's own DNS name may not resolve yet.
     if (kept && this.#member) void this.#rejoin(this.#member, kept)
     await stopping
     await this.#log('CONTROL', 23377, 'SignalHandler', 'Received signal', { signal: 15, error: 'Terminated' })
@@ -317,7 +317,7 @@ class MongoServer {
         if (!message.moreToCome) stream.write(writeMessage(++id, answer, { answers: message.id, old: message.old }))
       }
     } catch (error) {
-      // Who sends what is no message is hung up on.
+      // A RangeError means a malformed message, which only closes the connection.
       if (!(error instanceof RangeError)) throw error
     }
     stream.close()
@@ -340,7 +340,9 @@ class MongoServer {
     return act({ host: this.#host, client, database, command })
   }
 
-  /** Without any user, whoever is on the machine may make the first. */
+  /**
+   * MongoDB's localhost exception: while no user exists, a local client may run `createUser` and `replSet*` commands.
+   */
   #isFirstUser(name: string, client: MongoClient): boolean {
     return (
       client.remote.startsWith('127.') &&
@@ -361,7 +363,7 @@ class MongoServer {
       const known = this.#store
         .collection('admin', 'system.users')
         ?.documents.get(keyOf(`${String(command.$db)}.${user}`)) as unknown as MongoUser | undefined
-      // Nobody learns which users there are: others get a challenge that nothing answers.
+      // An unknown user gets a challenge that no password satisfies, which prevents user enumeration.
       return (
         known?.credentials['SCRAM-SHA-256'] ?? {
           ...scramSecret('', this.#bytes(28), 1),
@@ -372,7 +374,7 @@ class MongoServer {
     })
   }
 
-  /** Sends a member of the set everything, and then every write. */
+  /** Sends a secondary a full copy of the data (initial sync), then streams every later write to it. */
   #lead(stream: ByteStream, { id, document }: MongoMessage): void {
     const member = this.#member
     let sent = 0

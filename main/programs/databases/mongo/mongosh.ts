@@ -22,12 +22,12 @@ interface Target {
   readonly user: string | undefined
   readonly password: string
   readonly authSource: string
-  /** Whether the primary of a set is looked for among the hosts. */
+  /** Whether to discover the replica set's primary through the hosts instead of connecting directly. */
   readonly seeks: boolean
 }
 
 interface Settings {
-  /** The shell of old, `mongo`: it shows values as JSON does. */
+  /** True for the legacy `mongo` shell, which prints values as JSON. */
   readonly old?: boolean
   readonly version?: string
 }
@@ -86,7 +86,7 @@ export const mongosh: Program = async (context) => {
     work: (cpuMs) => context.work(cpuMs),
   })
   context.scope.onClose(() => session.dispose())
-  /** Runs a statement and shows what it comes to; answers whether it went well. */
+  /** Runs a statement and prints its result or error. Returns whether it succeeded. */
   const run = async (source: string): Promise<boolean> => {
     const turn = await session.run(source)
     if (exitCode !== undefined) return true
@@ -152,7 +152,7 @@ function readWords(argv: readonly string[]): Words {
       else uri ??= word
       continue
     }
-    // `-psecret`, as people write it.
+    // Accept a value attached to `-u` or `-p`, as in `-psecret`.
     const attached = /^-([up])(.+)$/s.exec(word)
     const name = attached ? short[attached[1]!]! : (short[match[1]!] ?? match[1]!)
     const value = attached ? attached[2]! : (match[2] ?? (alone.test(name) ? '' : (argv[++at] ?? '')))
@@ -168,7 +168,7 @@ function targetOf({ flags, uri }: Words): Target {
   const options = new Map(
     (match?.[5] ?? '').split('&').map((pair) => [pair.split('=')[0]!, pair.split('=')[1] ?? ''] as const),
   )
-  // Without a scheme it is `host:port/database`, or a database alone.
+  // An address without a URI scheme is either `host:port/database` or only a database name.
   const plain = match || uri === undefined ? undefined : /^(?:([^/]+)\/)?([^/]*)$/.exec(uri)
   const place = match?.[3] ?? plain?.[1] ?? flags.get('host') ?? '127.0.0.1'
   const [set, list] = place.includes('/') ? place.split('/') : [undefined, place]
@@ -189,7 +189,7 @@ function targetOf({ flags, uri }: Words): Target {
   }
 }
 
-/** A connection that is logged in, or why there is none. */
+/** Connects and authenticates. Returns an error message on failure. */
 async function connect(context: ProcessContext, target: Target): Promise<MongoConnection | string> {
   let problem = ''
   const waiting = [...target.hosts]
@@ -271,14 +271,16 @@ async function answerTo(
   return toExtendedJson(answer ?? { ok: 0, errmsg: 'connection closed', code: 6, codeName: 'HostUnreachable' })
 }
 
-/** What a member of a replica set is, as the prompt says it. */
+/** Returns the replica set name and member state for the shell prompt, or '' for a standalone server. */
 async function roleOf(connection: MongoConnection): Promise<string> {
   const hello = await connection.ask({ hello: 1, $db: 'admin' })
   if (typeof hello?.setName !== 'string') return ''
   return `${hello.setName} [direct: ${hello.isWritablePrimary === true ? 'primary' : hello.secondary === true ? 'secondary' : 'other'}] `
 }
 
-/** `MongoServerError[Code]: message`, without the stack and the fields that Node shows. */
+/**
+ * Formats an error as `MongoServerError[Code]: message`, without the stack trace and properties that Node.js prints.
+ */
 function errorText(text: string): string {
   const code = /\n\s+codeName: '(\w+)'/.exec(text)?.[1]
   const [first = ''] = text.split('\n')

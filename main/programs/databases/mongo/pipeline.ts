@@ -5,10 +5,10 @@ import { matches } from './match.ts'
 import { MongoError } from './mongo-error.ts'
 import { projected, updated } from './update.ts'
 
-/** What stages may ask of the database. */
+/** The database operations available to aggregation stages. */
 export interface PipelineSource {
   collection(name: string): readonly Document[]
-  /** For `$out` and `$merge`. */
+  /** Replaces a collection's documents, for the `$out` and `$merge` stages. */
   replace(name: string, documents: readonly Document[]): void
   random(): number
 }

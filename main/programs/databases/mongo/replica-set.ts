@@ -8,7 +8,7 @@ import { MongoConnection } from './wire.ts'
 
 export interface Member {
   readonly _id: number
-  /** `mongo-0.mongo:27017`. */
+  /** Host name and port, such as `mongo-0.mongo:27017`. */
   readonly host: string
   readonly priority: number
   readonly votes: number
@@ -22,17 +22,17 @@ export interface ReplicaSetConfig {
 
 export type MemberState = 'STARTUP' | 'PRIMARY' | 'SECONDARY'
 
-/** What a member of a replica set does with its data. */
+/** The storage operations that a replica set member needs for replication. */
 export interface ReplicatedData {
-  /** How many writes it has seen. */
+  /** The number of writes applied so far. */
   readonly position: number
-  /** Takes over everything that another one has. */
+  /** Replaces all local data with the primary's snapshot (initial sync). */
   replace(whole: Document): void
   apply(entry: Document): void
   keep(config: ReplicaSetConfig): void
 }
 
-/** How long a member looks for a primary before there is a vote. */
+/** Election timeout: how long a member waits for a primary before it calls an election. */
 const electionMs = 10_000
 const retryMs = 500
 
@@ -48,7 +48,7 @@ export class ReplicaSetMember {
   readonly #data: ReplicatedData
   config: ReplicaSetConfig | undefined
   state: MemberState = 'STARTUP'
-  /** Which of the members this is. */
+  /** This server's own entry in the replica set configuration. */
   self: Member | undefined
   primary: string | undefined
   term = 0
@@ -64,7 +64,7 @@ export class ReplicaSetMember {
     this.since = context.clock.now()
   }
 
-  /** Takes a configuration, from a person, a peer or the disk. Throws when this server is none of its members. */
+  /** Adopts a replica set configuration from a client, a peer or disk. Throws if it does not list this server. */
   async take(config: ReplicaSetConfig, elects: boolean): Promise<void> {
     const own = new Set([...this.#context.stack.addresses, '127.0.0.1'])
     let self: Member | undefined
@@ -92,7 +92,7 @@ export class ReplicaSetMember {
     else void this.#seek()
   }
 
-  /** Tells the others of the configuration. */
+  /** Sends the configuration to the other members in a heartbeat. */
   async announce(): Promise<void> {
     for (const member of this.config!.members)
       if (member !== this.self)
@@ -107,7 +107,7 @@ export class ReplicaSetMember {
     this.#followers.add(host)
     return () => {
       this.#followers.delete(host)
-      // Without a majority nobody may write.
+      // A primary that loses its majority steps down.
       if (this.state === 'PRIMARY' && this.#followers.size + 1 < this.#majority) {
         this.#become('SECONDARY')
         void this.#seek()
@@ -121,7 +121,7 @@ export class ReplicaSetMember {
     this.#context.clock.after(electionMs, () => void this.#seek())
   }
 
-  /** What each member says of itself; undefined of those that do not answer. */
+  /** Collects each member's status by heartbeat. The status is undefined for an unreachable member. */
   async memberStatuses(): Promise<readonly { readonly member: Member; readonly status: Document | undefined }[]> {
     const result = []
     for (const member of this.config?.members ?? [])
@@ -155,7 +155,10 @@ export class ReplicaSetMember {
     this.primary = this.self!.host
   }
 
-  /** Looks for a primary and follows it; where there is none for long enough, the first that may becomes it. */
+  /**
+   * Finds the primary and replicates from it. If there is none within the election timeout and a majority is reachable,
+   * the most up-to-date electable member becomes primary.
+   */
   async #seek(): Promise<void> {
     if (this.#seeking) return
     this.#seeking = true
@@ -187,7 +190,7 @@ export class ReplicaSetMember {
     this.#seeking = false
   }
 
-  /** Takes over what the primary has and then every write, until it is gone. */
+  /** Copies the primary's data, then applies its writes until the connection closes. */
   async #follow(leader: Member): Promise<void> {
     const connection = await this.#dial(leader)
     if (!connection) return

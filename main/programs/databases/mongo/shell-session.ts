@@ -1,7 +1,7 @@
 import shellSource from './mongosh.mjs?raw'
 import { Sandbox, type Engine, type HostCalls, type Turn } from '../../languages/javascript/engine.ts'
 
-/** What a script waits for: an answer that takes time. */
+/** A pending asynchronous call from a script, with its name and arguments. */
 export interface Question {
   readonly name: string
   readonly values: readonly unknown[]
@@ -9,9 +9,9 @@ export interface Question {
 
 export interface ShellOptions {
   readonly engine: Engine
-  /** Answered at once. */
+  /** Host functions that return synchronously. */
   readonly calls: HostCalls
-  /** Calls that take time, by name; the script sees them return like any other. */
+  /** Names of the asynchronous host functions. To the script they appear synchronous. */
   readonly slow: readonly string[]
   readonly answer: (question: Question) => Promise<unknown>
   readonly print: (descriptor: number, text: string) => void
@@ -83,7 +83,7 @@ export class ShellSession {
     const remembered =
       (name: string, act: ((...values: never[]) => unknown) | undefined) =>
       (...values: never[]): unknown => {
-        // After its question a script that catches everything goes on, but nothing of it counts.
+        // A script may catch the abort thrown for a pending call and continue. Reject its further calls as well.
         if (this.#question) throw new Error('waiting')
         const known = this.#answers[this.#at++]
         if (known) {
@@ -126,7 +126,8 @@ export class ShellSession {
 }
 
 /**
- * Whether a statement can be done twice in the same world: it gives nothing a value, so all that it leaves are answers.
+ * Whether a statement can be rerun in the same sandbox: it assigns and declares nothing, so its only effects are host
+ * calls, whose results are recorded.
  */
 function changesNothing(source: string): boolean {
   return !/=|\+\+|--|\b(?:function|class|use|it|delete)\b/.test(source)

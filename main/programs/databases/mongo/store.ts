@@ -8,7 +8,7 @@ export interface Index {
   readonly unique: boolean
 }
 
-/** The documents of one collection, by `_id`. */
+/** The documents of one collection, keyed by `_id`. */
 export class Collection {
   readonly name: string
   readonly uuid: string
@@ -21,8 +21,8 @@ export class Collection {
   }
 
   /**
-   * Puts a document in, in the place of the one with its `_id` when that is what is meant. Throws on a key that another
-   * one has.
+   * Inserts a document or, if `replaces` is set, replaces the one with the same `_id`. Throws DuplicateKey if that
+   * violates a unique index.
    */
   put(database: string, document: Document, replaces: boolean): void {
     const key = keyOf(document._id)
@@ -50,7 +50,7 @@ export class Collection {
   }
 }
 
-/** An `_id` as the name of its place. */
+/** Encodes an `_id` as a string for use as a Map key. */
 export function keyOf(id: Value): string {
   return String.fromCharCode(...encodeBson({ id }))
 }
@@ -64,13 +64,15 @@ function shownKey(value: Value): string {
 const sizes = new WeakMap<Document, number>()
 const documentOverheadBytes = 128
 
-/** Cached, because an update replaces the stored document. */
+/**
+ * Returns a document's size in bytes. It is safe to cache because updates replace documents instead of mutating them.
+ */
 export function documentBytes(document: Document): number {
   if (!sizes.has(document)) sizes.set(document, encodeBson(document).length + documentOverheadBytes)
   return sizes.get(document)!
 }
 
-/** Databases by name, each with its collections. */
+/** A server's in-memory databases and their collections, keyed by name. */
 export class MongoStore {
   readonly databases = new Map<string, Map<string, Collection>>()
 
@@ -86,7 +88,7 @@ export class MongoStore {
     return this.databases.get(database)?.get(name)
   }
 
-  /** The collection, made when it is not there: as the first write does. */
+  /** Returns a collection, creating it if necessary, as MongoDB does on the first write. */
   ensure(database: string, name: string, newUuid: () => string): Collection {
     let collections = this.databases.get(database)
     if (!collections) this.databases.set(database, (collections = new Map()))
@@ -102,7 +104,7 @@ export class MongoStore {
     return there
   }
 
-  /** Everything as one file has it. */
+  /** Serializes all databases as one BSON document. */
   dump(): Uint8Array {
     return encodeBson({
       collections: [...this.databases].flatMap(([database, collections]) =>

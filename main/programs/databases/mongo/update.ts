@@ -36,7 +36,7 @@ export function updated(document: Document, update: Document, now: number, inser
   return result
 }
 
-/** A list or a document, by name or position. */
+/** An array or document that an update modifies, indexed by position or field name. */
 type Place = Record<string, Value>
 
 interface UpdateContext {
@@ -147,7 +147,7 @@ function parentOf(document: Document, names: readonly string[], make: boolean): 
   return at
 }
 
-/** A copy whose lists and documents may be changed. */
+/** Deep-copies arrays and documents so that the result can be mutated. */
 function structured(value: Value): Value {
   if (Array.isArray(value)) return (value as readonly Value[]).map(structured)
   return isDocument(value)
@@ -155,7 +155,7 @@ function structured(value: Value): Value {
     : value
 }
 
-/** What an upsert begins with: the fields that the query asks to be equal to something. */
+/** Builds the initial document of an upsert from the query's equality conditions. */
 export function fromQuery(query: Document): Document {
   const result: Document = {}
   for (const [name, wanted] of Object.entries(query)) {
@@ -172,7 +172,7 @@ export function fromQuery(query: Document): Document {
   return result
 }
 
-/** The fields of a document that a projection asks for. */
+/** Applies a projection to a document. */
 export function projected(
   document: Document,
   projection: Document | undefined,

@@ -13,15 +13,15 @@ const decoder = new TextDecoder()
 
 export interface MongoMessage {
   readonly id: number
-  /** Id of the message that this one answers. */
+  /** The header's `responseTo` field: the ID of the request that this message replies to. */
   readonly answers: number
   readonly document: Document
   readonly old: boolean
-  /** The sender wants no answer, or goes on without waiting for the next question. */
+  /** OP_MSG's `moreToCome` flag: the sender expects no reply, or will send another message without a new request. */
   readonly moreToCome: boolean
 }
 
-/** Cuts a stream of bytes into messages. Throws on what is none. */
+/** Splits a byte stream into wire protocol messages. Throws on malformed input. */
 export class MessageReader {
   readonly #reader: ExactReader
 
@@ -29,7 +29,7 @@ export class MessageReader {
     this.#reader = new ExactReader(stream)
   }
 
-  /** Undefined at the end. */
+  /** Reads the next message. Returns undefined at the end of the stream. */
   async next(): Promise<MongoMessage | undefined> {
     const head = await this.#reader.peek(headBytes)
     if (!head) return undefined
@@ -100,7 +100,7 @@ export function writeMessage(
   return bytes
 }
 
-/** A client's end of a connection. */
+/** A client connection to a MongoDB server. */
 export class MongoConnection {
   readonly #stream: ByteStream
   readonly #reader: MessageReader
@@ -111,13 +111,13 @@ export class MongoConnection {
     this.#reader = new MessageReader(stream)
   }
 
-  /** Undefined when the server has gone away. */
+  /** Sends a command and returns the reply, or undefined if the connection closed. */
   async ask(command: Document): Promise<Document | undefined> {
     this.#stream.write(writeMessage(++this.#id, command))
     return (await this.#reader.next())?.document
   }
 
-  /** What a server sends of itself after a question that it goes on answering. */
+  /** Reads the next reply of a streamed (`moreToCome`) response without sending a request. */
   async more(): Promise<Document | undefined> {
     return (await this.#reader.next())?.document
   }
