@@ -12,7 +12,7 @@ export interface Account {
   readonly user: string
   readonly host: string
   readonly plugin: Plugin
-  /** Hash of the password's hash, in hexadecimal; '' for none. */
+  /** The double hash of the password, in hexadecimal; '' if the account has no password. */
   readonly secret: string
   readonly isSuper: boolean
 }
@@ -30,7 +30,7 @@ function secretFor(password: string, plugin: Plugin): string {
   return plugin === 'mysql_native_password' ? sha1(sha1Bytes(bytes)) : hex(sha256Bytes(sha256Bytes(bytes)))
 }
 
-/** What a client answers to a server's scramble. */
+/** Computes the client's authentication response from the password and the server's scramble (nonce). */
 export function proofOf(password: string, plugin: string, scramble: Uint8Array): Uint8Array {
   if (password === '') return new Uint8Array(0)
   const bytes = encoder.encode(password)
@@ -89,7 +89,7 @@ export class Accounts {
       )
   }
 
-  /** The account that somebody from an address has, the most particular first. */
+  /** Finds the account for a user name and client address, preferring the most specific host pattern. */
   find(user: string, address: string): Account | undefined {
     const rows = this.#connection.query(
       `SELECT Host, plugin, authentication_string, Super_priv FROM mysql.user WHERE User = ${literal(user)} COLLATE BINARY ORDER BY instr(Host, '%'), length(Host) DESC`,
@@ -129,7 +129,7 @@ export class Accounts {
     ]
   }
 
-  /** CREATE, ALTER and DROP USER, GRANT, REVOKE, SET PASSWORD; from their first word on. */
+  /** Runs CREATE USER, ALTER USER, DROP USER, GRANT, REVOKE or SET PASSWORD. `reader` must be at the first keyword. */
   run(reader: TokenReader): void {
     const verb = reader.tokens[reader.at++]!.upper
     const who = (): { readonly user: string; readonly host: string } => {

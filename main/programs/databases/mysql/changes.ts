@@ -3,18 +3,18 @@ import { render, type Scope } from './expressions.ts'
 import { MysqlError } from './mysql-error.ts'
 import { quoted, splitAt, TokenReader, type Token } from './tokens.ts'
 
-/** A change of rows as SQLite does it. */
+/** An INSERT, REPLACE, UPDATE or DELETE statement translated to SQLite. */
 export interface Change {
   readonly sql: string
   readonly schema: string
   readonly table: string
-  /** Of an insertion: the values of each row by column, to name the one that was there before. */
+  /** For inserts: each row's values by column, used to report the value in a duplicate-key error. */
   readonly rows?: readonly ReadonlyMap<string, string>[]
 }
 
 type Find = (schema: string, table: string) => TableDefinition
 
-/** INSERT and REPLACE. */
+/** Translates an INSERT or REPLACE statement to SQLite. */
 export function insertion(reader: TokenReader, scope: Scope, find: Find): Change {
   const { source } = reader
   const verb = reader.tokens[reader.at++]!.upper
@@ -86,7 +86,7 @@ export function insertion(reader: TokenReader, scope: Scope, find: Find): Change
     const sets = splitAt(rest.slice(duplicate + 4, returning >= 0 ? returning : undefined), ',').map((pair) => {
       const equals = pair.findIndex((token) => token.text === '=' && token.kind === 'symbol')
       const name = pair[equals - 1]?.text ?? ''
-      // The new row is `excluded` here.
+      // SQLite's upsert refers to the new row as `excluded`, so `VALUES(column)` becomes `excluded.column`.
       const value: Token[] = []
       for (let at = equals + 1; at < pair.length; at++) {
         const token = pair[at]!
@@ -118,7 +118,7 @@ export function insertion(reader: TokenReader, scope: Scope, find: Find): Change
   }
 }
 
-/** Where each of some words stands outside of parentheses; -1 where it does not. */
+/** Returns the token index of each keyword outside parentheses, or -1 if it is absent. */
 function positions(tokens: readonly Token[], words: readonly string[]): number[] {
   const found = words.map(() => -1)
   let depth = 0
@@ -131,7 +131,7 @@ function positions(tokens: readonly Token[], words: readonly string[]): number[]
   return found
 }
 
-/** UPDATE of one table, perhaps by what is in others. */
+/** Translates an UPDATE to SQLite. It modifies one table, but may join others. */
 export function update(reader: TokenReader, scope: Scope, find: Find): Change {
   const { source } = reader
   reader.at++
@@ -189,7 +189,7 @@ export function update(reader: TokenReader, scope: Scope, find: Find): Change {
   }
 }
 
-/** DELETE from one table, perhaps by what is in others. */
+/** Translates a DELETE to SQLite. It deletes from one table, but may join others. */
 export function deletion(reader: TokenReader, scope: Scope, find: Find): Change {
   const { source } = reader
   reader.at++

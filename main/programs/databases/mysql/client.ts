@@ -3,7 +3,7 @@ import type { ByteStream } from '../../network/byte-stream.ts'
 import { proofOf } from './accounts.ts'
 import { capabilities, commands, Fields, int4, PacketStream, sized, text, zeroed } from './packets.ts'
 
-/** What a server answered to a statement. */
+/** The server's response to a statement: a result or an error. */
 export type Reply =
   | {
       readonly ok: true
@@ -40,7 +40,10 @@ export class MysqlClient {
     this.#packets = new PacketStream(stream)
   }
 
-  /** Answers why it may not come in; undefined when it is in or, with `code` 0, the server went away. */
+  /**
+   * Performs the handshake and authenticates. Returns undefined on success, otherwise the error (code 2013 if the
+   * connection was lost).
+   */
   async logIn(login: {
     readonly user: string
     readonly password: string
@@ -112,7 +115,7 @@ export class MysqlClient {
     return this.#ask(Uint8Array.of(commands.ping))
   }
 
-  /** Undefined when the server has gone away. */
+  /** Runs a statement and returns the reply, or undefined if the connection closed. */
   query(statement: string): Promise<Reply | undefined> {
     return this.#ask(joinBytes([Uint8Array.of(commands.query), text(statement)]))
   }

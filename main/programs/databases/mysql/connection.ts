@@ -10,13 +10,13 @@ import { caps } from '../../../node/runtime/processes/budget/limits.ts'
 const stepsBetween = 1_000
 const stepMs = 0.000025
 const valueMs = 0.001
-/** Shared by all MySQL servers. */
+/** Limit on SQLite's heap, which all simulated MySQL servers share. */
 const heapBytesMax = 192 * 1_048_576
 
 let sqlite: Sqlite3Static | undefined
 let loading: Promise<void> | undefined
 
-/** SQLite, loaded when first needed; the world stands still meanwhile. */
+/** Loads SQLite on first use. The simulation is paused while it loads. */
 export async function loadSqlite(context: ProcessContext): Promise<Sqlite3Static> {
   loading ??= import('@sqlite.org/sqlite-wasm').then(async ({ default: init }) => {
     sqlite = await init()
@@ -30,7 +30,7 @@ export async function loadSqlite(context: ProcessContext): Promise<Sqlite3Static
 
 export interface ResultColumn {
   readonly name: string
-  /** MySQL's type; undefined for what was computed. */
+  /** The column's declared MySQL type; undefined for a computed column. */
   readonly type: string | undefined
   readonly table: string
   readonly schema: string
@@ -41,7 +41,7 @@ export interface QueryResult {
   readonly rows: readonly (readonly SqlValue[])[]
 }
 
-/** Where the tables' definitions are kept, in each database. */
+/** Name of the internal table, present in each database, that stores the MySQL table definitions. */
 const definitions = '#definitions'
 
 /** A SQLite connection, with one attached database per MySQL database. */
@@ -79,7 +79,7 @@ export class Connection {
     return (this.#statementMs += hostMs) > caps.operationMs
   }
 
-  /** Values cross between SQLite and JavaScript. */
+  /** Counts the cost of passing values between SQLite and JavaScript toward the statement's time limit. */
   #payFor(values: readonly SqlValue[]): void {
     for (const value of values) {
       const length = typeof value === 'string' || value instanceof Uint8Array ? value.length : 0
@@ -92,7 +92,7 @@ export class Connection {
     }
   }
 
-  /** Attaches a database, from its bytes if it has some. */
+  /** Attaches an in-memory database, loading its contents from `bytes` if given. */
   attach(name: string, bytes?: Uint8Array): void {
     if (this.schemas.size >= 10)
       throw new MysqlError(1006, 'HY000', `Can't create database '${name}' (errno: 24 - Too many open files)`)
@@ -144,7 +144,7 @@ export class Connection {
     this.note(schema, name, undefined)
   }
 
-  /** Keeps what a table is like; undefined when it is no more. */
+  /** Stores a table's definition, or deletes it if `table` is undefined. */
   note(schema: string, name: string, table: TableDefinition | undefined): void {
     const tables = this.schemas.get(schema)!
     if (table) {
@@ -170,7 +170,7 @@ export class Connection {
     return Number(this.#sqlite.capi.sqlite3_last_insert_rowid(this.#db))
   }
 
-  /** What a statement would answer, without its running. */
+  /** Returns a statement's result columns without executing it. */
   columnsOf(sql: string): readonly ResultColumn[] {
     const statement = this.#db.prepare(sql)
     try {
@@ -180,7 +180,7 @@ export class Connection {
     }
   }
 
-  /** Throws SQLite's errors. */
+  /** Runs a SQLite statement and returns its rows. SQLite errors are thrown untranslated. */
   query(sql: string): QueryResult {
     this.#statementMs = 0
     const statement = this.#db.prepare(sql)

@@ -34,7 +34,7 @@ export interface Server {
   readonly plugin: string
   readonly world: () => Pick<Facts, 'now' | 'random' | 'uuid' | 'version'>
   readonly variables: ReadonlyMap<string, string | number | null>
-  /** Accounts for CPU time. */
+  /** Charges CPU time to the server process. The caller must await the promise if one is returned. */
   readonly work: () => Promise<void> | undefined
 }
 
@@ -189,7 +189,7 @@ export async function serveConnection(stream: ByteStream, server: Server, id: nu
         }
       } catch (error) {
         if (error instanceof PacketError) throw error
-        // Whatever else goes wrong with a statement is no reason for the server to end.
+        // Report any error to the client, so that a failed statement never crashes the server.
         packets.send(
           errorPacket(
             error instanceof MysqlError
@@ -244,7 +244,7 @@ async function logIn(
     if (!next) return undefined
     proof = next
   }
-  // An empty password is a zero alone to some.
+  // Some clients send an empty password as a single zero byte.
   if (proof.length === 1 && proof[0] === 0) proof = new Uint8Array(0)
   if (!account || !isProof(proof, account, scramble)) {
     packets.send(
@@ -269,7 +269,7 @@ async function logIn(
     packets.send(errorPacket(error))
     return undefined
   }
-  // The server remembers every password's hash: nobody has to send a password as it is.
+  // Always report fast authentication success (a cache hit), so that clients never have to send the password itself.
   if (expected === 'caching_sha2_password' && proof.length > 0) packets.send(Uint8Array.of(1, 3))
   packets.send(okPacket(done(), 2))
   return session

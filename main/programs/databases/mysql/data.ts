@@ -6,7 +6,7 @@ import type { Facts } from './functions.ts'
 import { MysqlError } from './mysql-error.ts'
 import type { Session } from './session.ts'
 
-/** innodb_lock_wait_timeout. */
+/** MySQL's default `innodb_lock_wait_timeout`. */
 const lockWaitTimeoutMs = 50_000
 
 /**
@@ -22,7 +22,7 @@ export class Data {
   #committed: Connection | undefined
   #owner: Session | undefined
   readonly #waiting: { readonly session: Session; readonly go: () => void }[] = []
-  /** Who asks right now: functions answer for them. */
+  /** State of the session whose statement is running, read by SQL functions such as `DATABASE()`. */
   caller: Facts | undefined
 
   constructor(context: ProcessContext, sqlite: Sqlite3Static, folder: string, plugin: Plugin) {
@@ -48,13 +48,13 @@ export class Data {
     return `${this.#folder}/${database}/tables.ibd`
   }
 
-  /** What a session may read from. */
+  /** Returns the connection that a session reads from: the last committed state if another session is writing. */
   readable(session: Session): Connection {
     if (!this.#owner || this.#owner === session) return this.main
     return (this.#committed ??= this.#open())
   }
 
-  /** Resolves when nobody else has changes open. */
+  /** Acquires the write lock, waiting while another session has uncommitted changes. */
   async own(session: Session): Promise<void> {
     if (!this.#owner || this.#owner === session) {
       this.#owner = session
@@ -80,7 +80,7 @@ export class Data {
     next?.go()
   }
 
-  /** Writes databases that changed; those that are no more are removed. */
+  /** Writes the given databases to disk, and deletes the files of those that were dropped. */
   keep(databases: Iterable<string>): void {
     const { files } = this.#context
     for (const name of databases) {

@@ -6,7 +6,7 @@ export function textOf(time: number): string {
   return new Date(time).toISOString().slice(0, 19).replace('T', ' ')
 }
 
-/** Milliseconds since the epoch; undefined for what is no date. */
+/** Parses a date or datetime into milliseconds since the epoch. Returns undefined if it is invalid. */
 export function timeOf(value: unknown): number | undefined {
   const text = String(value as string)
   const match = /^(\d{4})-?(\d\d?)-?(\d\d?)(?:[ T]?(\d\d?):?(\d\d):?(\d\d)?(\.\d+)?)?/.exec(text)
@@ -72,7 +72,7 @@ const monthNames = [
 ]
 const dayNames = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday']
 
-/** DATE_FORMAT. */
+/** Implements MySQL's `DATE_FORMAT()`. */
 export function formatted(value: unknown, format: string): string | null {
   const time = timeOf(value)
   if (time === undefined) return null

@@ -3,14 +3,14 @@ import { literal, quoted, splitAt, TokenReader, type Token } from './tokens.ts'
 
 export interface ColumnDefinition {
   readonly name: string
-  /** As MySQL shows it: `int unsigned`, `varchar(20)`. */
+  /** The column type as MySQL prints it, such as `int unsigned` or `varchar(20)`. */
   readonly type: string
   readonly notNull: boolean
-  /** Undefined: none; a number or a function stands as it is (`isExpression`). */
+  /** The DEFAULT value, if any. If `isExpression` is set, it is a number or function call and is not quoted. */
   readonly standard: string | undefined
   readonly isExpression: boolean
   readonly increments: boolean
-  /** Takes the time of every change. */
+  /** Whether the column has `ON UPDATE CURRENT_TIMESTAMP`. */
   readonly followsTime: boolean
   readonly comment: string
 }
@@ -26,7 +26,7 @@ export interface ForeignKey {
   readonly columns: readonly string[]
   readonly table: string
   readonly references: readonly string[]
-  /** `ON DELETE CASCADE` and the like. */
+  /** The referential actions, such as `ON DELETE CASCADE`. */
   readonly actions: string
 }
 
@@ -34,7 +34,7 @@ export interface TableDefinition {
   readonly columns: readonly ColumnDefinition[]
   readonly keys: readonly KeyDefinition[]
   readonly foreignKeys: readonly ForeignKey[]
-  /** Conditions as written, which SQLite understands. */
+  /** CHECK constraints, with conditions in a form that SQLite accepts. */
   readonly checks: readonly { readonly name: string; readonly condition: string }[]
 }
 
@@ -65,7 +65,7 @@ function readType(reader: TokenReader): string {
       .group()
       .map(({ kind, text }) => (kind === 'text' ? literal(text) : text))
       .join('')
-    // Widths of whole numbers are for show, and newer servers do not show them.
+    // Drop integer display widths except in `tinyint(1)`, as newer MySQL versions do. They do not affect the range.
     if (!/^(?:tinyint|smallint|mediumint|int|bigint)$/.test(type) || (type === 'tinyint' && inside === '1'))
       type += `(${inside})`
   } else if (type === 'decimal') type += '(10,0)'
@@ -78,7 +78,7 @@ function readType(reader: TokenReader): string {
   }
 }
 
-/** One column, and the keys that stand beside it. */
+/** Parses a column definition, including any keys declared inline with it. */
 function readColumn(
   reader: TokenReader,
   name: string,
@@ -143,7 +143,7 @@ function readReferences(reader: TokenReader, name: string, columns: readonly str
   return { name, columns, table, references, actions: actions.join(' ') }
 }
 
-/** A part of a table that is no column; undefined when it is one. */
+/** Parses a key or constraint in a table definition. Returns undefined if the next item is a column. */
 function readConstraint(
   reader: TokenReader,
   render: (tokens: readonly Token[]) => string,
@@ -183,7 +183,7 @@ function readConstraint(
   return undefined
 }
 
-/** Puts names where none were given, as MySQL does, and one table together from its parts. */
+/** Merges columns, keys and constraints into a table definition, generating missing names as MySQL does. */
 function withPart(table: TableDefinition, part: Partial<TableDefinition>, tableName: string): TableDefinition {
   const keys = [...table.keys]
   for (const key of part.keys ?? []) {
@@ -369,7 +369,7 @@ const whole: Readonly<Record<string, readonly [number, number]>> = {
   int: [-2147483648, 4294967295],
 }
 
-/** What SQLite checks of a value, each named by the error that it stands for. */
+/** Builds the CHECK constraints that enforce a column's type in SQLite. Each name holds the MySQL error number. */
 function checksOf({ name, type }: ColumnDefinition): string[] {
   const column = quoted(name)
   const [, base = '', inside = ''] = /^(\w+)(?:\((.*)\))?/.exec(type) ?? []
@@ -398,7 +398,7 @@ export function standardOf(column: ColumnDefinition): string {
   return /^(?:current_timestamp|now|localtime)/i.test(column.standard) ? '(now())' : column.standard
 }
 
-/** The statements that make a table, and its keys, in SQLite. */
+/** Returns the SQLite statements that create a table and its indexes. */
 export function sqliteTable(schema: string, name: string, table: TableDefinition): string[] {
   const counted = table.columns.find(({ increments }) => increments)
   const parts = table.columns.map((column) => {
@@ -445,7 +445,7 @@ export function sqliteTable(schema: string, name: string, table: TableDefinition
   ]
 }
 
-/** As SHOW CREATE TABLE writes it. */
+/** Formats a table definition as SHOW CREATE TABLE prints it. */
 export function createStatement(name: string, table: TableDefinition, next: number): string {
   const tick = (text: string): string => `\`${text.replace(/`/g, '``')}\``
   const list = (columns: readonly string[]): string => columns.map(tick).join(',')

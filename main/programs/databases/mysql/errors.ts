@@ -3,11 +3,11 @@ import { MysqlError } from './mysql-error.ts'
 import { literal, quoted, syntaxError } from './tokens.ts'
 import type { Change } from './changes.ts'
 
-/** What a statement was about, for the words of its error. */
+/** Details of the failed statement, used to build its error message. */
 export interface ErrorContext {
   readonly source: string
   readonly database: string
-  /** MariaDB and old versions name keys without their table. */
+  /** True for MariaDB and older MySQL versions, whose errors do not prefix a key name with its table. */
   readonly old: boolean
   readonly change?: Change
   readonly connection: Connection
@@ -91,7 +91,7 @@ export function mysqlErrorOf(error: unknown, about: ErrorContext): Error {
   return new MysqlError(1105, 'HY000', message)
 }
 
-/** Which key's value was there already, and which value. */
+/** Builds the "Duplicate entry" error, which names the violated key and the duplicate value. */
 function duplicate(columns: readonly string[], { change, connection, old }: ErrorContext): MysqlError {
   const table = change && connection.schemas.get(change.schema)?.get(change.table)
   const key = table?.keys.find(
@@ -120,7 +120,7 @@ function duplicate(columns: readonly string[], { change, connection, old }: Erro
   )
 }
 
-/** Which foreign key a change would break: one of the table's own, or another table's that points to it. */
+/** Builds the error for a foreign key violation, whether the changed table is the child or the parent. */
 function broken({ change, connection }: ErrorContext): MysqlError {
   if (!change)
     return new MysqlError(1451, '23000', 'Cannot delete or update a parent row: a foreign key constraint fails')

@@ -1,12 +1,12 @@
 import { literal, quoted, syntaxError, type Token } from './tokens.ts'
 
-/** What a statement is read with. */
+/** The session state needed to resolve names and variables in a statement. */
 export interface Scope {
-  /** The database in use; '' when there is none. */
+  /** The current database; '' if none is selected. */
   readonly database: string
-  /** Value of `@@name` or `@name`. */
+  /** Returns the value of a system variable (`@@name`) or user variable (`@name`). */
   variable(name: string): string | number | null
-  /** Throws when there is no such database, or none is in use. */
+  /** Resolves a database name, defaulting to the current database. Throws if it is unknown or none is selected. */
   schema(name: string | undefined): string
 }
 
@@ -86,7 +86,7 @@ const castTypes: Readonly<Record<string, string>> = {
   NCHAR: 'TEXT',
   YEAR: 'INTEGER',
 }
-/** Words that end a list of tables. */
+/** Keywords that end a list of table references. */
 const afterTables = new Set([
   'WHERE',
   'GROUP',
@@ -107,9 +107,9 @@ const afterTables = new Set([
 const comparisons = new Set(['=', '<>', '!=', '<', '>', '<=', '>=', '<=>'])
 
 interface Level {
-  /** A query stands in these parentheses, or tables. */
+  /** Whether this level of parentheses contains a query or table references. */
   readonly isQuery: boolean
-  /** The next name is a table's. */
+  /** Whether the next identifier is a table name. */
   expectsTable: boolean
   inTables: boolean
   readonly function: string
@@ -127,7 +127,7 @@ export function render(
     { isQuery: true, expectsTable: starts.withTable ?? false, inTables: starts.withTable ?? false, function: '' },
   ]
   const isExact = tokens.some(({ upper }) => upper === 'BINARY' || upper === 'COLLATE' || upper === 'SET')
-  // Names of WITH belong to no database.
+  // Collect the names of common table expressions (WITH), which must not be qualified with a database.
   const own = new Set<string>()
   tokens.forEach((token, at) => {
     if (token.upper !== 'AS' || tokens[at + 1]?.text !== '(') return
@@ -172,7 +172,7 @@ export function render(
       out.push(quoted(text))
     } else if (isName) out.push(quoted(text))
     else if (kind === 'text') {
-      // Texts are compared without regard to case.
+      // MySQL's default collation compares strings case-insensitively.
       const isCompared = !isExact && (comparisons.has(before?.text ?? '') || comparisons.has(next?.text ?? ''))
       out.push(
         before?.upper === 'AS'
@@ -245,7 +245,7 @@ export function render(
       } else if (own.has(text.toLowerCase())) out.push(quoted(text))
       else out.push(functions[upper] ?? text.toLowerCase())
     } else if (upper === 'INTERVAL') {
-      // `x + INTERVAL 1 DAY`: what stands before is the function's first value.
+      // Rewrite `x + INTERVAL 1 DAY` as a `date_add` call, with the left operand as its first argument.
       let end = at + 1
       for (
         let depth = 0;
@@ -285,7 +285,7 @@ export function render(
 
 const units = new Set(['MICROSECOND', 'SECOND', 'MINUTE', 'HOUR', 'DAY', 'WEEK', 'MONTH', 'QUARTER', 'YEAR'])
 
-/** Takes the last value from what was written: a word, a text, or parentheses with the function's name before them. */
+/** Removes and returns the last operand in `out`: a name, a literal, a parenthesized expression or a function call. */
 function takeOperand(out: string[]): string {
   let start = out.length - 1
   if (out[start] === ')') {
@@ -299,7 +299,7 @@ function takeOperand(out: string[]): string {
   return out.splice(start).join(' ')
 }
 
-/** Calls that are written otherwise in SQLite; undefined for all others. */
+/** Translates a function call whose syntax differs in SQLite. Returns undefined for any other function. */
 function call(name: string, inside: readonly Token[], source: string, scope: Scope): string | undefined {
   const text = (part: readonly Token[]): string => render(source, part, scope)
   const find = (word: string): number => {

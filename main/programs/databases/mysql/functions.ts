@@ -6,7 +6,7 @@ import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
 export type SqlValue = string | number | bigint | Uint8Array | null
 type Call = (...values: SqlValue[]) => SqlValue
 
-/** What functions know of the session that runs them. */
+/** The session state available to SQL functions. */
 export interface Facts {
   readonly now: number
   readonly random: () => number
@@ -22,7 +22,7 @@ export interface Facts {
 const text = (value: SqlValue): string =>
   value instanceof Uint8Array ? new TextDecoder().decode(value) : String(value)
 const bytes = (value: SqlValue): Uint8Array => new TextEncoder().encode(text(value))
-/** NULL when one of the values is. */
+/** Wraps a function so that it returns NULL if any argument is NULL. */
 const strict =
   (call: Call): Call =>
   (...values) =>

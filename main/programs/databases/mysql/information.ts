@@ -1,7 +1,7 @@
 import type { Connection } from './connection.ts'
 import { literal } from './tokens.ts'
 
-/** Databases whose tables are views of the server; here they have none, but for information_schema's. */
+/** MySQL's system databases. Of their views of server state, only those in information_schema are simulated. */
 export const systemDatabases = ['information_schema', 'mysql', 'performance_schema', 'sys']
 
 type Row = readonly (string | number | null)[]

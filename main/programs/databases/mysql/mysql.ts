@@ -102,7 +102,7 @@ function errorLine(reply: Reply & { ok: false }): string {
 const versionOf = (context: ProcessContext): string =>
   (context.settings as { readonly version?: string } | undefined)?.version ?? '8.4.7'
 
-/** mysql and mariadb: statements from -e, from standard input or at a prompt. */
+/** The mysql and mariadb clients. They run statements from -e, standard input or an interactive prompt. */
 export const mysql: Program = async (context) => {
   const options = readWords(context)
   if (context.argv.includes('--version') || context.argv.includes('-V')) {
@@ -204,7 +204,7 @@ async function runOne(
   return true
 }
 
-/** mysqladmin: ping and status, as probes use them. */
+/** mysqladmin, with the `ping` and `status` commands that health probes use. */
 export const mysqlAdmin: Program = async (context) => {
   const options = readWords(context)
   const [command = ''] = options.operands
@@ -224,7 +224,7 @@ export const mysqlAdmin: Program = async (context) => {
     )
   const session = new MysqlClient(stream)
   const refused = await session.logIn({ user: options.user, password: options.password ?? '', database: '' })
-  // Who is refused has found a server that lives.
+  // `ping` succeeds even if access is denied, because the refusal shows that the server is running.
   if (command === 'ping' && refused?.code !== 2013) {
     await context.stdout.write('mysqld is alive\n')
     return 0

@@ -11,7 +11,7 @@ import { announceSocket, dataDirectoryRefusal, defaultPort, readServerOptions } 
 
 interface MysqldSettings {
   readonly version: string
-  /** How the product calls itself in its log. */
+  /** The product name printed in the server's log. */
   readonly product?: string
 }
 
@@ -162,7 +162,7 @@ export const mysqld: Program = async (context) => {
   const failure = bindAll(context, isLocalOnly ? [] : (options.get('bind-address') ?? '*').split(','), port, listen)
   if (failure?.code === 'ENOTFOUND') return abort("[MY-010255] [Server] Can't start server: cannot resolve hostname!")
   if (failure) return abort(`[MY-010262] [Server] Can't start server: Bind on TCP/IP port: ${failure.message}`)
-  // Loopback stands in for the Unix socket; it fails harmlessly where the server already listens there.
+  // The loopback port simulates the Unix socket. A bind failure is harmless: the server already listens there.
   bindAll(context, ['127.0.0.1'], port, listen)
   await log(
     context,
@@ -192,7 +192,7 @@ function log(context: ProcessContext, text: string): Promise<void> {
   return context.stderr.write(`${new Date(context.clock.now()).toISOString().replace('Z', '000Z')} 0 ${text}\n`)
 }
 
-/** A line of the image's entrypoint. */
+/** Writes a log line in the format of the image's entrypoint script. */
 function note(context: ProcessContext, text: string): Promise<void> {
   const time = new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')
   return context.stdout.write(`${time}+00:00 [Note] [Entrypoint]: ${text}\n`)
@@ -224,7 +224,7 @@ function initialFrom(context: ProcessContext): Initial | undefined {
   }
 }
 
-/** As the image's entrypoint does at the first start, against a server that only this container reaches. */
+/** Runs the init scripts on first start, as the image's entrypoint does, against a local-only server. */
 async function runScripts(context: ProcessContext, password: string, database: string | undefined): Promise<number> {
   for (const name of context.files.list(scripts).sort()) {
     const path = `${scripts}/${name}`

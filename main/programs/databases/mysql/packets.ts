@@ -38,10 +38,10 @@ export const commands = {
   resetConnection: 31,
 } as const
 
-/** What came is no packet. */
+/** Thrown for a malformed packet. */
 export class PacketError extends Error {}
 
-/** One side's packets over a connection. */
+/** Reads and writes MySQL packets on a connection, tracking the sequence number. */
 export class PacketStream {
   readonly #stream: { read(): Promise<Uint8Array | undefined>; write(bytes: Uint8Array): void }
   #held = new Uint8Array(0)
@@ -51,12 +51,12 @@ export class PacketStream {
     this.#stream = stream
   }
 
-  /** A new exchange begins: numbers start again. */
+  /** Resets the sequence number at the start of a new command. */
   begin(): void {
     this.#sequence = 0
   }
 
-  /** Undefined at the end. Throws PacketError. */
+  /** Reads the next payload. Returns undefined at the end of the stream. Throws PacketError. */
   async next(): Promise<Uint8Array | undefined> {
     const parts: Uint8Array[] = []
     let total = 0
@@ -108,7 +108,7 @@ export const int4 = (value: number): Uint8Array => Uint8Array.of(value, value >>
 export const text = (value: string): Uint8Array => encoder.encode(value)
 export const zeroed = (value: string): Uint8Array => encoder.encode(`${value}\0`)
 
-/** A number in as many bytes as it needs. */
+/** Encodes a length-encoded integer. */
 export function size(value: number): Uint8Array {
   if (value < 251) return Uint8Array.of(value)
   if (value < 0x10000) return Uint8Array.of(0xfc, value, value >> 8)
@@ -121,7 +121,7 @@ export function sized(value: string | Uint8Array): Uint8Array {
   return joinBytes([size(bytes.length), bytes])
 }
 
-/** Reads a packet's parts. Throws PacketError beyond its end. */
+/** Reads the fields of a packet in order. Throws PacketError on reading past its end. */
 export class Fields {
   readonly bytes: Uint8Array
   readonly #view: DataView
@@ -147,7 +147,7 @@ export class Fields {
     return this.take(length).reduce((sum, byte, index) => sum + byte * 256 ** index, 0)
   }
 
-  /** A whole number of 8 bytes, as text. */
+  /** Reads an 8-byte integer as a decimal string. */
   long(unsigned: boolean): string {
     const at = this.at
     this.take(8)
@@ -160,7 +160,7 @@ export class Fields {
     return length === 4 ? this.#view.getFloat32(at, true) : this.#view.getFloat64(at, true)
   }
 
-  /** A text that a zero ends. */
+  /** Reads a NUL-terminated string. */
   zeroed(): string {
     const end = this.bytes.indexOf(0, this.at)
     const found = decoder.decode(this.take((end < 0 ? this.bytes.length : end) - this.at))
@@ -253,7 +253,7 @@ function binary(value: string | Uint8Array, type: number): Uint8Array {
   return sized(value)
 }
 
-/** A row as prepared statements answer. */
+/** Encodes a result row in the binary protocol, which prepared statements use. */
 export function binaryRowPacket(row: readonly (string | Uint8Array | null)[], columns: readonly Column[]): Uint8Array {
   const nulls = new Uint8Array(Math.floor((columns.length + 9) / 8))
   row.forEach((value, at) => {
@@ -266,7 +266,7 @@ export function binaryRowPacket(row: readonly (string | Uint8Array | null)[], co
   ])
 }
 
-/** A value that a client sends for a question mark. */
+/** Decodes the value of a prepared statement's `?` parameter. */
 export function parameterOf(fields: Fields, type: number, unsigned: boolean): string | number | null {
   const two = (value: number): string => String(value).padStart(2, '0')
   if (type === types.null) return null

@@ -1,7 +1,7 @@
 import type { ResultColumn } from './connection.ts'
 import type { SqlValue } from './functions.ts'
 
-/** A column as the protocol describes it. */
+/** A column definition in a result set. */
 export interface Column {
   readonly name: string
   readonly table: string
@@ -9,11 +9,11 @@ export interface Column {
   readonly type: number
   readonly unsigned: boolean
   readonly decimals: number
-  /** Bytes, not a text. */
+  /** Whether the column holds binary data instead of text. */
   readonly isBinary: boolean
 }
 
-/** What a statement came to: rows, or how many it changed. */
+/** The result of a statement: a result set, or the number of affected rows. */
 export interface Outcome {
   readonly columns?: readonly Column[]
   readonly rows?: readonly (readonly (string | Uint8Array | null)[])[]
@@ -72,10 +72,7 @@ const codes: Readonly<Record<string, number>> = {
   tinytext: types.blob,
 }
 
-/**
- * Things computed whose type their expression tells: digits after the point of decimal numbers, and that now() is a
- * time.
- */
+/** A computed column's type, inferred from its expression: a DECIMAL's scale, or 'datetime' (as for `NOW()`). */
 export type Hint = number | 'datetime'
 
 const decoder = new TextDecoder()

@@ -1,6 +1,6 @@
 import type { Token } from './tokens.ts'
 
-/** Functions that answer one of their values. */
+/** Functions whose result takes its decimal scale from their arguments. */
 const choosing = new Set([
   'SUM',
   'MIN',

@@ -31,9 +31,9 @@ export class Session implements Scope {
   database = ''
   #lastId = 0
   #affected = 0
-  /** START TRANSACTION was said, or a change made without autocommit. */
+  /** Whether a transaction is open, after START TRANSACTION or a write with autocommit off. */
   #isOpen = false
-  /** SQLite has a transaction open for it. */
+  /** Whether the underlying SQLite transaction has begun. */
   #hasBegun = false
   readonly #changed = new Set<string>()
 
@@ -85,7 +85,7 @@ export class Session implements Scope {
     this.database = this.schema(database)
   }
 
-  /** What a prepared statement will answer. */
+  /** Returns the result columns of a prepared statement without executing it. */
   describe(source: string): Pick<Outcome, 'columns'> {
     const tokens = tokensOf(source)
     if (!/^(?:SELECT|WITH)$/.test(tokens[0]?.upper ?? '')) return {}
@@ -114,7 +114,7 @@ export class Session implements Scope {
     }
   }
 
-  /** Runs one statement; `values` stand for its question marks. Throws MysqlError. */
+  /** Runs one statement, binding `values` to its `?` placeholders. Throws MysqlError. */
   async run(source: string, values: readonly (string | number | null)[] = []): Promise<Outcome> {
     let parameter = 0
     const tokens = tokensOf(source).map((token): Token => {
@@ -126,7 +126,7 @@ export class Session implements Scope {
     })
     while (tokens.at(-1)?.text === ';') tokens.pop()
     if (tokens.length === 0) {
-      // A comment alone is a statement that does nothing.
+      // A statement that contains only a comment succeeds and does nothing.
       if (/--|#|\/\*/.test(source)) return done()
       throw new MysqlError(1065, '42000', 'Query was empty')
     }
@@ -284,7 +284,7 @@ export class Session implements Scope {
     return table
   }
 
-  /** A query in SQLite's words. What it computes is titled as MySQL does: by its text. */
+  /** Translates a query to SQLite. As in MySQL, a computed column is named after the text of its expression. */
   #selection(
     source: string,
     tokens: readonly Token[],
@@ -368,7 +368,7 @@ export class Session implements Scope {
     return { sql: render(source, [...tokens.slice(0, start), ...items, ...tokens.slice(end)], this), hints }
   }
 
-  /** Type of a column of one of the tables that a statement names. */
+  /** Looks up a column's type in the tables that a statement mentions. */
   #typeOf(column: string, tokens: readonly Token[]): string | undefined {
     for (const tables of this.#data.main.schemas.values()) {
       for (const { text, kind } of tokens) {
@@ -418,13 +418,13 @@ export class Session implements Scope {
       const found = main.query(change.sql)
       this.#changed.add(change.schema)
       const changes = main.changes
-      // A row that takes another's place counts twice.
+      // REPLACE counts a replaced row twice: once for the delete and once for the insert.
       const affected = replaces ? 2 * changes - (size() - before) : changes
       const counts =
         isInsertion &&
         affected > 0 &&
         this.#find(change.schema, change.table).columns.some(({ increments }) => increments)
-      // Of several rows the first one's.
+      // After a multi-row insert, LAST_INSERT_ID() is the ID of the first row.
       if (counts) this.#lastId = main.lastId - changes + 1
       if (found.columns.length > 0) return { ...typed(found.columns, found.rows), ...done(affected) }
       const info = isInsertion
@@ -440,7 +440,7 @@ export class Session implements Scope {
     }
   }
 
-  /** Keeps what was changed, and lets others. */
+  /** Writes the changed databases to disk and releases the write lock. */
   #settle(): void {
     if (this.#changed.size > 0) this.#data.keep(this.#changed)
     this.#changed.clear()
@@ -496,7 +496,7 @@ export class Session implements Scope {
     return done()
   }
 
-  /** Statements that change what there is, each committed by itself. */
+  /** Runs a DDL statement. As in MySQL, it commits any open transaction and is then committed itself. */
   async #define(reader: TokenReader): Promise<Outcome> {
     this.#commit()
     await this.#data.own(this)
@@ -661,7 +661,7 @@ export class Session implements Scope {
     return { schema: place, name }
   }
 
-  /** Puts another table in one's place, with its rows. */
+  /** Rebuilds a table with a new definition and copies its rows over. */
   #replace(
     schema: string,
     name: string,

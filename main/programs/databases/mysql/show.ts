@@ -21,7 +21,7 @@ export interface ShowContext {
   readonly now: number
 }
 
-/** SHOW and DESCRIBE. */
+/** Runs a SHOW or DESCRIBE statement. */
 export function show(reader: TokenReader, context: ShowContext): Rows {
   const { connection } = context
   const start = reader.at
@@ -33,7 +33,7 @@ export function show(reader: TokenReader, context: ShowContext): Rows {
   const isFull = reader.take('FULL')
   while (reader.take('GLOBAL') || reader.take('SESSION') || reader.take('EXTENDED'));
   const database = (): string => context.schema(reader.take('FROM') || reader.take('IN') ? reader.name() : undefined)
-  /** The condition of LIKE; WHERE is not read. */
+  /** Parses an optional LIKE clause into a name filter. WHERE clauses are not parsed. */
   const like = (): { readonly test: (name: string) => boolean; readonly pattern: string | undefined } => {
     if (!reader.take('LIKE')) return { test: () => true, pattern: undefined }
     const pattern = reader.name()

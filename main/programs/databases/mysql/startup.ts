@@ -10,7 +10,7 @@ const shortOptions: Readonly<Record<string, string>> = { P: 'port', h: 'datadir'
 export const defaultPort = 3306
 const socketPath = '/var/run/mysqld/mysqld.sock'
 
-/** The server's options from its option files and command line, with `-` for `_` in their names. */
+/** Reads the server's options from its option files and command line, normalizing `_` to `-` in their names. */
 export function readServerOptions(context: ProcessContext): Map<string, string> {
   const { files, argv } = context
   const given = new Map<string, string>()
@@ -39,7 +39,7 @@ export function readServerOptions(context: ProcessContext): Map<string, string> 
   return new Map([...options, ...given])
 }
 
-/** The error line of a server that cannot use its data directory. */
+/** Prepares the data directory. Returns the error line to log if the server cannot use it. */
 export function dataDirectoryRefusal(
   context: ProcessContext,
   folder: string,
@@ -53,20 +53,20 @@ export function dataDirectoryRefusal(
   }
   const { version, isMaria, options } = server
   if (isMaria || version.startsWith('5.6') || context.files.exists(`${folder}/mysql`)) return undefined
-  // 5.7 stops at the lost+found of a fresh disk; later versions skip it.
+  // MySQL 5.7 refuses to initialize a volume that contains lost+found; later versions ignore that directory.
   const ignored = version.startsWith('5.') ? options.get('ignore-db-dir') : 'lost+found'
   return context.files.list(folder).some((name) => !name.startsWith('.') && name !== ignored)
     ? '[MY-010457] [Server] --initialize specified but the data directory has files in it. Aborting.'
     : undefined
 }
 
-/** The Unix socket is simulated by the server's loopback port, which its file names unless it is the default. */
+/** Writes a non-default port to the socket file. Clients read it because a loopback port simulates the Unix socket. */
 export function announceSocket(context: ProcessContext, port: number): void {
   if (port !== defaultPort && !prepareDataDirectory(context, '/var/run/mysqld'))
     context.files.write(socketPath, String(port))
 }
 
-/** The port that a client dials: `localhost` means the socket, whatever port was given. */
+/** Returns the port to connect to. As in MySQL, `localhost` selects the Unix socket and ignores the given port. */
 export function portToDial(context: ProcessContext, host: string, port: number): number {
   if (host !== '' && host !== 'localhost') return port
   return Number(ifReadable(() => context.files.readText(socketPath))) || port

@@ -1,10 +1,10 @@
 import { MysqlError } from './mysql-error.ts'
 
-/** A piece of a statement. `text` is what it stands for: a quoted name or text without its quotes. */
+/** A SQL token. For a quoted identifier or string, `text` is the value without the quotes. */
 export interface Token {
   readonly kind: 'word' | 'name' | 'text' | 'number' | 'symbol' | 'variable' | 'parameter'
   readonly text: string
-  /** Of words alone: in capitals. */
+  /** The text in upper case for a `word` token; '' for other kinds. */
   readonly upper: string
   readonly start: number
   readonly end: number
@@ -33,7 +33,7 @@ function unquoted(text: string): string {
     )
 }
 
-/** Splits a statement; comments are left out, but what is in those for MySQL's eyes. */
+/** Tokenizes a statement. Comments are skipped, except for the content of MySQL's executable comments. */
 export function tokensOf(source: string): Token[] {
   const tokens: Token[] = []
   for (let at = 0; at < source.length;) {
@@ -44,7 +44,7 @@ export function tokensOf(source: string): Token[] {
     const add = (kind: Token['kind'], value: string, upper = ''): void =>
       void tokens.push({ kind, text: value, upper, start: at, end: at + whole.length })
     if (space === undefined) {
-      // Texts side by side are one.
+      // Adjacent string literals are concatenated.
       const before = tokens.at(-1)
       if (text !== undefined && before?.kind === 'text' && tokens.at(-2)?.upper !== 'AS')
         tokens[tokens.length - 1] = { ...before, text: before.text + unquoted(text), end: at + whole.length }
@@ -69,7 +69,7 @@ export function syntaxError(near: string, line = 1): MysqlError {
   )
 }
 
-/** Where the statements of a text begin and end; those that are not finished are `rest`. */
+/** Splits SQL text into complete statements. `rest` is the unterminated remainder. */
 export function statementsOf(source: string): { readonly statements: readonly string[]; readonly rest: string } {
   const statements: string[] = []
   let start = 0
@@ -84,7 +84,7 @@ export function statementsOf(source: string): { readonly statements: readonly st
   return { statements: statements.filter((each) => each !== ''), rest: source.slice(start).trimStart() }
 }
 
-/** A value as it stands in SQLite's SQL. */
+/** Formats a value as a SQLite literal. */
 export function literal(value: string | number | null): string {
   return value === null
     ? 'NULL'
@@ -97,7 +97,7 @@ export function quoted(name: string): string {
   return `"${name.replace(/"/g, '""')}"`
 }
 
-/** Reads tokens one after the other. */
+/** A cursor over a statement's tokens, used for parsing. */
 export class TokenReader {
   readonly source: string
   readonly tokens: readonly Token[]
@@ -145,13 +145,13 @@ export class TokenReader {
     return next.text
   }
 
-  /** `name` or `schema.name`. */
+  /** Reads a table name, either `name` or `schema.name`. */
   place(): { readonly schema: string | undefined; readonly name: string } {
     const first = this.name()
     return this.take('.') ? { schema: first, name: this.name() } : { schema: undefined, name: first }
   }
 
-  /** What is between the next parentheses, without them. */
+  /** Reads a parenthesized group and returns the tokens inside it. */
   group(): readonly Token[] {
     if (!this.is('(')) throw this.error()
     const start = this.at + 1
@@ -170,7 +170,7 @@ export class TokenReader {
   }
 }
 
-/** Parts between the symbols that are in no parentheses. */
+/** Splits tokens at each occurrence of `symbol` outside parentheses. */
 export function splitAt(tokens: readonly Token[], symbol: string): (readonly Token[])[] {
   const parts: Token[][] = [[]]
   let depth = 0
