@@ -17,15 +17,15 @@ import {
   type Report,
 } from './messages.ts'
 
-/** What came back for one statement. */
+/** The result of one statement. */
 export interface Result {
   readonly fields: readonly Field[] | undefined
   readonly rows: readonly (readonly (string | null)[])[]
-  /** What was done, as the server says it: `INSERT 0 1`. */
+  /** The command tag, such as `INSERT 0 1`. */
   readonly tag: string
 }
 
-/** Things in the order in which the server said them. */
+/** One item in the server's response to a query: a result, an error, a notice or COPY data. */
 export type QueryEvent =
   Result | { readonly error: Report } | { readonly notice: Report } | { readonly copied: Uint8Array }
 
@@ -34,7 +34,7 @@ export class PostgresClient {
   readonly #stream: ByteStream
   readonly #reader: MessageReader
   readonly parameters = new Map<string, string>()
-  /** I idle, T in a transaction, E in one that failed. */
+  /** Transaction status: I (idle), T (in a transaction) or E (in a failed transaction). */
   state = 'I'
 
   constructor(stream: ByteStream) {
@@ -42,7 +42,7 @@ export class PostgresClient {
     this.#reader = new MessageReader(stream)
   }
 
-  /** Answers why it may not come in; undefined when it is in. */
+  /** Sends the startup message and authenticates. Returns an error message, or undefined on success. */
   async logIn(
     context: ProcessContext,
     login: {
@@ -88,7 +88,10 @@ export class PostgresClient {
     return 'server closed the connection unexpectedly\n\tThis probably means the server terminated abnormally\n\tbefore or while processing the request.'
   }
 
-  /** Runs statements as one message; undefined when the server went away. `data` is what a COPY reads. */
+  /**
+   * Sends statements in one Query message. `data` is the input for COPY FROM STDIN. Returns undefined if the connection
+   * closed.
+   */
   async run(statements: string, data?: Uint8Array): Promise<readonly QueryEvent[] | undefined> {
     this.#stream.write(query(statements))
     const events: QueryEvent[] = []
@@ -128,7 +131,7 @@ export class PostgresClient {
   }
 }
 
-/** Whether a server takes connections, as pg_isready finds out: by its first answer to a login. */
+/** Whether a server accepts connections. Like pg_isready, it checks only the first reply to a startup message. */
 export async function isReady(stream: ByteStream, user: string, database: string): Promise<boolean> {
   stream.write(
     message(

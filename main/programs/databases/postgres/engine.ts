@@ -5,14 +5,14 @@ import { messagesIn, query, valuesOf } from './messages.ts'
 import pageCodec from './page-codec.cjs?raw'
 import { threadReply } from '../../lib/thread-reply.ts'
 
-/** Wall time that a statement may take; then its server is taken for hung. */
+/** Wall-clock limit for a statement, after which the server is treated as hung. */
 const limitMs = 30_000
-/** After so many bytes of log the data files are written, as after max_wal_size. */
+/** WAL size that triggers a checkpoint, like `max_wal_size`. */
 const checkpointBytes = 4 * 1_048_576
-/** How long a statement takes at least. */
+/** Minimum simulated duration of a statement. */
 const statementMs = 0.4
 
-/** So long after the last session the thread ends, which frees its memory. */
+/** Delay after the last session closes before the engine's thread is stopped to free its memory. */
 const idleMs = 300_000
 
 interface Reply {
@@ -30,11 +30,11 @@ interface Reply {
 export class Engine {
   readonly #context: ProcessContext
   readonly #files: { readonly kept: string; readonly log: string }
-  /** Statements for a new cluster, and the database to make. */
+  /** Returns the statements that initialize a new database cluster, including its initial database. */
   readonly #first: () => readonly string[]
   #thread: HostThread | undefined
   #logged = 0
-  /** Counts how often what sessions had in the backend was lost. */
+  /** Generation counter, incremented whenever the backend loses its session state. */
   backend = 0
   #database = 'postgres'
   #turn: Promise<unknown> = Promise.resolve()
@@ -50,7 +50,7 @@ export class Engine {
     return this.#context.files.exists(this.#files.kept)
   }
 
-  /** Has protocol messages answered, each as if nothing else came with it. Rejects when the backend died. */
+  /** Sends protocol messages to the backend one at a time and returns each response. Rejects if the backend crashed. */
   ask(messages: readonly Uint8Array[], database = this.#database): Promise<readonly Uint8Array[]> {
     const answer = this.#turn.then(async () => {
       const isNew = !this.#thread && !this.hasData
@@ -72,13 +72,13 @@ export class Engine {
     return answer
   }
 
-  /** The rows of a statement's answer. Nothing may go wrong with it. */
+  /** Runs an internal statement and returns its rows. SQL errors are not reported, so the statement must not fail. */
   async rows(statement: string, database?: string): Promise<(string | null)[][]> {
     const [answer] = await this.ask([query(statement)], database)
     return [...messagesIn(answer!)].filter(({ type }) => type === 'D').map(({ body }) => valuesOf(body))
   }
 
-  /** Writes the data files if the log has become long; only between transactions. */
+  /** Runs a checkpoint if the WAL has reached `checkpointBytes`. Call this only between transactions. */
   checkpointIfDue(): Promise<void> {
     if (this.#logged < checkpointBytes || !this.#thread) return Promise.resolve()
     const done = this.#turn.then(() => this.#checkpoint())
@@ -86,7 +86,7 @@ export class Engine {
     return done
   }
 
-  /** Nobody is logged in any more. */
+  /** Schedules a checkpoint and engine shutdown after `idleMs`. Called when the last client disconnects. */
   startIdleTimer(): void {
     this.#idleTimer ??= this.#context.clock.after(idleMs, () => {
       this.#idleTimer = undefined
@@ -100,7 +100,7 @@ export class Engine {
     })
   }
 
-  /** Somebody logged in. */
+  /** Cancels the idle shutdown when a client connects. */
   wake(): void {
     this.#idleTimer?.cancel()
     this.#idleTimer = undefined
@@ -123,7 +123,7 @@ export class Engine {
     this.#logged = log?.length ?? 0
     const kept = read(this.#files.kept)
     const reply = await this.#request({ seed: Math.floor(random.float() * 2 ** 31), open: { database, kept, log } })
-    // A recovery is in the log as well.
+    // Recovery also writes WAL, which must be saved.
     if (kept) this.#keep(reply)
   }
 

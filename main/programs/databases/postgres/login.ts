@@ -14,7 +14,7 @@ interface Role {
   readonly superuser: boolean
 }
 
-/** Who and what there is, as of the last time that the backend was free. */
+/** A cache of the roles, databases and their settings, as of the last time the backend was free. */
 export class Accounts {
   readonly #turns: Turns
   readonly #owner: Session
@@ -55,7 +55,7 @@ export class Accounts {
     return this.#databases.has(name)
   }
 
-  /** What ALTER ROLE and ALTER DATABASE set for who comes in. */
+  /** Returns the session defaults that ALTER ROLE and ALTER DATABASE have set for a user and database. */
   settingsFor(user: string, database: string): Record<string, string> {
     return Object.fromEntries(
       this.#settings
@@ -69,12 +69,12 @@ export interface LoginContext {
   readonly turns: Turns
   readonly accounts: Accounts
   readonly version: string
-  /** Whom it lets in without a password. */
+  /** Whether a connection may log in without a password (`trust` authentication). */
   readonly trusts: (stream: ByteStream) => boolean
   readonly random: () => number
-  /** Time for a client to leave. */
+  /** Waits briefly, so that a client that is only probing can disconnect. */
   readonly pause: () => Promise<void>
-  /** By process id, with the key that a cancellation has to know. */
+  /** Connected clients by backend process ID, each with the secret key that a CancelRequest must present. */
   readonly clients: Map<number, { readonly key: number; readonly cancel: () => void }>
 }
 
@@ -124,7 +124,7 @@ export async function logIn(
     if (known === undefined) return undefined
     if (!known) return refuse('28P01', `password authentication failed for user "${user}"`)
   } else {
-    // Who only asks whether somebody is there hears enough: no backend starts for that.
+    // Send AuthenticationOk first: probes such as pg_isready disconnect after it, so they do not start the backend.
     stream.write(message('R', int(0)))
     await login.pause()
     if (stream.ended) return undefined
@@ -165,7 +165,7 @@ export async function logIn(
   return { session, pid }
 }
 
-/** Undefined when the client left. */
+/** Runs the SCRAM exchange. Returns whether the password is correct, or undefined if the client disconnected. */
 async function checkPassword(
   stream: ByteStream,
   reader: MessageReader,
@@ -180,7 +180,7 @@ async function checkPassword(
     throw new ProtocolError('expected SASL response')
   await login.accounts.refresh()
   const nonce = bytesFrom(login.random, 18)
-  // Nobody learns which users there are: others get a challenge that nothing answers.
+  // An unknown user gets a challenge that no password satisfies, which prevents user enumeration.
   const secret = secretOf(login.accounts.role(user)?.password ?? '') ?? {
     ...scramSecret('', bytesFrom(login.random, 16), 1),
     iterations: 4096,
@@ -197,7 +197,7 @@ async function checkPassword(
   return true
 }
 
-/** What `pg_authid` keeps: `SCRAM-SHA-256$4096:salt$storedKey:serverKey`. */
+/** Parses a password as stored in `pg_authid`: `SCRAM-SHA-256$4096:salt$storedKey:serverKey`. */
 function secretOf(password: string): ScramSecret | undefined {
   const match = /^SCRAM-SHA-256\$(\d+):([^$]+)\$([^:]+):(.+)$/.exec(password)
   return match

@@ -5,20 +5,20 @@ import { joinBytes } from '../../../kernel/bytes.ts'
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** A message: its type's letter ('' for what comes before a login) and what follows the length. */
+/** A protocol message: its type byte ('' for startup messages, which have none) and the body after the length field. */
 export interface Message {
   readonly type: string
   readonly body: Uint8Array
 }
 
-/** No message is longer, so that nobody fills the memory. */
+/** Maximum message size, so that a client cannot exhaust memory. */
 const longestMessage = 64 * 1_048_576
 const longestStart = 10_000
 
-/** What came is no message. */
+/** Thrown for a malformed message. */
 export class ProtocolError extends Error {}
 
-/** Messages from a stream of bytes. */
+/** Splits a byte stream into protocol messages. */
 export class MessageReader {
   readonly #stream: { read(): Promise<Uint8Array | undefined> }
   #parts: Uint8Array[] = []
@@ -28,7 +28,7 @@ export class MessageReader {
     this.#stream = stream
   }
 
-  /** Undefined at the end. Throws ProtocolError. */
+  /** Reads the next message. Returns undefined at the end of the stream. Throws ProtocolError. */
   async next(isStart = false): Promise<Message | undefined> {
     const head = isStart ? 4 : 5
     const start = await this.#take(head)
@@ -66,12 +66,12 @@ export function int(value: number): Uint8Array {
   return Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value)
 }
 
-/** A text that a zero ends. */
+/** Encodes a NUL-terminated string. */
 export function text(value: string): Uint8Array {
   return encoder.encode(`${value}\0`)
 }
 
-/** The texts in a row that zeros end. */
+/** Decodes a sequence of NUL-terminated strings. */
 export function textsOf(bytes: Uint8Array): string[] {
   return decoder.decode(bytes).split('\0')
 }
@@ -86,7 +86,7 @@ export function query(statement: string): Uint8Array {
   return message('Q', text(statement))
 }
 
-/** The messages in what a server answered at once, each with all of its bytes. */
+/** Iterates over the messages in a buffer. `whole` is the complete message, including its header. */
 export function* messagesIn(bytes: Uint8Array): Generator<Message & { readonly whole: Uint8Array }> {
   for (let at = 0; at + 5 <= bytes.length;) {
     const end = at + 1 + readInt(bytes, at + 1)
@@ -112,7 +112,7 @@ export function report(severity: 'ERROR' | 'FATAL', code: string, words: string)
 
 export interface Field {
   readonly name: string
-  /** Type's object identifier. */
+  /** The OID of the column's data type. */
   readonly type: number
 }
 
@@ -126,7 +126,7 @@ export function fieldsOf(body: Uint8Array): Field[] {
   return fields
 }
 
-/** A row's values as texts. */
+/** Decodes the values of a DataRow message as strings. */
 export function valuesOf(body: Uint8Array): (string | null)[] {
   const values: (string | null)[] = []
   for (let at = 2, left = readShort(body, 0); left > 0; left--) {
@@ -138,7 +138,7 @@ export function valuesOf(body: Uint8Array): (string | null)[] {
   return values
 }
 
-/** A text as it stands in a statement. */
+/** Quotes a string as a SQL literal. */
 export function literal(value: string): string {
   return `E'${value.replace(/\\/g, '\\\\').replace(/'/g, "''")}'`
 }

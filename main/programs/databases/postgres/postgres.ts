@@ -10,7 +10,10 @@ import { bindAll, isWildcard, portNumber } from '../../network/bind.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
 import { dataDirectoryOf, initdbRefusal, readServerOptions, type ServerOptions } from './startup.ts'
 
-/** What the engine is, whatever the image's tag says; clients ask for catalogues by it. */
+/**
+ * The embedded engine's version. It is reported regardless of the image tag, because clients choose their catalog
+ * queries by version.
+ */
 const version = '18.3'
 
 const scripts = '/docker-entrypoint-initdb.d'
@@ -28,11 +31,11 @@ export const postgres: Program = async (context) => {
   return new PostgresServer(context).run()
 }
 
-/** Who owns a new cluster, and what is in it, as the images' entrypoints have it. */
+/** The superuser and database of a new database cluster, as configured through the image's environment variables. */
 interface Initial {
   readonly owner: string
   readonly password: string | undefined
-  /** Bitnami's user beside the owner. */
+  /** The additional user that Bitnami's image creates besides the superuser. */
   readonly other: { readonly name: string; readonly password: string } | undefined
   readonly database: string
 }
@@ -53,7 +56,7 @@ class PostgresServer {
     this.#pids = context.pid + 40
   }
 
-  /** Kept from the first start on: later ones may have another environment. */
+  /** The settings saved on first start. They are read from disk because the environment may have changed since. */
   get #initial(): Initial {
     return JSON.parse(this.#context.files.readText(`${this.#folder}/initial.json`)) as Initial
   }
@@ -108,7 +111,7 @@ class PostgresServer {
     }
     const accept = (stream: ByteStream): void => void this.#serve(stream, login)
     if (isNew && files.exists(scripts) && files.list(scripts).length > 0) {
-      // The port that the scripts' psql dials.
+      // Listen on the port that psql will connect to in the init scripts.
       const port = portNumber(context.env.get('PGPORT') ?? '') ?? 5432
       const stops: (() => void)[] = []
       bindAll(context, ['127.0.0.1'], port, (address) => stops.push(listenBytes(context, port, accept, address)))
@@ -134,7 +137,7 @@ class PostgresServer {
     return 0
   }
 
-  /** One address is enough, and so is none if none was asked for. */
+  /** Binds the listen addresses. Succeeds if at least one can be bound, or if none is configured. */
   async #listen({ hosts, port }: ServerOptions, accept: (stream: ByteStream) => void): Promise<boolean> {
     const context = this.#context
     const bound: string[] = []
@@ -155,7 +158,7 @@ class PostgresServer {
       if (failure) await this.#log(`WARNING:  could not create listen socket for "${host}"`)
     }
     if (hosts.length > 0 && bound.length === 0) return false
-    // Loopback stands in for the Unix socket; it fails harmlessly where the server already listens there.
+    // The loopback port simulates the Unix socket. A bind failure is harmless: the server already listens there.
     bindAll(context, ['127.0.0.1'], port, listen)
     await this.#log(`LOG:  listening on Unix socket "/var/run/postgresql/.s.PGSQL.${port}"`)
     return true
@@ -168,7 +171,7 @@ class PostgresServer {
     )
   }
 
-  /** As the image's entrypoint does at the first start, against a server that only this container reaches. */
+  /** Runs the init scripts on first start, as the image's entrypoint does, against a local-only server. */
   async #runScripts({ owner, database }: Initial): Promise<number> {
     const context = this.#context
     for (const name of context.files.list(scripts).sort()) {
@@ -203,7 +206,7 @@ class PostgresServer {
     } catch (error) {
       if (error instanceof ProtocolError) stream.write(report('FATAL', '08P01', error.message))
       else {
-        // The backend died, and with it what all others had open.
+        // The shared backend crashed and every session lost its state, so disconnect all clients.
         await this.#log(`LOG:  server process was terminated: ${(error as Error).message.split('\n')[0]}`)
         for (const each of this.#streams) each.close()
       }
@@ -232,7 +235,7 @@ class PostgresServer {
     for (let next = await reader.next(); next && next.type !== 'X'; next = await reader.next()) {
       const { type, body } = next
       if (!'QPBDECSHFdcf'.includes(type)) throw new ProtocolError(`invalid frontend message type ${type.charCodeAt(0)}`)
-      // What belongs to no COPY is ignored.
+      // Ignore CopyData, CopyDone and CopyFail messages outside a COPY.
       if ('dcf'.includes(type)) continue
       const whole = message(type, body)
       if (type !== 'H') batch.push(whole)
@@ -256,7 +259,7 @@ class PostgresServer {
   }
 }
 
-/** The data of a COPY, which the backend has to have at once. */
+/** Collects all the data of a COPY FROM STDIN from the client, because the backend needs it in a single batch. */
 async function copied(stream: ByteStream, reader: MessageReader, statement: string): Promise<Uint8Array[]> {
   stream.write(message('G', Uint8Array.of(/\bbinary\b/i.test(statement) ? 1 : 0, 0, 0)))
   const data: Uint8Array[] = []

@@ -6,7 +6,7 @@ export interface PsqlOptions {
   user: string
   password: string | undefined
   database: string
-  /** What to run, in order; from a file: with its name. */
+  /** The commands (-c) and scripts (-f) to run, in order. `file` is a script's file name. */
   readonly actions: { readonly text: string; readonly file?: string }[]
   readonly variables: Map<string, string>
   tuplesOnly: boolean
@@ -44,7 +44,7 @@ const flags: Readonly<Record<string, string>> = {
   password: 'W',
 }
 
-/** `postgresql://user:password@host:port/database`, or `host=… dbname=…`. */
+/** Parses a connection string into `options`: `postgresql://user:password@host:port/database` or `host=… dbname=…`. */
 function readConnection(text: string, options: PsqlOptions): boolean {
   if (/^postgres(?:ql)?:\/\//.test(text)) {
     const [, user, password, host, port, database] =

@@ -69,7 +69,7 @@ class Shell {
   readonly #options: PsqlOptions
   client: PostgresClient
   #timing = false
-  /** The server went away, or an error ends the script. */
+  /** The exit code, set once psql must stop: after `\q`, a lost connection or an error that ends the script. */
   #over: number | undefined
 
   constructor(context: ProcessContext, options: PsqlOptions, client: PostgresClient) {
@@ -84,7 +84,7 @@ class Shell {
     if (singleTransaction) await this.client.run('BEGIN')
     for (const { text, file } of actions.length > 0 ? actions : [{ text: '', file: '-' }]) {
       if (file === undefined) {
-        // One message for all of it: one transaction.
+        // Send the whole -c string as one Query message, so that it runs in a single transaction.
         const done = text.trimStart().startsWith('\\') ? await this.#command(text.trim()) : await this.#run(text)
         if (!done) code = 1
       } else {
@@ -97,7 +97,7 @@ class Shell {
     return code
   }
 
-  /** Runs statements as soon as their lines are there. */
+  /** Reads a script line by line and runs each statement as soon as it is complete. */
   async #script(next: () => Promise<string | undefined>, file: string): Promise<void> {
     let pending = ''
     let number = 0
@@ -281,7 +281,7 @@ class Shell {
     return true
   }
 
-  /** The rows of one query; undefined when it failed, which was shown. */
+  /** Runs one query and returns its result. On failure, prints the error and returns undefined. */
   async #ask(query: string): Promise<Result | undefined> {
     const events = (await this.client.run(query)) ?? []
     const [first] = events
@@ -318,7 +318,7 @@ class Shell {
   }
 }
 
-/** As libpq shows an error: with the line that it is in, and a mark below the place. */
+/** Formats an error as libpq does, with the offending line and a caret under the error position. */
 function reportText(report: Report, statements: string): string {
   let text = `${report.S}:  ${report.M}\n`
   const position = Number(report.P)
@@ -333,7 +333,7 @@ function reportText(report: Report, statements: string): string {
   return text
 }
 
-/** pg_isready: whether a server accepts connections, as probes ask. */
+/** pg_isready: checks whether a server accepts connections. Commonly used in readiness probes. */
 export const pgIsReady: Program = async (context) => {
   const options = readOptions(context, true)
   if (typeof options === 'string') return 3

@@ -2,10 +2,10 @@ import { joinBytes } from '../../../kernel/bytes.ts'
 import type { Engine } from './engine.ts'
 import { identifier, literal, message, messagesIn, query, textsOf } from './messages.ts'
 
-/** What a batch of messages came to. */
+/** The backend's response to a batch of messages. */
 export interface Answer {
   readonly bytes: Uint8Array
-  /** I idle, T in a transaction, E in one that failed; '' when nobody asked yet. */
+  /** Transaction status: I (idle), T (in a transaction) or E (failed); '' if no ReadyForQuery was received. */
   readonly state: string
 }
 
@@ -15,18 +15,18 @@ export interface Answer {
  */
 export class Session {
   readonly user: string
-  /** Undefined: whichever the backend is in. */
+  /** The session's database. If undefined, the session uses the one that the backend is connected to. */
   readonly database: string | undefined
   readonly #turns: Turns
   readonly #notify: (bytes: Uint8Array) => void
-  /** Statement that brings the settings back. */
+  /** The statement that restores this session's settings on the shared backend. */
   #settings: string
   readonly #prepared = new Map<string, Uint8Array>()
-  /** Its transaction has nothing in it that another one in its place would miss, if it wrote nothing. */
+  /** False once the transaction uses state that restarting it would lose, such as savepoints, cursors or locks. */
   #isPlain = true
-  /** Its transaction was ended for others, and goes on as a new one. */
+  /** Whether the transaction was ended to let other sessions run. It resumes as a new transaction. */
   #isPaused = false
-  /** What is being done for it. */
+  /** The backend operation in progress for this session, if any. */
   #busy: Promise<unknown> | undefined
   readonly channels = new Set<string>()
 
@@ -52,8 +52,8 @@ export class Session {
   }
 
   /**
-   * Has messages answered; `last` says that the client is done and waits for ReadyForQuery. Rejects when the backend
-   * died, or with a `Cancelled` while it waits for its turn.
+   * Runs a batch of messages on the backend. `last` means that the client now waits for ReadyForQuery. Rejects if the
+   * backend crashed, or with `Cancelled` if the request is cancelled while it waits for the backend.
    */
   async run(messages: readonly Uint8Array[], last: boolean): Promise<Answer> {
     await this.#busy
@@ -67,8 +67,8 @@ export class Session {
   }
 
   /**
-   * Lets others in between the statements of a transaction that has only read: many drivers leave such ones open. Under
-   * READ COMMITTED the next statement sees what others did anyway.
+   * Releases the backend between the statements of a transaction that has only read, since many drivers leave these
+   * open. This is safe under READ COMMITTED, where the next statement would see other sessions' commits anyway.
    */
   yieldEngine(): void {
     if (this.#busy || !this.#isPlain || !this.#turns.isWanted) return
@@ -102,7 +102,7 @@ export class Session {
     for (const { type, body, whole } of messagesIn(answers.at(-1)!)) {
       if (type === 'A') this.#turns.broadcast(textsOf(body.subarray(4))[0]!, whole)
       else if (type === 'Z') state = String.fromCharCode(body[0]!)
-      // Who copies data in was told so before.
+      // Drop CopyInResponse (G): it was already sent to the client when the COPY data was collected.
       else if (type !== 'G') out.push(whole)
     }
     this.#remember(messages)
@@ -118,7 +118,7 @@ export class Session {
     return { bytes: joinBytes(out), state }
   }
 
-  /** Undoes what the client left open. */
+  /** Closes the session and rolls back its open transaction. */
   async end(): Promise<void> {
     this.#turns.sessions.delete(this)
     if (this.#turns.has(this)) {
@@ -155,13 +155,13 @@ export class Session {
       else if (channel === '*') this.channels.clear()
       else this.channels.delete(channel)
       if (/\b(?:deallocate|discard)\s+all\b/i.test(words)) this.#prepared.clear()
-      // These log in whom the backend started with, who may do anything.
+      // These statements switch back to the backend's initial superuser, so the session's user must be restored.
       if (/\bdiscard\s+all\b|\bsession\s+authorization\s+default\b|\breset\s+session\s+authorization\b/i.test(words))
         this.#turns.lose()
     }
   }
 
-  /** Notes settings that a statement may have changed, for the next time that the session comes in. */
+  /** Saves any settings that the messages may have changed, to restore them when the session next gets the backend. */
   async #leaveSettings(messages: readonly Uint8Array[]): Promise<void> {
     if (!messages.some((each) => /\b(?:set|reset|discard)\b|set_config/i.test(textsOf(each.subarray(5)).join(' '))))
       return
@@ -179,10 +179,10 @@ function settingsText(settings: readonly (readonly [string, string])[]): string 
     : `SELECT ${settings.map(([name, value]) => `set_config(${literal(name)}, ${literal(value)}, false)`).join(', ')}`
 }
 
-/** A client gave up waiting for its turn. */
+/** Thrown when a client cancels a request that is still waiting for the backend. */
 export class Cancelled extends Error {}
 
-/** Who may use the backend. */
+/** A lock that gives sessions exclusive use of the single backend, one at a time. */
 export class Turns {
   readonly engine: Engine
   readonly sessions = new Set<Session>()
@@ -231,7 +231,7 @@ export class Turns {
     if (at >= 0) this.#waiting.splice(at, 1)[0]!.stop()
   }
 
-  /** Whether the backend is as the session left it. */
+  /** Whether the backend still holds this session's state. */
   isAt(session: Session): boolean {
     return this.#inside?.session === session && this.#inside.backend === this.engine.backend
   }

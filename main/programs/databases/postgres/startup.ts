@@ -10,7 +10,7 @@ export interface ServerOptions {
 
 const shortOptions: Readonly<Record<string, string>> = { D: 'data_directory', h: 'listen_addresses', p: 'port' }
 
-/** Parameters of the command line: `-p 5433`, `-c port=5433` and `--port=5433`. */
+/** Parses server parameters from the command line: `-p 5433`, `-c port=5433` or `--port=5433`. */
 function parametersOf(argv: readonly string[]): Map<string, string> {
   const parameters = new Map<string, string>()
   for (let at = 1; at < argv.length; at++) {
@@ -50,12 +50,12 @@ export function readServerOptions(context: ProcessContext): ServerOptions | stri
     return /^-?\d+$/.test(portText)
       ? `${portText} is outside the valid range for parameter "port" (1 .. 65535)`
       : `invalid value for parameter "port": "${portText}"`
-  // The image's own file says '*'; a user's file has to say so itself.
+  // The image's postgresql.conf sets `listen_addresses` to '*'. A custom file gets PostgreSQL's default, localhost.
   const hosts = parameters.get('listen_addresses') ?? (named === undefined ? '*' : 'localhost')
   return { port, hosts: hosts.split(/[\s,]+/).filter(Boolean) }
 }
 
-/** What initdb prints when it cannot use the directory for a new cluster. */
+/** Prepares the data directory. Returns initdb's error message if it cannot be used for a new database cluster. */
 export function initdbRefusal(context: ProcessContext, folder: string): string | undefined {
   const { files } = context
   const existing = files.find(folder)

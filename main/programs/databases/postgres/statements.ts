@@ -48,7 +48,7 @@ export function statementsOf(script: string): {
   }
 }
 
-/** Where what began with `opening` ends. */
+/** Returns the index after the quoted string or comment started by `opening`, or undefined if it is unterminated. */
 function endOf(script: string, from: number, opening: string): number | undefined {
   const closing = opening === '/*' ? '*/' : opening.toLowerCase() === "e'" ? "'" : opening
   for (let at = from; at < script.length; at++) {

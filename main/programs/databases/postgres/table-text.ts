@@ -8,7 +8,7 @@ export interface TableStyle {
   readonly separator: string
 }
 
-/** Numbers' types: they stand at the right. */
+/** OIDs of the numeric types, which psql right-aligns. */
 const numeric = new Set([20, 21, 23, 26, 28, 29, 700, 701, 790, 1700, 5069])
 
 const centred = (text: string, width: number): string =>
@@ -45,7 +45,7 @@ export function tableText(
   return `${head} ${names.map((name, index) => centred(name, widths[index]!)).join(' | ')} \n${widths.map((width) => '-'.repeat(width + 2)).join('+')}\n${body}${footer ?? `${count}\n`}\n`
 }
 
-/** One row; a value of several lines takes as many, each but its last ending in `+`. */
+/** Formats one row. A multi-line value spans several lines, with `+` marking each line that continues. */
 function rowText(row: readonly string[], widths: readonly number[], fields: readonly Field[]): string {
   const columns = row.map((cell) => cell.split('\n'))
   const height = Math.max(1, ...columns.map((lines) => lines.length))
