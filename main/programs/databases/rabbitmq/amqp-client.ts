@@ -30,7 +30,7 @@ export interface Received {
   readonly body: Uint8Array
 }
 
-/** The server closed the channel or the connection, or hung up. */
+/** Thrown when the server closes the channel or connection, or the socket closes. */
 export class AmqpClosed extends Error {
   readonly code: number | undefined
   constructor(code: number | undefined, text: string) {
@@ -44,7 +44,7 @@ export class AmqpClient {
   readonly #stream: ByteStream
   readonly #frames: FrameReader
   #frameMax = 131_072
-  /** Deliveries that came while something else was awaited. */
+  /** Deliveries that arrived while the client was waiting for another method. */
   readonly #early: Received[] = []
 
   private constructor(stream: ByteStream) {
@@ -53,8 +53,8 @@ export class AmqpClient {
   }
 
   /**
-   * Logs in and opens a channel. Undefined when nobody listens there; throws AmqpClosed when the server does not want
-   * it.
+   * Connects, authenticates and opens a channel. Returns undefined if the server is unreachable. Throws AmqpClosed if
+   * the server rejects the connection.
    */
   static async open(context: ProcessContext, address: AmqpAddress): Promise<AmqpClient | undefined> {
     const found = await lookUp(context, address.host)
@@ -126,7 +126,7 @@ export class AmqpClient {
     }
   }
 
-  /** The next method with its content, whatever it is. Throws AmqpClosed. */
+  /** Returns the next incoming method of any type, with its content. Throws AmqpClosed. */
   async next(): Promise<Received> {
     return this.#early.shift() ?? this.#receive()
   }
@@ -164,7 +164,7 @@ export class AmqpClient {
     return body
   }
 
-  /** Says good-bye and waits for the answer, so that what was sent before was taken. */
+  /** Sends `connection.close` and waits for `close-ok`, which ensures that the server processed all earlier frames. */
   async close(): Promise<void> {
     this.send({ name: 'connection.close', code: 200, text: 'Client Requested', classId: 0, methodId: 0 }, 0)
     await this.#expect('connection.close-ok')

@@ -28,6 +28,6 @@ export class AmqpError extends Error {
   }
 }
 
-/** `queue 'jobs' in vhost '/'`: how RabbitMQ names things in its errors. */
+/** Formats a resource name as in RabbitMQ's error messages: `queue 'jobs' in vhost '/'`. */
 export const shown = (kind: 'queue' | 'exchange', name: string, virtualHost: string): string =>
   `${kind} '${name}' in vhost '${virtualHost}'`

@@ -25,10 +25,10 @@ const connectionNames = {
 }
 const encoder = new TextEncoder()
 
-/** Something that ends a tool with a line on standard error. */
+/** A fatal error. The tool prints the message to standard error and exits. */
 class Failure extends Error {}
 
-/** Where the options of every tool lead. Throws Failure. */
+/** Builds the broker address from the connection options common to all the tools. Throws Failure. */
 function addressOf(context: ProcessContext, { values, flags }: ParsedOptions): AmqpAddress {
   const url = values.get('u')
   const heartbeat = Number(values.get('B') ?? 0)
@@ -75,7 +75,7 @@ function addressOf(context: ProcessContext, { values, flags }: ParsedOptions): A
   }
 }
 
-/** A tool: reads options, checks them, connects, acts, and hangs up. */
+/** Builds a tool that parses and validates its options, connects, runs `act` and disconnects. */
 function tool(
   letters: string,
   names: Readonly<Record<string, string>>,
@@ -83,7 +83,7 @@ function tool(
   act: (client: AmqpClient, options: ParsedOptions, context: ProcessContext) => Promise<number>,
 ): Program {
   return async (context) => {
-    // Letters of a tool's own go before those of the connection: `-u` is `--if-unused` to one of them.
+    // A tool's own short options override the connection options. For example, one tool uses `-u` for `--if-unused`.
     const common = Object.fromEntries(Object.entries(connectionNames).filter(([, letter]) => !letters.includes(letter)))
     const rest = connectionLetters.replace(/[A-Za-z]:?/g, (each) => (letters.includes(each[0]!) ? '' : each))
     const options = await readOptions(context, letters + rest, { ...common, ...names }, true)
@@ -105,7 +105,7 @@ function tool(
   }
 }
 
-/** Says what was being done when the server refused. */
+/** Awaits an operation, and prefixes the message of any AmqpClosed error with the operation's name. */
 async function during<T>(what: string, doing: Promise<T>): Promise<T> {
   try {
     return await doing
@@ -303,7 +303,7 @@ export const amqpConsume = tool(
       const { method, body } = await during('waiting for header frame', client.next())
       if (method.name !== 'basic.deliver') continue
       taken++
-      // What the command did not finish well is left to others.
+      // Acknowledge only if the command succeeded. Otherwise the message is requeued when the channel closes.
       if ((await pipeInto(context, operands, body)) === 0 && !noAck)
         client.send({ name: 'basic.ack', deliveryTag: method.deliveryTag, multiple: false })
     }
@@ -311,7 +311,7 @@ export const amqpConsume = tool(
   },
 )
 
-/** Runs a command with a message as its input; answers its exit code. */
+/** Runs a command with the message body as its standard input, and returns its exit code. */
 async function pipeInto(context: ProcessContext, command: readonly string[], body: Uint8Array): Promise<number> {
   try {
     return await context

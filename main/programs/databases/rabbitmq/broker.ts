@@ -6,7 +6,7 @@ import { MessageStore } from './message-store.ts'
 import { everything, hashPassword, hasPassword, type User } from './users.ts'
 import { VirtualHost } from './virtual-host.ts'
 
-/** What can be said of a broker in a file, as `rabbitmqctl export_definitions` writes it. */
+/** A definitions file, in the format that `rabbitmqctl export_definitions` writes. */
 export interface Definitions {
   readonly rabbitmq_version?: string
   readonly users?: readonly {
@@ -53,13 +53,13 @@ export interface BrokerOptions {
   readonly version: string
   readonly files: FileSystem
   readonly clock: Clock
-  /** Where it keeps what is durable. */
+  /** The data directory for durable state. */
   readonly folder: string
-  /** Between 0 and 1. */
+  /** Returns a random number between 0 and 1. */
   readonly random: () => number
-  /** Hears how many bytes messages take. */
+  /** Called with the total memory used by messages, in bytes. */
   readonly used: (bytes: number) => void
-  /** More than so many bytes of messages stop publishers. */
+  /** Memory high watermark: publishers are blocked while messages use more than this many bytes. */
   readonly bytesMax: number
   readonly defaultUser: string
   readonly defaultPassword: string
@@ -76,7 +76,7 @@ export class Broker {
   readonly store: MessageStore
   readonly users = new Map<string, User>()
   readonly virtualHosts = new Map<string, VirtualHost>()
-  /** Publishers wait while there are too many messages in memory. */
+  /** Whether the memory alarm is active, which blocks publishers. */
   isFull = false
   readonly #onUnblocked = new Set<() => void>()
   readonly onAlarm = new Set<(isFull: boolean) => void>()
@@ -113,13 +113,13 @@ export class Broker {
     )
   }
 
-  /** A name that a server makes up: 22 letters behind a beginning. */
+  /** Generates a server-assigned name: the prefix followed by 22 random characters. */
   makeName(prefix: string): string {
     const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
     return `${prefix}${Array.from({ length: 22 }, () => letters[Math.floor(this.options.random() * 64)]).join('')}`
   }
 
-  /** Who that is; undefined for a wrong password. */
+  /** Returns the user if the credentials are valid, otherwise undefined. */
   authenticate(name: string, password: string): User | undefined {
     const user = this.users.get(name)
     return user && hasPassword(user, password) ? user : undefined
@@ -159,7 +159,7 @@ export class Broker {
     if (!isFull) for (const go of [...this.#onUnblocked]) go()
   }
 
-  /** Resolves when publishers may go on. */
+  /** Resolves once the memory alarm has cleared. */
   async waitUntilUnblocked(): Promise<void> {
     while (this.isFull) {
       await new Promise<void>((resolve) => {
@@ -235,7 +235,7 @@ export class Broker {
     }
   }
 
-  /** Adds what there is not yet; users are replaced. */
+  /** Imports definitions. Missing objects are created, and existing users are overwritten. */
   import(definitions: Definitions): void {
     for (const { name } of definitions.vhosts ?? []) if (!this.virtualHosts.has(name)) this.addVirtualHost(name)
     for (const user of definitions.users ?? []) {

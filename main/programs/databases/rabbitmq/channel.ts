@@ -11,7 +11,7 @@ import type { User } from './users.ts'
 import { demandPermission, type PermissionKind } from './users.ts'
 import { demandSame, demandSameArguments, isExchangeType, type VirtualHost } from './virtual-host.ts'
 
-/** What a channel needs of its connection. */
+/** The connection state and operations that a channel depends on. */
 export interface ChannelHost {
   readonly broker: Broker
   readonly virtualHost: VirtualHost
@@ -20,7 +20,7 @@ export interface ChannelHost {
   readonly number: number
   send(method: Method): void
   sendContent(method: Method, properties: Uint8Array, body: Uint8Array): void
-  /** Whether the client said that it can do that. */
+  /** Whether the client advertised this capability in its client properties. */
   can(capability: string): boolean
 }
 
@@ -36,7 +36,7 @@ interface Consuming {
 }
 
 type Answering = Extract<MethodName, `${string}-ok` | 'basic.get-empty'>
-/** Where a client takes answers without a queue of its own. */
+/** The Direct Reply-To pseudo-queue, which lets an RPC client receive replies without declaring a queue. */
 const replyTo = 'amq.rabbitmq.reply-to'
 
 /**
@@ -78,7 +78,7 @@ export class Channel implements ConsumerOwner {
     demandPermission(this.#host.user, this.#at.name, kind, what, name)
   }
 
-  /** The queue of that name; none means the one that was declared last. */
+  /** Looks up a queue. An empty name means the queue last declared on this channel. */
   #queue(name: string): Queue {
     if (name === '' && this.#lastQueue === '') throw new AmqpError(404, 'no previously declared queue')
     return this.#at.queue(name === '' ? this.#lastQueue : name, this.#connection)
@@ -111,7 +111,7 @@ export class Channel implements ConsumerOwner {
         return this.#declareQueue(method)
       case 'queue.bind':
       case 'queue.unbind': {
-        // There is nothing to take away from what is not there.
+        // Unbinding a queue that does not exist succeeds.
         if (method.name === 'queue.unbind' && method.queue !== '' && !this.#at.queues.has(method.queue))
           return this.#answer(false, 'queue.unbind-ok', {})
         const { name } = this.#queue(method.queue)
@@ -281,7 +281,7 @@ export class Channel implements ConsumerOwner {
   #deleteQueue({ queue: name, ifUnused, ifEmpty, noWait }: MethodArguments<'queue.delete'>): void {
     const wanted = name === '' ? this.#lastQueue : name
     let messageCount = 0
-    // What is not there is as good as deleted.
+    // Deleting a queue that does not exist succeeds.
     if (this.#at.queues.has(wanted) || wanted === '') {
       const queue = this.#queue(wanted)
       this.#demand('configure', 'queue', queue.name)
@@ -391,7 +391,7 @@ export class Channel implements ConsumerOwner {
     )
   }
 
-  /** Quorum queues tell how often a message was delivered before. */
+  /** Returns the content to deliver. Quorum queues add an `x-delivery-count` header to redelivered messages. */
   #delivered(
     queue: Queue,
     { message, deliveries }: Entry,
@@ -412,7 +412,10 @@ export class Channel implements ConsumerOwner {
     queue.removeConsumer(consumer)
   }
 
-  /** Messages that a client speaks of. Throws PRECONDITION_FAILED where there are none. */
+  /**
+   * Removes and returns the unacknowledged messages that a delivery tag covers. Throws PRECONDITION_FAILED for an
+   * unknown tag.
+   */
   #take(tag: number, isMultiple: boolean): readonly [tag: number, each: Unacked][] {
     const taken: [number, Unacked][] = []
     if (isMultiple) {
@@ -447,7 +450,7 @@ export class Channel implements ConsumerOwner {
     )
   }
 
-  /** Queues may have something for consumers that have room again. */
+  /** Resumes delivery to this channel's consumers, which may be below their prefetch limit again. */
   #resume(): void {
     for (const { queue } of [...this.#consumers.values()]) queue.resume()
   }
@@ -459,7 +462,7 @@ export class Channel implements ConsumerOwner {
     for (const { queue, entry } of all) queue.requeue(entry)
   }
 
-  /** The channel is closed: nobody gets anything from it, and what it did not acknowledge is others'. */
+  /** Closes the channel: cancels its consumers and requeues its unacknowledged messages. */
   end(): void {
     for (const each of [...this.#consumers.values()]) this.#stop(each)
     this.#requeueAll()

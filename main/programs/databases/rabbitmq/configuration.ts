@@ -3,19 +3,19 @@ import { portNumber, splitHostPort } from '../../network/bind.ts'
 
 /** RabbitMQ's configuration, from its environment, rabbitmq.conf and conf.d. */
 export interface Configuration {
-  /** `rabbit@queue-0`. */
+  /** The Erlang node name, such as `rabbit@queue-0`. */
   readonly nodeName: string
   readonly folder: string
-  /** The first AMQP listener's. */
+  /** The port of the first AMQP listener. */
   readonly port: number
   readonly listeners: readonly { readonly host: string; readonly port: number }[]
   readonly distributionPort: number
   readonly managementPort: number
   readonly metricsPort: number
   readonly pluginsPath: string
-  /** Every setting of the files, later ones before earlier ones. */
+  /** All settings from the configuration files. Later ones override earlier ones. */
   readonly settings: ReadonlyMap<string, string>
-  /** The files that there were. */
+  /** Paths of the configuration files that were found. */
   readonly paths: readonly string[]
 }
 
@@ -74,8 +74,8 @@ export function readConfiguration(context: ProcessContext): Configuration {
 }
 
 /**
- * Plugins that are there, with those that each needs. Peer discovery and LDAP do nothing unless asked to, and cannot be
- * asked here.
+ * The available plugins and their dependencies. Peer discovery and LDAP can be enabled but have no effect: they need
+ * configuration that is not simulated.
  */
 export const knownPlugins: Readonly<Record<string, readonly string[]>> = {
   rabbitmq_management: ['rabbitmq_management_agent', 'rabbitmq_web_dispatch'],
@@ -87,18 +87,18 @@ export const knownPlugins: Readonly<Record<string, readonly string[]>> = {
   rabbitmq_auth_backend_ldap: [],
 }
 
-/** Reads `[rabbitmq_management,rabbitmq_prometheus].` */
+/** Reads the enabled_plugins file, an Erlang list such as `[rabbitmq_management,rabbitmq_prometheus].` */
 export function enabledPlugins(context: ProcessContext, path: string): string[] {
   if (!context.files.exists(path)) return []
   return [...context.files.readText(path).matchAll(/\w+/g)].map(([name]) => name)
 }
 
-/** With those that others need. */
+/** Returns the plugins together with their dependencies, sorted by name. */
 export function withNeeded(plugins: readonly string[]): string[] {
   return [...new Set(plugins.flatMap((name) => [name, ...(knownPlugins[name] ?? [])]))].sort()
 }
 
-/** Where the cookie is that nodes and their tools share. */
+/** Reads the Erlang cookie, the secret shared by a node and its CLI tools. Returns '' if there is none. */
 export function cookieOf(context: ProcessContext): string {
   const given = context.env.get('RABBITMQ_ERLANG_COOKIE')
   if (given !== undefined) return given

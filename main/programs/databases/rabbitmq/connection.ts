@@ -21,24 +21,24 @@ import { methodIds, readMethod, type Method, type MethodArguments, type MethodNa
 import type { User } from './users.ts'
 import type { VirtualHost } from './virtual-host.ts'
 
-/** What a connection needs of its server. */
+/** The server state and operations that a connection depends on. */
 export interface ConnectionHost {
   readonly broker: Broker
   readonly clusterName: string
-  /** Who may come from the machine itself only. */
+  /** Users that may connect only from localhost. */
   readonly loopbackUsers: ReadonlySet<string>
   readonly heartbeatSeconds: number
   log(level: 'info' | 'warning' | 'error', text: string): void
-  /** Accounts for work; now and then answers a promise that has to be awaited. */
+  /** Charges CPU time to the server process. The caller must await the promise if one is returned. */
   work(): Promise<void> | undefined
 }
 
 const frameMaxDuringLogin = 8192
 const frameMax = 131_072
 const channelMax = 2047
-/** Publishers that go on while they are held back. */
+/** Limit on buffered input, for publishers that keep sending while they are blocked. */
 const unreadBytesMax = 134_217_728
-/** How long a client may take to log in, and to say good-bye. */
+/** Timeouts for the opening handshake and the closing handshake. */
 const handshakeMs = 10_000
 const closeMs = 3_000
 
@@ -54,7 +54,7 @@ const capabilities = {
   direct_reply_to: true,
 }
 
-/** Thrown when there is no more to be said to a client. */
+/** Thrown to stop processing a connection that has closed. */
 class Ended extends Error {}
 
 /** One client connection to the broker, starting with the protocol header. */
@@ -69,14 +69,14 @@ export class Connection {
   state: 'starting' | 'opening' | 'running' | 'blocked' | 'closing' = 'starting'
   readonly #host: ConnectionHost
   readonly #frames: FrameReader
-  /** Closed by the server: whatever comes before the client agrees is dropped. */
+  /** Channels that the server has closed. Their frames are discarded until the client sends `channel.close-ok`. */
   readonly #closing = new Set<number>()
   #frameMax = frameMax
   #channelMax = channelMax
   #received = 0
   #sent = 0
   #publishes = false
-  /** Class and number of the method that is being dealt with. */
+  /** Class ID and method ID of the method being handled, reported to the client if it causes an error. */
   #cause: readonly [classId: number, methodId: number] = [0, 0]
   #beat: { cancel(): void } | undefined
 
@@ -113,7 +113,7 @@ export class Connection {
     }
   }
 
-  /** Ends everything that lived with the connection. */
+  /** Closes the socket and all channels, and deletes the connection's exclusive queues. */
   #end(): void {
     this.state = 'closing'
     this.stream.close()
@@ -122,7 +122,7 @@ export class Connection {
     this.virtualHost?.deleteQueuesOf(this)
   }
 
-  /** Ends the connection from outside, as an operator does. */
+  /** Closes the connection with CONNECTION_FORCED, as on an operator's request or at shutdown. */
   close(reason: string): void {
     if (this.state === 'closing') return
     this.#cause = [0, 0]
@@ -141,7 +141,7 @@ export class Connection {
     this.#send(0, { name: 'connection.close', code: error.code, text: error.message, classId, methodId })
   }
 
-  /** The next method of the connection itself. Throws Ended when the client is gone. */
+  /** Reads the expected connection-level method from channel 0. Throws Ended if the client disconnects. */
   async #expect<Name extends MethodName>(name: Name): Promise<MethodArguments<Name>> {
     for (;;) {
       const frame = await this.#frames.next()
@@ -161,7 +161,10 @@ export class Connection {
     }
   }
 
-  /** Logs in and agrees on limits. False where the client is no AMQP 0-9-1 client or may not come in. */
+  /**
+   * Runs the opening handshake: authenticates and negotiates limits. Returns false if the client does not use AMQP
+   * 0-9-1 or is refused access.
+   */
   async #open(): Promise<boolean> {
     const { broker, log, clusterName, heartbeatSeconds } = this.#host
     const greeting = await this.#frames.take(8)
@@ -242,9 +245,7 @@ export class Connection {
     return true
   }
 
-  /**
-   * Says that it is there when it had nothing else to say, and gives up a client that says nothing for two intervals.
-   */
+  /** Sends heartbeats while the connection is idle, and closes it if the client is silent for two intervals. */
   #startHeartbeat(seconds: number): void {
     if (seconds === 0) return
     const { clock } = this.#host.broker
@@ -311,7 +312,7 @@ export class Connection {
     }
   }
 
-  /** Reads a method, and keeps in mind which it is. Throws FrameError where it is none. */
+  /** Decodes a method and records its IDs for error reporting. Throws FrameError if it is unknown or malformed. */
   #read(payload: Uint8Array): Method {
     const ids = new DataView(payload.buffer, payload.byteOffset, payload.length)
     if (payload.length >= 4) this.#cause = [ids.getUint16(0), ids.getUint16(2)]
@@ -368,7 +369,7 @@ export class Connection {
   }
 
   #openChannel(number: number, method: Method | undefined): void {
-    // What comes on a channel that is not open is lost, as in life.
+    // As in RabbitMQ, frames on a channel that is not open are dropped.
     if (method?.name !== 'channel.open') return
     if (this.channels.size >= this.#channelMax)
       throw new AmqpError(
@@ -392,7 +393,7 @@ export class Connection {
     this.#send(number, { name: 'channel.open-ok', reserved1: new Uint8Array(0) })
   }
 
-  /** Tells the client what went wrong, and hangs up. */
+  /** Logs a connection-level error, reports it to the client and closes the connection. */
   async #fail(error: unknown): Promise<void> {
     const told =
       error instanceof AmqpError
@@ -404,7 +405,7 @@ export class Connection {
             : undefined
     if (!told) throw error
     this.#host.log('error', `Error on AMQP connection ${this.name}, state: ${this.state}:\n${told.message}`)
-    // Who cannot even log in properly gets no answer, and a while later no connection.
+    // If the error occurs before authentication, send no reply and close the socket after a delay.
     if (this.state === 'starting') await this.#host.broker.clock.sleep(closeMs)
     else await this.#closeWith(told)
   }
@@ -416,7 +417,7 @@ export class Connection {
       for (let frame = await this.#frames.next(); frame; frame = await this.#frames.next())
         if (frame.type === frameMethod && readMethod(frame.payload)?.name === 'connection.close-ok') break
     } catch (failure) {
-      // After nonsense may come more of it.
+      // More malformed frames may follow the first. They only end the wait for `connection.close-ok`.
       if (!(failure instanceof FrameError) && !(failure instanceof AmqpSyntaxError)) throw failure
     }
     tooLate.cancel()
@@ -428,7 +429,7 @@ const unknownFrame = ({ type, payload }: Frame): FrameError =>
 
 const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1'
 
-/** Name and password as PLAIN or AMQPLAIN bring them. Throws AmqpError, AmqpSyntaxError. */
+/** Extracts the user name and password from a SASL PLAIN or AMQPLAIN response. Throws AmqpError or AmqpSyntaxError. */
 function credentials(mechanism: string, response: Uint8Array): readonly [name: string, password: string] {
   if (mechanism === 'PLAIN') {
     const [, name = '', password = ''] = new TextDecoder().decode(response).split('\0')

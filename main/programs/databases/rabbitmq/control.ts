@@ -17,7 +17,7 @@ import {
 } from './views.ts'
 import type { VirtualHost } from './virtual-host.ts'
 
-/** What a tool asks of a node. */
+/** A request from a CLI tool, such as rabbitmqctl, to a node. */
 export interface ControlRequest {
   readonly cookie: string
   readonly command: string
@@ -25,7 +25,7 @@ export interface ControlRequest {
   readonly virtualHost: string
 }
 
-/** What it answers: rows for commands that list, texts for others, or an error with the exit code that goes with it. */
+/** A node's reply to a CLI tool: rows for list commands, text for other commands, or an error and its exit code. */
 export interface ControlReply {
   readonly columns?: readonly string[]
   readonly rows?: readonly Row[]
@@ -42,13 +42,13 @@ interface RequestContext {
 }
 
 type Command = (asked: RequestContext) => ControlReply
-/** Exit codes of the real tools. */
+/** The exit codes that RabbitMQ's CLI tools use (from sysexits.h). */
 const codes = { software: 70, unavailable: 69, usage: 64, data: 65 } as const
 
 const done: ControlReply = {}
 const failed = (error: string, code: number = codes.software): ControlReply => ({ error, code })
 
-/** A command that lists things: its rows, and the columns that are shown unless others are named. */
+/** Builds a list command from a function that returns its rows and the names of its default columns. */
 const list =
   (rows: (asked: RequestContext) => readonly Row[], ...standard: readonly string[]): Command =>
   (asked) => {
@@ -231,7 +231,7 @@ const commands: Readonly<Record<string, Command>> = {
   },
 }
 
-/** What a node answers before its application runs. */
+/** Handles the commands that work even while the RabbitMQ application is stopped. Returns undefined for all others. */
 function early(server: RabbitServer, { command, words }: ControlRequest): ControlReply | undefined {
   const { configuration, broker } = server
   const node = configuration.nodeName

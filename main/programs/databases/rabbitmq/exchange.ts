@@ -8,7 +8,7 @@ export interface ExchangeOptions {
   readonly type: ExchangeType
   readonly durable: boolean
   readonly autoDelete: boolean
-  /** Clients may not publish to it. */
+  /** Whether the exchange is internal, meaning that clients cannot publish to it directly. */
   readonly internal: boolean
   readonly arguments: FieldTable
 }
@@ -37,7 +37,7 @@ export class Exchange {
     for (const bindings of this.#bindings.values()) yield* bindings
   }
 
-  /** The binding that is equal, if there is one. */
+  /** Finds an existing binding with the same routing key, destination and arguments. */
   find(binding: Binding): Binding | undefined {
     return this.#bindings
       .get(binding.routingKey)
@@ -65,7 +65,7 @@ export class Exchange {
     this.size--
   }
 
-  /** Where a message goes. */
+  /** Returns the bindings that match a message's routing key or headers. */
   matching(routingKey: string, headers: FieldTable | undefined): Iterable<Binding> {
     switch (this.options.type) {
       case 'direct':
@@ -84,9 +84,9 @@ export class Exchange {
   }
 }
 
-/** `*` is one word, `#` any number of them. */
+/** Matches a routing key against a topic pattern, in which `*` is exactly one word and `#` is zero or more. */
 function topicMatches(pattern: readonly string[], words: readonly string[]): boolean {
-  // Which beginnings of the words the pattern so far may stand for.
+  // `reached` holds the length, in words, of each routing key prefix that the pattern has matched so far.
   let reached = new Set([0])
   for (const part of pattern) {
     const next = new Set<number>()
@@ -110,7 +110,7 @@ function headersMatch(wanted: FieldTable, headers: FieldTable): boolean {
   return mode.startsWith('any') ? counted.some(fits) : counted.every(fits)
 }
 
-/** Equal in value, whatever kind of number it is. */
+/** Compares two fields by value, ignoring differences in numeric type. */
 function sameField(a: Field, b: Field): boolean {
   return JSON.stringify(plainValue(a)) === JSON.stringify(plainValue(b))
 }

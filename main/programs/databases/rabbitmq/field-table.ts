@@ -3,16 +3,19 @@ export interface Field {
   readonly type: string
   readonly value: FieldValue
 }
-/** Texts are strings, or bytes where they are no UTF-8; 64-bit numbers are bigints; `D` (decimal) is its five bytes. */
+/**
+ * A decoded field value. Strings that are not valid UTF-8 stay bytes, 64-bit integers are bigints, and a decimal (`D`)
+ * stays as its five raw bytes.
+ */
 export type FieldValue = undefined | boolean | number | bigint | string | Uint8Array | FieldTable | readonly Field[]
 export type FieldTable = ReadonlyMap<string, Field>
 
-/** Bytes that are no AMQP. */
+/** Thrown for bytes that cannot be decoded as AMQP. */
 export class AmqpSyntaxError extends Error {}
 
 const strict = new TextDecoder('utf-8', { fatal: true })
 const encoder = new TextEncoder()
-/** How deep tables and arrays may lie in each other. */
+/** Maximum nesting depth of tables and arrays. */
 const depthMax = 64
 
 function textOrBytes(bytes: Uint8Array): string | Uint8Array {
@@ -23,7 +26,7 @@ function textOrBytes(bytes: Uint8Array): string | Uint8Array {
   }
 }
 
-/** Reads AMQP's types one after the other. Every method throws AmqpSyntaxError where too little is left. */
+/** Decodes AMQP data types from a buffer in sequence. Every method throws AmqpSyntaxError on truncated input. */
 export class AmqpReader {
   readonly #bytes: Uint8Array
   readonly #view: DataView
@@ -56,7 +59,7 @@ export class AmqpReader {
     return this.#bytes.subarray(at, at + count)
   }
 
-  /** Not UTF-8 is no short string: names are compared and shown. */
+  /** Reads a short string. It must be valid UTF-8, because short strings are names that get compared and displayed. */
   shortstr = (): string => {
     const text = textOrBytes(this.bytes(this.octet()))
     if (typeof text !== 'string') throw new AmqpSyntaxError('a short string is not valid UTF-8')
@@ -128,7 +131,7 @@ export class AmqpReader {
   }
 }
 
-/** Writes AMQP's types one after the other. */
+/** Encodes AMQP data types into a growing buffer. */
 export class AmqpWriter {
   #bytes: Uint8Array
   #view: DataView
@@ -143,7 +146,7 @@ export class AmqpWriter {
     return this.#length
   }
 
-  /** What was written; the writer is not to be used any more. */
+  /** Returns the encoded bytes. Do not use the writer afterwards. */
   done(): Uint8Array {
     return this.#bytes.subarray(0, this.#length)
   }
@@ -182,7 +185,7 @@ export class AmqpWriter {
     this.#bytes.set(bytes, at)
   }
 
-  /** Cut at 255 bytes, which is all that fits. */
+  /** Writes a short string, truncated to the format's limit of 255 bytes. */
   shortstr = (text: string): void => {
     const bytes = encoder.encode(text).subarray(0, 255)
     this.octet(bytes.length)
@@ -203,7 +206,7 @@ export class AmqpWriter {
       }
     })
 
-  /** Something behind its own length. */
+  /** Runs `write` and prefixes its output with a 32-bit length. */
   #measured(write: () => void): void {
     const at = this.#grow(4)
     write()
@@ -251,7 +254,7 @@ export class AmqpWriter {
   }
 }
 
-/** A value of JSON as a field: whole numbers are signed ints, or longs where they do not fit. */
+/** Converts a JSON value to a field. Integers become signed 32-bit values, or 64-bit if they do not fit. */
 export function fieldOf(value: unknown): Field {
   if (typeof value === 'boolean') return { type: 't', value }
   if (typeof value === 'number')
@@ -271,7 +274,7 @@ export function tableOf(values: Readonly<Record<string, unknown>>): FieldTable {
   return new Map(Object.entries(values).map(([name, value]) => [name, fieldOf(value)]))
 }
 
-/** A field as JSON has it: for people and HTTP. */
+/** Converts a field to a JSON value, for CLI output and the HTTP API. */
 export function plainValue({ value }: Field): unknown {
   if (typeof value === 'bigint') return Number(value)
   if (value instanceof Uint8Array) return String.fromCharCode(...value.subarray(0, 4096))
@@ -284,7 +287,7 @@ export function plainTable(table: FieldTable): Record<string, unknown> {
   return Object.fromEntries([...table].map(([name, field]) => [name, plainValue(field)]))
 }
 
-/** The number that a field is, if it is a whole one. */
+/** Returns a field's value if it is an integer, otherwise undefined. */
 export function wholeNumber(field: Field | undefined): number | undefined {
   if (typeof field?.value === 'bigint') return Number(field.value)
   return typeof field?.value === 'number' && Number.isInteger(field.value) ? field.value : undefined
@@ -310,5 +313,5 @@ const typeWords: Readonly<Record<string, string>> = {
   D: 'decimal',
 }
 
-/** What RabbitMQ calls a field's type in its errors. */
+/** Returns the name that RabbitMQ's error messages use for a field's type. */
 export const typeWord = ({ type }: Field): string => typeWords[type] ?? 'long'

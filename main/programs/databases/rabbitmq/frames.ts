@@ -7,7 +7,7 @@ export const frameHeader = 2
 export const frameBody = 3
 export const frameHeartbeat = 8
 const frameEnd = 0xce
-/** What a frame takes beside its payload. */
+/** Size of a frame's header and end marker, in bytes. */
 const frameOverhead = 8
 
 export const protocolHeader = Uint8Array.of(65, 77, 81, 80, 0, 0, 9, 1)
@@ -15,7 +15,7 @@ export const protocolHeader = Uint8Array.of(65, 77, 81, 80, 0, 0, 9, 1)
 export interface Frame {
   readonly type: number
   readonly channel: number
-  /** Valid until the next frame is asked for: what is kept has to be copied. */
+  /** Valid only until the next frame is read. Copy it to keep it longer. */
   readonly payload: Uint8Array
 }
 
@@ -24,7 +24,7 @@ export class FrameError extends Error {}
 
 const shownMax = 100
 
-/** Bytes as Erlang writes them: `<<"abc">>`, `<<0,9,1>>`. */
+/** Formats bytes as an Erlang binary, such as `<<"abc">>` or `<<0,9,1>>`. */
 export function erlangBinary(bytes: Uint8Array): string {
   const few = bytes.subarray(0, shownMax)
   const isText = few.length > 0 && few.every((byte) => byte >= 32 && byte < 127)
@@ -34,11 +34,11 @@ export function erlangBinary(bytes: Uint8Array): string {
     : `<<${few.join(',')}${more}>>`
 }
 
-/** Cuts what a stream brings into frames. */
+/** Splits a byte stream into AMQP frames. */
 export class FrameReader {
   readonly #stream: ByteStream
   #bytes: Uint8Array = new Uint8Array(0)
-  /** Largest frame with its overhead. */
+  /** Maximum frame size in bytes, including the header and end marker. */
   frameMax: number
 
   constructor(stream: ByteStream, frameMax: number) {
@@ -46,7 +46,7 @@ export class FrameReader {
     this.frameMax = frameMax
   }
 
-  /** Undefined when the other side ended before. */
+  /** Reads exactly `count` bytes. Returns undefined if the stream ends first. */
   async take(count: number): Promise<Uint8Array | undefined> {
     if (this.#bytes.length < count) {
       const parts = [this.#bytes]
@@ -70,7 +70,7 @@ export class FrameReader {
     return taken
   }
 
-  /** The next frame; undefined at the end. Throws FrameError. */
+  /** Reads the next frame. Returns undefined at the end of the stream. Throws FrameError. */
   async next(): Promise<Frame | undefined> {
     const head = await this.take(7)
     if (!head) return undefined
@@ -107,8 +107,8 @@ export function methodFrame(channel: number, method: Method): Uint8Array {
 }
 
 /**
- * A method with its message, in as many body frames as it needs. `properties` are flags and list, as they lie in the
- * header frame.
+ * Encodes a method frame, a content header frame and as many body frames as the message needs. `properties` holds the
+ * already encoded property flags and property list.
  */
 export function contentFrames(
   channel: number,

@@ -37,7 +37,7 @@ const publish = {
   mandatory: true,
   immediate: false,
 } as const
-/** Frames of a well-behaved client, from which bad ones are made. */
+/** Valid client frames, which the tests corrupt to produce malformed ones. */
 const good: readonly Uint8Array[] = [
   methodFrame(1, {
     name: 'queue.declare',
@@ -218,6 +218,6 @@ test('messages beyond the memory that there is hold publishers back, not the con
   expect((await node.exec(broker.containerId, 'rabbitmq-diagnostics', '-q', 'check_local_alarms')).code).toBe(69)
   await node.exec(broker.containerId, 'rabbitmqctl', 'purge_queue', 'full')
   await node.kernel.runFor(2_000)
-  // The next ones come in, as many as there is room for.
+  // The purge unblocks the publisher, and the queue refills up to the memory limit.
   expect(await messages()).toBe(Math.min(held, 60 - held))
 })

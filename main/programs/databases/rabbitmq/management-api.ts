@@ -32,7 +32,7 @@ interface RequestContext {
   readonly server: RabbitServer
   readonly broker: Broker
   readonly user: User
-  /** The parts of the path that stand for names. */
+  /** The path parameters, such as the virtual host and queue names. */
   readonly names: readonly string[]
   readonly body: Readonly<Record<string, unknown>>
 }
@@ -46,7 +46,7 @@ const noContent: Answer = { status: 204 }
 
 const hosts = ({ broker }: RequestContext): VirtualHost[] => [...broker.virtualHosts.values()]
 
-/** In one virtual host, or 404. */
+/** Wraps a handler whose first path parameter is a virtual host. Responds with 404 if that host does not exist. */
 const inHost =
   (act: (asked: RequestContext, host: VirtualHost, ...names: string[]) => unknown): Handler =>
   (asked) => {
@@ -60,7 +60,7 @@ const onQueue = (act: (asked: RequestContext, host: VirtualHost, queue: Queue) =
     return queue ? act(asked, host, queue) : notFound
   })
 
-/** Whether all is well, as probes ask it: 200, or 503 with what is not. */
+/** Builds a health check handler, which responds with 200, or with 503 and the reason for the failure. */
 const check =
   (reason: (asked: RequestContext) => string | undefined): Handler =>
   (asked) => {
@@ -352,7 +352,7 @@ const routes: readonly (readonly [route: string, handler: Handler])[] = [
   ],
 ]
 
-/** The properties of a message as the API has them: names with underscores. */
+/** Maps the management API's snake_case message property names to the internal ones. */
 const propertyNames = {
   content_type: 'contentType',
   content_encoding: 'contentEncoding',
@@ -457,14 +457,14 @@ const compiled = routes.map(([route, handler]) => {
   return { method, parts, handler }
 })
 
-/** Who asks, by basic authentication. */
+/** Authenticates a request with HTTP Basic authentication. Returns undefined if that fails. */
 function userOf(broker: Broker, { headers }: HttpRequest): User | undefined {
   const encoded = /^Basic (.+)$/i.exec(headers.authorization ?? '')?.[1]
   let text = ''
   try {
     text = new TextDecoder().decode(Uint8Array.from(atob(encoded ?? ''), (letter) => letter.charCodeAt(0)))
   } catch {
-    // No base64 is no name.
+    // Treat invalid base64 as missing credentials.
   }
   const colon = text.indexOf(':')
   return colon < 0 ? undefined : broker.authenticate(text.slice(0, colon), text.slice(colon + 1))

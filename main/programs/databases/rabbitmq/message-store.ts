@@ -6,21 +6,21 @@ import { messageOf, type Message } from './message.ts'
 import { readProperties } from './properties.ts'
 import type { Entry, Queue } from './queue.ts'
 
-/** Where a message is kept. */
+/** A persisted message, with the segment file and queue that it belongs to. */
 export interface Stored {
   readonly segment: Segment
   readonly queue: Queue
   readonly entry: Pick<Entry, 'message' | 'sequence'>
 }
 
-/** Messages that share a file. */
+/** A segment file and the messages stored in it. */
 interface Segment {
   readonly path: string
   readonly live: Set<Stored>
   bytes: number
 }
 
-/** What was written may be in memory only for so long. */
+/** Maximum delay before a change is flushed to disk. */
 const flushMs = 10
 const retryMs = 1000
 const segmentBytesMax = 262_144
@@ -39,7 +39,7 @@ export class MessageStore {
   #count = 0
   #timer: { cancel(): void } | undefined
   #waiting: (() => void)[] = []
-  /** Writes what else changed with the messages. */
+  /** A callback that saves other broker state during the next flush. */
   #alongside: (() => void) | undefined
 
   constructor(files: FileSystem, clock: Clock, folder: string) {
@@ -49,7 +49,7 @@ export class MessageStore {
     files.makeDirectory(folder, { parents: true })
   }
 
-  /** Reads what is there. Files that are no segments are left alone. */
+  /** Restores messages from the segment files and returns their count. Other files are ignored. */
   load(restore: (virtualHost: string, queue: string) => Queue | undefined): number {
     let count = 0
     const numbers = this.#files
@@ -78,7 +78,7 @@ export class MessageStore {
           count++
         }
       } catch (error) {
-        // Half a file: what was readable is there.
+        // The file is truncated or corrupt: keep the messages read so far.
         if (!(error instanceof AmqpSyntaxError)) throw error
       }
       this.#touch(segment)
@@ -114,21 +114,21 @@ export class MessageStore {
     this.#timer ??= this.#clock.after(flushMs, () => this.flush())
   }
 
-  /** Has `write` called with the next flush: for what is kept beside the messages. */
+  /** Schedules `write` to run with the next flush, to save state other than messages. */
   write(write: () => void): void {
     this.#alongside = write
     this.#schedule()
   }
 
-  /** Calls back when everything up to now is on disk: at once when it is. */
+  /** Calls `then` once all pending changes are on disk, or immediately if there are none. */
   whenPersisted(then: () => void): void {
     if (this.#timer) this.#waiting.push(then)
     else then()
   }
 
   /**
-   * Writes what is not written yet. False when the disk takes nothing: it is tried again, and nothing is confirmed
-   * until then.
+   * Writes pending changes to disk. If that fails, it returns false and schedules a retry; no publisher confirms are
+   * sent until one succeeds.
    */
   flush(): boolean {
     this.#timer?.cancel()

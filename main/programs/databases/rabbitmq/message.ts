@@ -5,12 +5,12 @@ import { readProperties, writeProperties, type Properties } from './properties.t
 export interface Message {
   readonly exchange: string
   readonly routingKey: string
-  /** Flags and list of the header frame, as the publisher wrote them. */
+  /** The encoded property flags and property list from the publisher's content header frame. */
   readonly properties: Uint8Array
   readonly body: Uint8Array
   readonly persistent: boolean
   readonly priority: number
-  /** How long it may wait in a queue; undefined: for ever. */
+  /** The per-message TTL; undefined if the message does not expire. */
   readonly ttlMs: number | undefined
 }
 
@@ -32,17 +32,17 @@ export function messageOf(
   }
 }
 
-/** What a message takes of memory, about. */
+/** Estimates a message's memory usage in bytes. */
 export const sizeOf = (message: Message): number => message.body.length + message.properties.length + 200
 
-/** Why a queue gave a message up. */
+/** The reason that a message was dead-lettered. */
 export type DeathReason = 'rejected' | 'expired' | 'maxlen' | 'delivery_limit'
 
 const text = (value: string): Field => ({ type: 'S', value })
 
 /**
- * The message as a dead-letter exchange gets it, with its history in `x-death`; undefined when it went round in a
- * circle in which nobody rejected it.
+ * Builds the message to publish to a dead-letter exchange, with its history in the `x-death` header. Returns undefined
+ * for a dead-letter cycle that involves no rejection.
  */
 export function deadLettered(
   message: Message,

@@ -1,6 +1,6 @@
 import { AmqpReader, AmqpSyntaxError, AmqpWriter, type FieldTable } from './field-table.ts'
 
-/** What the letters of a signature mean. Bits that follow each other share octets. */
+/** Maps the type letters in method signatures to TypeScript types. Consecutive bits (`b`) are packed into octets. */
 interface Kinds {
   readonly o: number
   readonly s: number
@@ -12,7 +12,7 @@ interface Kinds {
   readonly b: boolean
 }
 
-/** AMQP 0-9-1's methods with RabbitMQ's own: class, number, and arguments as `name:letter`. */
+/** AMQP 0-9-1 methods and RabbitMQ's extensions. Each has a class ID, a method ID and arguments as `name:type`. */
 const signatures = {
   'connection.start': [10, 10, 'major:o minor:o serverProperties:T mechanisms:X locales:X'],
   'connection.start-ok': [10, 11, 'clientProperties:T mechanism:S response:X locale:S'],
@@ -92,9 +92,9 @@ type Argument<Text extends string> = Text extends `${infer Name}:${infer Kind ex
 type ArgumentsOf<Text extends string> = Text extends `${infer First} ${infer Rest}`
   ? Argument<First> & ArgumentsOf<Rest>
   : Argument<Text>
-/** The arguments of a method, by its name. */
+/** The argument types of the named method. */
 export type MethodArguments<Name extends MethodName> = ArgumentsOf<Signatures[Name][2]>
-/** A method with its arguments, told apart by its name. */
+/** The union of all methods with their arguments, discriminated by `name`. */
 export type Method = { readonly [Name in MethodName]: { readonly name: Name } & MethodArguments<Name> }[MethodName]
 
 interface Shape {
@@ -146,7 +146,7 @@ export function readMethod(payload: Uint8Array): Method | undefined {
   return method as unknown as Method
 }
 
-/** A method frame's payload. */
+/** Encodes a method as a method frame's payload. */
 export function writeMethod(method: Method): Uint8Array {
   const shape = shapes.get(method.name)!
   const writer = new AmqpWriter()

@@ -7,7 +7,7 @@ import { cookieOf, enabledPlugins, knownPlugins, readConfiguration, withNeeded }
 import type { ControlReply } from './control.ts'
 import type { Row } from './views.ts'
 
-/** How long Erlang takes to start. */
+/** Simulated startup time of the Erlang VM, which delays every CLI command. */
 const startMs = 400
 const askAgainMs = 1_000
 
@@ -16,7 +16,7 @@ interface Options {
   readonly node: string
   readonly virtualHost: string
   readonly formatter: string
-  /** Nothing but the answer; with `silent` no headers either. */
+  /** Whether to print only the result, without informational messages. `--silent` also omits table headers. */
   readonly quiet: boolean
   readonly headers: boolean
   readonly timeoutMs: number
@@ -51,7 +51,7 @@ function readOptions(context: ProcessContext): Options {
   }
 }
 
-/** Asks a node; undefined when it does not answer. */
+/** Sends a command to a node and returns its reply, or undefined if the node is unreachable. */
 async function ask(
   context: ProcessContext,
   { node, cookie, virtualHost }: Options,
@@ -75,7 +75,7 @@ async function ask(
   return undefined
 }
 
-/** What a tool says before it begins. */
+/** Returns the informational message that the CLI prints before it runs a command. */
 function announcement(
   command: string,
   { node, virtualHost, timeoutMs }: Options,
@@ -162,7 +162,7 @@ function announcement(
   return undefined
 }
 
-/** Names that other tools, or older ones, have for the same. */
+/** Command aliases: names that other tools or older versions use for the same commands. */
 const synonyms: Readonly<Record<string, string>> = {
   await_online_nodes: 'await_startup',
   wait: 'await_startup',
@@ -263,7 +263,7 @@ async function awaitStartup(context: ProcessContext, options: Options): Promise<
   return 75
 }
 
-/** Connects to everything that the node says it listens on. */
+/** Checks that each of the node's listener ports accepts a TCP connection. */
 async function checkPorts(context: ProcessContext, options: Options): Promise<number> {
   const reply = await ask(context, options, 'ports', [])
   if (!reply) return unreachable(context, options)
@@ -293,7 +293,7 @@ async function checkPorts(context: ProcessContext, options: Options): Promise<nu
   return 0
 }
 
-/** rabbitmq-plugins: writes the file of enabled plugins and has a running node follow it. */
+/** rabbitmq-plugins: updates the enabled_plugins file, and tells a running node to reload it. */
 export const rabbitmqPlugins: Program = async (context) => {
   const options = readOptions(context)
   const { pluginsPath } = readConfiguration(context)

@@ -1,16 +1,16 @@
 import { AmqpReader, AmqpWriter, type Field, type FieldTable } from './field-table.ts'
 
-/** The properties of a message. */
+/** The message properties of AMQP's `basic` class. */
 export interface Properties {
   readonly contentType?: string
   readonly contentEncoding?: string
   readonly headers?: FieldTable
-  /** 2: persistent. */
+  /** 1 for a transient message, 2 for a persistent one. */
   readonly deliveryMode?: number
   readonly priority?: number
   readonly correlationId?: string
   readonly replyTo?: string
-  /** Milliseconds, as a text. */
+  /** The per-message TTL in milliseconds, as a string. */
   readonly expiration?: string
   readonly messageId?: string
   /** Seconds since the epoch. */
@@ -21,7 +21,7 @@ export interface Properties {
   readonly clusterId?: string
 }
 
-/** In the order of their flags, from bit 15 on. */
+/** The properties and their wire types, in the order of their flag bits from bit 15 down. */
 const order = [
   ['contentType', 'shortstr'],
   ['contentEncoding', 'shortstr'],
@@ -39,7 +39,7 @@ const order = [
   ['clusterId', 'shortstr'],
 ] as const satisfies readonly (readonly [keyof Properties, keyof AmqpReader])[]
 
-/** Reads flags and list of a header frame. Throws AmqpSyntaxError. */
+/** Decodes the property flags and property list of a content header frame. Throws AmqpSyntaxError. */
 export function readProperties(bytes: Uint8Array): Properties {
   const reader = new AmqpReader(bytes)
   const flags = reader.short()
@@ -59,7 +59,7 @@ export function writeProperties(properties: Properties): Uint8Array {
   return writer.done()
 }
 
-/** Properties with one more header. */
+/** Returns a copy of the encoded properties with one header added or replaced. */
 export function withHeader(properties: Uint8Array, name: string, value: Field): Uint8Array {
   const read = readProperties(properties)
   return writeProperties({ ...read, headers: new Map(read.headers).set(name, value) })

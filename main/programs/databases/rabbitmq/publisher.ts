@@ -8,7 +8,7 @@ import { readProperties, writeProperties, type Properties } from './properties.t
 import type { Queue } from './queue.ts'
 import { demandPermission } from './users.ts'
 
-/** A message of which not everything is there yet. */
+/** A published message whose content frames have not all arrived yet. */
 interface Arriving {
   readonly method: MethodArguments<'basic.publish'>
   properties: Uint8Array | undefined
@@ -33,19 +33,19 @@ export class Publisher {
   #published = 0
   #steps: Step[] = []
   #isOver = false
-  /** The queue that stands for `amq.rabbitmq.reply-to` on this channel. */
+  /** The internal queue that backs Direct Reply-To (`amq.rabbitmq.reply-to`) on this channel. */
   replyQueue: string | undefined
 
   constructor(host: ChannelHost) {
     this.#host = host
   }
 
-  /** Whether frames of a message are to come. */
+  /** Whether a publish is in progress, so that more content frames are expected. */
   get isOpen(): boolean {
     return this.#arriving !== undefined
   }
 
-  /** Something else came where a frame of a message should have. */
+  /** Builds the UNEXPECTED_FRAME error for another frame arriving in place of a content frame. */
   interrupted(): AmqpError {
     return new AmqpError(
       505,
@@ -164,7 +164,7 @@ export class Publisher {
     else notify()
   }
 
-  /** Does something now, or with the transaction. */
+  /** Runs `commit` immediately or, in transaction mode, defers the step until `tx.commit` or `tx.rollback`. */
   inTransaction(commit: () => void, rollBack: () => void): void {
     if (this.#mode === 'tx') this.#steps.push({ commit, rollBack })
     else commit()
@@ -191,7 +191,7 @@ export class Publisher {
 
 const messageBytesMax = 16_777_216
 
-/** What is wrong with a time to live, in Erlang's words. */
+/** Validates the `expiration` property. Returns RabbitMQ's Erlang error term if it is invalid. */
 function wrongExpiration(text: string): string | undefined {
   const [, number, rest] = /^(-?\d+)?(.*)$/s.exec(text)!
   if (number === undefined) return 'no_integer'

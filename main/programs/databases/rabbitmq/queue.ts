@@ -7,15 +7,15 @@ import { ReadyList } from './ready-list.ts'
 /** A message in one queue. */
 export interface Entry {
   readonly message: Message
-  /** Its place: what is put back goes where it was. */
+  /** The message's position in the queue. A requeued message returns to this position. */
   readonly sequence: number
   readonly expiresAt: number
-  /** How often it went to somebody. */
+  /** The number of times that the message has been delivered. */
   deliveries: number
   stored: Stored | undefined
 }
 
-/** Who gets messages of a queue as they come. */
+/** A subscription to a queue, created by `basic.consume`. */
 export interface Consumer {
   readonly tag: string
   readonly noAck: boolean
@@ -26,22 +26,22 @@ export interface Consumer {
   readonly owner: ConsumerOwner
 }
 export interface ConsumerOwner {
-  /** As `name` of a connection and a channel. */
+  /** The display name of the consumer's connection and channel. */
   readonly description: string
   hasCapacity(consumer: Consumer): boolean
   deliver(consumer: Consumer, queue: Queue, entry: Entry): void
-  /** The queue is gone. */
+  /** Called when the consumer is cancelled because its queue was deleted. */
   cancelled(consumer: Consumer): void
 }
 
-/** What a queue needs of its broker. */
+/** The broker services that a queue depends on. */
 export interface QueueHost {
   readonly clock: Clock
   readonly store: MessageStore
-  /** Bytes that are held more (or less). */
+  /** Reports a change in the memory used by messages. `bytes` is negative when memory is freed. */
   held(bytes: number): void
   deadLetter(queue: Queue, message: Message, reason: DeathReason): void
-  /** The queue has no reason to be there any more. */
+  /** Asks the broker to delete the queue, because it has expired or is an unused auto-delete queue. */
   ended(queue: Queue): void
 }
 
@@ -50,7 +50,7 @@ export interface QueueOptions {
   readonly virtualHost: string
   readonly durable: boolean
   readonly autoDelete: boolean
-  /** The connection that alone may use it, and with which it ends. */
+  /** For an exclusive queue, the owning connection. The queue is deleted when that connection closes. */
   readonly owner: object | undefined
   readonly arguments: FieldTable
 }
@@ -108,7 +108,7 @@ export class Queue {
     return this.#readyBytes
   }
 
-  /** Somebody used it: it may stay as long again. */
+  /** Marks the queue as used, which restarts its `x-expires` timer. */
   touch(): void {
     this.#unused?.cancel()
     this.#unused = undefined
@@ -116,7 +116,7 @@ export class Queue {
       this.#unused = this.#host.clock.afterUncaused(this.#expiresMs, () => this.#host.ended(this))
   }
 
-  /** False when the queue is full and takes nothing more. */
+  /** Enqueues a message. Returns false if the queue is full and its overflow policy rejects publishes. */
   publish(message: Message): boolean {
     if (
       typeof this.#overflow === 'string' &&
@@ -135,7 +135,7 @@ export class Queue {
     return true
   }
 
-  /** Puts back what was there when the broker ended. */
+  /** Re-enqueues a persistent message loaded from disk at startup. */
   restore(message: Message, sequence: number, stored: Stored): void {
     this.#enter(message, sequence).stored = stored
     this.#next = Math.max(this.#next, sequence + 1)
@@ -167,7 +167,7 @@ export class Queue {
     return entry
   }
 
-  /** The first message, for somebody who asked; it is theirs until `done` or `requeue`. */
+  /** Takes the first message for `basic.get`. It stays unacknowledged until `done`, `requeue` or `reject` is called. */
   take(): Entry | undefined {
     this.#expire()
     const entry = this.#takeHead()
@@ -178,13 +178,13 @@ export class Queue {
     return entry
   }
 
-  /** A message that was taken is dealt with. */
+  /** Acknowledges a delivered message and removes it for good. */
   done(entry: Entry): void {
     this.#unacked--
     this.#forget(entry)
   }
 
-  /** A message that was taken is nobody's any more. */
+  /** Returns an unacknowledged message to the queue, or dead-letters it if it has exceeded the delivery limit. */
   requeue(entry: Entry): void {
     this.#unacked--
     if (this.#ended) return this.#forget(entry)
@@ -194,7 +194,7 @@ export class Queue {
     this.#expire()
   }
 
-  /** A message that was taken is not wanted. */
+  /** Rejects a delivered message without requeueing. It is dead-lettered if the queue has a dead-letter exchange. */
   reject(entry: Entry): void {
     this.#unacked--
     this.#give(entry, 'rejected')
@@ -210,14 +210,14 @@ export class Queue {
     if (!this.#ended) this.#host.deadLetter(this, entry.message, reason)
   }
 
-  /** Drops every message that waits; answers how many. */
+  /** Discards all ready messages and returns their count. */
   purge(): number {
     const count = this.#ready.size
     for (let entry = this.#takeHead(); entry; entry = this.#takeHead()) this.#forget(entry)
     return count
   }
 
-  /** Messages that wait, first ones first. */
+  /** Returns the ready messages in delivery order. */
   waiting(): Iterable<Entry> {
     return this.#ready
   }
@@ -237,7 +237,7 @@ export class Queue {
     else this.#pump()
   }
 
-  /** A consumer may have room again. */
+  /** Resumes delivery when a consumer may have capacity again. */
   resume(): void {
     if (this.#ready.size > 0) this.#pump()
   }
@@ -247,7 +247,7 @@ export class Queue {
       const consumer = this.#nextConsumer()
       if (!consumer) return
       const head = this.#ready.first()!
-      // What came this very moment may still be delivered, however short its time.
+      // The comparison is strict, so that a message with a TTL of 0 can still be delivered on arrival.
       if (head.expiresAt < this.#host.clock.now()) {
         this.#give(this.#takeHead()!, 'expired')
         continue
@@ -260,7 +260,7 @@ export class Queue {
     }
   }
 
-  /** In turn, the ones of highest priority first. */
+  /** Picks the highest-priority consumer that has capacity, round-robin among equal priorities. */
   #nextConsumer(): Consumer | undefined {
     const { consumers } = this
     if (this.#isSingle) return consumers[0]?.owner.hasCapacity(consumers[0]) ? consumers[0] : undefined
@@ -275,7 +275,7 @@ export class Queue {
     return consumers[best]
   }
 
-  /** Gives up first messages whose time is over, and looks again when the next one's is. */
+  /** Dead-letters or drops expired messages at the head of the queue, and sets a timer for the next expiry. */
   #expire(): void {
     const now = this.#host.clock.now()
     let head = this.#ready.first()
@@ -294,7 +294,7 @@ export class Queue {
     }
   }
 
-  /** The queue is deleted: its messages are gone, its consumers hear of it. */
+  /** Deletes the queue: discards its messages and cancels its consumers. Returns the number of messages discarded. */
   end(): number {
     this.#ended = true
     const count = this.purge()

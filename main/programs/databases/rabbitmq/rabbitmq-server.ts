@@ -20,7 +20,7 @@ import { bindAddress, bindAll, BindError, isWildcard, portNumber } from '../../n
 import { prepareDataDirectory } from '../data-directory.ts'
 
 const mebibyte = 1_048_576
-/** What it takes without any message. */
+/** The broker's memory usage when it holds no messages. */
 const baseBytes = 128 * mebibyte
 const startMs = 3_500
 
@@ -52,7 +52,7 @@ function startRefusal(context: ProcessContext, configuration: Configuration): st
   return undefined
 }
 
-/** The image's entry script. */
+/** The rabbitmq image's entrypoint script. */
 export const rabbitmqEntrypoint: Program = async (context) => {
   const words = context.argv.slice(1)
   for (const name of [
@@ -69,7 +69,7 @@ export const rabbitmqEntrypoint: Program = async (context) => {
   return startOrReport(context, words[0]?.startsWith('-') ? ['rabbitmq-server', ...words] : words)
 }
 
-/** A broker with its doors. */
+/** A RabbitMQ node: the broker, its network listeners and its plugins. */
 export class RabbitServer {
   readonly context: ProcessContext
   readonly version: string
@@ -78,7 +78,7 @@ export class RabbitServer {
   plugins: readonly string[]
   readonly startedAt: number
   readonly cookie: string
-  /** Absent until it has started, and while the application is stopped. */
+  /** Undefined until the RabbitMQ application has started, and while it is stopped. */
   broker: Broker | undefined
   clusterName: string
   #stopListening: (() => void)[] = []
@@ -94,7 +94,7 @@ export class RabbitServer {
     this.cookie = this.#cookie()
   }
 
-  /** The cookie that there is, or a new one. */
+  /** Returns the Erlang cookie, generating and saving one if none exists. */
   #cookie(): string {
     const { context } = this
     const known = cookieOf(context)
@@ -123,7 +123,7 @@ export class RabbitServer {
     context.useMemory(baseBytes)
     context.load(800)
     listenBytes(context, configuration.distributionPort, (stream) => void this.#serveControl(stream))
-    // Nodes of one machine share the first port mapper.
+    // Nodes on one host share the first node's epmd (Erlang port mapper), so a bind failure is ignored.
     bindAll(context, ['*'], 4369, () => listenBytes(context, 4369, (stream) => void this.#servePortMapper(stream)))
     this.log(
       'info',
@@ -153,7 +153,7 @@ export class RabbitServer {
     return 0
   }
 
-  /** Starts the application on what is in its folder. False where it cannot. */
+  /** Starts the RabbitMQ application from its data directory. Returns false on failure. */
   start(): boolean {
     if (this.broker) return true
     const { context, configuration, version } = this
@@ -212,7 +212,7 @@ export class RabbitServer {
     return true
   }
 
-  /** Listens at the plugin's `tcp.ip` setting. Throws BindError. */
+  /** Starts a plugin's HTTP listener on the address in its `tcp.ip` setting. Throws BindError. */
   serveHttp(plugin: 'management' | 'prometheus', port: number, handler: HttpHandler): () => void {
     const address = bindAddress(this.context, this.configuration.settings.get(`${plugin}.tcp.ip`) ?? '', port)
     return this.context.serveHttp(port, handler, address)
@@ -236,14 +236,14 @@ export class RabbitServer {
     this.log('info', `Prometheus metrics: HTTP (non-TLS) listener started on port ${configuration.metricsPort}`)
   }
 
-  /** Follows the file of enabled plugins. */
+  /** Rereads the enabled_plugins file and restarts the plugins. */
   reloadPlugins(): void {
     this.plugins = withNeeded(enabledPlugins(this.context, this.configuration.pluginsPath))
     for (const stop of this.#stopPlugins.splice(0)) stop()
     if (this.broker) this.#startPlugins(this.broker)
   }
 
-  /** Stops the application: what is durable is written. */
+  /** Stops the RabbitMQ application, closing its connections and flushing durable state to disk. */
   stop(): void {
     for (const stop of this.#stopPlugins.splice(0)) stop()
     for (const stop of this.#stopListening.splice(0)) stop()
@@ -260,7 +260,7 @@ export class RabbitServer {
     this.connections.delete(connection)
   }
 
-  /** What `rabbitmqctl` and its like speak, in place of Erlang's distribution: a line of JSON each way. */
+  /** Serves CLI tools such as `rabbitmqctl`. One line of JSON each way replaces the Erlang distribution protocol. */
   async #serveControl(stream: ByteStream): Promise<void> {
     for await (const { text } of linesOf(stream)) {
       let request: ControlRequest
@@ -278,7 +278,7 @@ export class RabbitServer {
     stream.close()
   }
 
-  /** epmd: which nodes are on this machine. */
+  /** Serves epmd's NAMES request, which lists the Erlang nodes on this host. */
   async #servePortMapper(stream: ByteStream): Promise<void> {
     const asked = await stream.read()
     const [name] = this.configuration.nodeName.split('@')
@@ -296,10 +296,10 @@ export class RabbitServer {
   }
 }
 
-/** However large the machine is: the simulation's own memory holds them. */
+/** Cap on message memory regardless of the simulated machine's size, because messages occupy real host memory. */
 const messagesBytesMax = 256 * mebibyte
 
-/** Users who may come from the broker's own machine only: guest, unless a setting frees it. */
+/** Returns the users that may connect only from localhost: `guest`, unless `loopback_users` settings override it. */
 function loopbackUsers(settings: ReadonlyMap<string, string>): Set<string> {
   if (settings.get('loopback_users') === 'none') return new Set()
   const users = new Set(['guest'])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NodeUnderTest } from '../../../node/runtime/testing/node-under-test.ts'
 
-/** A broker that has started, and a client's container with amqp-tools. */
+/** Starts a broker, and a client container that has amqp-tools. */
 async function start(
   image = 'rabbitmq:4',
   overrides: Parameters<NodeUnderTest['run']>[1] = {},
@@ -37,7 +37,7 @@ test('tools declare, publish, get and consume', async () => {
   expect(await shell('amqp-get --url=$URL -q jobs; echo; amqp-consume --url=$URL -q jobs -c 1 cat; echo')).toBe(
     'apple\nbanana\n',
   )
-  // What a command does not finish well goes back.
+  // A message is requeued if the consumer's command fails.
   expect(
     await shell(
       'amqp-consume --url=$URL -q jobs -c 1 false; amqp-get --url=$URL -q jobs; amqp-get --url=$URL -q jobs; echo " $?"',

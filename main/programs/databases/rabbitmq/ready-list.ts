@@ -34,11 +34,11 @@ export class ReadyList {
   }
 }
 
-/** Places that were taken are cut off when they are so many. */
+/** The minimum number of consumed slots before a non-empty array is compacted. */
 const slack = 1024
 
 class Level {
-  /** What was taken is undefined. */
+  /** Slots of messages that were already taken are undefined. */
   #entries: (Entry | undefined)[] = []
   #head = 0
 

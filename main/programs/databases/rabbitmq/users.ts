@@ -5,15 +5,15 @@ import { AmqpError } from './amqp-error.ts'
 
 export const permissionKinds = ['configure', 'write', 'read'] as const
 export type PermissionKind = (typeof permissionKinds)[number]
-/** Patterns of names, by what may be done to them. */
+/** For each permission (configure, write, read), a regular expression for the resource names that it covers. */
 export type Permissions = Readonly<Record<PermissionKind, string>>
 
 export interface User {
   readonly name: string
-  /** Base64 of four bytes of salt and the SHA-256 of salt and password; empty: nobody gets in by password. */
+  /** Base64 of a 4-byte salt followed by SHA-256(salt + password). An empty hash disables password login. */
   readonly passwordHash: string
   readonly tags: readonly string[]
-  /** By virtual host. */
+  /** The user's permissions, keyed by virtual host. */
   readonly permissions: Readonly<Record<string, Permissions>>
 }
 
@@ -36,9 +36,9 @@ export function hasPassword(user: User, password: string): boolean {
 const patterns = new Map<string, RegExp>()
 const patternsMax = 1000
 
-/** Whether names may be used so; the pattern may fit anywhere in the name, as RabbitMQ's does. */
+/** Whether a permission pattern matches a resource name. As in RabbitMQ, the match is not anchored. */
 function permits(pattern: string, name: string): boolean {
-  // An empty pattern means nothing at all.
+  // RabbitMQ treats an empty pattern as `^$`, which grants access to no resource.
   if (pattern === '') return name === ''
   let compiled = patterns.get(pattern)
   if (!compiled) {
@@ -48,7 +48,7 @@ function permits(pattern: string, name: string): boolean {
   return compiled.test(name)
 }
 
-/** Throws ACCESS_REFUSED. The default exchange is called `amq.default` here. */
+/** Throws ACCESS_REFUSED if the user lacks the permission. The default exchange is checked as `amq.default`. */
 export function demandPermission(
   user: User,
   virtualHost: string,

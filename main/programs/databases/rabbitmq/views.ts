@@ -5,10 +5,10 @@ import type { RabbitServer } from './rabbitmq-server.ts'
 import type { User } from './users.ts'
 import type { VirtualHost } from './virtual-host.ts'
 
-/** One thing as its fields, named as the management API and the columns of `rabbitmqctl` have them. */
+/** One object in a listing, with the field names that the management API and `rabbitmqctl` use. */
 export type Row = Readonly<Record<string, unknown>>
 
-/** Queues that clients made, without those that stand for direct replies. */
+/** Returns a virtual host's queues, excluding the internal Direct Reply-To queues. */
 export const visibleQueues = (host: VirtualHost): Queue[] =>
   [...host.queues.values()].filter(({ name }) => !name.startsWith('amq.rabbitmq.reply-to.'))
 
@@ -23,7 +23,7 @@ export function queueRow({ configuration, connections, version }: RabbitServer, 
     auto_delete: options.autoDelete,
     exclusive: options.owner !== undefined,
     ...(owner ? { owner_pid_details: { name: owner.name } } : {}),
-    // Since 4.0, a queue's type is among its arguments whether somebody said it or not.
+    // Since RabbitMQ 4.0, the arguments include `x-queue-type` even if the client did not set it.
     arguments: Object.fromEntries(
       Object.entries({
         ...(version.startsWith('3.') ? {} : { 'x-queue-type': queue.type }),
@@ -56,7 +56,7 @@ export function exchangeRows(host: VirtualHost): Row[] {
     }))
 }
 
-/** With the one that every queue has to the default exchange. */
+/** Lists a virtual host's bindings, including each queue's implicit binding to the default exchange. */
 export function bindingRows(host: VirtualHost): Row[] {
   const row = ({ source, kind, destination, routingKey, arguments: given }: Binding): Row => ({
     source,
@@ -147,7 +147,7 @@ export function permissionRows(users: Iterable<User>): Row[] {
   )
 }
 
-/** What listens where. */
+/** Lists the node's listeners with their protocols and ports. */
 export function listenerRows({
   configuration,
   plugins,

@@ -14,9 +14,9 @@ const predeclared: readonly (readonly [name: string, type: ExchangeType])[] = [
   ['amq.topic', 'topic'],
 ]
 
-/** What a virtual host needs of its broker. */
+/** The broker services that a virtual host depends on. */
 export interface VirtualHostOwner extends Omit<QueueHost, 'deadLetter' | 'ended'> {
-  /** Something durable came, went or changed. */
+  /** Called when a durable queue, exchange or binding is created, changed or deleted. */
   changed(): void
 }
 
@@ -25,9 +25,9 @@ export class VirtualHost {
   readonly name: string
   readonly exchanges = new Map<string, Exchange>()
   readonly queues = new Map<string, Queue>()
-  /** Bindings by what they lead to: `queue jobs`. */
+  /** Bindings indexed by destination, with keys such as `queue jobs`. */
   readonly #leadingTo = new Map<string, Set<Binding>>()
-  /** Exclusive queues by the connection that has them. */
+  /** Exclusive queues indexed by their owning connection. */
   readonly #exclusive = new Map<object, Set<Queue>>()
   readonly #owner: VirtualHostOwner
   readonly #host: QueueHost
@@ -56,14 +56,14 @@ export class VirtualHost {
       )
   }
 
-  /** Throws NOT_FOUND. */
+  /** Looks up an exchange. Throws NOT_FOUND if it does not exist. */
   exchange(name: string): Exchange {
     const found = this.exchanges.get(name)
     if (!found) throw new AmqpError(404, `no ${shown('exchange', name, this.name)}`)
     return found
   }
 
-  /** Throws NOT_FOUND, and RESOURCE_LOCKED where it belongs to another connection. */
+  /** Looks up a queue. Throws NOT_FOUND, or RESOURCE_LOCKED if it is exclusive to another connection. */
   queue(name: string, connection: object | undefined): Queue {
     const found = this.queues.get(name)
     if (!found) throw new AmqpError(404, `no ${shown('queue', name, this.name)}`)
@@ -97,7 +97,7 @@ export class VirtualHost {
     return queue
   }
 
-  /** Nothing when there is an equal one. */
+  /** Adds a binding, unless an identical one exists. */
   bind(binding: Binding): void {
     const source = this.exchange(binding.source)
     if (source.find(binding)) return
@@ -125,7 +125,7 @@ export class VirtualHost {
     if (source.options.durable) this.#owner.changed()
   }
 
-  /** Whether a binding outlives the broker: it joins what does. */
+  /** Whether a binding survives a restart, which requires a durable source and a durable destination. */
   isLasting({ kind, source, destination }: Binding): boolean {
     return (
       this.exchanges.get(source)?.options.durable === true &&
@@ -133,7 +133,7 @@ export class VirtualHost {
     )
   }
 
-  /** Bindings to a queue or an exchange; the default exchange leads to every queue without one. */
+  /** Returns the bindings to a queue or exchange, excluding the implicit one from the default exchange. */
   bindingsTo(kind: Binding['kind'], name: string): readonly Binding[] {
     return [...(this.#leadingTo.get(`${kind} ${name}`) ?? [])]
   }
@@ -149,7 +149,7 @@ export class VirtualHost {
     if (exchange.options.durable) this.#owner.changed()
   }
 
-  /** Answers how many messages went with it. */
+  /** Deletes a queue and its bindings. Returns the number of messages discarded. */
   deleteQueue(queue: Queue): number {
     if (this.queues.get(queue.name) !== queue) return 0
     this.queues.delete(queue.name)
@@ -159,13 +159,15 @@ export class VirtualHost {
     return queue.end()
   }
 
-  /** A connection ended, and with it the queues that were its own. */
+  /** Deletes the exclusive queues of a connection that has closed. */
   deleteQueuesOf(owner: object): void {
     for (const queue of this.#exclusive.get(owner) ?? []) this.deleteQueue(queue)
     this.#exclusive.delete(owner)
   }
 
-  /** The queues that a message goes to, through exchanges that are bound to each other and alternates. */
+  /**
+   * Returns the queues that a message is routed to, following exchange-to-exchange bindings and alternate exchanges.
+   */
   route(exchange: Exchange, routingKeys: readonly string[], headers: FieldTable | undefined): Set<Queue> {
     const queues = new Set<Queue>()
     const seen = new Set<Exchange>()
@@ -207,7 +209,7 @@ export class VirtualHost {
       { exchange: exchange.name, routingKey: typeof key === 'string' ? key : undefined },
       this.#owner.clock.now(),
     )
-    // In an event of its own: queues that lead to each other would otherwise be at work twice at a time.
+    // Publish in a separate event, so that queues that dead-letter to each other are not re-entered.
     if (dead)
       this.#owner.clock.after(0, () =>
         [...this.route(exchange, [dead.routingKey], undefined)].forEach((each) => each.publish(dead)),
@@ -219,7 +221,7 @@ export function isExchangeType(type: string): type is ExchangeType {
   return (exchangeTypes as readonly string[]).includes(type)
 }
 
-/** Throws PRECONDITION_FAILED where something is declared again and otherwise. */
+/** Throws PRECONDITION_FAILED if a queue or exchange is redeclared with a different value for a property. */
 export function demandSame(what: string, name: string, received: unknown, current: unknown): void {
   if (received !== current)
     throw new AmqpError(
@@ -231,7 +233,7 @@ export function demandSame(what: string, name: string, received: unknown, curren
 const described = (field: Field | undefined): string =>
   field === undefined ? 'none' : `the value '${String(field.value as string)}' of type '${typeWord(field)}'`
 
-/** The same for arguments. */
+/** Throws PRECONDITION_FAILED if a queue or exchange is redeclared with different values for the named arguments. */
 export function demandSameArguments(
   what: string,
   names: readonly string[],
