@@ -8,7 +8,7 @@ export class ConfigurationError extends Error {}
 
 const includesMax = 16
 
-/** Reads the configuration file and then the options, which Redis appends to it. Throws ConfigurationError. */
+/** Reads the configuration file, then the command-line options, which override it. Throws ConfigurationError. */
 export function readConfiguration(context: ProcessContext, words: readonly string[], version: string): Configuration {
   const configuration: Configuration = new Map([
     ['bind', '* -::*'],
@@ -58,7 +58,7 @@ export function readConfiguration(context: ProcessContext, words: readonly strin
   return configuration
 }
 
-/** `--port 6380`, and also `"--port 6380"` as one word, which manifests often have. */
+/** Parses options such as `--port 6380`. Also accepts `"--port 6380"` as one argument, which is common in manifests. */
 function optionsOf(words: readonly string[]): { name: string; value: string }[] {
   const options: { name: string; values: string[] }[] = []
   for (const word of words) {
@@ -78,7 +78,7 @@ function problemOf(context: ProcessContext, name: string, value: string): string
   return kind === 'directory' ? undefined : kind ? 'Not a directory' : 'No such file or directory'
 }
 
-/** Amounts of memory are kept in bytes: `2mb` is 2097152, `2m` two million. */
+/** Normalizes a `maxmemory` value to bytes: `2mb` is 2097152 and `2m` is 2000000. Other settings are unchanged. */
 export function canonical(name: string, value: string): string {
   const match = name === 'maxmemory' ? /^(\d+)([kmg])(b?)$/i.exec(value) : null
   if (!match) return value

@@ -32,14 +32,14 @@ export class Keyspace {
     return this.#values.size
   }
 
-  /** Bytes, roughly. */
+  /** The approximate memory used by all keys and values. */
   get sizeBytes(): number {
     let sum = 0
     for (const [key, value] of this.#values) sum += key.length + sizeOf(value) + 56
     return sum
   }
 
-  /** Runs a command; undefined when there is none of that name here. */
+  /** Runs a command and returns its reply, or undefined if it is not a keyspace command. */
   run(words: readonly string[], now: number): Reply | undefined {
     this.#now = now
     const command = commands[words[0]!.toUpperCase()]
@@ -79,13 +79,13 @@ export class Keyspace {
     else this.#expires.set(key, this.#now + afterMs)
   }
 
-  /** Ms left; undefined when it never expires. */
+  /** Returns a key's remaining TTL in milliseconds, or undefined if it has no expiry. */
   timeLeft(key: string): number | undefined {
     const at = this.#expires.get(key)
     return at === undefined ? undefined : at - this.#now
   }
 
-  /** All as text, for a snapshot on disk. */
+  /** Serializes the keyspace as text, for a snapshot on disk. */
   dump(): string {
     const entries = this.keys().map((key) => {
       const value = this.get(key)!

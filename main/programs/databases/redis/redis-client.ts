@@ -7,7 +7,7 @@ import { linesOf } from '../../lib/text-input.ts'
 import { endOfInput, lineCancelled, LineEditor } from '../../shell/line-editor.ts'
 import { encodeCommand, RespParser, splitWords, type Reply } from './resp.ts'
 
-/** redis-cli: one command, commands from a pipe, or a prompt. */
+/** redis-cli: runs a command from its arguments, or reads commands from a pipe or an interactive prompt. */
 export const redisCli: Program = async (context) => {
   const options = await readOptions(
     context,
@@ -89,7 +89,10 @@ export const redisCli: Program = async (context) => {
   return 0
 }
 
-/** Does one command on a server; a string for texts, null for nothing, undefined when the server cannot be reached. */
+/**
+ * Runs one command on a Redis server. Returns the reply as a string, null for a nil reply, or undefined if the server
+ * is unreachable or replies with an error.
+ */
 export async function redisCommand(
   context: ProcessContext,
   host: string,

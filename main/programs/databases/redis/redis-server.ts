@@ -13,7 +13,7 @@ import { prepareDataDirectory } from '../data-directory.ts'
 import { canonical, ConfigurationError, readConfiguration, type Configuration } from './configuration.ts'
 
 const mebibyte = 1_048_576
-/** `appendfsync everysec`. */
+/** Flush interval of the append-only file, as with `appendfsync everysec`. */
 const appendEveryMs = 1_000
 const protectedModeText =
   'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the ' +
@@ -41,7 +41,7 @@ export const redisServer: Program = async (context) => {
   return new RedisServer(context, version, configuration).run()
 }
 
-/** The image's entry script: options alone mean redis-server. */
+/** The redis image's entrypoint. It runs redis-server if the first argument is an option or a .conf file. */
 export const redisEntrypoint: Program = async (context) => {
   const words = context.argv.slice(1)
   return startOrReport(
@@ -50,7 +50,7 @@ export const redisEntrypoint: Program = async (context) => {
   )
 }
 
-/** The guestbook's replica images: a Redis that follows the Service which the image names. */
+/** The guestbook example's follower images, which run Redis as a replica of the leader Service named by the image. */
 export const redisFollower: Program = (context) => {
   const { leader } = context.settings as { readonly leader: string }
   const variable = `${leader.toUpperCase().replaceAll('-', '_')}_SERVICE_HOST`
@@ -86,7 +86,7 @@ class RedisServer {
     this.#configuration = configuration
   }
 
-  /** Made with the first command that needs data. */
+  /** The keyspace, created on first use. */
   get #data(): Keyspace {
     return (this.#keys ??= new Keyspace())
   }
@@ -141,10 +141,10 @@ class RedisServer {
     return this.#context.stdout.write(`${this.#context.pid}:M ${this.#time()} # ${text}\n`)
   }
 
-  /** Returns the lines that say why it cannot. */
+  /** Binds the configured addresses. On failure, returns the error lines to log. */
   #listen(port: number): string[] | undefined {
     const context = this.#context
-    // An address that starts with `-` may be unavailable.
+    // A `-` prefix marks a bind address as optional: it is skipped if it is unavailable.
     const hosts = this.#configuration
       .get('bind')!
       .split(/\s+/)
@@ -186,7 +186,7 @@ class RedisServer {
     return this.#context.path(`${this.#configuration.get('dir')}/${this.#configuration.get('dbfilename')}`)
   }
 
-  /** Returns where the data came from. */
+  /** Loads the append-only file or the snapshot. Returns the source's name for the log, or undefined if none loaded. */
   #load(): string | undefined {
     const { files } = this.#context
     const appended = this.#appendsToFile && files.exists(this.#appendPath())
@@ -194,7 +194,7 @@ class RedisServer {
       this.#data.load(files.readText(appended ? this.#appendPath() : this.#dumpPath()))
       return appended ? 'append only file' : 'disk'
     } catch {
-      // No snapshot, or none of ours: the server starts empty.
+      // The file is missing or not in this simulator's format, so the server starts empty.
       return (this.#keys = undefined)
     }
   }
@@ -357,7 +357,7 @@ class RedisServer {
     })
   }
 
-  /** Copies the leader, then applies what it does; tries again while it cannot be reached. */
+  /** Replicates the leader: does a full sync, then applies its writes. Retries while the leader is unreachable. */
   async #follow(): Promise<void> {
     const context = this.#context
     const leader = this.#leader
@@ -414,7 +414,7 @@ class RedisServer {
     }
   }
 
-  /** INFO: these sections, or all. */
+  /** Builds the INFO reply for the given sections, or for all sections if none is given. */
   #info(sections: readonly string[]): string {
     const seconds = Math.floor((this.#context.clock.now() - this.#startedAt) / 1000)
     const replicas = [...this.#clients].filter((client) => client.isReplica).length

@@ -1,6 +1,6 @@
 import { joinBytes } from '../../../kernel/bytes.ts'
 
-/** RESP2, the protocol of redis. */
+/** A reply in RESP2, the Redis wire protocol. */
 export type Reply =
   { readonly type: 'status' | 'error'; readonly text: string } | number | string | null | readonly Reply[]
 
@@ -83,7 +83,7 @@ export class RespParser {
   }
 }
 
-/** Words of a command line, with quotes as redis-cli reads them. */
+/** Splits a command line into arguments, handling quotes as redis-cli does. */
 export function splitWords(line: string): string[] {
   return (line.match(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\S+/g) ?? []).map((word) => {
     if (word.startsWith('"') && word.endsWith('"') && word.length > 1)
