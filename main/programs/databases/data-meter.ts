@@ -3,8 +3,10 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 const writeOverheadBytes = 256
 const staleMsMax = 1_000
 
-/** Charges a database's data to its container. Measuring reads all of it, so that happens only once the writes amount
- *  to a sixteenth of the data, or a second after a write. */
+/**
+ * Counts a database's data toward its container's memory usage. Measuring reads all of the data, so it runs only once
+ * the writes amount to a sixteenth of the data size, or one second after a write.
+ */
 export class DataMeter {
   readonly #context: ProcessContext
   readonly #size: () => number

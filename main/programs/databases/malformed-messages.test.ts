@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { NodeUnderTest } from '../../node/runtime/testing/node-under-test.ts'
 
-/** Sends bytes to a server from another pod, keeps the connection for a while, and answers what came back. */
+/** Sends bytes to a server from another pod, keeps the connection open for `waitSeconds`, and returns the response. */
 async function send(
   node: NodeUnderTest,
   from: string,
@@ -21,7 +21,7 @@ async function send(
 }
 
 const garbage = fc.uint8Array({ minLength: 1, maxLength: 120 })
-/** Lengths that promise more than comes, and more than anybody may send. */
+/** Values for a length field, including some that exceed the payload and some that exceed the protocol's maximum. */
 const lengths = fc.constantFrom(0, 3, 4, 5, 8, 200, 0x00ffffff, 0x7fffffff, 0xffffffff)
 
 test('PostgreSQL: what is no message ends that connection and nothing else', async () => {

@@ -7,7 +7,7 @@ const valueMax = 1_048_576
 interface Item {
   readonly flags: string
   readonly data: string
-  /** When it is forgotten; Infinity for never. */
+  /** Expiry time in milliseconds since the epoch; Infinity if the item never expires. */
   readonly until: number
   readonly unique: number
 }
@@ -49,7 +49,7 @@ export const memcached: Program = async (context) => {
   return 0
 }
 
-/** The values of `-p 1`, `-p1`, `"-p 1"` and `--port=1`. */
+/** Returns every value of an option, accepting the forms `-p 1`, `-p1`, `"-p 1"` and `--port=1`. */
 function optionValues(argv: readonly string[], short: string, long: string): string[] {
   return argv.flatMap((word, at) => {
     const attached = new RegExp(`^(?:-${short}\\s*|--${long}(?:=|$))(.*)$`).exec(word)?.[1]
@@ -80,7 +80,7 @@ class Cache {
       for (let end = pending.indexOf('\n'); end >= 0; end = pending.indexOf('\n')) {
         const words = pending.slice(0, end).trimEnd().split(' ')
         const length = ['set', 'add', 'replace', 'append', 'prepend', 'cas'].includes(words[0]!) ? Number(words[4]) : -1
-        // The data stands on lines of its own, as long as the command says.
+        // A storage command is followed by a data block of the declared length. Wait until all of it has arrived.
         if (length >= 0 && pending.length < end + 1 + length + 1) break
         const data = length < 0 ? '' : pending.slice(end + 1, end + 1 + length)
         pending = pending.slice(end + 1 + Math.max(0, length))
@@ -162,7 +162,7 @@ class Cache {
     this.#items.delete(key)
     this.#items.set(key, { flags, data, until: this.#until(seconds), unique: ++this.#last })
     let size = this.#size()
-    // What was stored longest ago makes room.
+    // Evict the oldest items until the data fits the memory limit.
     for (const [
       oldest,
       {
@@ -180,7 +180,7 @@ class Cache {
   #until(seconds = '0'): number {
     const given = Number(seconds)
     if (given === 0) return Infinity
-    // More than thirty days is a date.
+    // memcached treats an expiration time above 30 days as a Unix timestamp, not as a duration.
     return given > 2_592_000 ? given * 1000 : this.#context.clock.now() + given * 1000
   }
 

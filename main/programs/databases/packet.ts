@@ -4,7 +4,7 @@ import type { ByteStream } from '../network/byte-stream.ts'
 
 const decoder = new TextDecoder()
 
-/** Takes bytes from a stream in the amounts that a protocol asks for. */
+/** Buffers a byte stream so that callers can read an exact number of bytes. */
 export class ExactReader {
   readonly #stream: { read(): Promise<Uint8Array | undefined> }
   #bytes: Uint8Array = new Uint8Array(0)
@@ -13,7 +13,7 @@ export class ExactReader {
     this.#stream = stream
   }
 
-  /** So many bytes, which stay where they are; undefined when the stream ends before. */
+  /** Returns the next `count` bytes without consuming them, or undefined if the stream ends first. */
   async peek(count: number): Promise<Uint8Array | undefined> {
     if (this.#bytes.length < count) {
       const parts = [this.#bytes]
@@ -41,7 +41,7 @@ export class ExactReader {
   }
 }
 
-/** Throws RangeError where a packet is shorter than it should be. */
+/** Reads the fields of a binary packet in order. Throws RangeError if the packet is too short. */
 export class PacketReader {
   readonly #bytes: Uint8Array
   readonly #view: DataView

@@ -6,7 +6,7 @@ import { sha256Bytes } from '../../api/machinery/sha256.ts'
 const encoder = new TextEncoder()
 
 export interface ScramSecret {
-  /** In base64, as all of them. */
+  /** Base64-encoded, as are `storedKey` and `serverKey`. */
   readonly salt: string
   readonly iterations: number
   readonly storedKey: string
@@ -23,7 +23,7 @@ function fromBase64(text: string): Uint8Array {
 
 const xor = (a: Uint8Array, b: Uint8Array): Uint8Array => a.map((byte, at) => byte ^ b[at]!)
 
-/** The password after so many rounds; dear, so the last ones are remembered. */
+/** A cache of recent salted passwords, because the PBKDF2 iterations are expensive. */
 const salted = new Map<string, Uint8Array>()
 const saltedMax = 64
 
@@ -47,7 +47,7 @@ function saltedPassword(password: string, salt: string, iterations: number): Uin
   return result
 }
 
-/** What a server keeps of a password. */
+/** Derives the credentials that a server stores in place of a password. */
 export function scramSecret(password: string, salt: string, iterations: number): ScramSecret {
   const whole = saltedPassword(password, salt, iterations)
   return {
@@ -62,17 +62,16 @@ function attributes(message: string): Readonly<Record<string, string>> {
   return Object.fromEntries(message.split(',').map((part) => [part.slice(0, 1), part.slice(2)]))
 }
 
-/** The server's side of one login. */
+/** The server side of one SCRAM authentication exchange. */
 export class ScramServer {
   readonly user: string
-  /** The first answer. */
+  /** The server-first message, which carries the nonce, salt and iteration count. */
   readonly challenge: string
   readonly #secret: ScramSecret
   readonly #first: string
 
   /**
-   * `first`: the client's first message, `n,,n=user,r=nonce`. `secretOf` answers for users that there are none of as
-   * well.
+   * `first` is the client-first message, `n,,n=user,r=nonce`. `secretOf` must return a secret even for unknown users.
    */
   constructor(first: string, nonce: string, secretOf: (user: string) => ScramSecret) {
     this.#first = first.replace(/^[^,]*,[^,]*,/, '')
@@ -82,7 +81,7 @@ export class ScramServer {
     this.challenge = `r=${r}${nonce},s=${this.#secret.salt},i=${this.#secret.iterations}`
   }
 
-  /** The last answer; undefined when the proof is none. */
+  /** Verifies the client-final message. Returns the server-final message, or undefined if the proof is invalid. */
   finish(final: string): string | undefined {
     const { p = '', r = '' } = attributes(final)
     if (!this.challenge.startsWith(`r=${r},`)) return undefined
@@ -94,7 +93,7 @@ export class ScramServer {
   }
 }
 
-/** The client's last message, from the first exchange and the password. */
+/** Builds the client-final message from the client-first message, the server's challenge and the password. */
 export function scramProof(first: string, challenge: string, password: string): string {
   const { r = '', s = '', i = '1' } = attributes(challenge)
   const whole = saltedPassword(password, s, Number(i))
