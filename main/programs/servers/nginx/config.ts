@@ -8,7 +8,7 @@ export interface Directive {
   readonly line: number
 }
 
-/** The configuration cannot be used; the text is what follows `[emerg]`. */
+/** An invalid configuration. The message is the text that nginx logs after `[emerg]`. */
 export class ConfigError extends Error {}
 
 interface Token {
@@ -17,7 +17,7 @@ interface Token {
   readonly quoted: boolean
 }
 
-/** Parses one file; `include` is followed through `read`, which answers the files that a pattern matches. */
+/** Parses one configuration file. `read` resolves an `include` pattern to the matching files. */
 export function parseConfig(
   text: string,
   file: string,
@@ -72,13 +72,13 @@ export function parseConfig(
   return parseBlock(false, false)
 }
 
-/** What a backslash makes of the next character; before any other it stands for itself. */
+/** Backslash escapes in nginx.conf. Before any other character, the backslash is kept literally. */
 const escapes: Readonly<Record<string, string>> = { '"': '"', "'": "'", '\\': '\\', n: '\n', t: '\t', r: '\r' }
 
 let known = new Map<string, readonly Token[]>()
 const knownMax = 200
 
-/** The tokens of a file. Every server of an image reads the same files, and reads them anew at each start. */
+/** Tokenizes a file. The result is cached, because all replicas of an image read the same files on every start. */
 function tokensOf(text: string, file: string): readonly Token[] {
   let tokens = known.get(text)
   if (!tokens) {
@@ -125,7 +125,7 @@ function tokenize(text: string, file: string): Token[] {
     } else {
       let value = ''
       while (at < text.length && !/[\s;]/.test(text[at]!)) {
-        // `${name}` belongs to the word; any other brace ends it.
+        // A brace ends the word, unless it is part of `${name}` or of a regular expression.
         if (text[at] === '{' && !value.endsWith('$') && !/[~^(\\]/.test(value)) break
         if (text[at] === '}' && !value.includes('{')) break
         if (text[at] === '\\' && at + 1 < text.length) value += text[at++]
@@ -140,7 +140,7 @@ function tokenize(text: string, file: string): Token[] {
 /** Blocks whose lines are data, not directives. */
 const freeBlocks = new Set(['types', 'map', 'geo', 'split_clients'])
 
-/** Directives that are understood or can do no harm here. */
+/** Directives that are implemented or can safely be ignored. */
 const knownDirectives = new Set(
   `user worker_processes worker_rlimit_nofile worker_cpu_affinity worker_shutdown_timeout error_log pid daemon master_process load_module env pcre_jit events worker_connections
   multi_accept use accept_mutex http stream mail include types default_type log_format access_log sendfile tcp_nopush tcp_nodelay keepalive_timeout keepalive_requests
@@ -161,7 +161,7 @@ const knownDirectives = new Set(
   ),
 )
 
-/** The last directive of a name in a block. */
+/** Returns the last directive with the given name in a block. */
 export function lastOf(block: readonly Directive[] | undefined, name: string): Directive | undefined {
   return block?.findLast((each) => each.name === name)
 }

@@ -1,11 +1,13 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 
-/** About what the real image uses from the container's start until nginx listens. */
+/** Approximate CPU time that the real image uses between container start and nginx listening. */
 const startCpuMs = 80
 const quotaPeriodMs = 100
 
-/** How long a CPU limit holds the start up, beyond the first period. Until then a real kubelet has hardly reported the
- *  container as running, and this one does so at once. */
+/**
+ * Returns the startup delay caused by CPU throttling. The first CFS period is excluded: a real kubelet needs about that
+ * long to report the container as running, whereas the simulated one reports it immediately.
+ */
 function throttledMs(cpuLimitMillis: number): number {
   if (cpuLimitMillis <= 0) return 0
   const quotaMs = Math.max(1, (quotaPeriodMs * cpuLimitMillis) / 1000)
@@ -48,7 +50,7 @@ export const nginxEntrypoint: Program = async (context) => {
 
 const known = new Map<string, Uint8Array>()
 
-/** The same bytes for the same text: thousands of servers say the same when they start. */
+/** Encodes text through a cache, so that thousands of replicas share one copy of their identical startup log. */
 function sharedBytes(text: string): Uint8Array {
   let bytes = known.get(text)
   if (!bytes) {
@@ -58,7 +60,7 @@ function sharedBytes(text: string): Uint8Array {
   return bytes
 }
 
-/** Fills `/etc/nginx/templates/*.template` with the environment, as the image does. */
+/** Substitutes environment variables into `/etc/nginx/templates/*.template`, as the image does with envsubst. */
 function substituteTemplates(context: Parameters<Program>[0]): string[] {
   const directory = '/etc/nginx/templates'
   const { files, env } = context

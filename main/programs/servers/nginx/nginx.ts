@@ -116,7 +116,7 @@ class NginxServer {
   readonly #listeners = new Map<string, (graceful?: boolean) => void>()
   #workerCount = 0
   readonly #counters: ServerCounters = { requests: 0, active: 0, workerPid: 0 }
-  /** Made with the first request. */
+  /** Created lazily on the first request. */
   #responder: Responder | undefined
 
   constructor(context: ProcessContext, version: string, options: Options) {
@@ -234,7 +234,7 @@ class NginxServer {
     return site
   }
 
-  /** As nginx does, resolves the names of backends once, when it starts or reloads. */
+  /** Resolves upstream host names once at startup or reload, as nginx does. */
   async #resolveBackends(site: Site): Promise<void> {
     const targets: { host: string; what: string; directive: Directive }[] = []
     const visit = (locations: readonly Location[]): void => {
@@ -265,7 +265,7 @@ class NginxServer {
   #listen(site: Site): void {
     const wanted = new Set<string>()
     for (const server of site.servers) for (const { port, address } of server.ports) wanted.add(`${address}:${port}`)
-    // One socket serves a port's wildcard and its single addresses.
+    // A wildcard listener also serves the specific addresses on its port, so those need no socket of their own.
     for (const key of wanted) if (!key.startsWith('*') && wanted.has(key.replace(/^.*:/, '*:'))) wanted.delete(key)
     for (const [key, stop] of this.#listeners) {
       if (wanted.has(key)) continue
@@ -287,7 +287,10 @@ class NginxServer {
     }
   }
 
-  /** Certificates may change with a reload while the listener stays. */
+  /**
+   * Returns a port's TLS settings. Certificates are looked up per handshake, because a reload can replace them while
+   * the listener stays open.
+   */
   #securityOf(port: number): TlsServer | undefined {
     const first = this.#tls?.serverOn(port)
     return (
@@ -307,7 +310,7 @@ class NginxServer {
   }
 
   #notice(...lines: readonly string[]): void {
-    // Versions before 1.19 log from the level of errors up.
+    // Versions before 1.19 log only at level `error` and above, so they print no notices.
     if (this.#level() !== 'error') this.#log('notice', ...lines)
   }
 
@@ -427,7 +430,7 @@ class NginxServer {
 const sites = new Map<string, { readonly site: Site; readonly includes: ReadonlyMap<string, unknown> }>()
 const sitesMax = 64
 
-/** The site of a configuration. Most servers have the same one: it is read once and shared. */
+/** Parses a configuration into a Site. The result is cached and shared, because most replicas use the same one. */
 function siteOf(
   text: string,
   file: string,

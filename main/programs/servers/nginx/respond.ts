@@ -12,15 +12,15 @@ import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
 
 const encoder = new TextEncoder()
 
-/** Numbers that the server keeps and answers show. */
+/** Server statistics and process details that appear in responses and logs. */
 export interface ServerCounters {
   requests: number
   active: number
-  /** Pid of the first worker, as error logs name it. */
+  /** PID of the first worker process, as shown in the error log. */
   workerPid: number
 }
 
-/** `$ssl_…` of a request; undefined: there is no such variable. */
+/** Returns the value of an `$ssl_*` variable for a request, or undefined if there is no such variable. */
 type TlsVariable = (name: string, server: VirtualServer, exchange: ServerExchange) => string | undefined
 
 /** Handles requests according to a site's configuration: files, fixed responses, redirects and proxied backends. */
@@ -39,7 +39,7 @@ export class Responder {
     this.#tlsVariable = tlsVariable
   }
 
-  /** Works out the answer to a request. `given` is where an internal redirect leads. */
+  /** Builds the response to a request. `given` is the target of an internal redirect. */
   async respond(
     site: Site,
     server: VirtualServer,
@@ -274,7 +274,7 @@ export class Responder {
     for (let attempt = 0; attempt < count; attempt++) {
       const member = members ? members[(start + attempt) % count]! : `${host}:${port ?? defaultPort}`
       const [name = '', memberPort = defaultPort] = member.split(':')
-      // Only a name with a variable in it is looked up for each request.
+      // Static upstream names were resolved at startup. Only names that contain a variable are resolved per request.
       const addresses = site.addresses.get(name) ?? (await addressesOf(context, name))
       const address = addresses[start % addresses.length]
       if (address === undefined) continue
@@ -397,7 +397,7 @@ export class Responder {
     })
   }
 
-  /** `reason`: what a page of 400 says beyond that. */
+  /** Builds nginx's default error page. `reason` is the extra detail shown on a 400 page. */
   errorPage(status: number, reason?: string): HttpResponse {
     const title = `${status} ${errorTitles[status] ?? 'Error'}`
     const text = `<html>\r\n<head><title>${reason === undefined ? title : `${status} ${reason}`}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n${reason === undefined ? '' : `<center>${reason}</center>\r\n`}<hr><center>nginx/${this.#version}</center>\r\n</body>\r\n</html>\r\n`
@@ -441,13 +441,13 @@ function rewrite(
   return undefined
 }
 
-/** The path of a request with escapes, dots and double slashes worked out. */
+/** Normalizes a request path: decodes percent-encoding, resolves `.` and `..`, and merges slashes. */
 export function decodePath(path: string): string {
   let decoded = path
   try {
     decoded = decodeURIComponent(path)
   } catch {
-    // Not an escape: taken as it is.
+    // Invalid percent-encoding: use the path undecoded.
   }
   const slash = decoded.endsWith('/')
   const parts: string[] = []

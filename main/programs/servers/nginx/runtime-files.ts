@@ -5,10 +5,10 @@ import type { Site } from './site.ts'
 const workerUid = 101
 const errno: Readonly<Record<string, number>> = { EPERM: 1, ENOENT: 2, ENOTDIR: 20, EISDIR: 21, ENOSPC: 28, EROFS: 30 }
 
-/** Creates nginx's temporary folder and PID file. Returns the failed call, as nginx logs it. */
+/** Creates nginx's temporary directory and PID file. On failure, returns the system call error as nginx logs it. */
 export function createRuntimeFiles(context: ProcessContext, { bodyFolder, pidFile }: Site): string | undefined {
   const { files } = context
-  // Unrestricted root cannot fail, and not writing keeps the image's tree shared between replicas.
+  // Skip the writes for unrestricted root: they cannot fail, and replicas can then keep sharing the image's files.
   if (!files.readOnly && ['CHOWN', 'DAC_OVERRIDE', 'SETGID', 'SETUID'].every((name) => files.can(name)))
     return undefined
   let call = `mkdir() "${bodyFolder}"`

@@ -5,12 +5,12 @@ import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
 export interface Site {
   readonly servers: readonly VirtualServer[]
   readonly upstreams: ReadonlyMap<string, readonly string[]>
-  /** Of the backends' names; filled in when the configuration is loaded. */
+  /** The resolved IP addresses of each upstream host name, filled in when the configuration is loaded. */
   readonly addresses: Map<string, readonly string[]>
   readonly http: readonly Directive[]
   readonly workerProcesses: number | 'auto'
   readonly pidFile: string
-  /** Where bodies of requests are kept while they come. */
+  /** The temporary directory for request bodies (`client_body_temp_path`). */
   readonly bodyFolder: string
 }
 
@@ -28,7 +28,9 @@ export interface VirtualServer {
 }
 
 export interface Location {
-  /** '' prefix, '^~' prefix that stops, '=' exact, '~' and '~*' patterns, '@' named. */
+  /**
+   * The location modifier: '' (prefix), '^~' (prefix, skips regexes), '=' (exact), '~' or '~*' (regex), '@' (named).
+   */
   readonly match: '' | '^~' | '=' | '~' | '~*' | '@'
   readonly path: string
   readonly pattern: RegExp | undefined
@@ -36,7 +38,7 @@ export interface Location {
   readonly nested: readonly Location[]
 }
 
-/** Arranges parsed directives. Throws ConfigError. */
+/** Builds a Site from parsed directives. Throws ConfigError. */
 export function readSite(directives: readonly Directive[], file: string): Site {
   if (!lastOf(directives, 'events')) throw new ConfigError(`no "events" section in configuration`)
   const http = lastOf(directives, 'http')?.block ?? []
@@ -69,7 +71,7 @@ function readServer(server: Directive, file: string): VirtualServer {
       /^(?:(\[[^\]]*\]|[^:]+):)?(\d+)$/.exec(word) ??
       (/^\d+$/.test(word) ? [word, undefined, word] : /^[\w.*-]+$/.test(word) ? [word, word, '80'] : undefined)
     if (!match) throw new ConfigError(`invalid parameter "${word}" in ${listen.file}:${listen.line}`)
-    // IPv6 wildcards would bind a second socket of the same port: one listener serves both.
+    // Skip IPv6 addresses: `[::]` would bind the same port twice, and one listener serves both address families.
     if (match[1]?.startsWith('[')) return match[1] === '[::]' ? [] : []
     const port = Number(match[2])
     if (port < 1 || port > 65_535)
@@ -117,7 +119,7 @@ function readLocations(block: readonly Directive[], file: string): Location[] {
   })
 }
 
-/** The server for a request: by name among those on the port, else the port's default. */
+/** Selects the server block whose `server_name` matches the host on this port, or else the port's default server. */
 export function pickServer(site: Site, port: number, host: string): VirtualServer | undefined {
   const bare = host.replace(/:\d+$/, '').toLowerCase()
   const onPort = site.servers.filter((server) => server.ports.some((each) => each.port === port))
@@ -136,7 +138,10 @@ function matchesName(name: string, host: string): boolean {
   return false
 }
 
-/** The location for a path: exact, then the longest prefix, unless a pattern matches first. */
+/**
+ * Selects the location for a path: an exact match, else the first matching regex, else the longest prefix. A longest
+ * prefix marked `^~` takes precedence over regexes.
+ */
 export function pickLocation(
   locations: readonly Location[],
   path: string,

@@ -29,7 +29,7 @@ export class SiteTls {
         this.#certificates.set(server, certificateOf(context, site, server, file))
   }
 
-  /** How a port speaks TLS; undefined: it does not. */
+  /** Returns a port's TLS settings, or undefined if the port does not use TLS. */
   serverOn(port: number): TlsServer | undefined {
     const servers = this.#site.servers.filter(({ ports }) => ports.some((each) => each.port === port && each.ssl))
     if (servers.length === 0) return undefined
@@ -50,7 +50,7 @@ export class SiteTls {
     return mode === undefined || mode === 'off' ? undefined : mode === 'on' ? 'on' : 'optional'
   }
 
-  /** Why a request on a TLS port gets no answer but 400. */
+  /** Returns the reason to reject a request on a TLS port with 400, or undefined if the request is acceptable. */
   refusal(server: VirtualServer, port: number, exchange: ServerExchange): string | undefined {
     if (!server.ports.some((each) => each.port === port && each.ssl)) return undefined
     if (!exchange.tls) return 'The plain HTTP request was sent to HTTPS port'
@@ -61,7 +61,7 @@ export class SiteTls {
     return verification === 'SUCCESS' ? undefined : 'The SSL certificate error'
   }
 
-  /** `$ssl_…`; undefined: no such variable. */
+  /** Returns the value of an `$ssl_*` variable, or undefined if there is no such variable. */
   variable(name: string, server: VirtualServer, { tls }: ServerExchange): string | undefined {
     if (!tls) return name.startsWith('ssl_') ? '' : undefined
     const client = certificatesOf(tls.clientChain ?? '')[0]

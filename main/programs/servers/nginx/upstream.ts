@@ -8,7 +8,7 @@ import { lastOf, type Directive } from './config.ts'
 const defaultTimeoutMs = 60_000
 const unitMs: Readonly<Record<string, number>> = { ms: 1, '': 1e3, s: 1e3, m: 6e4, h: 36e5, d: 864e5, w: 6048e5 }
 
-/** The message is the one in nginx's error log. */
+/** A failed upstream request. The message is the text for nginx's error log. */
 export class UpstreamError extends Error {
   readonly status: 502 | 504
 
@@ -18,13 +18,13 @@ export class UpstreamError extends Error {
   }
 }
 
-/** Empty if the name does not resolve. */
+/** Resolves a host name to its IP addresses. Returns an empty list if the lookup fails. */
 export async function addressesOf(context: ProcessContext, name: string): Promise<readonly string[]> {
   const found = await lookUp(context, name)
   return found.found ? found.addresses : []
 }
 
-/** Sends a request on a connection of its own, so that a Service balances each one. Throws UpstreamError. */
+/** Proxies a request over a new connection, so that a Service load-balances every request. Throws UpstreamError. */
 export async function requestUpstream(
   context: ProcessContext,
   server: Endpoint,
@@ -57,7 +57,9 @@ export async function requestUpstream(
   }
 }
 
-/** Of the innermost block that sets it: `5`, `500ms`, `1m30s`. */
+/**
+ * Returns a timeout directive in milliseconds, from the innermost block that sets it. Accepts `5`, `500ms`, `1m30s`.
+ */
 function timeoutOf(blocks: readonly (readonly Directive[])[], name: string): number {
   const text = blocks.map((block) => lastOf(block, name)).find(Boolean)?.words[0] ?? ''
   const parts = [...text.matchAll(/(\d+)(ms|[smhdw]?)/g)]
