@@ -6,13 +6,13 @@ export interface RegistryConfiguration {
   readonly rootDirectory: string
   readonly deletes: boolean
   readonly htpasswd?: { readonly realm: string; readonly path: string }
-  /** Settings that have no effect here. */
+  /** Names of configured settings that the simulation ignores. */
   readonly ignored: readonly string[]
 }
 
 const simulated =
   /^(?:version|http\.addr|storage\.(?:filesystem\.rootdirectory|delete\.enabled)|auth(?:\.htpasswd\.(?:realm|path))?)$/
-/** Running without these would serve something else than was asked for. */
+/** Unsupported settings that cause a startup error, because ignoring them would change what the registry serves. */
 const refused = /^(?:http\.(?:tls|prefix)|proxy|auth\.(?:token|silly)|storage\.(?:s3|gcs|azure|inmemory))(?:\.|$)/
 const sections = /^REGISTRY_(?:AUTH|HEALTH|HTTP|LOG|MIDDLEWARE|NOTIFICATIONS|PROXY|REDIS|STORAGE|VALIDATION)(?:_|$)/
 

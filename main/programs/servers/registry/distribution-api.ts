@@ -38,7 +38,7 @@ export class DistributionApi {
     this.#deletes = deletes
   }
 
-  /** Undefined for a path outside the API. Throws RegistryError and FileError. */
+  /** Handles a request. Returns undefined for a path outside the API. Throws RegistryError and FileError. */
   answer({ method, path: url, headers, body }: HttpRequest): HttpResponse | undefined {
     const [path = ''] = url.split('?')
     const query = new URLSearchParams(url.slice(path.length))

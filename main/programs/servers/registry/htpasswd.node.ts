@@ -1,7 +1,7 @@
 import { compareSync } from 'bcryptjs'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
-/** One comparison holds up the whole lab, and each step doubles its time. */
+/** Maximum bcrypt cost. A comparison blocks the whole simulation, and each increment doubles its duration. */
 const costMax = 12
 const hostMsPerRound = 0.1
 const rememberedMax = 100

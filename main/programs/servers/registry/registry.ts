@@ -13,7 +13,7 @@ import { RegistryStorage } from './storage.ts'
 
 const hashMsPerByte = 1 / 100_000
 
-/** `registry serve CONFIG` of the CNCF Distribution project. */
+/** Simulates `registry serve CONFIG` from the CNCF Distribution project. */
 export const registry: Program = async (context) => {
   const [, command, path] = context.argv
   if (command !== 'serve' || path === undefined) {

@@ -5,7 +5,7 @@ import { RegistryError } from './registry-error.ts'
 
 const blobBytesMax = 32 * 1024 ** 2
 
-/** What a repository has of the shared blobs. */
+/** The directories in which a repository links to shared blobs: one for layers and one for manifests. */
 export type LinkKind = '_layers' | '_manifests/revisions'
 
 /** A registry's files, in the layout of the real one's filesystem driver. Callers validate names, tags and digests. */
@@ -26,19 +26,19 @@ export class RegistryStorage {
   add(name: string, kind: LinkKind, digest: string, content: Uint8Array): void {
     const path = this.#data(digest)
     if (!this.#files.exists(path)) {
-      // A full disk must not leave half a blob under its digest.
+      // Write to a temporary file and rename it, so that a full disk cannot leave a partial blob under the digest.
       this.#write(`${path}.new`, content)
       this.#files.rename(`${path}.new`, path)
     }
     this.#write(`${this.#link(name, kind, digest)}/link`, digest)
   }
 
-  /** As in the real registry, the content stays on the volume. */
+  /** Removes a repository's link to a blob. As in the real registry, the blob itself stays on the volume. */
   unlink(name: string, kind: LinkKind, digest: string): void {
     this.#files.remove(this.#link(name, kind, digest), { recursive: true })
   }
 
-  /** Undefined if there is no such repository. */
+  /** Returns a repository's sorted tags, or undefined if the repository does not exist. */
   tags(name: string): string[] | undefined {
     return this.#files.exists(this.#tags(name)) ? this.#files.list(this.#tags(name)).sort() : undefined
   }
@@ -78,7 +78,7 @@ export class RegistryStorage {
     return this.#files.read(this.#upload(name, id))
   }
 
-  /** A failure cancels the upload, so that it takes no room. */
+  /** Appends a chunk to an upload. A failure cancels the upload to free its disk space. */
   append(name: string, id: string, chunk: Uint8Array): void {
     const size = this.uploaded(name, id).length + chunk.length
     try {
