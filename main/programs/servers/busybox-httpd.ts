@@ -26,7 +26,7 @@ export const smallHttpd: Program = async (context) => {
   const refusal = bindAll(context, [host], port, () => {})
   if (refusal)
     return fail(context, refusal.code === 'ENOTFOUND' ? `bad address '${given}'` : `bind: ${refusal.message}`)
-  // -v tells requests, -vv answers as well.
+  // -v logs requests, and -vv also logs responses.
   const verbosity = context.argv.join(' ').split('v').length - 1
   const serve: Program = async (server) => {
     server.cwd = home
@@ -125,7 +125,7 @@ async function respond(context: ProcessContext, exchange: ServerExchange, home: 
   }
 }
 
-/** Runs a script of /cgi-bin: its environment is the request, its output the answer. */
+/** Runs a CGI script in /cgi-bin. It gets the request in environment variables, and its output is the response. */
 async function script(
   context: ProcessContext,
   { request, source }: ServerExchange,

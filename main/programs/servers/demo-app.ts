@@ -6,30 +6,36 @@ import { splitHostPort } from '../network/bind.ts'
 import { certificateOf } from './placeholder.ts'
 import { flagValue, pathAndQuery } from './sample-apps.ts'
 
-/** In every text, `${NAME}` or `${NAME:-default}` is an environment variable or one of `hostname`, `namespace`,
- *  `podIP`, `prefix` (the host name up to its first dash), `port`, `client`, `method`, `path` and `random`. */
+/**
+ * One route of a demo app. In its strings, `${NAME}` and `${NAME:-default}` expand to an environment variable or one of
+ * `hostname`, `namespace`, `podIP`, `prefix` (the host name up to its first dash), `port`, `client`, `method`, `path`
+ * and `random`.
+ */
 export interface DemoRoute {
   readonly body?: string
-  /** Default: plain text. Values are escaped for `html` and `json`. */
+  /** The response format; plain text by default. Substituted values are escaped for `html` and `json`. */
   readonly type?: 'html' | 'json'
   readonly status?: number
-  /** URLs to fetch. Each answer becomes a variable; a failure makes the status `upstreamFailure` or shows as text. */
+  /**
+   * URLs to fetch, keyed by the variable that receives each response or error text. If a fetch fails and
+   * `upstreamFailure` is set, the route responds with that status.
+   */
   readonly upstreams?: Readonly<Record<string, string>>
   readonly upstreamFailure?: number
-  /** Answers 500 once the application is unhealthy. */
+  /** Whether the route responds with 500 while the application is unhealthy. */
   readonly needsHealth?: boolean
-  /** Makes the application unhealthy at this request to such routes; empty or 0: never. */
+  /** The application turns unhealthy on the Nth request to routes with this setting. Empty or 0 means never. */
   readonly failsAt?: string
   readonly restoresHealth?: boolean
 }
 
 export interface DemoListener {
-  /** `port` or `host:port`. */
+  /** The listen address, as `port` or `host:port`. */
   readonly listen: string
   /** A command-line option that overrides `listen`. */
   readonly option?: string
   readonly tls?: boolean
-  /** By path; `*` takes all others. */
+  /** Routes keyed by path. `*` matches any other path. */
   readonly routes: Readonly<Record<string, DemoRoute>>
 }
 

@@ -15,7 +15,7 @@ interface Configuration {
   readonly index: readonly string[]
 }
 
-/** Apache httpd: Listen, DocumentRoot and DirectoryIndex of its configuration; files, listings and errors. */
+/** Apache httpd: serves files, directory listings and error pages. Supports Listen, DocumentRoot and DirectoryIndex. */
 export const httpd: Program = async (context) => {
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? '2.4.66'
   const words = context.argv.slice(1)

@@ -5,20 +5,19 @@ import { bodyBytes } from '../../node/runtime/http/http1.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { goKeyPair } from '../network/tls/key-pair.ts'
 
-/** What a placeholder needs to know. */
 interface PlaceholderSettings {
-  /** As the pod names it. */
+  /** The image reference as written in the pod spec. */
   readonly image: string
 }
 
-/** Commands that read like one step of something, not like a service: a container of them is meant to end. */
+/** Matches commands that look like one-off tasks, not long-running services. Their containers are expected to exit. */
 const steps =
   /(?:^|[\s/_-])(?:init|initialize|migrate|migration|bootstrap|certgen|genkey|keygen|create|patch|check|copy|install|setup|provision|upgrade|wait|cleanup|build-config|initial-password)(?:$|[\s_.-])/
 
-/** What a shell returns for a command that it found and cannot execute. */
+/** The shell's exit code for a command that was found but cannot be executed. */
 const cannotExecute = 126
 
-/** Fails a command that a user ran in a placeholder, so that neither the user nor a script takes it for done. */
+/** Fails a command that a user ran in a placeholder container, so that it cannot be mistaken for a success. */
 export async function refuseCommand(context: ProcessContext, image = 'this image'): Promise<number> {
   await context.stderr.write(`orrery: ${image} is a placeholder and cannot run "${context.argv.join(' ')}"\n`)
   return cannotExecute
@@ -49,7 +48,7 @@ export const placeholder: Program = async (context) => {
   return 0
 }
 
-/** Answers whatever comes to a port. False where another process has it. */
+/** Serves placeholder responses on a port over HTTP and HTTPS. Returns false if the port is already in use. */
 export function answerOn(context: ProcessContext, port: number): boolean {
   try {
     context.serveHttp(port, (exchange) => exchange.respond(answer(context, exchange.request)), undefined, {
@@ -63,8 +62,8 @@ export function answerOn(context: ProcessContext, port: number): boolean {
 }
 
 /**
- * What it shows to clients that speak TLS: the certificate that its command or a usual mount names, so that webhooks
- * are believed; else one of its own.
+ * Provides the placeholder's TLS certificate. It prefers one named on the command line or mounted at a common path, so
+ * that webhook clients trust it, and otherwise generates one.
  */
 export function certificateOf(context: ProcessContext): () => ServerCertificate | undefined {
   const own = ownCertificate({
@@ -91,7 +90,7 @@ const usualPairs = [
   '/etc/tls',
 ].map((folder): [string, string] => [`${folder}/tls.crt`, `${folder}/tls.key`])
 
-/** `--web.cert-file=/cert/cert --web.key-file=/cert/key` and its like. */
+/** Lists candidate certificate and key paths: those in flags such as `--web.cert-file=/cert/cert`, then common ones. */
 function keyPairPaths(argv: readonly string[]): [certificate: string, key: string][] {
   const words = argv.flatMap((word) => word.split('='))
   const after = (name: RegExp): string | undefined =>
@@ -117,7 +116,7 @@ function answer(context: ProcessContext, request: HttpRequest): HttpResponse {
   return textResponse(200, textFor(context, request.path))
 }
 
-/** Names the image and the pod, so that rollouts and traffic splits show which one answered. */
+/** Returns the response body. It names the image and pod, so that rollouts and traffic splits are visible. */
 function textFor({ settings, hostname }: ProcessContext, path: string): string {
   if (path.startsWith('/metrics')) return ''
   if (/health|ready|live|ping/.test(path)) return 'ok\n'
@@ -125,7 +124,7 @@ function textFor({ settings, hostname }: ProcessContext, path: string): string {
   return `Placeholder${image ? ` for ${image}` : ''} on ${hostname}\n`
 }
 
-/** The answer to an AdmissionReview: allowed. */
+/** Builds an "allowed" response if the body is an AdmissionReview request. Otherwise returns undefined. */
 function reviewed(body: string): unknown {
   if (!body.includes('"AdmissionReview"')) return undefined
   const { apiVersion, kind, request } = JSON.parse(body) as {

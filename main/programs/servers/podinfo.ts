@@ -11,7 +11,7 @@ const json = (value: unknown, status = 200): HttpResponse =>
 const unsimulated = ['cache-server', 'secure-port', 'random-delay', 'random-error', 'stress-cpu', 'stress-memory']
 const delaySecondsMax = 300
 
-/** A flag, or its `PODINFO_` variable. */
+/** Reads an option from its command-line flag, or else from its `PODINFO_*` environment variable. */
 function option({ argv, env }: ProcessContext, name: string): string | undefined {
   const at = argv.indexOf(`--${name}`)
   if (at > 0 && (argv[at + 1] ?? '-').startsWith('-')) return 'true'

@@ -10,7 +10,7 @@ import { bindAll, portNumber, splitHostPort } from '../network/bind.ts'
 
 const encoder = new TextEncoder()
 
-/** The path of a request, and its query: what follows the first question mark. */
+/** Splits a request target into its path and query string at the first `?`. */
 export function pathAndQuery(target: string): [path: string, query: string] {
   const at = target.indexOf('?')
   return at < 0 ? [target || '/', ''] : [target.slice(0, at) || '/', target.slice(at + 1)]
@@ -21,15 +21,15 @@ function settingsOf(context: ProcessContext): { readonly version?: string } {
 }
 
 /**
- * Go servers without a handler of their own die of TERM with code 2, as the Go runtime does in a container's first
- * process.
+ * Waits for SIGTERM or SIGINT, then returns `code`. A Go server without a signal handler exits with code 2 when it is
+ * PID 1 in a container.
  */
 async function untilKilled(context: ProcessContext, code: number): Promise<number> {
   await context.untilSignal('TERM', 'INT')
   return code
 }
 
-/** A server whose requests take time. It can stop accepting and finish those in flight. */
+/** Tracks in-flight requests, so that a server can stop accepting connections and drain before it exits. */
 class GracefulServer {
   readonly listeners: ((graceful?: boolean) => void)[] = []
   active = 0
@@ -71,7 +71,7 @@ export function flagValue(words: readonly string[], name: string): string | unde
   return undefined
 }
 
-/** hashicorp/http-echo: answers every request with one text. */
+/** hashicorp/http-echo: responds to every request with a fixed text. */
 export const httpEcho: Program = async (context) => {
   const words = context.argv.slice(1)
   const text = flagValue(words, 'text') ?? context.env.get('ECHO_TEXT')
@@ -107,7 +107,7 @@ export const httpEcho: Program = async (context) => {
   return 0
 }
 
-/** traefik/whoami. */
+/** traefik/whoami: responds with the pod's host name, its addresses and the request headers. */
 export const whoamiServer: Program = async (context) => {
   const words = context.argv.slice(1)
   const port = Number(flagValue(words, 'port') ?? context.env.get('WHOAMI_PORT_NUMBER') ?? 80)
@@ -134,7 +134,7 @@ export const whoamiServer: Program = async (context) => {
   return untilKilled(context, 2)
 }
 
-/** gcr.io/google-samples/hello-app. */
+/** gcr.io/google-samples/hello-app: responds with a greeting, its version and the host name. */
 export const helloApp: Program = async (context) => {
   const port = Number(context.env.get('PORT') ?? 8080)
   const { version = '1.0.0' } = settingsOf(context)
@@ -147,7 +147,7 @@ export const helloApp: Program = async (context) => {
   return untilKilled(context, 2)
 }
 
-/** gcr.io/google-samples/node-hello. */
+/** gcr.io/google-samples/node-hello: responds with a fixed greeting on port 8080. */
 export const nodeHello: Program = async (context) => {
   if (
     !(await serve(context, 8080, (exchange) => exchange.respond(textResponse(200, 'Hello Kubernetes!', 'text/plain'))))
@@ -156,7 +156,7 @@ export const nodeHello: Program = async (context) => {
   return new Promise(() => {})
 }
 
-/** The image of the Kubernetes tutorial. */
+/** The kubernetes-bootcamp image from the Kubernetes Basics tutorial. */
 export const bootcamp: Program = async (context) => {
   const startedAt = context.clock.now()
   let requests = 0
@@ -178,7 +178,7 @@ export const bootcamp: Program = async (context) => {
   return new Promise(() => {})
 }
 
-/** Servers that show the request: echoserver, kicbase/echo-server. */
+/** echoserver and kicbase/echo-server, which echo the request in the response. */
 export const echoServer: Program = async (context) => {
   const port = Number(context.env.get('PORT') ?? (context.files.find('/bin/busybox') ? 80 : 8080))
   const started = await serve(context, port, (exchange) => {
@@ -226,7 +226,7 @@ async function computeThenAnswer(context: ProcessContext, exchange: ServerExchan
   )
 }
 
-/** The guestbook's front end: a page, and a store in redis behind guestbook.php. */
+/** The guestbook example's frontend: serves the page, and stores messages in Redis through guestbook.php. */
 export const guestbook: Program = async (context) => {
   const started = await serve(context, 80, (exchange) => void answerGuestbook(context, exchange))
   if (!started) return 1
@@ -252,7 +252,7 @@ async function answerGuestbook(context: ProcessContext, exchange: ServerExchange
     (context.env.get('GET_HOSTS_FROM') === 'env' &&
       context.env.get(`${service.toUpperCase().replace('-', '_')}_SERVICE_HOST`)) ||
     service
-  // The Services were renamed in v5.
+  // Version 5 of the guestbook renamed the Redis Services from master/slave to leader/follower.
   const isOld = Number(settingsOf(context).version) < 5
   const leader = hostOf(isOld ? 'redis-master' : 'redis-leader')
   const follower = hostOf(isOld ? 'redis-slave' : 'redis-follower')
@@ -274,11 +274,11 @@ async function answerGuestbook(context: ProcessContext, exchange: ServerExchange
   )
 }
 
-/** httpbin's /get, /status, /headers, /ip, /delay, /post. */
+/** httpbin, with the /get, /status, /headers, /ip, /delay and /post endpoints. */
 export const httpbin: Program = async (context) => {
   const { argv, env } = context
   const { port: own = 80 } = (context.settings ?? {}) as { readonly port?: number }
-  // gunicorn's option, or go-httpbin's.
+  // The listen address comes from gunicorn's `--bind`, or from go-httpbin's `-host`, `-port` and PORT.
   const otherwise = own === 80 ? own : (env.get('PORT') ?? own)
   const listen =
     flagValue(argv, 'b') ??

@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest'
 import type { ContainerConfig } from '../../node/cri.ts'
 import { NodeUnderTest } from '../../node/runtime/testing/node-under-test.ts'
 
-/** Each server with HOST, PORT and DATA for its bind address, port and data directory. */
+/** A server under test. HOST, PORT and DATA are placeholders for its bind address, port and data directory. */
 interface Server {
   readonly image: string
-  /** A script, or the arguments of an image without a shell. */
+  /** The shell script that starts the server, or the container arguments if the image has no shell. */
   readonly start: string | readonly string[]
   readonly ready: string
   readonly unavailable?: string
   readonly badPort?: string
-  /** A file that appears in the data directory, and the line for a read-only one. */
+  /** A file that the server creates in its data directory, and the error it logs if that directory is read-only. */
   readonly data?: readonly [file: string, readOnly: string]
 }
 

@@ -12,8 +12,8 @@ import { apacheBindFailure } from './httpd.ts'
 interface WordPressSettings {
   readonly port: number
   /**
-   * Variable with the title of a site that is set up at the first request; absent: somebody does it on the
-   * installation's page.
+   * Name of the environment variable that holds the site title. If an image has this setting, the site is installed on
+   * the first request; otherwise the user completes the installation page.
    */
   readonly titleFrom: string
 }
@@ -65,7 +65,7 @@ export const wordpress: Program = async (context) => {
   return 0
 }
 
-/** Debian's ports.conf, or Bitnami's variable. */
+/** Returns Apache's listen address, from Bitnami's APACHE_HTTP_PORT_NUMBER or Debian's ports.conf. */
 function listenAddress(context: ProcessContext): string {
   const { port } = settingsOf(context)
   if (port !== undefined) return context.env.get('APACHE_HTTP_PORT_NUMBER') || String(port)
@@ -84,7 +84,7 @@ function escaped(text: string): string {
   return text.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`)
 }
 
-/** The tables of a new site, and its first post. */
+/** Creates the tables and the first post of a new site. */
 async function setUp(session: MysqlClient, title: string): Promise<void> {
   await session.query(
     'CREATE TABLE IF NOT EXISTS wp_options (option_id bigint PRIMARY KEY AUTO_INCREMENT, option_name varchar(191), option_value longtext)',
