@@ -3,10 +3,10 @@ import { parseScript } from './parse.ts'
 import { ShellError, type ShellFlavour, type ShellState } from './state.ts'
 import { power } from '../lib/metered-values.ts'
 
-/** Evaluates $((…)) and ((…)): integers of 64 bits. */
+/** Shell arithmetic, $((…)) and ((…)), on 64-bit integers. */
 export interface ArithmeticHost {
   readonly state: ShellState
-  /** Expands the `$` parts of a word in an expression. */
+  /** Expands the parameters and command substitutions in a word of an expression. */
   expandParts(parts: readonly WordPart[]): Promise<string>
   runSubstitution(
     script: Extract<ArithmeticExpression, { type: 'ArithmeticCommandExpansion' }>['script'],
@@ -155,7 +155,7 @@ async function word(
   return textValue(host, text, depth)
 }
 
-/** Words of an expression carry their `$` unexpanded when the parser found no parts. */
+/** Expands `$` references in an operand that the parser returned as plain text. */
 async function plainText(host: ArithmeticHost, text: string): Promise<string> {
   if (!text.includes('$')) return text
   const command = parse(`: "${text.replace(/"/g, '')}"`).commands[0]?.command
@@ -163,7 +163,7 @@ async function plainText(host: ArithmeticHost, text: string): Promise<string> {
   return argument?.type === 'Word' && argument.parts ? host.expandParts(argument.parts) : text
 }
 
-/** A number, a variable (whose value may be an expression again), or an expression. */
+/** Evaluates an operand: a number, a variable (whose value is evaluated recursively) or an expression. */
 async function textValue(host: ArithmeticHost, given: string, depth: number): Promise<number> {
   const text = given.trim()
   if (text === '') return 0

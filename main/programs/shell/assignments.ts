@@ -43,7 +43,10 @@ export async function assign(shell: Interpreter, assignment: Assignment): Promis
   state.set(name, text)
 }
 
-/** Assignments before a command hold only for it, unless they are `lasting`. Throws ShellError. */
+/**
+ * Runs a command with its prefix assignments (`A=1 command`), which are undone afterwards unless `lasting` is set.
+ * Throws ShellError.
+ */
 export async function withAssignments(
   shell: Interpreter,
   assignments: readonly Assignment[],

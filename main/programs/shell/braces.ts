@@ -49,7 +49,7 @@ function close(text: string, start: number): { end: number; parts: string[] } | 
   return undefined
 }
 
-/** Where quoting that starts at `index` ends; `index` itself when none starts there. */
+/** Returns the index at which the quoted text starting at `index` ends, or `index` if no quoting starts there. */
 function skip(text: string, index: number): number {
   const char = text[index]
   if (char === '\\') return index + 2

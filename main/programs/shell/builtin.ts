@@ -3,10 +3,10 @@ import type { Interpreter } from './interpreter.ts'
 
 /** Types and helpers shared by the shell's builtins. */
 
-/** A command that the shell does itself. `words[0]` is its name. Answers the status. */
+/** A shell builtin. `words[0]` is its name. Returns the exit status. */
 export type Builtin = (shell: Interpreter, words: readonly string[], node?: Command) => Promise<number>
 
-/** Builtins before which assignments last, and whose names functions cannot take. */
+/** POSIX special builtins: prefix assignments persist after them, and functions cannot override them. */
 export const specialBuiltins: ReadonlySet<string> = new Set([
   ':',
   '.',
@@ -28,7 +28,7 @@ export const specialBuiltins: ReadonlySet<string> = new Set([
 
 export const out = (shell: Interpreter, text: string): Promise<void> => shell.context.stdout.write(text)
 
-/** Busybox's shell runs some of its applets as builtins; they complain in their own way, under the shell's name. */
+/** BusyBox applets that ash runs as builtins. Their errors use the applet's format, prefixed with the shell's name. */
 const applets = new Set(['[', '[[', 'echo', 'kill', 'printf', 'test'])
 
 export async function builtinError(

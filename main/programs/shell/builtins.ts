@@ -202,7 +202,7 @@ const test: Builtin = async (shell, words) => {
   }
 }
 
-/** What shells say of words of `test` that make no sense together. */
+/** Returns each shell's error message for a malformed `test` expression. */
 function misplaced(operands: readonly string[], text: string, flavour: 'ash' | 'bash' | 'dash'): string {
   const [first, second] = operands
   if (!/operator expected$|unknown operand$/.test(text) || second === undefined) return text
@@ -234,7 +234,7 @@ const history: Builtin = async (shell, words) => {
   return 0
 }
 
-/** Enough for kubectl's documented set-up: `complete -o default -F __start_kubectl NAME`. */
+/** Supports only the form in kubectl's completion setup: `complete -o default -F __start_kubectl NAME`. */
 const complete: Builtin = async (shell, words) => {
   const [handler = '', ...names] = words.slice(words.indexOf('-F') + 1)
   if (!handler.includes('kubectl')) return builtinError(shell, words, 'only -F __start_kubectl NAME is simulated', 2)

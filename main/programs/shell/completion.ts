@@ -12,11 +12,11 @@ interface Candidate {
   /** The whole word, unquoted. */
   readonly text: string
   readonly label?: string
-  /** More may follow in the same word, so no space is added. */
+  /** The candidate is a prefix, such as a directory name, so no space is appended. */
   readonly partial?: boolean
 }
 
-/** Commands and keywords that another command follows, with their options that take a value. */
+/** Commands and keywords that take another command as their argument, mapped to their options that take a value. */
 const wrappers = new Map<string, readonly string[]>([
   ['sudo', ['-u', '-g']],
   ['watch', ['-n', '--interval']],
@@ -27,7 +27,7 @@ const wrappers = new Map<string, readonly string[]>([
 ])
 /** The bits of cobra's completion directive. */
 const directives = { error: 1, noSpace: 2, noFiles: 4, extensions: 8 }
-/** The prompt takes no keys while kubectl waits for the API server. */
+/** Kept short, because the prompt blocks while kubectl completion waits for the API server. */
 const kubectlTimeoutMs = 2_000
 
 /** Computes the Tab completion at the end of `line`. */

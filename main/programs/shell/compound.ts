@@ -5,7 +5,7 @@ import { matchGlob } from './glob.ts'
 import { readLine } from './input-builtins.ts'
 import type { Interpreter } from './interpreter.ts'
 
-/** if, while, until, for, select and case. */
+/** Compound commands: if, while, until, for, select and case. */
 
 export async function runIf(shell: Interpreter, node: If): Promise<void> {
   if (await shell.condition(node.clause)) return shell.list(node.then)
@@ -17,7 +17,7 @@ export async function runIf(shell: Interpreter, node: If): Promise<void> {
 export async function runWhile(shell: Interpreter, node: While): Promise<void> {
   let status = 0
   for (;;) {
-    // A loop of empty bodies has to take time, too.
+    // Charge CPU time for each iteration, so that a loop with an empty body still advances virtual time.
     const pause = shell.context.work(commandCostMs)
     if (pause) await pause
     let over = false

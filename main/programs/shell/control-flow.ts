@@ -1,7 +1,7 @@
 /** The CPU time of one simple shell command. It ensures that every loop advances virtual time. */
 export const commandCostMs = 0.02
 
-/** How `break`, `continue`, `return` and `exit` travel up through the evaluator. */
+/** Thrown by `break` and `continue` to unwind the interpreter. `return` and `exit` use exceptions in the same way. */
 export class LoopControl extends Error {
   readonly kind: 'break' | 'continue'
   levels: number

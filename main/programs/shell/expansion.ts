@@ -12,12 +12,12 @@ import type { HeapMeter } from '../../node/runtime/processes/budget/heap-meter.t
 import { checkItemCount, checkTextLength } from '../../node/runtime/processes/budget/limits.ts'
 import { spend } from '../../node/runtime/processes/budget/operation.ts'
 
-/** A field being put together: its text, and the same as a pattern in which quoted characters are escaped. */
+/** A field under construction: its text, and the same text as a glob pattern with quoted characters escaped. */
 interface Field {
   text: string
   pattern: string
   glob: boolean
-  /** Quotes make an empty field one that counts. */
+  /** The field is kept even if it is empty, as a quoted empty string is. */
   kept: boolean
 }
 
@@ -26,15 +26,15 @@ interface ExpansionHost {
   readonly context: ProcessContext
   readonly state: ShellState
   readonly position: Position
-  /** $BASH_COMMAND. */
+  /** The value of $BASH_COMMAND. */
   command(): string
   /** Output of a command substitution, without trailing newlines. */
   substitute(script: ParsedScript | undefined): Promise<string>
-  /** A path that leads to the substituted process's output or input. */
+  /** Starts a process substitution and returns the path of its output or input. */
   processSubstitution(script: ParsedScript | undefined, operator: '<' | '>'): string
 }
 
-/** Expands words: parameters, commands, arithmetic, then field splitting and pathnames. */
+/** Word expansion: parameter expansion, command substitution and arithmetic, then field splitting and globbing. */
 export class Expansion implements ArithmeticHost {
   readonly #host: ExpansionHost
   readonly state: ShellState
@@ -44,7 +44,7 @@ export class Expansion implements ArithmeticHost {
     this.state = host.state
   }
 
-  /** A word of a command line: any number of fields. */
+  /** Expands a command-line word into zero or more fields. */
   async fields(word: Word): Promise<string[]> {
     if (!word.parts) return [this.#tilde(word)]
     if (this.state.flavour === 'bash' && word.parts.some((part) => part.type === 'BraceExpansion')) {
@@ -59,7 +59,7 @@ export class Expansion implements ArithmeticHost {
     return this.#expandFields(word)
   }
 
-  /** A word where no splitting happens: assignments, case, redirections, here-strings. */
+  /** Expands a word without field splitting, as in assignments, `case`, redirections and here-strings. */
   async text(word: Word | undefined): Promise<string> {
     if (!word) return ''
     if (!word.parts) return this.#tilde(word)
@@ -71,7 +71,7 @@ export class Expansion implements ArithmeticHost {
     return builder.joined()
   }
 
-  /** A pattern: quoted characters stand for themselves. */
+  /** Expands a word into a glob pattern in which quoted characters match literally. */
   async pattern(word: Word): Promise<string> {
     if (!word.parts) return escapeGlob(word.value)
     const builder = new FieldBuilder(undefined)
@@ -82,9 +82,9 @@ export class Expansion implements ArithmeticHost {
       .join(' ')
   }
 
-  /** The contents of a here-document. */
+  /** Expands the body of a here-document. */
   async document(parts: readonly WordPart[] | undefined, text: string): Promise<string> {
-    // The parser leaves the escapes in a body that has no expansions.
+    // The parser does not remove backslash escapes from a body that has no expansions.
     return parts ? this.expandParts(parts) : text.replace(/\\(?:\n|([$`\\]))/g, '$1')
   }
 
@@ -433,7 +433,7 @@ export class Expansion implements ArithmeticHost {
       }
       found = next
     })
-    // With a slash at the end only directories are meant.
+    // A pattern with a trailing slash matches only directories.
     if (pattern.endsWith('/'))
       found = found
         .filter((path) => safely(() => files.find(this.#host.context.path(path)))?.kind === 'directory')
@@ -479,7 +479,7 @@ class FieldBuilder {
     this.#add('', '', true)
   }
 
-  /** `"$@"` without arguments is no field at all, when nothing else is in the quotes. */
+  /** Drops the current field if it is empty: `"$@"` with no positional parameters expands to zero fields. */
   dropEmptyQuote(): void {
     if (this.#current?.text === '') this.#current = undefined
   }
@@ -491,7 +491,7 @@ class FieldBuilder {
     field.glob = true
   }
 
-  /** The value of an expansion: split at separators unless quoted. */
+  /** Appends the result of an expansion, with IFS field splitting unless it is quoted. */
   value(text: string, quoted: boolean): void {
     if (quoted) {
       this.quoted(text)
@@ -521,7 +521,7 @@ class FieldBuilder {
         }
       } else {
         flush()
-        // Two separators in a row hold an empty field between them.
+        // Two consecutive non-whitespace separators delimit an empty field.
         if (!this.#current && !this.#afterBlank) this.#open().kept = true
         this.split()
         this.#afterBlank = false
@@ -598,7 +598,7 @@ function safely<T>(find: () => T): T | undefined {
   }
 }
 
-/** The parser takes `\xe9` and `\351` for characters, but they are bytes. */
+/** Returns the value of a `$'…'` string. The parser decodes `\xe9` and `\351` as characters, but they denote bytes. */
 function ansiCValue({ text, value }: { readonly text: string; readonly value: string }): string {
   if (!/\\(x[89a-fA-F]|[23][0-7]{2})/.test(text)) return value
   const marked = text.replace(
@@ -630,7 +630,7 @@ function removeSuffix(value: string, pattern: string, longest: boolean): string 
   return value
 }
 
-/** A word as it could be typed again. */
+/** Single-quotes text so that the shell can read it back as one word. */
 export function quoteWord(text: string): string {
   return `'${text.replaceAll("'", "'\\''")}'`
 }

@@ -10,11 +10,11 @@ import { redirect } from './redirections.ts'
 import { scriptText } from './source.ts'
 import { ForkError, type ShellFlavour } from './state.ts'
 
-/** Runs commands that are executables, and `exec`. */
+/** Runs external commands and the `exec` builtin. */
 
 type Descriptors = readonly (OpenFile | undefined)[]
 
-/** With `final`, the shell becomes the command instead of waiting for it. Throws ShellError. */
+/** With `final`, the command replaces the shell process (exec) instead of running as a child. Throws ShellError. */
 export async function runExternal(
   shell: Interpreter,
   node: Command,
@@ -30,7 +30,7 @@ export async function runExternal(
     try {
       return await shell.context.replace(words, withPath(shell, env))
     } catch (error) {
-      // The usual way reports it.
+      // If exec fails, fall through to `runCommand`, which reports the error.
       if (!(error instanceof ExecError)) throw error
     }
   }
@@ -82,7 +82,7 @@ export async function runExec(
     if (!state.interactive) throw new ShellExit(1)
     return
   }
-  // The redirections of exec stay.
+  // The redirections of `exec` are permanent.
   setDescriptors(context, files)
   let command = words.slice(1)
   if (command[0] === '--') command = command.slice(1)
@@ -96,7 +96,7 @@ export async function runExec(
   const env = await environmentFor(shell, assignments)
   try {
     context.cwd = state.get('PWD') ?? context.cwd
-    // What only an interactive shell ignores does not pass to the command.
+    // Reset the signals that the shell ignores only because it is interactive, so the command does not inherit that.
     for (const signal of ['TERM', 'QUIT', 'TSTP'] as const)
       if (!state.ignored.has(signal)) context.onSignal(signal, 'default')
     await context.replace(command, env)
@@ -135,7 +135,7 @@ function setDescriptors({ descriptors }: ProcessContext, files: Descriptors): vo
   for (const file of before) file?.release()
 }
 
-/** The text of a file without a first line that says what runs it. */
+/** Returns the text of a script that has no shebang line, or undefined if the command is not a text file. */
 function plainScript(shell: Interpreter, command: string): string | undefined {
   const path = command.includes('/') ? shell.context.path(command) : shell.context.which(command)
   const inode = path === undefined ? undefined : shell.context.files.find(path)
@@ -144,7 +144,7 @@ function plainScript(shell: Interpreter, command: string): string | undefined {
   return text.slice(0, 80).includes('\0') ? undefined : text
 }
 
-/** Why a command could not be started, as each shell says it. */
+/** Returns each shell's error message for a command that cannot be executed. */
 function execMessage(flavour: ShellFlavour, error: ExecError, command: string): string {
   switch (error.reason) {
     case 'not-found':

@@ -1,8 +1,10 @@
 import type { AndOr, Command, CompoundList, ParsedScript, PipelineNode } from 'unbash'
 import type { ShellFlavour } from './state.ts'
 
-/** A shell that has nothing left to do executes its last command in place. This decides which process is PID 1 of a
- *  container, and so which one gets SIGTERM. */
+/**
+ * A shell can exec its last command instead of forking it. This decides which process is PID 1 of a container, and
+ * therefore which one receives SIGTERM.
+ */
 
 /** The last command of a subshell's body. */
 export function finalCommand(node: PipelineNode | AndOr): Command | undefined {
@@ -10,11 +12,11 @@ export function finalCommand(node: PipelineNode | AndOr): Command | undefined {
   return node.type === 'Command' ? node : undefined
 }
 
-/** The last command of `sh -c`. Debian's dash never executes it in place. */
+/** The last command of `sh -c`, if the shell would exec it. Debian's dash never does. */
 export function finalCommandOfArgument(script: ParsedScript, text: string, flavour: ShellFlavour): Command | undefined {
   const last = flavour === 'dash' ? undefined : lastOf(script, flavour === 'ash')
   if (!last) return undefined
-  // A shell that has not read to the end does not know that the command is the last.
+  // The shell execs a command only if it has already read to the end of the script, so trailing text matters.
   const after = text.slice(script.commands.at(-1)!.end)
   if (flavour === 'ash') return after.includes('\n') ? undefined : last
   const previous = script.commands.at(-2)

@@ -3,8 +3,10 @@ import { describeSignal, signalNumbers } from '../../node/runtime/processes/sign
 import type { Interpreter } from './interpreter.ts'
 import { stateOf, type Job } from './jobs.ts'
 
-/** Waits for a pipeline and returns its statuses. An interactive shell lends it the terminal, and also returns when it
- *  stops. `job` is given if it was one already. */
+/**
+ * Waits for a pipeline and returns its exit statuses. An interactive shell makes it the terminal's foreground process
+ * group, and also returns if it is stopped. `job` is set when an existing job is resumed.
+ */
 export async function waitForeground(
   shell: Interpreter,
   children: readonly ProcessContext[],
@@ -40,7 +42,7 @@ export async function waitForeground(
   return children.map((child) => child.exitCode)
 }
 
-/** Says that a signal ended a command, as shells do. */
+/** Prints the shell's message for a command killed by a signal, such as "Killed". */
 export async function reportSignal(shell: Interpreter, child: ProcessContext, command: string): Promise<void> {
   const { endSignal = 0 } = child
   if (endSignal === 0 || endSignal === signalNumbers.INT || endSignal === signalNumbers.PIPE) return

@@ -60,7 +60,7 @@ export function matchGlob(pattern: string, text: string): boolean {
   }
 }
 
-/** Whether a pattern has anything to expand. */
+/** Whether a pattern contains an unescaped `*`, `?` or `[`. */
 export function isGlob(pattern: string): boolean {
   return /(?:^|[^\\])(?:\\\\)*[*?[]/.test(pattern)
 }

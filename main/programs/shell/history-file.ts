@@ -5,7 +5,7 @@ import type { Interpreter } from './interpreter.ts'
 
 export const historyLimit = 500
 
-/** The words of a command line as they were typed, for `!$` and Alt-. */
+/** Splits a command line into words with their quotes intact, for `!$` and the Alt-. key. */
 export function historyWords(line: string): string[] {
   return line.match(/\d*[<>]+&?[\d-]*|[|&;]+|[()]|(?:\$\([^)]*\)|"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s|&;()<>])+/gs) ?? []
 }
@@ -25,7 +25,7 @@ export function loadHistory(shell: Interpreter): void {
   })
 }
 
-/** Called before the command runs: it may be `reboot`, and other logins share the file. */
+/** Appends a command to $HISTFILE before it runs, because it may be `reboot` and other sessions share the file. */
 export function appendHistory(shell: Interpreter, command: string): void {
   withHistoryFile(shell, (path) =>
     shell.context.files.write(path, recordOf(shell, command), { append: true, mode: 0o600 }),

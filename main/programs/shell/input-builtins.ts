@@ -54,7 +54,7 @@ export const read: Builtin = async (shell, words) => {
   const waiting = timeout ? Promise.race([reading, timeout]) : reading
   let result = await shell.traps.interruptible(waiting)
   try {
-    // bash reads on after a trap.
+    // bash resumes the read after running a trap.
     while (result === undefined && shell.state.flavour === 'bash' && !shell.interrupted) {
       await shell.traps.runPending()
       result = await shell.traps.interruptible(waiting)
@@ -75,11 +75,11 @@ export const read: Builtin = async (shell, words) => {
 
 interface Piece {
   readonly text: string | undefined
-  /** The input ended before the delimiter came. */
+  /** End of input was reached before the delimiter. */
   readonly ended: boolean
 }
 
-/** Reads single bytes, so that the rest stays for other commands. */
+/** Reads one byte at a time, so that the remaining input is left for later commands. */
 class ByteInput {
   readonly #context: Interpreter['context']
   readonly #descriptor: number
@@ -90,7 +90,7 @@ class ByteInput {
     this.#descriptor = descriptor
   }
 
-  /** After a time-out or a signal, a read that is still waiting must take nothing. */
+  /** Called after a timeout or a signal, so that a pending read does not consume input. */
   abandon(): void {
     this.#abandoned = true
   }
@@ -100,7 +100,7 @@ class ByteInput {
   }
 }
 
-/** One line of standard input, without its end; undefined at the end. */
+/** Reads one line of standard input, without its newline. Returns undefined at end of input. */
 export async function readLine(shell: Interpreter): Promise<string | undefined> {
   return (await readUntil(new ByteInput(shell, 0), '\n')).text
 }

@@ -53,21 +53,21 @@ export class Interpreter {
   readonly heap: HeapMeter
   /** Set by Ctrl-C in an interactive shell. */
   interrupted = false
-  /** The text of the simple command that runs or ran last. */
+  /** The source text of the current or most recent simple command. */
   command = ''
-  /** Arguments of the functions that wait for a call to return. */
+  /** The saved positional parameters of each caller on the function call stack. */
   readonly #callers: string[][] = []
   #scripts = 0
-  /** Commands whose failure is being looked at: `set -e` does not count there. */
+  /** Nesting depth of contexts where `set -e` is ignored, such as the condition of an `if`. */
   #guarded = 0
   #depth = 0
   #loops = 0
   #lastSubstitution: number | undefined
-  /** Without job control, `&` shields its commands from the keyboard's signals. */
+  /** Set while starting a `&` command without job control. Such commands ignore SIGINT and SIGQUIT. */
   #startsAsynchronously = false
-  /** A job was stopped inside a loop, which ends there. */
+  /** Set when a job is stopped inside a loop, to break out of the enclosing loops. */
   #leavingLoops = false
-  /** The last command of this process, which may become it instead of waiting for it. */
+  /** The last command of this process, which may be run with exec instead of fork. */
   #final: Command | undefined
   /** Descriptors of process substitutions that the running command uses. */
   readonly #substituted: number[] = []
@@ -99,7 +99,7 @@ export class Interpreter {
     return this.finish()
   }
 
-  /** What is left to do when the shell ends: the EXIT trap. Returns the final status. */
+  /** Runs the EXIT trap and returns the shell's final exit status. */
   async finish(): Promise<number> {
     const { fatal } = this.traps
     this.traps.fatal = undefined
@@ -120,7 +120,7 @@ export class Interpreter {
     else if (!(error instanceof LoopControl)) throw error
   }
 
-  /** Parses and runs a text. `label` is what dash and ash name in its errors. */
+  /** Parses and runs a script. dash and ash include `label` in its error messages. */
   async run(source: Source, label = this.position.label): Promise<void> {
     if (this.#scripts >= callDepthMax) throw new ShellError(`maximum nesting level exceeded (${callDepthMax})`)
     const script = parseScript(source.text)
@@ -149,7 +149,7 @@ export class Interpreter {
     await this.#statements(script.commands)
   }
 
-  /** Writes a message as this shell writes its own. `builtin` is the one that reports it. */
+  /** Prints an error with the shell's usual prefix. `builtin` names the builtin that reports it. */
   printError(text: string, builtin?: string): Promise<void> {
     return this.context.stderr.write(`${this.position.prefix(this.state, builtin)}${text}\n`)
   }
@@ -227,7 +227,7 @@ export class Interpreter {
     if (node.type === 'Command' && this.state.variables.has('PIPESTATUS'))
       this.state.setArray('PIPESTATUS', [String(this.state.status)])
     if (this.state.status === 0 || this.#guarded > 0) return
-    // Compound commands have already had their say inside, except where they are a pipeline of their own.
+    // Skip compound commands such as `if` and `for`: `set -e` and the ERR trap already applied to the commands inside.
     if (
       node.type !== 'Command' &&
       node.type !== 'Pipeline' &&
@@ -290,7 +290,7 @@ export class Interpreter {
     const guarded = this.#guarded
     const loops = this.#loops
     const at = this.position.save()
-    // Ctrl-Z must not stop a command substitution, which is no job.
+    // A command substitution is not a job, so Ctrl-Z must not stop it.
     if (this.state.interactive && !newGroup) state.ignored.add('TSTP')
     if (this.#startsAsynchronously) state.ignored.add('INT').add('QUIT')
     const run = async (context: ProcessContext): Promise<number> => {
@@ -341,7 +341,7 @@ export class Interpreter {
     }
   }
 
-  /** Ends the loops that are running, after the current command. */
+  /** Breaks out of all enclosing loops after the current command. */
   leaveLoops(): void {
     this.#leavingLoops = this.#loops > 0
   }
@@ -388,7 +388,7 @@ export class Interpreter {
     return `/dev/fd/${descriptor}`
   }
 
-  /** Lets go of the ends of process substitutions when their command is over. */
+  /** Closes the descriptors of process substitutions once their command has finished. */
   #closeSubstituted(): void {
     for (const descriptor of this.#substituted.splice(0)) {
       this.context.descriptors[descriptor]?.release()
@@ -403,7 +403,7 @@ export class Interpreter {
     if (node.type === 'Redirected' && node.command.type === 'Subshell')
       return this.#withRedirections(node.redirects, () => this.#last(node.command))
     this.#final = finalCommand(node)
-    // This process is a subshell already.
+    // This process is already a subshell, so `( … )` needs no second fork.
     return node.type === 'Subshell' ? this.list(node.body) : this.#command(node)
   }
 
@@ -459,14 +459,14 @@ export class Interpreter {
     }
   }
 
-  /** bash has names of its own for where a function came from, if that was no file. */
+  /** The source to record for a function definition. Outside a file, bash calls it "main" or "environment". */
   #functionSource(): Source {
     const { source } = this.position
     if (source.file !== undefined || this.state.runsFile) return source
     return { ...source, file: source.kind === 'input' ? 'main' : 'environment' }
   }
 
-  /** Whether a list succeeds; its failure is no error. */
+  /** Runs a list as a condition, with `set -e` suspended, and returns whether it succeeded. */
   async condition(list: CompoundList): Promise<boolean> {
     this.#guarded++
     try {
@@ -480,7 +480,7 @@ export class Interpreter {
   async #simple(node: Command): Promise<void> {
     this.#lastSubstitution = undefined
     this.command = this.#textOf(node)
-    // bash notes the line after it has read one word ahead.
+    // bash records a command's line number after reading one word of lookahead.
     if (this.state.flavour === 'bash') this.position.offset = (node.prefix[0] ?? node.args[0] ?? node.name ?? node).end
     let words: string[]
     try {
@@ -508,7 +508,7 @@ export class Interpreter {
         this.#guard(() => withAssignments(this, assignments, false, () => this.call(defined, words))),
       )
     }
-    // `%1` alone resumes a job.
+    // A job specification used as a command, such as `%1`, is short for `fg %1`.
     if (name.startsWith('%') && this.state.interactive) words.unshift('fg')
     const builtin = builtins.get(words[0]!)
     if (!builtin) {
@@ -520,7 +520,7 @@ export class Interpreter {
       try {
         this.state.status = await builtin(this, words, node)
       } catch (error) {
-        // Only writing fails so: whatever is opened has its own words.
+        // These can only be write errors, because builtins report their own failures to open a file.
         if (!(error instanceof FileError || error instanceof BrokenPipe)) throw error
         await this.printError(`write error: ${error.message}`, this.state.flavour === 'bash' ? name : undefined)
         this.state.status = 1
@@ -554,7 +554,7 @@ export class Interpreter {
     return this.#loops > 0
   }
 
-  /** Runs one round of a loop; false when the loop is to end. */
+  /** Runs one loop iteration. Returns false if the loop must end. */
   async round(body: () => Promise<void>): Promise<boolean> {
     this.#loops++
     try {
@@ -567,7 +567,7 @@ export class Interpreter {
     }
   }
 
-  /** Runs a function. */
+  /** Calls a shell function. */
   async call({ body, source }: ShellFunction, words: readonly string[]): Promise<void> {
     if (this.#depth >= callDepthMax)
       throw new ShellError(`${words[0]}: maximum function nesting level exceeded (${callDepthMax})`)
@@ -609,7 +609,7 @@ export class Interpreter {
     try {
       await run()
     } finally {
-      // A process that has ended meanwhile has already let go of what it had.
+      // If the process has exited in the meantime, its descriptors are already released.
       if (!this.context.ended) {
         for (const file of descriptors) file?.release()
         descriptors.splice(0, descriptors.length, ...before)
@@ -648,8 +648,8 @@ export class Interpreter {
 }
 
 /**
- * Whether a loop goes on after what its body threw: `continue` for this level. Answers false for `break`, and throws on
- * what concerns loops further out, or no loop.
+ * Handles an exception from a loop body. Returns true for `continue` and false for `break`. Rethrows those that target
+ * an outer loop, and all other errors.
  */
 function loopContinues(error: unknown): boolean {
   if (!(error instanceof LoopControl)) throw error

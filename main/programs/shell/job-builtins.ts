@@ -4,9 +4,9 @@ import { reportSignal, waitForeground } from './foreground.ts'
 import type { Interpreter } from './interpreter.ts'
 import type { Job } from './jobs.ts'
 
-/** wait, jobs, fg, bg and disown. */
+/** Job control builtins: wait, jobs, fg, bg and disown. */
 
-/** The job that `%…` names, or the current one. Reports it if there is none. */
+/** Finds the job for a `%…` specification, or the current job. Prints an error if there is none. */
 export async function findJob(shell: Interpreter, words: readonly string[], word?: string): Promise<Job | undefined> {
   const found = shell.jobs.matching(word ?? '%%')
   if (found.length === 1) return found[0]
@@ -21,7 +21,7 @@ export async function findJob(shell: Interpreter, words: readonly string[], word
 
 const failure = (shell: Interpreter): number => (shell.state.flavour === 'bash' ? 1 : 2)
 
-/** Waits until a job ends or, at a prompt, stops. */
+/** Waits until a job exits or, in an interactive shell, stops. */
 async function statusOf({ state }: Interpreter, job: Job): Promise<number> {
   for (const process of job.processes) await (state.interactive ? process.untilStoppedOrEnded() : process.wait())
   if (job.stoppedBy) return 128 + signalNumbers[job.stoppedBy]
@@ -58,7 +58,7 @@ export const wait: Builtin = async (shell, words) => {
     if (!job || state.interactive) continue
     const quiet = state.flavour === 'bash' ? job.last.endSignal === signalNumbers.TERM : given.length === 0
     if (!quiet && !job.awaited) await reportSignal(shell, job.last, job.text)
-    // Its status stays known, for another `wait PID`.
+    // The exit status is kept for a later `wait PID`.
     job.awaited = true
     if (given.length === 0) jobs.remove(job)
   }
@@ -71,7 +71,7 @@ export const jobs: Builtin = async (shell, words) => {
   if (unknown) return builtinError(shell, words, `-${unknown}: invalid option`, 2)
   const named = words.slice(1).filter((word) => !word.startsWith('-'))
   const table = shell.jobs.shown
-  // The user has seen the stopped jobs, so an `exit` that follows is meant.
+  // `jobs` shows the stopped jobs, so bash does not warn about them if the next command is `exit`.
   if (shell.state.flavour === 'bash') shell.jobs.warnedAt = shell.state.commandCount
   let chosen = named.length === 0 ? table.listed().filter((job) => !job.awaited) : []
   for (const word of named) {
@@ -91,7 +91,7 @@ export const jobs: Builtin = async (shell, words) => {
   return 0
 }
 
-/** The job that `fg` or `bg` continues. Reports it if there is none. */
+/** Finds the job that `fg` or `bg` should resume. Prints an error if there is none. */
 async function resumable(shell: Interpreter, words: readonly string[], word?: string): Promise<Job | undefined> {
   const { flavour, interactive } = shell.state
   if (!interactive && flavour === 'bash') return void (await builtinError(shell, words, 'no job control'))
@@ -147,7 +147,7 @@ export const disown: Builtin = async (shell, words) => {
   return 0
 }
 
-/** Whether an interactive shell refuses to exit, as it does once while it has stopped jobs. */
+/** Warns about stopped jobs on the first attempt to exit an interactive shell. Returns true if it must not exit. */
 export async function warnsOfStoppedJobs(shell: Interpreter): Promise<boolean> {
   const { state, jobs: table } = shell
   if (!state.interactive || !table.all.some((job) => job.state === 'stopped')) return false

@@ -2,7 +2,7 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { describeSignal, signalNumbers, type Signal } from '../../node/runtime/processes/signals.ts'
 import type { ShellFlavour } from './state.ts'
 
-/** Scripts may start jobs without end and never ask for them. */
+/** Limits the job table, because a script may start background jobs forever without waiting for them. */
 const jobsMax = 200
 
 /** A pipeline that runs in the background or was stopped. */
@@ -11,13 +11,13 @@ export class Job {
   readonly processes: readonly ProcessContext[]
   /** The command of each process. */
   readonly commands: readonly string[]
-  /** The state that the user was last told of. */
+  /** The state last reported to the user. */
   reported: Job['state'] = 'running'
-  /** Orders the stopped jobs; 0 for one that runs. */
+  /** Sequence number that orders stopped jobs; 0 while the job is running. */
   stopOrder = 0
-  /** The terminal's modes when it stopped. */
+  /** The terminal modes saved when the job stopped. */
   modes: { readonly raw: boolean; readonly echo: boolean } | undefined
-  /** `wait` has returned it. */
+  /** Whether `wait` has returned this job's status. */
   awaited = false
 
   constructor(number: number, processes: readonly ProcessContext[], commands: readonly string[]) {
@@ -54,7 +54,7 @@ export function stateOf(processes: readonly ProcessContext[]): Job['state'] {
 
 export class JobTable {
   readonly all: Job[] = []
-  /** The command at which `exit` last warned of stopped jobs. */
+  /** The shell's command count when `exit` last warned about stopped jobs. */
   warnedAt = -Infinity
   readonly #flavour: ShellFlavour
   #stops = 0
@@ -103,7 +103,7 @@ export class JobTable {
     return this.all.length === 0 && this.#flavour !== 'dash' ? (this.#parent ?? this) : this
   }
 
-  /** The order in which `jobs` lists them. */
+  /** The jobs in the order that `jobs` lists them. */
   listed(): Job[] {
     return this.#flavour === 'bash' ? [...this.all] : this.ranked()
   }
@@ -131,7 +131,7 @@ export class JobTable {
     return `${rows.join('\n')}${tail}\n`
   }
 
-  /** A job that has ended is forgotten once the user was told. */
+  /** Marks jobs as reported to the user, and removes those that have finished. */
   markReported(jobs: readonly Job[]): void {
     for (const job of jobs) {
       job.reported = job.state
@@ -139,7 +139,7 @@ export class JobTable {
     }
   }
 
-  /** What a prompt is preceded by: the jobs that have stopped or ended since the last one. */
+  /** Status lines, printed before a prompt, for the jobs that stopped or finished since the previous prompt. */
   notifications(): string {
     for (const job of this.all) if (job.state === 'running') job.reported = 'running'
     const changed = this.listed().filter((job) => job.state !== job.reported)

@@ -14,7 +14,9 @@ export class KeyReader {
     this.#context = context
   }
 
-  /** Undefined at the end of the input. With `loneEscape`, an Escape that nothing follows at once is a key. */
+  /**
+   * Reads one key, or undefined at end of input. With `loneEscape`, an Escape with no input right after it is a key.
+   */
   async key(loneEscape = false): Promise<string | undefined> {
     let key = await this.character()
     if (key !== escape || (loneEscape && this.#next === this.#characters.length)) return key

@@ -6,13 +6,13 @@ interface Change {
   readonly cursor: number
 }
 
-/** readline undoes typing in runs of this many characters. */
+/** readline groups up to this many typed characters into one undo step. */
 const typedRunMax = 20
 const changesMax = 1_000
 const isWordCharacter = (character: string | undefined): boolean => /[\p{L}\p{N}]/u.test(character ?? '')
 const isBlank = (character: string | undefined): boolean => character === ' ' || character === '\t'
 
-/** A line being edited, with readline's idea of words and its undo list. */
+/** The line being edited, with readline's word boundaries and undo list. */
 export class LineBuffer {
   characters: string[]
   cursor: number
@@ -36,7 +36,7 @@ export class LineBuffer {
     this.cursor = Math.max(0, Math.min(this.length, position))
   }
 
-  /** Returns what was removed, and leaves the cursor after the new text. */
+  /** Replaces a range and moves the cursor after the new text. Returns the removed text. */
   replace(from: number, to: number, text: string, cursorOnUndo = to): string {
     const inserted = [...text]
     const removed = this.#splice(from, to, inserted)
@@ -52,7 +52,7 @@ export class LineBuffer {
     return removed.join('')
   }
 
-  /** With `alone`, an undo takes back only this text. */
+  /** With `alone`, the insertion is its own undo step. */
   insert(text: string, alone = false): void {
     if (alone) this.#runOpen = false
     this.replace(this.cursor, this.cursor, text)
@@ -88,7 +88,7 @@ export class LineBuffer {
     )
   }
 
-  /** Ctrl-W knows only blanks as the ends of words. */
+  /** The start of the previous whitespace-delimited word, for Ctrl-W. */
   blankWordStart(): number {
     return this.#back(this.#back(this.cursor, isBlank), (each) => !isBlank(each))
   }

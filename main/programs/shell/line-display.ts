@@ -22,7 +22,7 @@ export class LineDisplay {
     return this.#cursor.column > 1 && this.#cursor.column < this.#terminal.columns
   }
 
-  /** The cursor is now at the start of an empty row. */
+  /** Call when the terminal's cursor is at the start of an empty row. */
   reset(): void {
     this.#cursor = origin
   }
@@ -37,7 +37,7 @@ export class LineDisplay {
     return '\b \b'
   }
 
-  /** Draws everything again, with the cursor between the two parts. */
+  /** Redraws the prompt and line, and leaves the cursor between `before` and `after`. */
   redraw(before: string, after: string): string {
     const text = `${move(this.#cursor.row, 'A')}\r\x1b[J${before}${after}`
     this.#cursor = this.#advance(origin, before)

@@ -6,14 +6,14 @@ import { LineBuffer } from './line-buffer.ts'
 import { LineDisplay } from './line-display.ts'
 import { commandOf, prefixKey, type LineCommand } from './line-keys.ts'
 
-/** Ctrl-C. */
+/** The user cancelled the line with Ctrl-C. */
 export const lineCancelled = Symbol('cancelled')
-/** Ctrl-D on an empty line, or a hang-up. */
+/** The user pressed Ctrl-D on an empty line, or the terminal hung up. */
 export const endOfInput = Symbol('end of input')
 
 type Outcome = string | typeof lineCancelled | typeof endOfInput
 
-/** What Tab inserts at the cursor, and what it lists when there is nothing to insert. */
+/** The result of Tab completion: text to insert at the cursor, or choices to list if there is nothing to insert. */
 export interface Completion {
   readonly insert: string
   readonly choices: readonly string[]
@@ -21,7 +21,7 @@ export interface Completion {
 
 export interface LineHooks {
   complete?(beforeCursor: string): Promise<Completion>
-  /** Ctrl-X Ctrl-E: the text after the user has changed it in an editor. */
+  /** Handles Ctrl-X Ctrl-E: opens the line in an external editor and returns the edited text. */
   edit?(line: string): Promise<string>
 }
 
@@ -42,15 +42,15 @@ export class LineEditor {
   readonly #history: string[]
   readonly #keys: KeyReader
   readonly #display: LineDisplay
-  /** The latest first. */
+  /** Killed (cut) text, most recent first. */
   readonly #killRing: string[] = []
-  /** Lines by their place in the history, as edited so far. The new line comes after the last. */
+  /** Edited lines by history index. The new line's index is one past the last history entry. */
   readonly #lines = new Map<number, LineBuffer>()
   #place = 0
   #prompt = ''
   #previous: LineCommand | undefined
   #mark = 0
-  /** The last kill command cut something. */
+  /** Whether the last kill command removed any text. */
   #killed = false
   /** The length of the last yank. */
   #yanked = 0
@@ -97,11 +97,14 @@ export class LineEditor {
     return line
   }
 
-  /** Reads the rest of a command that starts with this key, and runs it. Returns an outcome if it ends the line. */
+  /**
+   * Reads the rest of the key sequence that starts with `first` and runs its command. Returns an outcome if that ends
+   * the line.
+   */
   async #handle(first: string | undefined, hooks: LineHooks): Promise<Outcome | undefined> {
     let key = first
     let digits = ''
-    // Alt and a digit start a count.
+    // Alt plus a digit starts a numeric argument (a repeat count).
     while (key !== undefined && /^\p{Cc}?\d$/u.test(key) && (digits !== '' || key.length === 2)) {
       digits += key.at(-1)
       key = await this.#keys.key()
@@ -143,7 +146,7 @@ export class LineEditor {
         await this.#redraw()
         break
       case 'suspend':
-        // A shell ignores it, and a client such as redis-cli stops.
+        // Ctrl-Z: a shell ignores SIGTSTP, but a client such as redis-cli is suspended.
         if (this.#context.ignores('TSTP')) break
         await this.#context.suspend()
         this.#terminal.raw = true
@@ -257,7 +260,7 @@ export class LineEditor {
     this.#line.moveTo(Infinity)
   }
 
-  /** Cuts from the cursor to a position. Successive kills are yanked as one. */
+  /** Kills (cuts) the text between the cursor and `to`. Consecutive kills join into one kill ring entry. */
   #kill(to: number): void {
     const line = this.#line
     const backward = to < line.cursor
@@ -276,7 +279,10 @@ export class LineEditor {
     this.#yanked = [...text].length
   }
 
-  /** Each repetition goes one command further back. A count selects that word instead of the last. */
+  /**
+   * Inserts the previous command's last word. Each repeat goes one command further back, and `count` selects another
+   * word.
+   */
   #yankLastArgument(count: number | undefined): void {
     const repeated = this.#previous === 'yank-last-arg'
     if (repeated && this.#lastArgument.inserted) this.#line.undo()
@@ -287,7 +293,7 @@ export class LineEditor {
     this.#lastArgument = { back, word, inserted: text !== '' }
   }
 
-  /** Incremental search. Returns the key that ended it, or '' if that has no further effect. */
+  /** Incremental history search. Returns the key that ended the search, or '' if that key needs no further handling. */
   async #search(firstStep: 1 | -1): Promise<string | undefined> {
     const start = { place: this.#place, cursor: this.#line.cursor }
     let step = firstStep
@@ -347,7 +353,7 @@ export class LineEditor {
     await this.#redraw()
   }
 
-  /** Writes after the end of the line, wherever the cursor is. */
+  /** Finishes editing: moves the cursor to the end of the line, writes `text` and returns `outcome`. */
   async #leave(text: string, outcome: Outcome): Promise<Outcome> {
     const line = this.#line
     const redrawn = line.cursor < line.length ? this.#display.redraw(this.#prompt + visible(line.text()), '') : ''
@@ -367,7 +373,7 @@ export class LineEditor {
   }
 }
 
-/** Control characters, which Ctrl-V inserts, show as `^X`. */
+/** Renders control characters, which Ctrl-V can insert, in caret notation (`^X`). */
 function visible(text: string): string {
   return text.replace(/[^\n -\uffff]/g, (control) => `^${String.fromCharCode(control.charCodeAt(0) + 64)}`)
 }

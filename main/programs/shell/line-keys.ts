@@ -1,4 +1,4 @@
-/** readline's default (emacs) bindings, by its command names. Alt arrives as Escape and the key. */
+/** readline's default (emacs) key bindings, by command name. Alt+key arrives as Escape followed by the key. */
 const bindings = {
   'accept-line': ['\r', '\n'],
   interrupt: ['\x03'],
@@ -49,7 +49,7 @@ const commands = new Map<string, LineCommand>(
   Object.entries(bindings).flatMap(([command, keys]) => keys.map((key) => [key, command as LineCommand] as const)),
 )
 
-/** Ctrl-X is the first of two keys. */
+/** Ctrl-X, the prefix of two-key sequences. */
 export const prefixKey = '\x18'
 
 export function commandOf(key: string): LineCommand | undefined {

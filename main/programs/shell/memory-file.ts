@@ -1,7 +1,7 @@
 import { encodeBytes } from '../../kernel/byte-text.ts'
 import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
 
-/** A here-document, open for reading. */
+/** A read-only in-memory file, used for here-documents. */
 export function memoryFile(content: string | Uint8Array): OpenFile {
   let bytes: Uint8Array | undefined = typeof content === 'string' ? encodeBytes(content) : content
   return {

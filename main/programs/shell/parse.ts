@@ -16,14 +16,14 @@ export function parseScript(text: string): ParsedScript {
   return script
 }
 
-/** The statements on the lines before the command with a syntax error. A shell has run them when it meets the error. */
+/** Returns the statements on the lines before a syntax error, which a real shell runs before it reports the error. */
 export function statementsBefore(text: string, script: ParsedScript, errorAt: number): readonly Statement[] {
   const starts = script.commands
     .map(({ pos }) => pos)
     .filter(
       (pos, index) => index > 0 && pos <= errorAt && text.slice(script.commands[index - 1]!.end, pos).includes('\n'),
     )
-  // Recovery from the error may have made several statements of one command.
+  // The parser's error recovery may have split one command into several statements, so try several cut points.
   for (const end of [text.lastIndexOf('\n', errorAt - 1) + 1, ...starts.slice(-16).reverse()]) {
     const head = parse(text.slice(0, end))
     if (!head.errors?.length) return head.commands
@@ -31,7 +31,7 @@ export function statementsBefore(text: string, script: ParsedScript, errorAt: nu
   return []
 }
 
-/** Whether what was typed so far goes on in the next line. */
+/** Whether the input so far is an incomplete command that continues on the next line. */
 export function isIncomplete(text: string, script: ParsedScript): boolean {
   if (/(?:^|[^\\])(?:\\\\)*\\$/.test(text.replace(/\n$/, ''))) return true
   const end = text.trimEnd().length
@@ -44,7 +44,7 @@ export function isIncomplete(text: string, script: ParsedScript): boolean {
   return text.includes('<<') && !hereDocumentsClosed(text)
 }
 
-/** A further line is a command of its own, unless a here-document takes it in. */
+/** Appends a `:` line as a probe: it parses as a separate command unless an open here-document consumes it. */
 function hereDocumentsClosed(text: string): boolean {
   const { commands, errors } = parse(`${text}\n:`)
   return Boolean(errors?.length) || (commands.at(-1)?.pos ?? 0) > text.length

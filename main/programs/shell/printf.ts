@@ -1,7 +1,7 @@
 import { byteCharacter, normalizeBytes, splitBytes } from '../../kernel/byte-text.ts'
 import { checkTextLength } from '../../node/runtime/processes/budget/limits.ts'
 
-/** Whose words and habits: a shell's builtin, or GNU's program. */
+/** Selects the error messages and quirks of a shell's builtin printf or of GNU printf. */
 export type PrintfKind = 'bash' | 'dash' | 'ash' | 'gnu'
 
 /** Formats like printf(1), reusing the format while arguments remain. Returns the text and any error messages. */
@@ -183,7 +183,7 @@ const simple: Readonly<Record<string, string>> = {
   "'": "'",
 }
 
-/** The escape that starts at `index`; `end` is its last character; `stop` after \c. */
+/** Decodes the backslash escape at `index`. `end` is the index of its last character, and `stop` is set by `\c`. */
 function unescape(
   text: string,
   index: number,
@@ -204,7 +204,7 @@ function unescape(
   return { text: '\\', end: index, stop: false }
 }
 
-/** What `echo -e` and `printf %b` do with backslashes. */
+/** Decodes backslash escapes as `echo -e` and `printf %b` do. */
 export function unescapeAll(text: string): { readonly text: string; readonly stop: boolean } {
   let result = ''
   for (let index = 0; index < text.length; index++) {

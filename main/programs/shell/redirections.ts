@@ -6,7 +6,7 @@ import type { Interpreter } from './interpreter.ts'
 import { memoryFile } from './memory-file.ts'
 import { ShellError } from './state.ts'
 
-/** Applies redirections to a table of descriptors; false when one failed (and was reported). */
+/** Applies redirections to a descriptor table. If one fails, prints the error and returns false. */
 export async function redirect(
   shell: Interpreter,
   redirects: readonly Redirection[],
@@ -22,7 +22,7 @@ export async function redirect(
   return true
 }
 
-/** One redirection; answers what is wrong with it, undefined when nothing is. */
+/** Applies one redirection. Returns an error message, or undefined on success. */
 async function redirectOne(
   shell: Interpreter,
   redirection: Redirection,
@@ -94,7 +94,7 @@ export function openTarget(
   mode: OpenMode,
   files: readonly (OpenFile | undefined)[] = shell.context.descriptors,
 ): OpenFile {
-  // `2>/dev/stdout` means what the table says at this point, not what the process had before.
+  // Resolve /dev/stdout and the like in the table being built, so that earlier redirections apply.
   const own = { '/dev/stdin': 0, '/dev/stdout': 1, '/dev/stderr': 2 }[path]
   if (own !== undefined && files[own]) return files[own]
   return openPath(shell.context, path, mode)

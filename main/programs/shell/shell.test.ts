@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NodeUnderTest } from '../../node/runtime/testing/node-under-test.ts'
 
-/** Scripts and what they write. Expected values are what ash, dash and bash of real images answer. */
+/** Scripts and their expected output, as printed by ash, dash and bash in real images. */
 type Transcript = readonly [script: string, out: string, code?: number, err?: string]
 
 const transcripts: readonly Transcript[] = [

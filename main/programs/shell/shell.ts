@@ -30,7 +30,7 @@ export const shell: Program = async (context) => {
   }
   const state = new ShellState(flavour, options.name, options.positional, context.pid)
   state.startedAt = context.clock.now()
-  // dash drops what no script could name; the others pass it on.
+  // dash drops environment variables whose names are not valid identifiers; the other shells keep them.
   for (const [name, value] of context.env)
     if (flavour !== 'dash' || /^[A-Za-z_]\w*$/.test(name))
       state.variables.set(name, { value, exported: true, readOnly: false })
@@ -53,7 +53,7 @@ export const shell: Program = async (context) => {
   if (options.command !== undefined) {
     state.runsArgument = true
     interpreter.traps.install()
-    // BusyBox counts these lines from 0.
+    // BusyBox ash numbers the lines of a `-c` script from 0.
     return interpreter.runToEnd({ text: options.command, kind: 'argument', firstLine: flavour === 'ash' ? 0 : 1 })
   }
   if (options.script !== undefined) {
@@ -152,7 +152,10 @@ function flavourOf(context: ProcessContext): ShellFlavour {
   return context.files.find('/bin/busybox') ? 'ash' : 'dash'
 }
 
-/** Commands from a pipe or file: read and run one complete command after the other, so that a command may read on. */
+/**
+ * Runs a script from standard input one complete command at a time, so that a command can read the input that follows
+ * it.
+ */
 async function runFromInput(interpreter: Interpreter): Promise<number> {
   let pending = ''
   let firstLine = 1
@@ -259,17 +262,14 @@ async function runInteractively(context: ProcessContext, interpreter: Interprete
   }
 }
 
-/** Stopped jobs would have no shell left to continue them. */
+/** Exits an interactive shell. Stopped jobs are signalled first, because no shell would be left to resume them. */
 function leave(interpreter: Interpreter): Promise<number> {
   for (const job of interpreter.jobs.all.filter((each) => each.state === 'stopped'))
     for (const signal of ['HUP', 'CONT'] as const) interpreter.context.signalGroup(job.group, signal)
   return interpreter.finish()
 }
 
-/**
- * Puts lines typed before in the place of `!!`, `!$`, `!5`, `!-2` and `!ls`, as bash does; undefined when there is no
- * such line.
- */
+/** bash history expansion of `!!`, `!$`, `!5`, `!-2` and `!ls`. Returns undefined if no history entry matches. */
 function recalled(line: string, history: readonly string[]): string | undefined {
   let missing = false
   const text = line.replace(/'[^']*'|\\.|!(!|\$|-?\d+|[A-Za-z][^\s;|&]*)/g, (whole, event: string | undefined) => {

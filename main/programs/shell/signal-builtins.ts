@@ -7,7 +7,7 @@ import { findJob } from './job-builtins.ts'
 import type { Job } from './jobs.ts'
 import type { Condition } from './traps.ts'
 
-/** trap and kill. */
+/** Signal builtins: trap and kill. */
 
 function parseCondition(shell: Interpreter, word: string): Condition | undefined {
   if (word === '0' || word.toUpperCase() === 'EXIT') return 'EXIT'
@@ -54,7 +54,7 @@ export const trap: Builtin = async (shell, words) => {
 
 const signalNames = Object.keys(signalNumbers)
 
-/** Five in a row, as bash lists them. */
+/** bash's `kill -l` listing, with five signals per row. */
 const bashSignals = (): string =>
   signalNames
     .map(
@@ -63,7 +63,7 @@ const bashSignals = (): string =>
     )
     .join('')
 
-/** Why a signal cannot be sent, as each shell says it, and its status. */
+/** Prints each shell's error message for a signal that cannot be sent, and returns the exit status. */
 function refuseKill(
   shell: Interpreter,
   words: readonly string[],
@@ -101,7 +101,7 @@ function refuseKill(
 export const kill: Builtin = async (shell, words) => {
   const { context } = shell
   let at = 1
-  /** Undefined for signal 0, which only tests for the process. */
+  /** Undefined for signal 0, which only checks that the process exists. */
   let signal: Signal | undefined = 'TERM'
   const first = words[1]
   if (first === '-l' || first === '-L') {
@@ -141,13 +141,13 @@ export const kill: Builtin = async (shell, words) => {
       else if (result === 'denied') status = await builtinError(shell, words, `(${word}) - Operation not permitted`, 1)
     }
   }
-  // A signal to the shell itself arrives before it goes on.
+  // Yield, so that a signal sent to the shell itself is delivered before the next command.
   if (signal) await context.sleep(0)
   return status
 }
 
 function signalJob({ context, state }: Interpreter, job: Job, signal: Signal): void {
-  // bash continues a stopped job, which could not act on these otherwise.
+  // bash also sends SIGCONT to a stopped job, which could not otherwise handle SIGTERM or SIGHUP.
   const wakes = state.flavour === 'bash' && job.state === 'stopped' && (signal === 'TERM' || signal === 'HUP')
   for (const each of wakes ? ([signal, 'CONT'] as const) : [signal]) {
     if (state.interactive) context.signalGroup(job.group, each)

@@ -5,20 +5,22 @@ import type { ShellState } from './state.ts'
 /** The text of a script, and where it came from. */
 export interface Source {
   readonly text: string
-  /** `argument`: of -c. `input`: standard input or the terminal. `file`: read by `.` or `source`. */
+  /**
+   * `argument` is the script of `-c`, `input` is standard input or the terminal, and `file` is read by `.` or `source`.
+   */
   readonly kind: 'argument' | 'script' | 'input' | 'file' | 'eval' | 'trap'
   readonly firstLine: number
-  /** The file that bash names in place of $0. */
+  /** The file name that bash prints in error messages instead of $0. */
   readonly file?: string | undefined
 }
 
-/** Where the shell is, for $LINENO and error messages. */
+/** The shell's current position in a script, for $LINENO and error messages. */
 export class Position {
   source: Source = { text: '', kind: 'input', firstLine: 1 }
   offset = 0
-  /** What dash and ash name in messages while `eval` or `.` runs. */
+  /** The name that dash and ash add to error messages while `eval` or `.` runs. */
   label: string | undefined
-  /** The last line that was counted, since most scripts only move a little between two uses of $LINENO. */
+  /** Caches the last computed line number, so that $LINENO does not rescan the script from the start. */
   #counted = { source: this.source, offset: 0, line: 1 }
 
   get line(): number {
@@ -39,7 +41,7 @@ export class Position {
     return { source: this.source, offset: this.offset, label: this.label }
   }
 
-  /** What precedes an error message. `builtin` is the one that reports it. */
+  /** Returns the prefix of an error message. `builtin` names the builtin that reports it. */
   prefix({ flavour, name, interactive, runsFile }: ShellState, builtin?: string): string {
     const shell = name.replace(/^-/, '')
     if (flavour === 'bash') {

@@ -4,7 +4,7 @@ import { caps } from '../../node/runtime/processes/budget/limits.ts'
 import { spendOnBytes } from '../lib/metered-values.ts'
 import type { Source } from './source.ts'
 
-/** Which shell this one behaves like, where they differ. */
+/** The shell to emulate where ash, dash and bash differ. */
 export type ShellFlavour = 'ash' | 'dash' | 'bash'
 
 export interface Variable {
@@ -63,7 +63,7 @@ function noOptions(): ShellOptions {
 export class ShellState {
   /** Lines typed at the prompt. */
   readonly history: string[]
-  /** Commands whose arguments Tab completes as kubectl's. */
+  /** Command names that use kubectl's Tab completion. */
   readonly completedAsKubectl: Set<string>
   readonly flavour: ShellFlavour
   readonly variables: Map<string, Variable>
@@ -73,29 +73,29 @@ export class ShellState {
   readonly traps: Map<Signal | 'EXIT' | 'ERR', string>
   /** Signals that the shell and its children ignore. */
   readonly ignored: Set<Signal>
-  /** A script cannot trap these. */
+  /** Signals that were ignored when the shell started. A script cannot trap them. */
   readonly ignoredOnEntry: Set<Signal>
-  /** How many functions were running when the ERR trap was set. */
+  /** The function call depth at which the ERR trap was set. */
   errorTrapDepth = 0
-  /** While a trap runs: $? and the command when it began. */
+  /** The values of $? and $BASH_COMMAND from before the running trap; undefined outside a trap. */
   beforeTrap: { readonly status: number; readonly command: string } | undefined
-  /** It was started with a script file, or with -c. */
+  /** `runsFile`: the shell was started with a script file. `runsArgument`: it was started with -c. */
   runsFile: boolean
   runsArgument = false
-  /** Commands entered at the prompt. */
+  /** The number of commands entered at the prompt. */
   commandCount = 0
-  /** $0. */
+  /** The value of $0. */
   name: string
   positional: string[]
-  /** $?. */
+  /** The value of $?, the last exit status. */
   status = 0
-  /** $$: of the outermost shell. */
+  /** The value of $$: the PID of the top-level shell, even in a subshell. */
   readonly pid: number
-  /** $!. */
+  /** The value of $!, the PID of the last background command. */
   backgroundPid: number | undefined
   interactive = false
   startedAt = 0
-  /** Variables hidden by the functions being run, innermost last. */
+  /** For each active function call, the variables that its locals shadow. The innermost call is last. */
   readonly locals: Map<string, Variable | undefined>[] = []
 
   constructor(flavour: ShellFlavour, name: string, positional: string[], pid: number, inherited?: ShellState) {
@@ -109,7 +109,7 @@ export class ShellState {
     this.functions = new Map(inherited?.functions)
     this.aliases = new Map(inherited?.aliases)
     this.options = inherited ? { ...inherited.options } : noOptions()
-    // A subshell forgets what was trapped, but what was ignored stays ignored.
+    // A subshell resets traps, but ignored signals stay ignored.
     this.traps = new Map(
       [...(inherited?.traps ?? [])].filter(
         ([name, action]) => action === '' || (name === 'ERR' && this.options.errtrace),
@@ -129,7 +129,7 @@ export class ShellState {
     return child
   }
 
-  /** What `fork` copies. Strings are shared. */
+  /** The approximate memory that forking a subshell copies. Strings are shared, not copied. */
   get copiedBytes(): number {
     let bytes = 8 * this.positional.length + 256 * this.locals.length
     for (const { value } of this.variables.values())
@@ -201,7 +201,7 @@ export class ShellState {
     else this.variables.set(name, { value: '', exported: true, readOnly: false })
   }
 
-  /** Makes a variable local to the running function; false outside of one. */
+  /** Makes a variable local to the current function. Returns false outside a function. */
   declareLocal(name: string): boolean {
     const scope = this.locals.at(-1)
     if (!scope) return false
@@ -258,7 +258,7 @@ export class ShellError extends Error {
   }
 }
 
-/** The pod may have no more processes. */
+/** Thrown when fork fails because the pod has reached its PID limit. */
 export class ForkError extends ShellError {
   constructor(flavour: ShellFlavour) {
     super(

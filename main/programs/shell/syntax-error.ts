@@ -3,7 +3,9 @@ import { ShellExit } from './control-flow.ts'
 import type { Interpreter } from './interpreter.ts'
 import type { ShellFlavour } from './state.ts'
 
-/** Reports an error in the text that the shell is running. It ends a script; in bash, not from `eval` or `source`. */
+/**
+ * Reports a syntax error, which exits a non-interactive shell. bash continues if the error is in `eval` or `source`.
+ */
 export async function reportSyntaxError(shell: Interpreter, error: ParseError): Promise<void> {
   const { context, state, position } = shell
   const { source } = position
@@ -13,7 +15,7 @@ export async function reportSyntaxError(shell: Interpreter, error: ParseError): 
   position.offset = atEnd ? source.text.length : error.pos
   if (!bash || (state.interactive && source.kind !== 'file')) await shell.printError(text)
   else {
-    // bash ends the last line itself.
+    // bash adds a missing final newline, so it reports an unexpected end of file one line later.
     const line = position.line + (atEnd && !source.text.endsWith('\n') ? 1 : 0)
     const origin = { argument: '-c: ', eval: 'eval: ', trap: 'trap: ' }[source.kind as string] ?? ''
     const prefix = `${state.interactive ? 'bash: ' : ''}${source.file ?? state.name}: ${origin}line ${line}: `
@@ -21,13 +23,13 @@ export async function reportSyntaxError(shell: Interpreter, error: ParseError): 
     const quoted = text.includes('near') ? `${prefix}\`${source.text.slice(start).split('\n', 1)[0]}'\n` : ''
     await context.stderr.write(`${prefix}${text}\n${quoted}`)
   }
-  // After an open quote, bash keeps the status of a command that has failed.
+  // For an unterminated quote, bash keeps the previous exit status if it was nonzero.
   state.status = (text.includes('looking for matching') && state.status) || 2
   const survives = bash && (source.kind === 'eval' || source.kind === 'file' || source.kind === 'trap')
   if (!state.interactive && !survives) throw new ShellExit(state.status)
 }
 
-/** A parse error in the words of each shell. */
+/** Returns each shell's message for a parse error. */
 function syntaxErrorText(error: { readonly message: string }, flavour: ShellFlavour): string {
   const { message } = error
   const token = /unexpected token '(.*)'/.exec(message)?.[1]

@@ -124,7 +124,10 @@ function integerOf(text: string): number {
   return Number(text)
 }
 
-/** The arguments of `test` (without a closing bracket). Throws ShellError with status 2 on nonsense. */
+/**
+ * Evaluates the arguments of `test`, without the closing bracket. Throws ShellError with status 2 if they are
+ * malformed.
+ */
 export function testArguments(
   context: ProcessContext,
   words: readonly string[],
@@ -180,7 +183,7 @@ export function testArguments(
     return first !== ''
   }
   if (words.length === 0) return false
-  // With one to three words the meaning depends on their number alone.
+  // POSIX defines how one to three arguments are parsed by their count.
   if (words.length === 1) return words[0] !== ''
   if (words.length === 2) {
     if (words[0] === '!') return words[1] === ''
@@ -192,7 +195,7 @@ export function testArguments(
   return value
 }
 
-/** `[[ … ]]`. */
+/** Evaluates a `[[ … ]]` conditional expression. */
 export async function evaluateTest(
   context: ProcessContext,
   expansion: Expansion,

@@ -16,7 +16,7 @@ export class Traps {
   readonly #pending: Signal[] = []
   readonly #waiters = new Set<() => void>()
   #waitsForChild = false
-  /** bash got SIGINT while it waited, and leaves the decision to the child. */
+  /** Set when bash receives SIGINT while waiting for a child. It then exits only if the child also dies of SIGINT. */
   #interruptDeferred = false
 
   constructor(shell: Interpreter) {
@@ -27,7 +27,7 @@ export class Traps {
     return this.#pending.length > 0 || this.fatal !== undefined
   }
 
-  /** Whether the shell must outlive its last command. */
+  /** Whether any trap has an action. If so, the shell cannot exec its last command. */
   get hasActions(): boolean {
     return [...this.#shell.state.traps.values()].some((action) => action !== '')
   }
@@ -37,7 +37,7 @@ export class Traps {
     return 128 + signalNumbers[this.fatal ?? this.#pending[0] ?? 'INT']
   }
 
-  /** Sets the process's dispositions from the shell's state. Called at the start and after each change. */
+  /** Sets the process's signal dispositions from the shell's state. Called at startup and after each change. */
   install(): void {
     for (const signal of [...caughtForExit, 'QUIT', 'TSTP'] as const) this.#install(signal)
   }
@@ -64,7 +64,7 @@ export class Traps {
     const caught =
       state.flavour === 'bash'
         ? (state.traps.has('EXIT') && caughtForExit.includes(signal)) || (signal === 'INT' && this.#waitsForChild)
-        : // So Ctrl-C ends `sh -c` even as PID 1.
+        : // Catch SIGINT so that Ctrl-C ends `sh -c` even as PID 1.
           signal === 'INT' && state.runsArgument && context.pid === 1
     context.onSignal(signal, caught ? () => this.#terminate(signal) : 'default')
   }
@@ -114,7 +114,7 @@ export class Traps {
     this.#waitsForChild = true
     this.#install('INT')
     const status = await this.#until(child.wait(), () => this.fatal !== undefined)
-    // A signal that was sent to both is on its way to the handler.
+    // Yield, so that a signal sent to both the child and the shell reaches the shell's handler first.
     if (child.endSignal) await this.#shell.context.sleep(0)
     this.#waitsForChild = false
     this.#install('INT')
@@ -133,7 +133,7 @@ export class Traps {
     }
   }
 
-  /** After a command failed. Functions do not inherit the trap, unless `set -E` says so. */
+  /** Runs the ERR trap after a failed command. Functions inherit the trap only with `set -E`. */
   async runForError(): Promise<void> {
     const { state, position } = this.#shell
     const action = state.traps.get('ERR')

@@ -31,12 +31,12 @@ export const exportNames: Builtin = async (shell, words, node) => {
   return 0
 }
 
-/** An exported name without a value appears in no environment until it is set. */
+/** Marks an unset variable for export. It does not appear in the environment until it is assigned. */
 function exportLater(shell: Interpreter, name: string): void {
   shell.state.variables.set(name, { value: [], exported: true, readOnly: false })
 }
 
-/** Arguments of a declaration: assignments as they were parsed, other words as texts. */
+/** Returns the arguments of a declaration builtin: assignments as parsed nodes, and other words as strings. */
 function arguments_(node: Command | undefined, names: readonly string[]): (Assignment | string)[] {
   const assignments = (node?.args ?? []).filter((argument): argument is Assignment => argument.type === 'Assignment')
   return names.map((name) => {
@@ -45,7 +45,7 @@ function arguments_(node: Command | undefined, names: readonly string[]): (Assig
   })
 }
 
-/** Performs the assignment in an argument; answers the name, or undefined after a complaint. */
+/** Performs the assignment in an argument. Returns the variable's name, or undefined after printing an error. */
 async function declare(
   shell: Interpreter,
   argument: Assignment | string,
