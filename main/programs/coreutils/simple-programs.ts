@@ -8,7 +8,7 @@ import { busyboxBanner } from '../lib/distribution.ts'
 export const trueProgram: Program = () => 0
 export const falseProgram: Program = () => 1
 
-/** Holds a pod's namespaces, or just waits: ends at TERM or INT. */
+/** pause: keeps a pod's namespaces alive by sleeping until SIGTERM or SIGINT. */
 export const pause: Program = async (context) => {
   context.useMemory(524_288)
   await context.untilSignal('INT', 'TERM')
@@ -16,7 +16,10 @@ export const pause: Program = async (context) => {
   return 0
 }
 
-/** An entry script that only becomes its arguments; options alone are meant for the image's own program. */
+/**
+ * An entrypoint script that execs its arguments. If there are none, or they start with an option, it runs the image's
+ * default program.
+ */
 export const execEntrypoint: Program = async (context) => {
   const command = context.argv.slice(1)
   const fallback = (context.settings as { readonly default?: string } | undefined)?.default
@@ -35,7 +38,9 @@ export const su: Program = async (context) => {
   return startOrReport(context, ['sh', ...words])
 }
 
-/** busybox by its own name; as an applet it is that applet (`loadExecutable`). What it can do is in its settings. */
+/**
+ * The `busybox` command itself; `loadExecutable` dispatches applets. The applet list comes from the image's settings.
+ */
 export const busybox: Program = async (context) => {
   const applets = (context.settings as { readonly applets?: readonly string[] } | undefined)?.applets ?? []
   const [command] = context.argv.slice(1)
@@ -83,7 +88,7 @@ export const dpkg: Program = async (context) => {
   return 2
 }
 
-/** Prints a greeting and ends. */
+/** Prints a greeting and exits. */
 export const helloWorld: Program = async (context) => {
   await context.stdout.write(
     '\nHello from Docker!\nThis message shows that your installation appears to be working correctly.\n\nThe container runtime pulled the image, created a container from it, and ran the program that printed this message.\n\n',

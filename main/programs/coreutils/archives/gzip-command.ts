@@ -36,7 +36,7 @@ export const gzip: Program = async (context) => {
   const { flags } = options
   const unpacks = called !== 'gzip' || flags.has('d') || flags.has('t') || flags.has('l')
   const toOutput = called === 'zcat' || flags.has('c')
-  // GNU's gunzip is a script around gzip, and says so.
+  // GNU's gunzip is a wrapper script around gzip, so its errors start with "gzip:".
   const print = (text: string): Promise<void> =>
     busybox ? printError(context, text) : context.stderr.write(`gzip: ${text}\n`)
   let code = 0

@@ -7,7 +7,7 @@ import { joinBytes } from '../../../kernel/bytes.ts'
 
 let crcTable: Uint32Array | undefined
 
-/** The checksum of gzip, zip and Ethernet; `seed`: of what came before. */
+/** CRC-32 as used by gzip, zip and Ethernet. `seed` is the CRC of the preceding data. */
 export function crc32(bytes: Uint8Array, seed = 0): number {
   const table = (crcTable ??= Uint32Array.from({ length: 256 }, (_, byte) => {
     let crc = byte
@@ -21,7 +21,7 @@ export function crc32(bytes: Uint8Array, seed = 0): number {
 
 const storedMax = 0xffff
 
-/** One gzip member, made as its bytes come: `begin`, then `wrap` of each part, then `end`. */
+/** Writes one gzip member incrementally: call `begin`, then `wrap` for each chunk, then `end`. */
 export class GzipWriter {
   #crc = 0
   #length = 0
@@ -58,7 +58,7 @@ export function isGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b
 }
 
-/** The contents of one gzip member; undefined if it is damaged, cut short or holds more than `lengthMax` bytes. */
+/** Decompresses one gzip member. Returns undefined if it is corrupt, truncated or expands past `lengthMax` bytes. */
 export function gunzip(bytes: Uint8Array, lengthMax: number): Uint8Array | undefined {
   if (!isGzip(bytes) || bytes[2] !== 8) return undefined
   const flags = bytes[3]!

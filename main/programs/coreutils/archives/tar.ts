@@ -260,7 +260,10 @@ function entry(context: ProcessContext, name: string, inode: Inode): Uint8Array[
   return content.length > 0 ? [...header, joinBytes([content, padding(content.length)])] : header
 }
 
-/** Yields the members, and an error for each damaged place. After an invalid header it resumes at the next valid one. */
+/**
+ * Yields the archive's members, and an error for each corrupt part. After an invalid header it resumes at the next
+ * valid one.
+ */
 function* membersOrErrors(data: Uint8Array): Generator<TarEntry<MemberType> | TarError> {
   for (let at = 0; at < data.length;) {
     try {
@@ -274,7 +277,7 @@ function* membersOrErrors(data: Uint8Array): Generator<TarEntry<MemberType> | Ta
   }
 }
 
-/** Reports damage, and returns the exit code unless it is fatal. BusyBox stops at any damage. */
+/** Reports a corrupt archive, and returns the exit code unless the error is fatal. In BusyBox it always is. */
 async function reportDamage(context: ProcessContext, { problem }: TarError): Promise<number> {
   const isTruncated = problem === 'truncated-content' || problem === 'truncated-header'
   if (isBusybox(context)) return fail(context, isTruncated ? 'short read' : 'invalid tar header checksum')
@@ -373,7 +376,8 @@ function extract(
     return
   }
   const existing = files.find(path, false)
-  // A workspace file is replaced in one step, so that a failure leaves it.
+  // A workspace file is overwritten in one step instead of being removed first, so that a failed write does not lose
+  // it.
   if (existing && existing.kind !== 'directory' && !inSharedFolder(existing)) files.remove(path)
   if (type === 'symlink') files.symbolicLink(target, path, true)
   else if (type === 'hardlink') files.hardLink(context.path(target), path)

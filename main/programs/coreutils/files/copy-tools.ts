@@ -12,16 +12,16 @@ import { printError, nameOf } from '../../lib/text-input.ts'
 /** Programs that copy, move and link files: cp, mv, ln, install and link. */
 
 interface Copying {
-  /** Mode, owner and time go along. */
+  /** Preserves mode, owner and modification time. */
   readonly preserve: boolean
   readonly verbose: boolean
   readonly symbolic: boolean
   readonly hard: boolean
-  /** May this copy take the place of what is there? */
+  /** Decides whether the copy may overwrite an existing target. */
   readonly replaces: (source: Inode, shown: string, target: string) => Promise<boolean>
 }
 
-/** `shown`: the paths as they were given. */
+/** Copies a file or directory tree. `shown` holds the source and target as the user typed them, for messages. */
 async function copyTree(
   context: ProcessContext,
   inode: Inode,
@@ -81,7 +81,7 @@ interface Destination {
   readonly into: boolean
 }
 
-/** Tells sources from target, or ends the program. */
+/** Splits the operands into sources and a target. Exits the program on a usage error. */
 async function destination(context: ProcessContext, options: ParsedOptions): Promise<Destination> {
   const sources = [...options.operands]
   const given = options.values.get('t')
@@ -102,7 +102,7 @@ async function destination(context: ProcessContext, options: ParsedOptions): Pro
   return { sources, target, into }
 }
 
-/** Puts a program's file at another path: it is then the same program there. */
+/** A copy of a simulated executable still runs the same program. */
 export const cp: Program = async (context) => {
   const options = await readOptions(context, 'rRafpPHnvLdit:u%TslbxΠΡ%', {
     recursive: 'r',
@@ -169,7 +169,7 @@ export const cp: Program = async (context) => {
       const path = context.path(operand)
       const inode = context.files.get(path, !asLinks)
       if (inode.kind === 'directory' && !recursive) throw new FileError('EISDIR', path)
-      // A file that may not be read is refused here, before anything is made.
+      // Check read permission before creating the target.
       if (inode.kind === 'file' && inode.program === undefined && !context.files.permits(inode, 4))
         throw new FileError('EACCES', path)
       const contents = /(?:^|\/)\.\/?$/.test(operand)
@@ -204,7 +204,7 @@ function overwritesItself({ files }: ProcessContext, source: string, target: str
   return source === target || ((follows || there.kind !== 'link') && files.isSameFile(source, target))
 }
 
-/** Something failed and has been reported. */
+/** Signals a failure whose error message has already been printed. */
 class AlreadyReported extends Error {}
 const exitCodeIfReported = (error: unknown): number => {
   if (error instanceof AlreadyReported) return 1
@@ -322,7 +322,7 @@ export const ln: Program = async (context) => {
   ).catch(exitCodeIfReported)
 }
 
-/** link: one more name for a file, and nothing else. */
+/** link: creates one hard link. */
 export const link: Program = async (context) => {
   const [from, to, more] = context.argv.slice(1)
   if (from === undefined || to === undefined || more !== undefined)
@@ -345,7 +345,7 @@ export const link: Program = async (context) => {
   )
 }
 
-/** install: copies with a mode and an owner of their own, or makes directories. */
+/** install: copies files and sets their mode and owner, or creates directories. */
 export const install: Program = async (context) => {
   const options = await readOptions(context, 'cdDm:o:g:psvt:T', {
     directory: 'd',

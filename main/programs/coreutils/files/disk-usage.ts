@@ -76,7 +76,7 @@ interface Column {
   readonly title: string
   readonly cells: readonly string[]
   readonly left: boolean
-  /** What GNU makes it at least. */
+  /** The column's minimum width in GNU df. */
   readonly least: number
 }
 
@@ -103,7 +103,7 @@ export const df: Program = async (context) => {
   const rows = [['/', root] as const, ...context.files.mounts].flatMap(([path, { type, device, medium }]) => {
     if (type === 'proc' || type === 'sysfs' || type === 'cgroup2') return []
     if ((values.has('t') && values.get('t') !== type) || (values.has('x') && values.get('x') === type)) return []
-    // /dev is as small as runtimes make it; its files take nothing.
+    // A mount without a backing medium, such as /dev, shows as empty and 64 MiB, the size that container runtimes use.
     const { capacityBytes, usedBytes } = (type === 'tmpfs' ? medium : (medium ?? root.medium)) ?? {
       capacityBytes: 64 * 1_048_576,
       usedBytes: 0,
@@ -150,7 +150,7 @@ export const df: Program = async (context) => {
           : unit === 1024 ** 3
             ? '1G'
             : String(unit)
-  // A file takes one inode of those that the disk was made with.
+  // Inode counts are estimated from sizes. The total uses ext4's default of one inode per 16 KiB.
   const inodes = chosen.map((row) => ({
     ...row,
     total: Math.round(row.total / 16_384),

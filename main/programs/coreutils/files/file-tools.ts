@@ -169,7 +169,7 @@ export const rm: Program = async (context) => {
   })
 }
 
-/** All has been said already. */
+/** Signals a failure that needs no further error message. */
 class SilentFailure extends Error {}
 
 export const unlink: Program = async (context) => {
@@ -271,7 +271,7 @@ export const truncate: Program = async (context) => {
   )
 }
 
-/** A path from one directory to another. */
+/** The relative path from directory `from` to `to`. */
 export function relativePath(from: string, to: string): string {
   const [a, b] = [from, to].map((path) => path.split('/').filter((part) => part !== ''))
   let shared = 0
@@ -282,7 +282,7 @@ export function relativePath(from: string, to: string): string {
 export const readlink: Program = async (context) => {
   const busybox = isBusybox(context)
   const real = nameOf(context) === 'realpath'
-  // Busybox's realpath takes everything for a path.
+  // BusyBox's realpath has no options and treats every argument as a path.
   const options =
     busybox && real
       ? { flags: new Set<string>(), values: new Map<string, string>(), operands: context.argv.slice(1) }
@@ -400,7 +400,7 @@ export const mktemp: Program = async (context) => {
   return 0
 }
 
-/** shred: other bytes in place of a file's own, and then, with -u, nothing. */
+/** shred: overwrites a file's contents and, with -u, removes the file. */
 export const shred: Program = async (context) => {
   const options = await readOptions(context, 'fuzn:vxs:', {
     force: 'f',

@@ -35,7 +35,7 @@ const gnuOnly = new Set(
   '-printf -ls -readable -writable -newermt -cmin -fprint -nouser -nogroup -regextype -used'.split(' '),
 )
 
-/** What find stops at: nothing more is visited. */
+/** Thrown by `-quit` to stop the traversal. */
 class Quit extends Error {}
 
 /** find, with the common tests and actions. `-exec … +` runs once at the end. */
@@ -405,7 +405,7 @@ async function execute(context: ProcessContext, command: readonly string[]): Pro
   }
 }
 
-/** `-printf` of GNU. */
+/** Formats a file for GNU find's `-printf`. */
 function printed(context: ProcessContext, format: string, { path, absolute, inode, depth, start }: Candidate): string {
   const name = path.split('/').at(-1)!
   const fields: Readonly<Record<string, string | number>> = {

@@ -162,12 +162,12 @@ export function sizeOfInode(inode: Inode): number {
   return inode.kind === 'directory' ? 4096 : 0
 }
 
-/** What it takes on a disk, in KiB. */
+/** Disk usage in KiB. */
 function blocksOf(inode: Inode): number {
   return inode.kind === 'file' ? Math.ceil(inode.size / 4096) * 4 : inode.kind === 'directory' ? 4 : 0
 }
 
-/** `drwxr-xr-x`. */
+/** Formats a file's type and mode, such as `drwxr-xr-x`. */
 export function modeText(inode: Inode): string {
   let text: string =
     inode.kind === 'device' && inode.fifo
@@ -188,7 +188,7 @@ export function modeText(inode: Inode): string {
   return text
 }
 
-/** Names of users and groups from the container's files. */
+/** Looks up a user or group name in the container's /etc/passwd or /etc/group. */
 export function accountName(context: ProcessContext, file: '/etc/passwd' | '/etc/group', id: number): string {
   try {
     for (const line of context.files.readText(file).split('\n')) {
@@ -196,12 +196,12 @@ export function accountName(context: ProcessContext, file: '/etc/passwd' | '/etc
       if (fields[2] === String(id)) return fields[0]!
     }
   } catch {
-    // Without the file there are only numbers.
+    // If the file cannot be read, fall back to the numeric ID.
   }
   return String(id)
 }
 
-/** How many names a file has: a directory's are its own, `.`, and the `..` of those below. */
+/** The hard link count. For a directory, it counts its name, its `.` and each subdirectory's `..`. */
 export function linksOf(inode: Inode): number {
   if (inode.kind !== 'directory') return 1
   let links = 2
@@ -209,7 +209,7 @@ export function linksOf(inode: Inode): number {
   return links
 }
 
-/** The colours that `ls --color` gives. */
+/** Colours a file name as `ls --color` does. */
 function coloured(name: string, inode: Inode, busybox: boolean): string {
   const kind =
     inode.kind === 'directory'
@@ -367,7 +367,7 @@ interface Name {
   readonly width: number
 }
 
-/** Busybox's columns: all as wide as the widest. */
+/** BusyBox's column layout: every column is as wide as the longest name. */
 function evenColumns(names: readonly Name[], width: number, across: boolean): string {
   const wide = Math.max(...names.map((name) => name.width)) + 2
   const columns = Math.max(1, Math.floor(width / wide))
@@ -382,7 +382,7 @@ function evenColumns(names: readonly Name[], width: number, across: boolean): st
   return text
 }
 
-/** GNU's columns: as many as fit when each is as wide as it needs; tabs where they reach. */
+/** GNU's column layout: as many variable-width columns as fit, padded with tabs where possible. */
 function fittedColumns(names: readonly Name[], width: number, across: boolean): string {
   let best = { columns: 1, rows: names.length, widths: [0] }
   for (let columns = Math.min(names.length, Math.max(1, Math.floor(width / 3))); columns > 1; columns--) {
@@ -423,7 +423,7 @@ function fittedColumns(names: readonly Name[], width: number, across: boolean): 
   return text
 }
 
-/** A number that stays the same for a path. */
+/** A stable inode number, derived from a hash of the path. */
 export function inodeNumber(path: string): number {
   let hash = 17
   for (let index = 0; index < path.length; index++) hash = (Math.imul(hash, 31) + path.charCodeAt(index)) >>> 0

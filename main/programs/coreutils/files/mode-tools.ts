@@ -8,7 +8,7 @@ import { nameOf } from '../../lib/text-input.ts'
 
 /** File permission and ownership tools: chmod, chown and chgrp. */
 
-/** Works out `755`, `u+x`, `a=rw`, `g=u` against a mode. NaN when it is none. */
+/** Applies an octal or symbolic mode (`755`, `u+x`, `a=rw`, `g=u`) to `mode`. Returns NaN if it is invalid. */
 export function changedMode(text: string, mode: number, directory = false): number {
   if (/^[0-7]{1,5}$/.test(text)) return parseInt(text, 8)
   let result = mode
@@ -100,7 +100,7 @@ export const chmod: Program = async (context) => {
   return code
 }
 
-/** The number of an account; NaN when there is none of that name. */
+/** Resolves a user or group name to its ID. Returns NaN if it is unknown. */
 function accountNumber(context: ProcessContext, file: '/etc/passwd' | '/etc/group', name: string): number {
   if (/^\d+$/.test(name)) return Number(name)
   const line = context.files.exists(file)

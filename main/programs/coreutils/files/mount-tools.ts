@@ -117,7 +117,7 @@ export const umount: Program = async (context) => {
   return code
 }
 
-/** Makes files into block devices (-f), takes them back (-d), reads their new size (-c), or lists them. */
+/** losetup: attaches a file to a loop device (-f), detaches it (-d), refreshes its size (-c), or lists loop devices. */
 export const losetup: Program = async (context) => {
   const options = await readOptions(context, 'facdjPrv', {
     find: 'f',
@@ -141,7 +141,7 @@ export const losetup: Program = async (context) => {
     files.remove(operand)
     return 0
   }
-  // A device is as large as its file at any time.
+  // -c is a no-op, because a simulated loop device always has the size of its backing file.
   if (options.flags.has('c')) return 0
   if (!options.flags.has('f')) {
     const rows = loops.map(
@@ -167,7 +167,7 @@ export const losetup: Program = async (context) => {
   return 0
 }
 
-/** mkfs, mkfs.ext4 …: an empty file system on a device. */
+/** mkfs, mkfs.ext4 and similar: create an empty file system on a device. */
 export const mkfs: Program = async (context) => {
   const options = await readOptions(context, 't:FqL:m:b:', { type: 't' })
   if (!options) return 1

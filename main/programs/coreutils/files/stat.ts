@@ -124,7 +124,7 @@ export const stat: Program = async (context) => {
   )
 }
 
-/** What `stat -f` tells of the file system below a path. */
+/** The `stat -f` information for the file system that contains a path. */
 async function fileSystem(
   context: ProcessContext,
   path: string,

@@ -31,9 +31,9 @@ interface Entry {
   readonly name: string
   readonly path: string
   readonly inode: Inode
-  /** Links are followed for this. */
+  /** The inode after following symbolic links. */
   readonly target: Inode | undefined
-  /** Undefined: it cannot be read. */
+  /** Undefined if the directory cannot be read. */
   readonly children: readonly Entry[] | undefined
 }
 

@@ -39,7 +39,7 @@ function includes(field: string, value: number, least: number, most: number, wor
   })
 }
 
-/** The command of a line of a crontab if it is due in this minute. */
+/** Returns the command of a crontab line if it is due in this minute. */
 function dueCommand(line: string, time: Date): string | undefined {
   const text = line.trim().replace(/^@\w+/, (name) => nicknames[name] ?? name)
   const found = /^(\S+)\s+(\S+)\s+(\S+)\s+(\S+)\s+(\S+)\s+(.*)$/.exec(text)
@@ -55,7 +55,7 @@ function dueCommand(line: string, time: Date): string | undefined {
     includes(day, time.getUTCDate(), 1, 31),
     includes(weekday, time.getUTCDay(), 0, 7, dayNames),
   ]
-  // With both given, either will do.
+  // If both day of month and day of week are restricted, cron runs the job when either matches.
   return (day !== '*' && weekday !== '*' ? byDay || byWeekday : byDay && byWeekday) ? command : undefined
 }
 

@@ -23,7 +23,7 @@ const reasonText = (reason: string): string =>
       ? 'Exec format error'
       : 'Permission denied'
 
-/** Becomes another command, or says why not. */
+/** Replaces this process with a command (exec), or prints why that failed. */
 export async function startOrReport(
   context: ProcessContext,
   command: readonly string[],
@@ -156,7 +156,7 @@ export const timeout: Program = async (context) => {
     )
     return error.reason === 'not-found' ? 127 : 126
   }
-  // GNU's signals its whole process group, so that what the command has started ends too.
+  // GNU timeout signals its whole process group, so the command's children are terminated too.
   const pass = (sent: Signal): void => {
     const pids = busybox || flags.has('f') ? [child.pid] : withDescendants(context, child.pid)
     for (const each of [sent, 'CONT'] as const) for (const pid of pids) context.find(pid)?.kill(each)
@@ -186,7 +186,7 @@ export const timeout: Program = async (context) => {
   const code = await child.wait()
   for (const timer of timers) timer.cancel()
   if (!timedOut) return code
-  // Busybox's becomes the command, and a signal ends it as any other.
+  // BusyBox timeout execs the command, so the caller must see this process die of the signal.
   if (busybox && child.endSignal) {
     context.onSignal(signal, 'default')
     context.kill(killed ? 'KILL' : signal)
@@ -222,8 +222,7 @@ export const time: Program = async (context) => {
 }
 
 /**
- * taskset, chrt and ionice: how a process is scheduled. Machines give every process the same, so only the words are
- * real.
+ * taskset, chrt and ionice. Their arguments are accepted but have no effect, because all processes are scheduled alike.
  */
 export const scheduling: Program = async (context) => {
   const name = nameOf(context)
@@ -282,7 +281,7 @@ export const scheduling: Program = async (context) => {
 
 const locks = new WeakMap<object, Promise<void>>()
 
-/** flock: one command at a time on a file. The lock is on the file itself, whatever paths lead to it. */
+/** flock: runs a command while holding a file lock. The lock is on the inode, so all paths to the file share it. */
 export const flock: Program = async (context) => {
   const options = await readOptions(
     context,
@@ -304,7 +303,7 @@ export const flock: Program = async (context) => {
   if (path === undefined) return usageError(context, 'requires file descriptor, file or directory')
   if (command[0] === '-c') command.splice(0, 2, 'sh', '-c', command[1] ?? '')
   const shell = options.values.get('c')
-  // A lock on a descriptor of the shell ends with the shell; who takes it there has it at once.
+  // Locking a descriptor (`flock 9`) is not simulated and always succeeds immediately.
   if (command.length === 0 && shell === undefined)
     return /^\d+$/.test(path) ? 0 : usageError(context, 'requires file descriptor, file or directory')
   let inode: object
@@ -352,7 +351,7 @@ export const flock: Program = async (context) => {
   }
 }
 
-/** run-parts: the executables of a directory, in order. */
+/** run-parts: runs the executables in a directory, in order. */
 export const runParts: Program = async (context) => {
   const busybox = isBusybox(context)
   const options = await readOptions(context, 'a:u:vtlr:', {
@@ -409,7 +408,7 @@ export const stdbuf: Program = async (context) => {
       )
 }
 
-/** kill as a program: busybox's, or that of procps. */
+/** The standalone kill program of BusyBox or procps, as opposed to the shell builtin. */
 export const kill: Program = async (context) => {
   const busybox = isBusybox(context)
   const words = context.argv.slice(1)

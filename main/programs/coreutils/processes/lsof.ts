@@ -20,7 +20,7 @@ function openOf(context: ProcessContext, pid: number): { readonly descriptor: st
     for (const number of context.files.list(`/proc/${pid}/fd`))
       found.push({ descriptor: number, path: linkOf(`/proc/${pid}/fd/${number}`) ?? '' })
   } catch {
-    // A process that has ended has nothing open.
+    // The process has exited, so it has no open files.
   }
   return found
 }

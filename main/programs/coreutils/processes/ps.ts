@@ -16,7 +16,7 @@ interface PsColumn {
 const nameOfEntry = (entry: ProcessEntry): string => (entry.command[0] ?? '').split('/').at(-1)!.replace(/^-/, '')
 const kib = (bytes: number): string => String(Math.round(bytes / 1024))
 
-/** What `-o` can show: procps' title, width and side. */
+/** The columns of `ps -o`, with the header, width and alignment that procps uses. */
 const psColumns: Readonly<Record<string, PsColumn>> = {
   pid: { title: 'PID', width: 7, right: true, of: (entry) => String(entry.pid) },
   ppid: { title: 'PPID', width: 7, right: true, of: (entry) => String(entry.parentPid) },
@@ -280,7 +280,7 @@ function startTime(entry: ProcessEntry): string {
   return new Date(entry.startedAt).toISOString().slice(11, 16)
 }
 
-/** top: one page in batch mode, or one every few seconds until interrupted. */
+/** top: prints one screen in batch mode, or refreshes every few seconds until interrupted. */
 export const top: Program = async (context) => {
   const words = context.argv.slice(1)
   const batch = words.some((word) => /^-\w*b/.test(word))
@@ -311,7 +311,7 @@ export const top: Program = async (context) => {
   return 0
 }
 
-/** One page of procps' top. */
+/** Renders one screen of procps top. */
 function procpsPage(context: ProcessContext, entries: readonly ProcessEntry[]): string {
   const now = context.clock.now()
   const mib = (bytes: number): string => (bytes / 1_048_576).toFixed(1).padStart(8)
@@ -333,7 +333,7 @@ ${rows.join('\n')}
 `
 }
 
-/** pgrep, pkill, pidof and killall: processes by their names. */
+/** pgrep, pkill, pidof and killall: find or signal processes by name. */
 export const processesByName: Program = async (context) => {
   const name = nameOf(context)
   const words = context.argv.slice(1)

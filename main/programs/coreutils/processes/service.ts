@@ -7,10 +7,10 @@ import type { Signal } from '../../../node/runtime/processes/signals.ts'
 interface ServiceSettings {
   /** Ports that accept connections. */
   readonly ports?: readonly number[]
-  /** Lines on standard output when it is up; `${port}`-like names stand for environment variables. */
+  /** Lines printed to standard output once it has started. `${name}` expands to an environment variable. */
   readonly says?: readonly string[]
   readonly saysOnError?: readonly string[]
-  /** Time until it listens. */
+  /** The startup delay before it listens. */
   readonly startMs?: number
   readonly memoryMiB?: number
   readonly loadMillicores?: number
@@ -20,9 +20,9 @@ interface ServiceSettings {
   readonly stopSignals?: readonly Signal[]
   /** Time from the signal to the exit. */
   readonly stopMs?: number
-  /** Environment variables of which one must be set; else it says this and exits 1. */
+  /** At least one variable in `anyOf` must be set. Otherwise the server prints `orElse` and exits with 1. */
   readonly requires?: { readonly anyOf: readonly string[]; readonly orElse: readonly string[] }
-  /** HTTP answers by path; `*` for all others. Ports then speak HTTP. */
+  /** HTTP responses by path, with `*` as the fallback. If set, the ports serve HTTP. */
   readonly http?: Readonly<Record<string, { readonly status?: number; readonly type?: string; readonly body?: string }>>
 }
 

@@ -45,7 +45,7 @@ export const stress: Program = async (context) => {
       context.fork(
         async (worker) => {
           worker.load(millicores)
-          // Memory fills up page by page: a limit is met on the way, not at the first step.
+          // Allocate in steps, so that a memory limit is reached gradually instead of at once.
           for (let filled = 0; filled < memory;) {
             filled = Math.min(memory, filled + 64 * mebibyte)
             worker.useMemory(mebibyte + filled)

@@ -13,7 +13,7 @@ export class TopKeys {
     void this.#read(terminal)
   }
 
-  /** Ends early at a key. */
+  /** Waits for `delayMs`, or until a key is pressed. */
   pause(delayMs: number): Promise<void> {
     if (this.quit) return Promise.resolve()
     return new Promise((resolve) => {

@@ -3,7 +3,7 @@ import { ExecError, type Program } from '../../../node/runtime/processes/program
 import { fail, isBusybox } from '../../lib/distribution.ts'
 import { printError, openInput, readText } from '../../lib/text-input.ts'
 
-/** Splits as a shell would: blanks part, quotes and backslashes join. Undefined, or which quote has no end. */
+/** Splits input on whitespace, honouring quotes and backslashes. `open` is set if a quote is unterminated. */
 function quotedWords(text: string): { readonly words: string[]; readonly open?: string } {
   const words: string[] = []
   let word: string | undefined

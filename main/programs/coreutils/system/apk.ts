@@ -19,7 +19,7 @@ const debianNames: ReadonlyMap<string, string> = new Map([
 
 /** Undefined for a package that is not simulated. */
 function executables(name: string): ReturnType<typeof executablesOf> | undefined {
-  // Debian has it from the start, so the catalogue has no package for it.
+  // bash is preinstalled on Debian, so the package catalogue has no entry for it.
   if (name === 'bash') return [['/bin/bash', new FileInode('', { program: 'bash' })]]
   const needed = withDependencies([debianNames.get(name) ?? name])
   return 'unknown' in needed ? undefined : needed.flatMap(executablesOf)

@@ -4,7 +4,7 @@ import { linesOf } from '../../lib/text-input.ts'
 
 const lists = '/var/lib/apt/lists'
 const updateMs = 1_500
-/** How long a package takes to come and to be set up. */
+/** The time to download and install one package. */
 const packageMs = 150
 
 interface Mirror {

@@ -19,10 +19,10 @@ const months = [
 const days = ['Su', 'Mo', 'Tu', 'We', 'Th', 'Fr', 'Sa']
 const width = 20
 
-/** Julian until September 1752, as the British had it. */
+/** Uses the Julian calendar until September 1752, when Britain adopted the Gregorian calendar. */
 const isLeap = (year: number): boolean => year % 4 === 0 && (year <= 1752 || year % 100 !== 0 || year % 400 === 0)
 
-/** Day of the week of a month's first. */
+/** The weekday of the first day of a month. */
 function firstDay(year: number, month: number): number {
   if (year > 1752 || (year === 1752 && month > 8)) return new Date(Date.UTC(year, month, 1)).getUTCDay()
   let day = 6 + (year - 1) + Math.floor((year - 1) / 4)

@@ -12,7 +12,7 @@ const isoPatterns: Readonly<Record<string, string>> = {
   ns: '%Y-%m-%dT%H:%M:%S,%N%:z',
 }
 
-/** Reads a date by a pattern of strptime, as `busybox date -D` does; NaN when it does not fit. */
+/** Parses a date with a strptime format, as `busybox date -D` does. Returns NaN if it does not match. */
 function dateBy(pattern: string, text: string): number {
   const order: string[] = []
   const sources: Readonly<Record<string, string>> = {
@@ -105,7 +105,7 @@ export const date: Program = async (context) => {
   }
   if (values.has('s') || others.length > 0) {
     const reason = context.files.can('SYS_TIME') ? 'permitted, but not simulated' : 'Operation not permitted'
-    // Containers may not set their machine's clock; the date that was asked for is shown all the same.
+    // A container cannot set the node's clock. As in the real tool, the requested date is still printed.
     await context.stderr.write(`${context.argv[0]}: ${busybox ? "can't set date" : 'cannot set date'}: ${reason}\n`)
     if (others.length > 0) time = parseBusyboxDate(others[0]!, now, zone)
   }
@@ -125,7 +125,7 @@ export const date: Program = async (context) => {
           : flags.has('R')
             ? '%a, %d %b %Y %H:%M:%S %z'
             : '%a %b %e %H:%M:%S %Z %Y'
-  // Busybox knows no nanoseconds.
+  // BusyBox does not support %N (nanoseconds).
   await context.stdout.write(`${formatDate(busybox ? pattern.replace(/%\d*N/g, '') : pattern, time, zone)}\n`)
   return values.has('s') || others.length > 0 ? 1 : 0
 }

@@ -66,7 +66,7 @@ export const id: Program = async (context) => {
   else if (flags.has('G'))
     await context.stdout.write(`${groups.map((each) => (flags.has('n') ? groupName(each) : each)).join(' ')}\n`)
   else {
-    // Busybox tells groups only when there are others than the user's own.
+    // BusyBox prints `groups=` only if the process has supplementary groups.
     const shown =
       isBusybox(context) && operands.length === 0 && groups.length < 2
         ? ''
@@ -76,7 +76,7 @@ export const id: Program = async (context) => {
   return 0
 }
 
-/** What the files of accounts say of a user. */
+/** Looks up a user in the container's account files. */
 function lookUpAccount(
   context: ProcessContext,
   name: string,
@@ -290,5 +290,5 @@ export const which: Program = async (context) => {
   return code
 }
 
-/** dmesg, sync and others that have nothing to say. */
+/** A no-op that succeeds, for dmesg, sync and similar commands. */
 export const silent: Program = () => 0

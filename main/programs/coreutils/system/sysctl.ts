@@ -50,7 +50,7 @@ export const sysctl: Program = async (context) => {
   return code
 }
 
-/** In the order in which they apply. Of files with one name, the one in /etc wins. */
+/** The sysctl configuration files, in the order they apply. A file in /etc overrides others with the same name. */
 function systemFiles({ files }: ProcessContext): string[] {
   const byName = new Map<string, string>()
   for (const folder of ['/usr/lib/sysctl.d', '/run/sysctl.d', '/etc/sysctl.d'])

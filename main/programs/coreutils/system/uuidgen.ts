@@ -15,14 +15,14 @@ Print a new UUID.
   -s, --sha1             hash the name with SHA-1
 `
 const longOptions = { random: 'r', time: 't', namespace: 'n', name: 'N', md5: 'm', sha1: 's', help: 'h', version: 'V' }
-/** RFC 9562, section 6.6. */
+/** The predefined namespace UUIDs of RFC 9562, section 6.6. */
 const namespaces = new Map(
   Object.entries({ '@dns': 0, '@url': 1, '@oid': 2, '@x500': 4 }).map(([name, digit]) => [
     name,
     `6ba7b81${digit}-9dad-11d1-80b4-00c04fd430c8`,
   ]),
 )
-/** From 1582-10-15 to 1970. */
+/** Milliseconds from the UUID epoch (1582-10-15) to the Unix epoch. */
 const gregorianMs = 12_219_292_800_000n
 
 function formatted(hex: string, version: number): string {

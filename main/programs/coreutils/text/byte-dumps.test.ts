@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NodeUnderTest } from '../../../node/runtime/testing/node-under-test.ts'
 
-/** What the real programs print (util-linux 2.38, coreutils 9.1, xxd 2022-01-14). */
+/** Output of the real programs (util-linux 2.38, coreutils 9.1, xxd 2022-01-14). */
 const real: readonly (readonly [command: string, output: string])[] = [
   [
     'hexdump dump.bin',

@@ -9,7 +9,9 @@ import { checkItemCount } from '../../../node/runtime/processes/budget/limits.ts
 const hex = (value: number, width: number): string => value.toString(16).padStart(width, '0')
 const printable = (byte: number): string => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.')
 
-/** The bytes of all inputs between `skip` and `skip + count`, and no byte more is read: /dev/urandom has no end. */
+/**
+ * Reads `count` bytes after `skip` from the concatenated inputs. It reads no further, because /dev/urandom is endless.
+ */
 async function inputBytes(
   context: ProcessContext,
   paths: readonly string[],
@@ -30,7 +32,7 @@ async function inputBytes(
   return { bytes: Uint8Array.from(parts.slice(skip, end)), code }
 }
 
-/** Rows of a dump; a row that repeats the one before is left out, and a star stands for all such. */
+/** Formats the rows of a dump. A run of repeated rows is replaced by one `*` line. */
 function dumpRows(
   bytes: Uint8Array,
   rowBytes: number,
@@ -55,14 +57,14 @@ function dumpRows(
   return text
 }
 
-/** A number of some bytes, the lowest first; what is missing counts as zero. */
+/** Reads a little-endian integer of `size` bytes. Bytes past the end count as zero. */
 function numberAt(bytes: Uint8Array, at: number, size: number, signed = false): number {
   let value = 0
   for (let index = size - 1; index >= 0; index--) value = value * 256 + (bytes[at + index] ?? 0)
   return signed && value >= 2 ** (size * 8 - 1) ? value - 2 ** (size * 8) : value
 }
 
-/** What a format of `hexdump -e` prints at a time: text, or so many bytes in some way. */
+/** One part of a `hexdump -e` format: literal text, or a conversion that consumes `bytes` bytes. */
 type Piece = string | { readonly flags: string; readonly letter: string; readonly bytes: number }
 interface Unit {
   readonly times: number
@@ -134,7 +136,7 @@ function pieceText(piece: Piece, row: Uint8Array, at: number, offset: number): s
   const { flags, letter, bytes } = piece
   const print = (as: string, value: string | number): string => formatPrintf(`%${flags}${as}`, [String(value)]).text
   if (letter.startsWith('_a')) return print(letter[2]!, offset + at)
-  // Behind the end there are blanks, as wide as what would stand there.
+  // Past the end of the data, pad with spaces to the field's width.
   if (at >= row.length) return ' '.repeat(Number(/[1-9]\d*/.exec(flags)?.[0] ?? 0))
   if (letter === '_p') return print('s', printable(row[at]!))
   if (letter === '_c' || letter === '_u') return print('s', nameOf(row[at]!))
@@ -148,7 +150,7 @@ function unitText({ times, pieces }: Unit, row: Uint8Array, start: number, offse
   let at = start
   for (let time = 0; time < times; time++) {
     for (const [index, piece] of pieces.entries()) {
-      // Blanks between repetitions do not follow the last one.
+      // Trailing whitespace is omitted on the last repetition.
       const trailing = typeof piece === 'string' && times > 1 && time === times - 1 && index === pieces.length - 1
       text += trailing ? piece.trimEnd() : pieceText(piece, row, at, offset)
       if (typeof piece !== 'string') at += piece.bytes
@@ -202,7 +204,7 @@ export const hexdump: Program = async (context) => {
   return code
 }
 
-/** One row of hexdump's own formats. */
+/** Formats one row in one of hexdump's built-in formats. */
 function words(row: Uint8Array, kind: string): string {
   if (kind === 'b' || kind === 'c')
     return Array.from({ length: 16 }, (_, at) =>
@@ -230,7 +232,7 @@ function countOf(options: ParsedOptions, letter: string): number {
   return text === undefined ? Infinity : sizeOf(text)
 }
 
-/** How wide od's numbers are, by what they are and how many bytes they have. */
+/** od's field widths, by type letter and size in bytes. */
 const odWidths: Readonly<Record<string, Readonly<Record<number, number>>>> = {
   x: { 1: 2, 2: 4, 4: 8 },
   o: { 1: 3, 2: 6, 4: 11 },
@@ -239,13 +241,13 @@ const odWidths: Readonly<Record<string, Readonly<Record<number, number>>>> = {
 }
 const odShort: Readonly<Record<string, string>> = { b: 'o1', c: 'c', d: 'u2', o: 'o2', s: 'd2', x: 'x2' }
 
-/** How many bytes stand in one field, and how wide it must be. */
+/** The size in bytes and the printed width of one field of an od type. */
 function odField(type: string): { readonly size: number; readonly width: number } {
   const size = type.startsWith('c') ? 1 : Number({ C: 1, S: 2, I: 4 }[type[1] ?? ''] ?? type[1] ?? 4)
   return { size, width: type.startsWith('c') ? 3 : (odWidths[type[0]!]?.[size] ?? 0) }
 }
 
-/** `byteWidth` is how wide a byte is in the widest of the types that are shown, one below the other. */
+/** Formats one row for one od type. `byteWidth` is the width per byte of the widest type shown, to align the rows. */
 function odRow(row: Uint8Array, type: string, byteWidth: number): string {
   const { size, width } = odField(type)
   const radix = { x: 16, o: 8 }[type[0]!] ?? 10

@@ -75,7 +75,7 @@ export const tac: Program = (context) =>
   forEachInput(context, context.argv.slice(1), async (reader) => {
     const lines: string[] = []
     for await (const line of keptLinesOf(reader)) lines.push(line.text + (line.ended ? '\n' : ''))
-    // A last line without an end has none here either.
+    // As in the real tac, no newline is added to a final line that lacks one.
     await context.stdout.write(lines.reverse().join(''))
   })
 

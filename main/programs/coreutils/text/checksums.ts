@@ -6,7 +6,7 @@ import { forEachInput, nameOf, readAll } from '../../lib/text-input.ts'
 
 /** Non-cryptographic checksums: cksum (POSIX), sum (BSD and System V) and crc32. */
 
-/** POSIX's CRC: highest bit first, the length behind the bytes. */
+/** The CRC of POSIX cksum: most significant bit first, with the length appended to the data. */
 function posixCrc(bytes: Uint8Array): number {
   let crc = 0
   const add = (byte: number): void => {

@@ -86,7 +86,7 @@ export const paste: Program = async (context) => {
   const joined = (cells: readonly string[]): string =>
     cells.reduce((text, cell, index) => text + (index === 0 ? '' : between(index - 1)) + cell, '')
   context.bufferOutput()
-  // `-` several times reads on where the column before has stopped.
+  // Repeated `-` operands share standard input, so each column takes the next line.
   const input = linesOf(context.stdin)
   const columns: (typeof input)[] = []
   for (const path of options.operands.length > 0 ? options.operands : ['-']) {

@@ -28,7 +28,7 @@ const longOptions = Object.fromEntries(
 
 const wide = /[\p{Script=Han}\p{Emoji_Presentation}\u3000-\u33ff\uac00-\ud7a3\uff01-\uff60]/gu
 
-/** Terminal cells; colour codes take none. */
+/** The display width in terminal cells, ignoring colour escape sequences. */
 const widthOf = (text: string): number =>
   /^[ -~]*$/.test(text)
     ? text.length
@@ -36,7 +36,7 @@ const widthOf = (text: string): number =>
 
 const widest = (texts: readonly string[]): number => texts.reduce((most, text) => Math.max(most, widthOf(text)), 0)
 
-/** util-linux's column. As there, bytes that are not UTF-8 show as `\xe9`. */
+/** util-linux's column. Like the real tool, it prints invalid UTF-8 bytes as `\xe9`. */
 export const column: Program = async (context) => {
   const options = await readOptions(context, 'ts:o:N:l:dR:H:O:Jn:Lc:xhV', { ...longOptions, help: 'h', version: 'V' })
   if (!options) return 1

@@ -41,12 +41,12 @@ export const diff: Program = async (context) => {
 interface Side {
   readonly name: string
   readonly lines: readonly string[]
-  /** The last line has no end. */
+  /** The file has no trailing newline. */
   readonly open: boolean
   readonly mtime: number
 }
 
-/** Two files, or the files of two folders by their names. */
+/** Compares two files, or the files with matching names in two directories. */
 async function compare(
   context: ProcessContext,
   options: ParsedOptions,
@@ -76,7 +76,7 @@ async function compare(
     return worst
   }
   const paths = [left, right]
-  // A file beside a folder is meant to be beside the file of its name there.
+  // If one operand is a directory, compare the other with the file of the same name in it.
   if (isFolder(left)) paths[0] = `${left.replace(/\/$/, '')}/${right.split('/').at(-1)}`
   else if (isFolder(right)) paths[1] = `${right.replace(/\/$/, '')}/${left.split('/').at(-1)}`
   const sides: Side[] = []
@@ -203,7 +203,7 @@ function normal(a: Side, b: Side, edits: readonly Edit[]): string {
   return text
 }
 
-/** Changes with what stands around them, together where they nearly touch. */
+/** Groups edits into hunks with `around` lines of context, merging hunks that are close together. */
 function hunksOf(edits: readonly Edit[], around: number): (readonly Edit[])[] {
   const hunks: (readonly Edit[])[] = []
   for (let at = 0; at < edits.length; at++) {

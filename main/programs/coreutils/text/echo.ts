@@ -1,7 +1,7 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { unescapeAll } from '../../shell/printf.ts'
 
-/** What echo writes. Without `always`, backslashes count only after -e. */
+/** Returns echo's output. Backslash escapes are interpreted only with -e, unless `always` is set. */
 export function echoText(words: readonly string[], always = false): string {
   let newline = true
   let escapes = always

@@ -12,7 +12,7 @@ const alphabets = {
   5: 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567',
 } as const
 
-/** `bits`: how many a letter stands for. */
+/** `bits` is the number of bits per output character: 6 for base64 and 5 for base32. */
 function encoded(bytes: Uint8Array, bits: 5 | 6): string {
   let text = ''
   let held = 0
@@ -25,7 +25,7 @@ function encoded(bytes: Uint8Array, bits: 5 | 6): string {
   return text.padEnd(Math.ceil(text.length / (bits === 6 ? 4 : 8)) * (bits === 6 ? 4 : 8), '=')
 }
 
-/** What could be read, and whether that was all. */
+/** Decodes base64 or base32. `whole` is false if only part of the input was valid. */
 function decoded(text: string, bits: 5 | 6): { readonly bytes: Uint8Array; readonly whole: boolean } {
   const result: number[] = []
   let held = 0
@@ -49,7 +49,7 @@ function decoded(text: string, bits: 5 | 6): { readonly bytes: Uint8Array; reado
   return { bytes: Uint8Array.from(result), whole: letters % (bits === 6 ? 4 : 8) === 0 }
 }
 
-/** Encodes input as it comes. A `width` of 0 makes one line without an end. */
+/** Encodes a stream. A `width` of 0 disables line wrapping and the final newline. */
 async function writeEncoded(context: ProcessContext, reader: ByteReader, bits: 5 | 6, width: number): Promise<void> {
   let rest: Uint8Array = new Uint8Array()
   let column = 0

@@ -32,7 +32,7 @@ export const envsubst: Program = async (context) => {
     listed?.includes(braced ?? bare) === false ? whole : (context.env.get(braced ?? bare) ?? '')
   let isFirst = true
   for await (const { text, ended } of linesOf(context.stdin)) {
-    // The real one finds no variable in UTF-16, and copies it.
+    // The real envsubst finds no variables in UTF-16 input and copies it unchanged, so warn the user.
     if (isFirst && /^(\udcff\udcfe|\udcfe\udcff)/.test(text))
       await printError(context, 'warning: the input is UTF-16, so nothing is replaced; save it as UTF-8')
     isFirst = false

@@ -13,7 +13,7 @@ export const getopt: Program = async (context) => {
   let quiet = false
   let rest: string[]
   if (!words[0]?.startsWith('-')) {
-    // The old way: options first, and nothing is quoted.
+    // Traditional getopt syntax: the first argument is the option string, and the output is not quoted.
     letters = words[0] ?? ''
     rest = words.slice(words[1] === '--' ? 2 : 1)
     quoted = false

@@ -7,7 +7,7 @@ import { HeapMeter } from '../../../node/runtime/processes/budget/heap-meter.ts'
 
 /** head and tail. */
 
-/** Accepts `-5` for `-n 5`, as head and tail do; what follows -n or -c is a value, whatever it begins with. */
+/** Rewrites `-5` to `-n 5`, as head and tail accept. The argument after -n or -c is left alone. */
 function countWords(words: readonly string[], plus = false): string[] {
   return words.flatMap((word, index) => {
     if (/^-[a-z]*[nc]$/.test(words[index - 1] ?? '')) return [word]
@@ -33,7 +33,7 @@ const units: Readonly<Record<string, number>> = {
   GB: 1e9,
 }
 
-/** A count as head and tail take it: its sign means something. Ends the program when it is none. */
+/** Parses a head or tail count into its sign and value. Exits the program if it is invalid. */
 async function countOf(
   context: ProcessContext,
   text: string,
@@ -96,7 +96,7 @@ export const head: Program = async (context) => {
       for (; left > 0 && end < bytes.length; end++) if (bytes[end] === separator.charCodeAt(0)) left--
       context.charge(0, end / 200_000)
       await context.stdout.write(bytes.subarray(0, end))
-      // The next command reads on from here, if the input is a file.
+      // If standard input is a file, seek back so that the next command reads the remaining bytes.
       if (path === '-' && !isBusybox(context)) context.descriptors[0]?.unread?.(bytes.length - end)
     }
   })
@@ -131,7 +131,7 @@ export const tail: Program = async (context) => {
     first = false
     if (byBytes !== undefined) {
       const bytes = await readAll(reader)
-      // +0 is +1: the first try of `kubectl cp --retries` asks for it.
+      // `+0` means the same as `+1`. The first attempt of `kubectl cp --retries` uses it.
       await context.stdout.write(
         fromStart ? bytes.subarray(Math.max(0, count - 1)) : bytes.subarray(Math.max(0, bytes.length - count)),
       )
@@ -162,10 +162,7 @@ export const tail: Program = async (context) => {
   return follow(context, paths, options.flags.has('F'), titled, Number(options.values.get('s') ?? 1))
 }
 
-/**
- * Writes what is added to files, for ever. Files are looked at once a second, as busybox and coreutils do without
- * inotify.
- */
+/** `tail -f`: prints appended data forever. It polls once a second, as BusyBox and coreutils do without inotify. */
 async function follow(
   context: ProcessContext,
   paths: readonly string[],
@@ -182,7 +179,7 @@ async function follow(
       return 0
     }
   }
-  // Nothing will ever come out of a device that is empty: no need to wake up for it.
+  // Devices such as /dev/null never grow, so wait forever without polling.
   if (paths.every((path) => context.files.find(context.path(path))?.kind === 'device')) return new Promise(() => {})
   const seen = new Map(paths.map((path) => [path, size(path)]))
   let shown = paths.at(-1)

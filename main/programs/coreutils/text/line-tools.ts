@@ -58,7 +58,7 @@ export const nl: Program = async (context) => {
   })
 }
 
-/** Columns of tab stops: one number is a distance, several are places. */
+/** Returns a function that finds the next tab stop. One number is the tab width; several are explicit positions. */
 function tabStops(text: string | undefined): (column: number) => number {
   const places = (text ?? '8').split(/[\s,]+/).map(Number)
   if (places.length === 1) return (column) => column + (places[0]! - (column % places[0]!))
@@ -101,7 +101,7 @@ export const unexpand: Program = async (context) => {
           const stop = next(column)
           column = char === '\t' ? stop : column + 1
           blanks += char
-          // A single blank before a stop stays one.
+          // A single space before a tab stop is not converted to a tab.
           if (column === stop) {
             result += char === ' ' && blanks.length === 1 && !leading ? ' ' : '\t'
             blanks = ''

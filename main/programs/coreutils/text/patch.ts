@@ -34,7 +34,7 @@ function patchesOf(text: string, reverse: boolean): FilePatch[] {
       const line = lines[++at]
       if (line === undefined) break
       if (line.startsWith('\\')) continue
-      // A backslash starts the note that the line before has no end.
+      // A following `\ No newline at end of file` marker means that this line has no newline.
       const body = line.slice(1) + (lines[at + 1]?.startsWith('\\') ? '' : '\n')
       if (!line.startsWith('+')) {
         before.push(body)

@@ -107,7 +107,7 @@ export const comm: Program = async (context) => {
   return 0
 }
 
-/** join: lines of two files that have a field in common. */
+/** join: merges the lines of two files on a common field. */
 export const join: Program = async (context) => {
   const options = await readOptions(context, '1:2:j:t:a:v:i')
   if (!options) return 1

@@ -9,7 +9,7 @@ import { mergeSort } from '../../lib/merge-sort.ts'
 const months = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC']
 const suffixes = ' KMGTPE'
 
-/** A place in a line: field and character, from 1; character 0 is the field's end. */
+/** A position in a sort key: 1-based field and character numbers. Character 0 means the end of the field. */
 interface Place {
   readonly field: number
   readonly char: number
@@ -20,7 +20,7 @@ interface Key {
   readonly letters: string
 }
 
-/** `2`, `2.3n`, `1,1r` … The complaint when it is no key. */
+/** Parses a key definition such as `2`, `2.3n` or `1,1r`. Returns an error message if it is invalid. */
 function keyOf(text: string): Key | string {
   const found = /^(\d+)(?:\.(\d+))?([a-zA-Z]*)(?:,(\d+)(?:\.(\d+))?([a-zA-Z]*))?$/.exec(text)
   if (!found) return `invalid number at field start: invalid count at start of '${text}'`
@@ -35,7 +35,7 @@ function keyOf(text: string): Key | string {
 const isBlank = (character: string | undefined): boolean =>
   character === ' ' || character === '\t' || character === '\n'
 
-/** Where a field begins; blanks before a word belong to it when no separator is given. */
+/** The index at which a field starts. Without a separator, leading blanks belong to the field. */
 function fieldStart(line: string, field: number, separator: string | undefined): number {
   let at = 0
   for (let count = 1; count < field && at < line.length; count++) {
@@ -71,7 +71,7 @@ function keyText(line: string, key: Key, separator: string | undefined): string 
 
 const numberOf = (text: string): number => Number(/^[ \t]*(-?(?:\d+\.?\d*|\.\d+))/.exec(text)?.[1] ?? 0)
 
-/** Numbers of versions, digits by value and the rest by letters. */
+/** Version sort order: runs of digits compare numerically, and other text compares as strings. */
 function versionOrder(a: string, b: string): number {
   const [left, right] = [a.match(/\d+|\D+/g) ?? [], b.match(/\d+|\D+/g) ?? []]
   for (let index = 0; index < Math.max(left.length, right.length); index++) {

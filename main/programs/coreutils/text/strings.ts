@@ -2,7 +2,7 @@ import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { forEachInput, readAll } from '../../lib/text-input.ts'
 
-/** strings: runs of printable characters. */
+/** strings: prints runs of printable characters. */
 export const strings: Program = async (context) => {
   const words = context.argv.slice(1).map((word) => (/^-\d+$/.test(word) ? `-n${word.slice(1)}` : word))
   const options = await readOptions(

@@ -19,7 +19,7 @@ export const tee: Program = async (context) => {
   for (const path of options.operands) {
     try {
       const file = openPath(context, path, options.flags.has('a') ? 'append' : 'write')
-      // The real tee would fill the disk.
+      // Refuse to write to the input file. The real tee would loop until the disk is full.
       if (isOwnOutput(context, '-', file)) throw new FileError('EINVAL', path, 'input file is output file')
       outputs.set(file, path)
     } catch (error) {

@@ -25,7 +25,7 @@ const escapes: Readonly<Record<string, number>> = { n: 10, t: 9, r: 13, f: 12, v
 
 class InvalidSetError extends Error {}
 
-/** The bytes that a set of tr stands for; a repetition `[x*]` is filled up to `length`. Throws BadSet. */
+/** Expands a tr set into bytes. A `[x*]` repeat pads the set to `length`. Throws BadSet. */
 function bytesOf(text: string, strict: boolean, length: number): number[] {
   const source = encodeBytes(text)
   const char = (at: number): string => String.fromCharCode(source[at] ?? 0)
@@ -73,7 +73,7 @@ function bytesOf(text: string, strict: boolean, length: number): number[] {
   return result
 }
 
-/** tr works on bytes, as the real ones do. */
+/** tr operates on bytes, as GNU and BusyBox tr do. */
 export const tr: Program = async (context) => {
   const options = await readOptions(
     context,

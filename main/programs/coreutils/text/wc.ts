@@ -60,7 +60,7 @@ export const wc: Program = async (context) => {
       ? (['lines', 'words', 'bytes'] as const)
       : order.filter(([letter]) => flags.has(letter)).map(([, name]) => name)
   const total: Counts = { lines: 0, words: 0, chars: 0, bytes: 0, longest: 0 }
-  // GNU makes room for the sizes of all files, or seven places where a size is not to be had.
+  // GNU wc sizes its columns to fit the total size of the files, or to seven digits if a size is unknown.
   let sizes = 0
   let unsized = false
   for (const path of operands.length > 0 ? operands : ['-']) {
