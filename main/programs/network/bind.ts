@@ -11,7 +11,7 @@ const failures = {
 export class BindError extends Error {
   readonly code: keyof typeof failures
   readonly errno: number
-  /** As configured, with `0.0.0.0` for every address. */
+  /** The configured host, or `0.0.0.0` for all addresses. */
   readonly host: string
   readonly port: number
 
@@ -57,7 +57,7 @@ export function bindAddress(context: ProcessContext, host: string, port: number)
   return address
 }
 
-/** Listens on all of the hosts, or returns why it listens on none. */
+/** Listens on all of the hosts. If any bind fails, listens on none and returns the error. */
 export function bindAll(
   context: ProcessContext,
   hosts: readonly string[],

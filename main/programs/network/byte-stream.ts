@@ -4,7 +4,7 @@ import { Http1Parser, requestBytes, responseOf } from '../../node/runtime/http/h
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { caps } from '../../node/runtime/processes/budget/limits.ts'
 
-/** Sent when a side has nothing more to say but goes on listening (shutdown of one direction). */
+/** A TCP half-close: the sender has finished writing but can still read. */
 interface Fin {
   readonly fin: true
 }
@@ -21,10 +21,7 @@ export class ByteStream {
   #waiting: (() => void)[] = []
   #ended = false
   #unread = 0
-  /**
-   * A client that sends more than this before somebody reads it is hung up on: here is no window that would hold it
-   * back.
-   */
+  /** The connection is dropped when more than this many bytes are unread, because TCP flow control is not simulated. */
   unreadMax: number = caps.unreadSocketBytes
   #wasReset = false
   #translation: { readonly parser: Http1Parser; readonly streams: number[] } | undefined
@@ -45,12 +42,12 @@ export class ByteStream {
     return this.#wasReset
   }
 
-  /** Nothing more will come. */
+  /** Whether the stream has ended, so that no more data will arrive. */
   get ended(): boolean {
     return this.#ended
   }
 
-  /** Some bytes; undefined when the other side has ended. */
+  /** Reads up to `limit` bytes. Returns undefined at end of stream. */
   async read(limit = Infinity): Promise<Uint8Array | undefined> {
     while (this.#ready.length === 0) {
       if (this.#ended) return undefined
@@ -80,7 +77,7 @@ export class ByteStream {
     }
   }
 
-  /** Says that nothing more will be written. */
+  /** Half-closes the connection, like shutdown(SHUT_WR). */
   finish(): void {
     if (!this.#translation) this.#send({ fin: true } satisfies Fin, 0)
   }
@@ -92,7 +89,7 @@ export class ByteStream {
         try {
           this.#respond(last)
         } catch {
-          // What was written was no response: the client sees the connection end.
+          // The program did not write a valid HTTP response, so the client only sees the connection close.
         }
       }
     }
@@ -149,12 +146,12 @@ export async function dialBytes(context: ProcessContext, to: Endpoint): Promise<
   const connection = await context.stack.dial(to)
   const forget = context.scope.onClose(() => connection.close('reset'))
   connection.onClose(forget)
-  // The other side learns of a connection with its first message: an empty one says that it is open.
+  // The server sees a connection only when its first message arrives, so send an empty one.
   connection.send({ kind: 'traffic', label: 'connect', bytes: 0, body: new Uint8Array(0) })
   return new ByteStream(connection)
 }
 
-/** Accepts connections on a port until the answered function is called or the process ends. */
+/** Accepts connections on a port until the returned function is called or the process exits. */
 export function listenBytes(
   context: Pick<ProcessContext, 'stack' | 'scope' | 'checkBind'>,
   port: number,

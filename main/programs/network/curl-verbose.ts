@@ -23,10 +23,10 @@ export function requestLines(
 export interface HandshakeFacts {
   readonly host: string
   readonly protocol: string | undefined
-  /** --cacert */
+  /** The value of --cacert. */
   readonly authorities: string | undefined
   readonly insecure: boolean
-  /** What follows when the server is believed. */
+  /** The lines printed after the server's certificate is accepted. */
   readonly asking: string
 }
 

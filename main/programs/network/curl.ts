@@ -95,7 +95,7 @@ const long: Readonly<Record<string, string>> = {
   'tcp-nodelay': 'Y',
 }
 
-/** Without these, the request would be another one than the user asked for. */
+/** Options that are not simulated. They are rejected, because ignoring them would send a different request. */
 const unsimulated: readonly string[] = ['form', 'proxy', 'unix-socket']
 
 /** curl for HTTP and HTTPS, with the options commonly used in pods. */
@@ -249,7 +249,7 @@ async function transfer(
       const failure = describe(result.failure, elapsed, address)
       if (values.has('w')) await context.stdout.write(writeOut(values.get('w')!, 0, 0, elapsed, address, '', ''))
       await reportError(failure.code, failure.text)
-      // Also with -s: an empty file or pipe would otherwise be blamed on the user.
+      // Printed even with -s, so that the user can tell why the output is empty.
       if (result.refusal) await context.stderr.write(refusalLine(result.refusal))
       return failure.code
     }
@@ -268,7 +268,7 @@ async function transfer(
     }
     const isObject = response.body !== undefined && !(response.body instanceof Uint8Array)
     const bytes = isObject ? new TextEncoder().encode(`${JSON.stringify(response.body, null, 2)}\n`) : result.body
-    // Servers that answer by value leave out what every server says on the wire.
+    // Simulated servers that return response objects omit the Date and Content-Length headers, so add them.
     const said = {
       date: httpDate(context.clock.now()),
       ...response.headers,
@@ -351,7 +351,7 @@ async function transfer(
   }
 }
 
-/** --cacert, --cert and --key; or why they cannot be used. */
+/** Reads the files of --cacert, --cert and --key. Returns an error if they cannot be used. */
 function readTrust(
   context: ProcessContext,
   { flags, values }: Options,
@@ -391,7 +391,7 @@ function readTrust(
   return { ...common, chain }
 }
 
-/** Where --resolve or --connect-to send a request. */
+/** The address that --resolve or --connect-to substitutes for a host and port. */
 function pinnedAddress(
   { host, port }: WebAddress,
   all: Options['all'],

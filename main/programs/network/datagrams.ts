@@ -1,12 +1,12 @@
 import { DialError, type Connection, type Endpoint } from '../../kernel/network/connection.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
-/** How long a socket remembers whom it talks with, ms: conntrack's time for UDP that went both ways. */
+/** How long an idle UDP flow is remembered. Matches conntrack's timeout for flows with traffic in both directions. */
 const rememberMs = 120_000
 
 /**
- * UDP, and SCTP, whose messages have their ends as well, as programs use them. A conversation (one pair of addresses
- * and ports) is one simulated connection, as conntrack sees it, so that a Service's choice of an endpoint holds for it.
+ * The peer of a UDP or SCTP socket (both preserve message boundaries). Each flow, a pair of addresses and ports, is one
+ * simulated connection, so a Service keeps it on one endpoint as conntrack does.
  */
 export interface DatagramPeer {
   readonly local: Endpoint
@@ -56,8 +56,8 @@ export function listenDatagrams(
 }
 
 /**
- * A socket connected to one address. Nothing goes out before the first `send`. Rejects with a DialError where the way
- * there refuses (as an ICMP message would say) or leads nowhere; what is dropped on the way is simply not answered.
+ * Opens a connected datagram socket. Nothing is sent before the first `send`. Rejects with a DialError if the
+ * destination refuses (ICMP) or is unreachable. Dropped datagrams just get no reply.
  */
 export async function dialDatagrams(
   context: Pick<ProcessContext, 'stack' | 'scope'>,
@@ -76,7 +76,7 @@ export async function dialDatagrams(
   return peer
 }
 
-/** Sends one datagram and waits for one. Undefined: none came in time, or the port is closed. */
+/** Sends one datagram and waits for the reply. Returns undefined on a timeout or a closed port. */
 export function askDatagram(
   context: ProcessContext,
   to: Endpoint,

@@ -6,7 +6,9 @@ import type { DnsRecord, Program } from '../../node/runtime/processes/program.ts
 
 const version = '9.20.15'
 const types = /^(A|AAAA|CNAME|SRV|PTR|TXT|NS|SOA|ANY|MX)$/i
-/** What +all and +noall turn on and off, as `+comments`, `+nocomments` do one by one. */
+/**
+ * The output sections. `+all` and `+noall` toggle all of them; `+comments` and `+nocomments`, for example, toggle one.
+ */
 const sections = ['cmd', 'comments', 'question', 'answer', 'stats'] as const
 const timeoutMs = 5_000
 
@@ -95,12 +97,12 @@ export const dig: Program = async (context) => {
   return 0
 }
 
-/** Names in answers are whole. */
+/** Formats a record's data, with domain names fully qualified (ending in a dot). */
 function dataOf({ type, data }: DnsRecord): string {
   return /^(CNAME|PTR|NS|SRV|MX)$/.test(type) && !data.endsWith('.') ? `${data}.` : data
 }
 
-/** Texts at columns, reached by tabs; one that comes too late stands behind a blank. */
+/** Aligns cells to their columns with tabs. If the line is already past a cell's column, one space is used. */
 function columns(...cells: readonly (readonly [text: string, column: number])[]): string {
   let line = ''
   let at = 0

@@ -19,7 +19,7 @@ import { bindAll, type BindError } from './bind.ts'
 
 /** The parts of Go's net/http that small servers use: routing, form values, error messages and a client. */
 
-/** A request with its path decoded and the values of its query and form together. */
+/** An HTTP request with a decoded path and merged query and form values. */
 export interface GoRequest {
   readonly method: string
   readonly path: string
@@ -32,8 +32,10 @@ export interface GoRequest {
 
 export type GoRoute = (request: GoRequest) => HttpResponse | Promise<HttpResponse>
 
-/** A handler that finds its route as http.ServeMux does: the whole path, or the longest prefix that ends in a slash.
- *  With `always`, every request is taken for a GET of that path. */
+/**
+ * Routes as Go's http.ServeMux does: by exact path, or by the longest prefix that ends in a slash. If `always` is set,
+ * every request is treated as a GET of that path.
+ */
 export function goRoutes(routes: Readonly<Record<string, GoRoute>>, always = ''): HttpHandler {
   return (exchange) => {
     const request = goRequest(exchange, always === '' ? exchange.request : { method: 'GET', path: always, headers: {} })
@@ -75,10 +77,10 @@ function decoded(path: string): string {
   }
 }
 
-/** Text without a type of its own: Go looks at how it begins. */
+/** A response whose Content-Type is sniffed from the start of the body, as Go does. */
 export const goText = (text: string, status = 200): HttpResponse => textResponse(status, text, sniffedType(text))
 
-/** Tags that make a page of HTML, as http.DetectContentType knows them. */
+/** The leading tags that Go's http.DetectContentType recognizes as HTML. */
 const pageStart =
   /^[\t\n\f\r ]*<(?:(?:!DOCTYPE HTML|HTML|HEAD|SCRIPT|IFRAME|H1|DIV|FONT|TABLE|A|STYLE|TITLE|B|BODY|BR|P)[ >]|!--)/i
 
@@ -87,13 +89,13 @@ function sniffedType(text: string): string {
   return /^[\t\n\f\r ]*<\?xml/.test(text) ? 'text/xml; charset=utf-8' : 'text/plain; charset=utf-8'
 }
 
-/** http.Error. */
+/** Builds the response of Go's http.Error. */
 export function goError(text: string, status: number): HttpResponse {
   const response = textResponse(status, `${text}\n`)
   return { ...response, headers: { ...response.headers, 'x-content-type-options': 'nosniff' } }
 }
 
-/** Listens on a port; false after log.Fatal's line when it is taken. */
+/** Listens on a port. If the port is in use, logs the error as log.Fatal does and returns false. */
 export async function goListen(
   context: ProcessContext,
   port: number,
@@ -116,8 +118,8 @@ function listenError(context: ProcessContext, host: string, port: number, failur
 }
 
 /**
- * A Go program that does not ask for TERM ends with 2: the runtime raises the signal again, which a first process
- * ignores, and gives up.
+ * Waits for SIGTERM or SIGINT. A Go program without a handler exits with 2 as PID 1: the runtime re-raises the signal,
+ * PID 1 ignores it, and the runtime then exits.
  */
 export async function untilKilled(context: ProcessContext): Promise<number> {
   await context.untilSignal('TERM', 'INT')
@@ -127,7 +129,7 @@ export async function untilKilled(context: ProcessContext): Promise<number> {
 export type GoReply =
   { readonly ok: true; readonly status: number; readonly text: string } | { readonly ok: false; readonly error: string }
 
-/** http.Get and http.Post, with errors in their words. */
+/** Sends a request like Go's http.Get or http.Post, with the same error messages. */
 export async function goFetch(
   context: ProcessContext,
   url: string,
@@ -180,19 +182,19 @@ function dialText(context: ProcessContext, failure: WebFailure): string {
   }[failure.kind]
 }
 
-/** What Go's net/http says of a failed handshake. */
+/** Go's net/http error message for a failed TLS handshake. */
 function goTlsError(error: Error): string {
   return error instanceof UntrustedServer
     ? `tls: failed to verify certificate: ${goTrustError(error.problems)}`
     : error.message
 }
 
-/** What Go's resolver says of a name that does not exist. */
+/** The Go resolver's error message for a name that does not exist. */
 function noSuchHost(context: ProcessContext, host: string): string {
   return `lookup ${host} on ${readResolvConf(context).servers[0] ?? '127.0.0.1'}:53: no such host`
 }
 
-/** net.ResolveTCPAddr: an address, or why there is none. */
+/** Resolves an address like Go's net.ResolveTCPAddr. Returns the address or an error message. */
 export async function resolveAddress(
   context: ProcessContext,
   host: string,

@@ -58,7 +58,7 @@ export const hostname: Program = async (context) => {
   }
   const [, canonical = name, ...aliases] = own[0]!
   if (mode === 'i') {
-    // A node's name also stands for 127.0.1.1, which is no use to a script that asks for its address.
+    // A node's name also maps to 127.0.1.1, which is useless to a script that needs the node's address.
     const addresses = own
       .map(([address]) => address!)
       .filter((address) => own.length === 1 || !address.startsWith('127.'))

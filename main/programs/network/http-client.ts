@@ -55,9 +55,12 @@ export interface WebOptions {
   readonly connectTo?: Endpoint
   readonly onData?: (bytes: Uint8Array) => void
   readonly tls?: TlsChoice
-  /** The request leaves the lab. A caller's deadline should stop, because the user may have to be asked. */
+  /**
+   * Called when the request goes to the internet. The caller should stop its timeout, because the user may be prompted
+   * for consent.
+   */
   readonly onDownload?: () => void
-  /** The deadline that applies from then on, in wall ms. */
+  /** The timeout of an internet download, in wall-clock milliseconds. */
   readonly downloadTimeoutMs?: number
   /** The downloaded URL that redirected here. */
   readonly referrer?: string
@@ -83,7 +86,7 @@ export function parseWebAddress(text: string): WebAddress | undefined {
   }
 }
 
-/** Does one request and reads all of its answer. */
+/** Sends one request and reads the whole response. */
 export async function fetchWeb(
   context: ProcessContext,
   address: WebAddress,
@@ -102,7 +105,7 @@ export async function fetchWeb(
     const isOutside = !found.found || (isInternetAddress(host) && !network.stackAt(host))
     if (isOutside && network.allowsEgress(context.stack, endpoint))
       return (await fetchInternet(context, address, request, options)) ?? unresolved(false)
-    // A blocked request goes on to time out as any other, unless the name is probably a mistyped Service.
+    // A request blocked by a NetworkPolicy times out as usual, unless the name is probably a mistyped Service.
     if (!found.found && address.scheme === 'http' && nameKind(host) !== 'public') return unresolved(false)
   }
   const scope = context.scope.child()
@@ -134,7 +137,7 @@ export async function fetchWeb(
   }
 }
 
-/** Where a redirect's Location leads. Undefined if that is no HTTP URL. */
+/** Resolves a redirect's Location header. Returns undefined if it is not an HTTP URL. */
 export function redirectTarget(from: WebAddress, location: string): WebAddress | undefined {
   try {
     const { protocol, host, pathname, search } = new URL(location, urlOf(from))

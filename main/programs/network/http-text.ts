@@ -4,19 +4,19 @@ import { dayNames, monthNames } from '../lib/date-text.ts'
 
 const two = (value: number): string => String(value).padStart(2, '0')
 
-/** `Mon, 23 Nov 2026 04:14:00 GMT`. */
+/** Formats a time for HTTP headers: `Mon, 23 Nov 2026 04:14:00 GMT`. */
 export function httpDate(time: number): string {
   const date = new Date(time)
   return `${dayNames[date.getUTCDay()]}, ${two(date.getUTCDate())} ${monthNames[date.getUTCMonth()]} ${date.getUTCFullYear()} ${clockTime(date)} GMT`
 }
 
-/** `23/Nov/2026:04:14:00 +0000`. */
+/** Formats a time for access logs: `23/Nov/2026:04:14:00 +0000`. */
 export function logDate(time: number): string {
   const date = new Date(time)
   return `${two(date.getUTCDate())}/${monthNames[date.getUTCMonth()]}/${date.getUTCFullYear()}:${clockTime(date)} +0000`
 }
 
-/** `Mon Nov 23 04:14:00 2026`, the day padded with a blank, as asctime has it. */
+/** Formats a time as asctime does, with a space-padded day: `Mon Nov 23 04:14:00 2026`. */
 export function asciiTime(time: number): string {
   const date = new Date(time)
   return `${dayNames[date.getUTCDay()]} ${monthNames[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2, ' ')} ${clockTime(date)} ${date.getUTCFullYear()}`

@@ -7,7 +7,10 @@ import type { DownloadRefusal, DownloadResult } from '../../kernel/downloads.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { WebAddress, WebFailure, WebOptions, WebRequest, WebResult } from './http-client.ts'
 
-/** The gate sends Accept and sets these itself, or they do not change the response's content. */
+/**
+ * Request headers that do not prevent a download: the download gate forwards Accept, and the rest are set by the gate
+ * or do not affect the content.
+ */
 const harmlessHeaders = new Set([
   'accept',
   'accept-encoding',
@@ -31,13 +34,16 @@ export function urlOf(address: WebAddress): string {
   return `${address.scheme}://${authorityOf(address)}${address.path}`
 }
 
-/** For tools that need a real address, which the lab never learns. Empty for a name that may be the cluster's. */
+/** A notice for tools that need the IP address of a public name, which a lab cannot resolve. Empty for other names. */
 export function publicNameNote(name: string): string {
   if (nameKind(name) !== 'public') return ''
   return `orrery: public names have no address in a lab; use curl or wget to reach ${name}\n`
 }
 
-/** Undefined if the gate has nothing to say about the name, which is then simply unknown. */
+/**
+ * Fetches a URL through the download gate. Returns undefined if the gate does not handle the host, which then counts as
+ * unresolved.
+ */
 export async function fetchInternet(
   context: ProcessContext,
   address: WebAddress,
@@ -104,6 +110,6 @@ function unsupported(address: WebAddress, request: WebRequest, options: WebOptio
 function failureOf({ reason }: DownloadRefusal, host: string, at: { address: string; port: number }): WebFailure {
   if (reason === 'timeout') return { kind: 'timeout', host, ...at }
   if (reason === 'truncated' || reason === 'too-large' || reason === 'tls') return { kind: 'lost', host, ...at }
-  // What the tool says on a machine without internet access.
+  // Fail as the tool would on a machine without internet access.
   return at.address === host ? { kind: 'unreachable', host, ...at } : { kind: 'unresolved', host, again: false }
 }

@@ -26,7 +26,7 @@ export function readResolvConf(context: ProcessContext): ResolvConf {
   try {
     text = context.files.readText('/etc/resolv.conf')
   } catch {
-    // No file: no servers.
+    // Without resolv.conf, the server list stays empty.
   }
   const { env } = context
   const overrides = [
@@ -63,8 +63,8 @@ export function candidates(name: string, conf: ResolvConf): string[] {
 }
 
 /**
- * Resolves a name as getaddrinfo does: literal, /etc/hosts, then DNS with the search list. IPv6 addresses come only
- * where there are no others.
+ * Resolves a name as getaddrinfo does: IP literal, /etc/hosts, then DNS with the search list. Returns IPv6 addresses
+ * only if there are no IPv4 addresses.
  */
 export async function lookUp(context: ProcessContext, name: string): Promise<LookupResult> {
   if (isAddress(name)) return { found: true, name, addresses: [name] }
@@ -78,7 +78,7 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
   const musl = usesMusl(context)
   const asTyped = name.replace(/\.$/, '')
   const all = candidates(name, conf)
-  // musl does not search for a name that has enough dots.
+  // musl skips the search list for a name with at least `ndots` dots.
   const names = musl && all[0] === asTyped ? [asTyped] : all
   let searching = true
   for (const candidate of names) {
@@ -87,7 +87,7 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
     if (typeof reply === 'string') {
       reason = 'try-again'
       if (musl || (reply === 'refused' && candidate !== asTyped)) break
-      // glibc gives up the search list, but still tries the name as it is.
+      // glibc abandons the search list, but still tries the name without a suffix.
       if (candidate !== asTyped) searching = false
       continue
     }
@@ -96,7 +96,7 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
     if (candidate === name.replace(/\.$/, '')) upstream = 'upstream' in reply
     if (isFailure(reply)) reason = 'try-again'
     if (reply.status === 'REFUSED' && candidate !== asTyped) searching = false
-    // A name that exists may have addresses of the other family.
+    // The name may exist with only IPv6 addresses, so query AAAA too.
     if (reply.status !== 'NOERROR' || !hasIpv6(context)) continue
     const others = await ask(context, conf, candidate, 'AAAA')
     if (others && addressesIn(others).length > 0)
@@ -118,7 +118,7 @@ type NoReply = 'timeout' | 'refused'
 const isFailure = ({ status }: DnsReply): boolean => status === 'SERVFAIL' || status === 'REFUSED'
 const usesMusl = ({ files }: ProcessContext): boolean => files.exists('/etc/alpine-release')
 
-/** Asks the configured servers as the C library does; undefined when none of them answers. */
+/** Queries the configured name servers as the C library does. Returns undefined if none replies. */
 export async function ask(
   context: ProcessContext,
   conf: ResolvConf,
@@ -140,7 +140,7 @@ async function askServers(
   let outcome: DnsReply | NoReply = 'refused'
   for (let attempt = 0; attempt < attempts && servers.length > 0; attempt++) {
     if (musl) {
-      // musl asks all servers at once, and its time-out covers all attempts.
+      // musl queries all servers in parallel, and its timeout covers all attempts.
       const replies = servers.map((server) => askServer(context, server, name, type, timeoutMs / attempts))
       const first = await Promise.race(replies)
       if (first && !isFailure(first)) return first
@@ -159,7 +159,7 @@ async function askServers(
   return outcome
 }
 
-/** Asks one server once, without noticing a refusal; undefined when no answer came in time. */
+/** Sends one query to one server. Returns undefined on a timeout; a refused connection is not reported separately. */
 export async function askServer(
   context: ProcessContext,
   server: string,
@@ -173,7 +173,7 @@ export async function askServer(
   return typeof reply === 'string' ? undefined : reply
 }
 
-/** Asks one server as BIND's tools do, which report each failed try on standard output. */
+/** Queries one server with retries, printing each failed attempt to standard output as BIND's tools do. */
 export async function askWithTries(
   context: ProcessContext,
   server: string,
@@ -190,7 +190,7 @@ export async function askWithTries(
   return undefined
 }
 
-/** A Service without endpoints refuses at once, whereas a network policy makes the question time out. */
+/** Sends one DNS query. A Service without endpoints refuses it at once, whereas a NetworkPolicy makes it time out. */
 function exchange(
   context: ProcessContext,
   server: string,

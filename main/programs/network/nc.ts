@@ -17,7 +17,7 @@ export const nc: Program = async (context) => {
   const command = values.get('e') ?? values.get('c')
   if (flags.has('U') && flags.has('l')) {
     const path = context.path(options.operands[0] ?? '')
-    // Nobody speaks bytes to sockets of files here: it is there, and waits.
+    // Byte streams over Unix sockets are not simulated, so only create the socket and wait forever.
     context.scope.onClose(context.files.listen(path, csiService({})))
     return new Promise(() => {})
   }
@@ -71,8 +71,8 @@ export const nc: Program = async (context) => {
 }
 
 /**
- * Sends what comes in, a datagram a piece, and prints what is answered; ends `waitMs` after the last of both (never
- * without -w), or when the other side says that its port is closed.
+ * UDP client: sends each chunk of standard input as a datagram and prints the replies. Exits after `waitMs` of
+ * inactivity (never without -w), or when the remote port is closed.
  */
 async function talkUdp(
   context: ProcessContext,
@@ -128,7 +128,7 @@ async function talkUdp(
   return refused ? 1 : 0
 }
 
-/** Prints the datagrams that come, and answers the last sender with what is typed. */
+/** UDP server: prints incoming datagrams, and sends standard input to the most recent sender. */
 async function listenUdp(context: ProcessContext, port: number): Promise<number> {
   if (!Number.isInteger(port) || port < 1) {
     await context.stderr.write('nc: missing port with option -l\n')
@@ -219,7 +219,7 @@ async function listen(
   }
 }
 
-/** Copies standard input to the connection and back until the other side ends. */
+/** Copies standard input to the connection, and the connection to standard output, until the peer closes it. */
 async function copy(context: ProcessContext, stream: ByteStream, waitMs: number | undefined): Promise<void> {
   let inputOver = false
   void (async () => {
@@ -255,7 +255,7 @@ async function runBehind(context: ProcessContext, stream: ByteStream, command: r
   return code
 }
 
-/** telnet: a line-wise talk with a server. */
+/** telnet: a line-based TCP client. */
 export const telnet: Program = async (context) => {
   const [host, port = '23'] = context.argv.slice(1).filter((word) => !word.startsWith('-'))
   if (host === undefined) {

@@ -15,7 +15,7 @@ function hardwareAddress(address: string): string {
     .join(':')}`
 }
 
-/** Whether an echo would come back: the host exists, is up, and the path to it is whole. */
+/** Whether a ping would get a reply: the host exists, is up and is reachable. */
 function reaches(context: ProcessContext, address: string): boolean {
   const { network } = context.stack
   if (address.startsWith('127.')) return true

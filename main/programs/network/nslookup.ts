@@ -8,7 +8,7 @@ import { nameOf } from '../lib/text-input.ts'
 
 /** nslookup and host. */
 
-/** The name that an address is looked up by. */
+/** The reverse DNS (PTR) name of an IP address. */
 export function reverseOf(address: string): string {
   const parsed = parseIp(address)
   return parsed ? reverseName(parsed) : address
@@ -42,7 +42,7 @@ export const nslookup: Program = async (context) => {
   const image = context.settings as ToolSettings | undefined
   if (busybox && image !== undefined && /\/busybox$/.test(image.image) && Number(image.version.split('.')[1]) < 29)
     return oldLookup(context, name, asked)
-  // busybox asks for a name with a dot in it as it is, whatever resolv.conf says; the others go by ndots.
+  // BusyBox skips the search list for any name that contains a dot; BIND's tools follow ndots.
   const names = reverse
     ? [reverseOf(name)]
     : busybox && name.includes('.')
@@ -54,7 +54,7 @@ export const nslookup: Program = async (context) => {
   const failures: string[] = []
   for (const each of names) {
     const question = { name: each, type: reverse ? 'PTR' : type }
-    // Neither takes its time-out from resolv.conf.
+    // Neither BusyBox nor BIND's tools use the timeout in resolv.conf.
     const reply = await (busybox
       ? askServer(context, asked, each, question.type, 5_000)
       : askWithTries(context, asked, question, 3))
@@ -80,7 +80,7 @@ export const nslookup: Program = async (context) => {
   const head = busybox
     ? `Server:\t\t${asked}\nAddress:\t${asked}:53\n\n`
     : `Server:\t\t${asked}\nAddress:\t${asked}#53\n\n`
-  // busybox tells of every candidate that failed; bind's tool only of the last.
+  // BusyBox reports every name that failed; BIND's nslookup reports only the last.
   const shownFailures = busybox
     ? failures.map((line) => `${line}\n`).join('')
     : found
@@ -91,7 +91,7 @@ export const nslookup: Program = async (context) => {
   return found ? 0 : 1
 }
 
-/** busybox up to 1.28: resolves as the C library does, and names every address. */
+/** nslookup of BusyBox 1.28 and older: resolves through the C library, then looks up each address in reverse. */
 async function oldLookup(context: ProcessContext, name: string, server: string): Promise<number> {
   const nameOfAddress = async (address: string): Promise<string> => {
     const reply = await askServer(context, server, reverseOf(address), 'PTR', 1000)

@@ -40,7 +40,7 @@ export const wget: Program = async (context) => {
   return 0
 }
 
-/** `isLater`: with -O, it follows the earlier URLs in the same file. */
+/** Downloads one URL. `isLater` marks URLs after the first, which -O appends to the same file. */
 async function retrieve(
   context: ProcessContext,
   url: string,
@@ -73,11 +73,11 @@ async function retrieve(
       headers: post === undefined ? headers : { 'content-type': 'application/x-www-form-urlencoded', ...headers },
       ...(post === undefined ? {} : { body: encodeBytes(post) }),
     }
-    // busybox' own TLS believes anybody; Alpine's helper verifies.
+    // BusyBox's built-in TLS does not verify certificates; Alpine's ssl_client helper does.
     const verifies = context.files.exists('/etc/alpine-release') && !flags.has('4')
     const webOptions = { timeoutMs, tls: { insecure: !verifies }, referrer }
     const result = await fetchWithin(context, address, request, webOptions, timeoutMs)
-    // The gate verifies certificates for downloads.
+    // The download gate always verifies certificates for internet downloads.
     const isDownload = result !== 'timeout' && (result.ok ? result.downloaded : result.refusal)
     if (address.scheme === 'https' && !verifies && !flags.has('4') && !isDownload)
       await context.stderr.write('wget: note: TLS certificate validation not implemented\n')

@@ -3,7 +3,7 @@ import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { readAll } from '../../lib/text-input.ts'
 
-/** A command's arguments as OpenSSL has them: `-name` and `-name value`. */
+/** Parsed arguments in OpenSSL's style: `-name` and `-name value`. */
 export interface OpenSslArguments {
   has(name: string): boolean
   value(name: string): string | undefined
@@ -14,7 +14,7 @@ export interface OpenSslArguments {
 /** A fatal openssl error, whose message is printed to stderr. */
 export class OpenSslError extends Error {}
 
-/** `valued`: the names that take a value. Throws for names that are in neither list. */
+/** Parses a subcommand's arguments. `valued` lists the options that take a value. Throws on an unknown option. */
 export function readArguments(
   command: string,
   words: readonly string[],
@@ -48,7 +48,7 @@ export function readArguments(
   }
 }
 
-/** A file's bytes, or the standard input's without a name. */
+/** Reads a file, or standard input if no path is given. */
 export async function input(context: ProcessContext, path: string | undefined, what: string): Promise<Uint8Array> {
   if (path === undefined || path === '-') return readAll(context.stdin)
   try {
@@ -66,7 +66,7 @@ export async function textInput(context: ProcessContext, path: string | undefine
   return new TextDecoder().decode(await input(context, path, what))
 }
 
-/** Writes to a file, or to the standard output without a name. */
+/** Writes to a file, or to standard output if no path is given. */
 export async function output(
   context: ProcessContext,
   path: string | undefined,

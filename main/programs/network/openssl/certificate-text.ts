@@ -7,9 +7,9 @@ import { bytesOf } from '../../../api/machinery/x509/numbers.ts'
 
 const hexPairs = (bytes: Uint8Array): string[] => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0'))
 
-/** `AB:CD:…` */
+/** Formats bytes as `AB:CD:…`. */
 export const fingerprintText = (bytes: Uint8Array): string => hexPairs(bytes).join(':').toUpperCase()
-/** `Dec 19 00:41:32 2026 GMT` */
+/** Formats a time as `Dec 19 00:41:32 2026 GMT`. */
 export const dateText = (ms: number): string =>
   new Date(ms)
     .toUTCString()
@@ -138,7 +138,7 @@ const purposes: Readonly<Record<string, string>> = {
   '2.5.29.37.0': 'Any Extended Key Usage',
 }
 
-/** A heading and what the extension says. */
+/** Formats an X.509 extension as a heading followed by its value. */
 export function extensionLines(extension: CertificateExtension, indent: string): string[] {
   return [
     `${indent}${titles[extension.id] ?? extension.id}: ${extension.critical ? 'critical' : ''}`,
@@ -187,7 +187,7 @@ function valueText({ id, value }: CertificateExtension): string {
   }
 }
 
-/** IPv6 in eight groups, upper case, as OpenSSL has it. */
+/** Formats an IP address. OpenSSL prints IPv6 as eight uppercase groups. */
 function addressText(bytes: Uint8Array): string {
   if (bytes.length === 4) return bytes.join('.')
   const groups = Array.from({ length: 8 }, (_, index) =>

@@ -24,7 +24,7 @@ const purposes: Readonly<Record<string, string>> = {
 
 export type Sections = ReadonlyMap<string, ReadonlyMap<string, string>>
 
-/** Reads a configuration file: sections of `name = value`. What stands before the first section is in ''. */
+/** Parses a configuration file into sections of `name = value`. Entries before the first section go in section ''. */
 export function parseSections(text: string): Sections {
   const sections = new Map<string, Map<string, string>>([['', new Map()]])
   let current = sections.get('')!
@@ -51,7 +51,10 @@ export interface ExtensionFacts {
   readonly issuerKeyId: Uint8Array | undefined
 }
 
-/** One extension; undefined for what says nothing here. Throws for names and values that OpenSSL does not take. */
+/**
+ * Builds one X.509 extension, or returns undefined if the setting adds none. Throws on names and values that OpenSSL
+ * rejects.
+ */
 export function extensionOf(
   name: string,
   text: string,
@@ -110,7 +113,7 @@ export function extensionOf(
   }
 }
 
-/** `/C=DE/O=Example/CN=a.example`. Throws for what is no such name. */
+/** Parses a subject such as `/C=DE/O=Example/CN=a.example`. Throws if it is malformed. */
 export function subjectOf(text: string): DistinguishedName {
   if (!text.startsWith('/'))
     throw new OpenSslError(

@@ -66,7 +66,7 @@ export const openssl: Program = async (context) => {
   }
 }
 
-/** `openssl rsa`, `ec` and `pkey`: a key in another form, or its public half. */
+/** `openssl rsa`, `ec` and `pkey`: converts a key to another format, or extracts its public key. */
 async function convertKey(context: ProcessContext, command: string, words: readonly string[]): Promise<number> {
   const given = readArguments(
     command,

@@ -17,7 +17,7 @@ import { extensionOf, parseSections, subjectOf, type Sections } from './extensio
 import { parseRequest } from './signing-request.ts'
 
 const dayMs = 86_400_000
-/** What making a key costs: CPU ms by its size. */
+/** The CPU time, in milliseconds, of generating an RSA key of this size. */
 const rsaWorkMs = (bits: number): number => 60 * (bits / 2048) ** 4
 
 export const serialNumber = (context: ProcessContext): Uint8Array =>
@@ -141,7 +141,7 @@ export async function request(context: ProcessContext, words: readonly string[])
   return 0
 }
 
-/** Those that the distribution's configuration gives to certificates which sign themselves. */
+/** The extensions that the distribution's default openssl.cnf adds to self-signed certificates. */
 const standardExtensions: readonly (readonly [string, string])[] = [
   ['subjectKeyIdentifier', 'hash'],
   ['authorityKeyIdentifier', 'keyid:always,issuer'],
@@ -153,7 +153,7 @@ function splitOnce(text: string): readonly [string, string] {
   return [text.slice(0, at).trim(), text.slice(at + 1).trim()]
 }
 
-/** Without -subj the configuration says it; nobody is asked. */
+/** Without -subj, the subject comes from the configuration file. Interactive prompts are not simulated. */
 function configuredSubject(sections: Sections): ReturnType<typeof subjectOf> {
   const names = sections.get(sections.get('req')?.get('distinguished_name') ?? '')
   if (!names || names.size === 0)

@@ -82,7 +82,7 @@ export async function sClient(context: ProcessContext, words: readonly string[])
   }
 }
 
-/** What the verification says on stderr: from the top of the chain down. */
+/** The certificate verification lines printed to stderr, from the top of the chain down to the leaf. */
 function chainLines(chain: readonly Certificate[], verifyError: OpenSslVerifyError | undefined): string {
   const lines = chain
     .map((certificate, depth) => ({ depth, text: `depth=${depth} ${openSslName(certificate.subject)}\n` }))
@@ -125,7 +125,7 @@ const keySize = ({ publicKey }: Certificate): number =>
 const keyText = (certificate: Certificate): string =>
   `${certificate.publicKey?.type === 'rsa' ? 'rsaEncryption' : 'id-ecPublicKey'}, ${keySize(certificate)} (bit)`
 
-/** Passes what is typed to the server, and its answers back, until one side ends. */
+/** Relays standard input to the server and prints its replies, until either side closes. */
 async function relay(context: ProcessContext, stream: ByteStream): Promise<number> {
   const sending = async (): Promise<number> => {
     for (;;) {
@@ -133,7 +133,7 @@ async function relay(context: ProcessContext, stream: ByteStream): Promise<numbe
       if (!bytes) break
       stream.write(bytes)
     }
-    // An answer to what was just said is still awaited for a moment, as a slow terminal would.
+    // Wait briefly after end of input, so that the reply to the last data can still arrive.
     await context.sleep(100)
     await context.stderr.write('DONE\n')
     return 0

@@ -23,7 +23,7 @@ export interface SigningRequest {
   readonly signature: Uint8Array
 }
 
-/** The first request in a PEM text; undefined: there is none that can be read. */
+/** Parses the first certificate request in PEM text. Returns undefined if there is no valid one. */
 export function parseRequest(pem: string): SigningRequest | undefined {
   const block = pemBlocks(pem).find(({ type }) => /^(NEW )?CERTIFICATE REQUEST$/.test(type))
   if (!block) return undefined

@@ -139,7 +139,7 @@ function serialOf(text: string): Uint8Array {
   return Uint8Array.from((hex.length % 2 ? `0${hex}` : hex).match(/../g)!, (pair) => parseInt(pair, 16))
 }
 
-/** `openssl verify` */
+/** `openssl verify`: checks certificates against trusted CAs. */
 export async function verify(context: ProcessContext, words: readonly string[]): Promise<number> {
   const given = readArguments(
     'verify',

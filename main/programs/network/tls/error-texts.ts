@@ -13,7 +13,7 @@ const alertNumbers: Readonly<Record<RemoteAlert['alert'], readonly [code: string
   'internal error': ['0A000438', 'tlsv1 alert internal error'],
 }
 
-/** OpenSSL's error number and text of a connection that no certificate broke. */
+/** OpenSSL's error code and message for a handshake failure other than certificate verification. */
 export function openSslError(error: Error): { readonly code: string; readonly text: string } {
   if (!(error instanceof RemoteAlert)) return { code: '0A00010B', text: 'wrong version number' }
   const [code, text] = alertNumbers[error.alert]
@@ -25,7 +25,7 @@ const nameProblem = (error: UntrustedServer): string | undefined => {
   return found?.wanted
 }
 
-/** curl's exit code and words. */
+/** curl's exit code and message for a TLS error. */
 export function curlTlsError(error: Error): { readonly code: number; readonly text: string } {
   if (!(error instanceof UntrustedServer)) {
     const { code, text } = openSslError(error)
@@ -75,7 +75,7 @@ const nodeCodes: Readonly<Record<number, readonly [code: string, text: string]>>
   26: ['INVALID_PURPOSE', 'unsuitable certificate purpose'],
 }
 
-/** Node's error, with its code. */
+/** Node.js's message and code for a TLS error. */
 export function nodeTlsError(error: Error): { readonly error: string; readonly code: string } {
   if (!(error instanceof UntrustedServer)) {
     const { code, text } = openSslError(error)

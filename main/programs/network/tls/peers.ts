@@ -5,19 +5,22 @@ import { FileError } from '../../../node/file-error.ts'
 import { isAddress } from '../name-lookup.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
-/** What a program wants of the servers that it meets over TLS. */
+/** A program's TLS client options. */
 export interface TlsChoice {
-  /** Takes any certificate. */
+  /** Skips verification of the server's certificate. */
   readonly insecure?: boolean
-  /** PEM; absent: those of the image. */
+  /** Trusted CA certificates in PEM. Defaults to the image's CA bundle. */
   readonly authorities?: string
-  /** What it shows when asked: PEM, its own certificate first. */
+  /** The client certificate chain in PEM, leaf first. */
   readonly chain?: string
-  /** Common names count where a certificate has no others: curl's and Node's way, no longer Go's. */
+  /**
+   * Falls back to the Common Name if the certificate has no subject alternative names. curl and Node.js do; Go no
+   * longer does.
+   */
   readonly takesCommonName?: boolean
-  /** Whom the certificate has to name, where that is not the host. */
+  /** The name to verify the certificate against, if it differs from the host. */
   readonly serverName?: string
-  /** Hears what the server showed, believed or not. */
+  /** Called with the server's certificate chain, whether or not it passes verification. */
   readonly onPeer?: (
     chain: readonly Certificate[],
     problems: readonly TrustProblem[],
@@ -38,7 +41,7 @@ export class UntrustedServer extends Error {
 
 const bundles = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt', '/etc/ssl/cert.pem']
 
-/** The authorities that an image's programs trust: the file that the environment names, or the distribution's. */
+/** The CA certificates that an image trusts: the file in $SSL_CERT_FILE, or the distribution's bundle. */
 export function systemAuthorities(context: ProcessContext): string {
   const named = context.env.get('SSL_CERT_FILE')
   for (const path of named === undefined ? bundles : [named]) {
@@ -51,7 +54,7 @@ export function systemAuthorities(context: ProcessContext): string {
   return ''
 }
 
-/** How a program speaks TLS with a host. */
+/** Builds the TLS client configuration for a connection to `host`. */
 export function tlsClient(context: ProcessContext, host: string, choice: TlsChoice = {}): TlsClient {
   const name = choice.serverName ?? host
   return {

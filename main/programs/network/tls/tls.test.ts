@@ -2,7 +2,7 @@ import { createHash, createPublicKey, X509Certificate } from 'node:crypto'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { NodeUnderTest } from '../../../node/runtime/testing/node-under-test.ts'
 
-/** One nginx with a certificate of an authority that `openssl` made, and a client beside it. */
+/** The tests share a client container and an nginx whose certificate is signed by a CA created with `openssl`. */
 describe('TLS between containers', () => {
   const node = new NodeUnderTest()
   let client = ''
@@ -52,7 +52,7 @@ describe('TLS between containers', () => {
     ]
     expect(certificate.verify(ca.publicKey)).toBe(true)
     expect(certificate.checkHost('web')).toBe('web')
-    // What `kubeadm join` wants to know of an authority.
+    // The CA public key hash that `kubeadm join --discovery-token-ca-cert-hash` takes.
     const hash = await sh(
       "openssl x509 -pubkey -in /ca.crt -noout | openssl pkey -pubin -outform der | openssl dgst -sha256 -hex | sed 's/^.* //'",
     )
