@@ -40,9 +40,7 @@ export interface Zone {
 }
 export const utc: Zone = { name: 'UTC', offset: 0 }
 
-/**
- * The zone that a TZ variable of the form `EST5` or `CET-1` names; places (`Europe/Oslo`) need files that images lack.
- */
+/** Parses a TZ value such as `EST5` or `CET-1`. Names such as `Europe/Oslo` need tzdata, which the images lack. */
 export function zoneOf(text: string | undefined): Zone {
   const found = /^:?([A-Za-z]{3,}|<[^>]+>)([-+]?)(\d{1,2})(?::(\d{2}))?/.exec(text ?? '')
   if (!found) return utc
@@ -64,7 +62,7 @@ function isoWeek(date: Date): readonly [number, number] {
   return [day.getUTCFullYear(), Math.ceil(((day.getTime() - Date.UTC(day.getUTCFullYear(), 0, 1)) / dayMs + 1) / 7)]
 }
 
-/** strftime. */
+/** Formats a time as strftime does. */
 export function formatDate(pattern: string, time: number, zone: Zone = utc): string {
   const date = new Date(time + zone.offset * minuteMs)
   const year = date.getUTCFullYear()
@@ -139,8 +137,8 @@ export function formatDate(pattern: string, time: number, zone: Zone = utc): str
 }
 
 /**
- * What `date -d` and `touch -d` of GNU read: a date, a time and things relative to them, in any order. NaN when it is
- * none.
+ * Parses the input of GNU `date -d` and `touch -d`: a date, a time and relative offsets, in any order. Returns NaN if
+ * it is invalid.
  */
 export function parseDate(text: string, now: number, zone: Zone = utc): number {
   let rest = text
@@ -237,8 +235,8 @@ export function parseDate(text: string, now: number, zone: Zone = utc): number {
 }
 
 /**
- * What busybox reads: `@seconds`, `hh:mm[:ss]`, `[YYYY.]MM.DD-hh:mm[:ss]`, `YYYY-MM-DD [hh:mm[:ss]]`,
- * `[[[[[YY]YY]MM]DD]hh]mm[.ss]`. NaN when it is none.
+ * Parses BusyBox's date formats: `@seconds`, `hh:mm[:ss]`, `[YYYY.]MM.DD-hh:mm[:ss]`, `YYYY-MM-DD [hh:mm[:ss]]` and
+ * `[[[[[YY]YY]MM]DD]hh]mm[.ss]`. Returns NaN if the text is invalid.
  */
 export function parseBusyboxDate(text: string, now: number, zone: Zone = utc): number {
   if (/^@-?\d+$/.test(text)) return Number(text.slice(1)) * 1000
@@ -267,7 +265,7 @@ export function parseBusyboxDate(text: string, now: number, zone: Zone = utc): n
   return stampDate(text, now, zone)
 }
 
-/** `[[CC]YY]MMDDhhmm[.ss]`, of `touch -t` and of setting the clock. */
+/** Parses `[[CC]YY]MMDDhhmm[.ss]`, the format for `touch -t` and for setting the clock. */
 export function stampDate(text: string, now: number, zone: Zone = utc): number {
   const found = /^(?:(\d{2})?(\d{2}))?(\d{2})(\d{2})(\d{2})(\d{2})(?:\.(\d{2}))?$/.exec(text)
   if (!found) return NaN

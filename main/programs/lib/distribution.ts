@@ -8,14 +8,14 @@ export function isBusybox(context: ProcessContext): boolean {
 
 export const busyboxBanner = 'BusyBox v1.37.0 (2025-12-16 14:19:28 UTC) multi-call binary.'
 
-/** A tool was called in a way that makes no sense: says so as its family does, and ends it. `words` are GNU's. */
+/** Prints a usage error in GNU or BusyBox style and exits the program. Only GNU prints the message in `words`. */
 export async function usageError(context: ProcessContext, words: string, code = 1, busyboxCode = 1): Promise<never> {
   const family = isBusybox(context)
   await context.stderr.write(`${words === '' || family ? '' : `${nameOf(context)}: ${words}\n`}${hint(context)}`)
   throw new ProgramExit(family ? busyboxCode : code)
 }
 
-/** What follows a complaint about options. */
+/** The usage hint printed after an option error. */
 export function hint(context: ProcessContext): string {
   const name = nameOf(context)
   return isBusybox(context)
@@ -23,14 +23,14 @@ export function hint(context: ProcessContext): string {
     : `Try '${name} --help' for more information.\n`
 }
 
-/** What `--help` answers, in brief. */
+/** Prints a short `--help` text and exits the program. */
 export async function showHelp(context: ProcessContext, options = ''): Promise<never> {
   if (isBusybox(context)) await context.stderr.write(hint(context))
   else await context.stdout.write(`Usage: ${nameOf(context)} [OPTION]... [ARGUMENT]...\n${options}`)
   throw new ProgramExit(0)
 }
 
-/** Says what is wrong in the words of the family, and ends the program. */
+/** Prints the GNU or BusyBox error message, depending on the image, and exits the program. */
 export async function fail(
   context: ProcessContext,
   gnu: string,

@@ -6,7 +6,7 @@ import { printError, linesOf } from './text-input.ts'
 
 /** Helpers shared by programs that modify files. */
 
-/** Does something with each operand; a file that cannot be had is reported with `words`, and the answer is then 1. */
+/** Runs an action on each operand. File errors are reported using `words`, and make the returned exit code 1. */
 export async function each(
   context: ProcessContext,
   operands: readonly string[],
@@ -29,14 +29,14 @@ export async function each(
   return code
 }
 
-/** Asks on standard error, and reads the answer: yes only if it begins with y. */
+/** Prompts on standard error and reads a line. Returns true if it starts with y. */
 export async function confirm(context: ProcessContext, question: string): Promise<boolean> {
   await context.stderr.write(question)
   for await (const { text } of linesOf(context.stdin)) return /^\s*y/i.test(text)
   return false
 }
 
-/** A path and everything below it, from the top; `after` from the bottom. */
+/** Visits a path and its descendants in pre-order, or in post-order if `after` is set. */
 export function walk(
   context: ProcessContext,
   path: string,

@@ -4,7 +4,7 @@ import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import { formatDuration } from '../../api/machinery/time.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
-/** A flag by its default: text, a number, a switch, or a duration in ms (`duration(5000)`). */
+/** A flag's default value, which also sets its type: string, number, boolean or duration in ms (`duration(5000)`). */
 export type FlagDefault = string | number | boolean | DurationFlag
 
 export interface DurationFlag {
@@ -20,7 +20,7 @@ export interface GoFlags<T extends Readonly<Record<string, FlagDefault>>> {
   readonly operands: readonly string[]
 }
 
-/** Flags that every program with Kubernetes' logging takes. */
+/** The klog flags, which every program that uses Kubernetes' logging accepts. */
 const logging: Readonly<Record<string, FlagDefault>> = {
   v: 0,
   vmodule: '',

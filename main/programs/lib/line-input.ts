@@ -12,7 +12,7 @@ export class LineInput {
     this.#context = context
   }
 
-  /** Undefined at the end. */
+  /** Returns the next line, or undefined at end of input. */
   async next(): Promise<string | undefined> {
     for (;;) {
       const end = this.#pending.indexOf('\n')

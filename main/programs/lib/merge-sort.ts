@@ -3,7 +3,7 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 const runLength = 256
 const compareMs = 0.0003
 
-/** A stable sort that yields, which `Array.sort` cannot. */
+/** A stable sort that yields to the scheduler while it runs, which `Array.sort` cannot do. */
 export async function mergeSort<T>(context: ProcessContext, items: T[], compare: (a: T, b: T) => number): Promise<T[]> {
   if (items.length <= runLength) {
     await context.work(items.length * Math.log2(runLength) * compareMs)

@@ -10,24 +10,24 @@ export function concatenate(left: string, right: string): string {
   const shift = Math.max(10, 26 - Math.clz32(joined.length))
   if (Math.max(left.length, right.length) >> shift !== joined.length >> shift) {
     spendOnBytes(joined.length)
-    // Reading a character flattens it.
+    // Reading a character makes V8 flatten the string.
     if (Number.isNaN(joined.charCodeAt(0))) return ''
   }
   return joined
 }
 
-/** Pays for copying or scanning. */
+/** Charges the running program CPU time for copying or scanning `count` bytes. */
 export function spendOnBytes(count: number): void {
   spend(count / 1_000_000)
 }
 
-/** Pays in advance for making so many values at once. */
+/** Charges the running program for creating `count` values. Call it before allocating them. */
 export function spendOnItems(count: number): void {
   checkItemCount(count)
   spend(count / 10_000)
 }
 
-/** Pays in advance for multiplying, dividing or printing big numbers of these sizes. */
+/** Charges the running program for multiplying, dividing or printing big integers of these sizes. Call it first. */
 export function spendOnProduct(leftBytes: number, rightBytes = leftBytes): void {
   if (leftBytes + rightBytes > 2 * numberBytesMax)
     throw new LimitExceeded('number too large for a simulated program (about a million digits)')

@@ -7,12 +7,12 @@ export interface ParsedOptions {
   readonly values: ReadonlyMap<string, string>
   /** Every value of options that may come more than once, in order. */
   readonly all: ReadonlyMap<string, readonly string[]>
-  /** Letters and their values, in the order of the command line. */
+  /** Option letters and their values, in command-line order. */
   readonly given: readonly (readonly [string, string])[]
   readonly operands: readonly string[]
 }
 
-/** Busybox's applets that know no long options, as it is built. */
+/** BusyBox applets that accept no long options in the simulated build. */
 const shortOnly = new Set(
   'base64 cut du head id md5sum rm sha1sum sha256sum sha512sum sort stat tail tee timeout tr uniq uname wc xargs'.split(
     ' ',
@@ -118,7 +118,7 @@ export async function readOptions(
 }
 
 /**
- * One line for each option that `readOptions` accepts. Digits and signs stand for options that have only a long name.
+ * Lists the options for `--help`, one per line. Digits and symbols in `letters` are placeholders for long-only options.
  */
 function optionList(letters: string, long: Readonly<Record<string, string>>): string {
   const lines = [...letters.matchAll(/([^:?%])([:?%]?)/g)].flatMap(([, letter = '', takes]) => {
@@ -136,7 +136,7 @@ async function reject(context: ProcessContext, text: string): Promise<undefined>
   return undefined
 }
 
-/** `10`, `4K`, `1M`: a number with a binary suffix; NaN when it is none. */
+/** Parses a size with an optional binary suffix, such as `10`, `4K` or `1M`. Returns NaN if it is invalid. */
 export function sizeOf(text: string): number {
   const match = /^(\d+(?:\.\d+)?)([bcwkKmMgGtT]?)(?:i?[bB])?$/.exec(text)
   if (!match) return NaN
@@ -145,7 +145,7 @@ export function sizeOf(text: string): number {
   return Math.round(Number(match[1]) * factor)
 }
 
-/** `1.5K`, `23M`: as ls -h and df -h write sizes. */
+/** Formats a size as `ls -h` and `df -h` do: `1.5K`, `23M`. */
 export function humanSize(bytes: number): string {
   const units = ['', 'K', 'M', 'G', 'T']
   let value = bytes

@@ -56,7 +56,7 @@ function translate(pattern: string, extended: boolean): string {
     )
       result += '\\$'
     else if (char === '{' && extended && !/^\{\d*,?\d*\}/.test(pattern.slice(index))) result += '\\{'
-    // JavaScript's dot stops at a carriage return.
+    // JavaScript's `.` does not match a carriage return, but POSIX's does.
     else if (char === '.') result += '[\\s\\S]'
     else if (char === '/') result += '\\/'
     else result += char
@@ -75,7 +75,7 @@ function bracketEnd(pattern: string, start: number): number {
   return -1
 }
 
-/** What the C library says of a pattern that is none. */
+/** The C library's error message for an invalid regular expression. */
 export function regexErrorMessage({ message }: Error): string {
   if (/Unterminated group|Unmatched \(/.test(message)) return 'Unmatched ( or \\('
   if (/Unmatched '\)'/.test(message)) return 'Unmatched ) or \\)'
@@ -87,8 +87,10 @@ export function regexErrorMessage({ message }: Error): string {
 
 const controls: Readonly<Record<string, string>> = { a: '\x07', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' }
 
-/** Replaces the escapes that sed and awk add to patterns (`\r`, `\xef`, and `\357` after `octalPrefix`) by what they
- *  stand for, in brackets too. `special` lists the characters that then need a backslash. */
+/**
+ * Decodes the extra escapes that sed and awk allow in patterns (`\r`, `\xef`, and `\357` after `octalPrefix`),
+ * including inside bracket expressions. Decoded characters listed in `special` are backslash-escaped.
+ */
 export function withEscapesResolved(text: string, octalPrefix: 'o' | '', special: string): string {
   const escape = new RegExp(`\\\\(?:x([\\da-fA-F]{1,2})|${octalPrefix}([0-7]{1,3})|([\\s\\S]))`, 'g')
   return text.replace(escape, (whole, hex?: string, octal?: string, letter?: string) => {

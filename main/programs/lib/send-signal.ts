@@ -1,8 +1,10 @@
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { Signal } from '../../node/runtime/processes/signals.ts'
 
-/** kill(2): 0 is the caller's process group, -1 every other process but PID 1, and -N the group N.
- *  Without a signal it only checks the target. */
+/**
+ * Implements kill(2). `pid` 0 is the caller's process group, -1 is every other process except PID 1, and -N is group N.
+ * Without a signal, it only checks the target.
+ */
 export function sendSignal(context: ProcessContext, pid: number, signal?: Signal): 'sent' | 'absent' | 'denied' {
   if (pid > 0) {
     const target = context.find(pid)

@@ -24,7 +24,7 @@ export async function readAll(reader: ByteReader, as: 'bytes' | 'text' = 'bytes'
       if (as === 'text') checkTextLength(length)
       else if (length > caps.inputBytes)
         throw new OutOfMemory(`input that must be read into memory is limited to ${caps.inputBytes / 1_048_576} MiB`)
-      // Pays in advance for one pass over the whole.
+      // Charge CPU time in advance for the caller's pass over the data.
       await reader.owner?.work(0, bytes.length / 100_000)
     }
   } finally {
@@ -39,12 +39,12 @@ export async function readAll(reader: ByteReader, as: 'bytes' | 'text' = 'bytes'
   return whole
 }
 
-/** Keeps every byte, like all text that this file returns: see `byte-text.ts`. */
+/** Reads all input as text. Invalid UTF-8 bytes are preserved, as everywhere in this file (see `byte-text.ts`). */
 export async function readText(reader: ByteReader): Promise<string> {
   return decodeBytes(await readAll(reader, 'text'))
 }
 
-/** Lines without their ends (or what else separates them); `ended` is false for a last line that has none. */
+/** Yields lines without their separator. `ended` is false for a final line that has no separator. */
 export async function* linesOf(
   reader: ByteReader,
   separator = '\n',
@@ -79,7 +79,7 @@ export async function* byteLinesOf(reader: ByteReader, separator = '\n'): Return
   for await (const { text, ended } of linesOf(reader, separator)) yield { text: splitBytes(text), ended }
 }
 
-/** `linesOf` for a program that keeps every line: they count as its memory until it ends. */
+/** `linesOf` for a program that keeps every line. The lines count toward its memory usage until it exits. */
 export async function* keptLinesOf(reader: ByteReader, separator = '\n'): ReturnType<typeof linesOf> {
   let unchargedBytes = 0
   for await (const line of linesOf(reader, separator)) {
@@ -92,7 +92,7 @@ export async function* keptLinesOf(reader: ByteReader, separator = '\n'): Return
   }
 }
 
-/** A file opened for reading by a program; `-` is standard input. Throws FileError. */
+/** Opens a file for reading; `-` is standard input. Throws FileError. */
 export function openInput(context: ProcessContext, path: string): ByteReader {
   if (path === '-') return context.stdin
   if (path === '') throw new FileError('ENOENT', path)
@@ -105,7 +105,7 @@ export function openInput(context: ProcessContext, path: string): ByteReader {
     read: async (limit) => {
       const pause = context.work(0.002)
       if (pause) await pause
-      // A real program sees the end before the rest of its pipeline can append to the file.
+      // Treat a short read of a file as EOF: a real program reaches EOF before the rest of its pipeline can append.
       const bytes = atEnd ? undefined : await file.read(limit ?? chunkBytes, context)
       atEnd = file.inode !== undefined && bytes !== undefined && bytes.length < Math.min(limit ?? Infinity, chunkBytes)
       context.charge(0, bytes && !isSharedZeros(bytes) ? bytes.length / 500_000 : 0)
@@ -121,8 +121,7 @@ export function isOwnOutput(context: ProcessContext, path: string, output = cont
   return input !== undefined && isSameFile(input, output.inode) && output.inode.size > 0
 }
 
-/** Runs `each` over standard input, or over every named file; a file that cannot be read is reported and makes the
- *  answer 1. */
+/** Runs `each` on every named file, or on standard input. Unreadable files are reported and make the exit code 1. */
 export async function forEachInput(
   context: ProcessContext,
   paths: readonly string[],
@@ -133,7 +132,7 @@ export async function forEachInput(
     try {
       await each(openInput(context, path), path)
     } catch (error) {
-      // A full disk is no fault of what is read.
+      // ENOSPC comes from writing the output, so do not report it as an error of the input file.
       if (!(error instanceof FileError) || error.code === 'ENOSPC') throw error
       await printError(context, unreadable(context, path, error))
       code = 1
@@ -144,7 +143,7 @@ export async function forEachInput(
 
 const opensThemselves = new Set('cat head md5sum sha1sum sha256sum sha512sum tail uniq'.split(' '))
 
-/** Why a file cannot be read, in the words of whichever tool this is. */
+/** The current tool's error message for a file that cannot be read. */
 function unreadable(context: ProcessContext, path: string, error: FileError): string {
   const name = nameOf(context)
   const busybox = context.files.find('/bin/busybox') !== undefined
@@ -173,7 +172,7 @@ function unreadable(context: ProcessContext, path: string, error: FileError): st
   return `${shown}: ${error.message}`
 }
 
-/** `name: text` on standard error. */
+/** Prints `program: text` to standard error. */
 export function printError(context: ProcessContext, text: string): Promise<void> {
   return context.stderr.write(`${nameOf(context)}: ${text}\n`)
 }

@@ -1,13 +1,19 @@
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
-/** Wall time for which the lab waits, so that the timing of ordinary requests does not depend on the host. */
+/**
+ * The simulation pauses for up to this much wall-clock time, so that the timing of ordinary requests does not depend on
+ * the host's speed.
+ */
 const holdMs = 200
-/** Later it waits only briefly at each poll, which keeps an unpaced clock from racing ahead. */
+/** After `holdMs`, each poll pauses the simulation only this long, which keeps an unpaced clock from racing ahead. */
 const pollHoldMs = 5
 const pollMs = 50
 const subject = 'the duration of a PostgreSQL statement or a jq filter'
 
-/** Waits at least `minimumMs` of virtual time for a host thread. A long computation runs beside the lab. */
+/**
+ * Waits for a worker thread's reply, for at least `minimumMs` of virtual time. The simulation keeps running during a
+ * long computation.
+ */
 export async function threadReply<T>(context: ProcessContext, reply: Promise<T>, minimumMs: number): Promise<T> {
   const { kernel } = context.stack.network
   let settled = false
@@ -23,7 +29,7 @@ export async function threadReply<T>(context: ProcessContext, reply: Promise<T>,
     kernel.holdAtMost(done, pollHoldMs)
     await context.work(pollMs, pollHoldMs)
   }
-  // A replay gets here when the original did, which may be before its own thread has answered.
+  // A replay reaches this point at the recorded time, possibly before its thread has replied, so pause until it does.
   kernel.hold(done)
   await done
   context.chargeMeasured(kernel.readings.take(subject, () => Math.min(wallMs, holdMs)))

@@ -3,7 +3,7 @@ import { Matcher, type MatchBudget } from '../../../api/machinery/regexp/matcher
 import { parsePattern, pathCount, type PatternSyntax } from '../../../api/machinery/regexp/syntax.ts'
 import { LimitExceeded } from '../../../node/runtime/processes/budget/limits.ts'
 
-/** The native engine cannot be interrupted, so it runs only where its worst case is this small. */
+/** V8's regexp engine cannot be interrupted, so it is used only when a match takes at most this many steps. */
 const nativeStepsMax = 1_000_000
 const linearPathsMax = 16
 
@@ -14,8 +14,10 @@ const budget: MatchBudget = {
   },
 }
 
-/** A `RegExp` for patterns that users write. Matching is charged to the program, and throws LimitExceeded rather
- *  than backtrack without end. */
+/**
+ * A `RegExp` for user-supplied patterns. Matching is charged to the program as CPU time, and excessive backtracking
+ * throws LimitExceeded.
+ */
 export class MeteredRegExp extends RegExp {
   #syntax: PatternSyntax | undefined
   #matcher: Matcher | undefined
