@@ -4,11 +4,11 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
 const accountFolder = '/var/run/secrets/kubernetes.io/serviceaccount'
 
-/** Where a pod finds the API, and as whom: client-go's rest.InClusterConfig. */
+/** The API server's address and the pod's credentials, like client-go's rest.InClusterConfig. */
 export interface InClusterConfig {
   readonly host: string
   readonly port: string
-  /** Read anew for every request: tokens are replaced before they expire. */
+  /** Reads the token on every request, because the kubelet rotates it before it expires. */
   token(): string
 }
 
@@ -31,7 +31,7 @@ export function inClusterConfig(context: ProcessContext): InClusterConfig | stri
   return { host, port, token }
 }
 
-/** GET of a path of the API server, or of a whole URL, as the pod's service account. */
+/** Sends a GET to an API server path or a full URL, as the pod's service account. */
 export function getFromApi(context: ProcessContext, config: InClusterConfig, path: string): Promise<GoReply> {
   return callApi(context, config, 'GET', path)
 }

@@ -76,7 +76,7 @@ export const resourceConsumer: Program = async (context) => {
   return (await goListen(context, flags.values.port, handler)) ? untilKilled(context) : 1
 }
 
-/** Reads how much and for how long, begins, and repeats what was understood. */
+/** Parses the amount and duration from a request, starts consuming, and echoes both in the response. */
 function consume(
   request: GoRequest,
   unit: string,
@@ -92,7 +92,7 @@ function consume(
   return goText(`${request.path.slice(1)}\n${about}${amount} ${unit}\n${seconds} durationSec\n`)
 }
 
-/** A process that holds something for some seconds. */
+/** Forks a worker process that holds a resource for `seconds`. */
 function occupy(
   context: ProcessContext,
   title: readonly string[],

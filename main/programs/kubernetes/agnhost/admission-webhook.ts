@@ -7,7 +7,7 @@ import { goKeyPair } from '../../network/tls/key-pair.ts'
 
 type Labels = Readonly<Record<string, string>>
 
-/** What the rules look at in an object under review. */
+/** The fields of an AdmissionReview's object that the rules inspect. */
 interface Reviewed {
   readonly metadata?: { readonly name?: string; readonly labels?: Labels }
   readonly data?: Labels
@@ -126,7 +126,7 @@ export async function admissionWebhook(context: ProcessContext, words: readonly 
   return (await goListen(context, port, handler, undefined, { certificateFor: () => pair })) ? untilKilled(context) : 1
 }
 
-/** Reads a review, and answers it in the version that it came in. */
+/** A route that applies `rule` to an AdmissionReview and responds in the request's API version. */
 function reviewing(context: ProcessContext, rule: Rule): GoRoute {
   return async ({ headers, body }) => {
     if (headers['content-type'] !== 'application/json') {
@@ -170,7 +170,7 @@ const addLabel: Rule = ({ object }) => {
 const admitPods: Rule = ({ object, resource }) => {
   if (resource.resource !== 'pods') return deny('expect resource to be {"" "v1" "pods"}')
   const marked = object?.metadata?.labels?.['webhook-e2e-test']
-  // This one is for tests of timeouts: no answer ever comes.
+  // Never respond, so that tests can trigger the webhook timeout.
   if (marked === 'wait-forever') return new Promise(() => {})
   const reasons = marked === 'webhook-disallow' ? ['the pod contains unwanted label;'] : []
   for (const { name } of object?.spec?.containers ?? [])
@@ -193,7 +193,7 @@ function admitData({ operation, object, oldObject }: AdmissionRequest, what: str
   return allow
 }
 
-/** In two stages: the second answers to what the first one wrote. */
+/** A two-stage mutation: stage 2 applies only to an object that stage 1 has already mutated. */
 const mutateData: Rule = ({ object }) => {
   const stage = (number: number): AdmissionResult =>
     patched([{ op: 'add', path: `/data/mutation-stage-${number}`, value: 'yes' }])

@@ -57,7 +57,7 @@ export const agnhost: Program = async (context) => {
   return subcommand(context, words)
 }
 
-/** A subcommand with the words after its name; answers the exit code. */
+/** Runs a subcommand with the arguments after its name. Returns the exit code. */
 type Subcommand = (context: ProcessContext, words: readonly string[]) => Promise<number>
 
 const subcommands: Readonly<Record<string, Subcommand>> = {

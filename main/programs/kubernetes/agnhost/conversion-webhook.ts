@@ -62,7 +62,7 @@ function convertAll(objects: readonly CustomObject[], version: string): object {
   return { convertedObjects, result: { status: 'Success' } }
 }
 
-/** The object in the other version, or why there is none. */
+/** Converts the object to `version`, or returns an error message. */
 function convert(object: CustomObject, version: string): CustomObject | string {
   const { apiVersion } = object
   if (apiVersion === version) return `conversion from a version to itself should not call the webhook: ${version}`

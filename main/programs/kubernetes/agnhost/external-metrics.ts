@@ -91,7 +91,7 @@ export async function externalMetrics(context: ProcessContext, words: readonly s
   return (await goListen(context, flags.values.port, handler, undefined, tls)) ? untilKilled(context) : 1
 }
 
-/** Discovery, or the values of a metric with the labels that are asked for. */
+/** Serves API discovery, or the values of a metric that match the requested labels. */
 function list(request: GoRequest, metrics: readonly Metric[], now: number): HttpResponse {
   const path = request.path.slice(`/apis/${group}`.length).replace(/^\//, '')
   if (path === '')

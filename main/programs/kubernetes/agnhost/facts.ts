@@ -5,7 +5,7 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 const print = (context: ProcessContext, text: string): Promise<number> =>
   context.stdout.write(`${text}\n`).then(() => 0)
 
-/** The values of the first line of resolv.conf with a keyword, joined by commas. */
+/** The comma-separated values of the first resolv.conf line that starts with `keyword`. */
 function resolverValues(context: ProcessContext, keyword: string): string {
   const line = context.files
     .readText('/etc/resolv.conf')
@@ -22,11 +22,11 @@ export const dnsServerList = (context: ProcessContext): Promise<number> =>
 export const etcHosts = (context: ProcessContext): Promise<number> =>
   print(context, context.files.readText('/etc/hosts'))
 
-/** All words it was started with, its own name included: tests start it under another name. */
+/** Prints the whole argv, including argv[0], because tests start the program under different names. */
 export const entrypointTester = (context: ProcessContext): Promise<number> =>
   print(context, `[${context.argv.join(' ')}]`)
 
-/** The same program with its setuid bit: root, unless the container may not become it. */
+/** Behaves as a setuid-root binary: the effective UID is 0 unless no_new_privs is set. */
 export const effectiveUser = (context: ProcessContext): Promise<number> =>
   print(context, `Effective uid: ${context.noNewPrivileges ? context.userId : 0}`)
 

@@ -62,7 +62,7 @@ export async function guestbook(context: ProcessContext, words: readonly string[
   const stopped = context.untilSignal('TERM', 'INT').then(() => 2)
   return primary === '' ? stopped : Promise.race([stopped, register().then((registered) => (registered ? stopped : 1))])
 
-  /** Makes itself known to the primary and takes over what that has. */
+  /** Registers this replica with the primary and copies the primary's data. */
   async function register(): Promise<boolean> {
     for (
       const startedAt = context.clock.now();

@@ -34,7 +34,7 @@ export async function inClusterClient(context: ProcessContext, words: readonly s
   return Promise.race([poll(), stopped.then(() => 2)])
 }
 
-/** Tells two tokens apart without telling them: salted, hashed, in base64 for URLs. */
+/** A salted, base64url-encoded hash, which lets logs distinguish tokens without revealing them. */
 function fingerprint(header: string): string {
   const hex = sha256(new TextEncoder().encode(`salt|${header}`))
   const bytes = Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16))

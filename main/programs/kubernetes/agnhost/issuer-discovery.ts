@@ -38,7 +38,7 @@ export async function issuerDiscovery(context: ProcessContext, words: readonly s
   return 1
 }
 
-/** Why a token is not valid; undefined when it is. */
+/** Verifies a token. Returns an error message, or undefined if it is valid. */
 async function verify(
   context: ProcessContext,
   token: string,

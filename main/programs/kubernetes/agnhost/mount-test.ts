@@ -8,8 +8,8 @@ const content = 'mount-tester new file\n'
 const pollMs = 2_000
 
 /**
- * `agnhost mounttest`: writes files with given permissions and tells what is at paths. What it does first matters: a
- * command may ask for a volume's type, a new file in it and that file's mode at once.
+ * `agnhost mounttest`: creates files with given permissions and prints information about paths. The order of operations
+ * matters, because one command can create a file and also print its mode.
  */
 export async function mountTest(context: ProcessContext, words: readonly string[]): Promise<number> {
   const flags = await readGoFlags(context, words, {
@@ -30,7 +30,7 @@ export async function mountTest(context: ProcessContext, words: readonly string[
   const asked = flags.values
   const { files } = context
   let code = 0
-  /** Says what is true of a path; a failure is said as well and spoils the exit code, not what follows. */
+  /** Prints one property of a path. A failure is printed and sets the exit code, but later checks still run. */
   const report = async (
     path: string,
     operation: string,
@@ -104,7 +104,7 @@ export async function mountTest(context: ProcessContext, words: readonly string[
   return code
 }
 
-/** Prints a file every other second; false when it could not be read at last. */
+/** Prints a file every two seconds. Returns false if the last read failed. */
 async function follow(context: ProcessContext, path: string, forMs: number, untilExpected: boolean): Promise<boolean> {
   let readable = true
   for (const startedAt = context.clock.now(); context.clock.now() - startedAt < forMs; await context.sleep(pollMs)) {
@@ -133,6 +133,6 @@ function fileSystemType(files: FileSystem, path: string): string {
   return found.type
 }
 
-/** statfs answers a number; only that of tmpfs has a name here. */
+/** statfs returns a magic number. agnhost prints a name only for tmpfs. */
 const magic: Readonly<Record<string, number>> = { ext4: 0xef53, overlay: 0x794c7630, proc: 0x9fa0, sysfs: 0x62656572 }
 const typeText = (type: string): string => (type === 'tmpfs' ? type : String(magic[type] ?? 0xef53))

@@ -39,7 +39,7 @@ export async function dial(context: ProcessContext, { value }: GoRequest): Promi
       errors.push(result.error)
     }
   }
-  // The real one judges by the last answer whether there were any.
+  // Like the real agnhost, include `responses` only if the last response was not empty.
   return goText(JSON.stringify({ ...(errors.length > 0 ? { errors } : {}), ...(last !== '' ? { responses } : {}) }))
 }
 

@@ -26,7 +26,7 @@ const failure = (error: string): HttpResponse => goText(JSON.stringify({ error }
 function formFile({ headers, body }: GoRequest, name: string): Uint8Array | undefined {
   const boundary = /boundary="?([^";]+)"?/.exec(headers['content-type'] ?? '')?.[1]
   if (boundary === undefined) return undefined
-  // One character a byte, so that positions in the text are positions in the bytes.
+  // Latin-1 decodes each byte to one character, so string indexes equal byte offsets.
   const text = new TextDecoder('latin1').decode(body)
   const end = `\r\n--${boundary}`
   for (let at = text.indexOf(`--${boundary}`); at >= 0; at = text.indexOf(end, at + 1)) {

@@ -16,7 +16,7 @@ import { upload } from './netexec-upload.ts'
 interface ServerState {
   readonly startedAt: number
   readonly httpPort: number
-  /** A datagram server listens. */
+  /** Whether a UDP or SCTP server is listening. */
   ready: boolean
   terminating: boolean
   exit(code: number): void
@@ -155,7 +155,7 @@ const redirect: GoRoute = ({ value }) => {
   }
 }
 
-/** Runs a command; what it says on both streams and how it failed come back as JSON. */
+/** /shell: runs a command and returns its combined output and any error as JSON. */
 async function shell(context: ProcessContext, command: string): Promise<HttpResponse> {
   await goLog(context, `GET /shell?cmd=${command}`)
   const pipe = new Pipe()
@@ -182,7 +182,7 @@ async function shell(context: ProcessContext, command: string): Promise<HttpResp
   return goText(JSON.stringify(output))
 }
 
-/** Ends with a code: at once, or after a wait and with time for open connections. */
+/** /exit: exits with `code`, optionally after a `wait` delay and a `timeout` for open connections to finish. */
 async function exit(context: ProcessContext, state: ServerState, { value }: GoRequest): Promise<HttpResponse> {
   const code = value('code')
   await goLog(context, `GET /exit?code=${code}&timeout=${value('timeout')}&wait=${value('wait')}`)
@@ -210,7 +210,7 @@ async function exit(context: ProcessContext, state: ServerState, { value }: GoRe
   return goText('')
 }
 
-/** netexec's words over UDP: `hostname`, `echo WORDS`, `clientip`, `serverport`. */
+/** Serves netexec's datagram commands: `hostname`, `echo WORDS`, `clientip` and `serverport`. */
 async function answerDatagrams(
   context: ProcessContext,
   address: string,

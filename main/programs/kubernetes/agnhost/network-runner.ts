@@ -4,14 +4,14 @@ import { goError, goListen, goRoutes, goText, resolveAddress, untilKilled } from
 import { goLog } from '../../lib/go-log.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
-/** One small experiment with a connection. Answers why it failed, if it did. */
+/** A connection test. Returns an error message if it fails. */
 type Runner = (
   context: ProcessContext,
   options: Readonly<Record<string, unknown>>,
   log: (text: string) => void,
 ) => Promise<string | undefined>
 
-/** Takes one connection and ends its own half of it; the client's half stays open for a while. */
+/** Accepts one connection and half-closes it, which leaves the client in CLOSE_WAIT for a while. */
 const closeWaitServer: Runner = async (context, options, log) => {
   const local = String(options.LocalAddr ?? '')
   const colon = local.lastIndexOf(':')
@@ -37,7 +37,7 @@ const closeWaitServer: Runner = async (context, options, log) => {
   return undefined
 }
 
-/** Connects and waits until the server has ended its half. */
+/** Connects and waits until the server half-closes the connection. */
 const closeWaitClient: Runner = async (context, options, log) => {
   const remote = String(options.RemoteAddr ?? '')
   const colon = remote.lastIndexOf(':')

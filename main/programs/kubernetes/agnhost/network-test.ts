@@ -7,7 +7,7 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 const logLinesMax = 500
 const rounds = 15
 
-/** What /read shows, field by field. */
+/** The state that /read returns as JSON. */
 interface State {
   readonly Hostname: string
   Sent: Record<string, number> | null
@@ -17,7 +17,10 @@ interface State {
   StillContactingPeers: boolean
 }
 
-/** `agnhost nettest`: looks for the other pods of its Service, writes to each of them, and tells who wrote to it. */
+/**
+ * `agnhost nettest`: discovers the other pods of its Service, sends a request to each, and reports which pods contacted
+ * it.
+ */
 export async function networkTest(context: ProcessContext, words: readonly string[]): Promise<number> {
   const flags = await readGoFlags(context, words, {
     port: 8080,

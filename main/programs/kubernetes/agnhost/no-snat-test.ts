@@ -4,7 +4,7 @@ import { goFetch, goListen, goRoutes, goText, untilKilled } from '../../network/
 import { isAddress } from '../../network/name-lookup.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
-/** `agnhost no-snat-test`: asks others which address they see this pod under. */
+/** `agnhost no-snat-test`: asks other pods which source IP they see for this pod, to detect SNAT. */
 export async function noSnatTest(context: ProcessContext, words: readonly string[]): Promise<number> {
   const flags = await readGoFlags(context, words, { port: '8080' })
   if (!flags) return 1
@@ -43,7 +43,7 @@ export async function noSnatTest(context: ProcessContext, words: readonly string
   return (await goListen(context, Number(flags.values.port), handler)) ? untilKilled(context) : 1
 }
 
-/** `agnhost no-snat-test-proxy`: passes /checknosnat on to another pod. */
+/** `agnhost no-snat-test-proxy`: forwards /checknosnat to another pod. */
 export async function noSnatTestProxy(context: ProcessContext, words: readonly string[]): Promise<number> {
   const flags = await readGoFlags(context, words, { port: '31235' })
   if (!flags) return 1

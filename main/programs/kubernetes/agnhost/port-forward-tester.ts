@@ -4,7 +4,7 @@ import { lookUp } from '../../network/name-lookup.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
 const encoder = new TextEncoder()
-/** Between the end of what it sends and the end of the connection. */
+/** The delay between sending the last chunk and closing the connection. */
 const lingerMs = 500
 
 /**

@@ -48,7 +48,7 @@ export async function porter(context: ProcessContext, words: readonly string[]):
   return stopped
 }
 
-/** With a certificate for localhost, as the image has one. */
+/** A TLS server with a self-signed certificate for localhost, like the one in the real image. */
 const localhostServer = (context: ProcessContext): TlsServer =>
   selfSignedServer({
     subject: [{ type: 'O', value: 'Acme Co' }],

@@ -4,7 +4,7 @@ import { readResolvConf } from '../../network/name-lookup.ts'
 import { consumerErrors } from '../resource-consumer.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
-/** What can be consumed: the value asked for, how much one request may take of it, and how it is told. */
+/** A resource to consume: the form fields for its total and per-request amounts, and its progress messages. */
 interface Consumption {
   readonly value: string
   readonly requestSize: string

@@ -9,7 +9,9 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
 const healthyMs = 10_000
 
-/** Healthy for ten seconds, then not: the example of the documentation on liveness probes. */
+/**
+ * `agnhost liveness`: healthy for ten seconds, then failing. The Kubernetes docs use it in the liveness probe example.
+ */
 export async function liveness(context: ProcessContext): Promise<number> {
   const startedAt = context.clock.now()
   const age = (): number => context.clock.now() - startedAt
@@ -31,7 +33,7 @@ export async function fakeGitServer(context: ProcessContext): Promise<number> {
     : 0
 }
 
-/** Takes one byte of every connection and closes it. */
+/** Reads one byte from each connection, then closes it. */
 export async function tcpReset(context: ProcessContext, words: readonly string[]): Promise<number> {
   const flags = await readGoFlags(context, words, { port: 8080 })
   if (!flags) return 1

@@ -26,7 +26,7 @@ export async function testWebserver(context: ProcessContext, words: readonly str
   return (await goListen(context, flags.values.port, handler)) ? untilKilled(context) : 1
 }
 
-/** What http.FileServer answers. */
+/** Builds the response that Go's http.FileServer would send. */
 function fileResponse({ files }: ProcessContext, { path }: GoRequest): HttpResponse {
   const moved = (location: string): HttpResponse => ({ status: 301, headers: { location } })
   if (path.endsWith('/index.html')) return moved('./')
