@@ -41,8 +41,8 @@ class Exit extends Error {
 }
 
 /**
- * A variable: a value or an array, whichever it is used as first. A parameter that is neither yet becomes what the
- * caller's variable becomes.
+ * An awk variable, which becomes a scalar or an array on first use. For a parameter passed an untyped variable, `from`
+ * is the caller's variable, so that both become the same array.
  */
 interface Cell {
   value?: Value
@@ -50,7 +50,9 @@ interface Cell {
   readonly from?: Cell
 }
 
-/** Steps of a program. What has to be waited for is yielded, so that all else runs without a pause. */
+/**
+ * Evaluation uses generators that yield a promise only when they must wait, so that all other code runs synchronously.
+ */
 type Steps<T> = Generator<Promise<unknown>, T, unknown>
 
 export class AwkMachine {
@@ -58,7 +60,7 @@ export class AwkMachine {
   readonly #program: AwkProgram
   readonly #globals = new Map<string, Cell>()
   readonly #outputs = new Map<string, OpenFile>()
-  /** What is written to commands until they run, at their close. */
+  /** Buffered output of `print | command`, by command. The command runs when its pipe is closed. */
   readonly #pipes = new Map<string, string>()
   readonly #inputs = new Map<string, RecordReader>()
   readonly #patterns = new Map<string, RegExp>()
@@ -81,7 +83,7 @@ export class AwkMachine {
     this.#program = program
     this.#heap = new HeapMeter(context, () => [this.#globals, this.#frame, this.#callers, this.#fields, this.#pipes])
     this.#word = isBusybox(context) ? /[^ \t-\r]+/g : /[^ \t\n]+/g
-    // mawk writes whole numbers beyond its integers as it does fractions.
+    // mawk prints integers above 2^31 - 1 in floating-point format.
     this.#wholeMax = isBusybox(context) ? 2 ** 53 : 2 ** 31 - 1
     for (const [name, value] of [
       ['FS', ' '],
@@ -151,7 +153,7 @@ export class AwkMachine {
     return this.#code
   }
 
-  /** Runs steps to their end; waits only where they ask for it. */
+  /** Runs a generator to completion, awaiting each promise that it yields. */
   async #drive<T>(steps: Steps<T>): Promise<T> {
     let step = steps.next()
     while (!step.done) {
@@ -165,7 +167,7 @@ export class AwkMachine {
     return step.value
   }
 
-  /** The next record of the files that ARGV names. Assignments among them happen when their turn comes. */
+  /** Reads the next record from the files in ARGV. `name=value` operands are applied when they are reached. */
   async #nextRecord(): Promise<string | undefined> {
     for (;;) {
       if (!this.#main) {
@@ -217,7 +219,7 @@ export class AwkMachine {
     if (text !== '') await this.#context.stdout.write(text)
   }
 
-  /** Runs a command of the shell; what it writes is answered when `captures`. */
+  /** Runs a shell command. With `captures`, its output is returned. */
   async #shell(
     command: string,
     input: string | undefined,
@@ -371,7 +373,7 @@ export class AwkMachine {
     }
   }
 
-  /** One round of a loop; false when it is to end. */
+  /** Runs one loop iteration. Returns false if the loop must end. */
   *#round(body: Statement): Steps<boolean> {
     const pause = this.#context.work(0.0005)
     if (pause) yield pause
@@ -632,7 +634,7 @@ export class AwkMachine {
       if (cell.array ?? cell.from?.array) return this.#array(first.name).size
     }
     const values: Value[] = []
-    // Patterns are taken as they are, not matched; arrays are not values.
+    // Pass regex literals as their source instead of matching them against $0, and do not evaluate split's array.
     for (const [index, each] of given.entries())
       values.push(
         each.type === 'pattern' ? each.source : name === 'split' && index === 1 ? 0 : yield* this.#value(each),
@@ -646,7 +648,7 @@ export class AwkMachine {
       case 'substr': {
         const whole = text(0)
         let start = Math.round(number(1))
-        // Busybox takes what is before the text for its beginning.
+        // BusyBox clamps a start position below 1 without shortening the length.
         if (isBusybox(this.#context)) start = Math.max(1, start)
         const end = given[2] ? start + Math.round(number(2)) : Infinity
         return whole.slice(Math.max(0, start - 1), Math.max(0, end - 1))

@@ -15,9 +15,9 @@ export type Expression =
   | { readonly type: 'choice'; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
   | { readonly type: 'call'; readonly name: string; readonly given: readonly Expression[] }
   | { readonly type: 'in'; readonly index: readonly Expression[]; readonly array: string }
-  /** A function of the program's own. */
+  /** A call of a user-defined function. */
   | { readonly type: 'apply'; readonly name: string; readonly given: readonly Expression[] }
-  /** A line of the input, of a file (`<`) or of what a command writes (`|`). */
+  /** Reads a record from the main input, a file (`<`) or a command's output (`|`). */
   | {
       readonly type: 'getline'
       readonly from: '' | '<' | '|'
@@ -168,7 +168,7 @@ function tokenize(source: string): Token[] {
     }
     const name = /^[A-Za-z_]\w*/.exec(rest)
     if (name) {
-      // A name right before a parenthesis is a function of the program's own.
+      // A name followed directly by `(` is a user-defined function.
       tokens.push({
         kind: functionNames.has(name[0])
           ? 'function'

@@ -17,7 +17,7 @@ export class RecordReader {
   async #more(): Promise<boolean> {
     if (this.#ended) return false
     const bytes = await this.#reader.read()
-    // mawk and BusyBox's awk know only bytes.
+    // mawk and BusyBox awk treat text as bytes, not UTF-8 characters.
     this.#held += splitBytes(bytes ? this.#decoder.decode(bytes) : this.#decoder.end())
     this.#ended = !bytes
     checkTextLength(this.#held.length)
@@ -25,7 +25,7 @@ export class RecordReader {
     return !this.#ended
   }
 
-  /** The next record; undefined at the end. An empty separator parts by blank lines. */
+  /** Returns the next record, or undefined at end of input. An empty separator splits on blank lines. */
   async next(separator: string): Promise<string | undefined> {
     if (separator === '') {
       for (;;) {
@@ -46,7 +46,7 @@ export class RecordReader {
     const pattern = posixPattern(separator, true)
     for (;;) {
       const found = pattern.exec(this.#held)
-      // A match at the very end may go on in what is still to come.
+      // A match at the end of the buffer may continue in input that has not been read yet.
       if (found && found[0] !== '' && (this.#ended || found.index + found[0].length < this.#held.length))
         return this.#take(found.index, found.index + found[0].length)
       if (!(await this.#more()))

@@ -1,7 +1,7 @@
 import { byteCharacter } from '../../../kernel/byte-text.ts'
 import { formatPrintf } from '../../shell/printf.ts'
 
-/** A text that came from outside compares as a number when it looks like one. */
+/** A POSIX "numeric string": text from input, which compares as a number if it looks like one. */
 export interface Loose {
   readonly loose: string
 }
@@ -10,7 +10,7 @@ export type Value = number | string | Loose
 export const nothing: Value = { loose: '' }
 const numberPattern = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/
 
-/** How a number is written where its format is `%.6g`-like; whole ones up to `wholeMax` have all their digits. */
+/** Converts a value to a string. Numbers use `format`, except integers up to `wholeMax`, which print in full. */
 export function textOf(value: Value, format = '%.6g', wholeMax = 2 ** 53): string {
   if (typeof value !== 'number') return typeof value === 'string' ? value : value.loose
   if (Number.isInteger(value) && Math.abs(value) <= wholeMax) return String(value)
@@ -54,7 +54,7 @@ export function compute(operator: string, a: number, b: number): number {
   }
 }
 
-/** printf of awk: `%c` of a number is the character of that code. */
+/** awk's printf formatting. `%c` with a number prints the character with that code. */
 export function formatted(format: string, given: readonly Value[]): string {
   let at = 0
   return format.replace(
