@@ -276,13 +276,13 @@ test('a database without a password says so and ends', async () => {
   expect(node.log(set.logPath)).toContain('ready for connections')
 })
 
-/** A base of other images, and one whose manifest says what to run. */
+/** Images without a default command: a base image, and one whose command comes from the pod's manifest. */
 const withoutCommand = ['gcr.io/distroless/static', 'registry.k8s.io/dra-example-driver/']
 
 test('every image of the catalogue can be built, and finds its own command', async () => {
   const node = new NodeUnderTest()
   const broken: string[] = []
-  // The cluster gives machines these, for they need its clients.
+  // The cluster adds these programs to nodes at run time, because they need its API clients.
   const given = new Map([
     ...standardPrograms,
     ...['kubectl', 'git', 'registry', ...addonPrograms.keys()].map((name) => [name, () => 0] as const),
@@ -299,7 +299,7 @@ test('every image of the catalogue can be built, and finds its own command', asy
       const files = new FileSystem({ root: image.root(), now: () => 0 })
       const command = [...image.config.entrypoint, ...image.config.cmd][0]
       const path = image.config.env.find((pair) => pair.startsWith('PATH='))?.slice(5)
-      // Whatever is called there is answered for.
+      // A placeholder image accepts any command.
       if (image.placeholder) continue
       if (command === undefined && withoutCommand.some((each) => name.startsWith(each))) continue
       try {

@@ -7,7 +7,7 @@ import { NodeUnderTest } from '../node/runtime/testing/node-under-test.ts'
 const mebibyte = 1_048_576
 const quoted = (source: string) => `'${source.replaceAll("'", `'\\''`)}'`
 
-/** Each of `loops` repeats BODY without end. `steps` keep nothing; each of `leaks` keeps more every round. */
+/** Each of `loops` repeats BODY forever. `steps` use constant memory; each of `leaks` uses more on every iteration. */
 const languages = [
   {
     name: 'shell',
@@ -64,7 +64,7 @@ const languages = [
   },
 ]
 
-/** Runs a script until it ends or `forMs` pass, and watches the budget after every event. */
+/** Runs a script until it exits or `forMs` has passed, checking the memory budget after every event. */
 async function observe(image: string, script: string, memoryLimitBytes: number, forMs: number) {
   const node = new NodeUnderTest()
   const budget = labBudget(node.kernel)
