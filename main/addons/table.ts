@@ -1,5 +1,5 @@
 import type { KubeObject } from '../api/machinery/object.ts'
-import type { Addon, Bootstrap, BootstrapCluster } from './addon.ts'
+import type { Addon, Bootstrap, BootstrapCluster } from './shared/addon.ts'
 import { calico } from './calico/addon.ts'
 import { certManager } from './cert-manager/addon.ts'
 import { cloudControllerManager } from './cloud-controller-manager/addon.ts'

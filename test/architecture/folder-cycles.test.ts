@@ -7,6 +7,7 @@ const root = join(import.meta.dirname, '../..')
 
 /** At every depth inside these, folders import in one direction. layers.ts orders the top-level folders themselves. */
 const checked = [
+  'main/addons',
   'main/cluster',
   'main/cluster-thread',
   'main/console',

@@ -58,7 +58,7 @@ const addons = [
 const nodeCommands = ['main/kernel', 'main/api', 'main/node', 'main/programs', 'main/node-commands']
 const simulation = [...nodeCommands, 'main/control-plane']
 /** What the rest of the product sees of the add-ons: never an add-on's folder. */
-const addonTable = ['main/addons/addon.ts', 'main/addons/table.ts']
+const addonTable = ['main/addons/shared/addon.ts', 'main/addons/table.ts']
 /** The composition root and everything that it composes. */
 const cluster = [
   ...simulation,
@@ -260,7 +260,7 @@ export const layers: readonly Layer[] = [
     may: addons,
     packages: [],
     instead:
-      'add-ons are below main/cluster and main/lab: add what they need to the interfaces of main/addons/addon.ts',
+      'add-ons are below main/cluster and main/lab: add what they need to the interfaces of main/addons/shared/addon.ts',
   },
   {
     path: 'main/disk-storage',

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { calicoNode } from './programs.ts'
 
 /** Calico's node agent. Users install it from its published manifest. */

@@ -2,7 +2,7 @@ import { nodeKind } from '../../api/kinds/core/node.ts'
 import { addressAt, cidrText, maskedNetwork, parseCidr } from '../../api/machinery/ip.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import type { AddonNode, AddonSpec } from '../addon.ts'
+import type { AddonNode, AddonSpec } from '../shared/addon.ts'
 
 const nodeNamePath = '/var/lib/calico/nodename'
 const blockPrefixLength = 24

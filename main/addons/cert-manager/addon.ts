@@ -1,5 +1,5 @@
 import type { Program } from '../../node/runtime/processes/program.ts'
-import type { Addon, AddonNode } from '../addon.ts'
+import type { Addon, AddonNode } from '../shared/addon.ts'
 
 const image =
   (name: string) =>

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { cloudManagerAccess } from './manifest.ts'
 
 /** RBAC for a cloud lab's cloud-controller-manager, which is a static pod of `main/control-plane/cloud`. */

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { autoscalerObjects } from './manifest.ts'
 
 /** Installed where the cloud has node groups. The program is in `main/control-plane/cloud`, beside the cloud's API. */

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
-import type { NodeGroup } from '../addon.ts'
+import type { NodeGroup } from '../shared/addon.ts'
 import { clusterRoleFor, rule } from '../shared/rbac.ts'
 
 const systemNamespace = 'kube-system'

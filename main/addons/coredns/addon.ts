@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { runCoreDns } from './coredns.ts'
 import { coreDnsObjects } from './manifest.ts'
 

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { volumeSnapshotsEntry } from './catalogue.ts'
 import { diskDriver } from './drivers/disk-driver.ts'
 import { hostPathDriver } from './drivers/hostpath-driver.ts'

@@ -1,5 +1,5 @@
 import type { PersistentVolume } from '../../api/generated/types.ts'
-import type { CatalogueEntry } from '../addon.ts'
+import type { CatalogueEntry } from '../shared/addon.ts'
 
 export const volumeSnapshotsEntry: CatalogueEntry = {
   title: 'Volume snapshots',

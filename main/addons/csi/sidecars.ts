@@ -14,7 +14,7 @@ import type { RpcService } from '../../api/contracts/csi.ts'
 import { inClusterClient } from '../../node/network/in-cluster.ts'
 import { connectToDriver, flagValues } from '../shared/csi-socket.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import type { AddonNode } from '../addon.ts'
+import type { AddonNode } from '../shared/addon.ts'
 
 interface Driver {
   readonly driver: string

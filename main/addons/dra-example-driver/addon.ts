@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { kubeletPlugin } from './programs.ts'
 
 /** Kubernetes' example DRA driver. Its manifest is the sample `resources/manifests/dra-gpu.yaml`. */

@@ -12,7 +12,7 @@ import { serveCsi } from '../shared/csi-socket.ts'
 import { gpuDriver } from './gpu-driver.ts'
 import { gpuSlices } from './gpu-devices.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import type { AddonNode } from '../addon.ts'
+import type { AddonNode } from '../shared/addon.ts'
 
 /**
  * dra-example-kubeletplugin of the official example driver, with its mock device profile `gpu`. Publishes a node's

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { flanneld } from './programs.ts'
 
 /** Flannel's node agent. Its manifest is the sample `resources/manifests/kube-flannel.yaml`. */

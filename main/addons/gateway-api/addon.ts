@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { gatewayApiEntry } from './catalogue.ts'
 
 /** The Gateway API's CRDs, with a controller and proxy for one GatewayClass. */

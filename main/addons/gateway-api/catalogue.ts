@@ -1,4 +1,4 @@
-import type { CatalogueEntry } from '../addon.ts'
+import type { CatalogueEntry } from '../shared/addon.ts'
 import gatewayClass from './gateway-class.yaml?raw'
 
 export const gatewayApiEntry: CatalogueEntry = {

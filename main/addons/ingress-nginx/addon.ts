@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { ingressEntry } from './catalogue.ts'
 import { ingressController } from './ingress-controller.ts'
 

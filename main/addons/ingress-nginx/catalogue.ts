@@ -1,6 +1,6 @@
 import type { Deployment, Ingress } from '../../api/generated/types.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
-import type { CatalogueEntry } from '../addon.ts'
+import type { CatalogueEntry } from '../shared/addon.ts'
 
 export const ingressEntry: CatalogueEntry = {
   title: 'Ingress',

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { kubeProxyObjects } from './manifest.ts'
 
 /** kubeadm's kube-proxy DaemonSet. The program is a node component, in `main/node/proxy`. */

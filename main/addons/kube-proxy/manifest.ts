@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
-import type { BootstrapCluster } from '../addon.ts'
+import type { BootstrapCluster } from '../shared/addon.ts'
 
 const systemNamespace = 'kube-system'
 

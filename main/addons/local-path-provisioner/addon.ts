@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { localStorage } from './manifest.ts'
 import { provisionerProgram } from './programs.ts'
 

@@ -1,7 +1,7 @@
 import { defaultRateLimits } from '../../api/client/rate-limit.ts'
 import { inClusterClient } from '../../node/network/in-cluster.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
-import type { AddonNode } from '../addon.ts'
+import type { AddonNode } from '../shared/addon.ts'
 import { localPathProvisioner } from './local-path-provisioner.ts'
 import { storageHelperImage, storageNamespace } from './manifest.ts'
 

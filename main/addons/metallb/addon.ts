@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { loadBalancerEntry } from './catalogue.ts'
 
 /** MetalLB's controller, webhook and speaker. */

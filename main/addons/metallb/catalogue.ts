@@ -1,5 +1,5 @@
 import type { Service } from '../../api/generated/types.ts'
-import type { CatalogueEntry } from '../addon.ts'
+import type { CatalogueEntry } from '../shared/addon.ts'
 import manifest from './manifest.yaml?raw'
 
 export const loadBalancerEntry: CatalogueEntry = {

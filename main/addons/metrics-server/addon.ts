@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { metricsServerObjects } from './manifest.ts'
 import { metricsServerProgram } from './programs.ts'
 

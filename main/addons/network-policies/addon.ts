@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { policyAgentAccess } from './manifest.ts'
 
 /** RBAC for the NetworkPolicy agent, which is a service of every node, in `main/node/network/policy`. */

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { privateRegistryEntry, registryEntry } from './catalogue.ts'
 
 /** Image registries for the nodes. The program is the `registry` image, in `main/programs/servers/registry`. */

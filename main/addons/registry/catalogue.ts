@@ -1,4 +1,4 @@
-import type { CatalogueEntry } from '../addon.ts'
+import type { CatalogueEntry } from '../shared/addon.ts'
 import manifest from './manifest.yaml?raw'
 import password from './password.yaml?raw'
 import { privateRegistry } from './private-registry.ts'

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { wardleServer } from './programs.ts'
 
 /** Kubernetes' example aggregated API server. Users bring its manifest. */

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { devicePlugin } from './programs.ts'
 
 /** Kubernetes' example device plugin. Its manifest is the sample `resources/manifests/sample-device-plugin.yaml`. */

@@ -1,4 +1,4 @@
-import type { Addon } from '../addon.ts'
+import type { Addon } from '../shared/addon.ts'
 import { certgen } from './programs.ts'
 
 /** The job that makes webhook certificates in many charts' install hooks. */

@@ -1,5 +1,5 @@
 import type { ApiRequest, ApiResponse } from '../../../preload/contract/api.ts'
-import type { CatalogueClient } from '../../addons/addon.ts'
+import type { CatalogueClient } from '../../addons/shared/addon.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 
 /** How long a new CustomResourceDefinition may take to be served. */

@@ -1,4 +1,4 @@
-import type { AddonNode } from '../../../addons/addon.ts'
+import type { AddonNode } from '../../../addons/shared/addon.ts'
 import { addonPrograms } from '../../../addons/table.ts'
 import type { Program, ProgramLookup } from '../../../node/runtime/processes/program.ts'
 import { componentProgram, podProgram, setIdleUsage } from './component-programs.ts'

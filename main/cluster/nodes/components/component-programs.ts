@@ -1,4 +1,4 @@
-import type { IdleUsage } from '../../../addons/addon.ts'
+import type { IdleUsage } from '../../../addons/shared/addon.ts'
 import type { LogLine } from '../../../kernel/journal.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Machine, Process, ProcessUsage, Program as Component, RunningProcess } from '../../../kernel/machine.ts'

@@ -1,9 +1,9 @@
-import type { RateLimit } from '../api/client/rate-limit.ts'
-import type { KubeObject } from '../api/machinery/object.ts'
-import type { Machine, Process, Program as Component } from '../kernel/machine.ts'
-import type { Scope } from '../kernel/scope.ts'
-import type { NodePodNetwork } from '../node/network/pod-network.ts'
-import type { ProcessContext, Program } from '../node/runtime/processes/program.ts'
+import type { RateLimit } from '../../api/client/rate-limit.ts'
+import type { KubeObject } from '../../api/machinery/object.ts'
+import type { Machine, Process, Program as Component } from '../../kernel/machine.ts'
+import type { Scope } from '../../kernel/scope.ts'
+import type { NodePodNetwork } from '../../node/network/pod-network.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 
 /** What an add-on's `addon.ts` declares. */
 export interface Addon {
