@@ -1,6 +1,10 @@
 /** A key of the catalogue in `main/addons/table.ts`. */
 export type AddonName = string
 
+/** The add-ons that a diagnosis can offer to enable. `test/architecture` checks them against the catalogue. */
+export const remedyAddons = ['ingress', 'load-balancer', 'registry', 'private-registry'] as const
+export type RemedyAddon = (typeof remedyAddons)[number]
+
 /**
  * `installed`: the user installed the same software by other means. `unavailable`: this lab does not need the add-on.
  */

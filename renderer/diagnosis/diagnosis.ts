@@ -1,4 +1,4 @@
-import type { AddonName } from '../../preload/contract/addons.ts'
+import type { RemedyAddon } from '../../preload/contract/addons.ts'
 import { conditionsOf } from '../api/health.ts'
 import { groupOf, type ApiObject } from '../api/object.ts'
 import { buildCommand, type Flags } from '../commands/build-command.ts'
@@ -36,7 +36,7 @@ export interface Finding {
   readonly log?: LogSource | undefined
   readonly next: NextStep
   /** An add-on that would fix it. */
-  readonly addon?: AddonName | undefined
+  readonly addon?: RemedyAddon | undefined
   /** An image that failed to pull, for which the lab may offer remedies. */
   readonly image?: string | undefined
 }

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { addonPrograms, addons, catalogue } from '../../main/addons/table.ts'
 import { deferAddonPrograms } from '../../main/loader/lazy-programs.ts'
 import { standardPrograms } from '../../main/programs/standard-programs.ts'
+import { remedyAddons } from '../../preload/contract/addons.ts'
 
 const root = join(import.meta.dirname, '../..')
 const folders = readdirSync(join(root, 'main/addons'), { withFileTypes: true })
@@ -33,6 +34,10 @@ test('no two programs or catalogue entries have the same name', () => {
   expect(addons.flatMap((addon) => Object.keys(addon.programs ?? {}))).toEqual([...addonPrograms.keys()])
   expect(addons.flatMap((addon) => Object.keys(addon.catalogue ?? {}))).toEqual([...catalogue.keys()])
   expect([...addonPrograms.keys()].filter((name) => standardPrograms.has(name))).toEqual([])
+})
+
+test('the add-ons that a diagnosis offers are in the catalogue', () => {
+  expect([...catalogue.keys()]).toEqual(expect.arrayContaining([...remedyAddons]))
 })
 
 test('the samples that the catalogue names exist', () => {
