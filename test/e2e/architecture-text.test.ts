@@ -4,10 +4,10 @@ import { until } from '../support/until.ts'
 import { root, run, startLab, type CommandOutcome, type LabProcess } from './lab-process.ts'
 
 /**
- * Runs the commands and manifests of the architecture guide verbatim, in a shell with the terminal's environment.
+ * Runs a walkthrough of common kubectl commands and manifests, in a shell with the terminal's environment.
  * test/parity compares the same manifests with the real kubectl.
  */
-describe('the commands of the architecture guide', () => {
+describe('a kubectl walkthrough', () => {
   let lab: LabProcess
   beforeAll(async () => {
     lab = await startLab(['--headless', '--lab', 'text', '--speed', '5'])

@@ -52,7 +52,7 @@ describe('the terminal in a browser', { timeout: 120_000 }, () => {
     await shows(/(controlplane|this computer)/)
   }
 
-  test('the default tab runs the commands of the architecture guide', async () => {
+  test('the default tab runs common kubectl commands', async () => {
     await shows('root@controlplane:~/workspace#')
     for (const [command, expected] of [
       ['kubectl get pods --all-namespaces', 'kube-scheduler-controlplane'],

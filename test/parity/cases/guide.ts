@@ -1,7 +1,7 @@
 import { bare, live, quietly, type ParityCase } from '../parity-case.ts'
 import { deploymentManifest, nodeSelectorManifest, podManifest, serviceManifest } from './manifests.ts'
 
-/** Every manifest and command of the architecture guide. */
+/** A walkthrough of common manifests and kubectl commands. */
 export const guideCases: readonly ParityCase[] = [
   {
     name: 'manifests and commands',
