@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import type { ViewName } from '../../preload/contract/views.ts'
 import { useActivity } from '../stores/activity.ts'
 import { useLab } from '../stores/lab.ts'
-import { useNavigation, type ViewName } from '../stores/navigation.ts'
+import { useNavigation } from '../stores/navigation.ts'
 import { useTime } from '../stores/time.ts'
 import { useToasts } from '../stores/toasts.ts'
 import { call } from '../bridge/bridge.ts'

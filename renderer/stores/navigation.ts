@@ -1,29 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed, ref } from 'vue'
+import { viewDeclarations, type ViewName } from '../../preload/contract/views.ts'
 import { sameReference, type ObjectReference } from '../api/object.ts'
-
-const viewNames = [
-  'map',
-  'graph',
-  'problems',
-  'api-server',
-  'etcd',
-  'scheduler',
-  'controllers',
-  'cloud',
-  'nodes',
-  'network',
-  'storage',
-  'helm',
-  'objects',
-  'editor',
-  'traces',
-  'compare',
-  'lessons',
-  'settings',
-  'manual',
-] as const
-export type ViewName = (typeof viewNames)[number]
 
 /** A route: a view and a path within it (`objects/deployments.apps`, `nodes/worker-1/runtime`). */
 export interface Place {
@@ -90,9 +68,8 @@ export function placeOf(hash: string): Place {
     .replace(/^#\/?/, '')
     .split('/')
     .map((part) => safeDecode(part))
-  return viewNames.includes(view as ViewName)
-    ? { view: view as ViewName, path: path.filter((part) => part !== '') }
-    : { view: 'map', path: [] }
+  const declared = viewDeclarations.find(({ name }) => name === view)
+  return declared ? { view: declared.name, path: path.filter((part) => part !== '') } : { view: 'map', path: [] }
 }
 
 export function hashOf(place: Place): string {

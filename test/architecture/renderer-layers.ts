@@ -1,8 +1,9 @@
 import { posix } from 'node:path'
+import { viewDeclarations } from '../../preload/contract/views.ts'
 import { importsOf } from './layers.ts'
 
-/** The folders of `renderer`, lowest first. Each may import only those before it. A subfolder counts as its parent. */
-export const rendererLayers: readonly string[] = [
+/** Lowest first. A view's folder needs a line only if a folder other than the shell imports it. */
+const ordered: readonly string[] = [
   // Shared code.
   'format',
   'commands',
@@ -43,7 +44,12 @@ export const rendererLayers: readonly string[] = [
   'cluster-map',
   'terminal',
   'exam',
-  'lessons',
+]
+
+/** The folders of `renderer`, lowest first. Each may import only those before it. A subfolder counts as its parent. */
+export const rendererLayers: readonly string[] = [
+  ...ordered,
+  ...viewDeclarations.map(({ folder }) => folder).filter((folder) => !ordered.includes(folder)),
   // The shell. Only the entry points, `main.ts` and `testing/main.ts`, are above it.
   'app',
   'testing',
@@ -56,7 +62,7 @@ export function rendererViolationsIn(file: string, text: string): string[] {
   const from = folderOf(file)
   if (from === undefined) return []
   if (!rendererLayers.includes(from))
-    return [`${file}: add "${from}" to rendererLayers, after every folder that it imports`]
+    return [`${file}: add "${from}" to renderer-layers.ts, after every folder that it imports, or declare it as a view`]
 
   return importsOf(text).flatMap(({ line, imported }) => {
     if (!imported.startsWith('.')) return []

@@ -1,26 +1,16 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { viewDeclarations } from '../../preload/contract/views.ts'
 import { until } from '../support/until.ts'
 import { axeViolations, outsideTerminal } from './accessibility.ts'
 import { launchBrowser } from './browser.ts'
 import { orrery, startLab, type LabProcess } from './lab-process.ts'
 
 const views = [
-  'map',
-  'api-server',
-  'etcd',
-  'scheduler',
-  'controllers',
-  'cloud',
-  'nodes',
-  'network',
+  ...viewDeclarations.map(({ name }) => name),
   'network/trace/web.default/80/tcp',
-  'storage',
-  'helm',
   'storage/devices',
   'objects/pods',
-  'traces',
-  'settings',
 ]
 
 /** Every view of the built window with a populated cluster: by mouse, by keyboard, in both themes. */
