@@ -20,7 +20,7 @@ export async function runChild(context: ProcessContext, command: string): Promis
   }
 }
 
-/** What a command line writes when it is given `input`, errors included. */
+/** Pipes `input` through a shell command, and returns its combined stdout and stderr. */
 export async function filterThrough(context: ProcessContext, command: string, input: string): Promise<string> {
   const [into, from] = [new Pipe(), new Pipe()]
   into.reader.retain()
@@ -45,7 +45,7 @@ export async function filterThrough(context: ProcessContext, command: string, in
   return output
 }
 
-/** Where a program that reads its text from a pipe gets its keys from. */
+/** Whether standard input is a pipe or a file, rather than a terminal or /dev/null. */
 export function isPiped(context: ProcessContext): boolean {
   return context.descriptors[0] !== undefined && context.descriptors[0] !== nullFile && !context.descriptors[0].terminal
 }

@@ -10,7 +10,7 @@ beforeAll(async () => {
   container = (await node.run('busybox', { command: ['sleep', '100000'] })).containerId
 })
 
-/** A program on a terminal of its own, and what stands on it. */
+/** Runs a program on its own terminal, and records the screen contents. */
 class OnTerminal {
   readonly screen = new DrawnScreen(60, 10)
   exit: number | undefined
@@ -42,7 +42,7 @@ async function start(image: string, ...command: string[]): Promise<OnTerminal> {
 
 const text = async (path: string): Promise<string> => (await node.exec(container, 'cat', path)).out
 
-/** Runs vi on a file with this text and these keys, writes it, and answers what became of it. */
+/** Opens a file containing `before` in vi, types the keys, saves, and returns the file's new content. */
 async function edited(before: string, ...keys: string[]): Promise<string> {
   await node.exec(container, 'sh', '-c', `printf '%s' "$1" > /tmp/f`, 'sh', before)
   const terminal = await start('shared', 'vi', '/tmp/f')

@@ -13,7 +13,7 @@ export interface FileFormat {
 export const plainFormat: FileFormat = { encoding: 'utf-8', bom: false, lineEnding: 'unix' }
 const lineEndings: Readonly<Record<LineEnding, string>> = { unix: '\n', dos: '\r\n', mac: '\r' }
 
-/** Text with `\n` line ends. What is not valid Unicode is read as Latin-1, which keeps every byte. */
+/** Decodes a file to text with `\n` line endings. Invalid Unicode is read as Latin-1, which preserves every byte. */
 export function decodeFile(bytes: Uint8Array, forced?: LineEnding): { text: string; format: FileFormat } {
   const { text: raw, encoding } = decode(bytes)
   const bom = raw.startsWith('\ufeff')
@@ -22,7 +22,7 @@ export function decodeFile(bytes: Uint8Array, forced?: LineEnding): { text: stri
   return { text: text.replaceAll(lineEndings[lineEnding], '\n'), format: { encoding, bom, lineEnding } }
 }
 
-/** Undefined when the encoding lacks one of the characters. */
+/** Encodes text in a file's format. Returns undefined if the encoding cannot represent a character. */
 export function encodeFile(text: string, { encoding, bom, lineEnding }: FileFormat): Uint8Array | undefined {
   const whole = (bom && encoding !== 'latin1' ? '\ufeff' : '') + text.replaceAll('\n', lineEndings[lineEnding])
   if (encoding === 'utf-8') return encodeBytes(whole)

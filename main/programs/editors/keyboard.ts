@@ -2,7 +2,7 @@ import type { Terminal } from '../../node/runtime/processes/terminal.ts'
 
 const keyPattern = /\x1b\[[0-9;]*[A-Za-z~]|\x1bO[A-DFHP-S]|[\s\S]/gu
 
-/** Names of keys whose terminals send different sequences for them. */
+/** Maps terminal input sequences to key names. Terminals differ, so a key can have several sequences. */
 const names: Readonly<Record<string, string>> = {
   '\x1b[A': 'Up',
   '\x1bOA': 'Up',
@@ -41,7 +41,7 @@ export class Keyboard {
   readonly #terminal: Terminal
   readonly #reader: { readonly ended: boolean }
   readonly #decoder = new TextDecoder()
-  /** The next key is the last. */
+  /** Keys that have been read but not yet consumed, in reverse order. */
   #pending: string[] = []
 
   constructor(terminal: Terminal, reader: { readonly ended: boolean }) {
@@ -49,12 +49,12 @@ export class Keyboard {
     this.#reader = reader
   }
 
-  /** Whether more keys have come already: a screen need not be drawn before they are used up. */
+  /** Whether more keys are already buffered. Callers can skip redrawing until they are consumed. */
   get waiting(): boolean {
     return this.#pending.length > 0
   }
 
-  /** Undefined when the terminal is gone. */
+  /** Returns the next key, or undefined if the terminal has been closed. */
   async next(): Promise<string | undefined> {
     while (this.#pending.length === 0) {
       const bytes = await this.#terminal.file.read(undefined, this.#reader)

@@ -318,7 +318,10 @@ class Nano {
     this.#buffer.clamp(true)
   }
 
-  /** Asks in the line above the shortcuts. With `one`, a single matching key is the answer. Undefined: given up. */
+  /**
+   * Prompts on the line above the shortcut list. With `one`, a single key that matches it completes the input. Returns
+   * undefined if cancelled.
+   */
   async #ask(prompt: string, text: string, keys: readonly string[], one?: RegExp): Promise<string | undefined> {
     let typed = text
     try {

@@ -57,7 +57,7 @@ export const pager: Program = async (context) => {
   return less.run(words.find((word) => word.startsWith('+')))
 }
 
-/** more: writes a screenful and waits; ends with the text. */
+/** more: prints one screenful at a time and waits for a key. Exits at the end of the text. */
 async function more(context: ProcessContext, keys: Keyboard, lines: readonly string[]): Promise<number> {
   const terminal = context.terminal!
   let room = terminal.rows - 1

@@ -24,7 +24,7 @@ export class Screen {
     return this.#terminal.rows
   }
 
-  /** Takes the keyboard raw and switches to the alternate screen. */
+  /** Puts the terminal in raw mode and switches to the alternate screen. */
   async open(): Promise<void> {
     this.#terminal.raw = true
     this.#shown = []
@@ -32,20 +32,23 @@ export class Screen {
     await this.#write(`\x1b[?1049h\x1b[H\x1b[2J${this.#bracketedPaste ? '\x1b[?2004h' : ''}`)
   }
 
-  /** Gives the terminal back as it was. */
+  /** Leaves the alternate screen and raw mode. */
   async close(): Promise<void> {
     this.isOpen = false
     await this.#write(`${this.#bracketedPaste ? '\x1b[?2004l' : ''}\x1b[${this.rows};1H\x1b[K\x1b[?1049l`)
     this.#terminal.raw = false
   }
 
-  /** Forgets what stands there: everything is drawn anew. */
+  /** Clears the screen, so that the next draw repaints every row. */
   async clear(): Promise<void> {
     this.#shown = []
     await this.#write('\x1b[H\x1b[2J')
   }
 
-  /** Draws rows (with their own escape sequences, no wider than the terminal) and puts the cursor, both from 0. */
+  /**
+   * Draws the rows and places the cursor (0-based). Rows may contain escape sequences, and must fit the terminal's
+   * width.
+   */
   async draw(rows: readonly string[], cursorRow: number, cursorColumn: number): Promise<void> {
     let text = ''
     for (let row = 0; row < this.rows; row++) {
@@ -72,7 +75,7 @@ export class Screen {
 
 const tabWidth = 8
 
-/** How far right a line's character stands when tabs are as wide as they look. */
+/** The screen column of the character at `index`, with tabs expanded. */
 export function columnOf(line: string, index: number): number {
   let column = 0
   for (let at = 0; at < index && at < line.length; at++) column += widthOf(line[at]!, column)
@@ -84,7 +87,7 @@ function widthOf(char: string, column: number): number {
   return char < ' ' || char === '\x7f' ? 2 : 1
 }
 
-/** A line as it looks: tabs as blanks, control characters as `^X`. */
+/** Renders a line for display: tabs as spaces, control characters as `^X`. */
 export function visible(line: string): string {
   if (!/[\x00-\x1f\x7f]/.test(line)) return line
   let text = ''

@@ -20,9 +20,9 @@ export class TextBuffer {
   lines: string[] = ['']
   row = 0
   column = 0
-  /** Whether it differs from what was last read or written. */
+  /** Whether the buffer has changed since it was last read or written. */
   modified = false
-  /** Whether the last line ends with a line end, as those of text files do. */
+  /** Whether the text ends with a newline. */
   endsWithNewline = true
   format = plainFormat
   #undo: Snapshot[] = []
@@ -42,7 +42,7 @@ export class TextBuffer {
       : this.lines.join('\n') + (this.endsWithNewline ? '\n' : '')
   }
 
-  /** Replaces everything, as from a file. */
+  /** Replaces the whole text and moves the cursor to the start, as when loading a file. */
   set text(text: string) {
     this.endsWithNewline = text === '' || text.endsWith('\n')
     this.lines = (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n')
@@ -52,7 +52,7 @@ export class TextBuffer {
     this.#redo = []
   }
 
-  /** To be called before a change: what is now can then be had back. */
+  /** Saves the current state for undo. Call it before each change. */
   checkpoint(): void {
     this.#undo.push(this.#now())
     if (this.#undo.length > undoMax) this.#undo.shift()
@@ -83,7 +83,7 @@ export class TextBuffer {
     return true
   }
 
-  /** Keeps the cursor inside the text; `beyond` lets it stand after a line's last character. */
+  /** Keeps the cursor inside the text. `beyond` allows the position after a line's last character. */
   clamp(beyond: boolean): void {
     this.row = Math.max(0, Math.min(this.row, this.lines.length - 1))
     this.column = Math.max(0, Math.min(this.column, this.line.length - (beyond ? 0 : 1)))
@@ -104,7 +104,7 @@ export class TextBuffer {
     this.column = parts[last]!.length
   }
 
-  /** Takes the characters between two positions (the second excluded) and answers them. */
+  /** Removes and returns the text from `from` up to, but not including, `to`. */
   cut(from: Position, to: Position): string {
     const text = this.slice(from, to)
     this.lines.splice(
@@ -126,7 +126,7 @@ export class TextBuffer {
     ].join('\n')
   }
 
-  /** Takes whole lines; one empty line stays when none is left. */
+  /** Removes and returns whole lines. Leaves one empty line if all are removed. */
   cutLines(first: number, last: number): string[] {
     const taken = this.lines.splice(first, last - first + 1)
     if (this.lines.length === 0) this.lines = ['']
@@ -135,7 +135,7 @@ export class TextBuffer {
   }
 }
 
-/** Reads a file into a buffer. Answers false when there is none yet. Throws FileError. */
+/** Reads a file into a buffer. Returns false if the file does not exist. Throws FileError. */
 export function loadFile(context: ProcessContext, buffer: TextBuffer, path: string): boolean {
   const inode = context.files.find(context.path(path))
   if (!inode) {

@@ -39,7 +39,7 @@ interface Arguments {
   readOnly: boolean
 }
 
-/** Answers an error message for arguments that are not supported. */
+/** Parses the command line. Returns an error message for unsupported arguments. */
 function parseArguments(words: readonly string[]): Arguments | string {
   const parsed: Arguments = { files: [], before: [], after: [], readOnly: false }
   for (let at = 0; at < words.length; at++) {
@@ -59,7 +59,7 @@ function parseArguments(words: readonly string[]): Arguments | string {
   return parsed
 }
 
-/** As on Debian, vim's defaults apply only where the user has no `.vimrc`. */
+/** Loads the startup configuration. As on Debian, vim's defaults apply only if the user has no `.vimrc`. */
 async function configure(editor: Editor, vimrc: string | undefined): Promise<void> {
   if (vimrc === 'NONE' || vimrc === 'NORC') return
   if (vimrc !== undefined && vimrc !== 'DEFAULTS') return editor.ex(`source ${vimrc}`)

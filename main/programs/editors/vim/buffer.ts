@@ -5,7 +5,7 @@ import { fail } from './errors.ts'
 const undoLevels = 1_000
 const linesMax = 500_000
 
-/** `count` lines at `row` stand where `lines` stood. */
+/** An undo record. Applying it replaces `count` lines at `row` with `lines`. */
 interface Edit {
   readonly row: number
   readonly count: number
@@ -33,10 +33,10 @@ export class Buffer {
   readonly marks = new Map<string, Position>()
   /** The rows that `:global` has yet to visit. */
   pendingRows: number[] = []
-  /** Changes with every edit. */
+  /** A counter that changes with every edit. */
   version = 0
   #lines = ['']
-  /** The one line is only a stand-in: the file has none. */
+  /** True if the file has no lines, in which case `#lines` holds one empty placeholder line. */
   #empty = true
   #size = 0
   #undo: Change[] = []
@@ -94,7 +94,7 @@ export class Buffer {
     this.replace(row, 1, [text])
   }
 
-  /** Every edit goes through here. */
+  /** Replaces `count` lines at `row`, and records the edit for undo. All edits use this method. */
   replace(row: number, count: number, lines: readonly string[]): void {
     const marks = this.#open ? [] : [...this.marks]
     if (this.#empty) this.#record(this.#apply({ row: 0, count: 0, lines: [''] }), marks)
@@ -109,7 +109,7 @@ export class Buffer {
     this.replace(start.row, end.row - start.row + 1, result)
   }
 
-  /** The next edit starts a new undo step. */
+  /** Closes the current undo step, so that the next edit starts a new one. */
   endChange(): void {
     this.#open = false
   }
@@ -132,12 +132,12 @@ export class Buffer {
     this.#redo = []
     const { edits } = this.#undo.at(-1)!
     const last = edits.at(-1)
-    // Typing rewrites one line many times; its first state is enough.
+    // Typing edits the same line repeatedly, and undo needs only the first of those edits.
     if (last?.row !== edit.row || last.count !== 1 || edit.count !== 1 || edit.lines.length !== 1) edits.push(edit)
     this.marks.set('.', { row: Math.min(edit.row, this.lastRow), column: this.column })
   }
 
-  /** Answers the opposite edit. */
+  /** Applies an edit, and returns its inverse. */
   #apply({ row, count, lines }: Edit): Edit {
     const all = this.#empty ? [] : this.#lines
     const removed = all.slice(row, row + count)
@@ -160,7 +160,7 @@ export class Buffer {
       if (to < 0 && /[a-z]/.test(name)) this.marks.delete(name)
       else this.marks.set(name, { row: to < 0 ? row + Math.max(0, added - 1) : to, column: mark.column })
     }
-    // They are in descending order, so only the start of the list can be affected.
+    // `pendingRows` is in descending order, so only the start of the list can be affected.
     const rows = this.pendingRows
     let affected = 0
     for (; affected < rows.length && rows[affected]! >= row; affected++) rows[affected] = moved(rows[affected]!)

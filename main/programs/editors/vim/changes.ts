@@ -20,7 +20,10 @@ export interface Command {
   readonly register?: string
 }
 
-/** False: the cursor keys were used while inserting, so `.` repeats only the last piece. */
+/**
+ * A command's result. False means that cursor keys were used in Insert mode, so `.` repeats only the text typed after
+ * them.
+ */
 type Outcome = void | Promise<boolean | void>
 
 async function readCharacter(editor: Editor): Promise<string> {
@@ -50,7 +53,7 @@ async function filter({ editor }: Command, { start, end }: Region): Promise<void
   await editor.ex((await readCommandLine(editor, ':', `${range}!`)) ?? fail())
 }
 
-/** What is done to a region. In Normal mode the count has gone into the motion. */
+/** The operators that act on a region, by key. In Normal mode, the motion has already consumed the count. */
 export const regionCommands = byKey<(command: Command, region: Region) => Outcome>([
   [['d'], ({ editor, register }, region) => remove(editor, region, register)],
   [['c'], change],

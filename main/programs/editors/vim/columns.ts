@@ -1,4 +1,4 @@
-/** Character indexes and screen columns of a line. */
+/** Conversions between character indexes and screen columns. */
 
 const wide = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60\p{Emoji_Presentation}]/u
 
@@ -11,7 +11,7 @@ export const lastIndex = (line: string): number => previousIndex(line, line.leng
 export const firstNonBlank = (line: string): number => Math.min(indentOf(line).length, lastIndex(line))
 export const charAt = (line: string, index: number): string => line.slice(index, nextIndex(line, index))
 
-/** The index `count` characters further on (or back), within the line. */
+/** The index `count` characters forward (backward if negative), clamped to the line. */
 export function stepIndex(line: string, index: number, count: number): number {
   for (; count > 0 && index < line.length; count--) index = nextIndex(line, index)
   for (; count < 0 && index > 0; count++) index = previousIndex(line, index)
@@ -49,7 +49,7 @@ export function whitespace(from: number, to: number, options: { tabstop: number;
   return tabs > 0 ? '\t'.repeat(tabs) + ' '.repeat(to % options.tabstop) : ' '.repeat(Math.max(0, to - from))
 }
 
-/** Cuts a line at a screen column. A tab or wide character across the cut becomes spaces. */
+/** Splits a line at a screen column. A tab or wide character that spans the split becomes spaces. */
 export function cutAt(line: string, column: number, tabstop: number): [string, string] {
   const index = indexAt(line, column, tabstop)
   const start = columnAt(line, index, tabstop)

@@ -4,7 +4,7 @@ import { isCancel, isCharacter, keyName, textOfKeys } from './input.ts'
 
 const historyMax = 200
 
-/** Reads an Ex command or a pattern on the last row. Undefined when it is cancelled. */
+/** Reads an Ex command or search pattern on the command line. Returns undefined if cancelled. */
 export async function readCommandLine(editor: Editor, prompt: string, text = ''): Promise<string | undefined> {
   const { input } = editor
   const line = { prompt, text, index: text.length }
@@ -49,7 +49,7 @@ export async function readCommandLine(editor: Editor, prompt: string, text = '')
   } finally {
     editor.commandLine = undefined
   }
-  // `.` repeats the resulting text, whatever the history holds by then.
+  // Record the final text instead of the typed keys, so that `.` does not depend on the command history.
   const literal = [...line.text].flatMap((char) => (char < ' ' ? ['\x16', char] : [char]))
   input.command = [...input.command.slice(0, firstKey), '\x15', ...literal, 'Enter']
   if (typed && line.text !== '' && history.at(-1) !== line.text) history.push(line.text)

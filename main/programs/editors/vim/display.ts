@@ -8,7 +8,7 @@ import { gutterWidth, revealCursor, textWidth } from './scroll.ts'
 import { findMatch, patternFor } from './search.ts'
 import { yamlSpans, type Span } from './yaml-syntax.ts'
 
-/** SGR parameters. */
+/** Highlight styles, as ANSI SGR parameters. */
 const styles = { selected: '7', match: '30;43', special: '34', number: '33', error: '97;41', mode: '1', prompt: '32' }
 
 /** One screen column. The second half of a wide character has no text. */
@@ -29,7 +29,7 @@ function render(cells: readonly Cell[]): string {
   return result
 }
 
-/** Control characters never reach the terminal. */
+/** Replaces control characters with `^X` or `<xx>`, so that they never reach the terminal. */
 function printable(text: string): string {
   return text.replace(/\p{Cc}/gu, (char) => {
     const code = char.charCodeAt(0)
@@ -71,7 +71,9 @@ function cellsOf(editor: Editor, line: string, limit: number, spans: readonly Sp
   return cells
 }
 
-/** With `list` and no `tab:` in `listchars`, a tab takes two columns, so what follows it moves. */
+/**
+ * Adjusts a screen column for `list` mode, where a tab is shown as `^I` (two columns) unless `listchars` has `tab:`.
+ */
 function shownColumn(editor: Editor, line: string, column: number): number {
   const { list, listchars, tabstop } = editor.options
   if (!list || listchars.includes('tab:') || !line.includes('\t')) return column
@@ -95,7 +97,7 @@ function markSelection(editor: Editor, cells: Cell[], row: number, { kind, start
   restyle(cells, shownColumn(editor, line, from), last, styles.selected)
 }
 
-/** The pattern whose matches are lit: the one being typed, or the last one. */
+/** The pattern to highlight: the one being typed (`incsearch`), or the last search pattern (`hlsearch`). */
 function litPattern(editor: Editor): { pattern: RegExp; typing: boolean } | undefined {
   const { commandLine, options, search } = editor
   const typing = options.incsearch && commandLine !== undefined && commandLine.prompt !== ':' && commandLine.text !== ''
@@ -104,7 +106,7 @@ function litPattern(editor: Editor): { pattern: RegExp; typing: boolean } | unde
   return { pattern: patternFor(editor, search.pattern, search.smartCase), typing }
 }
 
-/** A pattern that is unfinished, or too slow, lights nothing. */
+/** Returns undefined if the pattern is incomplete or too slow, so that nothing is highlighted. */
 function unlessInvalid<T>(compute: () => T): T | undefined {
   try {
     return compute()
@@ -126,7 +128,7 @@ function textRows(editor: Editor, lit: RegExp | undefined): { rows: string[]; cu
   for (; row <= buffer.lastRow && rows.length < height; row++) {
     const line = buffer.lines[row]!
     const here = row === buffer.row
-    // A line taller than the screen shows the part with the cursor.
+    // If the cursor's line is taller than the screen, show the part that contains the cursor.
     const skipped = here && options.wrap ? Math.max(0, Math.floor(cursorColumn / width) - height + 1) * width : left
     const limit = skipped + (options.wrap ? (height - rows.length) * width : width)
     const spans = editor.filetypes.syntax && options.syntax === 'yaml' ? yamlSpans(line) : []

@@ -12,15 +12,15 @@ export interface Selection {
   anchor: Position
 }
 
-/** How much a visual command covered, so that `.` can cover as much. */
+/** The size of a Visual selection, so that `.` can repeat the command on the same amount of text. */
 export interface SelectionSize {
   readonly kind: RegionKind
   readonly rows: number
-  /** The width; for several lines of characters, the last column. Infinity after `$`. */
+  /** The width in screen columns, or the end column of a multi-line characterwise selection. Infinity after `$`. */
   readonly columns: number
 }
 
-/** What `.` repeats. */
+/** A recorded change, which the `.` command repeats. */
 export interface Repeatable {
   readonly register?: string
   readonly count?: number
@@ -36,7 +36,7 @@ export class Editor {
   readonly buffer = new Buffer()
   readonly options = defaultOptions()
   readonly registers = new Registers()
-  /** Runs an Ex command line, and one Normal mode command. Modes call each other through these. */
+  /** Callbacks that run an Ex command line and one Normal mode command. The modes call each other through them. */
   readonly ex: (line: string) => Promise<void>
   readonly normal: () => Promise<void>
 
@@ -46,7 +46,7 @@ export class Editor {
   warnedOfFiles = false
   viewOnly = false
   exitCode: number | undefined
-  /** What is running now, to stop recursion. */
+  /** The files currently being sourced, to detect recursion. */
   readonly sourcing = new Set<string>()
   nesting = 0
   inGlobal = false
@@ -61,13 +61,15 @@ export class Editor {
   readonly history = { command: [] as string[], search: [] as string[] }
   message = ''
   isError = false
-  /** Lines that stay over the text until a key is pressed. */
+  /** Output lines that cover the text until a key is pressed. */
   output: string[] = []
-  /** The first row on the screen, and without `wrap` the first column. */
+  /** The scroll position: the first visible row and, with `nowrap`, the first visible column. */
   top = 0
   left = 0
 
-  /** The screen column that vertical motions aim for. Undefined: the cursor's. */
+  /**
+   * The screen column that vertical motions try to keep (vim's `curswant`). If undefined, the cursor's column is used.
+   */
   wantedColumn: number | undefined
   lastChange: Repeatable | undefined
   lastFind: { readonly key: string; readonly char: string } | undefined
@@ -92,7 +94,7 @@ export class Editor {
     return this.options.shiftwidth || this.options.tabstop
   }
 
-  /** Rows of the screen that show text. */
+  /** The number of screen rows available for text. */
   get height(): number {
     return Math.max(1, this.screen.rows - 1)
   }
@@ -122,7 +124,7 @@ export class Editor {
     return start + charWidth(char, start, this.options.tabstop)
   }
 
-  /** In Normal mode the cursor stands at the end of a tab. */
+  /** The cursor's screen column. In Normal mode, a cursor on a tab is at the tab's last column. */
   cursorColumn(): number {
     const { buffer, selection } = this
     const { anchor } = selection ?? {}
@@ -131,7 +133,7 @@ export class Editor {
     return onTabEnd ? this.screenColumnAfter(buffer) - 1 : this.screenColumn(buffer)
   }
 
-  /** The place in a row that is nearest to the wanted column. */
+  /** The position in a row that is nearest to `wantedColumn`. */
   positionInRow(row: number): Position {
     this.wantedColumn ??= this.cursorColumn()
     return this.inside({ row, column: indexAt(this.buffer.lines[row]!, this.wantedColumn, this.options.tabstop) })
@@ -142,7 +144,7 @@ export class Editor {
     return { row: inside, column: firstNonBlank(this.buffer.lines[inside]!) }
   }
 
-  /** Only Insert and Visual mode allow the place after a line's last character. */
+  /** Clamps a position to the buffer. Only Insert and Visual mode allow the position after a line's last character. */
   inside(position: Position): Position {
     const row = Math.max(0, Math.min(position.row, this.buffer.lastRow))
     const line = this.buffer.lines[row]!

@@ -1,7 +1,7 @@
-/** A failed vim command, which also aborts a running macro. With no message, it stands for vim's beep. */
+/** A failed vim command, which also aborts a running macro. An empty message represents vim's beep. */
 export class VimError extends Error {}
 
-/** The terminal is gone. */
+/** Thrown when the terminal has been closed. */
 export class HangUp extends Error {}
 
 export function fail(message = ''): never {

@@ -1,6 +1,6 @@
 import type { Editor } from './editor.ts'
 
-/** One parsed Ex command. Rows count from 0; -1 is the address 0. */
+/** A parsed Ex command. Rows are 0-based, so the line address 0 is row -1. */
 export interface ExCall {
   readonly editor: Editor
   readonly name: string
@@ -13,14 +13,14 @@ export interface ExCall {
 }
 
 export interface ExCommand {
-  /** As vim's help writes it: `w[rite]`. */
+  /** The name in the notation of vim's help, such as `w[rite]`. */
   readonly name: string
-  /** The default range; without one, a range is an error. */
+  /** The default range. If absent, the command accepts no range. */
   readonly range?: 'line' | 'all'
-  /** Address 0 means before the first line. */
+  /** Whether the command accepts address 0, meaning before the first line. */
   readonly zero?: boolean
-  /** `none` refuses an argument; `rest` takes `|` as part of it. */
+  /** `none`: the command accepts no argument. `rest`: the argument is the rest of the line, including any `|`. */
   readonly takes?: 'none' | 'rest'
-  /** Answers a further command, where it took the rest of the line and found one there. */
+  /** Runs the command. One that takes the rest of the line returns the next command, if it finds one there. */
   readonly run: (call: ExCall) => string | void | Promise<string | void>
 }

@@ -8,7 +8,7 @@ import { putLines } from './put.ts'
 
 /** Ex commands for reading and writing files, running external programs and quitting. */
 
-/** `%` stands for the file's name. */
+/** Expands `%` to the current file name. */
 function expand({ file }: Editor, text: string): string {
   return text.replace(/\\?%/g, (found) => (found === '%' ? file || fail('E499: Empty file name for %') : '%'))
 }
@@ -84,7 +84,7 @@ async function read({ editor, last, bang, argument }: ExCall): Promise<void> {
   putLines(editor, last + 1, splitLines(decodeFile(bytes).text))
 }
 
-/** Gives the terminal to something else for a while. */
+/** Leaves the full-screen display while `run` uses the terminal. */
 async function outside({ screen }: Editor, run: () => Promise<unknown>): Promise<void> {
   await screen.close()
   await run()

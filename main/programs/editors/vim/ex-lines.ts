@@ -12,7 +12,7 @@ import { endSelection } from './visual.ts'
 
 /** Ex commands that work on whole lines. */
 
-/** The range, or with a count, that many lines from the range's last. */
+/** The lines of the range or, with a count, that many lines starting at the range's last line. */
 function counted({ editor, first, last }: ExCall, count: string): Region {
   if (!/^\d*$/.test(count)) fail(`E488: Trailing characters: ${count}`)
   if (count === '') return lineRegion(first, last)
@@ -72,7 +72,10 @@ function sort({ editor, first, last, bang, argument }: ExCall): void {
   editor.moveTo(editor.startOfRow(first))
 }
 
-/** Rewrites white space that has a tab (with `!`, any) for the new tab stop, keeping its width. */
+/**
+ * `:retab`: rewrites white space that contains a tab (with `!`, all white space) for the new tab stop, keeping its
+ * width.
+ */
 function retab({ editor, first, last, bang, argument }: ExCall): void {
   const { buffer, options } = editor
   const before = options.tabstop

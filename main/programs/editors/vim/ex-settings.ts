@@ -34,7 +34,7 @@ async function nested(editor: Editor, run: () => Promise<void>): Promise<void> {
   }
 }
 
-/** Runs every line of a file, and then lists those that failed. Answers whether the file exists. */
+/** `:source`: runs every line of a file, then lists the errors. Returns whether the file exists. */
 export async function source(editor: Editor, name: string): Promise<boolean> {
   const bytes = readBytes(editor, name)
   if (!bytes) return false
@@ -43,7 +43,7 @@ export async function source(editor: Editor, name: string): Promise<boolean> {
   let blocks = 0
   editor.sourcing.add(name)
   for (const [at, line] of splitLines(decodeFile(bytes).text.replace(/\r\n?/g, '\n')).entries()) {
-    // The body of a block must not run as if it stood outside.
+    // Vim script blocks are not simulated. Skip their bodies instead of running them unconditionally.
     const opens = /^\s*(if|while|for|try|fu(n(c(tion)?)?)?)\b/.test(line) && !/\|\s*end/.test(line)
     const skipped = blocks > 0
     blocks = Math.max(0, blocks + Number(opens) - Number(/^\s*end/.test(line)))

@@ -8,7 +8,7 @@ import { usePattern } from './search.ts'
 
 const plural = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`
 
-/** Reads `/pattern/replacement/flags`, or takes the last substitution's. */
+/** Parses `/pattern/replacement/flags`. Without them, reuses the last substitution. */
 function parse({ editor, name, argument }: ExCall) {
   const previous = editor.lastSubstitution
   let { pattern, replacement } = previous ?? { pattern: '', replacement: '' }
@@ -25,7 +25,7 @@ function parse({ editor, name, argument }: ExCall) {
   return { pattern, replacement, flags, count: Number(count), next }
 }
 
-/** Asks about each match when the `c` flag is given. */
+/** Returns a function that decides whether to replace a match. With the `c` flag, it prompts the user. */
 function confirmer(editor: Editor, replacement: string, asks: boolean) {
   let standing: boolean | undefined = asks ? undefined : true
   return async (row: number, column: number): Promise<boolean> => {
@@ -54,7 +54,7 @@ async function substitute(call: ExCall): Promise<string | undefined> {
   const last = count ? Math.min(buffer.lastRow, first + count - 1) : call.last
   const confirm = confirmer(editor, replacement, flags.includes('c'))
   const tally = { found: 0, replaced: 0, lines: 0, lastRow: -1 }
-  // A pattern with `\n` sees the text as one piece, from the range's start to the end.
+  // A pattern with `\n` is matched against the joined text from the current row to the end of the buffer.
   const spans = spansLines(source)
   const fromEnd = buffer.lastRow - last
   for (let row = first; row <= buffer.lastRow - fromEnd; row++) {

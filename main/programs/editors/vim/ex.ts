@@ -34,7 +34,7 @@ export async function runEx(editor: Editor, line: string): Promise<void> {
   }
 }
 
-/** Answers what follows the first command. */
+/** Runs the first command on the line, and returns the rest of the line. */
 async function runFirst(editor: Editor, line: string): Promise<string | void> {
   const { buffer } = editor
   const { rows, rest } = readRange(editor, line.replace(/^[\s:]+/, ''))

@@ -12,7 +12,7 @@ export function pathOf({ context }: Editor, name: string): string {
   return context.path(name.replace(/^~(?=\/|$)/, () => context.env.get('HOME') ?? '/root'))
 }
 
-/** Undefined if there is no such file. */
+/** Reads a file. Returns undefined if it does not exist. */
 export function readBytes(editor: Editor, name: string): Uint8Array | undefined {
   try {
     const bytes = editor.context.files.read(pathOf(editor, name))
@@ -31,7 +31,7 @@ function summary(name: string, notes: (string | false)[], format: FileFormat, li
   return `"${name}" ${shown}${shown && ' '}${lines}L, ${bytes}B`
 }
 
-/** A file that cannot be read leaves the buffer and its name as they were. */
+/** Loads a file into the buffer. If it cannot be read, the buffer and file name stay unchanged. */
 export async function openFile(editor: Editor, name: string, lineEnding?: LineEnding): Promise<void> {
   const { buffer, options, context } = editor
   const bytes = readBytes(editor, name)

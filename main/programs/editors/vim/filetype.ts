@@ -1,6 +1,6 @@
 import type { Editor } from './editor.ts'
 
-/** What vim's own YAML support sets, and then the user's `autocmd FileType yaml`. */
+/** Sets the file type. For YAML, applies vim's built-in settings and then the user's `autocmd FileType yaml`. */
 export async function setFiletype(editor: Editor, filetype: string): Promise<void> {
   const { options, filetypes } = editor
   const isYaml = filetype === 'yaml'

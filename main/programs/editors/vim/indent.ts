@@ -6,7 +6,7 @@ export function indentWidth({ buffer, options }: Editor, row: number): number {
   return columnAt(line, indentOf(line).length, options.tabstop)
 }
 
-/** The cursor stays on its character. */
+/** Sets a line's indent width, keeping the cursor on the same character. */
 export function setIndent({ buffer, options }: Editor, row: number, width: number): void {
   const line = buffer.lines[row]!
   const before = indentOf(line).length
@@ -15,7 +15,7 @@ export function setIndent({ buffer, options }: Editor, row: number, width: numbe
   if (row === buffer.row) buffer.column = Math.max(0, buffer.column + indent.length - before)
 }
 
-/** Moves a line by some shift widths; to the left if negative. */
+/** Shifts a line right by `steps` times `shiftwidth`, or left if `steps` is negative. */
 export function shiftLine(editor: Editor, row: number, steps: number, round = editor.options.shiftround): void {
   const { shiftWidth } = editor
   const levels = indentWidth(editor, row) / shiftWidth
@@ -27,7 +27,7 @@ const comment = /^\s*#/
 const listItem = /^\s*-( |$)/
 const mapKey = /^\s*[^\s#](?:(?!: ).)*:( |$)|^\s*:( |$)/
 
-/** The indent that vim's YAML support gives a line, judged by the lines above it. */
+/** Computes a line's indent from the lines above it, as vim's YAML indent script does. */
 export function yamlIndent(editor: Editor, row: number): number {
   const { lines } = editor.buffer
   const line = lines[row]!

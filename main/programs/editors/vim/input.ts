@@ -2,7 +2,7 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { Keyboard } from '../keyboard.ts'
 import { fail, HangUp } from './errors.ts'
 
-/** A macro that calls itself cannot be interrupted, so it ends here. */
+/** The limit on replayed keys. It stops a recursive macro, which the user cannot interrupt. */
 const replayedKeysMax = 500_000
 
 /** Named keys are stored in registers as control characters, or as characters of Unicode's private use area. */
@@ -38,7 +38,7 @@ export class Input {
   readonly #context: ProcessContext
   readonly #keyboard: Keyboard
   readonly #beforeWait: () => Promise<void>
-  /** The next key is the last. */
+  /** Keys waiting to be replayed, in reverse order. */
   #queue: string[] = []
   #isolated = 0
   #replayed = 0
@@ -64,7 +64,7 @@ export class Input {
     return key
   }
 
-  /** Puts keys before all others. */
+  /** Inserts keys at the front of the input queue. */
   feed(keys: readonly string[]): void {
     if (this.#queue.length + keys.length > replayedKeysMax) this.#tooMany()
     for (let at = keys.length - 1; at >= 0; at--) this.#queue.push(keys[at]!)
@@ -81,7 +81,9 @@ export class Input {
     this.#queue = []
   }
 
-  /** Runs with these keys alone; after them every read gives Escape. */
+  /**
+   * Calls `run` with `keys` as its only input, as `:normal` does. Once they are consumed, every read returns Escape.
+   */
   async isolate(keys: readonly string[], run: () => Promise<void>): Promise<void> {
     if (this.#isolated > 100) fail('E192: Recursive use of :normal too deep')
     const [queue, command] = [this.#queue, this.command]

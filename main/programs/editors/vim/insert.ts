@@ -10,9 +10,9 @@ import { scrollPage } from './scroll.ts'
 export interface InsertRequest {
   readonly count?: number
   readonly replace?: boolean
-  /** Starts on a new line. */
+  /** Opens a new line first, as `o` and `O` do. */
   readonly open?: 'below' | 'above'
-  /** Starts on a line that `cc` emptied. */
+  /** Whether the insert starts on a line that `cc` emptied. */
   readonly emptied?: boolean
 }
 
@@ -26,12 +26,12 @@ export function insert(editor: Editor, request: InsertRequest = {}): Promise<boo
 
 class InsertMode {
   readonly #editor: Editor
-  /** The line has only what was inserted automatically, which goes again if nothing is typed. */
+  /** Whether the line holds only auto-inserted text (such as autoindent), which is removed if nothing is typed. */
   #onlyIndent = false
   #start: Position
-  /** What Replace mode overwrote, for Backspace. */
+  /** The characters that Replace mode overwrote, so that Backspace can restore them. */
   #overwritten: string[] = []
-  /** The user has changed the line's indent, so it is not adjusted any more. */
+  /** Whether the user has changed the line's indent, which turns off automatic reindenting for the line. */
   #ownIndent = false
   #pasting = false
   #moved = false
@@ -41,7 +41,7 @@ class InsertMode {
     this.#start = editor.buffer.cursor
   }
 
-  /** Whether the file type's indenting and comments are off. */
+  /** True while pasting, when the file type's automatic indenting and comment continuation are off. */
   get #literal(): boolean {
     return this.#pasting || this.#editor.options.paste
   }
@@ -79,7 +79,7 @@ class InsertMode {
     }
   }
 
-  /** A key that fails does not end Insert mode. */
+  /** Handles a key. An error is shown as a message and does not end Insert mode. */
   async #keyOrMessage(key: string): Promise<void> {
     const editor = this.#editor
     editor.showMessage('')
@@ -136,7 +136,7 @@ class InsertMode {
     }
   }
 
-  /** The register's text counts as typed, so `.` repeats the text. */
+  /** Inserts a register's text as if it were typed, so that `.` repeats the text and not the register. */
   #insertRegister(name: string): void {
     const { input, registers } = this.#editor
     input.command.length = Math.max(input.command.lastIndexOf('\x12'), input.command.lastIndexOf('\x01'))
@@ -150,7 +150,9 @@ class InsertMode {
     this.#onlyIndent = false
   }
 
-  /** `overwrites` is how many of the characters replace one in Replace mode. */
+  /**
+   * Inserts text at the cursor. In Replace mode, `overwrites` is how many of its characters overwrite existing ones.
+   */
   #put(text: string, overwrites = 1): void {
     const { buffer, mode } = this.#editor
     const old = mode === 'replace' && overwrites > 0 ? charAt(buffer.line, buffer.column) : ''
@@ -180,7 +182,7 @@ class InsertMode {
     const editor = this.#editor
     if (editor.options.indentexpr === '' || this.#literal) return false
     const { buffer, options } = editor
-    // A cursor inside the indent keeps its distance from the text.
+    // If the cursor is inside the indent, keep its distance from the first non-blank character.
     const distance = indentWidth(editor, buffer.row) - editor.screenColumn(buffer)
     const width = yamlIndent(editor, buffer.row)
     setIndent(editor, buffer.row, width)
@@ -221,7 +223,7 @@ class InsertMode {
     this.#onlyIndent = false
   }
 
-  /** The distance between the stops that Tab and Backspace use, if that is not simply a tab character. */
+  /** The tab stop width for Tab and Backspace, from `smarttab` or `softtabstop`. 0 if neither applies. */
   get #softStop(): number {
     const { buffer, options, shiftWidth } = this.#editor
     if (options.smarttab && buffer.column <= indentOf(buffer.line).length) return shiftWidth
@@ -266,7 +268,7 @@ class InsertMode {
       const indent = indentOf(line).length
       const keepsIndent = (options.autoindent || options.indentexpr !== '') && indent < column
       from = key === '\x17' ? before.search(/([\p{L}\p{N}_]+|[^\p{L}\p{N}_ \t]+|)[ \t]*$/u) : keepsIndent ? indent : 0
-      // Both stop once where the insertion began.
+      // CTRL-W and CTRL-U stop once at the position where the insert started.
       if (row === this.#start.row && this.#start.column < column) from = Math.max(from, this.#start.column)
     } else if (stop > 0 && isBlank(line[from]) && editor.mode === 'insert' && !this.#afterTypedSpace()) {
       const target = Math.floor((editor.screenColumn(buffer) - 1) / stop) * stop
@@ -280,7 +282,7 @@ class InsertMode {
     if (row === this.#start.row && from < this.#start.column) this.#start = { row, column: from }
   }
 
-  /** `softtabstop` lets Backspace take a typed space back by itself. */
+  /** Whether the previous key was a space. With `softtabstop`, Backspace then deletes only that space. */
   #afterTypedSpace(): boolean {
     const { input, options, buffer } = this.#editor
     return input.command.at(-2) === ' ' && !(options.smarttab && buffer.column <= indentOf(buffer.line).length)
@@ -296,7 +298,7 @@ class InsertMode {
     }
   }
 
-  /** Cursor keys and CTRL-O end the undo step. */
+  /** Handles the cursor keys and CTRL-O, which end the current undo step. */
   async #move(key: string): Promise<void> {
     const editor = this.#editor
     const { buffer, mode } = editor

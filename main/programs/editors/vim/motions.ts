@@ -11,15 +11,15 @@ import { Walker } from './walker.ts'
 
 export interface Motion {
   readonly to: Position
-  /** What an operator takes: up to the target, the target too, or whole lines. */
+  /** Whether an operator excludes the target character, includes it, or acts linewise. */
   readonly extent: 'exclusive' | 'inclusive' | 'lines'
-  /** Where the text starts, if not at the cursor. */
+  /** The start of the affected text, if it is not the cursor. */
   readonly from?: Position
-  /** The column for later vertical motions, if not the target's. */
+  /** The column that later vertical motions keep, if it differs from the target's. */
   readonly wantedColumn?: number
-  /** `''` returns from it, and what it deletes goes into register 1. */
+  /** Whether the motion is a jump: it sets the `'` mark, and text deleted with it goes into register 1. */
   readonly jump?: boolean
-  /** It moved as far as it could, and then failed. */
+  /** Whether the motion fell short of its count. The cursor still moves, and then the command fails. */
   readonly incomplete?: boolean
 }
 
@@ -28,7 +28,7 @@ interface MotionRequest {
   readonly key: string
   readonly count: number
   readonly hasCount: boolean
-  /** The operator that waits for it. */
+  /** The pending operator, if any. */
   readonly operator?: string
 }
 
@@ -38,7 +38,9 @@ const exclusive = (to: Position): Motion => ({ to, extent: 'exclusive' })
 const inclusive = (to: Position): Motion => ({ to, extent: 'inclusive' })
 const toRow = (editor: Editor, row: number): Motion => ({ to: editor.startOfRow(row), extent: 'lines', jump: true })
 
-/** The row some lines further down or up; there has to be at least one. */
+/**
+ * The row `lines` below the cursor (above if negative), clamped to the buffer. Fails if the cursor cannot move at all.
+ */
 export function rowAfter({ buffer }: Editor, lines: number): number {
   const row = Math.max(0, Math.min(buffer.lastRow, buffer.row + lines))
   return lines !== 0 && row === buffer.row ? fail() : row
@@ -130,7 +132,7 @@ async function find({ editor, key, count }: MotionRequest): Promise<Motion> {
   const forward = /[ft]/.test(kind) !== (key === ',')
   const stopsShort = /t/i.test(kind)
   let { column } = editor.buffer
-  // Repeating `t` goes past the character that it stopped at.
+  // A repeated `t` or `T` skips the adjacent match, where it stopped last time.
   if (repeats && stopsShort && count === 1) column += forward ? 1 : -1
   for (let left = count; left > 0; left--) {
     column = forward ? line.indexOf(char, column + 1) : column <= 0 ? -1 : line.lastIndexOf(char, column - 1)
@@ -197,7 +199,7 @@ function toColumn({ editor, count }: MotionRequest): Motion {
   return { ...exclusive(to), wantedColumn: count - 1 }
 }
 
-/** Spreads a table whose rows name several keys. */
+/** Builds a map from rows that each assign one value to several keys. */
 export function byKey<T>(rows: readonly (readonly [readonly string[], T])[]): ReadonlyMap<string, T> {
   return new Map(rows.flatMap(([keys, value]) => keys.map((key): [string, T] => [key, value])))
 }

@@ -41,7 +41,7 @@ export async function normalCommand(editor: Editor): Promise<void> {
   revealCursor(editor)
 }
 
-/** A count and the key after it; `g`, `z` and `Z` come with their second key. */
+/** Reads an optional count and a command key. For `g`, `z` and `Z`, the key includes the second character. */
 async function readCounted({ input }: Editor): Promise<{ count?: number; key: string }> {
   let digits = ''
   let key = await input.next()
@@ -98,7 +98,7 @@ async function dispatch(command: Command): Promise<void> {
     }
     if (operators.includes(key)) return onMotion(command)
     const change = simpleChanges.get(key)
-    // Vim repeats these even after they found no number.
+    // Vim records CTRL-A and CTRL-X for `.` even if they find no number.
     if (key === '\x01' || key === '\x18') remember(command)
     if (change) return remember(command, await change(command))
   }
@@ -119,7 +119,7 @@ function move(editor: Editor, motion: Motion): void {
   if (motion.incomplete) fail()
 }
 
-/** Keeps the command's keys for `.`. */
+/** Records the command's keys, so that `.` can repeat it. */
 function remember(
   { editor, key, count, hasCount, register }: Command,
   whole?: boolean | void,
@@ -152,7 +152,7 @@ async function onMotion(given: Command): Promise<void> {
   remember(command, await regionCommands.get(operator)!({ ...command, count: 1 }, region))
 }
 
-/** `size` is given when `.` repeats the command. */
+/** Runs a command on the Visual selection. `size` is given when `.` repeats the command. */
 async function onSelection(given: Command, size?: SelectionSize): Promise<void> {
   const { editor } = given
   const key = visualNames.get(given.key) ?? given.key
@@ -162,7 +162,7 @@ async function onSelection(given: Command, size?: SelectionSize): Promise<void> 
     return
   }
   if (!size && /^[XDSRCY]$/.test(given.key)) {
-    // Capitals work on whole lines; in a block, D and C work to the line ends.
+    // Uppercase commands are linewise. In Visual block mode, D and C extend to the end of each line instead.
     if (editor.selection!.kind !== 'block' || /[SR]/.test(given.key)) editor.selection!.kind = 'line'
     else if (/[DC]/.test(given.key)) editor.wantedColumn = Infinity
   }
@@ -178,7 +178,7 @@ async function onSelection(given: Command, size?: SelectionSize): Promise<void> 
 
 async function repeat({ editor, count, hasCount, register: named }: Command): Promise<void> {
   const last = editor.lastChange ?? fail()
-  // `"1p...` goes through the numbered registers.
+  // Repeating a put from a numbered register uses the next register, as in `"1p...`.
   const register = named ?? last.register?.replace(/[1-8]/, (digit) => String(Number(digit) + 1))
   await editor.input.isolate(last.keys, async () => {
     const { key } = await readCounted(editor)

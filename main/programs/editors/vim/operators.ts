@@ -14,7 +14,7 @@ export function yank(editor: Editor, region: Region, register?: string): void {
   editor.report(region.end.row - region.start.row + 1, 'lines yanked')
 }
 
-/** `keepLine` leaves one of the deleted lines, empty or with its indent, to type into. */
+/** Deletes a region. `keepLine` leaves one line, empty or with only its indent, for the insert that follows. */
 export function remove(editor: Editor, region: Region, register?: string, keepLine = false): void {
   const { buffer } = editor
   const { kind, start, end } = region
@@ -68,7 +68,7 @@ export function changeCase(editor: Editor, region: Region, how: string): void {
   editor.report(region.end.row - region.start.row + 1, 'lines changed')
 }
 
-/** Visual `r`. */
+/** Visual mode `r`: replaces every character of the region with `char`. */
 export function fill(editor: Editor, region: Region, char: string): void {
   const { tabstop } = editor.options
   editor.moveTo(region.kind === 'line' ? { row: region.start.row, column: 0 } : region.start)
@@ -86,7 +86,7 @@ export function shift(editor: Editor, region: Region, steps: number): void {
   editor.moveTo(region.start)
   for (const row of rows) {
     const line = buffer.lines[row]!
-    // With `smartindent`, vim takes a comment for a preprocessor line.
+    // With `smartindent`, vim treats a `#` comment as a preprocessor line and does not shift it.
     const pinned = options.smartindent && line.startsWith('#')
     if (line === '' || (pinned && region.kind !== 'block')) buffer.setLine(row, line)
     else if (region.kind === 'block') shiftBlockLine(editor, row, region.left, steps)
@@ -110,7 +110,7 @@ function shiftBlockLine({ buffer, options, shiftWidth }: Editor, row: number, le
   buffer.setLine(row, line.slice(0, from) + gap + line.slice(textAt))
 }
 
-/** `=`. */
+/** The `=` operator: reindents the region's lines. */
 export function reindent(editor: Editor, region: Region): void {
   if (editor.options.indentexpr === '') notSimulated('= without `:filetype indent on` in a YAML file')
   editor.moveTo(region.start)

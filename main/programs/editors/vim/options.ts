@@ -39,7 +39,7 @@ const defaults = {
   tabstop: 8,
   wrap: true,
   wrapscan: true,
-  // These can only be set to the value that they have.
+  // These options accept only their default value.
   backspace: 'indent,eol,start',
   backup: false,
   compatible: false,
@@ -68,7 +68,7 @@ const shortNames: ReadonlyMap<string, string> = new Map(
     .map((pair) => pair.split(':') as [string, string]),
 )
 
-/** The values that are simulated, where not all are. */
+/** The accepted values of options that are only partly simulated. */
 const simulatedValues: Partial<Record<Name, RegExp>> = {
   backspace: /^(2|indent,eol,start)$/,
   backup: /false/,
@@ -103,13 +103,13 @@ function show(options: Options, name: Name): string {
   return typeof value === 'boolean' ? `${value ? '  ' : 'no'}${name}` : `  ${name}=${value}`
 }
 
-/** What a bare `:set` lists. */
+/** The options that differ from their defaults, as `:set` without arguments lists them. */
 export function changedOptions(options: Options): string[] {
   const names = Object.keys(defaults) as Name[]
   return names.filter((name) => options[name] !== defaults[name]).map((name) => show(options, name))
 }
 
-/** Applies one argument of `:set`, and answers what it asks to see. */
+/** Applies one argument of `:set`. Returns the text to show if the argument is a query. */
 export function setOption(options: Options, word: string): string | undefined {
   const [, head = '', operator = '', text = ''] = /^([a-z_]*)([-+^]?=|:|[!?&]$)?(.*)$/s.exec(word)!
   const prefix = nameOf(head) ? '' : (/^(no|inv)/.exec(head)?.[0] ?? '')
@@ -134,7 +134,7 @@ export function setOption(options: Options, word: string): string | undefined {
 const offWhilePasting = { autoindent: false, expandtab: false, smartindent: false, smarttab: false, softtabstop: 0 }
 const beforePaste = new WeakMap<Options, Partial<Options>>()
 
-/** `paste` switches the indenting options off, and `nopaste` brings them back. */
+/** `paste` turns the indenting options off, and `nopaste` restores them. */
 function togglePaste(options: Options): void {
   if (options.paste) return void Object.assign(options, beforePaste.get(options))
   const names = Object.keys(offWhilePasting) as Name[]

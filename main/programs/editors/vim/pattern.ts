@@ -105,7 +105,7 @@ function percent(item: string | undefined, rest: string): string {
   return item === '(' ? '(?:' : literal(String.fromCharCode(parseInt(item.slice(1), item[0] === 'd' ? 10 : 16)))
 }
 
-/** Splits off what stands before an unescaped delimiter. The rest is undefined if there is none. */
+/** Splits text at the first unescaped delimiter. The second part is undefined if there is no delimiter. */
 export function untilDelimiter(text: string, delimiter: string, isPattern = true): [string, string | undefined] {
   let head = ''
   for (let at = 0; at < text.length;) {
@@ -117,7 +117,7 @@ export function untilDelimiter(text: string, delimiter: string, isPattern = true
   return [head, undefined]
 }
 
-/** Expands the right side of `:s`. `\r` gives a line break. */
+/** Expands the replacement string of `:s` for one match. `\r` inserts a line break. */
 export function expandReplacement(template: string, match: RegExpMatchArray): string {
   let result = ''
   let once = ''

@@ -10,7 +10,7 @@ export function registerToPut(editor: Editor, name = '"'): Register {
   return editor.registers.get(name) ?? fail(`E353: Nothing in register ${name}`)
 }
 
-/** `p` and `P`. */
+/** `p` and `P`: puts a register's text after or before the cursor. */
 export function put(editor: Editor, text: Register, after: boolean, count: number): void {
   const { buffer } = editor
   checkSize(textOf(text).length * count, (text.lines.length - Number(text.kind !== 'line')) * count)
@@ -44,7 +44,9 @@ function putBlock(editor: Editor, text: Register, column: number, count: number)
   editor.moveTo({ row: buffer.row, column: start })
 }
 
-/** Visual `p`; `P` keeps the unnamed register. */
+/**
+ * Visual mode `p` and `P`: replaces the selection with a register's text. `P` leaves the unnamed register unchanged.
+ */
 export function putOver(editor: Editor, region: Region, text: Register, count: number, isCapital: boolean): void {
   const { buffer } = editor
   const { start, end, kind } = region
@@ -65,7 +67,7 @@ export function putOver(editor: Editor, region: Region, text: Register, count: n
     }
     editor.moveTo({ row: first.row, column: first.column + lastIndex(text.lines[0]!.repeat(count)) })
   } else put(editor, text, false, count)
-  // `gv` then selects what was put.
+  // Update the last selection, so that `gv` selects the text that was put.
   const rows = text.kind === 'block' && kind !== 'line' ? text.lines.length : text.lines.length * count
   const asLines = kind === 'line' || text.kind === 'line'
   const row = buffer.row + (asLines || text.kind === 'block' ? rows - 1 : (text.lines.length - 1) * count)

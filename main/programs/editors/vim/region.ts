@@ -9,14 +9,14 @@ import type { RegionKind, Register } from './registers.ts'
 export interface Region {
   readonly kind: RegionKind
   readonly start: Position
-  /** For characters, the place after the last one. */
+  /** Exclusive in a characterwise region. */
   readonly end: Position
-  /** A block's first screen column, and the one after its last. */
+  /** A block's screen columns: `left` is inclusive and `right` is exclusive. */
   readonly left: number
   readonly right: number
-  /** A block that `$` extends to the end of each line. */
+  /** Whether `$` has extended the block to the end of each line. */
   readonly ragged?: boolean
-  /** Its deletion goes into register 1 even within a line. */
+  /** Whether deleted text goes into register 1 even if it is less than a line. */
   readonly numbered?: boolean
 }
 
@@ -47,7 +47,10 @@ export function motionRegion({ buffer }: Editor, motion: Motion, operator: strin
   return { kind: 'char', start, end, left: 0, right: 0, numbered: motion.jump }
 }
 
-/** `takesLineEnd`: a selection that covers the end of its last line includes the line break. */
+/**
+ * The region of the Visual selection. With `takesLineEnd`, a selection that covers the end of its last line includes
+ * the line break.
+ */
 export function selectionRegion(editor: Editor, takesLineEnd: boolean): Region {
   const { buffer, options } = editor
   const { kind, anchor } = editor.selection!

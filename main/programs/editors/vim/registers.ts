@@ -5,7 +5,7 @@ export type RegionKind = 'char' | 'line' | 'block'
 export interface Register {
   readonly kind: RegionKind
   readonly lines: readonly string[]
-  /** Of a block, in screen columns. */
+  /** The width of blockwise text, in screen columns. */
   readonly width?: number
 }
 
@@ -27,7 +27,7 @@ export class Registers {
     return [...this.#byName].sort(([a], [b]) => (a < b ? -1 : 1))
   }
 
-  /** For recordings and the read-only registers; the unnamed register stays. */
+  /** Sets a register without changing the unnamed register. Used for macro recordings and the read-only registers. */
   setText(name: string, text: string): void {
     const before = /[A-Z]/.test(name) ? (this.get(name)?.lines.join('\n') ?? '') : ''
     this.#byName.set(name.toLowerCase(), { kind: 'char', lines: (before + text).split('\n') })

@@ -9,7 +9,7 @@ export const textWidth = (editor: Editor): number => Math.max(1, editor.screen.c
 
 const margin = (editor: Editor): number => Math.min(editor.options.scrolloff, Math.floor((editor.height - 1) / 2))
 
-/** Screen rows that a line takes. */
+/** The number of screen rows that a line occupies. */
 function heightOf(editor: Editor, row: number): number {
   const { buffer, options } = editor
   if (!options.wrap) return 1
@@ -18,14 +18,14 @@ function heightOf(editor: Editor, row: number): number {
   return Math.max(1, Math.ceil((columnAt(line, line.length, options.tabstop) + extra) / textWidth(editor)))
 }
 
-/** The first row from which `last` still fits into some screen rows. */
+/** The smallest top row at which row `last` still fits within `height` screen rows. */
 function topFor(editor: Editor, last: number, height = editor.height): number {
   let top = Math.min(last, editor.buffer.lastRow)
   for (let used = heightOf(editor, top); top > 0 && (used += heightOf(editor, top - 1)) <= height;) top--
   return top
 }
 
-/** Scrolls until the cursor is on the screen. After a long jump it is in the middle. */
+/** Scrolls until the cursor is visible. After a long jump, the cursor line is centered. */
 export function revealCursor(editor: Editor): void {
   const { buffer, height } = editor
   const lowest = Math.min(buffer.row, topFor(editor, buffer.row + margin(editor)))
@@ -53,14 +53,14 @@ export function scrollPage(editor: Editor, pages: number): void {
   editor.moveTo(editor.startOfRow(editor.buffer.row))
 }
 
-/** CTRL-D and CTRL-U move the text and the cursor alike. */
+/** CTRL-D and CTRL-U: scrolls the text and moves the cursor by the same number of lines. */
 export function scrollWithCursor(editor: Editor, lines: number): void {
   const { buffer } = editor
   editor.top = Math.max(0, Math.min(editor.top + lines, Math.max(editor.top, topFor(editor, buffer.lastRow))))
   editor.moveTo(editor.startOfRow(buffer.row + lines))
 }
 
-/** `zt`, `zz` and `zb`. */
+/** `zt`, `zz` and `zb`: scrolls the cursor line to the top, middle or bottom of the screen. */
 export function placeCursorLine(editor: Editor, where: 'top' | 'middle' | 'bottom'): void {
   const height = { top: 1, middle: Math.ceil(editor.height / 2), bottom: editor.height }[where]
   editor.top = topFor(editor, editor.buffer.row, height)

@@ -10,7 +10,7 @@ export function patternFor(editor: Editor, text: string, smartCase = true): RegE
   return compilePattern(text, ignorecase && !(smartCase && smartcase && hasCapital))
 }
 
-/** Makes a pattern the last one used; an empty one means the last one. */
+/** Compiles a pattern and stores it as the last search pattern. An empty pattern reuses the last one. */
 export function usePattern(editor: Editor, text: string, smartCase = true): RegExp {
   const { search } = editor
   if (text !== '') Object.assign(search, { pattern: text, smartCase })
@@ -20,7 +20,7 @@ export function usePattern(editor: Editor, text: string, smartCase = true): RegE
   return patternFor(editor, search.pattern, search.smartCase)
 }
 
-/** The next match after or before a position, and whether the search went around the end of the text. */
+/** Finds the next match after or before a position, and reports whether the search wrapped around. */
 export function findMatch(
   editor: Editor,
   pattern: RegExp,

@@ -34,7 +34,7 @@ function words({ buffer }: Editor, around: boolean, big: boolean, count: number)
       else if (end.row > 0 && end.back() && end.column > 0) end.back()
     }
   }
-  // Without blanks after the word, `aw` takes those before it, unless they are the indent.
+  // If no white space follows the word, `aw` includes the white space before it, unless that is the indent.
   if (around && !start.onBlank && !end.onBlank) {
     const kept = start.line.slice(0, start.column).replace(/[ \t]+$/, '')
     if (kept !== '') start.column = kept.length
@@ -81,7 +81,7 @@ function bracketed({ buffer }: Editor, around: boolean, pair: string, count: num
   const [open, close] = [pair[0]!, pair[1]!]
   const column = open === '{' ? Math.max(buffer.column, indentOf(buffer.line).length) : buffer.column
   const from = { row: buffer.row, column: column + Number(buffer.line[column] === open) }
-  // Outside any pair, the next one is meant.
+  // If the cursor is not inside a pair of brackets, use the next pair.
   const inside = new Walker(buffer.lines, from).toUnmatched(open, close, false)
   const start = new Walker(buffer.lines, from)
   for (let left = count; left > 0; left--) if (!start.toUnmatched(open, close, !inside)) fail()
@@ -90,7 +90,7 @@ function bracketed({ buffer }: Editor, around: boolean, pair: string, count: num
   if (around) return { from: start.position, to: end.position, extent: 'inclusive' }
   start.forward()
   if (start.atLineEnd) start.forward()
-  // A closing bracket on a line of its own keeps its indent.
+  // If the closing bracket is on its own line, exclude that line's indent from the text object.
   const ownLine = end.column <= indentOf(end.line).length
   if (ownLine && end.row === start.row) return { from: end.position, to: end.position, extent: 'exclusive' }
   if (ownLine) return { from: start.position, to: { row: end.row, column: 0 }, extent: 'exclusive' }

@@ -31,7 +31,7 @@ export function endSelection(editor: Editor): void {
   editor.selection = undefined
 }
 
-/** `gv`. */
+/** `gv`: restores the previous Visual selection. */
 export function reselect(editor: Editor): void {
   const { buffer } = editor
   const { kind, reversed, toLineEnd } = editor.lastSelection ?? fail()
@@ -44,7 +44,10 @@ export function reselect(editor: Editor): void {
   if (toLineEnd) editor.wantedColumn = Infinity
 }
 
-/** `o`; `O` in a block goes to the other corner of the same line. */
+/**
+ * Visual mode `o`: moves the cursor to the other end of the selection. In a block, `O` moves it to the other corner on
+ * the same line.
+ */
 export function swapEnds(editor: Editor, sameLine: boolean): void {
   const { buffer, options } = editor
   const selection = editor.selection!
@@ -80,7 +83,7 @@ export function selectionSize(editor: Editor): SelectionSize {
   return { kind, rows, columns: editor.screenColumnAfter(last) - (rows === 1 ? editor.screenColumn(start) : 0) }
 }
 
-/** The region of that size at the cursor, for `.`. */
+/** A region of the given size that starts at the cursor, for repeating a Visual command with `.`. */
 export function regionOfSize(editor: Editor, { kind, rows, columns }: SelectionSize, takesLineEnd: boolean): Region {
   const { buffer } = editor
   const anchor = buffer.cursor
@@ -95,7 +98,7 @@ export function regionOfSize(editor: Editor, { kind, rows, columns }: SelectionS
   return { ...region, start: anchor, left, right }
 }
 
-/** `I`, `A` and `c` on a block: what is typed on its first line goes onto the others. */
+/** Visual block `I`, `A` and `c`: the text typed on the first line is copied to the other lines. */
 export async function insertInBlock(editor: Editor, region: Region, how: string, count: number): Promise<boolean> {
   const { buffer } = editor
   const { tabstop } = editor.options

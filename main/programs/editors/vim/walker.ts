@@ -13,7 +13,7 @@ export class Walker {
   readonly #lines: readonly string[]
   readonly #big: boolean
 
-  /** `big` makes every run of non-blanks one word. */
+  /** With `big`, moves by vim's WORDs: any run of non-blank characters. */
   constructor(lines: readonly string[], from: Position, big = false) {
     this.#lines = lines
     this.row = from.row
@@ -61,7 +61,10 @@ export class Walker {
     return true
   }
 
-  /** `w`. With `withinLine` it stops at the first line end, as an operator's last word does. */
+  /**
+   * `w`: moves to the next word. With `withinLine`, stops at the end of the line, as vim does for the last word of an
+   * operator's motion.
+   */
   nextWord(withinLine: boolean): boolean {
     const start = this.#class
     const onLastRow = this.row === this.#lines.length - 1
@@ -74,7 +77,7 @@ export class Walker {
     return true
   }
 
-  /** `b`. */
+  /** `b`: moves back to the start of a word. */
   previousWord(): boolean {
     if (!this.back()) return false
     while (this.onBlank) if (this.line === '' || !this.back()) return true
@@ -82,7 +85,7 @@ export class Walker {
     return true
   }
 
-  /** `e`. With `stay` it does not leave a word whose end it is on. */
+  /** `e`: moves to the end of a word. With `stay`, does not move on if already at the end of one. */
   wordEnd(stay = false, stopAtEmptyLine = false): boolean {
     const start = this.#class
     if (!this.forward()) return false
@@ -96,7 +99,7 @@ export class Walker {
     return this.back()
   }
 
-  /** `ge`. */
+  /** `ge`: moves back to the end of the previous word. */
   previousWordEnd(): boolean {
     const start = this.#class
     if (!this.back()) return false
@@ -105,7 +108,7 @@ export class Walker {
     return true
   }
 
-  /** To the first of the like characters before it in the line. */
+  /** Moves to the start of the current run of same-class characters, within the line. */
   toRunStart(): void {
     const run = this.#class
     while (this.column > 0) {
@@ -114,7 +117,7 @@ export class Walker {
     }
   }
 
-  /** To the bracket that closes (or opens) the pair that it stands in. */
+  /** Moves to the unmatched bracket that closes (or opens) the enclosing pair. */
   toUnmatched(wanted: string, other: string, forward: boolean): boolean {
     for (let depth = 0; forward ? this.forward() : this.back();) {
       if (this.char === other) depth++

@@ -20,7 +20,7 @@ const token = new RegExp(
   'g',
 )
 const constant = /^(?:[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?|0x[\da-f]+|true|false|null|~)$/i
-/** Longer lines are coloured up to here, as with vim's `synmaxcol`. */
+/** Syntax highlighting stops at this column, like vim's `synmaxcol`. */
 const lengthMax = 3_000
 
 export function yamlSpans(whole: string): Span[] {
