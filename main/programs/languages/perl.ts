@@ -14,7 +14,7 @@ export const perl: Program = async (context) => {
   }
   const at = words.findIndex((word) => /^-\w*[eE]$/.test(word))
   if (at < 0) {
-    // `perl -de0`, a debugger at a prompt: without a terminal its input is over at once.
+    // `perl -de0` waits at the debugger's prompt. Without a terminal, it reads end of file and exits at once.
     if (context.descriptors[0]?.terminal) return new Promise(() => {})
     return words.length === 0 || words[0] === '-de0' ? 0 : reportScriptError(context, words[0]!)
   }

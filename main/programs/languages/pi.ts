@@ -6,7 +6,7 @@ export function decimalsOfPi(digits: number): string {
   if (cached !== undefined) return cached
   const guard = 10
   const scale = 10n ** BigInt(digits + guard)
-  // Machin: π/4 = 4·atan(1/5) − atan(1/239).
+  // Machin's formula: π/4 = 4·atan(1/5) − atan(1/239).
   const arctangent = (inverse: bigint): bigint => {
     let term = scale / inverse
     let sum = term

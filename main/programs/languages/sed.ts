@@ -24,21 +24,21 @@ interface SedCommand {
   readonly to: Address | { readonly kind: 'count'; readonly count: number } | undefined
   readonly negated: boolean
   readonly name: string
-  /** What a, i, c, r, w, q, b and t are given. */
+  /** The argument of an a, i, c, r, w, q, b or t command. */
   readonly text: string
-  /** Undefined: the one that was used last. */
+  /** If undefined, the last regular expression used applies. */
   readonly pattern: RegExp | undefined
   readonly replacement: string
   readonly global: boolean
   readonly nth: number
   readonly print: boolean
-  /** Where `{` leads when its lines are not selected, and b and t when they jump. */
+  /** The index of the command to jump to: for `{` when its address does not match, and for b and t when they branch. */
   target: number
   inRange: boolean
   rangeEnd: number
 }
 
-/** A script is nonsense; `busybox`: in that one's words. */
+/** An invalid sed script. `message` is GNU sed's error text, and `busybox` is BusyBox's. */
 class ScriptError extends Error {
   readonly busybox: string
   constructor(gnu: string, busybox: string) {
@@ -209,10 +209,10 @@ class StreamEditor {
     await file.write(encodeBytes(text))
   }
 
-  /** Edits some inputs as one; the exit code if the script ended it. */
+  /** Runs the script on the inputs as one stream. Returns an exit code if the script quit. */
   async run(readers: readonly ByteReader[], output: (text: string) => Promise<void>): Promise<number | undefined> {
     const end = this.#separator
-    /** A last line without an end gets one if more is written. */
+    /** Set after writing a line that has no terminator. The terminator is added if more output follows. */
     let owesEnd = false
     const write = (text: string): Promise<void> => {
       const before = owesEnd ? end : ''
@@ -225,7 +225,7 @@ class StreamEditor {
         for await (const { text, ended } of linesOf(reader, end)) yield { text: view(text), ended }
     }
     const input = all()
-    // Only what depends on the last line makes sed read ahead, which would hold back the output of a slow input.
+    // Read ahead only if the script must detect the last line, because it delays the output for slow input.
     const readsAhead = this.#commands.some(
       ({ from, to, name }) => from?.kind === 'last' || to?.kind === 'last' || name === 'n' || name === 'N',
     )
@@ -244,7 +244,7 @@ class StreamEditor {
     }
     let space = ''
     let ended = true
-    /** Set by D: the next round begins with what is left. */
+    /** Set by D: the next cycle starts with the remaining pattern space instead of reading a line. */
     let again = false
     for (;;) {
       if (!again) {
@@ -442,7 +442,7 @@ class StreamEditor {
   }
 }
 
-/** What l shows of a line: no character that cannot be seen. */
+/** Escapes non-printable characters, as the l command does. */
 const visible = (text: string): string =>
   splitBytes(text).replace(
     /[^ -[\]-~]/g,
@@ -452,7 +452,7 @@ const visible = (text: string): string =>
       ] ?? `\\${(char.charCodeAt(0) & 0xff).toString(8).padStart(3, '0')}`,
   )
 
-/** Puts groups in, and changes case as \U, \L, \u, \l and \E ask; with `plain` they ask for nothing. */
+/** Expands group references and the case conversions \U, \L, \u, \l and \E. `plain` disables the case conversions. */
 function replacementOf(replacement: string, groups: readonly (string | undefined)[], plain: boolean): string {
   let result = ''
   let whole = ''
@@ -479,14 +479,14 @@ function replacementOf(replacement: string, groups: readonly (string | undefined
   return result
 }
 
-/** Parses a script; `at` is how far it came. */
+/** Parses a sed script. `at` is the current offset. */
 class SedParser {
   readonly #script: string
   readonly #extended: boolean
   readonly #busybox: boolean
   readonly #view: (text: string) => string
   at = 0
-  /** The pattern that was read last, for complaints. */
+  /** The last pattern parsed, for error messages. */
   pattern = ''
 
   constructor(script: string, extended: boolean, busybox: boolean, view: (text: string) => string) {
@@ -496,7 +496,7 @@ class SedParser {
     this.#busybox = busybox
   }
 
-  /** Throws Bad or SyntaxError. */
+  /** Throws ScriptError or SyntaxError. */
   parse(): SedCommand[] {
     const commands: SedCommand[] = []
     const open: number[] = []
@@ -691,7 +691,7 @@ class SedParser {
     return this.#view(normalizeBytes(withEscapesResolved(text, 'o', special)))
   }
 
-  /** The text up to a delimiter; in a pattern, brackets hide it. */
+  /** Reads up to the delimiter. In a pattern, a delimiter inside a bracket expression is literal. */
   #until(delimiter: string, isPattern: boolean, errorMessage = "unterminated `s' command"): string {
     const script = this.#script
     let text = ''

@@ -83,7 +83,7 @@ function tokensOf(source: string): string[] {
   }
 }
 
-/** Parses what was typed so far. Throws Bad. */
+/** Parses the bc source read so far. Throws BcError. */
 function parse(source: string): Statement[] {
   const tokens = tokensOf(source)
   let at = 0
@@ -219,7 +219,7 @@ function parse(source: string): Statement[] {
       if (take('auto'))
         for (; tokens[at] !== undefined && !peek(';') && !peek('\n'); at++)
           if (/^[a-z]/.test(tokens[at]!)) locals.push(tokens[at]!)
-      // The body is a block that begins here.
+      // Put back an opening brace, so that the rest of the body parses as a block.
       tokens[--at] = '{'
       return { type: 'define', name, parameters, locals, body: statement() }
     }

@@ -11,7 +11,7 @@ export interface Decimal {
 export const whole = (value: bigint | number): Decimal => ({ value: BigInt(value), scale: 0 })
 const power10 = (count: number): bigint => power(10n, BigInt(Math.max(0, count)))
 
-/** Cuts off or adds digits behind the point. */
+/** Truncates or zero-pads a number to `wanted` decimal places. */
 export function toScale({ value, scale }: Decimal, wanted: number): Decimal {
   spendOnProduct(bigintBytes(value), 8)
   return { value: wanted >= scale ? value * power10(wanted - scale) : value / power10(scale - wanted), scale: wanted }
@@ -39,7 +39,7 @@ export function divide(a: Decimal, b: Decimal, scale: number): Decimal {
   const shift = scale + b.scale - a.scale
   return { value: shift >= 0 ? (a.value * power10(shift)) / b.value : a.value / (b.value * power10(-shift)), scale }
 }
-/** What is left when a quotient of `scale` digits is taken away. */
+/** The remainder `a - (a / b) * b`, with the quotient computed to `scale` decimal places. */
 export function remainder(a: Decimal, b: Decimal, scale: number): Decimal {
   const wanted = Math.max(a.scale, b.scale + scale)
   return toScale(add(a, negative(multiplyWhole(divide(a, b, scale), b))), wanted)
@@ -66,12 +66,12 @@ export function squareRoot(a: Decimal, scale: number): Decimal {
   }
 }
 
-/** Reads digits of a base; undefined when it is no number. */
+/** Parses a number in the given input base. */
 export function parseDecimal(text: string, base = 10): Decimal {
   const [front = '', behind = ''] = text.split('.')
   const digit = (char: string): number => (char >= 'A' ? char.charCodeAt(0) - 55 : Number(char))
   if (base === 10 && !/[A-F]/.test(text)) return { value: BigInt(front + behind || '0'), scale: behind.length }
-  // One digit alone keeps its value, in whatever base.
+  // A single digit keeps its value in any base. In longer numbers, digits are capped at `base - 1`.
   const most = text.length === 1 ? 15 : base - 1
   const read = (digits: string): bigint =>
     [...digits].reduce((sum, char) => sum * BigInt(base) + BigInt(Math.min(most, digit(char))), 0n)
@@ -85,7 +85,7 @@ export function parseDecimal(text: string, base = 10): Decimal {
   )
 }
 
-/** As bc and dc print it: no zero before the point; long numbers go on in another line after a backslash. */
+/** Formats a number as bc and dc do: no zero before the decimal point, and long numbers wrap with a backslash. */
 export function decimalText({ value, scale }: Decimal, base = 10): string {
   const size = value < 0n ? -value : value
   spendOnProduct(bigintBytes(size))
@@ -124,7 +124,7 @@ function grouped(value: bigint, base: number): string {
   return digits.map((digit) => ` ${digit}`).join('') || ' 0'
 }
 
-/** The functions of `bc -l`, worked out with more digits than are shown. */
+/** The math library of `bc -l`, computed with extra guard digits. */
 export function mathFunction(name: string, x: Decimal, scale: number): Decimal {
   const guard = scale + 10 + String(x.value).length
   const one = power10(guard)

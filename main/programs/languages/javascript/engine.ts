@@ -7,12 +7,12 @@ import inspect from './lib/inspect.mjs?raw'
 import loader from './lib/loader.mjs?raw'
 import modules from './lib/modules.mjs?raw'
 
-/** CPU time that the engine's counter stands for: it counts once in ten thousand steps. */
+/** Simulated CPU time per tick. A tick is one call of QuickJS's interrupt handler, every 10,000 steps. */
 const tickMs = 0.12
-/** A script that computes this long without a pause is taken to do so for ever. */
+/** A script that runs for this many ticks without yielding is treated as an infinite loop. */
 const ticksMax = 1_500
 const tickHostMs = 0.3
-/** A call to the host counts as so many ticks, and so do this many bytes of its arguments and result. */
+/** A host call costs `callTicks`, plus the same again for every `callBytes` of its arguments and result. */
 const callTicks = 0.025
 const callBytes = 500
 /** Built-ins such as `repeat` and regular expressions run without ticks, so a turn also has a wall time limit. */
@@ -23,18 +23,18 @@ const initialPages = 256
 const memoryBytesMax = 128 * 1_048_576
 const stackBytesMax = 512 * 1024
 
-/** How a turn of a script ended. */
+/** The result of a turn: one synchronous run of script code. */
 export type Turn =
   | { readonly type: 'done'; readonly value: unknown }
   | { readonly type: 'thrown'; readonly text: string; readonly stack: string }
-  /** It computes for ever. */
+  /** The script exceeded the compute limit. */
   | { readonly type: 'endless' }
 
 export const endlessMessage = 'script exceeded the simulation limit for computing without returning to the event loop'
 
 /**
- * What the sandbox may ask of its host: by name, with values that fit into JSON. Throws Errors whose own fields cross
- * as well.
+ * The host functions that the sandbox can call by name. Arguments and results must be JSON-serializable. A thrown Error
+ * reaches the sandbox with its own properties.
  */
 export type HostCalls = Readonly<Record<string, (...values: never[]) => unknown>>
 
@@ -68,7 +68,7 @@ export async function loadEngine(process: ProcessContext, startMs: number): Prom
   ]).then(([core, { default: variant }]) =>
     core.newQuickJSWASMModuleFromVariant(core.newVariant(variant, { wasmMemory: memory as never })),
   )
-  // Holding virtual time makes the run independent of the host's speed.
+  // Pause virtual time while the engine loads, so that the run does not depend on the host's speed.
   process.stack.network.kernel.hold(loading)
   await process.sleep(startMs)
   return { quickJs: await loading, process }
@@ -87,12 +87,12 @@ export class Sandbox {
   #inside = 0
   readonly #process: ProcessContext
   #expired = (): boolean => false
-  /** Set when a turn was cut off inside the engine, which cannot run again. */
+  /** Set when a turn was aborted inside QuickJS. The engine cannot be used after that. */
   #broken: Turn | undefined
 
   /**
-   * `addition` is the source of a function that adds to what there is: it gets the way out, what shows values, and the
-   * functions for the host.
+   * `addition` is the source of a function that extends the sandbox's environment. It receives the bridge for host
+   * calls, the value formatter, and the entry points that the host calls.
    */
   constructor(engine: Engine, calls: HostCalls, loadModule: (name: string) => string, addition?: string) {
     this.#runtime = engine.quickJs.newRuntime()
@@ -103,7 +103,7 @@ export class Sandbox {
     const context = (this.#context = this.#runtime.newContext())
     const native = context.newFunction('native', (name, values) => {
       const text = context.getString(values)
-      // Past its limit a script has no more effects, so the watchdog interrupts none.
+      // Reject host calls once the script is over its limit, so that the watchdog never interrupts a side effect.
       if (this.#tick(callTicks * (1 + text.length / callBytes)) || this.#process.ended)
         return context.newString('{"error":{"message":"interrupted"}}')
       const answer = answerOf(calls, context.getString(name), text)
@@ -113,7 +113,7 @@ export class Sandbox {
     const compile = context.newFunction('compile', (source, file) =>
       context.evalCode(context.getString(source), context.getString(file)),
     )
-    // Each part gets what those before it made.
+    // Evaluates one part of the runtime library, passing it the results of earlier parts.
     const part = (source: string, ...given: QuickJSHandle[]): QuickJSHandle => {
       const make = context.unwrapResult(context.evalCode(`(${source.replace(/^(?:\/\/.*\n)+;/, '').trimEnd()})`))
       const made = context.unwrapResult(context.callFunction(make, context.undefined, ...given))
@@ -133,14 +133,14 @@ export class Sandbox {
     for (const handle of [answered, native, compile, way, host, made, shown, nodes, web]) handle.dispose()
   }
 
-  /** Whether the turn has gone on too long. */
+  /** Adds ticks to the current turn. Returns whether the turn has exceeded its limit. */
   #tick(ticks: number): boolean {
     this.#ticks += ticks
     if (this.#expired()) this.#ticks = ticksMax + 1
     return this.#ticks > ticksMax
   }
 
-  /** CPU time since the last time that this was asked. */
+  /** Returns the simulated CPU time used since the last call, and resets the counter. */
   takeCpuMs(): number {
     const spent = this.#ticks * tickMs
     this.#process.charge(0, (this.#ticks + 1) * tickHostMs)
@@ -148,7 +148,7 @@ export class Sandbox {
     return spent
   }
 
-  /** Calls one of the functions that the loader gives to its host, and then whatever that left to be done at once. */
+  /** Calls one of the loader's entry points, then runs the pending microtasks. */
   enter(name: string, ...values: unknown[]): Turn {
     return this.#turn((context) => {
       const handles = values.map((value) =>
@@ -166,7 +166,7 @@ export class Sandbox {
     return this.#turn((context) => context.evalCode(source, file, { type: 'module' }))
   }
 
-  /** No step is done after the one that runs. */
+  /** Stops the script at the engine's next interrupt check. */
   stop(): void {
     this.#stopped = true
   }

@@ -14,7 +14,7 @@ export function plainCalls(
 ): HostCalls {
   const { files, limits } = context
   const at = (path: string): string => context.path(path)
-  /** Failures as Node words them. */
+  /** Wraps a file operation so that it throws Node's error messages. */
   const file =
     <A extends readonly unknown[], R>(operation: string, act: (path: string, ...values: A) => R) =>
     (path: string, ...values: A): R => {

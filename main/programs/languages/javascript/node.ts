@@ -33,20 +33,20 @@ export const node: Program = async (context) => {
   })
 }
 
-/** One run: turns of the sandbox, and what wakes them. It ends when nothing is left that could. */
+/** One run of node: schedules the sandbox's turns as an event loop, and exits when no operations are pending. */
 class Script {
   readonly #context: ProcessContext
   readonly #version: string
   readonly #words: readonly string[]
   readonly #resolve: (code: number) => void
-  /** What may still happen: timers, servers, answers that are waited for. */
+  /** The operations that keep the event loop alive: timers, servers and outstanding requests. */
   readonly #pending = new Set<string>()
   readonly #timers = new Map<number, { cancel(): void }>()
   #sandbox!: Sandbox
-  /** The names in each of Node's modules. */
+  /** The exported names of each built-in Node module. */
   #exported: Readonly<Record<string, readonly string[]>> = {}
   #exitCode: number | undefined
-  /** The next turn waits for it, so a full pipe holds the script back. */
+  /** The pending output write. The next turn waits for it, so a full pipe applies backpressure. */
   #written: Promise<void> | undefined
   #busy: Promise<void> = Promise.resolve()
 
@@ -129,7 +129,7 @@ class Script {
     )
   }
 
-  /** Calls into the sandbox when the turns before have been worked off. */
+  /** Queues a call into the sandbox, to run after all earlier turns. */
   #later(name: string, ...values: unknown[]): void {
     this.#busy = this.#busy.then(async () => {
       await this.#written
@@ -173,7 +173,7 @@ class Script {
       .then(() => this.#resolve(1))
   }
 
-  /** The line that threw, marked, and then the error as it shows itself. */
+  /** Formats an uncaught error as Node does: the marked source line, then the error. */
   #traceback({ text, stack }: Turn & { readonly type: 'thrown' }): string {
     const place = /\(?((?:\/|\[)[^():]*):(\d+)(?::(\d+))?\)?/.exec(stack)
     if (!place) return `Uncaught:\n${text}`
@@ -221,7 +221,7 @@ class Script {
     this.#later('answered', answer, result)
   }
 
-  /** Reads a line, shows its value, again and again. */
+  /** Runs the REPL. */
   async #prompt(): Promise<void> {
     const { stdout } = this.#context
     this.#pending.add('prompt')
@@ -250,6 +250,6 @@ function isModule({ files }: ProcessContext, path: string): boolean {
       return /"type"\s*:\s*"module"/.test(files.readText(`${folder}/package.json`))
     if (folder === '') break
   }
-  // As newer versions do: syntax that only modules have decides.
+  // Like newer Node versions, fall back to detecting ES module syntax.
   return /^\s*(?:import\s[^(]|export\s)/m.test(files.readText(path))
 }

@@ -15,7 +15,7 @@ const failures: Readonly<Record<WebFailure['kind'], string>> = {
   tls: 'EPROTO',
 }
 
-/** Throws the error of a failed `listen` as Node words it. */
+/** Resolves the address for `listen`. Throws Node's error if it cannot be bound. */
 function listenAddress(context: ProcessContext, host: string, port: number): string {
   try {
     return bindAddress(context, host, port)

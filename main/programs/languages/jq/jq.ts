@@ -12,7 +12,7 @@ const loadLimitMs = 30_000
 const stepMs = 5
 const stepHostMs = 2
 const loadHostMs = 40
-/** Each process is a host thread. */
+/** The maximum number of concurrent jq processes, since each uses a host thread. */
 const processLimit = 16
 const errorStatus = 5
 
@@ -24,7 +24,7 @@ type Request = { readonly output: readonly { readonly fd: number; readonly bytes
   | { readonly type: 'abort'; readonly reason: string }
 )
 
-/** Starting a thread costs far more than a usual filter, so the last one waits for the next process. */
+/** An idle thread kept for the next process, because starting one costs far more than a typical filter. */
 let idleThread: HostThread | undefined
 
 /** A node's jq: the real program in a worker thread, whose system calls this process serves. */
@@ -86,7 +86,7 @@ async function replyTo(
   if (request.type === 'read') {
     let bytes = await readers[request.fd]?.read()
     while (bytes?.length === 0) bytes = await readers[request.fd]?.read()
-    // A view would send its whole underlying buffer.
+    // Copy the bytes, because posting a view to the thread would send its whole underlying buffer.
     return { bytes: bytes && new Uint8Array(bytes) }
   }
   if (request.type !== 'open') return {}

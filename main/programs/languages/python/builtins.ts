@@ -36,7 +36,7 @@ import { spend } from '../../../node/runtime/processes/budget/operation.ts'
 
 type Act = Native['act']
 
-/** Reads a whole number as int() does. */
+/** Converts a value to an integer, as int() does. */
 function wholeNumber(machine: Machine, value: Value, base: Value | undefined): Value {
   if (typeof value === 'bigint' || typeof value === 'boolean') return BigInt(value)
   if (typeof value === 'number') {
@@ -104,7 +104,7 @@ function bytesOf(machine: Machine, [from]: Arguments): Value | Steps {
   if (typeof from === 'bigint') {
     const length = Number(from)
     if (length <= 50_000_000) return new Uint8Array(length)
-    // Zeros take memory in the container and none on the host.
+    // A zero-filled buffer counts toward the container's memory, but is not allocated on the host.
     machine.heap.measure(0, length)
     const zeros = new Uint8Array(1)
     unbackedSizes.set(zeros, length)
@@ -192,7 +192,7 @@ function extreme(name: 'min' | 'max'): Act {
   }
 }
 
-/** One value after the other, from a function that finds the next. */
+/** Creates an iterator from a function that returns the next value. */
 function streamOf(kind: string, next: () => Steps<Value | undefined>): Stream {
   return new Stream(kind, next)
 }
@@ -328,7 +328,7 @@ const functions: Readonly<Record<string, Act>> = {
     if (typeof value === 'bigint') return value
     const factor = 10 ** Number(digits ?? 0)
     const scaled = Number(value) * factor
-    // Halves go to the even neighbour.
+    // Round half to even, as Python does.
     const near = Math.abs(scaled % 1) === 0.5 ? 2 * Math.round(scaled / 2) : Math.round(scaled)
     return digits === null ? BigInt(near) : near / factor
   },

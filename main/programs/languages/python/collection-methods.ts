@@ -41,7 +41,7 @@ const count: Native['act'] = function* (machine, [self = null, value = null]) {
   return found
 }
 
-/** A set made of this one and others: `union` and the like. */
+/** Builds a set method that returns a new set from this one and others, such as `union`. */
 function combined(keeps: (key: unknown, others: readonly PythonSet[]) => boolean, joins = false): Native['act'] {
   return function* (machine, [self, ...given]) {
     const others: PythonSet[] = []

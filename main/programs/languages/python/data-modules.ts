@@ -83,7 +83,9 @@ function* jsonOf(machine: Machine, value: Value, style: JsonStyle, depth: number
   return raise('TypeError', `Object of type ${machine.typeName(value)} is not JSON serializable`)
 }
 
-/** Reads JSON; whole numbers stay whole. The failure is a place and a reason, for json.py to raise. */
+/**
+ * A JSON parser that keeps integers distinct from floats. An error is a position and a message, which json.py raises.
+ */
 class JsonReader {
   #at = 0
   readonly #source: string
@@ -226,9 +228,9 @@ export const jsonActs: Readonly<Record<string, Act>> = {
   },
 }
 
-/** Regular expressions that take no longer than the text is long, whatever they say. */
+/** Regular expression primitives. Matching takes linear time for any pattern. */
 export const patternActs: Readonly<Record<string, Act>> = {
-  /** From `at` on: the places of the whole match and of each group, or None. */
+  /** Matches from index `at`. Returns the spans of the whole match and of each group, or None. */
   match: (_, [source, flags, text, at, whole]) => {
     const pattern = compiled(String(source), Number(flags))
     const matcher = pattern.matcher(String(text))

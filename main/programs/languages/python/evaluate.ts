@@ -20,7 +20,7 @@ import {
   type Value,
 } from './values.ts'
 
-/** The value of an expression. */
+/** Evaluates an expression. */
 export function* evaluate(machine: Machine, node: Expression, scope: Scope): Steps {
   switch (node.type) {
     case 'constant':
@@ -145,7 +145,7 @@ export function* evaluate(machine: Machine, node: Expression, scope: Scope): Ste
   }
 }
 
-/** What needs no steps: names and constants. Undefined, or None, for what `evaluate` has to see to. */
+/** A fast path for names and constants. Callers fall back to `evaluate` if the result is undefined or None. */
 function plainly(machine: Machine, node: Expression, scope: Scope): Value | undefined {
   return node.type === 'constant'
     ? node.value
@@ -179,7 +179,7 @@ const wellKnown = new Set([
 ])
 
 function missing(machine: Machine, name: string): Value {
-  // None is kept as null.
+  // None is represented as null.
   if (machine.builtins.has(name)) return null
   return raise(
     'NameError',
@@ -187,7 +187,7 @@ function missing(machine: Machine, name: string): Value {
   )
 }
 
-/** Functions do not see the names of the class that they stand in. */
+/** The enclosing scope for a new function. Class scopes are skipped, because methods cannot see class-level names. */
 export function functionScope(scope: Scope): Scope {
   return scope.ofClass && scope.parent ? functionScope(scope.parent) : scope
 }
@@ -239,7 +239,7 @@ function* unary(machine: Machine, operator: string, value: Value): Steps {
 
 const noNames: Named = new Map()
 
-/** What a call is given, by place and by name. */
+/** Evaluates a call's positional and keyword arguments. */
 export function* givenTo(
   machine: Machine,
   given: readonly Given[],
@@ -283,7 +283,7 @@ function* comprehension(machine: Machine, node: Extract<Expression, { type: 'com
   return made
 }
 
-/** Goes through the loops of a comprehension; what comes out is put into `made`, or yielded. */
+/** Runs the loops of a comprehension. Results are added to `made`, or yielded. */
 function* each(
   machine: Machine,
   node: Extract<Expression, { type: 'comprehension' }>,
@@ -320,7 +320,7 @@ function* each(
   }
 }
 
-/** Gives names, attributes and items their values. */
+/** Assigns a value to a target, such as a name, an attribute or a subscript. */
 export function* assign(machine: Machine, target: Expression, value: Value, scope: Scope): Steps<void> {
   switch (target.type) {
     case 'name': {

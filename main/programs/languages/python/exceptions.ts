@@ -1,6 +1,6 @@
 import { Instance, PythonClass, Raised, Tuple, type Value } from './values.ts'
 
-/** The built-in exceptions, each below the one that it is a kind of. */
+/** The built-in exception hierarchy. Each class is indented under its base class. */
 const tree = `BaseException
  SystemExit
  KeyboardInterrupt

@@ -20,7 +20,7 @@ import {
 } from './values.ts'
 import { concatenate } from '../../lib/metered-values.ts'
 
-/** How a block ended, when not by reaching its end. */
+/** How a block exited: `break`, `continue`, a return value, or undefined if it ran to its end. */
 export type Outcome = undefined | 'break' | 'continue' | { readonly value: Value }
 
 export function* execute(machine: Machine, statements: readonly Statement[], scope: Scope): Steps<Outcome> {
@@ -60,7 +60,7 @@ function* one(machine: Machine, node: Statement, scope: Scope): Steps<Outcome> {
         return
       }
       if (typeof before === 'string' && typeof value === 'string' && node.operator === '+') {
-        // Appending costs what is added, as in CPython.
+        // As in CPython, appending costs only the length of the added text.
         machine.reserve(value.length)
         yield* assign(machine, node.target, concatenate(before, value), scope)
         return
@@ -149,7 +149,7 @@ function* one(machine: Machine, node: Statement, scope: Scope): Steps<Outcome> {
   }
 }
 
-/** Gives a function or class its name, once its decorators have had it. */
+/** Applies the decorators of a function or class, then binds the result to its name. */
 function* define(
   machine: Machine,
   node: Extract<Statement, { type: 'function' | 'class' }>,
@@ -201,7 +201,7 @@ function* attempt(machine: Machine, node: Extract<Statement, { type: 'try' }>, s
       outcome = yield* execute(machine, node.body, scope)
     } catch (error) {
       const raised = machine.raised(error)
-      // What is caught here has its place noted by the handler; what goes on, by the function around it.
+      // If the exception is caught here, add this frame to its traceback. Otherwise the enclosing call adds it.
       const handler = yield* handlerOf(machine, node, raised.value, scope)
       if (!handler) throw raised
       if (!raised.value.attributes.has('__traceback__'))
@@ -234,7 +234,7 @@ function* attempt(machine: Machine, node: Extract<Statement, { type: 'try' }>, s
       const { line } = scope
       const last = yield* execute(machine, node.last, scope)
       scope.line = line
-      // As in Python, what `finally` returns wins.
+      // As in Python, a return from `finally` overrides the earlier outcome.
       if (last !== undefined) return last
     }
   }
@@ -350,7 +350,7 @@ function* importFrom(machine: Machine, node: Extract<Statement, { type: 'from' }
   }
 }
 
-/** An exception with everything that led to it, as Python prints it at the end. */
+/** Formats the traceback of an uncaught exception, including chained exceptions. */
 export function* traceback(machine: Machine, raised: Raised): Steps<string> {
   let text = ''
   const chain: { readonly value: Instance; readonly link: string }[] = []
@@ -375,7 +375,7 @@ export function* traceback(machine: Machine, raised: Raised): Steps<string> {
   )
 }
 
-/** Where a caught exception had been. */
+/** The frames in a caught exception's `__traceback__`. */
 function placesOf(value: Instance): Raised['lines'] {
   const places =
     (value.attributes.get('__traceback__') as Tuple | undefined)?.items.map((item) => (item as Tuple).items) ?? []
@@ -390,7 +390,7 @@ function* described(machine: Machine, value: Instance, lines: Raised['lines']): 
       const source = machine.sources.get(file)?.split('\n')[line - 1]?.trim()
       return `  File "${file}", line ${line}, in ${name}\n${source ? `    ${source}\n` : ''}`
     })
-  // A function that calls itself a thousand times is told of in a few lines.
+  // Collapse long tracebacks, such as those of deep recursion.
   const all =
     shown.length > 30 ? [...shown.slice(0, 4), `  [Previous line repeated ${shown.length - 4} more times]\n`] : shown
   const message = yield* str(machine, value)

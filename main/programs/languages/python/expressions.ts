@@ -21,7 +21,7 @@ const reserved = new Set(
 export class ExpressionParser {
   protected readonly tokens: readonly Token[]
   protected at = 0
-  /** Whether a `yield` was read since this was last set to false. */
+  /** Set when a `yield` is parsed. The caller resets it, and uses it to detect generator functions. */
   protected yielded = false
 
   constructor(source: string) {
@@ -58,7 +58,7 @@ export class ExpressionParser {
     return text
   }
 
-  /** One expression, or several with commas between them as a tuple. */
+  /** Parses one expression, or a comma-separated list as a tuple. */
   expressions(): Expression {
     const { line } = this.next
     const first = this.starred()
@@ -68,7 +68,7 @@ export class ExpressionParser {
     return { type: 'tuple', items, line }
   }
 
-  /** Whether an expression may begin here. */
+  /** Whether the next token can start an expression. */
   protected begins(): boolean {
     const { type, text } = this.next
     if (type === 'name')
@@ -194,7 +194,7 @@ export class ExpressionParser {
     return { type: 'slice', from, to, step: this.take(':') ? part() : undefined, line }
   }
 
-  /** Arguments up to the closing parenthesis. */
+  /** Parses call arguments up to the closing parenthesis. */
   protected given(): Given[] {
     const given: Given[] = []
     while (!this.take(')')) {
@@ -227,7 +227,7 @@ export class ExpressionParser {
     while (!this.take(end)) {
       const spread = this.take('**') ? '**' : this.take('*') ? '*' : ''
       if (spread === '' && this.take('/')) {
-        // What stands before may only be given by place: nobody here minds.
+        // `/` marks the preceding parameters as positional-only, which is not enforced.
       } else if (spread === '*' && this.is(',')) named = true
       else {
         const name = this.name()
@@ -278,7 +278,7 @@ export class ExpressionParser {
     return this.fail()
   }
 
-  /** Further items after commas, up to the closing bracket. */
+  /** Parses the remaining comma-separated items, up to the closing bracket. */
   private rest(first: Expression, end: string): Expression[] {
     const items = [first]
     while (!this.take(end)) {
@@ -338,7 +338,7 @@ export class ExpressionParser {
     return { type: 'comprehension', makes, value, key, clauses, line }
   }
 
-  /** What a loop assigns to: names and the like, up to `in`. */
+  /** Parses the target list of a `for`, up to `in`. */
   protected targets(): Expression {
     const { line } = this.next
     const items = [this.take('*') ? ({ type: 'starred', value: this.primary(), line } as Expression) : this.primary()]
@@ -351,7 +351,7 @@ export class ExpressionParser {
     return several ? { type: 'tuple', items, line } : items[0]!
   }
 
-  /** Strings that stand side by side are one. */
+  /** Parses adjacent string literals as one string. */
   private strings(): Expression {
     const { line } = this.next
     const parts: FormattedPart[] = []

@@ -3,7 +3,7 @@ import { PythonSyntaxError, unescaped } from './tokens.ts'
 
 export type FormattedPart = Extract<Expression, { type: 'joined' }>['parts'][number]
 
-/** The parts of an f-string. */
+/** Splits an f-string into literal text and replacement fields. */
 export function formattedParts(
   text: string,
   raw: boolean,
@@ -46,7 +46,7 @@ export function formattedParts(
   return parts
 }
 
-/** Where the brace that is open closes again. */
+/** The index of the matching closing brace. */
 function closing(text: string, from: number): number {
   let depth = 0
   for (let at = from; at < text.length; at++) {
@@ -57,7 +57,7 @@ function closing(text: string, from: number): number {
   return -1
 }
 
-/** Where the format begins: at the first colon that no bracket or string has around it. */
+/** Finds the start of the format spec: the first colon outside brackets and strings. */
 function formatStart(inside: string): number {
   let depth = 0
   for (let at = 0; at < inside.length; at++) {

@@ -26,7 +26,10 @@ import { type Dict, Module, Native, Scope, Tuple, type Steps, type Value } from 
 
 const folder = '/usr/local/lib/python3.13'
 
-/** The modules of the library by name. Several small ones stand in one file, each after a line that names it. */
+/**
+ * The source of each standard library module, by name. Small modules share a file, each under a header line with its
+ * name.
+ */
 const sources: ReadonlyMap<string, string> = new Map([
   ['argparse', argparse],
   ['collections', collections],
@@ -65,10 +68,10 @@ function native(
   )
 }
 
-/** Written in C: tracebacks do not name their lines. */
+/** Modules that CPython implements in C. Their frames are omitted from tracebacks. */
 const compiled = new Set(['io', 'time', 'signal', 'itertools', 'functools', 'datetime', 'collections'])
 
-/** What collections.py cannot say in Python here. */
+/** The parts of `collections` that need a native implementation. */
 const collectionActs: Readonly<Record<string, Native['act']>> = {
   defaultdict: function* (machine, [missing = null, ...given], named) {
     const dict = (yield* machine.call(machine.builtins.get('dict')!, given, named)) as Dict
@@ -98,7 +101,7 @@ const collectionActs: Readonly<Record<string, Native['act']>> = {
   },
 }
 
-/** Finds modules: those of the library, then files beside the script. */
+/** Creates the module loader. It searches the standard library, then the script's directory. */
 export function libraryLoader(context: ProcessContext, beside: string): Machine['load'] {
   return function* (machine, name) {
     const known = machine.modules.get(name)

@@ -58,7 +58,7 @@ const errnos: Readonly<Record<string, readonly [number, string]>> = {
 interface Thread {
   readonly id: number
   readonly handled: Instance[]
-  /** How many calls are inside each other. */
+  /** The call stack depth. */
   depth: number
 }
 
@@ -68,13 +68,13 @@ export class Machine {
   readonly builtins: ReadonlyMap<string, Value>
   readonly modules = new Map<string, Module>()
   readonly load: (machine: Machine, name: string) => Steps<Module | undefined>
-  /** Sources of what was loaded, by file, for tracebacks. */
+  /** The source of each loaded file, for tracebacks. */
   readonly sources = new Map<string, string>()
   readonly main: Thread = { id: 0, handled: [], depth: 0 }
-  /** Whose steps are being done. Threads change places only where they wait. */
+  /** The running thread. Threads switch only when they wait. */
   #thread = this.main
   #threads = 0
-  /** Functions that signals call, between two statements of the main thread. */
+  /** Pending signal handlers. They run on the main thread, between statements. */
   readonly #signals: Steps[] = []
   #wake: (() => void) | undefined
   #count = 0
@@ -98,7 +98,7 @@ export class Machine {
     this.heap = new HeapMeter(context, () => [this.modules, ...this.#live])
   }
 
-  /** Does all steps, waiting where they wait: as the main thread, or as one of its own. */
+  /** Runs `steps` to completion, awaiting each promise that it yields. Uses a new Python thread unless one is given. */
   async drive<T>(steps: Steps<T>, thread: Thread = { id: ++this.#threads, handled: [], depth: 0 }): Promise<T> {
     const go = (act: () => IteratorResult<Waits, T>): IteratorResult<Waits, T> => {
       this.#thread = thread
@@ -125,7 +125,7 @@ export class Machine {
     return answer.value
   }
 
-  /** Waits for something outside, while signals are still heard. */
+  /** Waits for a promise. On the main thread, signal handlers still run during the wait. */
   *wait<T>(promise: Promise<T>): Steps<T> {
     const settled = promise.then((value) => ({ value }))
     const hears = this.#thread === this.main
@@ -148,7 +148,7 @@ export class Machine {
     this.#wake?.()
   }
 
-  /** Whether it is time to `breathe`; asked before every statement. */
+  /** Whether it is time to call `yieldCpu`. Checked before every statement. */
   due(): boolean {
     return ++this.#count >= batch.steps || isQuantumSpent() || (this.#signals.length > 0 && this.#thread === this.main)
   }
@@ -163,20 +163,20 @@ export class Machine {
     for (let next = this.#signals.shift(); next; next = this.#signals.shift()) yield* next
   }
 
-  /** Charges for a value that was just made. Small ones are covered by their batch. */
+  /** Charges memory and time for a newly created value. Small values are covered by the per-batch charge. */
   made<T extends Value>(value: T): T {
     const bytes = shallowBytes(value)
     if (bytes > 128) this.reserve(bytes)
     return value
   }
 
-  /** Charges for a value before it is made. */
+  /** Charges memory and time for a value before it is allocated. */
   reserve(bytes: number): void {
     this.heap.allocate(bytes)
     spendOnBytes(bytes)
   }
 
-  /** Counts `data` as live while `steps` run. */
+  /** Makes the heap meter count `data` as live while `steps` runs. */
   *holding<T>(data: object, steps: Steps<T>): Steps<T> {
     this.#live.add(data)
     try {
@@ -249,7 +249,7 @@ export class Machine {
     }
   }
 
-  /** Notes in whatever comes up where it has passed. */
+  /** Runs `steps` as a stack frame, and adds the frame to the traceback of any exception that propagates. */
   *framed<T>(scope: Scope, name: string, steps: Steps<T>): Steps<T> {
     scope.title = name
     try {
@@ -261,7 +261,7 @@ export class Machine {
     }
   }
 
-  /** Any failure as Python's program sees it. What is no failure of the program's goes on as it is. */
+  /** Converts a JavaScript error to a Python exception. Rethrows errors that the Python program did not cause. */
   raised(error: unknown): Raised {
     if (error instanceof Raised) return error
     if (error instanceof FileError) return new Raised(this.systemError(error.code, error.message, error.path))
@@ -278,7 +278,7 @@ export class Machine {
           ? exceptionOf('RecursionError', 'maximum recursion depth exceeded')
           : exceptionOf('OverflowError', error.message),
       )
-    // A value of a kind that nothing here expected.
+    // Native code received a value of an unexpected type.
     if (error instanceof TypeError || error instanceof SyntaxError)
       return new Raised(exceptionOf('TypeError', error.message))
     throw error
@@ -334,7 +334,7 @@ export class Machine {
     return stream
   }
 
-  /** Gives a function's parameters their values. */
+  /** Binds a call's arguments to the function's parameters. */
   #bind({ name, parameters, defaults, owner }: PythonFunction, scope: Scope, given: Arguments, named: Named): void {
     const shown = `${owner ? `${owner.name}.` : ''}${name}()`
     const rest = new Map(named)
@@ -356,7 +356,7 @@ export class Machine {
         if (byName !== undefined && byPlace !== undefined)
           raise('TypeError', `${shown} got multiple values for argument '${parameter.name}'`)
         const value = byPlace ?? byName ?? defaults.get(parameter.name)
-        // None is a value too: `??` may not skip it.
+        // None is null, so `??` would wrongly skip an argument that is None.
         const chosen = byPlace !== undefined ? byPlace : byName !== undefined ? byName : value
         if (chosen === undefined) missing.push(`'${parameter.name}'`)
         else scope.names.set(parameter.name, chosen)
@@ -376,7 +376,7 @@ export class Machine {
       )
   }
 
-  /** An attribute, or undefined when there is none. */
+  /** Looks up an attribute. Returns undefined if it does not exist. */
   *find(value: Value, name: string): Steps<Value | undefined> {
     if (value instanceof SuperProxy) {
       const found = typeOf(value.self).find(name, value.after)
@@ -416,7 +416,7 @@ export class Machine {
     return last === undefined ? undefined : yield* this.call(last, [value, name])
   }
 
-  /** What a class holds, as it is seen through an object or through the class. */
+  /** Binds a class attribute for access through an instance or the class, as Python's descriptor protocol does. */
   *#bound(found: Value, self: Value | undefined, of: PythonClass): Steps {
     if (found instanceof Instance) {
       const inner = found.attributes.get('get')
@@ -476,11 +476,11 @@ export class Machine {
     return own === undefined || (yield* this.truth(yield* this.call(own, [value])))
   }
 
-  /** Something that can be asked for one value after the other. */
+  /** Returns an iterator over a value, as iter() does. */
   *iterate(value: Value): Steps<Stream> {
     if (value instanceof Stream) return value
     if (Array.isArray(value)) {
-      // Lists may change while they are gone through.
+      // Iterate by index, because the list may change during iteration.
       let at = 0
       return plain(this, value, 'list_iterator', () => value[at++])
     }

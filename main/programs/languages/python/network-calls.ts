@@ -95,7 +95,10 @@ export function networkCalls(context: ProcessContext): Readonly<Record<string, N
       streams.delete(id as bigint)
       return null
     },
-    /** Serves HTTP: the function gets method, path, headers, body and client, and answers status, headers and body. */
+    /**
+     * Serves HTTP. The handler receives the method, path, headers, body and client, and returns the status, headers and
+     * body.
+     */
     serve: (machine, [address, port, answer = null]) => {
       const stop = bind(machine, () =>
         context.serveHttp(

@@ -37,7 +37,7 @@ type Numeric = bigint | number | boolean
 const isNumeric = (value: Value): value is Numeric =>
   typeof value === 'bigint' || typeof value === 'number' || typeof value === 'boolean'
 
-/** Most sums and comparisons are of numbers: those are worked out at once. Undefined for anything else. */
+/** A fast path for arithmetic and comparisons on numbers. Returns undefined for other operands. */
 export function quickly(operator: string, left: Value, right: Value): Value | undefined {
   if (!isNumeric(left) || !isNumeric(right)) return undefined
   switch (operator) {
@@ -246,7 +246,7 @@ export function* compare(machine: Machine, operator: string, left: Value, right:
   return { '<': order < 0, '<=': order <= 0, '>': order > 0, '>=': order >= 0 }[operator]!
 }
 
-/** Negative, zero or positive, as sort wants it. */
+/** Compares two values. Returns a negative number, zero or a positive number, like a sort comparator. */
 export function* ordered(machine: Machine, left: Value, right: Value, operator = '<'): Steps<number> {
   if (machine.due()) yield* machine.yieldCpu()
   if (isNumeric(left) && isNumeric(right)) return left < right ? -1 : left > right ? 1 : 0
@@ -286,7 +286,7 @@ function* contains(machine: Machine, where: Value, value: Value): Steps<boolean>
   return false
 }
 
-/** `value[index]`. */
+/** Evaluates `value[index]`. */
 export function* itemOf(machine: Machine, value: Value, index: Value): Steps {
   if (value instanceof Dict) {
     const found = value.get(index)
@@ -302,7 +302,7 @@ export function* itemOf(machine: Machine, value: Value, index: Value): Steps {
       ? raise('TypeError', `'${value.class.name}' object is not subscriptable`)
       : yield* machine.call(own, [value, index])
   }
-  // `list[int]`, which only says something to people.
+  // A generic alias such as `list[int]` is only a type hint, so it evaluates to the class.
   if (value instanceof PythonClass) return value
   if (value instanceof Range && !(index instanceof Slice))
     return BigInt(value.from + positionOf(machine, value.length, index, 'range') * value.step)
@@ -318,7 +318,7 @@ export function* itemOf(machine: Machine, value: Value, index: Value): Steps {
   if (index instanceof Slice) {
     if (index.step === null) {
       const part = items.slice(Number(index.from ?? 0), Number(index.to ?? items.length))
-      // V8 shares a substring's characters.
+      // Substrings are not charged, because V8 shares their characters with the original string.
       if (typeof part === 'string') return part
       return machine.made(value instanceof Tuple ? new Tuple(part as Value[]) : part)
     }
@@ -341,7 +341,7 @@ export function positionOf(machine: Machine, length: number, index: Value, type:
   return at
 }
 
-/** Where the pieces of a slice are. */
+/** The indexes that a slice selects. */
 export function positions(length: number, { from, to, step }: Slice): number[] {
   const by = step === null ? 1 : Number(step)
   if (by === 0) raise('ValueError', 'slice step cannot be zero')

@@ -4,7 +4,7 @@ import type { Token } from './tokens.ts'
 
 const updates = new Set(['+=', '-=', '*=', '/=', '//=', '%=', '**=', '&=', '|=', '^=', '<<=', '>>=', '@='])
 
-/** Reads a whole program. Throws PythonSyntaxError. */
+/** Parses a whole program. Throws PythonSyntaxError. */
 export function parsePython(source: string): Statement[] {
   return new StatementParser(source).program()
 }
@@ -16,7 +16,7 @@ class StatementParser extends ExpressionParser {
     return statements
   }
 
-  /** One line, which may hold several small statements, or one with blocks. */
+  /** Parses one compound statement, or one line of simple statements separated by semicolons. */
   private statement(into: Statement[]): void {
     const compound = this.compound()
     if (compound) return void into.push(compound)
@@ -72,7 +72,7 @@ class StatementParser extends ExpressionParser {
       case 'class':
         return this.definition([])
       case 'async': {
-        // What waits gives way to others by itself here: coroutines are generators that yield nothing.
+        // Coroutines are modelled as generators that yield no values. Blocking calls already let other tasks run.
         this.at++
         const inner = this.compound() ?? this.fail()
         return inner.type === 'function' ? { ...inner, yields: true } : inner

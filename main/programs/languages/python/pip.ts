@@ -2,14 +2,14 @@ import packages from './lib/packages.py?raw'
 import { flagValue } from '../../servers/sample-apps.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 
-/** Where installed packages are, below the root. */
+/** The directory that pip installs packages into. */
 export const sitePackages = '/usr/local/lib/python3.13/site-packages'
 const version = '25.2'
 const installMs = 1200
 
 /**
- * The packages that there are, by name in lower case: small ones of our own that do what most programs ask of the real
- * ones.
+ * The installable packages, by lowercase name. Each is a small reimplementation of the real package's most used
+ * features.
  */
 const known: ReadonlyMap<string, { readonly version: string; readonly source: string }> = new Map(
   [...packages.matchAll(/^### (\S+) (\S+)\n([\s\S]*?)(?=^### |$(?![\s\S]))/gm)].map(
@@ -40,7 +40,10 @@ export const pip: Program = async (context) => {
   return install(context, words)
 }
 
-/** The built-in subset of a package that is installed. A pulled image has the real one, under its Python's version. */
+/**
+ * The source of the built-in replacement for a package, if that package is installed. All Python versions'
+ * site-packages are checked, because a pulled image has the real package under its own version.
+ */
 export function installedSubset({ files }: ProcessContext, name: string): string | undefined {
   const lib = '/usr/local/lib'
   if (!known.has(name) || files.find(lib)?.kind !== 'directory') return undefined

@@ -11,7 +11,7 @@ test('scripts say what they say in Python', async () => {
     env: [{ name: 'GREETING', value: 'hi' }],
   })
   for (const [code, out, status = 0, err = ''] of [
-    // Values and how they show.
+    // Values and their printed forms.
     [
       'print("a", 1, 2.0, [1, "x"], (1,), {"b": None}, {3}, True, 1e20, 7 / 2, -7 // 2, -7 % 3, 2 ** 100)',
       "a 1 2.0 [1, 'x'] (1,) {'b': None} {3} True 1e+20 3.5 -4 2 1267650600228229401496703205376\n",
@@ -49,7 +49,7 @@ test('scripts say what they say in Python', async () => {
       'from dataclasses import dataclass, field\n@dataclass\nclass P:\n  x: int\n  y: int = 2\n  z: list = field(default_factory=list)\nprint(P(1), P(1) == P(1, 2))',
       'P(x=1, y=2, z=[]) True\n',
     ],
-    // What goes wrong.
+    // Exceptions.
     [
       'try:\n  {}["x"]\nexcept (KeyError, ValueError) as e:\n  print("no", e, type(e).__name__)\nelse:\n  print("never")\nfinally:\n  print("last")',
       "no 'x' KeyError\nlast\n",
@@ -76,7 +76,7 @@ test('scripts say what they say in Python', async () => {
     ['import sys; sys.stderr.write("e\\n"); sys.exit(3)', '', 3, 'e\n'],
     ['exit("bad")', '', 1, 'bad\n'],
     ['def f(): f()\ntry: f()\nexcept RecursionError as e: print(e)', 'maximum recursion depth exceeded\n'],
-    // The library.
+    // The standard library.
     [
       'import os, socket, sys; print(os.environ["GREETING"], os.environ.get("X"), socket.gethostname(), sys.version_info >= (3, 8), os.path.join("a", "b"), os.getcwd(), sys.argv)',
       "hi None pod-1 True a/b / ['-c']\n",

@@ -118,7 +118,7 @@ class Run {
     return code ?? ending ?? 0
   }
 
-  /** What waits for the end: threads that are not daemons, and functions of atexit. */
+  /** Interpreter shutdown: joins non-daemon threads, then runs the atexit handlers. */
   *#ended(): Steps<void> {
     for (const [module, name] of [
       ['threading', '_join_all'],
@@ -142,7 +142,7 @@ class Run {
     }
   }
 
-  /** Runs something to its end; answers an exit code when that is one of the whole program. */
+  /** Runs `steps` on the main thread. Returns the exit code for SystemExit or an uncaught exception. */
   async #attempt(steps: Steps<unknown>): Promise<number | undefined> {
     try {
       await this.#machine.drive(steps, this.#machine.main)
@@ -171,7 +171,7 @@ class Run {
     let pending = ''
     for await (const { text } of linesOf(this.#context.stdin)) {
       pending += `${text}\n`
-      // Blocks go on until an empty line, brackets until they are closed.
+      // A block continues until an empty line, and a bracketed expression until its brackets close.
       if (continues(pending) && text.trim() !== '') {
         await stdout.write('... ')
         continue
@@ -190,7 +190,7 @@ class Run {
     return 0
   }
 
-  /** Runs statements, and shows the values of those that are expressions. */
+  /** Runs REPL statements, and prints the value of each expression statement. */
   *#shown(statements: readonly Statement[]): Steps<void> {
     for (const statement of statements) {
       if (statement.type !== 'expression') yield* execute(this.#machine, [statement], this.#scope)

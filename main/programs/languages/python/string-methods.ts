@@ -13,7 +13,7 @@ const simple =
   (_, [self]) =>
     act(text(self))
 const capital = (word: string): string => word.slice(0, 1).toUpperCase() + word.slice(1).toLowerCase()
-/** The letters to take off, as a pattern's set. */
+/** The characters to strip, escaped for a regular expression character class. The default is white space. */
 const letters = (given: Value | undefined): string =>
   given === undefined || given === null ? '\\s' : text(given).replace(/[\]\\^-]/g, '\\$&')
 const part = (self: string, [from, to]: readonly (Value | undefined)[]): string =>
@@ -37,7 +37,7 @@ function split(self: string, separator: Value | undefined, most: Value | undefin
     : [...parts.slice(0, limit), parts.slice(limit).join(text(separator))]
 }
 
-/** `"{} is {name:>5}".format(…)`. */
+/** Implements `str.format`, as in `"{} is {name:>5}".format(…)`. */
 function* formatted(
   machine: Machine,
   template: string,
@@ -92,7 +92,7 @@ function latin(bytes: Uint8Array | string): string {
   return typeof bytes === 'string' ? bytes : Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
 }
 
-/** A method of texts for bytes. */
+/** Adapts a str method to work on bytes. */
 function ofBytes(name: string): Native['act'] {
   const back = (value: Value): Value =>
     typeof value === 'string'

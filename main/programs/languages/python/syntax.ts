@@ -8,7 +8,7 @@ export type Expression = Node &
   (
     | { readonly type: 'constant'; readonly value: null | boolean | bigint | number | string | Uint8Array }
     | { readonly type: 'name'; readonly name: string }
-    /** An f-string: texts, and expressions with how to show them. */
+    /** An f-string: literal text, and expressions with their conversions and format specs. */
     | {
         readonly type: 'joined'
         readonly parts: readonly (
@@ -64,7 +64,7 @@ export interface Clause {
   readonly conditions: readonly Expression[]
 }
 
-/** What a call is given: a value, `name=value`, `*values` or `**values`. */
+/** A call argument: `value`, `name=value`, `*values` or `**values`. */
 export interface Given {
   readonly name: string | undefined
   readonly spread: '' | '*' | '**'
@@ -75,7 +75,7 @@ export interface Parameter {
   readonly name: string
   readonly spread: '' | '*' | '**'
   readonly otherwise: Expression | undefined
-  /** May only be given by name. */
+  /** Whether the parameter is keyword-only. */
   readonly named: boolean
 }
 
@@ -87,7 +87,7 @@ export type Statement = Node &
     | { readonly type: 'return'; readonly value: Expression | undefined }
     | { readonly type: 'raise'; readonly value: Expression | undefined; readonly cause: Expression | undefined }
     | { readonly type: 'pass' | 'break' | 'continue' }
-    /** `name: kind`, perhaps with a value: fields of data classes. */
+    /** An annotated assignment, `name: type` with an optional value. Dataclasses use these as fields. */
     | { readonly type: 'annotate'; readonly target: Expression; readonly value: Expression | undefined }
     | {
         readonly type: 'if'

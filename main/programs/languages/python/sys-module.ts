@@ -8,8 +8,8 @@ import { Dict, Instance, Native, PythonClass, Stream, Tuple, type Steps, type Va
 const bufferMax = 8192
 
 /**
- * Output as Python keeps it back: whole lines to terminals, and to pipes only once there is a buffer of it. That is why
- * `kubectl logs` shows nothing of a program without `-u`, `flush=True` or PYTHONUNBUFFERED.
+ * A buffered output stream. As in Python, it is line-buffered on a terminal and block-buffered on a pipe. That is why
+ * `kubectl logs` shows nothing for a program without `-u`, `flush=True` or PYTHONUNBUFFERED.
  */
 class Output {
   readonly object = new Instance(new PythonClass('TextIOWrapper', []))

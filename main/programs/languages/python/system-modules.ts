@@ -136,7 +136,7 @@ export function hostModule(context: ProcessContext): Readonly<Record<string, Act
       )
       return null
     },
-    /** Runs a function beside everything else; what it raises is told of and ends only itself. */
+    /** Runs a function in a new thread. An uncaught exception is printed and ends only that thread. */
     thread: (machine, [act = null]) => {
       if (threads >= caps.containerProcesses) raise('RuntimeError', "can't start new thread")
       threads++
@@ -157,7 +157,7 @@ export function hostModule(context: ProcessContext): Readonly<Record<string, Act
       for (const wake of waiters.get(event as bigint) ?? []) wake()
       return null
     },
-    /** Waits until the event is told of; answers whether it was in time. */
+    /** Waits until the event is signalled. Returns false on timeout. */
     until: function* (machine, [event, seconds = null]) {
       const waiting = waiters.get(event as bigint)!
       let wake = (): void => undefined

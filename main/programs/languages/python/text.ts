@@ -115,7 +115,7 @@ export function* str(machine: Machine, value: Value): Steps<string> {
   return yield* repr(machine, value)
 }
 
-/** format(): `>10`, `.2f`, `08.3f`, `,`, `x`, `%`. */
+/** Implements format(), for specs such as `>10`, `.2f`, `08.3f`, `,`, `x` and `%`. */
 export function* format(machine: Machine, value: Value, spec: string): Steps<string> {
   if (value instanceof Instance) {
     const own = value.class.find('__format__')
@@ -172,7 +172,7 @@ function numberText(
   return grouped(String(Number(number.toPrecision(Math.max(1, digits)))))
 }
 
-/** `"%s is %d" % values`. */
+/** Implements printf-style formatting, as in `"%s is %d" % values`. */
 export function* percentFormat(machine: Machine, template: string, given: Value): Steps<string> {
   const values = given instanceof Tuple ? [...given.items] : [given]
   let result = ''

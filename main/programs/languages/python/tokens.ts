@@ -2,14 +2,14 @@
 
 export interface Token {
   readonly type: 'name' | 'number' | 'string' | 'operator' | 'newline' | 'indent' | 'dedent' | 'end'
-  /** Of strings: what stands between the quotes, as written. */
+  /** The token's text. For a string, the raw text between the quotes. */
   readonly text: string
   readonly line: number
-  /** Of strings: `r`, `b`, `f` in lower case. */
+  /** A string's prefix (`r`, `b`, `f`), in lowercase. */
   readonly prefix?: string
 }
 
-/** The text cannot be Python. */
+/** A syntax or indentation error in Python source. */
 export class PythonSyntaxError extends Error {
   readonly line: number
   readonly kind: 'SyntaxError' | 'IndentationError'
@@ -171,7 +171,7 @@ const escapes: Readonly<Record<string, string>> = {
   '\n': '',
 }
 
-/** What a string says once its escapes are read. */
+/** Decodes the escape sequences in a string literal. */
 export function unescaped(text: string): string {
   return text.replace(/\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8}|[\s\S])/g, (whole, code: string) => {
     if (/^[xuU]./.test(code)) return String.fromCodePoint(parseInt(code.slice(1), 16))

@@ -2,10 +2,7 @@ import type { Machine } from './machine.ts'
 import type { Parameter, Expression, Statement } from './syntax.ts'
 import { spend } from '../../../node/runtime/processes/budget/operation.ts'
 
-/**
- * Python's objects. Whole numbers are bigints and fractions are numbers, so that both stay what they are; lists are
- * arrays.
- */
+/** A Python value. An int is a bigint and a float is a number, which keeps the two distinct. A list is an array. */
 export type Value =
   | null
   | boolean
@@ -28,10 +25,13 @@ export type Value =
   | Stream
   | SuperProxy
 
-/** What a step of a program waits for; the answer is given back to it. */
+/**
+ * A value that suspends the interpreter: a promise to await or a Python `yield`. The interpreter resumes with its
+ * result.
+ */
 export type Waits = Promise<unknown> | Yielded
 
-/** A computation that may have to wait on its way. */
+/** A computation that can suspend, implemented as a JavaScript generator. */
 export type Steps<T = Value> = Generator<Waits, T, unknown>
 
 /** The value that a `yield` passes to the generator's caller. */
@@ -44,7 +44,7 @@ export class Yielded {
 
 export class Tuple {
   readonly items: readonly Value[]
-  /** Of named tuples: what they are called, and their fields. */
+  /** For a named tuple, its type name and field names. */
   readonly kind: { readonly name: string; readonly fields: readonly string[] } | undefined
   constructor(items: readonly Value[], kind?: Tuple['kind']) {
     this.items = items
@@ -77,7 +77,7 @@ export class Slice {
   }
 }
 
-/** The same key for what is equal: 1, 1.0 and True are one. */
+/** The hash key of a value. Equal values, such as 1, 1.0 and True, have the same key. */
 export function keyOf(value: Value): unknown {
   if (typeof value === 'boolean') return value ? 1 : 0
   if (typeof value === 'bigint')
@@ -91,7 +91,7 @@ export function keyOf(value: Value): unknown {
 
 export class Dict {
   readonly entries = new Map<unknown, { readonly key: Value; value: Value }>()
-  /** Of a defaultdict: makes what is missing. */
+  /** A defaultdict's `default_factory`. */
   missing: Value | undefined
   get(key: Value): Value | undefined {
     return this.entries.get(keyOf(key))?.value
@@ -119,16 +119,16 @@ export class PythonSet {
   }
 }
 
-/** Names and what they stand for: of a module, a function's call, or a class while it is made. */
+/** The variables of a module, a function call or a class body. */
 export class Scope {
   readonly names: Map<string, Value>
   readonly parent: Scope | undefined
   readonly module: Module
-  /** Names that belong to an outer scope although this one assigns to them. */
+  /** The names declared `global` or `nonlocal` in this scope. */
   outer: Map<string, 'global' | 'nonlocal'> | undefined
-  /** Functions inside a class do not see its names. */
+  /** Whether this is a class body, whose names are not visible to its methods. */
   readonly ofClass: boolean
-  /** Where the program is, and in what. */
+  /** The current line number and function name, for tracebacks. */
   line = 0
   title = '<module>'
   constructor(module: Module, parent: Scope | undefined, ofClass = false) {
@@ -142,20 +142,20 @@ export class Scope {
 export class PythonFunction {
   readonly name: string
   readonly parameters: readonly Parameter[]
-  /** Of parameters that need not be given, by name. */
+  /** The default values of parameters, by name. */
   readonly defaults: ReadonlyMap<string, Value>
   readonly body: readonly Statement[] | Expression
   readonly yields: boolean
   readonly scope: Scope
   readonly attributes = new Map<string, Value>()
-  /** Where it was defined: `super()` begins after that. */
+  /** The class that defines this method. `super()` starts its lookup after that class. */
   owner: PythonClass | undefined
   constructor(about: Pick<PythonFunction, 'name' | 'parameters' | 'defaults' | 'body' | 'yields' | 'scope'>) {
     this.name = about.name
     this.parameters = about.parameters
     this.defaults = about.defaults
     this.body = about.body
-    // Code is not data: the heap meter skips it.
+    // Make the body non-enumerable, so that the heap meter does not count the syntax tree.
     Object.defineProperty(this, 'body', { enumerable: false })
     this.yields = about.yields
     this.scope = about.scope
@@ -174,7 +174,7 @@ export class Native {
   }
 }
 
-/** A function with the object that it is called on. */
+/** A bound method: a function and its `self`. */
 export class Method {
   readonly self: Value
   readonly callee: Value
@@ -188,9 +188,9 @@ export class PythonClass {
   readonly name: string
   readonly bases: readonly PythonClass[]
   readonly attributes = new Map<string, Value>()
-  /** This class, then those that it inherits from, in the order in which they are asked. */
+  /** The method resolution order (MRO), starting with this class. */
   readonly order: readonly PythonClass[]
-  /** Makes a value of a built-in type. */
+  /** The native constructor of a built-in type. */
   make: Native['act'] | undefined
   constructor(name: string, bases: readonly PythonClass[]) {
     this.name = name
@@ -230,7 +230,7 @@ export class Module {
   }
 }
 
-/** What `super()` answers: an object seen from above one of its classes. */
+/** The result of `super()`. It looks up attributes of `self` in the classes that follow `after` in the MRO. */
 export class SuperProxy {
   readonly self: Value
   readonly after: PythonClass
@@ -240,15 +240,15 @@ export class SuperProxy {
   }
 }
 
-/** Something that gives one value after the other: iterators and generators. */
+/** An iterator or generator. */
 export class Stream {
   readonly kind: string
   readonly next: (sent: Value) => Steps<Value | undefined>
-  /** Of generators: raises something where they wait. */
+  /** For a generator, raises an exception at the suspended `yield`, as `throw()` does. */
   fail: ((error: Raised) => Steps<Value | undefined>) | undefined
-  /** What a generator returned at its end. */
+  /** A finished generator's return value. */
   result: Value = null
-  /** What its closure keeps alive, for the heap meter. */
+  /** The values that the iterator's closure keeps alive, for the heap meter. */
   holds: unknown
   constructor(kind: string, next: Stream['next']) {
     this.kind = kind
@@ -256,7 +256,7 @@ export class Stream {
   }
 }
 
-/** A Python exception on its way up; `lines` say where it has been, innermost first. */
+/** A propagating Python exception. `lines` is its traceback, innermost frame first. */
 export class Raised extends Error {
   readonly value: Instance
   readonly lines: { readonly file: string; readonly line: number; readonly name: string }[] = []

@@ -5,7 +5,7 @@ import { operatorNames } from './operators.ts'
 
 export const version = 'yq (https://github.com/mikefarah/yq/) version v4.53.2'
 
-/** Short name, long name, the value's placeholder if it takes one, and help. */
+/** Each flag's short name, long name, value placeholder (if it takes a value) and help text. */
 const flags: readonly (readonly [string, string, string, string])[] = [
   ['C', 'colors', '', 'color the output even if it is not a terminal'],
   ['e', 'exit-status', '', 'exit with 1 unless some result is neither null nor false'],
@@ -56,7 +56,7 @@ const declared = flags.map(([short, name, value]): FlagDeclaration => ({
   type: value ? 'string' : 'bool',
 }))
 
-/** Flags by long name, and operands. */
+/** Parses the command line into flags, keyed by long name, and operands. */
 export function readCommandLine(words: readonly string[]): { given: Map<string, string>; operands: string[] } {
   try {
     const { values, args } = parseFlags(declared, words)
@@ -77,7 +77,7 @@ const formatNames: Readonly<Record<string, string>> = {
   t: 'tsv',
 }
 
-/** The format that a flag names, or else a file's extension. */
+/** The format given by the flag, or else inferred from the file extension. */
 export function formatOf(flag: string | undefined, path: string, supported: readonly string[]): string {
   const isAuto = flag === undefined || flag === 'auto' || flag === 'a'
   const name = isAuto

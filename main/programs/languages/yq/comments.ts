@@ -8,17 +8,17 @@ export interface Comment {
 interface Entry {
   readonly offset: number
   readonly column: number
-  /** Where its flow collection closes; Infinity in a block. */
+  /** The offset at which the enclosing flow collection ends. Infinity in a block collection. */
   readonly until: number
   readonly node: YamlNode
 }
 
-/** Where a document's nodes are in its text. Both lists are in source order. */
+/** The source positions of a document's nodes. Both lists are in source order. */
 export interface Layout {
   readonly source: string
-  /** Map keys and sequence items: what takes head and foot comments. */
+  /** Map keys and sequence items, which can have head and foot comments. */
   readonly entries: Entry[]
-  /** What a comment on the same line can follow. */
+  /** The nodes that can have a line comment, with their offsets. */
   readonly lineEnds: { readonly offset: number; readonly node: YamlNode }[]
 }
 
@@ -32,7 +32,7 @@ interface Block {
 
 const joined = (first: string, second: string): string => (first === '' ? second : `${first}\n${second}`)
 
-/** Gives each comment to a node by go-yaml's rules, which decide where it goes when that node is moved or deleted. */
+/** Attaches each comment to a node by go-yaml's rules. The comment then moves or is deleted with that node. */
 export function attachComments(root: YamlNode, layout: Layout, comments: readonly Comment[]): void {
   const { source, entries } = layout
   const open: Entry[] = []
@@ -49,7 +49,7 @@ export function attachComments(root: YamlNode, layout: Layout, comments: readonl
     const previous = open.at(-1)
     const blankAfter = matchesAt(/\n[ \t]*\n/y, source, block.end)
     const opensValue = following && previous && following.node.parent?.items[0] === valueOf(following.node)
-    // Left of what follows, as when a line is commented out at the margin.
+    // The comment is indented less than the next entry, as when a line is commented out at the left margin.
     const isOutdented =
       following &&
       previous &&
@@ -75,11 +75,14 @@ export function attachComments(root: YamlNode, layout: Layout, comments: readonl
 const valueOf = (node: YamlNode): YamlNode | undefined =>
   node.isKey ? (node.parent?.items[0]?.key === node ? node.parent.items[0] : undefined) : node
 
-/** Whether the comment is indented as the collection that ends here, not as what follows. */
+/** Whether the comment's indentation matches the collection that ends here rather than the next entry. */
 const isDeeper = (block: Block, following: Entry, previous: Entry): boolean =>
   following.column < previous.column && block.column > following.column
 
-/** A collection in a sequence takes no foot comment: its last key or the sequence's key does. */
+/**
+ * Finds the node that gets a foot comment. For a collection inside a sequence, that is its last key or the sequence's
+ * key, never the collection itself.
+ */
 function footOwner(open: readonly Entry[], column: number): YamlNode | undefined {
   const owners = open.filter(({ node }) => node.isKey || node.items.length === 0 || node.style === 'flow')
   return (owners.findLast((entry) => entry.column <= column) ?? owners[0])?.node
@@ -90,7 +93,7 @@ function matchesAt(pattern: RegExp, source: string, offset: number): boolean {
   return pattern.test(source)
 }
 
-/** Attaches the comments that end a line, and groups the others by adjacent lines. */
+/** Attaches end-of-line comments to their nodes, and groups the remaining comments into blocks of adjacent lines. */
 function ownLineBlocks({ source, lineEnds }: Layout, comments: readonly Comment[]): Block[] {
   const blocks: Block[] = []
   let passed = 0

@@ -16,7 +16,7 @@ import {
 import { child, children } from './traverse.ts'
 import { writeYaml } from './write-yaml.ts'
 
-/** What operators need of the process. */
+/** The dependencies of operators: environment variables, other operators and file access. */
 export interface Environment {
   readonly env: ReadonlyMap<string, string>
   readonly operators: ReadonlyMap<string, Operator>
@@ -27,7 +27,7 @@ export interface Environment {
 export interface Scope {
   readonly environment: Environment
   readonly variables: ReadonlyMap<string, readonly YamlNode[]>
-  /** Whether a path to a missing key adds it. */
+  /** Whether traversing a missing key creates it. */
   readonly creates: boolean
 }
 
@@ -40,7 +40,7 @@ export interface Operator {
 
 export const readOnly = (scope: Scope): Scope => ({ ...scope, creates: false })
 
-/** The first result for one node; null if there is none. */
+/** Evaluates an expression on one node, and returns its first result or a null node. */
 export const valueOf = (expression: Expression, node: YamlNode, scope: Scope): YamlNode =>
   evaluate(expression, [node], readOnly(scope))[0] ?? nothing()
 
@@ -113,7 +113,7 @@ export function evaluate(expression: Expression, nodes: Nodes, scope: Scope): No
   }
 }
 
-/** One map for each combination of the entries' results. */
+/** Evaluates an object constructor. Returns one map for each combination of the entries' results. */
 function objects(entries: readonly (readonly [Expression, Expression])[], node: YamlNode, scope: Scope): Nodes {
   let maps = [mapping()]
   for (const [key, value] of entries) {
@@ -161,7 +161,7 @@ function binary(expression: Binary, nodes: Nodes, scope: Scope): Nodes {
       })
     case ',': {
       const [first, second] = [evaluate(left, nodes, scope), evaluate(right, nodes, scope)]
-      // Two assignments both return their input, which is printed once.
+      // If both sides return the same input, as two assignments do, output it only once.
       return first === second ? first : [...first, ...second]
     }
     case 'as':

@@ -23,7 +23,10 @@ export interface Binary {
   readonly right: Expression
 }
 
-/** yq's precedences, which are not jq's: `|` binds tighter than `,` and `and`, and equals group to the right. */
+/**
+ * yq's operator precedences. Unlike in jq, `|` binds tighter than `,` and `and`, and operators of equal precedence are
+ * right-associative.
+ */
 const precedences = new Map(
   Object.entries({
     10: ',',
@@ -165,7 +168,7 @@ class ExpressionParser {
       while (this.#take(/;/y))
       this.#close(')')
     }
-    // `sub("a", "b")` is `sub("a"; "b")`.
+    // Accept a comma as the argument separator: `sub("a", "b")` means `sub("a"; "b")`.
     const [only] = args
     if (args.length === 1 && !arities.includes(1) && only?.type === 'binary' && only.operator === ',')
       args.splice(0, 1, only.left, only.right)

@@ -28,7 +28,7 @@ export class YamlNode {
   parent: YamlNode | undefined
   isKey = false
   anchor = ''
-  /** What an alias refers to. */
+  /** The node that an alias refers to. */
   target: YamlNode | undefined
   headComment = ''
   lineComment = ''
@@ -37,9 +37,9 @@ export class YamlNode {
   leading = ''
   line = 0
   column = 0
-  /** Set on roots. */
+  /** The source of the document. Set only on root nodes. */
   origin: Origin | undefined
-  /** A root of `eval-all`, whose operators see all documents at once. */
+  /** Set on the roots in `eval-all` mode, where operators receive all documents at once. */
   together = false
 
   constructor(kind: Kind, tag: string, value = '') {
@@ -71,7 +71,7 @@ export class YamlNode {
     return this.parent && key ? [...this.parent.path, key] : []
   }
 
-  /** For messages: `spec.ports[0]`. */
+  /** The node's path for error messages, such as `spec.ports[0]`. */
   get pathText(): string {
     return this.path.map(({ tag, value }, at) => (tag === '!!int' ? `[${value}]` : at ? `.${value}` : value)).join('')
   }
@@ -81,7 +81,7 @@ export class YamlNode {
     return this.items.find((item) => item.key?.value === name)
   }
 
-  /** Takes `item` and `key` as its own. A sequence numbers its items itself. */
+  /** Appends `item` without copying it, and becomes its parent. In a sequence, the key defaults to the item's index. */
   adopt(item: YamlNode, key?: YamlNode): YamlNode {
     item.parent = this
     item.isKey = false
@@ -93,12 +93,12 @@ export class YamlNode {
     return item
   }
 
-  /** Appends a copy. */
+  /** Appends a copy of `item`. */
   add(item: YamlNode, key = item.key): YamlNode {
     return this.adopt(item.copy(), this.kind === 'map' ? key?.copy() : undefined)
   }
 
-  /** Replaces the items with copies of these. */
+  /** Replaces the items with copies of `items`. */
   fill(items: readonly YamlNode[]): this {
     const copies = items.map((item) => [item.copy(), this.kind === 'map' ? item.key?.copy() : undefined] as const)
     this.items = []
@@ -112,7 +112,7 @@ export class YamlNode {
     return items.length > 0 ? copy.fill(items) : copy
   }
 
-  /** Gives a computed result this node's place in its document. */
+  /** Gives a computed result this node's parent, key and origin. */
   derive(result: YamlNode): YamlNode {
     result.parent = this.parent
     result.key = this.isKey ? this : this.key
@@ -120,7 +120,7 @@ export class YamlNode {
     return result
   }
 
-  /** Assignment: takes the value, and keeps its own style and comments where they still apply. */
+  /** Assigns `other`'s value to this node, keeping this node's style and comments where they still apply. */
   assign(other: YamlNode): void {
     if (other === this) return
     if ((this.kind !== 'scalar' && this.items.length === 0) || this.tag !== other.tag || this.style === '')
@@ -180,8 +180,10 @@ export function integerOf({ value }: YamlNode): bigint {
 export const numberOf = (node: YamlNode): number =>
   node.tag === '!!int' ? Number(integerOf(node)) : Number(node.value.replaceAll('_', '').replace(/\.inf/i, 'Infinity'))
 
-/** The entries that a map has, counting those of its `<<` merge keys. As in yq, the later of two wins, except with
- *  `firstWins` within one list of sources. */
+/**
+ * A map's entries, including those from `<<` merge keys. As in yq, the later of two duplicates wins. With `firstWins`,
+ * the earlier one wins within a single merge list.
+ */
 export function mergedItems(map: YamlNode, firstWins = false, depth = 0): YamlNode[] {
   spend(map.items.length / 1e5)
   if (!map.items.some((item) => item.key?.tag === '!!merge')) return map.items
@@ -197,7 +199,7 @@ export function mergedItems(map: YamlNode, firstWins = false, depth = 0): YamlNo
   return [...new Map(entries.map((item) => [item.key?.value, item])).values()]
 }
 
-/** Replaces aliases and merge keys with what they stand for. */
+/** Replaces aliases and merge keys with the content that they refer to. */
 export function explode(node: YamlNode, depth = 0): YamlNode {
   if (depth > 500) throw new YqError('alias cycle detected')
   if (node.kind === 'alias') {
@@ -213,7 +215,7 @@ export function explode(node: YamlNode, depth = 0): YamlNode {
   return node
 }
 
-/** The node and everything below it. */
+/** The node and all of its descendants. */
 export function descendants(node: YamlNode, withKeys: boolean, found: YamlNode[] = []): YamlNode[] {
   spend(nodeMs / 5)
   found.push(node)

@@ -220,7 +220,7 @@ const table: Readonly<Record<string, Operator>> = {
 
 export const operatorNames: readonly string[] = Object.keys(table).map((names) => names.split(' ')[0]!)
 
-/** By canonical name. */
+/** The named operators, keyed by canonical name. */
 export const operators: ReadonlyMap<string, Operator> = new Map(
   Object.entries(table).flatMap(([names, operator]) =>
     names.split(' ').map((name) => [canonical(name), operator] as const),

@@ -11,7 +11,7 @@ const styles: Readonly<Record<string, Style>> = {
   BLOCK_FOLDED: 'folded',
 }
 
-/** The documents of a YAML stream. With `keepsHeader`, what precedes the first one is kept word for word. */
+/** Parses the documents of a YAML stream. With `keepsHeader`, the text before the first document is kept verbatim. */
 export function* readYaml(input: string, keepsHeader = true): Generator<YamlNode> {
   const lines = input.replace(/\r\n?/g, '\n').split(/(?<=\n)/)
   const headerLines = keepsHeader ? lines.findIndex((line) => !/^\s*(#|%YAML|---\s*$|$)/.test(line)) : 0

@@ -22,7 +22,9 @@ import {
 import { readYaml } from './read-yaml.ts'
 import { writeYaml } from './write-yaml.ts'
 
-/** An operator that looks at one input at a time. It returns a computed node, or a list of existing ones. */
+/**
+ * Builds an operator that handles each input separately. `run` returns a computed node, or a list of existing nodes.
+ */
 export function each(
   arities: readonly number[],
   run: (node: YamlNode, args: readonly Expression[], scope: Scope) => YamlNode | YamlNode[],
@@ -48,7 +50,7 @@ const converting = (convert: (value: string) => string): Operator =>
   each([0], (node) => styled(node, convert(stringOf(node))))
 const chomped = (value: string): YamlNode => text(value.replace(/\n$/, ''))
 
-/** Decoded from text without a final newline, and so encoded without one. */
+/** Nodes decoded from text without a trailing newline. They are encoded again without one. */
 const oneLiners = new WeakSet<YamlNode>()
 let lastPattern: RE2JS | undefined
 

@@ -1,7 +1,9 @@
 import { matchesWildcard } from '../../lib/wildcard.ts'
 import { integerOf, mergedItems, nothing, YqError, type YamlNode } from './node.ts'
 
-/** A map's value or a sequence's item. With `creates`, what is missing is added as null, ready for an assignment. */
+/**
+ * Looks up a map's value or a sequence's item. With `creates`, a missing one is added as null, ready for assignment.
+ */
 export function child(of: YamlNode, key: YamlNode, creates: boolean, optional = false): YamlNode[] {
   const node = of.resolved
   if (node.isNull && creates)
@@ -31,12 +33,12 @@ export function child(of: YamlNode, key: YamlNode, creates: boolean, optional = 
   return [node.items.at(index)!]
 }
 
-/** `.[]` */
+/** `.[]`: a map's values or a sequence's items. */
 export function children({ resolved }: YamlNode): YamlNode[] {
   return resolved.kind === 'map' ? mergedItems(resolved) : resolved.items
 }
 
-/** Takes nodes out of their collections. A key stands for its entry. */
+/** Removes nodes from their collections. Removing a map key removes the whole entry. */
 export function remove(nodes: readonly YamlNode[]): void {
   const toDelete = new Set(nodes)
   for (const parent of new Set(nodes.map((node) => node.parent))) {

@@ -4,7 +4,7 @@ import { plainTag, type Style, type YamlNode } from './node.ts'
 export interface Presentation {
   readonly indent: number
   readonly colors?: boolean
-  /** `- ` counts as indentation, as kubectl prints lists. */
+  /** Counts `- ` as part of the indentation, which is how kubectl prints lists. */
   readonly compactSequences?: boolean
 }
 
@@ -30,9 +30,9 @@ class Emitter {
   readonly #presentation: Presentation
   readonly #step: number
   #out = ''
-  /** Just after `- `, where a nested collection starts on the same line. */
+  /** Whether the output ends with `- `, so that a nested collection starts on the same line. */
   #afterDash = false
-  /** A blank line separates a foot comment from the next entry at this indentation. */
+  /** The indentation of the last foot comment. The next entry at this indentation is preceded by a blank line. */
   #footIndent = -1
 
   constructor(presentation: Presentation) {
@@ -127,7 +127,7 @@ class Emitter {
     this.#foot(item.footComment, indent)
   }
 
-  /** A scalar, alias or flow collection with its comment. Its further lines get `indent`. */
+  /** Formats a scalar, alias or flow collection with its comment. Continuation lines are indented by `indent`. */
   #inline(node: YamlNode, indent: number, comment: string): string {
     const style = node.kind === 'scalar' ? scalarStyle(node, false, false) : ''
     if (style !== 'literal' && style !== 'folded') return this.#flow(node, false, indent) + this.#trailing(comment)
@@ -180,7 +180,7 @@ function properties(node: YamlNode): string {
   return (node.anchor && `&${node.anchor} `) + (shown ? `${tag} ` : '')
 }
 
-/** The node's own style if the text can be written in it, otherwise the next that can hold it. */
+/** The node's own style if it can represent the text, and otherwise a fallback style that can. */
 function scalarStyle({ value, tag, style: wanted }: YamlNode, inFlow: boolean, isKey: boolean): Style {
   const multiline = value.includes('\n')
   let style: Style = wanted === 'flow' || wanted === 'tagged' ? '' : wanted

@@ -99,7 +99,7 @@ async function run(context: ProcessContext): Promise<number> {
   if (seen === 0) await process([new YamlNode('scalar', '!!null')])
   else if (together) await process(all)
   if (on('exit-status') && !matched) throw new YqError('no matches found')
-  // Only now is the file touched, so an error above leaves it as it was.
+  // The file is written only after this point, so an earlier error leaves it unchanged.
   if (!on('inplace')) return 0
   await context.work(0, edited.length * parseMs)
   if (printer.format === 'yaml') checkReadable(paths[0]!, edited)
@@ -143,7 +143,7 @@ function save(context: ProcessContext, path: string, content: string): void {
   withFile(path, write, 'write')
 }
 
-/** Refuses other encodings than UTF-8 and UTF-16, because an edit would replace their characters. */
+/** Decodes UTF-8 or UTF-16. Rejects other encodings, because an edit would corrupt their characters. */
 function decode(path: string, bytes: Uint8Array): string {
   if (bytes.length > inputBytesMax)
     throw new YqError(`bad file '${path}': input is limited to ${inputBytesMax / 1_048_576} MiB; use jq for more`)
