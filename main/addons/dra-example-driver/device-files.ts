@@ -1,7 +1,7 @@
 import { formatYaml } from '../../api/machinery/codec/yaml-format.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 
-/** A device and the variables that containers with it get. */
+/** A CDI device, and the environment variables that it adds to containers. */
 export interface NamedDevice {
   readonly name: string
   readonly env: readonly string[]
@@ -13,7 +13,7 @@ export class DeviceFiles {
   readonly #folder: string
   readonly #kind: string
 
-  /** `kind`: vendor and class, `k8s.gpu.example.com/gpu`. */
+  /** `kind` is the CDI vendor and class, such as `k8s.gpu.example.com/gpu`. */
   constructor(files: FileSystem, folder: string, kind: string) {
     this.#files = files
     this.#folder = folder
@@ -25,7 +25,7 @@ export class DeviceFiles {
   }
 
   write(id: string, devices: readonly NamedDevice[]): void {
-    // Names that begin with a digit came with 0.5.0.
+    // Device names that start with a digit require CDI 0.5.0.
     const cdiVersion = devices.some(({ name }) => /^\d/.test(name)) ? '0.5.0' : '0.3.0'
     const spec = {
       cdiVersion,

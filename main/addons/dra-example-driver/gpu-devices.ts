@@ -3,7 +3,7 @@ import { fnv32a } from '../../api/machinery/hash.ts'
 import { formatQuantity, quantityOf, quantityValue } from '../../api/machinery/quantity.ts'
 import { Random } from '../../kernel/random.ts'
 
-/** Part of what a pool has; large pools, and counters beside devices, take several. */
+/** The content of one ResourceSlice. A pool needs several if it is large, or has both shared counters and devices. */
 export interface DeviceSlice {
   readonly devices?: Device[]
   readonly sharedCounters?: CounterSet[]
@@ -12,9 +12,9 @@ export interface DeviceSlice {
 export interface GpuOptions {
   readonly nodeName: string
   readonly count: number
-  /** How many parts of each GPU are devices of their own beside the whole; 0: none. */
+  /** The number of partitions of each GPU that are published as devices, in addition to the whole GPU. 0 for none. */
   readonly partitions: number
-  /** Several claims may have a share of a GPU's memory and power. */
+  /** Whether several claims can share a GPU's memory and compute capacity. */
   readonly shared: boolean
 }
 
@@ -22,7 +22,7 @@ const whole = { memory: '80Gi', compute: '100' }
 
 /** The fake GPUs that the example DRA driver publishes for a node. */
 export function gpuSlices({ nodeName, count, partitions, shared }: GpuOptions): DeviceSlice[] {
-  // A node's GPUs are the same ones each time that the driver starts.
+  // Seed with the node's name, so that its GPUs are the same after a driver restart.
   const random = new Random(fnv32a(nodeName))
   const counters: CounterSet[] = []
   const devices: Device[] = []
@@ -78,7 +78,7 @@ export function gpuSlices({ nodeName, count, partitions, shared }: GpuOptions): 
   return [...(counters.length > 0 ? [{ sharedCounters: counters }] : []), { devices }]
 }
 
-/** An amount; where shares are given out, those of whole steps. */
+/** A device capacity. With `step`, claims can request shares of it in multiples of that step. */
 function capacity(value: string, step: string | false): DeviceCapacity {
   return step === false
     ? { value }

@@ -9,7 +9,7 @@ export interface GpuDriverOptions {
   readonly driver: string
   readonly nodeName: string
   readonly files: FileSystem
-  /** Where the runtime looks for devices. */
+  /** The directory in which the container runtime looks for CDI spec files. */
   readonly cdiRoot: string
   readonly isHere: (device: string) => boolean
   readonly readClaim: (claim: DriverClaim) => Promise<ResourceClaim>
@@ -80,7 +80,9 @@ export function gpuDriver({ driver, nodeName, files, cdiRoot, isHere, readClaim 
   }
 }
 
-/** What the claim says of a request's devices, or else their class; the last word counts. */
+/**
+ * The opaque parameters for a request. The claim's configuration overrides the DeviceClass's, and the last match wins.
+ */
 function parametersFor(config: readonly DeviceAllocationConfiguration[], driver: string, request: string): unknown {
   const mine = config.filter(
     ({ opaque, requests = [] }) => opaque?.driver === driver && (requests.length === 0 || requests.includes(request)),

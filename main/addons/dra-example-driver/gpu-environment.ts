@@ -1,6 +1,6 @@
 import type { DeviceRequestAllocationResult } from '../../api/generated/types.ts'
 
-/** `kind: GpuConfig` of gpu.resource.example.com/v1alpha1, which claims and classes may have for their devices. */
+/** The GpuConfig (gpu.resource.example.com/v1alpha1) that a ResourceClaim or DeviceClass can set for its devices. */
 interface GpuConfig {
   readonly apiVersion?: string
   readonly kind?: string

@@ -60,8 +60,8 @@ const documents: Readonly<Record<string, object>> = {
 }
 
 /**
- * Serves the API and the health of metrics-server. Only the front proxy is answered: whom it asks for, the API server
- * has judged.
+ * Serves the metrics API and the health endpoints. The API accepts requests only from the front proxy, since the API
+ * server has already authorized the user.
  */
 export function metricsApi(parts: MetricsApiParts): HttpHandler {
   return (exchange) => {
@@ -168,7 +168,7 @@ function podMetrics(
     .flatMap((pod) => {
       const containers = storage.ofPod(pod.metadata.namespace ?? '', pod.metadata.name)
       if (!containers) return []
-      // What was read first says from when the pod's figures are.
+      // The pod's timestamp is that of its earliest container reading.
       const [earliest] = [...containers.values()].sort((a, b) => a.time - b.time)
       return [
         {
@@ -211,7 +211,7 @@ function amounts({ cpuCores, memoryBytes }: Usage): Record<string, string> {
   }
 }
 
-/** metrics-server's own columns: what is used, and over what time. */
+/** Builds the Table response with metrics-server's columns: resource usage and the sampling window. */
 function tableFor(found: readonly (NodeMetrics | PodMetrics)[], include: string): object {
   const column = (
     name: string,

@@ -15,12 +15,12 @@ export class MetricsStorage {
     this.#resolutionMs = resolutionMs
   }
 
-  /** Whether there are two readings of anything. */
+  /** Whether any node or pod has the two readings needed to compute usage. */
   get ready(): boolean {
     return this.#nodesBefore.size > 0 || this.#podsBefore.size > 0
   }
 
-  /** Takes one round of answers, by node. What did not answer keeps nothing of this round. */
+  /** Stores one round of scrapes, keyed by node. Nodes and pods that are missing from the round are dropped. */
   store(scrapes: ReadonlyMap<string, Scrape>): void {
     const nodes = new Map<string, Reading>()
     const nodesBefore = new Map<string, Reading>()
@@ -51,7 +51,7 @@ export class MetricsStorage {
     return last && before && usageBetween(last, before, this.#resolutionMs)
   }
 
-  /** Of all containers of a pod, by name; undefined while anything is missing. */
+  /** The usage of each container of a pod, by name. Undefined if any container lacks enough readings. */
   ofPod(namespace: string, name: string): ReadonlyMap<string, Usage> | undefined {
     const key = `${namespace}/${name}`
     const containers = this.#pods.get(key)
@@ -66,7 +66,10 @@ export class MetricsStorage {
   }
 }
 
-/** The reading before the new one: the last, or the one before it when the kubelet has said the same again. */
+/**
+ * Stores the reading that precedes the new one. That is the last reading, or the one before it if the kubelet returned
+ * the same sample again.
+ */
 function keepBefore(
   into: Map<string, Reading>,
   name: string,

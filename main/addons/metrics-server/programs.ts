@@ -104,7 +104,7 @@ export function metricsServerProgram(): Program {
 
 function kubeletOf(node: Node, preferred: readonly string[]): Endpoint | undefined {
   const addresses = node.status?.addresses ?? []
-  // Names of nodes are not in the cluster's DNS: an address of any type will do if no better one is preferred.
+  // Node names do not resolve in cluster DNS, so use the first IP address of a preferred type, or else the InternalIP.
   for (const type of [...preferred, 'InternalIP']) {
     const found = addresses.find((address) => address.type === type && /^[\d.]+$|:/.test(address.address))
     if (found) return { address: found.address, port: node.status?.daemonEndpoints?.kubeletEndpoint?.Port || 10_250 }

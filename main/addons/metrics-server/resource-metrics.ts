@@ -1,24 +1,24 @@
 /** Parses a kubelet's /metrics/resource, and computes usage from two consecutive scrapes. */
 
-/** A reading of a counter of CPU time and a gauge of memory. */
+/** One sample of cumulative CPU time and current memory usage. */
 export interface Reading {
-  /** ms since the epoch. */
+  /** The sample's timestamp, in ms since the Unix epoch. */
   readonly time: number
-  /** ms since the epoch; 0 when it is not known. */
+  /** The start time in ms since the Unix epoch, or 0 if unknown. */
   readonly startTime: number
-  /** Cumulative. */
+  /** Cumulative CPU time. */
   readonly cpuSeconds: number
   readonly memoryBytes: number
 }
 
-/** One answer of one kubelet. */
+/** The parsed response of one kubelet. */
 export interface Scrape {
   readonly node: Reading | undefined
-  /** By `namespace/name` of the pod, then by container. */
+  /** Readings by the pod's `namespace/name`, then by container name. */
   readonly pods: ReadonlyMap<string, ReadonlyMap<string, Reading>>
 }
 
-/** How something has been used lately. */
+/** CPU and memory usage over a time window. */
 export interface Usage {
   readonly time: number
   readonly windowMs: number
@@ -27,7 +27,7 @@ export interface Usage {
 }
 
 const line = /^([a-z_]+)(?:\{([^}]*)\})? (\S+)(?: (\d+))?$/
-/** A container this young is not judged by the one reading that there is of it. */
+/** The minimum container age for computing usage from a single reading. */
 const freshMsMin = 10_000
 
 interface Draft {
@@ -37,7 +37,7 @@ interface Draft {
   memoryBytes: number | undefined
 }
 
-/** Parses the text; samples without a time count as of `now`. */
+/** Parses the Prometheus text format. Samples without a timestamp get `now`. */
 export function parseScrape(text: string, now: number): Scrape {
   const node: Draft = { time: now, startTime: 0, cpuSeconds: undefined, memoryBytes: undefined }
   const pods = new Map<string, Map<string, Draft>>()
@@ -84,8 +84,8 @@ function complete(drafts: ReadonlyMap<string, Draft>): ReadonlyMap<string, Readi
 }
 
 /**
- * The usage between two readings. A container that started between them is judged from its start, if that is long
- * enough ago.
+ * The usage between two readings. A container that started between them is measured from its start time, if it is old
+ * enough.
  */
 export function usageBetween(last: Reading, previous: Reading | undefined, resolutionMs: number): Usage | undefined {
   if (

@@ -22,7 +22,7 @@ export const devicePlugin: Program = async (context) => {
   const endpoint = `dp.${Math.floor(clock.now() / 1_000)}`
   const path = `${folder}/${endpoint}`
   const service = devicePluginService({
-    // Its devices never change.
+    // The devices never change, so the stream sends only the first list.
     ListAndWatch: ({ known }) => (known ? new Promise(() => {}) : { devices }),
     Allocate: ({ containerRequests }) => ({
       containerResponses: containerRequests.map(({ devicesIds }) => ({
@@ -34,7 +34,7 @@ export const devicePlugin: Program = async (context) => {
   let over = false
   const ended = context.untilSignal('HUP', 'INT', 'TERM', 'QUIT').then(() => void (over = true))
   const run = async (): Promise<void> => {
-    // Somebody else says when, by removing a file.
+    // If a control file is configured, delay registration until that file has been created and then deleted.
     for (let seen = false; control && !over && (!seen || files.exists(control)); await context.sleep(lookMs))
       seen ||= files.exists(control)
     let registeredAt: unknown

@@ -12,12 +12,12 @@ export function flagValues(argv: readonly string[]): ReadonlyMap<string, string>
   )
 }
 
-/** `unix:///csi/csi.sock` and `unix:/csi/csi.sock` name a socket as its path does. */
+/** Converts `unix:///csi/csi.sock` or `unix:/csi/csi.sock` to a file path. */
 function socketPath(address: string): string {
   return address.replace(/^unix:(\/\/)?/, '')
 }
 
-/** gRPC's numbers of errors. */
+/** gRPC status code names, indexed by code. */
 const codes = [
   'OK',
   'Canceled',
@@ -41,7 +41,7 @@ function fullMethod(method: string): string {
   return `/csi.v1.${part}/${method}`
 }
 
-/** Fields as protocol buffers name them; what stands in them is left alone. */
+/** Converts top-level field names to protobuf's snake_case. Nested values are unchanged. */
 function protoFields(message: object): object {
   return Object.fromEntries(
     Object.entries(message).map(([name, value]: [string, unknown]) => [
@@ -77,7 +77,7 @@ function logged(context: ProcessContext, service: RpcService): RpcService {
   }
 }
 
-/** Answers as a driver does: at the socket that `--endpoint` names, and with `-v=5` the log tells every call. */
+/** Serves a CSI driver on the socket given by `--endpoint`. With `-v=5`, logs every call. */
 export function serveDriver(context: ProcessContext, flags: ReadonlyMap<string, string>, service: RpcService): void {
   serveCsi(
     context,
@@ -86,10 +86,10 @@ export function serveDriver(context: ProcessContext, flags: ReadonlyMap<string, 
   )
 }
 
-/** Answers calls at a socket until the process ends; who waits for an answer then hears that it will not come. */
+/** Serves RPCs on a Unix socket until the process exits. Calls still in flight then fail with Unavailable. */
 export function serveCsi(context: ProcessContext, path: string, service: RpcService): void {
   const waiting = new Set<(error: Error) => void>()
-  // What an earlier process left.
+  // Remove a stale socket left by an earlier process.
   if (context.files.find(path, false)) context.files.remove(path)
   const stop = context.files.listen(
     path,
@@ -110,8 +110,8 @@ export function serveCsi(context: ProcessContext, path: string, service: RpcServ
 const retryMs = 1_000
 
 /**
- * The driver behind a socket, each call on a connection of its own, and its name once it answers, as the containers
- * beside drivers wait for it.
+ * Waits until the driver responds on its socket, as CSI sidecars do. Returns the driver's name and a client that opens
+ * a new connection for each call.
  */
 export async function connectToDriver(
   context: ProcessContext,

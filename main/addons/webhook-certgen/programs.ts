@@ -29,7 +29,7 @@ interface ClientConfig {
   caBundle?: string
 }
 
-/** A program that cannot go on: logged as logrus' Fatal does. */
+/** A fatal error, logged in the format of logrus's Fatal. */
 class Fatal extends Error {
   override readonly cause: string | undefined
   constructor(message: string, cause?: string) {
@@ -139,7 +139,7 @@ async function change(
   await call(context, 'PUT', path, object, `failed patching ${what}`)
 }
 
-/** The authority in the Secret, base64; undefined where there is no such Secret. */
+/** The Secret's CA certificate in base64, or undefined if the Secret does not exist. */
 async function authorityIn(
   context: ProcessContext,
   { namespace, 'secret-name': name }: Values,

@@ -12,7 +12,7 @@ import {
   type NetworkDisk,
 } from '../../../node/runtime/network-disks.ts'
 
-/** What the calls take, ms: attaching a disk is the slowest, as with real ones. */
+/** The latency of each CSI call, in ms. As with real disks, attaching is the slowest. */
 const costs: Readonly<Record<string, number>> = {
   CreateVolume: 900,
   DeleteVolume: 400,
@@ -24,7 +24,7 @@ const costs: Readonly<Record<string, number>> = {
   NodeExpandVolume: 200,
 }
 const callMs = 3
-/** How often what changed on the disks is kept for the time after the lab's end. */
+/** How often disk changes are saved, so that they survive closing the lab. */
 const keepMs = 10_000
 
 /**
@@ -35,7 +35,7 @@ export const diskDriver: Program = async (context) => {
   const flags = flagValues(context.argv)
   const driver = new DiskDriver(context, flags)
   serveDriver(context, flags, driver.service)
-  // The part that belongs to no node looks after the disks themselves.
+  // Only the controller instance, which has no --nodeid, saves the disks.
   const saving = flags.has('nodeid')
     ? undefined
     : context.clock.every(
@@ -105,7 +105,7 @@ class DiskDriver {
       NodePublishVolume: ({ volumeId, targetPath, readonly }) => this.#publish(volumeId, targetPath, readonly),
       NodeUnpublishVolume: ({ targetPath }) => this.#unmount(targetPath),
       NodeExpandVolume: ({ volumeId, capacityRange }) => {
-        // Only now the file system is as large as its disk.
+        // The file system grows to the disk's size only in this call.
         const disk = this.#disk(volumeId)
         const sizeBytes = Math.max(disk.sizeBytes, capacityRange.requiredBytes)
         this.#array.putDisk({ ...disk, sizeBytes })

@@ -65,7 +65,7 @@ export class HostPathVolumes {
     return this.#volumes.get(id)
   }
 
-  /** Or rejects as the driver does. */
+  /** Returns a volume, or throws the real driver's NotFound error. */
   get(id: string): HostPathVolume {
     const volume = this.#volumes.get(id)
     if (!volume) throw new RpcError('NotFound', `volume id ${id} does not exist in the volumes list`)
@@ -85,12 +85,12 @@ export class HostPathVolumes {
     return this.#snapshots.get(id)
   }
 
-  /** What lies behind a volume: a directory, or the file that a device shows. */
+  /** The path of a volume's backing directory, or of a block volume's backing file. */
   pathOf(id: string): string {
     return `${this.#directory}/${id}`
   }
 
-  /** Makes the files of a new volume: none, or those of its source. */
+  /** Creates a volume's storage, either empty or copied from its content source. */
   create(volume: HostPathVolume, source: ContentSource | undefined): void {
     const { files } = this.#context
     const path = this.pathOf(volume.volID)
@@ -128,7 +128,7 @@ export class HostPathVolumes {
     this.#save()
   }
 
-  /** Shows a volume at a path of the machine: its directory, or a device that is its file. */
+  /** Publishes a volume at a path on the node, as a mounted directory or as a block device backed by its file. */
   publish(volume: HostPathVolume, path: string, readOnly: boolean): void {
     const { files } = this.#context
     const source = this.pathOf(volume.volID)
