@@ -6,6 +6,8 @@ const introduction = `<!-- Generated from main/api/machinery/settings/table.ts: 
 
 # Simulated settings
 
+Before you [change a component](component-configuration.md), find the setting under its name below.
+
 Any flag, configuration field or pod security field that this page does not list logs \`Setting is not simulated\`. The
 window lists component warnings above the current view, and a pod's in its inspector. The kubelet logs those of pods.
 
