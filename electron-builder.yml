@@ -1,7 +1,7 @@
 appId: app.orrery.desktop
 copyright: Apache License 2.0
 artifactName: ${name}-${version}-${os}-${arch}.${ext}
-files: [out/**, resources/**, docs/**, README.md, LICENSE, NOTICE]
+files: [out/**, resources/**, docs/**, README.md, CHANGELOG.md, LICENSE, NOTICE]
 icon: resources/icons/icon.png
 publish: null
 # Host shells read the start-up files and run the shims, and they cannot see into an archive.

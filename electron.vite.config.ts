@@ -22,8 +22,6 @@ export default defineConfig({
       outDir: 'out/main',
       license: { fileName: 'LICENSES.md' },
       minify: false,
-      // A hundred small CommonJS files cost a tenth of the start; in the bundle they cost next to nothing.
-      externalizeDeps: { exclude: ['yaml', 'unbash', 'ws', 're2js', '@grpc/grpc-js'] },
       rollupOptions: {
         checks,
         input: {

@@ -32,6 +32,7 @@ test('npm pack builds unbuilt sources without warnings, and the package runs a l
 
   // The package can resolve only its declared dependencies.
   const manifest = JSON.parse(readFileSync(join(folder, 'package/package.json'), 'utf8')) as {
+    version: string
     dependencies: object
     bin: { orrery: string }
   }
@@ -40,6 +41,8 @@ test('npm pack builds unbuilt sources without warnings, and the package runs a l
     mkdirSync(dirname(link), { recursive: true })
     symlinkSync(join(root, 'node_modules', name), link)
   }
+  expect(readdirSync(join(folder, 'package'))).toEqual(expect.arrayContaining(['CHANGELOG.md', 'LICENSE', 'NOTICE']))
+  expect(readFileSync(join(folder, 'package/CHANGELOG.md'), 'utf8')).toContain(`\n## ${manifest.version}\n`)
   expect(existsSync(join(folder, 'package/out/renderer/index.html'))).toBe(true)
   expect(readdirSync(join(folder, 'package/out/renderer/assets')).join()).toMatch(
     /Manual-.*pages-.*scheduler-[\w-]+\.png/,
