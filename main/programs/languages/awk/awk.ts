@@ -5,7 +5,8 @@ import { withEscapesResolved } from '../../lib/posix-pattern.ts'
 import { scriptText } from '../../shell/source.ts'
 import { printError } from '../../lib/text-input.ts'
 import { AwkMachine } from './machine.ts'
-import { parseAwk, type AwkProgram } from './parse.ts'
+import { parseAwk } from './parse.ts'
+import type { AwkProgram } from './syntax.ts'
 
 const unescaped = (text: string): string => withEscapesResolved(text, '', '\\').replace(/\\([\\"/])/g, '$1')
 
