@@ -64,7 +64,7 @@ const languages = [
   },
 ]
 
-/** Runs a script until it exits or `forMs` has passed, checking the memory budget after every event. */
+/** Runs a script until it exits or `forMs` has passed, recording its CPU and heap use after every event. */
 async function observe(image: string, script: string, memoryLimitBytes: number, forMs: number) {
   const node = new NodeUnderTest()
   const budget = labBudget(node.kernel)

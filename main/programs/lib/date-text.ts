@@ -35,7 +35,7 @@ const dayMs = 86_400_000
 
 export interface Zone {
   readonly name: string
-  /** Minutes east of Greenwich. */
+  /** The offset from UTC in minutes, positive to the east. */
   readonly offset: number
 }
 export const utc: Zone = { name: 'UTC', offset: 0 }

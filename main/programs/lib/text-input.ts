@@ -12,7 +12,7 @@ const lineMs = 0.001
 const keptLineBytes = 96
 const keptChunkBytes = 256
 
-/** Throws OutOfMemory past `caps.inputBytes`, or past `caps.textLength` for input that becomes one string. */
+/** Reads all input. Throws OutOfMemory past `caps.inputBytes`, or past `caps.textLength` when reading as text. */
 export async function readAll(reader: ByteReader, as: 'bytes' | 'text' = 'bytes'): Promise<Uint8Array> {
   const parts: Uint8Array[] = []
   let length = 0

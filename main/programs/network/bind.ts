@@ -39,7 +39,7 @@ export function splitHostPort(text: string): [host: string, port: string] {
   return [text.slice(0, Math.max(0, colon)).replace(/^\[|\]$/g, ''), text.slice(colon + 1)]
 }
 
-/** The address that `stack.listen` takes for a configured host, checked as bind(2) does. Throws BindError. */
+/** Validates a configured host as bind(2) does, and returns the address for `stack.listen`. Throws BindError. */
 export function bindAddress(context: ProcessContext, host: string, port: number): string {
   const { stack } = context
   const address = isWildcard(host) ? '*' : isAddress(host) ? host : hostsEntry(context, host)

@@ -3,7 +3,7 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { ParsedOptions } from '../lib/options.ts'
 import { readAll } from '../lib/text-input.ts'
 
-/** The option letters of curl's request data. Only `d` is a real short option. */
+/** Internal option letters for curl's request body options. Only `d` is a real short option. */
 export const dataLetters = { text: 'd', json: '7', raw: '=', binary: '@', urlencode: '+' } as const
 
 function urlEncode(text: string): string {
@@ -15,7 +15,7 @@ function urlEncode(text: string): string {
   return Array.from(encodeBytes(text), encoded).join('')
 }
 
-/** The parts of a request's data, in the order given. */
+/** Reads the parts of the request body from the data options, in command-line order. */
 export async function readData(context: ProcessContext, { given }: ParsedOptions): Promise<string[]> {
   const read = async (path: string): Promise<string> =>
     decodeBytes(path === '-' ? await readAll(context.stdin) : context.files.read(context.path(path)))

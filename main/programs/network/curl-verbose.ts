@@ -26,7 +26,7 @@ export interface HandshakeFacts {
   /** The value of --cacert. */
   readonly authorities: string | undefined
   readonly insecure: boolean
-  /** The lines printed after the server's certificate is accepted. */
+  /** The HTTP request lines, printed after the server's certificate is accepted. */
   readonly asking: string
 }
 

@@ -72,7 +72,7 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
   if (fromFile) return { found: true, name, addresses: [fromFile] }
   const conf = readResolvConf(context)
   let reason: 'not-found' | 'try-again' = 'not-found'
-  // With dnsPolicy Default, the kubelet leaves out the node's name server.
+  // With dnsPolicy Default, the pod's resolv.conf lists no name server, so external names are treated as sent upstream.
   if (conf.servers.length === 0 && nameKind(name) !== 'cluster') return { found: false, reason, upstream: true }
   let upstream = false
   const musl = usesMusl(context)

@@ -16,7 +16,7 @@ import * as input from './input-builtins.ts'
 import * as processes from './job-builtins.ts'
 import * as variables from './variable-builtins.ts'
 
-/** Builtins whose arguments are assignments. */
+/** Declaration builtins, whose `name=value` arguments are parsed as assignments. */
 export const declarations: ReadonlySet<string> = new Set(['export', 'readonly', 'local', 'declare', 'typeset'])
 
 const cd: Builtin = async (shell, words) => {

@@ -442,7 +442,7 @@ export class Expansion implements ArithmeticHost {
   }
 }
 
-/** Collects fields while a word is expanded. Without separators nothing is split. */
+/** Collects the fields of a word during expansion. If no IFS separators are given, it does no field splitting. */
 class FieldBuilder {
   readonly #separators: string | undefined
   readonly #fields: Field[] = []

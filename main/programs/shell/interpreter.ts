@@ -135,12 +135,13 @@ export class Interpreter {
       if (error) await reportSyntaxError(this, error)
     } finally {
       this.#scripts--
-      // The EXIT trap and messages at a prompt refer to the last line.
+      // Restore the position only after a nested script, because the EXIT trap and errors at a prompt use the last line
+      // run.
       if (this.#scripts > 0) this.position.moveTo(outer)
     }
   }
 
-  /** Runs a command or process substitution, in its subshell. */
+  /** Runs the script of a command substitution or process substitution, inside its subshell. */
   async #runNested(script: ParsedScript): Promise<void> {
     const { position } = this
     if (script.source !== undefined)
@@ -398,7 +399,7 @@ export class Interpreter {
 
   // ---- Commands
 
-  /** Runs the only command of this process. */
+  /** Runs the only command of a forked subshell. */
   #last(node: CommandNode): Promise<void> {
     if (node.type === 'Redirected' && node.command.type === 'Subshell')
       return this.#withRedirections(node.redirects, () => this.#last(node.command))
@@ -577,7 +578,7 @@ export class Interpreter {
     this.#depth++
     this.#callers.push(positional)
     const caller = this.position.save()
-    // Process substitutions among its arguments stay open until it returns.
+    // Process substitutions in the function's arguments stay open until it returns.
     const substituted = this.#substituted.splice(0)
     this.position.source = source
     try {

@@ -98,7 +98,7 @@ export class JobTable {
     return ranked.filter((job) => (name.startsWith('?') ? job.text.includes(name.slice(1)) : job.text.startsWith(name)))
   }
 
-  /** The table that `jobs` shows. */
+  /** The job table that `jobs` prints. A subshell with no jobs of its own shows its parent's, except in dash. */
   get shown(): JobTable {
     return this.all.length === 0 && this.#flavour !== 'dash' ? (this.#parent ?? this) : this
   }

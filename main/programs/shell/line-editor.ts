@@ -324,7 +324,7 @@ export class LineEditor {
     }
   }
 
-  /** Moves to the nearest match. With `skip`, the one at the cursor does not count. */
+  /** Moves to the nearest history match in the direction of `step`. With `skip`, a match at the cursor is ignored. */
   #find(wanted: string, step: 1 | -1, skip: boolean): boolean {
     if (wanted === '') return true
     const current = this.#line.text()

@@ -262,7 +262,7 @@ async function runInteractively(context: ProcessContext, interpreter: Interprete
   }
 }
 
-/** Exits an interactive shell. Stopped jobs are signalled first, because no shell would be left to resume them. */
+/** Exits an interactive shell. Stopped jobs get SIGHUP, because no shell would be left to resume them. */
 function leave(interpreter: Interpreter): Promise<number> {
   for (const job of interpreter.jobs.all.filter((each) => each.state === 'stopped'))
     for (const signal of ['HUP', 'CONT'] as const) interpreter.context.signalGroup(job.group, signal)

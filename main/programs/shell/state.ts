@@ -145,7 +145,7 @@ export class ShellState {
     return Array.isArray(value) ? value[0] : value.get('0')
   }
 
-  /** Throws ReadOnlyError. */
+  /** Assigns a variable. Throws ReadOnlyError if it is read-only. */
   set(name: string, value: string): void {
     const variable = this.variables.get(name)
     if (!variable) {

@@ -42,7 +42,7 @@ export class Traps {
     for (const signal of [...caughtForExit, 'QUIT', 'TSTP'] as const) this.#install(signal)
   }
 
-  /** An undefined action restores the default. */
+  /** Sets a trap. An undefined action restores the default. */
   set(condition: Condition, action: string | undefined): void {
     const { state } = this.#shell
     const isSignal = condition !== 'EXIT' && condition !== 'ERR'

@@ -196,8 +196,10 @@ export const cp: Program = async (context) => {
   ).catch(exitCodeIfReported)
 }
 
-/** Whether putting `source` at `target` would destroy it, as when it is a link to `target`. With `follows`, a link at
- *  `target` is written through. */
+/**
+ * Whether writing `target` would destroy `source`, as when `source` is a link to `target`. With `follows`, a symbolic
+ * link at `target` is dereferenced.
+ */
 function overwritesItself({ files }: ProcessContext, source: string, target: string, follows: boolean): boolean {
   const there = files.find(target, false)
   if (!there) return false

@@ -394,7 +394,7 @@ export const runParts: Program = async (context) => {
   return code
 }
 
-/** stdbuf: passes the mode in the environment, as GNU's does. Only standard output is ever buffered. */
+/** stdbuf: passes the buffering mode in the environment, as GNU stdbuf does. Only standard output is ever buffered. */
 export const stdbuf: Program = async (context) => {
   const options = await readOptions(context, 'i:o:e:', { input: 'i', output: 'o', error: 'e' }, true)
   if (!options) return 125

@@ -17,7 +17,7 @@ const debianNames: ReadonlyMap<string, string> = new Map([
   ['procps-ng', 'procps'],
 ])
 
-/** Undefined for a package that is not simulated. */
+/** The executables that a package installs, or undefined if it is not simulated. */
 function executables(name: string): ReturnType<typeof executablesOf> | undefined {
   // bash is preinstalled on Debian, so the package catalogue has no entry for it.
   if (name === 'bash') return [['/bin/bash', new FileInode('', { program: 'bash' })]]

@@ -126,7 +126,7 @@ async function follow(context: ProcessContext, path: string, forMs: number, unti
 const reasonOf = (error: FileError, operation: string, path: string): string =>
   `${operation === '' ? '' : `${operation} ${path}: `}${error.message.toLowerCase()}`
 
-/** Throws ENOENT. */
+/** The type of the file system that contains a path. Throws ENOENT if the path does not exist. */
 function fileSystemType(files: FileSystem, path: string): string {
   const found = files.mountable(path)
   if (!found) throw new FileError('ENOENT', path)

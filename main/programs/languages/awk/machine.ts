@@ -439,7 +439,7 @@ export class AwkMachine {
     if (typeof value !== 'number') {
       const { length } = textOf(value)
       checkTextLength(length)
-      // Appending to a variable allocates little, however long it is.
+      // Appending to a variable is charged only for the added length, not for the whole string.
       const before = target.type === 'variable' ? textOf(this.#cell(target.name).value ?? '').length : 0
       this.#heap.allocate(Math.max(0, length - before))
     }

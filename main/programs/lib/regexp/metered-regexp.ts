@@ -43,7 +43,7 @@ export class MeteredRegExp extends RegExp {
     return found
   }
 
-  /** The inherited method would match once per character. */
+  /** Overridden because RegExp's own split would attempt a separate match at every character. */
   override [Symbol.split](text: string, limit?: number): string[] {
     const pieces: string[] = []
     let start = 0
