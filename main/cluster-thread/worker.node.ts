@@ -28,6 +28,7 @@ import { editedFiles } from '../node/runtime/persisted-files.ts'
 import { StoredDisks } from '../disk-storage/stored-disks.node.ts'
 import { BranchStart } from './branch.node.ts'
 import { threadDownloads } from './downloads.node.ts'
+import { limitHeapGrowth } from './heap-growth.node.ts'
 import { RunRecording } from './recording.node.ts'
 import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'
 import {
@@ -80,6 +81,7 @@ async function run(): Promise<void> {
     clock = new StoredClock(options.disks, (time) => stored?.saveClock(time), warn)
     store = storedDisks(options.disks, stored)
   }
+  limitHeapGrowth()
   useNativeCurves(nativeCurves)
   usePrimalityTest(checkPrimeSync)
   const start = options.branch?.plan.start ?? newRun(options)

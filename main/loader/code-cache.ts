@@ -1,5 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
+import { cachedDataVersionTag } from 'node:v8'
 import { crc32 } from 'node:zlib'
 
 const checksumBytes = 4
@@ -25,9 +26,9 @@ export class CodeCache {
     this.#seed = crc32([scope, version, versions.v8, arch, execArgv, env.NODE_OPTIONS, env.ELECTRON_RUN_AS_NODE].join())
   }
 
-  /** V8 compares only the source's length, so the key covers its content. */
+  /** V8 compares only the source's length, so the key covers its content. It also covers V8's current flags. */
   keyOf(name: string, source: Uint8Array): string {
-    return `${name}.${crc32(source, this.#seed).toString(16)}.v8cache`
+    return `${name}.${crc32(source, crc32(String(cachedDataVersionTag()), this.#seed)).toString(16)}.v8cache`
   }
 
   read(key: string): Buffer | undefined {

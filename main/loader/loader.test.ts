@@ -1,6 +1,7 @@
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { cacheFolder, CodeCache } from './code-cache.ts'
 import { loadEntry } from './loader.ts'
@@ -13,6 +14,7 @@ beforeEach(() => {
   vi.spyOn(process, 'once').mockReturnThis()
 })
 afterEach(() => {
+  setFlagsFromString('--heap-growing-percent=0')
   vi.unstubAllEnvs()
   vi.restoreAllMocks()
   rmSync(folder, { recursive: true })
@@ -37,6 +39,22 @@ test('changed source of the same length is compiled again', async () => {
   await launch('old')
   expect(await launch('new')).toBe('new')
   expect(readdirSync(cache)).toHaveLength(2)
+})
+
+test('a thread that starts after V8’s flags have changed has an entry of its own', async () => {
+  await launch('a')
+  const [file, bytes] = [entryFile(), readFileSync(entryFile())]
+  setFlagsFromString('--heap-growing-percent=50')
+  await launch('a')
+  expect(readdirSync(cache)).toHaveLength(2)
+  expect(readFileSync(file)).toEqual(bytes)
+})
+
+test('bytecode is not saved if V8’s flags have changed since it was compiled', async () => {
+  const started = launch('a')
+  setFlagsFromString('--heap-growing-percent=50')
+  await started
+  expect(readdirSync(folder)).toEqual(['entry.cjs'])
 })
 
 test.each([

@@ -1,6 +1,7 @@
 import { isAscii } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { cachedDataVersionTag } from 'node:v8'
 import { Script } from 'node:vm'
 import { cacheFolder, CodeCache } from './code-cache.ts'
 
@@ -25,13 +26,15 @@ export function loadEntry(entry: string, externals: Externals, scope = ''): Expo
   const folder = cacheFolder(process.env, process.platform)
   const cache = folder === undefined ? undefined : new CodeCache(folder, `${basename(entry)} ${scope}`)
   const modules = new Map<string, { exports: Exports }>()
-  const unsaved = new Map<string, Script>()
+  const unsaved = new Map<string, { script: Script; flags: number }>()
   let timer: NodeJS.Timeout | undefined
   let starting = false
 
   function save(): void {
     if (starting || unsaved.size === 0) return
-    for (const [key, script] of unsaved) cache?.write(key, () => script.createCachedData())
+    // V8 stamps bytecode with its current flags. If they have changed, a launch that reads this key would reject it.
+    for (const [key, { script, flags }] of unsaved)
+      if (flags === cachedDataVersionTag()) cache?.write(key, () => script.createCachedData())
     unsaved.clear()
     cache?.prune()
   }
@@ -42,7 +45,7 @@ export function loadEntry(entry: string, externals: Externals, scope = ''): Expo
     const cachedData = key ? cache?.read(key) : undefined
     const script = new Script(source.toString(isAscii(source) ? 'latin1' : 'utf8'), { filename, cachedData })
     if (key && (!cachedData || script.cachedDataRejected)) {
-      unsaved.set(key, script)
+      unsaved.set(key, { script, flags: cachedDataVersionTag() })
       clearTimeout(timer)
       timer = setTimeout(save, saveDelayMs).unref()
     }

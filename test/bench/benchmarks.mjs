@@ -21,6 +21,12 @@ export const benchmarks = [
   { name: 'idle', measures: 'CPU and memory of an idle standard lab' },
   { name: 'idle-events', file: 'idle.ts', measures: 'CPU and events per idle minute', args: '[MINUTES [NODES]]' },
   {
+    name: 'idle-memory',
+    file: 'idle-memory.ts',
+    measures: 'Resident memory and heap of an idle stored lab over simulated hours',
+    args: '[HOURS [HOURS_PER_REPORT [SPEC]]]',
+  },
+  {
     name: 'api',
     measures: 'Requests, lists, watches and churn over real sockets',
     args: '[--api PART,…] [--http 1,2] [--kubeconfig FILE] [--flags NODE_FLAGS]',
