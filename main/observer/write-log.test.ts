@@ -41,3 +41,12 @@ test('ignores failed transactions, and keeps the first write of a revision', () 
   expect(log.of(key, 7)).toMatchObject({ spanId: won, request: '', user: '', cause: '' })
   log.close()
 })
+
+test('keeps the newest 8,192 writes', () => {
+  const trace = new Trace(() => 0)
+  const log = new WriteLog(trace)
+  const revisions = Array.from({ length: 20_000 }, (_, revision) => revision)
+  for (const revision of revisions) trace.end(trace.start('etcd@controlplane', `KV/Txn ${key}`, {}, 0), { revision })
+  expect(revisions.filter((revision) => log.of(key, revision))).toEqual(revisions.slice(-8_192))
+  log.close()
+})
