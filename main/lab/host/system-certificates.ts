@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import tls from 'node:tls'
@@ -29,7 +30,31 @@ export async function systemCertificates(
   const bundled = hasNativeStore || system.length === 0 ? tls.rootCertificates : []
   // Setting `ca` turns off Node's own reading of this variable.
   const extra = await certificatesIn(environment.NODE_EXTRA_CA_CERTS)
-  return [...new Set([...system, ...bundled, ...extra])]
+  return [...new Set([...system, ...bundled, ...extra])].filter(isCurrent)
+}
+
+/** The certificates of a PEM bundle that are valid now. If none is, returns all, so that the error names the expiry. */
+export function currentCertificates(bundle: string): string[] {
+  const current = splitBundle(bundle).filter(isCurrent)
+  return current.length > 0 ? current : [bundle]
+}
+
+/**
+ * Stores keep expired copies of renewed certificates. OpenSSL would prefer such a copy to the valid one that the server
+ * sends, and fail.
+ */
+function isCurrent(pem: string): boolean {
+  try {
+    const { validFrom, validTo } = new X509Certificate(pem)
+    return !(Date.parse(validTo) <= Date.now() || Date.parse(validFrom) > Date.now())
+  } catch {
+    // The TLS library decides what to do with it.
+    return true
+  }
+}
+
+function splitBundle(text: string): string[] {
+  return text.replace(/\r\n?/g, '\n').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []
 }
 
 function nativeStore(): string[] {
@@ -57,8 +82,7 @@ async function certificatesIn(file: string | undefined): Promise<string[]> {
   try {
     const stats = file ? await stat(file) : undefined
     if (!file || !stats?.isFile() || stats.size > fileBytesMax) return []
-    const text = decodeText(await readFile(file)).replace(/\r\n?/g, '\n')
-    return text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []
+    return splitBundle(decodeText(await readFile(file)))
   } catch {
     return []
   }

@@ -6,7 +6,7 @@ import { checkServerIdentity, createSecureContext, type PeerCertificate } from '
 import { KubeConfig } from 'client-node-1/dist/config.js'
 import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import { proxyFor } from '../../host/proxy.ts'
-import { systemCertificates } from '../../host/system-certificates.ts'
+import { currentCertificates, systemCertificates } from '../../host/system-certificates.ts'
 import { readTextFile } from '../../host/read-text-file.ts'
 import { ConnectionError } from './connection-error.ts'
 import { runExecPlugin, type PluginHost } from './exec-plugin.ts'
@@ -57,7 +57,8 @@ export async function loadCredentials(context: KubeContext, host: PluginHost): P
   Object.assign(options.agent, { keepAlive: true })
   if (proxy?.startsWith('https:')) {
     // kubectl verifies a proxy against the cluster's CA alone; a company's proxy rarely has that one.
-    const ca = [...(await systemCertificates(host.environment)), Buffer.from(caData, 'base64')]
+    const own = currentCertificates(Buffer.from(caData, 'base64').toString())
+    const ca = [...(await systemCertificates(host.environment)), ...own]
     const proxyRequestOptions = { ca, allowPartialTrustChain: true, rejectUnauthorized: !isInsecure(context) }
     Object.assign(options.agent, { proxyRequestOptions })
   }
@@ -80,7 +81,7 @@ export async function loadCredentials(context: KubeContext, host: PluginHost): P
 async function tlsOptions({ cluster, summary }: KubeContext, given: RequestOptions, environment: NodeJS.ProcessEnv) {
   const name = cluster['tls-server-name'] || new URL(summary.server).hostname.replace(/^\[|\]$/g, '')
   const settings = {
-    ca: given.ca ?? (await systemCertificates(environment)),
+    ca: given.ca ? currentCertificates(given.ca.toString()) : await systemCertificates(environment),
     cert: given.cert,
     key: given.key,
     // Any listed certificate is a trust anchor, not only a self-signed root.
