@@ -6,6 +6,11 @@ import type { Kernel } from './kernel.ts'
 import { RecordedCalls, type EnterInput } from './recorded-calls.ts'
 import type { Scope } from './scope.ts'
 
+/** What libcurl decodes, in `curl --compressed` and git. Go's HTTP client decodes only gzip. */
+export const contentCodings = ['gzip', 'deflate', 'br', 'zstd'] as const
+
+export type ContentCoding = (typeof contentCodings)[number]
+
 export interface DownloadRequest {
   readonly url: string
   /** Default GET. */
@@ -15,7 +20,14 @@ export interface DownloadRequest {
   readonly accept?: string
   /** A token that the lab obtained anonymously. It is dropped when a redirect leaves the origin. */
   readonly bearerToken?: string
-  /** Lowers the gate's own limit. */
+  /** The content codings that the client decodes. The body arrives decoded, and the headers as they were sent. */
+  readonly decode?: readonly ContentCoding[]
+  /**
+   * The origin of the registry that this request is made for. After a 429, the gate repeats that response to all of the
+   * registry's requests until its Retry-After has passed in real time.
+   */
+  readonly registry?: string
+  /** Lowers the gate's own limit, which also applies to the decoded body. */
   readonly maxBytes?: number
   /** Lowers the gate's time limit for each response, in wall ms. Waiting for consent does not count. */
   readonly timeoutMs?: number

@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { replayRun } from '../../main/replay/replay.ts'
 import { DownloadGate } from '../../main/lab/downloads/gate.ts'
@@ -14,6 +15,7 @@ const pages = {
   'http://example.com/': 'hello\n',
   'http://93.184.215.14/': 'by address\n',
   'https://example.org/binary': { body: [Uint8Array.of(0, 255, 128)] },
+  'https://example.org/encoded': { headers: { 'content-encoding': 'gzip' }, body: [gzipSync(manifest)] },
   'https://example.net/': 'asked\n',
 }
 const allow = ['k8s.io', 'github.com', 'http://example.com', 'http://93.184.215.14', 'example.org']
@@ -42,6 +44,17 @@ describe('downloads in a lab', () => {
     expect(await run('kubectl apply -f https://k8s.io/none.yaml')).toBe(
       'error: unable to read URL "https://k8s.io/none.yaml", server reported 404 Not Found, status code=404\nexit 1',
     )
+  })
+
+  test.each([
+    'kubectl create --dry-run=client -o yaml -f URL',
+    'curl -s --compressed URL',
+    'curl -s URL | gunzip',
+    'wget -qO- URL | gunzip',
+    `kubectl run python -i --rm --restart=Never --image=python -- sh -c 'pip install -q requests; python -c "$0"' "import requests, urllib.request as u; assert u.urlopen('URL').read()[0] == 31; print(requests.get('URL').text)"`,
+    `kubectl run node -i --rm --restart=Never --image=node -- node -e "fetch('URL').then((r) => r.text()).then(console.log)"`,
+  ])('Content-Encoding is decoded only where the real client does it: %s', async (command) => {
+    expect(await run(command.replaceAll('URL', 'https://example.org/encoded'))).toMatch(/name: downloaded[^]*exit 0$/)
   })
 
   test('curl and wget name a file after the URL that was typed', async () => {

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -98,6 +98,43 @@ test.each([
   const output = await run(command)
   if (typeof expected === 'string') expect(output).toBe(expected)
   else expect(output).toMatch(expected)
+})
+
+test.each([
+  '--depth 1 --single-branch --no-tags --progress',
+  '-v --no-single-branch -o upstream -4',
+  '--recursive',
+  '--recurse-submodules --shallow-submodules -j8',
+  '--filter=blob:none --sparse',
+  '--shallow-since=2020-01-01 -c advice.detachedHead=false --config core.autocrlf=input -b v1',
+  '--depth 0',
+  '--depth=many',
+  '--filter=none',
+  '--jobs many',
+  '--no-such-flag',
+  'one two',
+])('git clone %s has the exit code and files of the real git', async (flags) => {
+  const script = (from: string) =>
+    `git clone ${flags} ${from} out 2>/dev/null; echo $?; find . -name .git -prune -o -print | sort; cat out/app/pod.yaml 2>/dev/null`
+  const cwd = mkdtempSync(join(folder, 'real-'))
+  const real = spawnSync('sh', ['-c', script(`file://${folder}`)], { cwd, env, encoding: 'utf8' })
+  expect(await run(script(url))).toBe(real.stdout)
+})
+
+test.each(['--bare', '--mirror', '--no-checkout', '--reference /a', '--config core.autocrlf=true'])(
+  'git clone %s is refused as not simulated',
+  async (flag) => {
+    const refusal = `^1\norrery: "git clone ${flag.split(' ')[0]}.*" is not simulated`
+    expect(await run(`git clone ${flag} ${url}; echo $?; ls`)).toMatch(new RegExp(refusal))
+  },
+)
+
+test('--recursive is refused for a repository that has submodules', async () => {
+  const modules = id('hash-object -w --stdin', '[submodule "lib"]\npath = lib\nurl = ../lib\n')
+  const tree = id('mktree', `100644 blob ${modules}\t.gitmodules\n160000 commit ${id('rev-parse HEAD')}\tlib\n`)
+  expect(await run(branchOf(tree).replace('-q', '-q --recursive'))).toMatch(
+    /^1\norrery: .*submodules" is not simulated/,
+  )
 })
 
 function branchOf(tree: string): string {

@@ -40,7 +40,7 @@ const online: Options = {
   workers: 1,
   unknownImages: 'ask',
   download(request, onPrompt) {
-    requests.push(request.url)
+    if (request.method !== 'HEAD') requests.push(request.url)
     return gate.download(request, onPrompt)
   },
 }
@@ -245,6 +245,27 @@ describe('a pull that fails', () => {
     registry.damage(layers.at(-1)!, change)
     expect(await pullError(`course/${name}:v1`)).toMatch(error)
     expect(await ok('crictl images')).not.toContain(name)
+  })
+
+  test('a retry downloads nothing of an invalid image, until its tag moves', async () => {
+    await registry.push('course/retried:v1', [...alpineSteps, { by: 'ADD', tar: tarOf({ '../escaped': 'x' }) }])
+    const error = await pullError('course/retried:v1')
+    const before = requests.length
+    expect(await pullError('course/retried:v1')).toContain(/failed to extract.*root/.exec(error)![0])
+    expect(requests.slice(before)).toEqual([])
+    await registry.push('course/retried:v1', page('fixed'))
+    await ok('crictl pull course/retried:v1')
+  })
+
+  test('a retry after a damaged layer downloads only that layer', async () => {
+    const layer = (await registry.push('course/repaired:v1', page('repaired'))).layers.at(-1)!
+    const invert = (bytes: Buffer) => bytes.map((byte) => ~byte)
+    registry.damage(layer, invert)
+    await pullError('course/repaired:v1')
+    registry.damage(layer, invert)
+    const before = requests.length
+    await ok('crictl pull course/repaired:v1')
+    expect(requests.slice(before)).toEqual([expect.stringContaining(layer)])
   })
 
   const badLayers: Record<string, readonly [RegExp, () => Uint8Array]> = {

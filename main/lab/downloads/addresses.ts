@@ -1,6 +1,8 @@
+import { isIP } from 'node:net'
 import ipaddr from 'ipaddr.js'
 
 const globalUnicast = ipaddr.parseCIDR('2000::/3')
+const fakeIpRange = ipaddr.parseCIDR('198.18.0.0/15')
 const localNames = /(^|\.)(localhost|local|localdomain|internal|intranet|lan|home|corp|home\.arpa)\.?$|^[^.]+\.?$/
 
 /** False for loopback, private, link-local, multicast and reserved addresses, also when embedded in IPv6. */
@@ -13,7 +15,20 @@ export function isPublicAddress(text: string): boolean {
   return address.range() === 'unicast' && address.match(globalUnicast)
 }
 
+/** VPN clients in fake-IP mode, such as Clash, sing-box and Surge, answer every name from this range. */
+export function isFakeIp(text: string): boolean {
+  return isIP(text) === 4 && ipaddr.parse(text).match(fakeIpRange)
+}
+
+/** What can be refused without asking the user or a resolver. */
+export function isPlainlyPrivate(url: URL): boolean {
+  const host = hostOf(url)
+  return isIP(host) ? !isPublicAddress(host) : isLocalName(host)
+}
+
+export const hostOf = (url: URL): string => url.hostname.replace(/^\[|\]$/g, '')
+
 /** A name that only means something on the user's own network. */
-export function isLocalName(hostname: string): boolean {
+function isLocalName(hostname: string): boolean {
   return localNames.test(hostname)
 }

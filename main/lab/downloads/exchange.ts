@@ -1,6 +1,6 @@
 /** One request to one server: address rules, deadlines and the size limit. */
 import { isIP } from 'node:net'
-import { isLocalName, isPublicAddress } from './addresses.ts'
+import { hostOf, isFakeIp, isPlainlyPrivate, isPublicAddress } from './addresses.ts'
 import type { StoredResponse } from './cache.ts'
 import type { Limits } from './limits.ts'
 import { networkRefusal, Refusal } from './refusal.ts'
@@ -30,7 +30,7 @@ export async function exchange(transport: Transport, request: Exchange): Promise
   const perform = async (): Promise<StoredResponse> => {
     request.signal.throwIfAborted()
     const proxy = await transport.proxyFor(url)
-    const addresses = request.isMirror ? undefined : await publicAddresses(transport, url, proxy !== undefined)
+    const addresses = request.isMirror ? undefined : await checkedAddresses(transport, url, proxy !== undefined)
     signal.throwIfAborted()
     const response = await transport.send({ url, method, headers, body, addresses, proxy, signal })
     clearTimeout(timers[0])
@@ -59,28 +59,35 @@ export function privateAddressRefusal(url: URL, address?: string): Refusal {
   return new Refusal('private-address', url.origin, `${what} not a public address; ${remedy}`)
 }
 
-/** What can be refused without asking the user or a resolver. */
-export function isPlainlyPrivate(url: URL): boolean {
+async function checkedAddresses(transport: Transport, url: URL, isProxied: boolean): Promise<string[] | undefined> {
+  if (isPlainlyPrivate(url)) throw privateAddressRefusal(url)
   const host = hostOf(url)
-  return isIP(host) ? !isPublicAddress(host) : isLocalName(host)
-}
-
-async function publicAddresses(transport: Transport, url: URL, isProxied: boolean): Promise<string[] | undefined> {
-  const host = hostOf(url)
+  if (isIP(host)) return [host]
   let addresses: readonly string[]
   try {
-    addresses = isIP(host) ? [host] : await transport.resolve(host)
+    addresses = await transport.resolve(host)
   } catch (error) {
     // On some networks only the proxy can resolve public names.
     if (isProxied) return undefined
     throw error
   }
-  const refused = addresses.find((address) => !isPublicAddress(address))
+  const refused = addresses.find((address) => !isPublicAddress(address) && !isFakeIp(address))
   if (refused !== undefined) throw privateAddressRefusal(url, refused)
+  // The range may also be a real private network. A proxy never uses our answer, and a certificate proves the name.
+  const fake = addresses.find(isFakeIp)
+  if (fake !== undefined && !isProxied && !(url.protocol === 'https:' && transport.verifiesCertificates()))
+    throw fakeIpRefusal(url, fake)
   return [...addresses]
 }
 
-const hostOf = (url: URL): string => url.hostname.replace(/^\[|\]$/g, '')
+function fakeIpRefusal({ hostname, origin, protocol }: URL, address: string): Refusal {
+  const remedy =
+    protocol === 'https:'
+      ? 'unset NODE_TLS_REJECT_UNAUTHORIZED or set HTTPS_PROXY'
+      : 'use an https:// URL or set HTTP_PROXY'
+  const what = `${hostname} resolves to ${address}, which is not a public address`
+  return new Refusal('private-address', origin, `${what}; behind a VPN in fake-IP mode, ${remedy}`)
+}
 
 export function tooLargeRefusal(origin: string, bytes: number): Refusal {
   const size = bytes < 2 ** 20 ? `${bytes} bytes` : `${Math.round(bytes / 2 ** 20)} MiB`

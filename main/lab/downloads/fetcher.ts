@@ -1,7 +1,10 @@
 import type { DownloadRequest, DownloadResponse } from '../../kernel/downloads.ts'
+import { isPlainlyPrivate } from './addresses.ts'
+import { BackOff, retryAfterMs } from './back-off.ts'
 import { sha256, type DownloadCache, type StoredResponse } from './cache.ts'
 import type { Consent } from './consent.ts'
-import { exchange, isPlainlyPrivate, privateAddressRefusal, tooLargeRefusal } from './exchange.ts'
+import { decodedBody } from './content-encoding.ts'
+import { exchange, privateAddressRefusal, tooLargeRefusal } from './exchange.ts'
 import { defaultLimits, RequestSlots, type Limits } from './limits.ts'
 import { webUrl } from './origins.ts'
 import { Refusal } from './refusal.ts'
@@ -27,6 +30,7 @@ const gatewayErrors = [502, 503, 504]
 const unreachable = ['offline', 'unknown-host', 'timeout', 'truncated']
 const urlLengthMax = 8_192
 const uploadPackBytesMax = 64 * 2 ** 10
+const errorBytesMax = 16 * 2 ** 10
 
 /** Follows a download through its redirects. Each hop passes consent, a mirror or the address rules, and the cache. */
 export class Fetcher {
@@ -34,6 +38,10 @@ export class Fetcher {
   readonly #transport: Transport
   readonly #limits: Limits
   readonly #slots: RequestSlots
+  /** By registry. Every node shares the user's address, so one 429 pauses them all. */
+  readonly #rateLimited = new BackOff<Hop>()
+  /** By origin and digest. */
+  readonly #damaged = new BackOff<Refusal>()
 
   constructor(options: FetcherOptions) {
     this.#options = options
@@ -55,13 +63,16 @@ export class Fetcher {
       if (!isMirrorServer && !mirrors.has(origin) && isPlainlyPrivate(url)) throw privateAddressRefusal(url)
       if (!isMirrorServer) await consent.require(url, from, request, control)
       const stored = digest && redirects === 0 ? await cache?.get(digest) : undefined
-      const hop = stored ? { ...stored, cached: true } : await this.#hop(url, isMirrorServer, request, control)
-      const bytesMax = this.#bytesMax(request)
-      if (hop.body.length > bytesMax) throw tooLargeRefusal(origin, bytesMax)
+      const hop = stored ? { ...stored, cached: true } : await this.#pacedHop(url, isMirrorServer, request, control)
       const location = redirectStatuses.includes(hop.status) ? hop.headers.location : undefined
       if (location === undefined || request.followRedirects === false) {
-        if (digest && hop.status === 200 && !stored) await this.#keepVerified(digest, hop, origin)
-        return { ok: true, ...hop, url: url.href }
+        const bytesMax = this.#bytesMax(request)
+        // Some object stores label a gzip layer as encoded, although its digest is that of the gzip file.
+        const isFinal = stored || location !== undefined || (digest && isLabelledOnly(hop, digest))
+        const body = isFinal ? hop.body : await decodedBody(hop, request.decode ?? [], origin, bytesMax)
+        if (body.length > bytesMax) throw tooLargeRefusal(origin, bytesMax)
+        if (digest && hop.status === 200 && !stored) await this.#keepVerified(digest, { ...hop, body }, origin)
+        return { ok: true, ...hop, body, url: url.href }
       }
       if (request.gitUploadPack)
         throw new Refusal('unsupported', origin, `${origin} redirected git's request; clone from its new address`)
@@ -71,6 +82,22 @@ export class Fetcher {
       if (url.origin !== origin) request = { ...request, bearerToken: undefined }
       from = origin
     }
+  }
+
+  /** Repeats a recent failure instead of a request that would only load the server. */
+  async #pacedHop(url: URL, isMirrorServer: boolean, request: DownloadRequest, control: Control): Promise<Hop> {
+    const { registry, digest, noStore } = request
+    const damaged = this.#damaged.current(`${url.origin} ${digest}`)
+    if (damaged) throw damaged
+    if (registry === undefined) return this.#hop(url, isMirrorServer, request, control)
+    const limited = this.#rateLimited.current(registry)
+    if (limited) return limited
+    const hop = await this.#hop(url, isMirrorServer, request, control)
+    if (hop.status === 429)
+      this.#rateLimited.add(registry, { ...hop, body: hop.body.slice(0, errorBytesMax) }, retryAfterMs(hop))
+    // Token requests and HEAD requests succeed even while pulls are limited.
+    else if (hop.status === 200 && !hop.cached && !noStore) this.#rateLimited.reset(registry)
+    return hop
   }
 
   async #hop(url: URL, isMirrorServer: boolean, request: DownloadRequest, { signal }: Control): Promise<Hop> {
@@ -93,7 +120,10 @@ export class Fetcher {
       ...(etag && { 'if-none-match': etag }),
     }
     const totalMs = Math.min(this.#limits.totalMs, request.timeoutMs ?? Infinity)
-    const limits = { bytes: this.#bytesMax(request), responseMs: this.#limits.responseMs, totalMs }
+    // Encoding makes content that is already compressed slightly larger.
+    const overhead = request.decode ? 1_024 + Math.ceil(this.#bytesMax(request) / 100) : 0
+    const bytes = Math.min(this.#bytesMax(request) + overhead, this.#limits.bytes)
+    const limits = { bytes, responseMs: this.#limits.responseMs, totalMs }
     const isMirror = isMirrorServer || mirror !== undefined
     let response: StoredResponse
     try {
@@ -106,9 +136,7 @@ export class Fetcher {
     }
     if (stored && (response.status === 304 || gatewayErrors.includes(response.status)))
       return { ...stored, cached: true }
-    const next = mirror && response.headers.location && webUrl(response.headers.location, target.href)
-    if (next)
-      response = { ...response, headers: { ...response.headers, location: this.#unmirrored(next, origin).href } }
+    if (mirror) response = { ...response, headers: this.#unmirroredHeaders(response.headers, target, origin) }
     if (response.status === 200 || redirectStatuses.includes(response.status)) await cache?.put(key, response)
     return { ...response, cached: false }
   }
@@ -117,7 +145,11 @@ export class Fetcher {
     const actual = `sha256:${sha256(response.body)}`
     if (actual !== digest) {
       const message = `${origin} sent content with the digest ${actual} instead of ${digest}; try again later`
-      throw new Refusal('digest-mismatch', origin, message)
+      const refusal = new Refusal('digest-mismatch', origin, message)
+      const key = `${origin} ${digest}`
+      // Once may be a fault in transit, so the first retry is not delayed.
+      this.#damaged.add(key, refusal, this.#damaged.has(key) ? undefined : 0)
+      throw refusal
     }
     await this.#options.cache?.put(digest, response)
   }
@@ -134,10 +166,24 @@ export class Fetcher {
       : url
   }
 
+  #unmirroredHeaders(headers: Hop['headers'], target: URL, origin: string): Hop['headers'] {
+    const location = headers.location && webUrl(headers.location, target.href)
+    const link = headers.link?.replace(/<([^<>]*)>/g, (whole, text: string) => {
+      const url = webUrl(text, target.href)
+      const translated = url && this.#unmirrored(url, origin)
+      return translated && translated !== url ? `<${translated.href}>` : whole
+    })
+    return { ...headers, ...(location && { location: this.#unmirrored(location, origin).href }), ...(link && { link }) }
+  }
+
   /** Whether a mirror pointed to its own server, outside its base path. */
   #isMirrorServer(url: URL, from: string | undefined): boolean {
     return webUrl(this.#options.mirrors.get(from ?? '') ?? '')?.origin === url.origin
   }
+}
+
+function isLabelledOnly({ headers, body }: StoredResponse, digest: string): boolean {
+  return headers['content-encoding'] !== undefined && digest === `sha256:${sha256(body)}`
 }
 
 function checkedUrl(text: string, base?: string): URL {

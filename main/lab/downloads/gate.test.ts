@@ -191,6 +191,10 @@ describe('redirects', () => {
     ['https://k8s.io', 'https://kubernetes.io', '200 B'],
     ['https://github.com', 'https://release-assets.githubusercontent.com', '200 B'],
     ['https://registry.k8s.io', 'https://europe-west4-docker.pkg.dev', '200 B'],
+    ['https://registry.k8s.io', 'https://d39mqg4b1dx9z1.cloudfront.net', '200 B'],
+    ['https://registry.k8s.io', 'https://other.cloudfront.net', 'no-consent'],
+    ['https://k8s.gcr.io', 'https://cdn.registry.k8s.io', '200 B'],
+    ['https://charts.bitnami.com', 'https://repo.broadcom.com', '200 B'],
     ['http://example.org', 'https://www.example.org', '200 B'],
     ['https://example.org', 'http://example.org', 'no-consent'],
     ['https://k8s.io', 'http://kubernetes.io', 'no-consent'],
@@ -218,7 +222,7 @@ describe('redirects', () => {
 
 describe('addresses', () => {
   const refused = `127.0.0.1 127.9.9.9 0.0.0.0 10.1.2.3 172.16.0.1 172.31.255.255 192.168.0.1 169.254.1.1 100.64.0.1
-    198.18.0.1 224.0.0.1 255.255.255.255 :: ::1 fe80::1 fd00::1 fec0::1 ff02::1 ::ffff:127.0.0.1 ::ffff:a00:1 ::7f00:1
+    224.0.0.1 255.255.255.255 :: ::1 fe80::1 fd00::1 fec0::1 ff02::1 ::ffff:127.0.0.1 ::ffff:a00:1 ::7f00:1
     64:ff9b::a00:1 2002:a00:1::1`.split(/\s+/)
 
   test.each(refused)('%s is refused as a literal and among resolved addresses', async (address) => {
@@ -277,6 +281,14 @@ describe('mirrors', () => {
     expect(await get(`${server}/token`, { referrer: site })).toBe('200 T')
     expect(await get(`${site}/%2e%2e/token`)).toBe('404 ')
     expect(sent.at(-1)!.url.href).toBe(`${server}/site/token`)
+  })
+
+  test('name their own address in links, which are translated back', async () => {
+    const link = `</site/b>; rel="next", <${server}/site/c>; rel="last", </v2/d>; rel="first"`
+    const { start } = setUp({ [`${server}/site/a`]: { headers: { link } } }, { mirrors })
+    expect(await start(`${site}/a`).result).toHaveProperty('headers', {
+      link: `<${site}/b>; rel="next", <${site}/c>; rel="last", </v2/d>; rel="first"`,
+    })
   })
 
   test("do not fill the origin's own cache", async () => {

@@ -8,20 +8,29 @@ const githubContent = [
   'codeload.github.com',
 ]
 
+const kubernetesImages = [
+  '*-docker.pkg.dev',
+  'cdn.registry.k8s.io',
+  'prod-registry-k8s-io-*.s3.dualstack.*.amazonaws.com',
+  '767373bbdcb8270361b96548387bf2a9ad0d48758c35-eu-west-2.s3.dualstack.eu-west-2.amazonaws.com',
+  'd39mqg4b1dx9z1.cloudfront.net',
+]
+
 /** Where well-known hosts send their downloads and token requests. `*` stands for a part of one DNS label. */
 const knownRedirects: Readonly<Record<string, readonly string[]>> = {
   'k8s.io': ['kubernetes.io', 'raw.githubusercontent.com'],
   'kubernetes.io': ['raw.githubusercontent.com'],
   'dl.k8s.io': ['cdn.dl.k8s.io'],
   'github.com': githubContent,
+  'charts.bitnami.com': ['repo.broadcom.com'],
   'registry-1.docker.io': [
     'auth.docker.io',
     'production.cloudflare.docker.com',
     'production.cloudfront.docker.com',
     'docker-images-prod.*.r2.cloudflarestorage.com',
   ],
-  'registry.k8s.io': ['*-docker.pkg.dev', 'cdn.registry.k8s.io', 'prod-registry-k8s-io-*.s3.dualstack.*.amazonaws.com'],
-  'k8s.gcr.io': ['registry.k8s.io', '*-docker.pkg.dev', 'storage.googleapis.com'],
+  'registry.k8s.io': kubernetesImages,
+  'k8s.gcr.io': ['registry.k8s.io', ...kubernetesImages, 'storage.googleapis.com'],
   'gcr.io': ['storage.googleapis.com'],
   'ghcr.io': ['pkg-containers.githubusercontent.com'],
   'quay.io': ['cdn*.quay.io'],

@@ -5,8 +5,9 @@ import { createServer as createSecureServer } from 'node:https'
 import { connect, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { createPki } from '../../control-plane/apiserver/pki/pki.node.ts'
+import { useSystemProxy } from '../host/system-proxy.ts'
 import { DownloadGate } from './gate.ts'
 import { hostTransport } from './transport.ts'
 
@@ -71,6 +72,25 @@ test("the host's proxy variables apply", async () => {
   expect(await download('https://mirror.invalid', withPassword)).toMatch(/^tls: (?!.*secret)/)
   expect(await download('https://mirror.invalid', { ...trusting, HTTPS_PROXY: at })).toMatch(/the proxy answered 407/)
   expect(proxied.slice(0, 2)).toEqual(['GET http://mirror.invalid/file', 'CONNECT kubernetes.default:443'])
+})
+
+test("the system's proxy applies where the variables say nothing, but not to the local network", async () => {
+  useSystemProxy(async () => 'PROXY system.test:3128')
+  onTestFinished(() => useSystemProxy(undefined))
+  const proxyFor = (url: string, environment = {}) => hostTransport(async () => environment).proxyFor(new URL(url))
+  expect(await proxyFor('https://k8s.io', { HTTP_PROXY: 'own.test' })).toBe('http://system.test:3128')
+  expect(await proxyFor('https://k8s.io', { HTTPS_PROXY: 'own.test' })).toBe('http://own.test')
+  expect(await proxyFor('https://k8s.io', { NO_PROXY: 'k8s.io' })).toBeUndefined()
+  for (const host of ['127.0.0.1', '192.168.1.10', 'nas.local'])
+    expect(await proxyFor(`http://${host}`)).toBeUndefined()
+})
+
+test('the transport reports when Node verifies no certificates', async () => {
+  const transport = hostTransport(async () => ({}))
+  expect(transport.verifiesCertificates()).toBe(true)
+  vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  expect(transport.verifiesCertificates()).toBe(false)
 })
 
 test('a checked name is not resolved again', async () => {

@@ -4,8 +4,10 @@ import { request as httpsRequest, type RequestOptions } from 'node:https'
 import { isIP, type LookupFunction } from 'node:net'
 import { createSecureContext, type SecureContext } from 'node:tls'
 import { loginEnvironment } from '../host/login-environment.ts'
-import { proxyFor } from '../host/proxy.ts'
+import { bypassesProxy, proxyFor } from '../host/proxy.ts'
 import { systemCertificates } from '../host/system-certificates.ts'
+import { systemProxyFor } from '../host/system-proxy.ts'
+import { isPlainlyPrivate } from './addresses.ts'
 
 export interface TransportRequest {
   readonly url: URL
@@ -28,6 +30,8 @@ export interface TransportResponse {
 export interface Transport {
   resolve(hostname: string): Promise<readonly string[]>
   proxyFor(url: URL): Promise<string | undefined>
+  /** Whether `send` fails unless an HTTPS server has a trusted certificate for the URL's host. */
+  verifiesCertificates(): boolean
   send(request: TransportRequest): Promise<TransportResponse>
 }
 
@@ -39,7 +43,14 @@ export function hostTransport(environment: () => Promise<NodeJS.ProcessEnv> = lo
       .then((ca) => createSecureContext({ ca, allowPartialTrustChain: true })))
   return {
     resolve: async (hostname) => (await lookup(hostname, { all: true })).map(({ address }) => address),
-    proxyFor: async (url) => proxyFor(url, await environment()),
+    async proxyFor(url) {
+      const variables = await environment()
+      if (bypassesProxy(url, variables)) return undefined
+      // Only a mirror has a private address, and the system's proxy rarely reaches the local network.
+      return proxyFor(url, variables) ?? (isPlainlyPrivate(url) ? undefined : systemProxyFor(url))
+    },
+    // Node reads this at each connection.
+    verifiesCertificates: () => process.env.NODE_TLS_REJECT_UNAUTHORIZED !== '0',
     async send({ url, method, headers, body, addresses, proxy, signal }) {
       const isSecure = url.protocol === 'https:'
       const tls = isSecure || proxy?.startsWith('https:') ? { secureContext: await secureContext() } : {}

@@ -5,14 +5,21 @@ import { BlockList, isIP } from 'node:net'
  * kubectl. Loopback is never proxied. The result may hold a password, and may not be a valid URL.
  */
 export function proxyFor(target: URL, environment: NodeJS.ProcessEnv): string | undefined {
-  const variable = (name: string): string => environment[name] || environment[name.toLowerCase()] || ''
-  const isSecure = target.protocol === 'https:'
-  const proxy = variable(isSecure ? 'HTTPS_PROXY' : 'HTTP_PROXY').trim()
-  const host = unbracket(target.hostname)
-  const port = target.port || (isSecure ? '443' : '80')
-  const exemptions = ['127.0.0.0/8', '::1', ...variable('NO_PROXY').toLowerCase().split(',')]
-  if (!proxy || host === 'localhost' || exemptions.some((entry) => exempts(entry.trim(), host, port))) return undefined
+  const proxy = variable(environment, target.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY').trim()
+  if (!proxy || bypassesProxy(target, environment)) return undefined
   return proxy.includes('://') ? proxy : `http://${proxy}`
+}
+
+/** Whether `target` is on loopback or listed in NO_PROXY. */
+export function bypassesProxy(target: URL, environment: NodeJS.ProcessEnv): boolean {
+  const host = unbracket(target.hostname)
+  const port = target.port || (target.protocol === 'https:' ? '443' : '80')
+  const exemptions = ['127.0.0.0/8', '::1', ...variable(environment, 'NO_PROXY').toLowerCase().split(',')]
+  return host === 'localhost' || exemptions.some((entry) => exempts(entry.trim(), host, port))
+}
+
+function variable(environment: NodeJS.ProcessEnv, name: string): string {
+  return environment[name] || environment[name.toLowerCase()] || ''
 }
 
 function exempts(entry: string, host: string, port: string): boolean {

@@ -72,14 +72,11 @@ async function download(context: ProcessContext, url: string): Promise<Uint8Arra
 function registry(context: ProcessContext): Pick<HelmMachine, 'ociTags' | 'ociChart'> {
   const { downloads } = context.stack.network
   const requesterFields = { requester: `helm on ${context.hostname}`, prompt: true, command: downloads.newCommand() }
-  const client = new RegistryClient(
-    async (request) => {
-      const result = await downloads.fetch({ ...request, ...requesterFields }, context.scope)
-      if (!result.ok) throw new Error(`failed to fetch ${request.url}\n${refusalLine(result).trimEnd()}`)
-      return result
-    },
-    () => context.clock.now(),
-  )
+  const client = new RegistryClient(async (request) => {
+    const result = await downloads.fetch({ ...request, ...requesterFields }, context.scope)
+    if (!result.ok) throw new Error(`failed to fetch ${request.url}\n${refusalLine(result).trimEnd()}`)
+    return result
+  })
   const referenceOf = (text: string): ImageReference => {
     const reference = parseReference(text)
     if (!reference) throw new Error(`invalid reference: ${text}`)

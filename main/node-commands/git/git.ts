@@ -1,7 +1,6 @@
-import { refusalLine } from '../../kernel/downloads.ts'
+import { contentCodings, refusalLine } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import { readOptions } from '../../programs/lib/options.ts'
 import {
   fetchFollowing,
   fetchWeb,
@@ -9,9 +8,9 @@ import {
   type WebAddress,
   type WebResult,
 } from '../../programs/network/http-client.ts'
+import { readCloneOptions, usage } from './clone-options.ts'
 import type { CloneEntry, CloneResponse } from './clone-session.node.ts'
 
-const usage = 'usage: git clone [-q] [--branch NAME] [--depth N] [--single-branch] URL [DIRECTORY]\n'
 const refsPath = '/info/refs?service=git-upload-pack'
 
 class Fatal extends Error {}
@@ -42,26 +41,27 @@ export const git: Program = async (context) => {
 }
 
 async function clone(context: ProcessContext): Promise<number> {
-  const long = { quiet: 'q', branch: 'b', depth: '1', 'single-branch': '2', 'no-tags': '2', progress: '2' }
-  const options = await readOptions(context, 'qb:1:2', long)
-  const [, typed, named, ...extra] = options?.operands ?? []
-  if (!options || typed === undefined || extra.length > 0) {
-    await context.stderr.write(usage)
-    return 129
-  }
-  const url = typed.replace(/\/+$/, '')
+  const options = await readCloneOptions(context)
+  if (typeof options === 'number') return options
+  const url = options.url.replace(/\/+$/, '')
   const address = /^https?:\/\/[^@/]+\//.test(`${url}/`) ? parseWebAddress(url) : undefined
   if (!address)
     throw new Fatal('cannot clone that address\norrery: only public repositories can be cloned, by their https:// URL')
-  const directory = named ?? url.slice(url.lastIndexOf('/') + 1).replace(/\.git$/, '')
+  const directory = options.directory ?? url.slice(url.lastIndexOf('/') + 1).replace(/\.git$/, '')
   const { files } = context
   const root = context.path(directory)
   if (files.exists(root) && (files.find(root)?.kind !== 'directory' || files.list(root).length > 0))
     throw new Fatal(`destination path '${directory}' already exists and is not an empty directory.`)
-  const say = async (text: string): Promise<void> => void (options.flags.has('q') || (await context.stderr.write(text)))
+  const say = async (text: string): Promise<void> => void (options.quiet || (await context.stderr.write(text)))
   await say(`Cloning into '${directory}'...\n`)
-  const entries = await download(context, url, address, options.values.get('b'))
-  await checkOut(context, root, entries)
+  const entries = await download(context, url, address, options.branch)
+  if (options.submodules && entries.some(({ path, content }) => path === '.gitmodules' && content.length > 0)) {
+    const remedy = 'clone without it, and then each repository in .gitmodules'
+    await context.stderr.write(`orrery: "git clone --recurse-submodules" is not simulated; ${remedy}\n`)
+    return 1
+  }
+  const isTopLevelFile = ({ path, kind }: CloneEntry): boolean => kind !== 'directory' && !path.includes('/')
+  await checkOut(context, root, options.sparse ? entries.filter(isTopLevelFile) : entries)
   if (entries.length === 0) await say('warning: You appear to have cloned an empty repository.\n')
   await say('orrery: cloned the files of one commit, without history or a .git directory\n')
   return 0
@@ -82,9 +82,18 @@ async function download(
     if (step.body && refs) {
       const to = { ...refs.address, path: refs.address.path.replace(/\/info\/refs(\?.*)?$/, '/git-upload-pack') }
       const request = { method: 'POST', headers: { accept: 'application/x-git-upload-pack-result' }, body: step.body }
-      result = await fetchWeb(context, to, request, { gitUploadPack: true, referrer: refs.referrer })
+      result = await fetchWeb(context, to, request, {
+        gitUploadPack: true,
+        referrer: refs.referrer,
+        decode: contentCodings,
+      })
     } else {
-      refs = await fetchFollowing(context, { ...address, path: address.path.replace(/\/$/, '') + refsPath }, {})
+      refs = await fetchFollowing(
+        context,
+        { ...address, path: address.path.replace(/\/$/, '') + refsPath },
+        {},
+        contentCodings,
+      )
       result = refs.result
     }
     step = await onHost(context, advance(responseOf(result, url)))

@@ -2,7 +2,7 @@ import { encodeBase64 } from '../../api/machinery/codec/base64.ts'
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { isKeyPair, parsePrivateKey } from '../../api/machinery/x509/keys.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
-import { refusalLine } from '../../kernel/downloads.ts'
+import { contentCodings, refusalLine } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
 import { httpDate } from './http-text.ts'
@@ -64,7 +64,7 @@ const long: Readonly<Record<string, string>> = {
   get: 'G',
   'retry-connrefused': 'Z',
   'retry-all-errors': 'Z',
-  compressed: 'Y',
+  compressed: '7',
   referer: 'e',
   cookie: 'b',
   http1_1: 'Y',
@@ -102,7 +102,7 @@ const unsimulated: readonly string[] = ['form', 'proxy', 'unix-socket']
 export const curl: Program = async (context) => {
   const options = await readOptions(
     context,
-    `sSo:OviIX:H:kLm:1:w:fu:A:2:3:4E:5:689:J:P:GZYe:b:#gVW:Nx:T:F:U:jqB:C:D:r:0:${Object.values(dataLetters).join(':')}:`,
+    `sSo:OviIX:H:kLm:1:w:fu:A:2:3:4E:5:6789:J:P:GZYe:b:#gVW:Nx:T:F:U:jqB:C:D:r:0:${Object.values(dataLetters).join(':')}:`,
     long,
   )
   if (!options) {
@@ -203,6 +203,7 @@ async function transfer(
   const startedAt = context.clock.now()
   const limitMs = values.has('m') ? Number(values.get('m')) * 1000 : undefined
   const connectMs = values.has('1') ? Number(values.get('1')) * 1000 : limitMs
+  const decode = flags.has('7') ? contentCodings : undefined
   let referrer: string | undefined
   for (let redirects = 0; ; redirects++) {
     const connectTo = pinnedAddress(address, all)
@@ -232,7 +233,7 @@ async function transfer(
       context,
       address,
       { method, headers, body },
-      { timeoutMs: limitMs ?? 600_000, downloadTimeoutMs: limitMs, tls, connectTo, referrer },
+      { timeoutMs: limitMs ?? 600_000, downloadTimeoutMs: limitMs, tls, connectTo, referrer, decode },
       limitMs ?? connectMs,
     )
     const elapsed = Math.round(context.clock.now() - startedAt)

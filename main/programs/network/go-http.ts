@@ -164,7 +164,7 @@ export async function goFetch(
       },
       ...(sent ? { body: new TextEncoder().encode(sent.text) } : {}),
     },
-    { timeoutMs: options.timeoutMs ?? 30_000, ...(options.tls ? { tls: options.tls } : {}) },
+    { timeoutMs: options.timeoutMs ?? 30_000, decode: ['gzip'], ...(options.tls ? { tls: options.tls } : {}) },
   )
   if (result.ok) return { ok: true, status: result.response.status, text: new TextDecoder().decode(result.body) }
   return { ok: false, error: `${verb} ${JSON.stringify(url)}: ${dialText(context, result.failure)}` }

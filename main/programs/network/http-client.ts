@@ -1,5 +1,5 @@
 import { internetAddress, isInternetAddress, nameKind } from '../../api/machinery/internet.ts'
-import type { DownloadRefusal } from '../../kernel/downloads.ts'
+import type { ContentCoding, DownloadRefusal } from '../../kernel/downloads.ts'
 import { HttpClient, HttpTimeout, type HttpResponse, type HttpStream } from '../../kernel/http.ts'
 import { DialError, type Endpoint } from '../../kernel/network/connection.ts'
 import type { Scope } from '../../kernel/scope.ts'
@@ -62,6 +62,8 @@ export interface WebOptions {
   readonly onDownload?: () => void
   /** The timeout of an internet download, in wall-clock milliseconds. */
   readonly downloadTimeoutMs?: number
+  /** The content codings that the client decodes in a download. */
+  readonly decode?: readonly ContentCoding[]
   /** The downloaded URL that redirected here. */
   readonly referrer?: string
   /** The request is git's upload-pack POST. */
@@ -152,10 +154,11 @@ export async function fetchFollowing(
   context: ProcessContext,
   address: WebAddress,
   headers: WebRequest['headers'],
+  decode?: WebOptions['decode'],
 ): Promise<{ readonly result: WebResult; readonly address: WebAddress; readonly referrer?: string }> {
   let referrer: string | undefined
   for (let redirects = 0; ; redirects++) {
-    const result = await fetchWeb(context, address, { method: 'GET', headers }, { referrer })
+    const result = await fetchWeb(context, address, { method: 'GET', headers }, { referrer, decode })
     if (!result.ok || redirects === redirectsMax) return { result, address }
     const {
       status,

@@ -71,7 +71,7 @@ function download(
   context: ProcessContext,
   address: WebAddress,
   { method, headers, body }: WebRequest,
-  { referrer, downloadTimeoutMs, gitUploadPack, onDownload }: WebOptions,
+  { referrer, downloadTimeoutMs, gitUploadPack, onDownload, decode }: WebOptions,
   prompt: boolean,
 ): Promise<DownloadResult> {
   const { downloads } = context.stack.network
@@ -84,6 +84,7 @@ function download(
       method: method === 'HEAD' ? 'HEAD' : 'GET',
       requester: `${program} ${context.stack.parent ? 'in pod' : 'on'} ${context.hostname}`,
       accept: headers.accept,
+      decode,
       followRedirects: false,
       command: commands.get(context),
       timeoutMs: downloadTimeoutMs,

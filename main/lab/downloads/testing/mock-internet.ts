@@ -10,6 +10,7 @@ export interface MockInternet {
   /** By host name; an empty list is an unknown name. Other names have one public address. */
   readonly addresses: Map<string, readonly string[]>
   offline: boolean
+  verifiesCertificates: boolean
   proxy?: string
 }
 
@@ -24,8 +25,10 @@ export function mockInternet(pages: Readonly<Record<string, MockPage>>): MockInt
     resolved: [],
     addresses: new Map(),
     offline: false,
+    verifiesCertificates: true,
     transport: {
       proxyFor: async () => internet.proxy,
+      verifiesCertificates: () => internet.verifiesCertificates,
       async resolve(hostname) {
         internet.resolved.push(hostname)
         const found = internet.addresses.get(hostname) ?? ['93.184.215.14']

@@ -79,36 +79,42 @@ export function webCalls(
       })
       exchanges.delete(id)
     },
-    fetch: (url: string, method: string, headers: Record<string, string>, body: number[] | null, answer: number) => {
+    fetch: (
+      url: string,
+      method: string,
+      headers: Record<string, string>,
+      body: number[] | null,
+      decodes: boolean,
+      answer: number,
+    ) => {
       const address = parseWebAddress(url)
       if (!address) throw Object.assign(new TypeError('Invalid URL'), { code: 'ERR_INVALID_URL' })
       pending.add(`fetch ${answer}`)
-      void fetchWeb(context, address, { method, headers, ...(body ? { body: Uint8Array.from(body) } : {}) }).then(
-        (result) => {
-          pending.delete(`fetch ${answer}`)
-          if (result.ok)
-            return later('answered', answer, {
-              status: result.response.status,
-              headers: result.response.headers,
-              body: [...result.body],
-            })
-          const { failure } = result
-          if (failure.kind === 'tls') return later('answered', answer, nodeTlsError(failure.error))
-          const code = failures[failure.kind]
-          later(
-            'answered',
-            answer,
-            failure.kind === 'unresolved'
-              ? { error: `getaddrinfo ${code} ${failure.host}`, code }
-              : {
-                  error: `connect ${code} ${failure.address}:${failure.port}`,
-                  code,
-                  address: failure.address,
-                  port: failure.port,
-                },
-          )
-        },
-      )
+      const request = { method, headers, ...(body ? { body: Uint8Array.from(body) } : {}) }
+      void fetchWeb(context, address, request, decodes ? { decode: ['gzip', 'deflate', 'br'] } : {}).then((result) => {
+        pending.delete(`fetch ${answer}`)
+        if (result.ok)
+          return later('answered', answer, {
+            status: result.response.status,
+            headers: result.response.headers,
+            body: [...result.body],
+          })
+        const { failure } = result
+        if (failure.kind === 'tls') return later('answered', answer, nodeTlsError(failure.error))
+        const code = failures[failure.kind]
+        later(
+          'answered',
+          answer,
+          failure.kind === 'unresolved'
+            ? { error: `getaddrinfo ${code} ${failure.host}`, code }
+            : {
+                error: `connect ${code} ${failure.address}:${failure.port}`,
+                code,
+                address: failure.address,
+                port: failure.port,
+              },
+        )
+      })
     },
   }
 }

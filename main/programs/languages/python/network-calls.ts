@@ -112,7 +112,7 @@ export function networkCalls(context: ProcessContext): Readonly<Record<string, N
         return null
       })
     },
-    fetch: function* (machine, [url, method, headers, body, seconds]) {
+    fetch: function* (machine, [url, method, headers, body, seconds, decodes]) {
       const address = parseWebAddress(String(url))
       if (!address || !/^https?:/.test(String(url))) return raise('ValueError', `unknown url type: '${String(url)}'`)
       const sent = Object.fromEntries(
@@ -123,7 +123,12 @@ export function networkCalls(context: ProcessContext): Readonly<Record<string, N
           context,
           address,
           { method: String(method), headers: sent, ...(body instanceof Uint8Array ? { body } : {}) },
-          typeof seconds === 'bigint' || typeof seconds === 'number' ? { timeoutMs: Number(seconds) * 1000 } : {},
+          {
+            ...(typeof seconds === 'bigint' || typeof seconds === 'number'
+              ? { timeoutMs: Number(seconds) * 1000 }
+              : {}),
+            decode: decodes === true ? ['gzip', 'deflate'] : undefined,
+          },
         ),
       )
       if (!result.ok) return failed(result.failure)

@@ -4,6 +4,7 @@ import { sha256Digest, type ImageLayer, type ImageManifest } from '../image.ts'
 import { LayerError } from '../layers.ts'
 import { canonicalReference, repositoryOf, type ImageReference } from '../reference.ts'
 import { recogniseBase } from './base-recognition.ts'
+import { FailedPulls } from './failed-pulls.ts'
 import { foreignImage } from './foreign-image.ts'
 import type { LayerLimits, LayerReader, ReadLayer } from './layer-reader.ts'
 import { documentBytesMax, readConfig, readManifest, type Descriptor, type OciManifest } from './oci-documents.ts'
@@ -54,12 +55,13 @@ export class ImageDownloader {
   readonly #pulls = new Map<string, Promise<ImageManifest>>()
   /** By `repository@digest`. */
   readonly #images = new Map<string, UnpackedImage>()
+  readonly #failed = new FailedPulls()
   #heldBytes = 0
 
   constructor(options: DownloaderOptions, stored: StoredImages) {
     this.#options = options
     this.#stored = stored
-    this.#client = new RegistryClient(options.fetch, () => options.kernel.now())
+    this.#client = new RegistryClient(options.fetch)
   }
 
   /** Rejects with PullFailure. */
@@ -88,13 +90,14 @@ export class ImageDownloader {
 
   async #pull(reference: ImageReference, name: string): Promise<ImageManifest> {
     const stored = this.#stored.digestOf(name)
-    if (reference.digest !== undefined || stored === undefined) return this.#image(reference, reference.digest)
+    const isNew = stored === undefined && !this.#failed.has(name)
+    if (reference.digest !== undefined || isNew) return this.#image(reference, reference.digest)
     try {
       return await this.#image(reference, await this.#client.currentDigest(reference))
     } catch (error) {
       // A lab that has the image keeps working without the registry.
-      if (error instanceof PullFailure && (error.kind === 'unreachable' || error.kind === 'unavailable'))
-        return this.#image(reference, stored)
+      const isDown = error instanceof PullFailure && (error.kind === 'unreachable' || error.kind === 'unavailable')
+      if (isDown && stored !== undefined) return this.#image(reference, stored)
       throw error
     }
   }
@@ -103,9 +106,18 @@ export class ImageDownloader {
     const blobs: Blobs = new Map()
     const top = await this.#manifest(this.#client, reference, wanted, blobs)
     const digest = wanted ?? sha256Digest(top)
-    const known = await this.#unpacked(this.#client, reference, digest, top, blobs)
-    this.#stored.add(canonicalReference(reference), digest, known.blobs)
-    return known.image
+    const name = canonicalReference(reference)
+    const permanent = this.#failed.permanentFailure(name, digest)
+    if (permanent) throw permanent
+    try {
+      const known = await this.#unpacked(this.#client, reference, digest, top, blobs)
+      this.#failed.succeeded(name, digest)
+      this.#stored.add(name, digest, known.blobs)
+      return known.image
+    } catch (failure) {
+      if (failure instanceof PullFailure) this.#failed.add(name, { digest, failure, blobs })
+      throw failure
+    }
   }
 
   async #unpacked(
@@ -141,6 +153,8 @@ export class ImageDownloader {
   }
 
   #storedDocument(digest: string): Uint8Array | undefined {
+    const kept = this.#failed.blob(digest)
+    if (kept && sha256Digest(kept) === digest) return kept
     const bytes = this.#stored.blob(digest)
     if (!bytes || (bytes.length <= documentBytesMax && sha256Digest(bytes) === digest)) return bytes
     this.#stored.discard(digest)

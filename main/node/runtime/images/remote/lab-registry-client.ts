@@ -12,8 +12,11 @@ export function labRegistryClient(
 ): RegistryClient {
   const origin = registryOrigin(reference)
   const fetch: Fetch = async ({ url, method = 'GET', accept = '*/*' }) => {
-    if (!url.startsWith(`${origin}/`))
-      throw new PullFailure('unavailable', 'failed to authorize: token servers in the lab are not simulated')
+    if (!url.startsWith(`${origin}/`)) {
+      const message =
+        "failed to do request: a lab registry's token servers and redirects to other hosts are not simulated"
+      throw new PullFailure('unavailable', message)
+    }
     const request = { method, path: url.slice(origin.length), headers: { accept }, auth }
     const response = await requestLabRegistry(caller, reference.host, request).catch((error: Error) => {
       throw new PullFailure('unreachable', `failed to do request: Head "${url}": ${error.message}`)
@@ -22,5 +25,5 @@ export function labRegistryClient(
       throw new PullFailure('missing', `unexpected status from HEAD request to ${url}: 401 Unauthorized`)
     return { ...response, ok: true, url, cached: false }
   }
-  return new RegistryClient(fetch, () => caller.clock.now())
+  return new RegistryClient(fetch)
 }

@@ -8,17 +8,20 @@ export class PullFailure extends Error {
   readonly code: string
   /** Whether the name had been resolved to a manifest. */
   readonly resolved: boolean
+  /** Whether another attempt at the same digest could succeed. */
+  readonly transient: boolean
   readonly refusal: DownloadRefusal | undefined
 
   constructor(
     kind: PullFailure['kind'],
     message: string,
-    more: { readonly code?: string; readonly resolved?: boolean; readonly refusal?: DownloadRefusal } = {},
+    more: Partial<Pick<PullFailure, 'code' | 'resolved' | 'transient' | 'refusal'>> = {},
   ) {
     super(message)
     this.kind = kind
     this.code = more.code ?? 'Unknown'
     this.resolved = more.resolved ?? kind === 'invalid'
+    this.transient = more.transient ?? kind !== 'invalid'
     this.refusal = more.refusal
   }
 }

@@ -12,15 +12,12 @@ const reference = parseReference('team/app:v1')!
 const challenge = 'Bearer realm="https://auth.docker.io/token",service="registry.docker.io"'
 
 function clientOf(answer: (request: DownloadRequest) => Answer) {
-  const state = { now: 0, requests: [] as DownloadRequest[] }
-  const client = new RegistryClient(
-    async (request) => {
-      state.requests.push(request)
-      const { body = {}, ...head } = answer(request)
-      return { ok: true, status: 200, headers: {}, url: request.url, cached: false, ...head, body: bytesOf(body) }
-    },
-    () => state.now,
-  )
+  const state = { requests: [] as DownloadRequest[] }
+  const client = new RegistryClient(async (request) => {
+    state.requests.push(request)
+    const { body = {}, ...head } = answer(request)
+    return { ok: true, status: 200, headers: {}, url: request.url, cached: false, ...head, body: bytesOf(body) }
+  })
   return { client, state, manifest: () => client.manifest(reference, undefined) }
 }
 
@@ -49,16 +46,69 @@ test.each([
   await expect(manifest()).rejects.toThrow(error)
 })
 
-test('after a 429, waits for Retry-After, and then doubles the delay', async () => {
+test("a 429 has the server's message, and every request names its registry for the gate's back-off", async () => {
   const body = { errors: [{ code: 'TOOMANYREQUESTS', message: 'You have reached your pull rate limit.' }] }
-  const { manifest, state } = clientOf(() => ({ status: 429, headers: { 'retry-after': '100' }, body }))
-  const counts: number[] = []
-  for (const seconds of [0, 99, 100, 299, 300]) {
-    state.now = seconds * 1_000
-    await expect(manifest()).rejects.toThrow('429 Too Many Requests - Server message: toomanyrequests: You have')
-    counts.push(state.requests.length)
+  const { manifest, state } = clientOf(({ url, bearerToken }) => {
+    if (url.includes('/token')) return { body: { token: 't' } }
+    return bearerToken ? { status: 429, body } : { status: 401, headers: { 'www-authenticate': challenge } }
+  })
+  await expect(manifest()).rejects.toThrow('429 Too Many Requests - Server message: toomanyrequests: You have')
+  expect(state.requests.map(({ registry }) => registry)).toEqual(Array(3).fill('https://registry-1.docker.io'))
+})
+
+test('each host in a chain of redirects gets only its own token, for its own repository', async () => {
+  const next: Record<string, string> = {
+    'registry-1.docker.io': 'https://back.test/v2/hosted/app/manifests/v1',
+    'back.test': 'https://cdn.test/file',
   }
-  expect(counts).toEqual([1, 1, 2, 2, 3])
+  const { manifest, state } = clientOf(({ url, bearerToken }) => {
+    const { host, pathname, searchParams } = new URL(url)
+    if (pathname === '/token') return { body: { token: `${host}/${searchParams.getAll('scope').join()}` } }
+    if (host === 'cdn.test') return {}
+    if (bearerToken) return { status: 307, headers: { location: next[host]! } }
+    return { status: 401, headers: { 'www-authenticate': `Bearer realm="https://${host}/token"` } }
+  })
+  await manifest()
+  state.requests.length = 0
+  await manifest()
+  expect(state.requests.map(({ url, bearerToken, referrer }) => [new URL(url).host, bearerToken, referrer])).toEqual([
+    ['registry-1.docker.io', 'registry-1.docker.io/repository:team/app:pull', undefined],
+    ['back.test', 'back.test/repository:hosted/app:pull', 'https://registry-1.docker.io/v2/team/app/manifests/v1'],
+    ['cdn.test', undefined, 'https://back.test/v2/hosted/app/manifests/v1'],
+  ])
+  expect(state.requests.every(({ followRedirects }) => followRedirects === false)).toBe(true)
+})
+
+test.each([
+  ['/again', 'stopped after 10 redirects'],
+  ['https://', 'invalid URL'],
+])('a redirect to %s fails', async (location, error) => {
+  await expect(clientOf(() => ({ status: 302, headers: { location } })).manifest()).rejects.toThrow(error)
+})
+
+test('a tag list follows Link, and a page on another host gets no token', async () => {
+  const links: Record<string, string> = {
+    '': '</v2/team/app/tags/list?last=a>; rel="next"',
+    '?last=a': '<?first>; rel="prev", <?last=b>; type="application/json"; rel=next',
+    '?last=b': '<https://pages.test/list?last=c>; rel="next"',
+    '?last=c': '<?last=b>; rel="prev"',
+  }
+  const { client, state } = clientOf(({ url, bearerToken }) => {
+    const { host, search, pathname } = new URL(url)
+    if (pathname === '/token') return { body: { token: 't' } }
+    if (!bearerToken && host !== 'pages.test') return { status: 401, headers: { 'www-authenticate': challenge } }
+    return { headers: { link: links[search]! }, body: { tags: [`after${search.slice(-1)}`] } }
+  })
+  expect(await client.tags(reference)).toEqual(['after', 'aftera', 'afterb', 'afterc'])
+  expect(state.requests.map(({ bearerToken }) => bearerToken ?? '-').join(' ')).toBe('- - t t t -')
+})
+
+test('an endless tag list fails', async () => {
+  let page = 0
+  const endless = clientOf(() => ({ headers: { link: `<?last=${page++}>; rel="next"` } }))
+  await expect(endless.client.tags(reference)).rejects.toThrow('over 200 pages')
+  const circular = clientOf(() => ({ headers: { link: '<?last=a>; rel="next"' } }))
+  await expect(circular.client.tags(reference)).rejects.toThrow('links to itself')
 })
 
 test('content must match the digest and size that were announced', async () => {

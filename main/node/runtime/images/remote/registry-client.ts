@@ -20,7 +20,9 @@ import { PullFailure } from './pull-failure.ts'
 
 export type Fetch = (request: DownloadRequest) => Promise<DownloadResult>
 
-const backOffMs = { first: 30_000, max: 900_000 }
+const redirectStatuses = [301, 302, 303, 307, 308]
+const redirectsMax = 10
+const tagPagesMax = 200
 const errorBytesMax = 65_536
 
 export const registryOrigin = ({ host }: ImageReference): string =>
@@ -29,28 +31,41 @@ export const registryOrigin = ({ host }: ImageReference): string =>
 /** An anonymous client of the OCI distribution API. Its methods reject with PullFailure. */
 export class RegistryClient {
   readonly #fetch: Fetch
-  readonly #now: () => number
-  /** By repository URL. An expired token is replaced when the registry rejects it. */
+  /** By the origin that asked for it and the repository. An expired token is replaced when it is rejected. */
   readonly #tokens = new Map<string, string>()
-  /** Registries that returned 429, by origin. */
-  readonly #limited = new Map<string, { until: number; delayMs: number; failure: PullFailure }>()
 
-  constructor(fetch: Fetch, now: () => number) {
+  constructor(fetch: Fetch) {
     this.#fetch = fetch
-    this.#now = now
   }
 
   /** A tag's current digest, if the registry reports it. Docker Hub does not count this as a pull. */
   async currentDigest(reference: ImageReference): Promise<string | undefined> {
-    const { headers } = await this.#request(reference, `manifests/${reference.tag}`, { method: 'HEAD', noStore: true })
-    const digest = headers['docker-content-digest']
+    const request = requestOf(reference, `manifests/${reference.tag}`, { method: 'HEAD', noStore: true })
+    const response = await this.#follow(reference, request)
+    // Some registries do not implement HEAD.
+    if (response.status === 405) return undefined
+    if (response.status !== 200) throw statusFailure(reference, request, response)
+    const digest = response.headers['docker-content-digest']
     return isDigest(digest) ? digest : undefined
   }
 
   async tags(reference: ImageReference): Promise<string[]> {
-    const { body } = await this.#request(reference, 'tags/list?n=10000', { accept: 'application/json' })
-    const { tags } = jsonFields(body)
-    return Array.isArray(tags) ? tags.map(String) : []
+    const pages: string[][] = []
+    // Registries differ in the page sizes that they accept, so none is asked for.
+    let page: Partial<DownloadRequest> = {}
+    while (pages.length < tagPagesMax) {
+      const { body, headers, url } = await this.#request(reference, 'tags/list', {
+        accept: 'application/json',
+        ...page,
+      })
+      const { tags } = jsonFields(body)
+      pages.push(Array.isArray(tags) ? tags.map(String) : [])
+      const next = nextLink(headers.link ?? '')
+      if (next === undefined) return pages.flat()
+      page = { url: parseUrl(next, url).href, referrer: url }
+      if (page.url === url) throw new PullFailure('unavailable', `the tag list at ${url} links to itself`)
+    }
+    throw new PullFailure('unavailable', `the tag list has over ${tagPagesMax} pages; name a version with --version`)
   }
 
   /** Fetches the manifest or index by digest, or by tag if there is no digest. */
@@ -66,40 +81,47 @@ export class RegistryClient {
   /** The caller verifies the digest again, since stored blobs need that too. */
   async blob(reference: ImageReference, { digest, size }: Descriptor): Promise<Uint8Array> {
     const maxBytes = Math.max(size, errorBytesMax)
-    const { body } = await this.#request(reference, `blobs/${digest}`, { digest, maxBytes, accept: '*/*' })
+    const decode = ['gzip', 'deflate', 'zstd'] as const
+    const { body } = await this.#request(reference, `blobs/${digest}`, { digest, maxBytes, accept: '*/*', decode })
     if (body.length < size)
-      throw new PullFailure('invalid', `short read: expected ${size} bytes but got ${body.length}: unexpected EOF`)
+      throw new PullFailure('invalid', `short read: expected ${size} bytes but got ${body.length}: unexpected EOF`, {
+        transient: true,
+      })
     if (body.length > size) throw digestMismatch(digest)
     return body
   }
 
   async #request(reference: ImageReference, path: string, more: Partial<DownloadRequest>): Promise<DownloadResponse> {
-    const origin = registryOrigin(reference)
-    const limited = this.#limited.get(origin)
-    if (limited && this.#now() < limited.until) throw limited.failure
-    const repository = `${origin}/v2/${reference.path}`
-    const request: DownloadRequest = {
-      url: `${repository}/${path}`,
-      requester: `image ${canonicalReference(reference)}`,
-      accept: manifestMediaTypes.join(', '),
-      maxBytes: documentBytesMax,
-      // The kubelet pulls one image at a time, so a prompt would hold up every other pod on the node.
-      prompt: false,
-      ...more,
+    const request = requestOf(reference, path, more)
+    const response = await this.#follow(reference, request)
+    if (response.status !== 200) throw statusFailure(reference, request, response)
+    return response
+  }
+
+  /** Follows redirects. As in containerd, each host gets only the token that it asked for. */
+  async #follow(reference: ImageReference, first: DownloadRequest): Promise<DownloadResponse> {
+    let request = first
+    for (let redirects = 0; redirects <= redirectsMax; redirects++) {
+      const response = await this.#authorized(reference, request)
+      const { location } = response.headers
+      if (location === undefined || !redirectStatuses.includes(response.status)) return response
+      request = { ...first, url: parseUrl(location, response.url).href, referrer: response.url }
     }
-    let response = await this.#send({ ...request, bearerToken: this.#tokens.get(repository) })
+    const message = `failed to do request: Head "${first.url}": stopped after ${redirectsMax} redirects`
+    throw new PullFailure('unavailable', message)
+  }
+
+  async #authorized(reference: ImageReference, request: DownloadRequest): Promise<DownloadResponse> {
+    const { origin, pathname } = parseUrl(request.url)
+    // A redirect may lead to a repository of another name.
+    const repository = /^\/v2\/(.+)\/(?:manifests|blobs|tags)\/[^/]+$/.exec(pathname)?.[1] ?? reference.path
+    const key = `${origin} ${repository}`
+    const response = await this.#send({ ...request, bearerToken: this.#tokens.get(key) })
     const challenge = response.headers['www-authenticate'] ?? ''
-    if (response.status === 401 && /^bearer /i.test(challenge)) {
-      const bearerToken = await this.#token(reference, request, challenge)
-      this.#tokens.set(repository, bearerToken)
-      response = await this.#send({ ...request, bearerToken })
-    }
-    if (response.status === 200) {
-      if (!response.cached && request.method !== 'HEAD') this.#limited.delete(origin)
-      return response
-    }
-    const failure = statusFailure(reference, request, response)
-    throw response.status === 429 ? this.#backOff(origin, response, failure) : failure
+    if (response.status !== 401 || !/^bearer /i.test(challenge)) return response
+    const bearerToken = await this.#token(repository, request, challenge)
+    this.#tokens.set(key, bearerToken)
+    return this.#send({ ...request, bearerToken })
   }
 
   async #send(request: DownloadRequest): Promise<DownloadResponse> {
@@ -108,21 +130,24 @@ export class RegistryClient {
     return result
   }
 
-  async #token(reference: ImageReference, { url, requester }: DownloadRequest, challenge: string): Promise<string> {
+  async #token(repository: string, { url, requester, registry }: DownloadRequest, challenge: string): Promise<string> {
     const parameter = (name: string): string | undefined =>
       new RegExp(`[\\s,]${name}="([^"]*)"`, 'i').exec(challenge)?.[1]
     const prefix = 'failed to authorize: failed to fetch anonymous token'
     const realm = parameter('realm') ?? ''
     if (!/^https?:\/\/\S{1,500}$/.test(realm)) throw new PullFailure('unavailable', `${prefix}: invalid realm`)
     const service = parameter('service')
+    const scopes = new Set([`repository:${repository}:pull`, ...(parameter('scope')?.match(/\S+/g) ?? [])])
     const query =
-      `scope=${encodeURIComponent(`repository:${reference.path}:pull`)}` +
+      [...scopes].map((scope) => `scope=${encodeURIComponent(scope)}`).join('&') +
       (service === undefined ? '' : `&service=${encodeURIComponent(service)}`)
     const tokenUrl = `${realm}${realm.includes('?') ? '&' : '?'}${query}`
     const response = await this.#send({
       url: tokenUrl,
       requester,
+      registry,
       referrer: url,
+      decode: ['gzip'],
       maxBytes: errorBytesMax,
       noStore: true,
       prompt: false,
@@ -130,8 +155,7 @@ export class RegistryClient {
     const { status } = response
     if (status !== 200) {
       const message = `${prefix}: unexpected status from GET request to ${tokenUrl}: ${statusLine(status)}`
-      const failure = new PullFailure(status < 429 ? 'missing' : 'unavailable', message)
-      throw status === 429 ? this.#backOff(registryOrigin(reference), response, failure) : failure
+      throw new PullFailure(status < 429 ? 'missing' : 'unavailable', message)
     }
     const fields = jsonFields(response.body)
     const token = fields.token ?? fields.access_token
@@ -139,21 +163,46 @@ export class RegistryClient {
       throw new PullFailure('unavailable', `${prefix}: authorization server did not include a token in the response`)
     return token
   }
+}
 
-  /** Every node shares the user's address, so one 429 pauses them all. */
-  #backOff(origin: string, { headers }: DownloadResponse, failure: PullFailure): PullFailure {
-    const previous = this.#limited.get(origin)?.delayMs
-    const doubled = previous === undefined ? backOffMs.first : previous * 2
-    const delayMs = Math.min(backOffMs.max, Math.max(doubled, Number(headers['retry-after']) * 1_000 || 0))
-    this.#limited.set(origin, { until: this.#now() + delayMs, delayMs, failure })
-    return failure
+function requestOf(reference: ImageReference, path: string, more: Partial<DownloadRequest>): DownloadRequest {
+  const registry = registryOrigin(reference)
+  return {
+    url: `${registry}/v2/${reference.path}/${path}`,
+    requester: `image ${canonicalReference(reference)}`,
+    registry,
+    accept: manifestMediaTypes.join(', '),
+    decode: ['gzip'],
+    maxBytes: documentBytesMax,
+    followRedirects: false,
+    // The kubelet pulls one image at a time, so a prompt would hold up every other pod on the node.
+    prompt: false,
+    ...more,
   }
+}
+
+function parseUrl(target: string, base?: string): URL {
+  try {
+    return new URL(target, base)
+  } catch {
+    throw new PullFailure('unavailable', `failed to do request: invalid URL ${JSON.stringify(target.slice(0, 200))}`)
+  }
+}
+
+/** The target of `rel="next"` in a Link header. */
+function nextLink(header: string): string | undefined {
+  for (const [, target, parameters = ''] of header.matchAll(/<([^<>]*)>([^<]*)/g)) {
+    const [, quoted, bare] = /;\s*rel\s*=\s*(?:"([^"]*)"|([^\s;,]*))/i.exec(parameters) ?? []
+    // Helm also follows a link that names no relation.
+    if ((quoted ?? bare ?? 'next').toLowerCase().split(' ').includes('next')) return target
+  }
+  return undefined
 }
 
 export function digestMismatch(expected: string): PullFailure {
   const cause = `unexpected commit digest, expected ${expected}: failed precondition`
   const message = `failed commit on ref "${expected}": ${cause}`
-  return new PullFailure('invalid', message, { code: 'FailedPrecondition' })
+  return new PullFailure('invalid', message, { code: 'FailedPrecondition', transient: true })
 }
 
 const statusLine = (status: number): string => `${status} ${statusText(status, '')}`.trim()
@@ -189,13 +238,17 @@ function transportFailure({ url, digest = '' }: DownloadRequest, refusal: Downlo
     case 'digest-mismatch':
       return digestMismatch(digest)
     case 'too-large':
-      return new PullFailure('invalid', `failed to copy: ${url} is larger than its descriptor or the limit allows`)
+      return new PullFailure('invalid', `failed to copy: ${url} is larger than its descriptor or the limit allows`, {
+        transient: true,
+      })
     case 'truncated':
       return new PullFailure('unavailable', `failed to copy: ${url}: unexpected EOF`, { resolved: true })
     case 'no-consent':
     case 'denied':
     case 'private-address':
       return unreachable('download not allowed')
+    case 'unsupported':
+      return unreachable('unsupported request or response')
     case 'unknown-host':
       return unreachable(`dial tcp: lookup ${host}: no such host`)
     case 'timeout':

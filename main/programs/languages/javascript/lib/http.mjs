@@ -49,8 +49,8 @@
   }
 
   /** Asks another server; the answer comes by `answered`. */
-  const send = (url, { method = 'GET', headers = {}, body } = {}) => new Promise((resolve, reject) => {
-    host('fetch', String(url), method, Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), String(value)])), body === undefined || body === null ? null : [...bytes(typeof body === 'object' && !(body instanceof Uint8Array) ? String(body) : body)], (answer) => {
+  const send = (url, { method = 'GET', headers = {}, body } = {}, decodes = false) => new Promise((resolve, reject) => {
+    host('fetch', String(url), method, Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), String(value)])), body === undefined || body === null ? null : [...bytes(typeof body === 'object' && !(body instanceof Uint8Array) ? String(body) : body)], decodes, (answer) => {
       if (answer.error === undefined) return resolve(answer)
       reject(Object.assign(new Error(answer.error), { code: answer.code, syscall: 'connect', address: answer.address, port: answer.port }))
     })
@@ -78,7 +78,7 @@
 
   class Headers extends Map { get(name) { return super.get(name.toLowerCase()) ?? null } has(name) { return super.has(name.toLowerCase()) } }
   globalThis.fetch = async (url, options) => {
-    const { status, headers, body } = await send(url, options).catch((cause) => { throw Object.assign(new TypeError('fetch failed'), { cause }) })
+    const { status, headers, body } = await send(url, options, true).catch((cause) => { throw Object.assign(new TypeError('fetch failed'), { cause }) })
     const text = async () => Buffer.from(body).toString()
     return { status, ok: status >= 200 && status < 300, statusText: reasons[status] ?? '', url: String(url), headers: new Headers(Object.entries(headers)), text, json: async () => JSON.parse(await text()), arrayBuffer: async () => Uint8Array.from(body).buffer }
   }

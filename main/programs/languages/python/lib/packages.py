@@ -266,7 +266,7 @@ def request(method, url, params=None, data=None, json=None, headers=None, timeou
         sent['Authorization'] = 'Basic ' + _host.base64(f'{auth[0]}:{auth[1]}'.encode())
     sent.update(headers or {})
     for _ in range(30):
-        found = _host.fetch(url, method.upper(), sent, data, timeout[0] if isinstance(timeout, tuple) else timeout)
+        found = _host.fetch(url, method.upper(), sent, data, timeout[0] if isinstance(timeout, tuple) else timeout, True)
         if isinstance(found, str):
             about = urlparse(url)
             place = f"HTTPConnectionPool(host='{about.hostname}', port={about.port or 80}): "
