@@ -56,6 +56,9 @@ mac:
   # Apple silicon needs at least an ad-hoc signature, whose libraries the hardened runtime would reject.
   identity: '-'
   hardenedRuntime: false
+  extendInfo:
+    # macOS 15 shows this when it asks for access to the local network.
+    NSLocalNetworkUsageDescription: Orrery connects to the clusters, mirrors and proxies that you name on your local network.
 win:
   target: nsis
 nsis:

@@ -11,6 +11,7 @@ import { appArguments } from './arguments.ts'
 import { LogFile } from './log-file.ts'
 import { applicationMenu } from './menus.ts'
 import { chooseFolder, menuActions } from './native-actions.ts'
+import { followSystemProxy, preventAppNap } from './system-integration.ts'
 import { createWindow } from './window.ts'
 
 /** The Electron shell: one window on one lab. Everything that both shells need is in main/lab. */
@@ -61,6 +62,7 @@ async function runDesktop(flags: ServeFlags): Promise<void> {
   const launchMarker = process.env.ORRERY_LAUNCH_MARKER
   delete process.env.ORRERY_LAUNCH_MARKER
   useLoginShell((message) => log.write(message))
+  followSystemProxy()
 
   const open = openLab(labOptionsOf(flags, 'desktop', launchedAt), {
     openExternal: (url) => shell.openExternal(url),
@@ -73,6 +75,7 @@ async function runDesktop(flags: ServeFlags): Promise<void> {
   const started = lab.start().catch(() => undefined)
 
   await app.whenReady()
+  preventAppNap(process.platform)
   const icon = join(product, 'resources', 'icons', 'icon.png')
   app.setAboutPanelOptions({
     applicationName: 'Orrery',

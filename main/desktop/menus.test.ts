@@ -16,3 +16,15 @@ test('the context menu offers what applies to its target', () => {
   expect(menu({ selectionText: 'pod' })).toEqual([{ role: 'copy' }])
   expect(menu({ isEditable: true })).toContainEqual({ role: 'paste', enabled: true })
 })
+
+test.each(['linux', 'win32', 'darwin'] as const)(
+  'on %s Ctrl+= zooms in, and only macOS has Close Window',
+  (platform) => {
+    const actions = { openWorkspace() {}, showLog() {}, showHelp() {}, copyDiagnostics() {} }
+    const items = applicationMenu(platform, actions).flatMap(
+      (menu) => (menu.submenu ?? []) as MenuItemConstructorOptions[],
+    )
+    expect(items).toContainEqual({ role: 'zoomIn', accelerator: 'CmdOrCtrl+=', visible: false })
+    expect(items.some(({ role }) => role === 'close')).toBe(platform === 'darwin')
+  },
+)

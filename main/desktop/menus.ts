@@ -26,6 +26,8 @@ export function applicationMenu(platform: NodeJS.Platform, actions: MenuActions)
     submenu: [
       { role: 'resetZoom' },
       { role: 'zoomIn' },
+      // The role binds Ctrl+Plus, which needs Shift on most keyboards, and an item has only one accelerator.
+      { role: 'zoomIn', accelerator: 'CmdOrCtrl+=', visible: false },
       { role: 'zoomOut' },
       { role: 'togglefullscreen' },
       separator,
@@ -36,7 +38,7 @@ export function applicationMenu(platform: NodeJS.Platform, actions: MenuActions)
   if (platform === 'darwin') {
     return [
       { role: 'appMenu' },
-      { label: 'File', submenu: [workspace] },
+      { label: 'File', submenu: [workspace, separator, { role: 'close' }] },
       { role: 'editMenu' },
       view,
       { role: 'windowMenu' },

@@ -9,6 +9,8 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
@@ -38,7 +40,9 @@ describe('the Electron shell', () => {
   }
 
   beforeAll(async () => {
-    app = await launch('--lab', 'small', '--nodes', '2')
+    // The variables would take precedence over the system's proxy.
+    for (const name of ['HTTP_PROXY', 'http_proxy']) vi.stubEnv(name, '')
+    app = await launch('--lab', 'small', '--nodes', '2', '--mirror', 'files.test=http://mirror.invalid')
   })
   afterAll(async () => {
     await app?.stop()
@@ -114,6 +118,15 @@ describe('the Electron shell', () => {
     await terminal().click()
     await app.page.keyboard.type('echo $((6*7)) is the answer\n')
     await terminalShows('42 is the answer')
+  })
+
+  test("a download goes through the system's proxy", async ({ onTestFinished }) => {
+    const proxy = createServer((request, response) => response.end(`proxied ${request.url}\n`))
+    onTestFinished(() => proxy.close().closeAllConnections())
+    await once(proxy.listen(0, '127.0.0.1'), 'listening')
+    await raise('systemProxy', `PROXY 127.0.0.1:${(proxy.address() as AddressInfo).port}; DIRECT`)
+    await app.page.keyboard.type('curl -sS https://files.test/a\n')
+    await terminalShows('proxied http://mirror.invalid/a')
   })
 
   test('a reload restores the cluster and the terminal', async () => {

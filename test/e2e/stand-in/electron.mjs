@@ -9,7 +9,7 @@ import { allows, cancellable, destroy, markReady } from './guards.ts'
 import { clickMenuItem, shown } from './native-ui.ts'
 import { ipcCodec } from './page-runtime.ts'
 import { mainWorldScript, preloadScript } from './page-scripts.ts'
-import { grantedPermissions, isPermitted } from './session.ts'
+import { grantedPermissions, isPermitted, setSystemProxy } from './session.ts'
 import { takeSingleInstanceLock } from './single-instance.ts'
 
 const chromiumPath = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium'
@@ -218,7 +218,7 @@ export class BrowserWindow extends EventEmitter {
 }
 
 export const ipcMain = new EventEmitter()
-export { clipboard, dialog, Menu, screen, shell } from './native-ui.ts'
+export { clipboard, dialog, Menu, powerSaveBlocker, screen, shell } from './native-ui.ts'
 export { session } from './session.ts'
 
 // Tests raise the events that only Electron or the window manager could.
@@ -232,6 +232,7 @@ process.on('message', async ([action, value]) => {
     menu: () => clickMenuItem(value),
     contextMenu: () => webContents.emit('context-menu', cancellable(), value),
     shown: () => shown,
+    systemProxy: () => setSystemProxy(value),
     querySessionEnd: () => allows(window, 'query-session-end'),
     sessionEnd: () => {
       window.emit('session-end', cancellable())

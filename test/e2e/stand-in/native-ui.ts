@@ -70,3 +70,11 @@ export const screen = {
     return { workAreaSize: { width: 1920, height: 1080 } }
   },
 }
+
+export const powerSaveBlocker = {
+  start(type: string): number {
+    if (type !== 'prevent-app-suspension' && type !== 'prevent-display-sleep')
+      throw new TypeError(`Unknown type ${type}`)
+    return shown.push({ powerSaveBlocker: type })
+  },
+}

@@ -7,12 +7,20 @@ type RequestHandler = (contents: object, permission: string, answer: (granted: b
 let check: CheckHandler = () => true
 let request: RequestHandler = (_contents, _permission, answer) => answer(true)
 
+let proxies = 'DIRECT'
+
+/** Sets the system's proxies for every URL, as the result of a PAC script. */
+export function setSystemProxy(result: string): void {
+  proxies = result
+}
+
 export const session = {
   get defaultSession() {
     requireReady('Session')
     return {
       setPermissionCheckHandler: (handler: CheckHandler): void => void (check = handler),
       setPermissionRequestHandler: (handler: RequestHandler): void => void (request = handler),
+      resolveProxy: async (url: string): Promise<string> => (URL.canParse(url) ? proxies : ''),
     }
   },
 }
