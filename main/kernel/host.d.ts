@@ -24,6 +24,8 @@ declare class URLSearchParams implements Iterable<[string, string]> {
 }
 declare class URL {
   constructor(url: string, base?: string)
+  readonly href: string
+  readonly origin: string
   readonly protocol: string
   readonly host: string
   readonly hostname: string
