@@ -20,6 +20,8 @@ export interface Streams {
   onInterrupt(handler: () => void): () => void
 }
 
+export type Pace = (characters: number) => Promise<void> | undefined
+
 /** A command's environment: variables, folders and clock. */
 export interface Environment {
   readonly variables: Readonly<Record<string, string | undefined>>
@@ -30,6 +32,11 @@ export interface Environment {
   /** Milliseconds since the epoch. On the host this is wall-clock time, since commands run outside the simulation. */
   now(): number
   sleep(delayMs: number): Promise<void>
+  /**
+   * Present on a simulated node, where the command shares the cluster's thread and its input is limited. Await it
+   * after each step of a long job, with the number of characters that the step parsed.
+   */
+  readonly pace?: Pace
   /**
    * Calls `run` once after the delay. Returns a function that cancels the timer, so that it does not keep a finished
    * command alive.

@@ -27,7 +27,7 @@ export class Helm {
     this.machine = parts.machine
     this.connector = factory.connector
     this.#factory = factory
-    this.cluster = new Cluster(factory)
+    this.cluster = new Cluster(factory, parts.environment.pace)
     this.storage = new ReleaseStorage(this)
   }
 

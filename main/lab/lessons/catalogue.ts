@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { productFolder } from '../host/paths.ts'
 import type { Lesson } from './lesson.ts'
+import { hasFile } from './lesson-folder.ts'
 import { loadLesson } from './load.ts'
 
 export function builtInFolder(): string {
@@ -25,7 +26,7 @@ export function builtInLesson(id: string): Lesson {
 /** The folders with an `index.json`, up to three levels down, relative to `root`. */
 export function findLessons(root: string, start: string = '.', depth: number = 3): string[] {
   const folder = join(root, start)
-  if (existsSync(join(folder, 'index.json'))) return [start]
+  if (hasFile(folder, 'index.json')) return [start]
   if (depth === 0 || !existsSync(folder)) return []
   return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.') && entry.name !== 'node_modules')

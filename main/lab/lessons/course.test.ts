@@ -57,3 +57,13 @@ test('a course that was moved, emptied or broken stays listed, with the reason',
     expect.stringMatching(/^huge: .* has more than 1000 entries$/),
   ])
 })
+
+test.runIf(process.platform === 'linux')('a file whose name has the wrong letter case is reported', () => {
+  const read = (files: Parameters<typeof scratchFolder>[0]) => readCourse(scratchFolder(files), emptyProgress())
+  expect(() => read({ 'Structure.json': { items: [] }, 'a/index.json': scenario('A') })).toThrow(
+    'rename Structure.json to structure.json',
+  )
+  expect(read({ 'a/Index.JSON': scenario('A') })!.sections[0]!.lessons).toMatchObject([
+    { error: expect.stringContaining('rename Index.JSON to index.json') as string },
+  ])
+})

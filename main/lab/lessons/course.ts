@@ -1,11 +1,11 @@
-import { existsSync, realpathSync, statSync } from 'node:fs'
+import { realpathSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import * as v from 'valibot'
 import type { LessonSummary } from '../../../preload/contract/lessons.ts'
 import type { PathSection, StudyPath } from '../../../preload/contract/study.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { findLessons } from './catalogue.ts'
-import { LessonFolder } from './lesson-folder.ts'
+import { hasFile, LessonFolder } from './lesson-folder.ts'
 import type { Progress } from './progress-file.ts'
 import { brokenSummary, summarize } from './summaries.ts'
 
@@ -21,8 +21,6 @@ const structure = v.object({
   ),
 })
 type Structure = v.InferOutput<typeof structure>
-
-const has = (folder: string, file: string): boolean => existsSync(join(folder, file))
 
 /**
  * A folder of lessons as a path, in the order of its `structure.json` or else by name. Each course inside it is a
@@ -81,8 +79,8 @@ function pathOf(id: string, title: string, description: string, sections: readon
 }
 
 function structureOf(path: string): Structure | undefined {
-  if (has(path, 'index.json') || !statSync(path, { throwIfNoEntry: false })?.isDirectory()) return undefined
-  if (has(path, 'structure.json')) return new LessonFolder(path, 'structure.json').json(structure)
+  if (hasFile(path, 'index.json') || !statSync(path, { throwIfNoEntry: false })?.isDirectory()) return undefined
+  if (hasFile(path, 'structure.json')) return new LessonFolder(path, 'structure.json').json(structure)
   const names = new Set(findLessons(path).map((lesson) => lesson.split('/')[1]!))
   return names.size > 0 ? { items: [...names].map((name) => ({ path: name })) } : undefined
 }

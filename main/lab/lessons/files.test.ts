@@ -20,6 +20,15 @@ function load(fields: object, files: Record<string, string> = {}, encode = (text
   return loadLesson(folder)
 }
 
+test('a file in Windows-1252 is refused by name and line, unless only comments of a script are affected', () => {
+  const latin = (text: string) => Buffer.from(text, 'latin1')
+  expect(() => load({}, {}, latin)).toThrow('index.json: line 2 is not valid UTF-8; save the file as UTF-8')
+  const fields = { title: 'a', details: { intro: { text: 'a.md', background: 'a.sh' } } }
+  expect(() => load(fields, { 'a.md': '\n# Café', 'a.sh': '' }, latin)).toThrow('"a.md": line 2 is not valid UTF-8')
+  expect(() => load(fields, { 'a.md': '', 'a.sh': 'echo é' }, latin)).toThrow('"a.sh": line 1 is not valid UTF-8')
+  expect(load(fields, { 'a.md': '', 'a.sh': '# Café\ntrue' }, latin).title).toBe('a')
+})
+
 test.each([
   [{ title: undefined }, {}, 'title: is required'],
   [{}, { 'index.json': '{' }, 'invalid JSON'],

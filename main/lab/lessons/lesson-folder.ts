@@ -1,11 +1,30 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
-import { isAbsolute, join, relative, sep } from 'node:path'
+import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path'
 import * as v from 'valibot'
-import { decodeText } from '../../kernel/text-file.ts'
+import { caseHint, otherCase } from '../../kernel/letter-case.ts'
+import { decodeTextStrictly } from '../../kernel/text-file.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 
 const mebibyte = 2 ** 20
 const assetsMax = 1_000
+
+function namesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder)
+  } catch {
+    return []
+  }
+}
+
+function missingHint(path: string): string {
+  const folder = dirname(path)
+  return existsSync(folder) || folder === path ? caseHint(basename(path), namesIn(folder)) : missingHint(folder)
+}
+
+/** Whether the folder has the file in any letter case. If the case is wrong, reading the file says so. */
+export function hasFile(folder: string, name: string): boolean {
+  return existsSync(join(folder, name)) || otherCase(name, namesIn(folder)) !== undefined
+}
 
 /** Reads a lesson's files, and none outside its folder. Errors name the index file and the field. */
 export class LessonFolder {
@@ -43,7 +62,13 @@ export class LessonFolder {
   }
 
   text(name: string, field: string): string {
-    return decodeText(this.bytes(name, field)).replace(/\r\n?/g, '\n')
+    const bytes = this.bytes(name, field)
+    try {
+      // In Markdown, `#` starts a heading.
+      return decodeTextStrictly(bytes, { lenientComments: /\.sh$/i.test(name) }).replace(/\r\n?/g, '\n')
+    } catch (error) {
+      throw this.error(field, `${name === this.#index ? '' : `"${name}": `}${(error as Error).message}`)
+    }
   }
 
   /** Reads and validates the index file. */
@@ -70,7 +95,8 @@ export class LessonFolder {
 
   /** The real path of a name. Throws if it is missing or outside the folder. */
   resolve(name: string): string {
-    if (!existsSync(join(this.#path, name))) throw new Error(`"${name}" does not exist`)
+    if (!existsSync(join(this.#path, name)))
+      throw new Error(`"${name}" does not exist${missingHint(join(this.#path, name))}`)
     const path = realpathSync(join(this.#path, name))
     const inside = relative(realpathSync(this.#path), path)
     if (inside.split(sep)[0] === '..' || isAbsolute(inside)) throw new Error(`"${name}" is outside the lesson's folder`)

@@ -33,3 +33,12 @@ test('a file that is no settings counts as empty, and is replaced', () => {
 test('settings too large to keep are refused', () => {
   expect(() => new SettingsFile(path).set({ layout: { x: 'y'.repeat(100_000) } })).toThrow('over the limit of 65536')
 })
+
+test('a file in Windows-1252 is used, and a change keeps a copy of it', () => {
+  new SettingsFile(path).set({})
+  const bytes = Buffer.from('{"theme": "dark", "own": "café"}', 'latin1')
+  writeFileSync(path, bytes)
+  const warnings: string[] = []
+  expect(new SettingsFile(path, (message) => warnings.push(message)).set({ speed: 2 }).theme).toBe('dark')
+  expect(readFileSync(/not UTF-8 \(moved to (.*)\)/.exec(warnings[0]!)![1]!)).toEqual(bytes)
+})

@@ -1,8 +1,8 @@
-import { existsSync, mkdirSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { renamePathSync } from '../../kernel/busy-files.node.ts'
 import type { Settings } from '../../../preload/contract/settings.ts'
-import { readTextFile } from '../host/read-text-file.ts'
+import { decodeText, decodeTextStrictly } from '../../kernel/text-file.ts'
 import { writePrivate } from './lab-file.ts'
 
 const bytesMax = 64 * 1024
@@ -35,10 +35,11 @@ export class SettingsFile {
     const text = `${JSON.stringify(merged, null, 2)}\n`
     if (text.length > bytesMax) throw new Error(`the settings take ${text.length} bytes, over the limit of ${bytesMax}`)
     mkdirSync(dirname(this.#path), { recursive: true })
-    if (existsSync(this.#path) && !read(this.#path)) {
+    // A file that is not UTF-8 is used, but cannot be written back without loss.
+    if (existsSync(this.#path) && !read(this.#path, decodeTextStrictly)) {
       const aside = `${this.#path}.damaged-${Date.now()}`
       renamePathSync(this.#path, aside)
-      this.#warn?.(`the settings file was damaged (moved to ${aside})`)
+      this.#warn?.(`the settings file was damaged or not UTF-8 (moved to ${aside})`)
     }
     writePrivate(this.#path, text)
     this.#settings = merged as Settings
@@ -52,9 +53,9 @@ export class SettingsFile {
   }
 }
 
-function read(path: string): Settings | undefined {
+function read(path: string, decode: (bytes: Uint8Array) => string = decodeText): Settings | undefined {
   try {
-    const value: unknown = JSON.parse(readTextFile(path))
+    const value: unknown = JSON.parse(decode(readFileSync(path)))
     return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Settings) : undefined
   } catch {
     return undefined

@@ -4,13 +4,13 @@ import { absolutePath } from '../../node/runtime/files/path.ts'
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
+import { readToEnd } from './streams.ts'
 
 type Files = Pick<KubectlConnector, 'readFile' | 'readFileNow' | 'kindOfPath' | 'listFiles' | 'plainFiles'> & {
   readonly config: ConfigFiles
 }
 
 const descriptorPath = /^\/dev\/(stdin|fd\/\d+)$/
-const pipeBytesMax = 64 * 1_048_576
 const manifestEndings = /\.(json|yaml|yml)$/
 
 /** Adapts a node's file system to the file interface of main/cli. */
@@ -53,7 +53,8 @@ export function localFiles(context: ProcessContext): Files {
     },
     kindOfPath,
     readFileNow,
-    readFile: async (path) => (descriptorPath.test(path) ? readPipe(context, path) : readFileNow(path)),
+    readFile: async (path) =>
+      descriptorPath.test(path) ? readToEnd(openPath(context, path, 'read'), path) : readFileNow(path),
     async listFiles(path, recursive) {
       const kind = kindOfPath(path)
       if (!kind) throw new Error(`the path "${path}" does not exist`)
@@ -64,23 +65,4 @@ export function localFiles(context: ProcessContext): Files {
       return kind && { folder: kind === 'folder', paths: kind === 'file' ? [path] : below(path, false) }
     },
   }
-}
-
-/** Reads `/dev/stdin` or a process substitution to its end. */
-async function readPipe(context: ProcessContext, path: string): Promise<Uint8Array> {
-  const file = openPath(context, path, 'read')
-  const chunks: Uint8Array[] = []
-  let size = 0
-  for (let chunk = await file.read(); chunk; chunk = await file.read()) {
-    chunks.push(chunk)
-    size += chunk.length
-    if (size > pipeBytesMax) throw new Error(`read ${path}: more than 64 MiB`)
-  }
-  const bytes = new Uint8Array(size)
-  let at = 0
-  for (const chunk of chunks) {
-    bytes.set(chunk, at)
-    at += chunk.length
-  }
-  return bytes
 }

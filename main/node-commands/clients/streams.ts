@@ -1,6 +1,12 @@
-import type { Environment, Streams } from '../../cli/streams.ts'
+import type { Environment, Pace, Streams } from '../../cli/streams.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
+import { joinBytes } from '../../kernel/bytes.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
+
+const pipeMiBMax = 64
+/** Estimates of host time. Ordinary input stays below `yieldAfterMs`, and is free. */
+const parseCost = { characterMs: 1 / 5_000, stepMs: 0.1, yieldAfterMs: 20 }
 
 /** Adapts a simulated process's standard streams for main/cli. `flushed` resolves when all output has been written. */
 export function contextStreams(context: ProcessContext): {
@@ -20,12 +26,7 @@ export function contextStreams(context: ProcessContext): {
     streams: {
       out: (text) => write(1, text),
       err: (text) => write(2, text),
-      async readInput() {
-        const parts: number[] = []
-        for (let bytes = await context.stdin.read(); bytes; bytes = await context.stdin.read())
-          for (const byte of bytes) parts.push(byte)
-        return Uint8Array.from(parts)
-      },
+      readInput: () => readToEnd(context.stdin, 'standard input'),
       onInput(data, end) {
         let over = false
         void (async () => {
@@ -71,9 +72,29 @@ export function environmentOf(context: ProcessContext): Environment {
     workingFolder: context.cwd,
     now: () => clock.now(),
     sleep: (delayMs) => clock.sleep(delayMs),
+    pace: paceOf(context),
     after(delayMs, run) {
       const timer = clock.after(delayMs, run)
       return () => timer.cancel()
     },
   }
+}
+
+function paceOf(context: ProcessContext): Pace {
+  let pendingMs = 0
+  return (characters) => {
+    const hostMs = pendingMs + parseCost.stepMs + characters * parseCost.characterMs
+    pendingMs = hostMs < parseCost.yieldAfterMs ? hostMs : 0
+    return pendingMs > 0 ? undefined : context.work(hostMs / 4, hostMs)
+  }
+}
+
+export async function readToEnd(pipe: Pick<OpenFile, 'read'>, name: string): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = []
+  for (let size = 0, chunk; (chunk = await pipe.read());) {
+    if ((size += chunk.length) > pipeMiBMax * 2 ** 20)
+      throw new Error(`read ${name}: more than ${pipeMiBMax} MiB, which is Orrery's limit`)
+    chunks.push(chunk.slice())
+  }
+  return joinBytes(chunks)
 }

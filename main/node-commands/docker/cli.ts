@@ -14,6 +14,7 @@ import { history, images, load, rmi, save, tag } from './commands/images.ts'
 import { login, logout, pull, push } from './commands/registry.ts'
 import { run } from './commands/run.ts'
 import type { Command, Engine } from './engine/invocation.ts'
+import { CliError } from '../../cli/common/cli-error.ts'
 
 const commands: ReadonlyMap<string, Command> = new Map(
   Object.entries({
@@ -42,7 +43,9 @@ const daemonCommands = ['stats', 'top', 'version', 'info', 'system']
 
 /** Prints an expected failure, and returns its exit code. */
 export async function reportFailure(context: ProcessContext, error: unknown, prefix = ''): Promise<number> {
-  const expected = [DockerError, CriError, FileError, LayerError, PullFailure].some((type) => error instanceof type)
+  const expected = [DockerError, CliError, CriError, FileError, LayerError, PullFailure].some(
+    (type) => error instanceof type,
+  )
   if (!expected) throw error
   const message =
     error instanceof FileError ? `${error.path}: ${error.message.toLowerCase()}` : (error as Error).message

@@ -41,8 +41,8 @@ test.each([
   [`yq 'pivot' web.yaml`, /operator 'pivot' is not supported/],
   [`yq -o xml web.yaml`, /format 'xml' is not supported/],
   [`yq --front-matter=process . web.yaml`, /flag --front-matter is not supported/],
-  [`printf 'a: \\xe9' > l.yaml; yq . l.yaml`, /'l.yaml': invalid UTF-8/],
-  [`yes 'a: 1' | head -c 3000000 | yq .`, /limited to 2 MiB/],
+  [`printf 'a: \\xe9' > l.yaml; yq . l.yaml`, /'l.yaml': line 1 is not valid UTF-8/],
+  [`yes 'a: 1' | head -c 3000000 | yq .`, /is 2.9 MiB, over Orrery's limit of 2 MiB/],
   [`yq -n '"ab" * 99999999'`, /limit/],
   [`echo '&a [*a]' | yq -oj .`, /cycle/],
 ])('%s is refused', async (script, message) => {

@@ -3,21 +3,23 @@
  * multiple documents, and go-yaml's error for duplicate keys. Formatting is in yaml-format.ts.
  */
 import { isAlias, isMap, isPair, isScalar, isSeq, parseDocument, visit } from 'yaml'
-import type { Document, Node, Scalar } from 'yaml'
+import type { Alias, Document, Node, Scalar } from 'yaml'
 import { setOwn } from '../json-value.ts'
 import type { JsonObject } from '../json-value.ts'
 import { DecodeError, depthMax, parseJson } from './json.ts'
 import { checkYamlDepth } from './yaml-depth.ts'
 import { resolvePlain } from './yaml-scalar.ts'
+import { checkYamlSize } from './yaml-size.ts'
 
 /**
  * Parses one YAML or JSON document. Empty input is null. 'last wins' is how kubectl treats duplicate keys. Throws
- * DecodeError.
+ * DecodeError. Only code outside the cluster's thread may turn `limited` off.
  */
-export function parseYaml(text: string, repeatedKeys: 'refused' | 'last wins' = 'refused'): unknown {
+export function parseYaml(text: string, repeatedKeys: 'refused' | 'last wins' = 'refused', limited = true): unknown {
   if (looksLikeJson(text)) return parseJson(text)
   // go-yaml treats a lone CR as a line break, and the `yaml` package does not.
   const lines = text.replace(/\r(?!\n)/g, '\n')
+  if (limited) checkYamlSize(lines)
   checkYamlDepth(lines)
   return toJson(parseDocument(lines, options), lines, repeatedKeys === 'refused')
 }
@@ -32,7 +34,7 @@ export function parseYamlDocuments(text: string): unknown[] {
 /** Splits at `---` lines, like upstream's YAML reader. */
 export function splitYamlDocuments(text: string): string[] {
   if (looksLikeJson(text)) return [text]
-  return text.split(/^---(?:[ \t].*)?\r?$/m).filter((part) => /\S/.test(part.replace(/^\s*#.*$/gm, '')))
+  return text.split(/^---(?:[ \t].*)?\r?$/m).filter((part) => /^[^\S\n\r\u2028\u2029]*[^\s#]/m.test(part))
 }
 
 /** Scalars are resolved by yaml-scalar.ts: the package's own YAML 1.1 differs from go-yaml's. */
@@ -72,15 +74,22 @@ function toJson(document: Document.Parsed, text: string, refuseRepeated = true):
     throw new DecodeError(`error converting YAML to JSON: yaml: ${where}${message}`)
   }
   const duplicates: string[] = []
+  // The package's `Alias.resolve` walks the whole document for each alias.
+  const anchors = new Map<string, Node>()
+  const targets = new Map<Alias, Node | undefined>()
+  const noteAnchor = (node: Node): void => void (node.anchor && anchors.set(node.anchor, node))
   visit(document, {
+    Alias: (_key, alias) => void targets.set(alias, anchors.get(alias.source)),
+    Value: (_key, node) => noteAnchor(node),
     Map(_key, map, path) {
+      noteAnchor(map)
       if (path.length > depthMax) throw new DecodeError('exceeded max depth')
       const seen = new Set<string>()
       for (const pair of map.items) {
         if (!isScalar(pair.key)) continue
         const key = keyText(pair.key)
         const start = pair.key.range?.[0] ?? 0
-        if (seen.has(key))
+        if (refuseRepeated && seen.has(key) && duplicates.length < duplicatesMax)
           duplicates.push(
             `  line ${text.slice(0, start).split('\n').length}: key ${JSON.stringify(key)} already set in map`,
           )
@@ -90,8 +99,7 @@ function toJson(document: Document.Parsed, text: string, refuseRepeated = true):
   })
   if (refuseRepeated && duplicates.length > 0)
     throw new DecodeError(`error converting YAML to JSON: yaml: unmarshal errors:\n${duplicates.join('\n')}`)
-  const budget = { aliased: aliasedNodesMax }
-  return valueOf(document.contents, document, budget, 0)
+  return valueOf(document.contents, targets, { aliased: aliasedNodesMax }, 0)
 }
 
 function goText(code: string, message: string, before: string): string {
@@ -122,27 +130,38 @@ interface Budget {
 }
 
 const aliasedNodesMax = 100_000
+/** An aliased string counts as one more node for each this many characters. */
+const charactersPerNode = 256
+const duplicatesMax = 100
+
+type AliasTargets = ReadonlyMap<Alias, Node | undefined>
 
 /**
  * Converts nodes to JSON. Keys become strings, timestamps and binaries stay strings, and aliases are expanded within
  * the budget.
  */
-function valueOf(node: unknown, document: Document.Parsed, budget: Budget, depth: number, isAliased = false): unknown {
-  if (isAliased && --budget.aliased < 0) throw new DecodeError('yaml: document contains excessive aliasing')
+function valueOf(node: unknown, targets: AliasTargets, budget: Budget, depth: number, isAliased = false): unknown {
+  if (isAliased && (budget.aliased -= weightOf(node)) < 0)
+    throw new DecodeError('yaml: document contains excessive aliasing')
   if (depth > depthMax) throw new DecodeError('exceeded max depth')
   if (node === null || node === undefined) return null
   if (isAlias(node)) {
-    const target = node.resolve(document)
+    const target = targets.get(node)
     if (!target) throw new DecodeError(`yaml: unknown anchor '${node.source}' referenced`)
-    return valueOf(target, document, budget, depth + 1, true)
+    return valueOf(target, targets, budget, depth + 1, true)
   }
-  if (isMap(node)) return mapOf(node.items, document, budget, depth, isAliased)
+  if (isMap(node)) return mapOf(node.items, targets, budget, depth, isAliased)
   if (isSeq(node))
-    return node.items.map((item) => valueOf(isPair(item) ? item.value : item, document, budget, depth + 1, isAliased))
+    return node.items.map((item) => valueOf(isPair(item) ? item.value : item, targets, budget, depth + 1, isAliased))
   if (!isScalar(node)) return null
   const value = scalarOf(node)
   if (typeof value === 'number' && !Number.isFinite(value)) throw new DecodeError(`json: unsupported value: ${value}`)
   return value
+}
+
+function weightOf(node: unknown): number {
+  if (isMap(node)) return node.items.reduce((sum, { key }) => sum + (isScalar(key) ? weightOf(key) - 1 : 0), 1)
+  return 1 + (isScalar(node) ? Math.floor((node.source?.length ?? 0) / charactersPerNode) : 0)
 }
 
 /** Resolves a scalar by its tag, or by its content if it is plain. */
@@ -164,7 +183,7 @@ function scalarOf(node: Scalar): string | number | boolean | null {
 
 function mapOf(
   items: readonly unknown[],
-  document: Document.Parsed,
+  targets: AliasTargets,
   budget: Budget,
   depth: number,
   isAliased: boolean,
@@ -175,7 +194,7 @@ function mapOf(
     if (!isPair(pair)) continue
     const key = pair.key as Node | null
     if (isScalar(key) && isMergeKey(key)) {
-      const value = valueOf(pair.value, document, budget, depth + 1, isAliased)
+      const value = valueOf(pair.value, targets, budget, depth + 1, isAliased)
       for (const source of Array.isArray(value) ? (value as unknown[]).toReversed() : [value]) {
         if (typeof source === 'object' && source !== null)
           for (const name of Object.keys(source)) setOwn(merged, name, (source as JsonObject)[name])
@@ -183,7 +202,7 @@ function mapOf(
       continue
     }
     const name = keyText(key)
-    setOwn(own, name, valueOf(pair.value, document, budget, depth + 1, isAliased))
+    setOwn(own, name, valueOf(pair.value, targets, budget, depth + 1, isAliased))
   }
   return Object.keys(merged).length > 0 ? { ...merged, ...own } : own
 }

@@ -1,4 +1,5 @@
 import { parse } from 'yaml'
+import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
 import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
@@ -48,7 +49,10 @@ export function loadConfigs(
     .filter((path) => files.exists(path))
     .map((path) => {
       try {
-        return { path, config: checked(parse(fileLines(files.read(path), path), { logLevel: 'error' }) ?? {}) }
+        const text = fileLines(files.read(path), path)
+        if (environment.pace) checkYamlSize(text)
+        // As upstream, a repeated key's last value wins. The parser's check also takes quadratic time.
+        return { path, config: checked(parse(text, { uniqueKeys: false, logLevel: 'error' }) ?? {}) }
       } catch (error) {
         if (error instanceof CliError) throw error
         throw new CliError(`error loading config file "${path}": ${(error as Error).message.split('\n')[0]}`)

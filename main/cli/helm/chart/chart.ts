@@ -1,3 +1,4 @@
+import { fileText } from '../../common/file-text.ts'
 import type { Values } from '../values.ts'
 
 export interface Dependency {
@@ -52,10 +53,10 @@ function allCharts(chart: Chart, path: string = chart.metadata.name): { chart: C
   return [{ chart, path }, ...chart.subcharts.flatMap((sub) => allCharts(sub, `${path}/charts/${sub.metadata.name}`))]
 }
 
-export function crdsOf(root: Chart): { path: string; bytes: Uint8Array }[] {
+export function crdsOf(root: Chart): { path: string; content: string }[] {
   return allCharts(root).flatMap(({ chart, path }) =>
     [...chart.files]
       .filter(([name]) => /^crds\/.*\.(ya?ml|json)$/i.test(name))
-      .map(([name, bytes]) => ({ path: `${path}/${name}`, bytes })),
+      .map(([name, bytes]) => ({ path: `${path}/${name}`, content: fileText(bytes, `${path}/${name}`) })),
   )
 }

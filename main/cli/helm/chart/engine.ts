@@ -3,6 +3,7 @@ import { isMap } from '../../../api/machinery/go-template/values.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { RandomSource } from '../../../api/machinery/x509/numbers.ts'
 import { decodeBytes } from '../../../kernel/byte-text.ts'
+import { fileText } from '../../common/file-text.ts'
 import { collectionFunctions } from '../functions/collections.ts'
 import { cryptoFunctions } from '../functions/crypto.ts'
 import { dateFunctions } from '../functions/dates.ts'
@@ -16,7 +17,9 @@ import type { Chart } from './chart.ts'
 
 /** Rendering cannot yield to the event loop, so its work is limited. A step takes about a microsecond. */
 const stepsMax = 4_000_000
+const stepsPerAction = 5
 const depthMax = 100
+const outputMiBMax = 64
 /** Helm functions that are not implemented. A chart still renders unless it calls one. */
 const notSimulated = 'abbrevboth decryptAES derivePassword durationRound encryptAES hello'.split(' ')
 
@@ -35,7 +38,7 @@ export interface RenderOptions {
 
 interface Source {
   readonly name: string
-  readonly bytes: Uint8Array
+  readonly text: string
   readonly scope: Values
   readonly basePath: string
 }
@@ -53,7 +56,15 @@ export function renderTemplates(chart: Chart, values: Values, options: RenderOpt
   const engine = new Engine(options)
   for (const source of sources) engine.parse(source)
   const shown = sources.filter(({ name }) => !baseName(name).startsWith('_'))
-  return new Map(shown.map((source) => [source.name, engine.render(source)]))
+  const outputs = new Map<string, string>()
+  let length = 0
+  for (const source of shown) {
+    const output = engine.render(source)
+    if ((length += output.length) > outputMiBMax * 2 ** 20)
+      throw new Error(`the chart renders more than ${outputMiBMax} MiB, which is Orrery's limit`)
+    outputs.set(source.name, output)
+  }
+  return outputs
 }
 
 function collect(chart: Chart, path: string, values: Values, shared: Values, sources: Source[]): Values {
@@ -69,9 +80,13 @@ function collect(chart: Chart, path: string, values: Values, shared: Values, sou
     Subcharts: Object.fromEntries(subcharts) as Values,
   }
   for (const [name, bytes] of chart.templates) {
-    if (bytes[0] === 0xff || bytes[0] === 0xfe) throw new Error(`${path}/${name} is UTF-16; save it as UTF-8`)
+    // Bytes that are not UTF-8 are kept, and refused only if they reach a manifest.
+    const text =
+      bytes[0] === 0xff || bytes[0] === 0xfe || bytes.includes(0)
+        ? fileText(bytes, `${path}/${name}`)
+        : decodeBytes(bytes)
     if (chart.metadata.type !== 'library' || baseName(name).startsWith('_'))
-      sources.push({ name: `${path}/${name}`, bytes, scope, basePath: `${path}/templates` })
+      sources.push({ name: `${path}/${name}`, text, scope, basePath: `${path}/templates` })
   }
   return scope
 }
@@ -96,15 +111,16 @@ class Engine {
     const functions = Object.fromEntries(
       Object.entries(all).map(([name, each]) => [
         name,
-        { ...each, call: (...values: readonly unknown[]) => this.#metered(each.call(...values)) },
+        { ...each, call: (...values: readonly unknown[]) => this.#metered(name, values, each.call(...values)) },
       ]),
     )
     this.#templates = new GoTemplates({ functions, missingKey: 'zero', onStep: () => this.#spend(1) })
   }
 
-  parse({ name, bytes }: Source): void {
+  parse({ name, text }: Source): void {
+    for (let at = text.indexOf('{{'); at >= 0; at = text.indexOf('{{', at + 2)) this.#spend(stepsPerAction)
     try {
-      this.#templates.parse(name, decodeBytes(bytes))
+      this.#templates.parse(name, text)
     } catch (error) {
       const parts = (error as Error).message.split(': ')
       throw new Error(`parse error at (${parts.length > 1 ? parts[1] : name}): ${parts.at(-1)}`, { cause: error })
@@ -125,7 +141,8 @@ class Engine {
       throw new Error(`rendering takes more than ${stepsMax} steps, which is Orrery's limit`)
   }
 
-  #metered(result: unknown): unknown {
+  #metered(name: string, [first]: readonly unknown[], result: unknown): unknown {
+    if (typeof first === 'string' && name.startsWith('fromYaml')) this.#spend(first.length / 2)
     this.#spend(1 + (typeof result === 'string' ? result.length / 64 : Array.isArray(result) ? result.length / 8 : 0))
     return result
   }

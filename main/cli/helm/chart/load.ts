@@ -1,7 +1,9 @@
 import { splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
+import { checkLength, checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
 import { isMap } from '../../../api/machinery/go-template/values.ts'
-import { decodeBytes } from '../../../kernel/byte-text.ts'
-import { fileText } from '../../common/file-text.ts'
+import { caseHint, caseWarnings } from '../../../kernel/letter-case.ts'
+import { fileText, ignoreFileText } from '../../common/file-text.ts'
+import { pasteHint } from '../../../api/machinery/codec/paste-hint.ts'
 import { globMatcher } from '../glob.ts'
 import type { Helm } from '../helm.ts'
 import { parseVersion } from '../semver.ts'
@@ -11,22 +13,33 @@ import type { Chart, ChartFiles, Dependency, Metadata } from './chart.ts'
 
 const nestingMax = 20
 const filesMax = 20_000
+const optionalNames = ['values.yaml', 'values.schema.json', 'templates', 'charts', 'crds', '.helmignore']
 const notFiles = /^(Chart\.yaml|Chart\.lock|values\.yaml|values\.schema\.json|templates\/.*|charts\/.*(?<!\.prov))$/
 
 export function readValuesFile(bytes: Uint8Array, name: string): Values {
-  return splitYamlDocuments(fileText(bytes, name)).map(parseValues).reduce(overlay, {})
+  checkLength('the file', bytes.length)
+  const text = fileText(bytes, name)
+  const documents = splitYamlDocuments(text)
+  // The documents are parsed in one step, so they share the limit of one.
+  if (documents.length > 1) checkYamlSize(text, 'the file')
+  try {
+    return documents.map(parseValues).reduce(overlay, {})
+  } catch (error) {
+    throw new Error((error as Error).message + pasteHint(text), { cause: error })
+  }
 }
 
 /** Loads a chart from a directory or archive. */
-export function loadChart(helm: Helm, path: string): Chart {
+export async function loadChart(helm: Helm, path: string): Promise<Chart> {
   const unpack = archiveReader(helm.machine)
   const isFolder = helm.connector.kindOfPath(path) === 'folder'
-  return chartFromFiles(isFolder ? readDirectory(helm, path) : unpack(helm.connector.readFileNow(path)), unpack)
+  const files = isFolder ? await readDirectory(helm, path) : unpack(helm.connector.readFileNow(path))
+  return chartFromFiles(helm, files, unpack)
 }
 
-export function chartFromArchive(helm: Helm, archive: Uint8Array): Chart {
+export async function chartFromArchive(helm: Helm, archive: Uint8Array): Promise<Chart> {
   const unpack = archiveReader(helm.machine)
-  return chartFromFiles(unpack(archive), unpack)
+  return chartFromFiles(helm, unpack(archive), unpack)
 }
 
 function ignoreRules(text: string): (path: string, isFolder: boolean) => boolean {
@@ -43,20 +56,26 @@ function ignoreRules(text: string): (path: string, isFolder: boolean) => boolean
   return (path, isFolder) => rules.some((rule) => rule(path, isFolder))
 }
 
-function readDirectory({ connector, machine }: Helm, root: string): ChartFiles {
+async function readDirectory({ connector, machine, environment, streams }: Helm, root: string): Promise<ChartFiles> {
   const read = (path: string): Uint8Array => connector.readFileNow(`${root}/${path}`)
-  if (!connector.kindOfPath(`${root}/Chart.yaml`)) throw new Error('Chart.yaml file is missing')
-  const isIgnored = ignoreRules(connector.kindOfPath(`${root}/.helmignore`) ? decodeBytes(read('.helmignore')) : '')
+  const top = machine.list(root)
+  if (!top.includes('Chart.yaml')) throw missingChartFile(top)
+  for (const warning of caseWarnings(optionalNames, top)) streams.err(`WARNING: ${root}: ${warning}\n`)
+  const ignoreText = connector.kindOfPath(`${root}/.helmignore`)
+    ? ignoreFileText(read('.helmignore'), `${root}/.helmignore`)
+    : ''
+  const isIgnored = ignoreRules(ignoreText)
   const files = new Map<string, Uint8Array>()
   let [size, entries] = [0, 0]
-  const walk = (prefix: string): void => {
+  const walk = async (prefix: string): Promise<void> => {
     for (const name of machine.list(`${root}/${prefix}`).sort()) {
       const path = prefix + name
+      await environment.pace?.(ignoreText.length)
       const isFolder = connector.kindOfPath(`${root}/${path}`) === 'folder'
-      if (++entries > filesMax || size > chartBytesMax)
-        throw new Error(`the chart has more than ${filesMax} files or ${chartBytesMax} bytes`)
+      if (++entries > filesMax) throw new Error(`the chart has more than ${filesMax} files, which is Orrery's limit`)
+      if (size > chartBytesMax) throw new Error(`the chart is larger than the maximum size ${chartBytesMax}`)
       if (isIgnored(path, isFolder)) continue
-      if (isFolder) walk(`${path}/`)
+      if (isFolder) await walk(`${path}/`)
       else {
         const bytes = read(path)
         if (bytes.length > fileBytesMax)
@@ -66,54 +85,64 @@ function readDirectory({ connector, machine }: Helm, root: string): ChartFiles {
       }
     }
   }
-  walk('')
+  await walk('')
   return files
 }
 
 const withoutBom = (bytes: Uint8Array): Uint8Array =>
   bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? bytes.subarray(3) : bytes
 
-function chartFromFiles(given: ChartFiles, unpack: (archive: Uint8Array) => ChartFiles, depth = 0): Chart {
+const missingChartFile = (names: readonly string[]): Error =>
+  new Error(`Chart.yaml file is missing${caseHint('Chart.yaml', names)}`)
+
+async function chartFromFiles(
+  helm: Helm,
+  given: ChartFiles,
+  unpack: (archive: Uint8Array) => ChartFiles,
+  depth = 0,
+): Promise<Chart> {
   if (depth > nestingMax) throw new Error(`subcharts are nested more than ${nestingMax} deep`)
   const raw: ChartFiles = new Map([...given].map(([path, bytes]) => [path, withoutBom(bytes)]))
-  const yaml = (name: string): Values => {
+  const yaml = async (name: string): Promise<Values> => {
+    const bytes = raw.get(name)
+    if (!bytes) return {}
+    let values: Values
     try {
-      return raw.has(name) ? readValuesFile(raw.get(name)!, name) : {}
+      values = readValuesFile(bytes, name)
     } catch (error) {
       throw new Error(`cannot load ${name}: ${(error as Error).message}`, { cause: error })
     }
+    await helm.environment.pace?.(bytes.length)
+    return values
   }
-  if (!raw.has('Chart.yaml')) throw new Error('Chart.yaml file is missing')
-  const metadata = metadataOf({ ...yaml('Chart.yaml'), ...yaml('requirements.yaml') })
+  if (!raw.has('Chart.yaml')) throw missingChartFile([...raw.keys()])
+  const metadata = metadataOf({ ...(await yaml('Chart.yaml')), ...(await yaml('requirements.yaml')) })
   const where = (test: (path: string) => boolean): ChartFiles => new Map([...raw].filter(([path]) => test(path)))
   const names = new Set([...raw.keys()].flatMap((path) => /^charts\/([^_.][^/]*)/.exec(path)?.[1] ?? []))
-  const subcharts = [...names]
-    .filter((name) => !name.endsWith('.prov'))
-    .sort()
-    .map((name) => {
-      const prefix = `charts/${name}/`
-      try {
-        const inside = [...where((path) => path.startsWith(prefix))].map(
-          ([path, bytes]) => [path.slice(prefix.length), bytes] as const,
-        )
-        const archive = raw.get(`charts/${name}`)
-        return archive && !name.endsWith('.tgz')
-          ? []
-          : [chartFromFiles(archive ? unpack(archive) : new Map(inside), unpack, depth + 1)]
-      } catch (error) {
-        throw new Error(`error unpacking subchart ${name} in ${metadata.name}: ${(error as Error).message}`, {
-          cause: error,
-        })
-      }
-    })
+  const subcharts: Chart[] = []
+  for (const name of [...names].sort()) {
+    const prefix = `charts/${name}/`
+    const archive = raw.get(`charts/${name}`)
+    if (name.endsWith('.prov') || (archive && !name.endsWith('.tgz'))) continue
+    try {
+      const inside = [...where((path) => path.startsWith(prefix))].map(
+        ([path, bytes]) => [path.slice(prefix.length), bytes] as const,
+      )
+      subcharts.push(await chartFromFiles(helm, archive ? unpack(archive) : new Map(inside), unpack, depth + 1))
+    } catch (error) {
+      throw new Error(`error unpacking subchart ${name} in ${metadata.name}: ${(error as Error).message}`, {
+        cause: error,
+      })
+    }
+  }
   return {
     metadata,
-    values: yaml('values.yaml'),
+    values: await yaml('values.yaml'),
     schema: raw.get('values.schema.json'),
     templates: where((path) => path.startsWith('templates/')),
     files: where((path) => !notFiles.test(path)),
     raw,
-    subcharts: subcharts.flat(),
+    subcharts,
   }
 }
 

@@ -1,7 +1,7 @@
 import { format, Validator, type Schema, type SchemaDraft } from '@cfworker/json-schema'
 import { isMap } from '../../../api/machinery/go-template/values.ts'
 import { LinearRegExp } from '../../../api/machinery/linear-regexp.ts'
-import { decodeBytes } from '../../../kernel/byte-text.ts'
+import { decodeTextStrictly } from '../../../kernel/text-file.ts'
 import { asJson, type Values } from '../values.ts'
 import type { Chart } from './chart.ts'
 
@@ -31,7 +31,7 @@ function problems({ metadata }: Chart, bytes: Uint8Array, values: unknown): stri
     return { ...rest, allOf: [...((rest['allOf'] as unknown[] | undefined) ?? []), { format: name }] }
   }
   try {
-    const schema = JSON.parse(decodeBytes(bytes), linear) as Schema
+    const schema = JSON.parse(decodeTextStrictly(bytes), linear) as Schema
     const draft = /draft-0([47])|draft-06|2019-09/.exec(schema.$schema ?? '')
     const version = (!draft ? '2020-12' : draft[0] === '2019-09' ? draft[0] : (draft[1] ?? '7')) as SchemaDraft
     const { errors } = new Validator(schema, version, false).validate(asJson(values))

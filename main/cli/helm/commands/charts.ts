@@ -1,4 +1,5 @@
 import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
+import { decodeText } from '../../../kernel/text-file.ts'
 import { writeArchive } from '../chart/archive.ts'
 import { crdsOf, type Chart } from '../chart/chart.ts'
 import { chartFromArchive, loadChart } from '../chart/load.ts'
@@ -51,7 +52,7 @@ export const packageCommand: HelmCommand = {
     const { flags, environment } = helm
     for (const folder of helm.args) {
       if (flags.bool('dependency-update')) await updateDependencies(helm, folder, false)
-      const chart = loadChart(helm, folder)
+      const chart = await loadChart(helm, folder)
       withEnabledSubcharts(chart, {})
       const { version, appVersion } = chart.metadata
       const metadata = {
@@ -75,7 +76,7 @@ async function pull(helm: Helm): Promise<void> {
   const { flags, machine } = helm
   for (const reference of helm.args) {
     const archive = await downloadChart(helm, reference, wantedVersion(helm), flags.text('repo'))
-    const { metadata, raw } = chartFromArchive(helm, archive)
+    const { metadata, raw } = await chartFromArchive(helm, archive)
     const destination = flags.text('destination')
     const into = flags.text('untardir')
     const folder = cleanPath(`${into.startsWith('/') ? '' : destination}/${into}/${metadata.name}`)
@@ -101,12 +102,14 @@ export const pullCommand: HelmCommand = {
 }
 
 const fileOf = ({ raw }: Chart, name: RegExp): string[] =>
-  [...raw].filter(([path]) => name.test(path)).map(([, bytes]) => `${decodeBytes(bytes)}\n`)
+  [...raw]
+    .filter(([path]) => name.test(path))
+    .map(([, bytes]) => `${bytes[0] === 0xff || bytes[0] === 0xfe ? decodeText(bytes) : decodeBytes(bytes)}\n`)
 const sections: Readonly<Record<string, (chart: Chart) => string[]>> = {
   chart: ({ metadata }) => [`${toYaml(metadata)}\n`],
   values: (chart) => fileOf(chart, /^values\.yaml$/),
   readme: (chart) => fileOf(chart, /^readme(\.md|\.txt)?$/i).slice(0, 1),
-  crds: (chart) => crdsOf(chart).map(({ bytes }) => `${decodeBytes(bytes).replace(/^---\n/, '')}\n`),
+  crds: (chart) => crdsOf(chart).map(({ content }) => `${content.replace(/^---\n/, '')}\n`),
 }
 
 export const showCommand: HelmCommand = {

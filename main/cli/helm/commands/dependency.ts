@@ -47,7 +47,7 @@ async function fetchDependency(
 ): Promise<Uint8Array> {
   if (repository.startsWith('file://')) {
     const path = repository.slice('file://'.length)
-    const chart = loadChart(helm, path.startsWith('/') ? path : `${folder}/${path}`)
+    const chart = await loadChart(helm, path.startsWith('/') ? path : `${folder}/${path}`)
     if (!satisfies(chart.metadata.version, version || '*'))
       throw new Error(`can't get a valid version for dependency ${name}`)
     return writeArchive(chart.metadata.name, chart.raw, helm.environment.now())
@@ -68,7 +68,7 @@ async function fetchDependency(
 export async function updateDependencies(helm: Helm, folder: string, fromLock: boolean): Promise<void> {
   const { machine, connector } = helm
   if (connector.kindOfPath(folder) !== 'folder') throw new Error('only unpacked charts can be updated')
-  const chart = loadChart(helm, folder)
+  const chart = await loadChart(helm, folder)
   const wanted = (chart.metadata.dependencies ?? []).map((each) => withUrl(helm, each))
   if (wanted.length === 0) return
   const lockName = chart.metadata.apiVersion === 'v1' ? 'requirements.lock' : 'Chart.lock'
@@ -86,7 +86,7 @@ export async function updateDependencies(helm: Helm, folder: string, fromLock: b
     let { version } = dependency
     if (repository) {
       const bytes = await fetchDependency(helm, folder, dependency)
-      const { metadata } = chartFromArchive(helm, bytes)
+      const { metadata } = await chartFromArchive(helm, bytes)
       version = metadata.version
       archives.set(`${metadata.name}-${version}.tgz`, bytes)
     } else if (!connector.kindOfPath(`${folder}/charts/${name}`))
@@ -103,9 +103,9 @@ export async function updateDependencies(helm: Helm, folder: string, fromLock: b
     machine.write(`${folder}/${lockName}`, toYaml({ dependencies: locked, digest, generated: helm.timestamp() }))
 }
 
-function list(helm: Helm): void {
+async function list(helm: Helm): Promise<void> {
   const [folder = '.'] = helm.args
-  const { metadata, subcharts, raw } = loadChart(helm, folder)
+  const { metadata, subcharts, raw } = await loadChart(helm, folder)
   if (!metadata.dependencies)
     return helm.print(`WARNING: no dependencies at ${folder.replace(/^\.$|\/$/, '')}${folder === '.' ? '' : '/'}charts`)
   const rows = metadata.dependencies.map(({ name, version = '', repository = '' }) => {

@@ -1,5 +1,4 @@
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
-import { decodeBytes } from '../../../kernel/byte-text.ts'
 import { ConnectionError } from '../../common/connection/connection-error.ts'
 import { offlineCapabilities } from '../chart/built-in-objects.ts'
 import { crdsOf, type Chart } from '../chart/chart.ts'
@@ -18,6 +17,7 @@ import { chartFlags, locateChart } from '../repository/locate.ts'
 import { toYaml, type Values } from '../values.ts'
 import { updateDependencies } from './dependency.ts'
 import { givenValues, valueFlags } from './value-flags.ts'
+import type { Resource } from '../release/cluster.ts'
 
 export const timeoutFlag: Flag = {
   name: 'timeout',
@@ -190,10 +190,9 @@ function printRelease(helm: Helm, release: Release): void {
 /** Creates the chart's CRDs. Existing CRDs are not updated. */
 async function installCrds(helm: Helm, chart: Chart): Promise<void> {
   const { cluster } = helm
-  const manifest = crdsOf(chart)
-    .map(({ bytes }) => decodeBytes(bytes))
-    .join('\n---\n')
-  const definitions = await cluster.resources(manifest, helm.namespace)
+  const definitions: Resource[] = []
+  for (const { path, content } of crdsOf(chart))
+    definitions.push(...(await cluster.resources(content, helm.namespace, false, path)))
   for (const each of definitions)
     if (!(await cluster.get(each))) await cluster.apply(each, undefined, { serverSide: true })
   await waitFor(helm, definitions, ready(false), 60_000)

@@ -52,7 +52,7 @@ async function findingsOf(helm: Helm, path: string, values: Values): Promise<str
   const findings: string[] = []
   let place = 'Chart.yaml'
   try {
-    const loaded = loadChart(helm, path)
+    const loaded = await loadChart(helm, path)
     findings.push(...chartFindings(loaded))
     place = 'templates/'
     const { dependencies } = loaded.metadata
@@ -69,8 +69,10 @@ async function findingsOf(helm: Helm, path: string, values: Values): Promise<str
     for (const { path: file, content } of [
       ...manifests,
       ...hooks.map((hook) => ({ path: hook.path, content: hook.manifest })),
-    ])
+    ]) {
+      await helm.environment.pace?.(content.length)
       findings.push(...objectFindings(file, parseManifest(file, content)))
+    }
   } catch (error) {
     findings.push(`[ERROR] ${place}: ${(error as Error).message}`)
   }

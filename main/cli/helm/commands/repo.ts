@@ -69,7 +69,7 @@ function remove(helm: Helm): void {
   }
 }
 
-function index(helm: Helm): void {
+async function index(helm: Helm): Promise<void> {
   const folder = helm.args[0]!
   const base = helm.flags.text('url').replace(/(?<=[^/])$/, '/')
   const entries = new Map<string, object[]>()
@@ -79,7 +79,7 @@ function index(helm: Helm): void {
     .sort()
     .reverse()) {
     const bytes = helm.connector.readFileNow(`${folder}/${file}`)
-    const { metadata } = chartFromArchive(helm, bytes)
+    const { metadata } = await chartFromArchive(helm, bytes)
     const entry = { ...metadata, created: helm.timestamp(), digest: sha256(bytes), urls: [base + file] }
     entries.set(metadata.name, [...(entries.get(metadata.name) ?? []), entry])
   }

@@ -1,5 +1,5 @@
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
-import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
+import { encodeBytes } from '../../../kernel/byte-text.ts'
 import { offlineCapabilities, type Capabilities } from '../chart/built-in-objects.ts'
 import { crdsOf } from '../chart/chart.ts'
 import { globMatcher } from '../glob.ts'
@@ -63,9 +63,7 @@ async function run(helm: Helm): Promise<void> {
       ? error
       : new Error(`${message}\n\nUse --debug flag to render out invalid YAML`)
   })
-  const crds = flags.bool('include-crds')
-    ? crdsOf(chart).map(({ path, bytes }) => ({ path, content: decodeBytes(bytes) }))
-    : []
+  const crds = flags.bool('include-crds') ? crdsOf(chart) : []
   const own = [...crds, ...rendered.manifests]
   if (online) await helm.cluster.resources(joined(rendered.manifests), helm.namespace)
   const hooks = rendered.hooks

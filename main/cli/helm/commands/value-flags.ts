@@ -42,6 +42,7 @@ export async function givenValues(helm: Helm): Promise<Values> {
       values,
       within(`failed to parse ${name}`, () => readValuesFile(bytes, name)),
     )
+    await helm.environment.pace?.(bytes.length)
   }
   const syntaxes: Record<string, SetSyntax> = {
     'set-json': { extent: 'json', convert: (text) => (text === '' ? null : JSON.parse(text)) },

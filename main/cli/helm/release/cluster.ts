@@ -8,6 +8,7 @@ import { createThreeWayStrategicMergePatch } from '../../../api/machinery/strate
 import { encodeBytes } from '../../../kernel/byte-text.ts'
 import type { Factory } from '../../common/connection/factory.ts'
 import { groupVersionOf, ResourceMapper, type ApiResource } from '../../common/connection/mapper.ts'
+import type { Pace } from '../../streams.ts'
 import type { Capabilities } from '../chart/built-in-objects.ts'
 import { valueAt, type Values } from '../values.ts'
 import { parseManifest, splitManifests } from './manifests.ts'
@@ -41,9 +42,11 @@ function collectionOf(type: ApiResource, namespace: string): string {
 /** Helm's client for the API server. */
 export class Cluster {
   readonly #factory: Factory
+  readonly #pace: Pace | undefined
   #mapper: ResourceMapper | undefined
 
-  constructor(factory: Factory) {
+  constructor(factory: Factory, pace: Pace | undefined) {
+    this.#pace = pace
     this.#factory = factory
   }
 
@@ -88,10 +91,18 @@ export class Cluster {
    * Parses a manifest into resources. With `skipUnknown`, objects of kinds that the cluster does not serve are skipped,
    * since they cannot exist.
    */
-  async resources(manifest: string, defaultNamespace: string, skipUnknown = false): Promise<Resource[]> {
-    const documents = splitManifests(manifest)
-      .map((text) => parseManifest('the manifest', text))
-      .filter(isMap)
+  async resources(
+    manifest: string,
+    defaultNamespace: string,
+    skipUnknown = false,
+    source = 'the manifest',
+  ): Promise<Resource[]> {
+    const documents: Values[] = []
+    for (const text of splitManifests(manifest)) {
+      const document = parseManifest(source, text)
+      if (isMap(document)) documents.push(document)
+      await this.#pace?.(text.length)
+    }
     const objects = documents.flatMap((each) =>
       /List$/.test(String(each['kind'])) && 'items' in each ? ((each['items'] ?? []) as Values[]) : [each],
     )

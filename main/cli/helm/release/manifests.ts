@@ -1,5 +1,6 @@
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { isMap } from '../../../api/machinery/go-template/values.ts'
+import { pasteHint } from '../../../api/machinery/codec/paste-hint.ts'
 import { valueAt } from '../values.ts'
 import type { Hook } from './release.ts'
 
@@ -33,13 +34,16 @@ function byKind<T extends { readonly kind: string }>(items: readonly T[]): T[] {
   return items.toSorted((a, b) => rank(a) - rank(b) || (a.kind < b.kind ? -1 : Number(a.kind > b.kind)))
 }
 
-/** Separates hooks from the release's own objects, each in install order. */
-export function sortManifests(outputs: ReadonlyMap<string, string>): { manifests: Manifest[]; hooks: Hook[] } {
+/** Separates hooks from the release's own objects, each in install order. `parse` parses one document. */
+export async function sortManifests(
+  outputs: ReadonlyMap<string, string>,
+  parse: (path: string, content: string) => Promise<unknown>,
+): Promise<{ manifests: Manifest[]; hooks: Hook[] }> {
   const manifests: Manifest[] = []
   const hooks: Hook[] = []
   for (const path of [...outputs.keys()].sort()) {
     for (const content of splitManifests(outputs.get(path)!)) {
-      const object = parseManifest(path, content)
+      const object = await parse(path, content)
       const kind = String(valueAt(object, 'kind') ?? '')
       const annotations = valueAt(object, 'metadata.annotations')
       const words = (name: string): string[] | undefined =>
@@ -75,7 +79,7 @@ export function parseManifest(path: string, content: string): unknown {
   } catch (error) {
     const { message } = error as Error
     const cause = message.startsWith('yaml:') ? `error converting YAML to JSON: ${message}` : message
-    throw new InvalidYaml(`YAML parse error on ${path}: ${cause}`)
+    throw new InvalidYaml(`YAML parse error on ${path}: ${cause}${pasteHint(content)}`)
   }
 }
 

@@ -6,7 +6,8 @@ import { checkSchemas } from '../chart/schema.ts'
 import type { Helm } from '../helm.ts'
 import { satisfies } from '../semver.ts'
 import type { Values } from '../values.ts'
-import { InvalidYaml, sortManifests, withSource, type Manifest } from './manifests.ts'
+import { checkEncoding } from './encoding.ts'
+import { InvalidYaml, parseManifest, sortManifests, withSource, type Manifest } from './manifests.ts'
 import type { Hook } from './release.ts'
 
 const lookupRoundsMax = 10
@@ -46,8 +47,14 @@ export async function render(helm: Helm, request: RenderRequest): Promise<Render
     if (request.subchartNotes || path === `${name}/templates/NOTES.txt`) notes.unshift(text)
     outputs.delete(path)
   }
+  const parse = async (path: string, content: string): Promise<unknown> => {
+    const object = parseManifest(path, content)
+    checkEncoding({ path, content, object }, chart, helm.flags.list('set-file'))
+    await helm.environment.pace?.(content.length)
+    return object
+  }
   try {
-    return { ...sortManifests(outputs), notes: notes.join('\n') }
+    return { ...(await sortManifests(outputs, parse)), notes: notes.join('\n') }
   } catch (error) {
     if (error instanceof InvalidYaml)
       error.output = [...outputs]

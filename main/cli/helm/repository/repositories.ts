@@ -1,4 +1,4 @@
-import { decodeBytes } from '../../../kernel/byte-text.ts'
+import { fileLines } from '../../common/file-text.ts'
 import { readValuesFile } from '../chart/load.ts'
 import type { Helm } from '../helm.ts'
 import { toYaml } from '../values.ts'
@@ -37,7 +37,7 @@ export async function fetchIndex(
   try {
     const bytes = await fetchFile(helm, `${url.replace(/\/+$/, '')}/index.yaml`)
     await helm.machine.pay(bytes.length / 100_000)
-    return { bytes, charts: readIndex(decodeBytes(bytes)) }
+    return { bytes, charts: readIndex(fileLines(bytes, 'index.yaml')) }
   } catch (error) {
     throw new Error(
       `looks like "${url}" is not a valid chart repository or cannot be reached: ${(error as Error).message}`,
@@ -54,5 +54,5 @@ export function cachedIndex(helm: Helm, name: string): Map<string, IndexEntry[]>
   const path = indexPath(helm, name)
   if (!helm.connector.kindOfPath(path))
     throw new Error(`no cached repo found. (try 'helm repo update'): open ${path}: no such file or directory`)
-  return readIndex(decodeBytes(helm.connector.readFileNow(path)))
+  return readIndex(fileLines(helm.connector.readFileNow(path), path))
 }

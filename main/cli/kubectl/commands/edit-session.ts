@@ -79,14 +79,11 @@ export async function editUntilSaved(
     }
     if (failed !== undefined && withoutComments(failed) === withoutComments(bare))
       throw keep(new CliError('Edit cancelled, no valid changes were saved.'))
-    let edited: FileObject[]
+    const edited: FileObject[] = []
     try {
-      edited = [
-        ...parseSource(
-          { name: 'edited-file', bytes: new TextEncoder().encode(bare) },
-          validationOf(context) !== 'Ignore',
-        ),
-      ]
+      const source = { name: 'edited-file', bytes: new TextEncoder().encode(bare) }
+      const validate = validationOf(context) !== 'Ignore'
+      for await (const found of parseSource(source, validate, undefined, context.environment.pace)) edited.push(found)
       if (edited.length === 0) throw new CliError('the file is empty')
     } catch (error) {
       if (!(error instanceof CliError)) throw error

@@ -55,9 +55,14 @@ export async function kustomizeText(
   if (!restrictors.includes(restrictor))
     throw new CliError(`illegal flag value --load-restrictor ${restrictor}; legal values: [${restrictors.join(' ')}]`)
   const paths = restrictor === restrictors[0] ? pathsOf(environment) : { ...pathsOf(environment), contains: () => true }
-  const build = (path: string): string =>
+  const build = (path: string): Promise<string> =>
     buildKustomization(
-      { paths, read: (file) => connector.readFileNow(file), kindOf: (file) => connector.kindOfPath(file) },
+      {
+        paths,
+        read: (file) => connector.readFileNow(file),
+        kindOf: (file) => connector.kindOfPath(file),
+        pace: environment.pace,
+      },
       path,
       folder,
       (line) => streams.err(line),
@@ -70,7 +75,7 @@ export async function kustomizeText(
     throw new CliError('this kubectl builds a remote kustomization only on a node; clone the repository first')
   const clone = await connector.machine.clone(remote.url, remote.ref)
   try {
-    return build(paths.resolve(clone.path, `./${remote.directory}`))
+    return await build(paths.resolve(clone.path, `./${remote.directory}`))
   } finally {
     clone.remove()
   }

@@ -1,6 +1,8 @@
 import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import { splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
+import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
+import type { Pace } from '../../streams.ts'
 import type { HostPaths } from '../../host-paths.ts'
 import { CliError } from '../../common/cli-error.ts'
 import { hashSuffix } from '../commands/create/hash-suffix.ts'
@@ -25,31 +27,36 @@ export interface BuildFiles {
   /** Throws if the file does not exist. */
   read(path: string): Uint8Array
   kindOf(path: string): 'file' | 'folder' | undefined
+  readonly pace?: Pace
 }
+
+/** On a node. Name references and patches are matched against every object, without yielding. */
+const objectsMax = 2_000
 
 /**
  * Builds a folder into one YAML stream, like `kustomize build` in kustomize 5. Replacements, plugins, functions, Helm
  * charts and remote resources are not supported.
  */
-export function buildKustomization(
+export async function buildKustomization(
   files: BuildFiles,
   folder: string,
   shown: string,
   warn: (line: string) => void,
-): string {
-  return formatResources(buildResources(files, folder, shown, warn))
+): Promise<string> {
+  const documents: string[] = []
+  for (const object of await buildResources(files, folder, shown, warn)) {
+    documents.push(printYaml(object))
+    await files.pace?.(documents.at(-1)!.length)
+  }
+  return documents.join('---\n')
 }
 
-function formatResources(objects: readonly JsonObject[]): string {
-  return objects.map(printYaml).join('---\n')
-}
-
-export function buildResources(
+export async function buildResources(
   files: BuildFiles,
   folder: string,
   shown: string,
   warn: (line: string) => void,
-): JsonObject[] {
+): Promise<JsonObject[]> {
   const kind = files.kindOf(folder)
   if (kind === undefined)
     throw new CliError(
@@ -58,7 +65,7 @@ export function buildResources(
   if (kind === 'file') throw new CliError(`must build at directory: '${shown}': file is not directory`)
   const resources: Resource[] = []
   const builder = new Builder(files, warn)
-  const order = builder.folder(folder, resources, [])
+  const order = await builder.folder(folder, resources, [])
   for (const resource of resources) if (resource.hashed) addHash(resource)
   fixReferences(resources)
   builder.vars.apply(resources)
@@ -93,7 +100,7 @@ class Builder {
    * Adds the output of a folder's kustomization to `resources`; a component also modifies the existing ones. Returns
    * the kustomization's sort order.
    */
-  folder(folder: string, resources: Resource[], within: readonly string[]): string {
+  async folder(folder: string, resources: Resource[], within: readonly string[]): Promise<string> {
     if (within.includes(folder))
       throw new CliError(
         `cycle detected: candidate root '${folder}' ${within.at(-1) === folder ? 'is the same as' : 'contains'} visited root '${folder}'`,
@@ -108,8 +115,9 @@ class Builder {
     const text = fileLines(this.#files.read(this.#files.paths.resolve(folder, name)), name)
     if (text.trim() === '') throw new CliError('kustomization.yaml is empty')
     const kustomization = parseKustomization(text, this.#warn)
+    await this.#files.pace?.(text.length)
     for (const path of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])])
-      this.#resource(folder, path, resources, [...within, folder])
+      await this.#resource(folder, path, resources, [...within, folder])
     const read = (path: string): Uint8Array => this.#read(folder, path)
     const shared = kustomization.generatorOptions ?? {}
     try {
@@ -123,19 +131,19 @@ class Builder {
         : error
     }
     for (const path of kustomization.components ?? [])
-      this.folder(this.#files.paths.resolve(folder, path), resources, [...within, folder])
-    this.#transform(folder, kustomization, resources)
+      await this.folder(this.#files.paths.resolve(folder, path), resources, [...within, folder])
+    await this.#transform(folder, kustomization, resources)
     this.vars.add(kustomization.vars ?? [], resources)
     return kustomization.sortOptions?.order ?? 'legacy'
   }
 
-  #resource(folder: string, path: string, resources: Resource[], within: readonly string[]): void {
+  async #resource(folder: string, path: string, resources: Resource[], within: readonly string[]): Promise<void> {
     const place = this.#files.paths.resolve(folder, path)
     const kind = this.#files.kindOf(place)
     if (kind === 'folder') {
       const inner: Resource[] = []
       try {
-        this.folder(place, inner, within)
+        await this.folder(place, inner, within)
       } catch (error) {
         throw error instanceof CliError
           ? new CliError(
@@ -143,7 +151,7 @@ class Builder {
             )
           : error
       }
-      for (const resource of inner) this.#add(resources, resource, path)
+      for (const resource of inner) await this.#add(resources, resource)
       return
     }
     if (kind === undefined && isRemote(path))
@@ -156,8 +164,12 @@ class Builder {
         `accumulating resources: accumulation err='accumulating resources from '${path}': ${missing}': must build at directory: not a valid directory: ${missing}`,
       )
     try {
-      for (const object of objectsIn(fileLines(this.#read(folder, path), path), place))
-        this.#add(resources, { object, before: [], hashed: false }, path)
+      const { pace } = this.#files
+      for (const document of splitYamlDocuments(fileLines(this.#read(folder, path), path))) {
+        for (const object of objectsIn(document, place, pace !== undefined))
+          await this.#add(resources, { object, before: [], hashed: false })
+        await pace?.(document.length)
+      }
     } catch (error) {
       if (!(error instanceof CliError || error instanceof FileError)) throw error
       throw new CliError(
@@ -166,9 +178,14 @@ class Builder {
     }
   }
 
-  #add(resources: Resource[], resource: Resource, _path: string): void {
+  async #add(resources: Resource[], resource: Resource): Promise<void> {
+    const { pace } = this.#files
+    if (pace && resources.length >= objectsMax)
+      throw new Error(`the kustomization has more than ${objectsMax} objects, which is Orrery's limit on a node`)
+    await pace?.(resources.length)
     const id = idText(resource.object)
-    if (resources.some((known) => idText(known.object) === id))
+    const { name } = metadataOf(resource.object)
+    if (resources.some(({ object }) => metadataOf(object).name === name && idText(object) === id))
       throw new CliError(`may not add resource with an already registered id: ${id}`)
     resources.push(resource)
   }
@@ -183,16 +200,16 @@ class Builder {
     return this.#files.read(place)
   }
 
-  #transform(folder: string, kustomization: Kustomization, resources: Resource[]): void {
+  async #transform(folder: string, kustomization: Kustomization, resources: Resource[]): Promise<void> {
     for (const entry of kustomization.patchesStrategicMerge ?? [])
-      applyPatch(
+      await this.#patch(
         resources,
         {},
         this.#files.kindOf(this.#files.paths.resolve(folder, entry)) !== 'file' && entry.includes(':')
           ? entry
           : this.#patchText(folder, { path: entry }),
       )
-    for (const patch of kustomization.patches ?? []) applyPatch(resources, patch, this.#patchText(folder, patch))
+    for (const patch of kustomization.patches ?? []) await this.#patch(resources, patch, this.#patchText(folder, patch))
     setNamespace(resources, kustomization.namespace ?? '')
     addAffixes(resources, kustomization.namePrefix ?? '', kustomization.nameSuffix ?? '')
     for (const { pairs = {}, includeSelectors = false, includeTemplates = false } of kustomization.labels ?? [])
@@ -200,9 +217,15 @@ class Builder {
     addLabels(resources, kustomization.commonLabels ?? {}, { selectors: true, templates: true })
     addAnnotations(resources, kustomization.commonAnnotations ?? {})
     for (const patch of kustomization.patchesJson6902 ?? [])
-      applyPatch(resources, patch, this.#patchText(folder, patch))
+      await this.#patch(resources, patch, this.#patchText(folder, patch))
     for (const { name = '', count } of kustomization.replicas ?? []) setReplicas(resources, name, count ?? 0)
     changeImages(resources, kustomization.images ?? [])
+  }
+
+  async #patch(resources: Resource[], patch: Parameters<typeof applyPatch>[1], text: string): Promise<void> {
+    if (this.#files.pace) checkYamlSize(text, 'the patch')
+    applyPatch(resources, patch, text)
+    await this.#files.pace?.(text.length + resources.length)
   }
 
   #patchText(folder: string, { path, patch }: { readonly path?: string; readonly patch?: string }): string {
@@ -241,24 +264,22 @@ function setReplicas(resources: readonly Resource[], name: string, count: number
   for (const resource of found) resource.object = changeAt(resource.object, 'spec/replicas', () => count, true)
 }
 
-/** Parses the objects in a resource file, flattening Lists. */
-function objectsIn(text: string, place: string): JsonObject[] {
-  return splitYamlDocuments(text).flatMap((document) => {
-    let value: unknown
-    try {
-      value = readYaml(document)
-    } catch (error) {
-      if (error instanceof DecodeError)
-        throw new CliError(
-          `MalformedYAMLError: ${error.message.replace('error converting YAML to JSON: ', '')} in File: ${place}`,
-        )
-      throw error
-    }
-    if (value === null || value === undefined) return []
-    if (!isObject(value)) throw new CliError(`invalid resource in file: ${place}`)
-    if (kindOf(value).endsWith('List') && Array.isArray(value.items)) return value.items as JsonObject[]
-    if (!value.kind)
-      throw new CliError(`missing metadata.name in object {{${String(value.apiVersion ?? '')} } {{ } map[] map[]}}`)
-    return [value]
-  })
+/** Parses the objects in one document of a resource file, flattening Lists. */
+function objectsIn(document: string, place: string, limited: boolean): JsonObject[] {
+  let value: unknown
+  try {
+    value = readYaml(document, limited)
+  } catch (error) {
+    if (error instanceof DecodeError)
+      throw new CliError(
+        `MalformedYAMLError: ${error.message.replace('error converting YAML to JSON: ', '')} in File: ${place}`,
+      )
+    throw error
+  }
+  if (value === null || value === undefined) return []
+  if (!isObject(value)) throw new CliError(`invalid resource in file: ${place}`)
+  if (kindOf(value).endsWith('List') && Array.isArray(value.items)) return value.items as JsonObject[]
+  if (!value.kind)
+    throw new CliError(`missing metadata.name in object {{${String(value.apiVersion ?? '')} } {{ } map[] map[]}}`)
+  return [value]
 }

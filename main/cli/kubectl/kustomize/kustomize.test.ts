@@ -14,8 +14,8 @@ function tree(files: Readonly<Record<string, string>>, paths = posixPaths): Buil
   }
 }
 
-function names(files: Readonly<Record<string, string>>, folder: string): string[] {
-  return buildResources(tree(files), folder, folder, () => {}).map(
+async function names(files: Readonly<Record<string, string>>, folder: string): Promise<string[]> {
+  return (await buildResources(tree(files), folder, folder, () => {})).map(
     (object) => `${String(object.kind)}/${(object.metadata as { name: string }).name}`,
   )
 }
@@ -26,8 +26,8 @@ const base = {
     'apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: "nginx:1", envFrom: [{configMapRef: {name: settings}}]}]}\n',
 }
 
-test('updates name references after prefixes and hash suffixes are added', () => {
-  const built = buildResources(
+test('updates name references after prefixes and hash suffixes are added', async () => {
+  const built = await buildResources(
     tree({ ...base, '/top/kustomization.yaml': 'resources: [../base]\nnamePrefix: x-\nnamespace: n\n' }),
     '/top',
     '/top',
@@ -45,18 +45,18 @@ test('updates name references after prefixes and hash suffixes are added', () =>
   expect(pod.spec.containers[0]!.envFrom[0]!.configMapRef.name).toBe(settings.metadata.name)
 })
 
-test('leaves a reference to an object outside the build unchanged', () => {
+test('leaves a reference to an object outside the build unchanged', async () => {
   const files = {
     '/k/kustomization.yaml': 'resources: [p.yaml]\nnamePrefix: x-\n',
     '/k/p.yaml': base['/base/pod.yaml'],
   }
-  expect(JSON.stringify(buildResources(tree(files), '/k', '/k', () => {}))).toContain(
+  expect(JSON.stringify(await buildResources(tree(files), '/k', '/k', () => {}))).toContain(
     '"configMapRef":{"name":"settings"}',
   )
 })
 
-test('on Windows, accepts either slash in a base path, and rejects files outside the folder', () => {
-  const build = (resource: string): unknown[] => {
+test('on Windows, accepts either slash in a base path, and rejects files outside the folder', async () => {
+  const build = (resource: string): Promise<unknown[]> => {
     const files = {
       'C:\\base\\kustomization.yaml': 'resources: [pod.yaml]',
       'C:\\base\\pod.yaml': base['/base/pod.yaml'],
@@ -64,24 +64,26 @@ test('on Windows, accepts either slash in a base path, and rejects files outside
     }
     return buildResources(tree(files, platformPaths(win32)), 'C:\\top', '.', () => {})
   }
-  for (const path of ['../base', '..\\base\\', 'C:/base']) expect(build(path)).toMatchObject([{ kind: 'Pod' }])
-  expect(() => build('..\\base\\pod.yaml')).toThrow("security; file 'C:\\base\\pod.yaml' is not in or below 'C:\\top'")
+  for (const path of ['../base', '..\\base\\', 'C:/base']) expect(await build(path)).toMatchObject([{ kind: 'Pod' }])
+  await expect(build('..\\base\\pod.yaml')).rejects.toThrow(
+    "security; file 'C:\\base\\pod.yaml' is not in or below 'C:\\top'",
+  )
 })
 
-test('rejects a cycle of kustomizations', () => {
-  expect(() =>
+test('rejects a cycle of kustomizations', async () => {
+  await expect(
     names({ '/a/kustomization.yaml': 'resources: [../b]', '/b/kustomization.yaml': 'resources: [../a]' }, '/a'),
-  ).toThrow(/cycle detected/)
+  ).rejects.toThrow(/cycle detected/)
 })
 
-test('sorts output in legacy order, with namespaces first and webhooks last', () => {
+test('sorts output in legacy order, with namespaces first and webhooks last', async () => {
   const files = {
     '/k/kustomization.yaml': 'resources: [a.yaml]',
     '/k/a.yaml': ['Deployment', 'Service', 'Namespace', 'Foo', 'ValidatingWebhookConfiguration']
       .map((kind) => `apiVersion: v1\nkind: ${kind}\nmetadata: {name: x}\n`)
       .join('---\n'),
   }
-  expect(names(files, '/k')).toEqual([
+  expect(await names(files, '/k')).toEqual([
     'Namespace/x',
     'Service/x',
     'Deployment/x',

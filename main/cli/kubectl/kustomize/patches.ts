@@ -55,7 +55,7 @@ export function applyPatch(resources: Resource[], patch: Patch, text: string): v
 function documentsOf(patch: Patch, text: string): unknown[] {
   try {
     const documents = splitYamlDocuments(text)
-      .map(readYaml)
+      .map((document) => readYaml(document))
       .filter((document) => document !== null && document !== undefined)
     if (documents.length > 0) return documents
   } catch (error) {

@@ -1,8 +1,9 @@
 import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
 import { parseYaml, splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
+import type { Pace } from '../../streams.ts'
 
 /** Yields the values in a stream of JSON objects or YAML documents. Throws DecodeError on reaching an invalid one. */
-export function* documentsOf(text: string): Generator<unknown> {
+export async function* documentsOf(text: string, pace?: Pace): AsyncGenerator<unknown> {
   let at = 0
   let count = 0
   let jsonError: unknown
@@ -22,6 +23,7 @@ export function* documentsOf(text: string): Generator<unknown> {
       jsonError = error
       break
     }
+    await pace?.(end - at)
     yield value
     count++
     at = end
@@ -29,11 +31,12 @@ export function* documentsOf(text: string): Generator<unknown> {
   for (const document of splitYamlDocuments(text.slice(at))) {
     let value: unknown
     try {
-      value = parseYaml(document, 'last wins')
+      value = parseYaml(document, 'last wins', pace !== undefined)
     } catch (error) {
       throw jsonError ?? error
     }
     jsonError = undefined
+    await pace?.(document.length)
     yield value
   }
 }

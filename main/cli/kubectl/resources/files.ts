@@ -7,6 +7,12 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import { CliError, throwCollected } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import { kustomizeText } from '../commands/kustomize.ts'
+import { checkLength } from '../../../api/machinery/codec/yaml-size.ts'
+import { pasteHint } from '../../../api/machinery/codec/paste-hint.ts'
+import type { Pace } from '../../streams.ts'
+
+/** On a node. */
+const fileBytesMax = 32 * 2 ** 20
 
 /** An object read from a file, with the file name to use in error messages. */
 export interface FileObject {
@@ -40,8 +46,10 @@ export async function fileSources(context: CommandContext): Promise<FileSource[]
       else {
         const paths = await expandPattern(context, given)
         for (const path of paths)
-          for (const file of await connector.listFiles(path, recursive))
+          for (const file of await connector.listFiles(path, recursive)) {
+            await context.environment.pace?.(0)
             sources.push({ name: file, bytes: await connector.readFile(file) })
+          }
         if (sources.length === 0 && errors.length === 0)
           throw new CliError(`error reading [${paths.join(' ')}]: recognized file extensions are [.json .yaml .yml]`)
       }
@@ -57,13 +65,17 @@ export async function fileSources(context: CommandContext): Promise<FileSource[]
  * Yields the objects of one file in order, flattening Lists. `skip` receives the error for a document that is not a
  * valid object.
  */
-export function* parseSource(
+export async function* parseSource(
   { name, bytes }: FileSource,
   validate: boolean,
   skip?: (error: CliError) => void,
-): Generator<FileObject> {
+  pace?: Pace,
+): AsyncGenerator<FileObject> {
+  let text = ''
   try {
-    for (const value of documentsOf(fileLines(bytes, name))) {
+    if (pace) checkLength('the file', bytes.length, fileBytesMax)
+    text = fileLines(bytes, name)
+    for await (const value of documentsOf(text, pace)) {
       if (value === null || value === undefined) continue
       try {
         yield* objectsOf(value, name, validate)
@@ -73,7 +85,9 @@ export function* parseSource(
       }
     }
   } catch (error) {
-    throw error instanceof DecodeError ? new CliError(`error parsing ${name}: ${error.message}`) : error
+    throw error instanceof DecodeError
+      ? new CliError(`error parsing ${name}: ${error.message}${pasteHint(text)}`)
+      : error
   }
 }
 

@@ -92,9 +92,11 @@ async function visitFiles(
   errors: unknown[],
 ): Promise<void> {
   const matches = await labelFilter(options.selector ?? '')
+  const { pace } = context.environment
   for (const source of await fileSources(context)) {
     try {
-      for (const found of parseSource(source, options.validate ?? false, (error) => errors.push(error))) {
+      for await (const found of parseSource(source, options.validate ?? false, (error) => errors.push(error), pace)) {
+        await pace?.(0)
         try {
           if (options.validate) await checkKind(context, found)
           const read = options.local ? localInfo(found) : await infoOf(context, found, options.allNamespaces)

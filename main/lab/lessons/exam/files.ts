@@ -1,8 +1,8 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import * as v from 'valibot'
 import { notesMax } from '../../../../preload/contract/exam.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
-import { readTextFile } from '../../host/read-text-file.ts'
+import { decodeTextStrictly } from '../../../kernel/text-file.ts'
 import { writePrivate } from '../../store/lab-file.ts'
 
 const version = 1
@@ -127,7 +127,7 @@ export function readExamFile<T extends v.GenericSchema>(path: string, schema: T)
   if (!existsSync(path)) throw new Error(`${path} is missing; put it back, or delete the exam's folder`)
   let json: { version?: unknown } | null = null
   try {
-    json = JSON.parse(readTextFile(path)) as { version?: unknown } | null
+    json = JSON.parse(decodeTextStrictly(readFileSync(path))) as { version?: unknown } | null
     v.parse(v.object({ version: v.literal(version) }), json)
     return v.parse(schema, json, { abortEarly: true })
   } catch (cause) {

@@ -44,6 +44,12 @@ test.each(['utf8', 'utf16le'] as const)('reads ~/.kube/config in %s with a BOM a
   expect(findContext('a').user.token).toBe('SECRET')
 })
 
+test('a kubeconfig in Windows-1252 is refused by name and line, unless only comments are affected', () => {
+  const latin = (text: string) => file('latin', Buffer.from(text, 'latin1'))
+  expect(findContext('a', latin(`# Zürich\n${sample}`)).user.token).toBe('SECRET')
+  expect(() => findContext('a', latin(`# a\nnote: Zürich\n${sample}`))).toThrow('latin: line 2 is not valid UTF-8')
+})
+
 test('a plain HTTP server gets no credentials', () => {
   expect(JSON.stringify(findContext('a', file('http', sample.replace('https', 'http'))).user)).not.toContain('SECRET')
 })

@@ -1,10 +1,11 @@
-import { existsSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import * as v from 'valibot'
 import { parse, YAMLParseError } from 'yaml'
 import type { ContextList, ContextSummary } from '../../../../preload/contract/remote.ts'
-import { readTextFile } from '../../host/read-text-file.ts'
+import { pasteHint } from '../../../api/machinery/codec/paste-hint.ts'
+import { decodeTextStrictly, EncodingError } from '../../../kernel/text-file.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 
 // client-node's loader is not used: it rejects the duplicate names and missing files that kubectl allows in KUBECONFIG,
@@ -147,20 +148,18 @@ function readFile(path: string): ConfigFile {
 }
 
 function readYaml(path: string): unknown {
+  let text = ''
   try {
     const stats = statSync(path)
     if (!stats.isFile()) throw new LabUsageError(`${path} is not a regular file`)
     if (stats.size > fileMiBMax * 2 ** 20) throw new LabUsageError(`${path} is larger than ${fileMiBMax} MiB`)
-    return parse(
-      readTextFile(path)
-        .replace(/\r\n?/g, '\n')
-        .replace(/\n---\s*$/, ''),
-      { merge: true, logLevel: 'error' },
-    )
+    text = decodeTextStrictly(readFileSync(path), { lenientComments: true })
+    return parse(text.replace(/\r\n?/g, '\n').replace(/\n---\s*$/, ''), { merge: true, logLevel: 'error' })
   } catch (error) {
     if (error instanceof LabUsageError) throw error
+    if (error instanceof EncodingError) throw new LabUsageError(`cannot read ${path}: ${error.message}`)
     if (error instanceof YAMLParseError)
-      throw new LabUsageError(`${path} has invalid YAML at line ${error.linePos?.[0].line}`)
+      throw new LabUsageError(`${path} has invalid YAML at line ${error.linePos?.[0].line}${pasteHint(text)}`)
     const { code = 'invalid YAML' } = error as NodeJS.ErrnoException
     throw new LabUsageError(code === 'ENOENT' ? `${path} does not exist` : `cannot read ${path}: ${code}`)
   }

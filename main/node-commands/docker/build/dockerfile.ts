@@ -59,12 +59,12 @@ const supportedFlags: ReadonlyMap<string, readonly string[]> = new Map([
 
 /** Throws DockerfileError. */
 export function parseDockerfile(source: string): Dockerfile {
-  if (source.includes('\0')) throw new DockerfileError(1, 'the Dockerfile is UTF-16 or binary; save it as UTF-8')
-  const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
+  const text = source.replace(/\r\n?/g, '\n')
   const parsed = DockerfileParser.parse(text)
   const all = parsed.getInstructions()
   if (all.length === 0) throw new DockerfileError(1, 'the Dockerfile cannot be empty')
-  if (all.length > instructionsMax) throw new DockerfileError(1, `more than ${instructionsMax} instructions`)
+  if (all.length > instructionsMax)
+    throw new DockerfileError(1, `${all.length} instructions, over Orrery's limit of ${instructionsMax}`)
   const lines = text.split('\n')
   const escape = parsed.getEscapeCharacter()
   const globals: Instruction[] = []

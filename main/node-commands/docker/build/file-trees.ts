@@ -1,40 +1,69 @@
-import { DockerError } from '../errors/docker-error.ts'
+import { ignoreFileText } from '../../../cli/common/file-text.ts'
 import { parseDockerignore } from './dockerignore.ts'
-import type { FileSystem } from '../../../node/runtime/files/file-system.ts'
 import { DirectoryInode, FileInode, LinkInode, type Inode } from '../../../node/runtime/files/inode.ts'
 import type { LayerEntry } from '../../../node/runtime/images/layers.ts'
+import { SharedDirectory } from '../../../node/runtime/files/shared-folder.ts'
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { sizeCounter } from '../images/limits.ts'
+
+/** Estimates of host time. A context that costs less than `yieldAfterMs` is read in one step. */
+const cost = { entryMs: 0.05, patternCharacterMs: 0.0002, yieldAfterMs: 10 }
 
 /**
  * Copies the build context, without the paths that its .dockerignore excludes. Symlinks in the copy cannot escape it.
+ * No file is read until the whole context is known to be within the limits.
  */
-export function readContext(files: FileSystem, directory: string, ignoreFiles: readonly string[]): DirectoryInode {
+export async function readContext(
+  context: ProcessContext,
+  directory: string,
+  ignoreFiles: readonly string[],
+): Promise<DirectoryInode> {
+  const { files } = context
   const ignoreFile = ignoreFiles.find((path) => files.exists(path))
-  const ignoreText = ignoreFile === undefined ? '' : new TextDecoder().decode(files.read(ignoreFile))
-  if (ignoreText.includes('\0')) throw new DockerError(`${ignoreFile} is UTF-16 or binary; save it as UTF-8`)
+  const ignoreText = ignoreFile === undefined ? '' : ignoreFileText(files.read(ignoreFile), ignoreFile)
   const rules = parseDockerignore(ignoreText)
   const count = sizeCounter('the build context', '; name a smaller directory, or add a .dockerignore')
-  const fill = (copy: DirectoryInode, prefix: string): DirectoryInode => {
-    for (const name of files.list(`${directory}/${prefix}`).sort()) {
-      const path = prefix + name
-      const ignored = rules.ignores(path)
-      if (ignored && !rules.hasExceptions) continue
-      const inode = files.get(`${directory}/${path}`, false)
+  let pendingMs = 0
+  const pace = async (hostMs: number): Promise<void> => {
+    if ((pendingMs += hostMs) < cost.yieldAfterMs) return
+    await context.work(pendingMs / 4, pendingMs)
+    pendingMs = 0
+  }
+  const unread: (() => void)[] = []
+  const fill = async (copy: DirectoryInode, source: Inode, prefix: string): Promise<DirectoryInode> => {
+    const entries: { name: string; ignored: boolean }[] = []
+    for (const name of files.list(`${directory}/${prefix}`)) {
+      await pace(ignoreText.length * cost.patternCharacterMs)
+      const ignored = rules.ignores(prefix + name)
+      if (!ignored) count(0)
+      if (!ignored || rules.hasExceptions) entries.push({ name, ignored })
+    }
+    for (const { name, ignored } of entries) {
+      await pace(cost.entryMs)
+      // In the workspace, a lookup by path asks the host about every parent again.
+      const inode =
+        (source instanceof SharedDirectory && source.get(name)) || files.get(`${directory}/${prefix}${name}`, false)
       const attributes = { mode: inode.mode, mtime: inode.mtime }
-      count(inode.kind === 'file' && !ignored && !inode.program ? inode.size : 0)
       if (inode.kind === 'directory') {
-        const below = fill(new DirectoryInode(undefined, attributes), `${path}/`)
-        if (!ignored || below.names().length > 0) copy.set(name, below)
+        const before = unread.length
+        const below = await fill(new DirectoryInode(undefined, attributes), inode, `${prefix}${name}/`)
+        if (!ignored || below.names().length > 0 || unread.length > before) copy.set(name, below)
       } else if (ignored) continue
       else if (inode.kind === 'link') copy.set(name, new LinkInode(inode.target, attributes))
       else if (inode.kind === 'file') {
         const { program, settings } = inode
-        copy.set(name, new FileInode(inode.bytes().slice(), { ...attributes, program, settings }))
+        count(program ? 0 : inode.size, 0)
+        unread.push(() => copy.set(name, new FileInode(inode.bytes().slice(), { ...attributes, program, settings })))
       }
     }
     return copy
   }
-  return fill(new DirectoryInode(), '')
+  const root = await fill(new DirectoryInode(), files.get(directory), '')
+  for (const read of unread) {
+    await pace(cost.entryMs)
+    read()
+  }
+  return root
 }
 
 /**

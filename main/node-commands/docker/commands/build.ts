@@ -6,6 +6,9 @@ import { readContext } from '../build/file-trees.ts'
 import { Progress } from '../build/progress.ts'
 import { newTag, onHost, readInput, requirePlatform, type Command, type Invocation } from '../engine/invocation.ts'
 import { pushImage } from '../engine/registry-client.ts'
+import { fileText } from '../../../cli/common/file-text.ts'
+import { caseHint, caseWarnings } from '../../../kernel/letter-case.ts'
+import { absolutePath, baseName } from '../../../node/runtime/files/path.ts'
 
 export const build: Command = {
   usage: 'PATH | -',
@@ -24,7 +27,8 @@ export const build: Command = {
     if (given !== '-' && context.files.find(directory)?.kind !== 'directory')
       throw new DockerError(`ERROR: unable to prepare context: path "${given}" not found`)
     const path = given === '-' ? '-' : dockerfilePath(invocation, given)
-    const source = new TextDecoder().decode(await readInput(context, path, dockerfileBytesMax))
+    const bytes = await readInput(context, path, dockerfileBytesMax)
+    const source = fileText(bytes, path === '-' ? 'the Dockerfile' : path, { lenientComments: true })
     const progress = new Progress(invocation)
     try {
       const dockerfile = parseDockerfile(source)
@@ -33,7 +37,10 @@ export const build: Command = {
         ...(engine.name === 'podman' ? [`${directory}/.containerignore`] : []),
         `${directory}/.dockerignore`,
       ]
-      const files = given === '-' ? new DirectoryInode() : readContext(context.files, directory, ignoreFiles)
+      if (given !== '-' && !ignoreFiles.some((each) => context.files.exists(each)))
+        for (const warning of caseWarnings(['.dockerignore'], context.files.list(directory)))
+          await context.stderr.write(`WARNING: ${warning}\n`)
+      const files = given === '-' ? new DirectoryInode() : await readContext(context, directory, ignoreFiles)
       const built = await new Builder(invocation, dockerfile, files, progress).build()
       const image = await onHost(invocation, engine.images.unpack(built))
       engine.images.add(image, names)
@@ -43,11 +50,7 @@ export const build: Command = {
       if (!(error instanceof DockerfileError)) throw error
       progress.failed(error.message)
       const place = `${path === '-' ? 'Dockerfile' : path.replace(/^\.\//, '')}:${error.line}`
-      const text =
-        source
-          .split(/\r\n?|\n/)
-          [error.line - 1]?.replaceAll('\0', '')
-          .slice(0, 200) ?? ''
+      const text = source.split(/\r\n?|\n/)[error.line - 1]?.slice(0, 200) ?? ''
       throw new DockerError(`${place}\n>>> ${text}\nERROR: failed to build: ${error.message}`)
     }
     if (flag('push')) for (const name of names) await pushImage(invocation, name, name)
@@ -60,5 +63,11 @@ function dockerfilePath({ engine, context, flag }: Invocation, directory: string
   const paths = file === undefined ? names.map((name) => `${directory.replace(/\/$/, '')}/${name}`) : [file]
   const path = paths.find((each) => each === '-' || context.files.exists(context.path(each)))
   if (path !== undefined) return path
-  throw new DockerError(`ERROR: failed to read dockerfile: open ${file ?? 'Dockerfile'}: no such file or directory`)
+  const wanted = context.path(file ?? `${directory}/Dockerfile`)
+  const folder = absolutePath(wanted, '..')
+  const hint =
+    context.files.find(folder)?.kind === 'directory' ? caseHint(baseName(wanted), context.files.list(folder)) : ''
+  throw new DockerError(
+    `ERROR: failed to read dockerfile: open ${file ?? 'Dockerfile'}: no such file or directory${hint}`,
+  )
 }

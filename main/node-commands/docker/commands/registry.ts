@@ -5,6 +5,7 @@ import { isLabRegistry } from '../../../node/runtime/images/remote/lab-registry.
 import { readInput, referenceOf, requirePlatform, type Command, type Invocation } from '../engine/invocation.ts'
 import { storeCredentials } from '../engine/credentials.ts'
 import { pullImage, pushImage, request, useAddon } from '../engine/registry-client.ts'
+import { fileText } from '../../../cli/common/file-text.ts'
 
 export const push: Command = {
   usage: 'NAME[:TAG]',
@@ -72,7 +73,7 @@ export const login: Command = {
       throw new DockerError('Must provide --username with --password-stdin')
     const username = flag('username') ?? (await prompt(invocation, 'Username', false))
     const password = flag('password-stdin')
-      ? new TextDecoder().decode(await readInput(context, '-', 65_536)).replace(/\r?\n$/, '')
+      ? fileText(await readInput(context, '-', 65_536), 'the password').replace(/\r?\n$/, '')
       : (flag('password') ?? (await prompt(invocation, 'Password', true)))
     await request(invocation, host, { method: 'GET', path: '/v2/', auth: { username, password } })
     const path = storeCredentials(invocation, host, { username, password })

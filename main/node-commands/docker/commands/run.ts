@@ -14,6 +14,7 @@ import {
 } from '../engine/invocation.ts'
 import { imageLabels } from './images.ts'
 import { pullImage } from '../engine/registry-client.ts'
+import { envFileLines } from '../../../cli/common/file-text.ts'
 
 const adjectives = 'amber brisk calm eager gentle keen lucid merry quiet vivid'.split(' ')
 const nouns = 'comet eclipse galaxy meteor nebula orbit pulsar quasar zenith'.split(' ')
@@ -88,9 +89,8 @@ function requestOf(invocation: Invocation, image: ImageManifest): ContainerReque
   if (!['bridge', 'default', 'host'].includes(network))
     throw new DockerError(`--network ${network} is not simulated; use bridge or host`, 125)
   const fromFiles = values('env-file')
-    .flatMap((path) => new TextDecoder().decode(context.files.read(context.path(path))).split(/\r?\n/))
-    .map((line) => line.trimStart())
-    .filter((line) => line !== '' && !line.startsWith('#'))
+    .flatMap((path) => envFileLines(context.files.read(context.path(path)), path))
+    .map(({ line }) => line)
   const entrypoint = flag('entrypoint')
   const [, amount, unit = 'b'] = /^(\d+(?:\.\d+)?)([bkmg])?b?$/i.exec(flag('memory') ?? '0') ?? []
   const memoryLimitBytes = Math.round(Number(amount) * 1024 ** 'bkmg'.indexOf(unit.toLowerCase()))

@@ -107,7 +107,7 @@ export async function readInput(
 ): Promise<Uint8Array> {
   const tooLarge = (): DockerError => {
     const limit = bytesMax < 1024 ** 2 ? `${bytesMax / 1024} KiB` : `${bytesMax / 1024 ** 2} MiB`
-    return new DockerError(`${path === '-' ? 'the input' : path} is larger than ${limit}`)
+    return new DockerError(`${path === '-' ? 'the input' : path} is larger than ${limit}, which is Orrery's limit`)
   }
   if (path !== '-') {
     const inode = context.files.get(context.path(path))

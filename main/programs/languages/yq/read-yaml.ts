@@ -1,6 +1,8 @@
 import { Composer, isAlias, isMap, isScalar, isSeq, LineCounter, Parser, type CST, type ParsedNode } from 'yaml'
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
+import { pasteHint } from '../../../api/machinery/codec/paste-hint.ts'
 import { checkYamlDepth } from '../../../api/machinery/codec/yaml-depth.ts'
+import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
 import { attachComments, type Comment, type Layout } from './comments.ts'
 import { plainTag, YamlNode, YqError, type Style } from './node.ts'
 
@@ -21,6 +23,7 @@ export function* readYaml(input: string, keepsHeader = true): Generator<YamlNode
   const control = /[^\t\n\x20-\x7e\x85\xa0-\ufffd\u{10000}-\u{10ffff}]/u
   if (control.test(input.replaceAll('\r', ''))) throw new YqError('yaml: control characters are not allowed')
   try {
+    checkYamlSize(input, 'the input')
     checkYamlDepth(source)
   } catch (error) {
     throw error instanceof DecodeError ? new YqError(`yaml: ${error.message}`) : error
@@ -37,7 +40,10 @@ export function* readYaml(input: string, keepsHeader = true): Generator<YamlNode
   let last: YamlNode | undefined
   for (const document of new Composer({ schema: 'failsafe', uniqueKeys: false }).compose(tokens())) {
     const [error] = document.errors
-    if (error) throw new YqError(`yaml: line ${counter.linePos(error.pos[0]).line + skipped}: ${error.message}`)
+    if (error)
+      throw new YqError(
+        `yaml: line ${counter.linePos(error.pos[0]).line + skipped}: ${error.message}${pasteHint(input)}`,
+      )
     const layout: Layout = { source, entries: [], lineEnds: [] }
     const root = convert(document.contents, { layout, anchors, counter })
     comments.sort((a, b) => a.offset - b.offset)

@@ -1,3 +1,6 @@
+import { DecodeError } from '../../../api/machinery/codec/json.ts'
+import { checkLength } from '../../../api/machinery/codec/yaml-size.ts'
+import { decodeTextStrictly, EncodingError } from '../../../kernel/text-file.ts'
 import { FileError } from '../../../node/file-error.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { openInput, readAll } from '../../lib/text-input.ts'
@@ -145,13 +148,12 @@ function save(context: ProcessContext, path: string, content: string): void {
 
 /** Decodes UTF-8 or UTF-16. Rejects other encodings, because an edit would corrupt their characters. */
 function decode(path: string, bytes: Uint8Array): string {
-  if (bytes.length > inputBytesMax)
-    throw new YqError(`bad file '${path}': input is limited to ${inputBytesMax / 1_048_576} MiB; use jq for more`)
-  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()] ?? 'utf-8'
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
-  } catch {
-    throw new YqError(`bad file '${path}': invalid ${encoding.toUpperCase()}; save the file as UTF-8`)
+    checkLength('the input', bytes.length, inputBytesMax)
+    return decodeTextStrictly(bytes)
+  } catch (error) {
+    if (!(error instanceof DecodeError || error instanceof EncodingError)) throw error
+    throw new YqError(`bad file '${path}': ${error.message}${error instanceof DecodeError ? '; use jq for more' : ''}`)
   }
 }
 

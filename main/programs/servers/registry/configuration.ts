@@ -1,5 +1,7 @@
 import { parse } from 'yaml'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { checkYamlDepth } from '../../../api/machinery/codec/yaml-depth.ts'
+import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
 
 export interface RegistryConfiguration {
   readonly address: string
@@ -18,7 +20,10 @@ const sections = /^REGISTRY_(?:AUTH|HEALTH|HTTP|LOG|MIDDLEWARE|NOTIFICATIONS|PRO
 
 /** Reads the configuration file and the `REGISTRY_` variables that override it. Throws if they are invalid. */
 export function readConfiguration(context: ProcessContext, path: string): RegistryConfiguration {
-  const settings = new Map(flatten(parse(context.files.readText(context.path(path))), []))
+  const text = context.files.readText(context.path(path))
+  checkYamlSize(text, path)
+  checkYamlDepth(text)
+  const settings = new Map(flatten(parse(text, { uniqueKeys: false }), []))
   for (const [name, value] of context.env)
     if (sections.test(name)) settings.set(name.slice('REGISTRY_'.length).toLowerCase().replaceAll('_', '.'), value)
   const keys = [...settings].filter(([, value]) => value !== '').map(([key]) => key)
