@@ -1,10 +1,10 @@
-import { mkdirSync, statfsSync } from 'node:fs'
+import { mkdirSync, statfsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ExactMoment, Moment } from '../../preload/contract/moment.ts'
 import type { HostReading } from '../kernel/host-readings.ts'
 import type { RecordedInput } from '../kernel/input-log.ts'
 import type { Kernel } from '../kernel/kernel.ts'
-import { encodeRecord, RecordWriter } from './record-file.node.ts'
+import { encodeRecord, RecordWriter, type RecordRange } from './record-file.node.ts'
 import { digestSample, timeText, type ReplayPlan, type ReplayRefusal } from './recording.ts'
 import type { DiskRecord } from './starting-disks.ts'
 import type { WorkspaceRecord } from './workspace-history.node.ts'
@@ -102,7 +102,12 @@ export class Recorder {
     const isCovered =
       covered &&
       (this.isRecording || ('events' in moment ? events <= covered.moment.events : moment.time < covered.moment.time))
-    if (isCovered) return { files: { ...covered.files, disks: this.#disks.written }, eventsMax: covered.moment.events }
+    if (isCovered) {
+      const files = { ...covered.files, disks: this.#disks.written }
+      if (Object.values(files).every(isIntact)) return { files, eventsMax: covered.moment.events }
+      const message = `the recording in ${this.#folder} was deleted or damaged; restart the lab to begin a new one`
+      return { refusal: 'recording-limit', message }
+    }
     const message = covered
       ? `the recording ended at ${timeText(covered.moment.time)}, because ${this.#problem}`
       : `this run has no recording, because ${this.#problem}`
@@ -170,4 +175,8 @@ export class Recorder {
     this.#problem ??= problem
     for (const file of this.#logs) file.close()
   }
+}
+
+function isIntact({ path, length }: RecordRange): boolean {
+  return (statSync(path, { throwIfNoEntry: false })?.size ?? 0) >= length
 }

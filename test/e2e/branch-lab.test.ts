@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { ConsoleBridge } from '../../main/console/console-services.ts'
@@ -108,6 +108,9 @@ test('a run that cannot be reproduced is refused with the reason and the nearest
   const onProgress = (): void => controller.abort()
   expect(await refusal(saved, { signal: controller.signal, onProgress })).toMatchObject({ reason: 'cancelled' })
   expect((await testBranch(lab, saved)).state.phase).toBe('ready')
+
+  rmSync(inputs)
+  expect(String(await refusal(saved))).toMatch(/the recording in .* was deleted or damaged; restart the lab/)
 
   await lab.stop()
   expect(await refusal(saved)).toMatchObject({ reason: 'not-running' })
