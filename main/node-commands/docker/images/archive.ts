@@ -97,7 +97,7 @@ export function readArchive(bytes: Uint8Array): NamedImage[] {
   })
 }
 
-export function readLayout(read: ReadFile): NamedImage[] {
+export function readLayout(read: ReadFile, countMax = imagesMax): NamedImage[] {
   const required = (path: unknown): Uint8Array => {
     const bytes = typeof path === 'string' ? read(path) : undefined
     if (!bytes) throw new DockerError(`not a complete image archive: ${String(path).slice(0, 200)} is missing`)
@@ -105,7 +105,7 @@ export function readLayout(read: ReadFile): NamedImage[] {
   }
   const index = read('index.json')
   const listed = index ? listOf(jsonFields(index).manifests) : Object.values(jsonFields(required('manifest.json')))
-  if (listed.length > imagesMax) throw new DockerError(`the archive has more than ${imagesMax} images`)
+  if (listed.length > countMax) throw new DockerError(`the archive has more than ${countMax} images`)
   const verified = new Map<string, Blob>()
   const blob = (descriptor: Descriptor): Blob => {
     const known = verified.get(descriptor.digest) ?? verifiedBlob(descriptor, required(blobPath(descriptor)))

@@ -13,6 +13,8 @@ interface StoredImage {
 
 /** The images on one node, and the layers that they share. */
 export class ImageStore {
+  /** Called after an image was added, named or removed. */
+  onChange: (() => void) | undefined
   #images = new Map<string, StoredImage>()
   #byName = new Map<string, string>()
   #layers = new Map<string, { readonly sizeBytes: number; users: number }>()
@@ -72,6 +74,7 @@ export class ImageStore {
       image.tags.add(name)
       this.#byName.set(name, manifest.id)
     }
+    this.onChange?.()
   }
 
   /** Finds an image by tag, digest, ID or ID prefix (`sha256:` is optional). */
@@ -113,6 +116,7 @@ export class ImageStore {
       const known = this.#layers.get(layer.digest)
       if (known && --known.users === 0) this.#layers.delete(layer.digest)
     }
+    this.onChange?.()
   }
 
   /** The total size of all layers. */
