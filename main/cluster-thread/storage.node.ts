@@ -5,6 +5,7 @@ import { temporarySuffix } from '../kernel/disk.node.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { saveFilesLabel } from '../replay/replay.ts'
 import type { DiskStore } from '../replay/starting-disks.ts'
+import { appliedFolder } from '../disk-storage/applied-position.node.ts'
 import { redoLogFolder } from '../disk-storage/redo-log.node.ts'
 import { isDiskName } from '../disk-storage/redo-records.node.ts'
 import type { StoredDisks } from '../disk-storage/stored-disks.node.ts'
@@ -41,16 +42,7 @@ export function storedDisks(disks: string, { backingOf }: StoredDisks): DiskStor
 
 /** A webhook call is output too: it reveals objects and their revisions, so it waits for durability. */
 export function gatedTransport(perform: OutboundTransport, stored: StoredDisks | undefined): OutboundTransport {
-  return stored ? (call) => new Promise<void>(stored.gate).then(() => perform(call)) : perform
-}
-
-/** A frame that has to wait is copied, since what it refers to may change meanwhile. */
-export function gatedFrames<T>(send: (frame: T) => void, stored: StoredDisks | undefined): (frame: T) => void {
-  return (frame) => {
-    if (!stored || stored.isDurable) return send(frame)
-    const copy = structuredClone(frame)
-    stored.gate(() => send(copy))
-  }
+  return stored ? (call) => new Promise<void>((resolve) => stored.gate(resolve)).then(() => perform(call)) : perform
 }
 
 export function readRevisionFloor(folder: string): number | undefined {
@@ -75,6 +67,8 @@ export function withStorageCalls<T extends { readonly calls: object }>(
   services: T,
 ): T {
   const copy = async ({ from, to }: { from: string; to: string }): Promise<null> => {
+    const blocked = stored?.gate.blocked?.()
+    if (blocked) throw new Error(`the lab is ${blocked}`)
     const { copied } = await withSavedFiles(cluster, () => {
       const copied = Promise.resolve(stored?.settle()).then(() => copyDisks(from, to))
       cluster.kernel.hold(copied)
@@ -95,9 +89,9 @@ export function withSavedFiles<T>(cluster: Cluster, use: () => T): Promise<T> {
 
 /** Synchronous, so the copy shows every disk at one instant of the simulation. */
 function copyDisks(from: string, to: string): null {
+  const logFolders = [redoLogFolder, appliedFolder].map((name) => join(from, name))
   for (const entry of readdirSync(from, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile() || entry.name.endsWith(temporarySuffix) || entry.parentPath === join(from, redoLogFolder))
-      continue
+    if (!entry.isFile() || entry.name.endsWith(temporarySuffix) || logFolders.includes(entry.parentPath)) continue
     const folder = join(to, entry.parentPath.slice(from.length))
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     copyFileSync(join(entry.parentPath, entry.name), join(folder, entry.name))

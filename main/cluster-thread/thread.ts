@@ -74,6 +74,8 @@ export type FromThread =
   | ({ readonly type: 'branch-refused' } & ReplayRefusal)
   | { readonly type: 'heartbeat' }
   | { readonly type: 'warning'; readonly message: string }
+  /** Output waits for the host's disk, or no longer does. */
+  | { readonly type: 'blocked'; readonly message: string | undefined }
   /** Every node is Ready. */
   | { readonly type: 'ready'; readonly startupMs: number }
   /** A fatal error. `usage` marks one that the user can fix, such as a port in use. */

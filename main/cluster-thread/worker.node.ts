@@ -1,12 +1,12 @@
 import { checkPrimeSync } from 'node:crypto'
 import { parentPort } from 'node:worker_threads'
-import type { LabFrame } from '../../preload/contract/frames.ts'
 import { serveWindow } from '../../preload/contract/serve.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import { useNativeCurves } from '../api/machinery/x509/ecdsa.ts'
 import { usePrimalityTest } from '../api/machinery/x509/rsa.ts'
 import { nativeCurves } from '../api/machinery/x509/native-curves.node.ts'
 import { nodeHost } from '../kernel/host.node.ts'
+import { openGate } from '../kernel/output-gate.ts'
 import { createPki } from '../control-plane/apiserver/pki/pki.node.ts'
 import { httpsTransport } from '../control-plane/apiserver/outbound/https.node.ts'
 import { requestSignatureProblem } from '../control-plane/apiserver/pki/request-signature.node.ts'
@@ -24,16 +24,15 @@ import type { FromThread, ThreadOptions, ToThread } from './thread.ts'
 import { renewKeyPairs, renewNodeCertificates } from '../cluster/startup/renew-certificates.ts'
 import type { RunStart } from '../replay/recording.ts'
 import { discardedDisks } from '../replay/starting-disks.ts'
-import { editedFiles } from '../node/runtime/persisted-files.ts'
 import { StoredDisks } from '../disk-storage/stored-disks.node.ts'
 import { BranchStart } from './branch.node.ts'
 import { threadDownloads } from './downloads.node.ts'
+import { GatedFrames } from './gated-frames.node.ts'
 import { limitHeapGrowth } from './heap-growth.node.ts'
 import { RunRecording } from './recording.node.ts'
 import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'
 import {
   damageFailure,
-  gatedFrames,
   gatedTransport,
   guardedTransport,
   readRevisionFloor,
@@ -77,7 +76,7 @@ async function run(): Promise<void> {
   const options = early.shift() as ThreadOptions
   let store = discardedDisks
   if (options.disks !== undefined) {
-    stored = new StoredDisks(options.disks, { warn })
+    stored = new StoredDisks(options.disks, { warn, onBlocked: (message) => post({ type: 'blocked', message }) })
     clock = new StoredClock(options.disks, (time) => stored?.saveClock(time), warn)
     store = storedDisks(options.disks, stored)
   }
@@ -107,10 +106,10 @@ async function run(): Promise<void> {
     download: downloads.download,
     performOutbound: guardedTransport(options, gatedTransport(outside.perform, stored)),
     outputGate: stored?.gate,
+    commandGate: stored?.commandGate,
     revisionFloor,
     ...recording.clusterOptions,
   })
-  if (stored) stored.unsaved = editedFiles(cluster.kernel)
   recording.follow(cluster)
   reportFaults(cluster, post)
   sendHeartbeats(cluster, post)
@@ -143,13 +142,13 @@ async function run(): Promise<void> {
     recording.withCalls(withStorageCalls(cluster, stored, threadServices(cluster))),
     publish,
   )
-  const window = serveWindow(
-    services as LabServices,
-    gatedFrames((frame: LabFrame) => post({ type: 'frame', frame }), stored),
-  )
+  const frames = new GatedFrames((frame) => post({ type: 'frame', frame }), stored)
+  const window = serveWindow(services as LabServices, frames.send)
   const receive = (message: ToThread): void => {
-    if (message.type === 'frame') window.receive(message.frame)
-    else if (message.type === 'download-granted') cluster.network.downloads.granted(message.origin)
+    if (message.type === 'frame') {
+      frames.note(message.frame)
+      window.receive(message.frame)
+    } else if (message.type === 'download-granted') cluster.network.downloads.granted(message.origin)
     else if (message.type !== 'stop') downloads.receive(message)
     else {
       etcdEndpoints?.close()
@@ -185,7 +184,10 @@ async function run(): Promise<void> {
   // Deferred, so that it follows the `ready` message of a branch that is ready.
   if (reached) setImmediate(() => post({ type: 'branched', moment: reached }))
   await cluster.ready
-  if (stored) await stored.settle().catch(() => {})
+  // A lab that cannot write to its folder cannot answer either.
+  await new Promise<void>((resolve) =>
+    (stored?.gate ?? openGate)(resolve, (cause) => post({ type: 'progress', progress: 'waiting for the disk', cause })),
+  )
   post({ type: 'ready', startupMs: Date.now() - options.launchedAt })
   clearTimeout(late)
   openEtcd().catch(fail)

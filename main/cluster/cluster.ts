@@ -14,7 +14,7 @@ import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
 import { CloudSite, type CloudFault } from './cloud/cloud-site.ts'
 import { ApiServers } from '../external-input/api-servers.ts'
 import { ClusterNode } from './nodes/cluster-node.ts'
-import { etcdDataFiles } from './nodes/etcd/data-files.ts'
+import { etcdDataFiles, reconcileDataFiles } from './nodes/etcd/data-files.ts'
 import { settingWarnings } from './nodes/components/setting-warnings.ts'
 import type { ClusterOptions } from './spec/cluster-options.ts'
 import { ExternalInputs, windowSource } from '../external-input/external-inputs.ts'
@@ -239,7 +239,10 @@ export class Cluster {
   #deleteMachine(name: string): void {
     this.machines.get(name)?.powerOff()
     const node = this.nodes.get(name)
-    if (node?.spec.role === 'worker') for (const path of node.machine.disk.list('')) node.machine.disk.remove(path)
+    if (node?.spec.role === 'worker') {
+      runtimeState(node.machine).kept.discard()
+      for (const path of node.machine.disk.list('')) node.machine.disk.remove(path)
+    }
     this.network.releaseMachine(name)
     this.machines.delete(name)
     this.nodes.delete(name)
@@ -403,6 +406,11 @@ export class Cluster {
   onTimeChange(listener: () => void): () => void {
     this.#timeListeners.add(listener)
     return () => this.#timeListeners.delete(listener)
+  }
+
+  /** Brings the disks in line with commands that moved or deleted a stopped etcd's data. Call inside an event. */
+  reconcileEtcdFiles(): void {
+    reconcileDataFiles(this.kernel)
   }
 
   /** Saves node files, volumes and the cloud's state now. Returns false if a write failed. */

@@ -1,5 +1,6 @@
 import type { TrafficScore } from '../../preload/contract/traffic.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { notifying, openGate } from '../kernel/output-gate.ts'
 import type { PublishPort } from '../node-commands/clients/listening.ts'
 import type { ScoreCommand } from '../live-traffic/inputs.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput, type ConsoleOpen } from './console-sessions.ts'
@@ -9,6 +10,8 @@ import { commandRunner, type CommandResult, type NodeCommand } from './run-comma
 export type LoginEvent =
   | { readonly type: 'output'; readonly bytes: Uint8Array }
   | { readonly type: 'unreachable'; readonly reason: string }
+  /** Output is held back, because the host's disk refuses writes. */
+  | { readonly type: 'blocked'; readonly message: string }
   | { readonly type: 'exit'; readonly exitCode: number; readonly lost: boolean }
 
 export type LoginInput = Exclude<ConsoleInput, ConsoleOpen>
@@ -30,6 +33,8 @@ interface Services {
 /** Adds the logins of terminal tabs to the services of the cluster thread. */
 export function withConsoleServices(cluster: Cluster, services: Services, publish: PublishPort): Services {
   const sessions = new ConsoleSessions(cluster)
+  const { commandGate = openGate } = cluster.options
+  const run = commandRunner(cluster, sessions)
   const enter = (input: LoginInput): void => cluster.inputs.enter(consoleLabel, input, () => sessions.apply(input))
   const login = (open: ConsoleOpen, emit: (event: LoginEvent) => void): (() => void) => {
     const reason = whyUnreachable(cluster, open.machine)
@@ -37,10 +42,12 @@ export function withConsoleServices(cluster: Cluster, services: Services, publis
       emit({ type: 'unreachable', reason })
       return () => {}
     }
+    const gate = notifying(commandGate, (message) => emit({ type: 'blocked', message }))
+    const send = (event: LoginEvent): void => gate(() => emit(event))
     cluster.inputs.enter(consoleLabel, open, () =>
       sessions.apply(open, {
-        onOutput: (_, bytes) => emit({ type: 'output', bytes }),
-        onExit: (exitCode, lost) => emit({ type: 'exit', exitCode, lost }),
+        onOutput: (_, bytes) => send({ type: 'output', bytes: new Uint8Array(bytes) }),
+        onExit: (exitCode, lost) => send({ type: 'exit', exitCode, lost }),
       }),
     )
     return () => enter({ type: 'close', id: open.id })
@@ -49,7 +56,8 @@ export function withConsoleServices(cluster: Cluster, services: Services, publis
     calls: {
       ...services.calls,
       'console.input': enter,
-      'console.run': commandRunner(cluster, sessions),
+      'console.run': (command: NodeCommand) =>
+        run(command).then((result) => new Promise((resolve) => commandGate(() => resolve(result)))),
       'console.publish': portPublisher(cluster, publish),
       'console.score': (command: ScoreCommand) => cluster.load.score(command),
     },

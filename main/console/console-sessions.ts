@@ -97,12 +97,14 @@ export class ConsoleSessions {
       onOutput: (stream, bytes) => {
         this.#cluster.kernel.digest.addBytes(bytes)
         this.#addCredit(open.id, -bytes.length)
+        this.#cluster.reconcileEtcdFiles()
         listener.onOutput(stream, bytes)
       },
       onExit: (exitCode, lost) => {
         ended = true
         this.#credit.delete(open.id)
         this.#running.delete(open.id)
+        this.#cluster.reconcileEtcdFiles()
         listener.onExit(exitCode, lost)
       },
     })

@@ -1,7 +1,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
-import { openGate } from '../kernel/output-gate.ts'
+import { notifying, openGate } from '../kernel/output-gate.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput, type ConsoleOpen } from './console-sessions.ts'
 
@@ -78,7 +78,10 @@ function serve(cluster: Cluster, sessions: ConsoleSessions, socket: Socket, id: 
     socket.write(`${JSON.stringify(value)}\n`)
     if (socket.writableLength > unreadBytesMax) socket.destroy()
   }
-  const gate = cluster.options.outputGate ?? openGate
+  let lineEnd = '\n'
+  const gate = notifying(cluster.options.commandGate ?? openGate, (message) =>
+    send({ stderr: Buffer.from(`orrery: ${message}${lineEnd}`).toString('base64') }),
+  )
   const listener = {
     onOutput: (stream: 'stdout' | 'stderr', bytes: Uint8Array): void =>
       gate(() => send({ [stream]: Buffer.from(bytes).toString('base64') })),
@@ -93,6 +96,7 @@ function serve(cluster: Cluster, sessions: ConsoleSessions, socket: Socket, id: 
   const take = (line: string): void => {
     const input = opened ? readInput(line, id) : readOpen(line, id)
     if (!input) return void socket.destroy()
+    if (input.type === 'open' && input.tty) lineEnd = '\r\n'
     opened = true
     enter(input, () => sessions.apply(input, listener))
   }

@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto'
 import { joinBytes } from '../kernel/bytes.ts'
 import { temporarySuffix, type FileBacking } from '../kernel/disk.node.ts'
-import type { DiskBacking } from '../kernel/disk.ts'
+import type { DeferredWrite, DiskBacking, WriteDeadline } from '../kernel/disk.ts'
 import type { FileChange } from './file-change.ts'
 
 export interface ChangeQueue {
   add(change: FileChange): void
+  defer(write: DeferredWrite, deadline: WriteDeadline): void
   /** Requests a flush of a file whose current contents the next record depends on. */
   flushFirst(disk: string, path: string): void
   /** Changes that have not reached the files, oldest first. */
@@ -80,6 +81,10 @@ export class LoggedDisk implements DiskBacking {
   sync(path: string): Promise<void> {
     this.#relyOn(path)
     return this.#queue.backpressure()
+  }
+
+  defer(write: DeferredWrite, deadline: WriteDeadline): void {
+    this.#queue.defer(write, deadline)
   }
 
   report(message: string): void {

@@ -1,9 +1,12 @@
+import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FileBacking } from '../kernel/disk.node.ts'
+import { AppliedPosition } from './applied-position.node.ts'
 import { DiskFiles, type StorageProblems } from './disk-files.node.ts'
 import { ChangeSet, type FileChange } from './file-change.ts'
-import { decodeRecords, encodeRecord, type RedoRecord } from './redo-records.node.ts'
+import { requireAllRecords } from './missing-records.node.ts'
+import { decodeRecords, encodeRecord, type LogPosition, type RedoRecord } from './redo-records.node.ts'
 
 /** Reserved names in the disks folder. No machine can have them. */
 export const redoLogFolder = 'lab_redo'
@@ -24,10 +27,13 @@ export class RedoLog {
   /** The latest lab time that has been stored. */
   clock: number
   readonly #log: FileBacking
+  readonly #applied: AppliedPosition
   readonly #problems: StorageProblems
   readonly #segmentBytes: number
   /** Full segments, oldest first. */
   readonly #full: string[] = []
+  /** The last durable record. */
+  #position: LogPosition = { log: randomBytes(8).toString('hex'), serial: 0 }
   #sequence = 1
   #length = 0
   #retiring: Promise<void> | undefined
@@ -43,6 +49,7 @@ export class RedoLog {
       report: () => {},
       quarantine: join(problems.damaged, redoLogFolder),
     })
+    this.#applied = new AppliedPosition(disks)
     const clockFile = join(disks, clockDisk, clockPath)
     const stored = existsSync(clockFile) ? Number(readFileSync(clockFile, 'utf8')) : 0
     this.clock = isLabTime(stored) ? stored : 0
@@ -54,10 +61,13 @@ export class RedoLog {
     const folders = this.files.flushFolders()
     if (folders) await folders
     const segment = segmentName(this.#sequence)
-    const record = encodeRecord({ clock: this.clock, changes }, this.#length)
+    const position = { ...this.#position, serial: this.#position.serial + 1 }
+    const record = encodeRecord({ clock: this.clock, position, changes }, this.#length)
     if ((this.#log.lengthOf(segment) ?? 0) > this.#length) this.#log.truncate(segment, this.#length)
     this.#log.append(segment, record)
     await this.#log.sync(segment)
+    this.#applied.write(position)
+    this.#position = position
     this.#length += record.length
     this.files.apply(changes)
     if (this.#length >= this.#segmentBytes) this.#endSegment()
@@ -71,6 +81,8 @@ export class RedoLog {
     this.#endSegment()
     await this.#retire()
     await Promise.all([this.files.close(), this.#log.close()])
+    this.#applied.close()
+    if (this.#full.length === 0 && !this.#flushFailed) this.#applied.remove()
   }
 
   #endSegment(): void {
@@ -106,17 +118,21 @@ export class RedoLog {
     let records: RedoRecord[]
     try {
       records = names.flatMap((name) => decodeRecords(segments.get(name)!))
-      if (this.clock > (records.at(-1)?.clock ?? Infinity)) throw new Error('an older release has run the lab since')
+      requireAllRecords(records, this.#applied.read(), this.files)
+      if (this.clock > (records.at(-1)?.clock ?? Infinity))
+        throw new Error('it has lost its end, or an older release has run the lab since')
     } catch (error) {
       for (const name of names) this.#log.quarantine(name, 'not replayed')
       const reason = (error as Error).message
       return this.#problems.warn(
-        `the lab's redo log was not replayed (${reason}), and was moved to ${this.#problems.damaged}`,
+        `the lab's redo log was not replayed (${reason}), and was moved to ${this.#problems.damaged}; ` +
+          "the lab's files are used as they are",
       )
     }
     // After a kill, the last record may not be durable yet. The files must not get ahead of it.
     this.#log.flushSync(names.at(-1)!)
     this.clock = records.at(-1)?.clock ?? this.clock
+    this.#position = records.at(-1)?.position ?? this.#position
     this.#full.push(...names)
     const changes = [...new ChangeSet().addAll(records.flatMap((record) => record.changes))]
     // A disk's folder is durable before the log names it, so a missing one was deleted on purpose.

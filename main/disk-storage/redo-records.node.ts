@@ -1,15 +1,22 @@
 import { crc32 } from 'node:zlib'
 import { lengthOf, type FileChange } from './file-change.ts'
 
+/** A record's place in a log. A log lasts from a start without one to the next orderly stop. */
+export interface LogPosition {
+  readonly log: string
+  readonly serial: number
+}
+
 /** Changes that become durable together or not at all. */
 export interface RedoRecord {
   /** The latest lab time that had been stored. */
   readonly clock: number
+  /** Absent in the records of release 0.3.0. */
+  readonly position?: LogPosition | undefined
   readonly changes: readonly FileChange[]
 }
 
-interface Header {
-  readonly clock: number
+interface Header extends Omit<RedoRecord, 'changes'> {
   readonly changes: readonly (Omit<FileChange, 'chunks'> & { readonly length: number })[]
 }
 
@@ -17,14 +24,14 @@ const magic = Buffer.from('REDO')
 /** A record's frame: magic, checksum, header length and content length. */
 const frameBytes = 16
 
-/** The checksum is seeded with the record's position, so that a file's contents cannot pass for a record. */
-export function encodeRecord({ clock, changes }: RedoRecord, position: number): Buffer {
+/** The checksum is seeded with the record's offset, so that a file's contents cannot pass for a record. */
+export function encodeRecord({ clock, position, changes }: RedoRecord, offset: number): Buffer {
   const described = changes.map(({ chunks, ...change }) => ({ ...change, length: lengthOf(chunks) }))
-  const header = Buffer.from(JSON.stringify({ clock, changes: described } satisfies Header))
+  const header = Buffer.from(JSON.stringify({ clock, position, changes: described } satisfies Header))
   const bytes = Buffer.concat([magic, Buffer.allocUnsafe(12), header, ...changes.flatMap(({ chunks }) => chunks)])
   bytes.writeUInt32BE(header.length, 8)
   bytes.writeUInt32BE(bytes.length - frameBytes - header.length, 12)
-  bytes.writeUInt32BE(crc32(bytes.subarray(8), position), 4)
+  bytes.writeUInt32BE(crc32(bytes.subarray(8), offset), 4)
   return bytes
 }
 
@@ -56,7 +63,9 @@ function decode(record: Buffer): RedoRecord {
     if (!isValid) throw new Error(`invalid change of ${JSON.stringify(`${change.disk}/${change.path}`)}`)
     return { ...change, chunks: [record.subarray(at, (at += length))] }
   })
-  return { clock: header.clock, changes }
+  const { clock, position } = header
+  const isPosition = typeof position?.log === 'string' && /^[\da-f]{16}$/.test(position.log) && isCount(position.serial)
+  return { clock, position: isPosition ? position : undefined, changes }
 }
 
 export const isDiskName = (name: unknown): boolean => typeof name === 'string' && /^\w[-.\w]*$/.test(name)

@@ -1,12 +1,18 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { DiskBacking } from '../kernel/disk.ts'
+import type { OutputGate } from '../kernel/output-gate.ts'
+import { DeferredWrites } from './deferred-writes.node.ts'
 import { ChangeSet, type FileChange } from './file-change.ts'
+import { blockedMessage, callGuarded, reportBlocked, type HeldOutput } from './held-output.ts'
 import { LoggedDisk, type ChangeQueue } from './logged-disk.node.ts'
 import { clockDisk, clockPath, RedoLog, redoLogFolder } from './redo-log.node.ts'
 
 export interface StoredDisksOptions {
   readonly warn: (message: string) => void
+  /** Called with a message when output starts to wait for a disk that refuses writes, and without one afterwards. */
+  readonly onBlocked?: (message: string | undefined) => void
+  readonly retryMs?: number
   readonly segmentBytes?: number
   /** How long changes that no client has seen may stay in memory, in wall ms. */
   readonly unseenMs?: number
@@ -15,7 +21,6 @@ export interface StoredDisksOptions {
 /** A commit starts at `commitBytes` of queued changes, and the simulation blocks at `queuedBytesMax`. */
 const commitBytes = 4 * 1024 * 1024
 const queuedBytesMax = 32 * 1024 * 1024
-const retryMs = 1_000
 const noWait = Promise.resolve()
 
 /**
@@ -23,28 +28,37 @@ const noWait = Promise.resolve()
  * therefore returns the lab to an instant no earlier than anything a client has seen.
  */
 export class StoredDisks {
-  /** Work that the next output has to wait for, such as saving a file that the user edited. Each runs once. */
-  unsaved = new Set<{ save(): unknown }>()
   readonly #log: RedoLog
+  readonly #deferred: DeferredWrites
+  readonly #onBlocked: StoredDisksOptions['onBlocked']
+  readonly #retryMs: number
   readonly #warn: (message: string) => void
   readonly #unseenMs: number
   readonly #disks = new Map<string, LoggedDisk>()
   #queued = new ChangeSet()
   #flushFirst: (readonly [disk: string, path: string])[] = []
   /** Outputs that wait for the next commit. */
-  #waiting: (() => void)[] = []
-  #inFlight: { readonly changes: ChangeSet; readonly waiting: (() => void)[]; done?: Promise<void> } | undefined
+  #waiting: HeldOutput[] = []
+  #inFlight: { readonly changes: ChangeSet; readonly waiting: HeldOutput[]; done?: Promise<void> } | undefined
   #timer: NodeJS.Timeout | undefined
   #due = false
-  #failure: Error | undefined
+  /** Why the last commit failed, as a message for the user. */
+  #blocked: string | undefined
+  #reportedBlock: string | undefined
   #onFailure: ((error: Error) => void)[] = []
   #closed = false
 
   /** Recovers from a crash, if there was one. */
-  constructor(folder: string, { warn, segmentBytes, unseenMs = 5_000 }: StoredDisksOptions) {
+  constructor(
+    folder: string,
+    { warn, onBlocked, retryMs = 1_000, segmentBytes, unseenMs = 5_000 }: StoredDisksOptions,
+  ) {
     const damaged = join(dirname(folder), 'damaged', new Date().toISOString().replaceAll(':', '-'))
     this.#log = new RedoLog(folder, { warn, damaged }, segmentBytes)
+    this.#deferred = new DeferredWrites(this.gate, retryMs, () => this.#reportBlock())
     this.#warn = warn
+    this.#onBlocked = onBlocked
+    this.#retryMs = retryMs
     this.#unseenMs = unseenMs
     for (const repair of this.#log.repairs.splice(0)) this.#add(repair)
   }
@@ -52,13 +66,13 @@ export class StoredDisks {
   readonly backingOf = (name: string): DiskBacking => this.#disk(name)
 
   /** Calls `send` when everything written so far is durable. Calls keep their order. */
-  readonly gate = (send: () => void): void => {
-    if (this.#needsCommit) {
-      this.#waiting.push(send)
-      this.#commitSoon()
-    } else if (this.#inFlight) this.#inFlight.waiting.push(send)
-    else send()
-  }
+  readonly gate: OutputGate = Object.assign(
+    (send: () => void, onBlocked?: HeldOutput['onBlocked']) => this.#hold({ send, onBlocked }),
+    { blocked: () => this.#blocked },
+  )
+
+  /** The gate for a command's output. It also waits for every deferred write, such as a node's changed files. */
+  readonly commandGate: OutputGate = (send, onBlocked) => this.#deferred.hold({ send, onBlocked })
 
   /** Whether `gate` would call its callback at once. */
   get isDurable(): boolean {
@@ -74,28 +88,53 @@ export class StoredDisks {
   /** Resolves when everything written so far is durable and in the disks' files. Rejects if the host's disk fails. */
   async settle(): Promise<void> {
     const { files } = this.#log
-    await new Promise<void>((resolve, reject) => {
-      this.#onFailure.push(reject)
-      this.gate(() => {
-        this.#onFailure = this.#onFailure.filter((each) => each !== reject)
-        resolve()
-      })
-    })
+    const unwritten = this.#deferred.writeAll()
+    await this.#committed()
+    if (unwritten) throw unwritten
     files.apply([])
     for (const { disk, path } of files.unapplied) throw new Error(`cannot write ${disk}/${path}`)
   }
 
   /** Commits what is queued, flushes the files and deletes the log. Failures are reported. */
   async close(): Promise<void> {
-    await this.settle().catch(() => {})
+    this.#deferred.close()
+    const unwritten = this.#deferred.writeAll()
+    await this.#committed().catch(() => {})
     this.#closed = true
     clearTimeout(this.#timer)
     await this.#inFlight?.done
-    if (!this.#failure) await this.#log.close()
+    if (!this.#blocked) await this.#log.close()
+    if (unwritten || this.#blocked)
+      this.#warn("the lab's folder could not be written, so changes that no command or request had confirmed are lost")
+  }
+
+  #committed(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#onFailure.push(reject)
+      this.gate(() => {
+        this.#onFailure = this.#onFailure.filter((each) => each !== reject)
+        resolve()
+      })
+    })
+  }
+
+  #hold(output: HeldOutput): void {
+    if (this.#needsCommit) {
+      this.#waiting.push(output)
+      this.#commitSoon()
+    } else if (this.#inFlight) this.#inFlight.waiting.push(output)
+    else return output.send()
+    if (this.#blocked) reportBlocked([output], this.#blocked)
+  }
+
+  #reportBlock(): void {
+    const message = this.#blocked ?? this.#deferred.blocked
+    if (message !== this.#reportedBlock) this.#onBlocked?.(message)
+    this.#reportedBlock = message
   }
 
   get #needsCommit(): boolean {
-    return this.#queued.size + this.#flushFirst.length + this.#waiting.length + this.unsaved.size > 0
+    return this.#queued.size + this.#flushFirst.length + this.#waiting.length > 0 || this.#deferred.hasUrgent
   }
 
   #disk(name: string): LoggedDisk {
@@ -106,9 +145,11 @@ export class StoredDisks {
 
   readonly #queue: ChangeQueue = {
     add: (change) => this.#add(change),
+    defer: (write, deadline) => this.#deferred.add(write, deadline),
     flushFirst: (disk, path) => void this.#flushFirst.push([disk, path]),
     pending: () => [...this.#log.files.unapplied, ...(this.#inFlight?.changes ?? []), ...this.#queued],
-    backpressure: () => (this.#queued.bytes < queuedBytesMax ? noWait : new Promise<void>(this.gate)),
+    backpressure: () =>
+      this.#queued.bytes < queuedBytesMax ? noWait : new Promise<void>((resolve) => this.gate(resolve)),
   }
 
   #add(change: FileChange): void {
@@ -125,13 +166,12 @@ export class StoredDisks {
   #commitSoon(): void {
     if (this.#due) return
     this.#due = true
-    if (!this.#inFlight && !this.#failure) setImmediate(this.#startCommit)
+    if (!this.#inFlight && !this.#blocked) setImmediate(this.#startCommit)
   }
 
   readonly #startCommit = (): void => {
     if (this.#closed) return
-    for (const each of this.unsaved) each.save()
-    this.unsaved.clear()
+    this.#deferred.writeUrgent()
     clearTimeout(this.#timer)
     this.#timer = undefined
     this.#due = false
@@ -142,21 +182,22 @@ export class StoredDisks {
     this.#flushFirst = []
     this.#inFlight.done = this.#write(commit.changes, flushFirst).then(
       () => {
-        this.#failure = undefined
+        this.#blocked = undefined
+        this.#reportBlock()
         // Outputs that these callbacks produce are appended to the list.
-        for (const send of commit.waiting) sendGuarded(send)
+        for (const { send } of commit.waiting) callGuarded(send)
         this.#inFlight = undefined
         if (this.#due) setImmediate(this.#startCommit)
       },
       (error: Error) => {
-        if (!this.#failure)
-          this.#warn(`cannot write to the lab's folder (${error.message}); requests wait until that works again`)
-        this.#failure = error
+        this.#blocked ??= blockedMessage(error)
         this.#inFlight = undefined
         this.#queued = commit.changes.addAll(this.#queued)
         this.#waiting = [...commit.waiting, ...this.#waiting]
         this.#flushFirst = [...flushFirst, ...this.#flushFirst]
-        setTimeout(this.#startCommit, retryMs).unref()
+        setTimeout(this.#startCommit, this.#retryMs).unref()
+        this.#reportBlock()
+        reportBlocked(this.#waiting, this.#blocked)
         for (const reject of this.#onFailure.splice(0)) reject(error)
       },
     )
@@ -169,22 +210,15 @@ export class StoredDisks {
   }
 }
 
-/** One broken connection must not block the other outputs. */
-function sendGuarded(send: () => void): void {
-  try {
-    send()
-  } catch (error) {
-    queueMicrotask(() => {
-      throw error
-    })
-  }
-}
-
 /** Brings the files of a lab that is not running up to date, if it crashed. */
-export async function recoverDisks(folder: string): Promise<void> {
+export async function recoverDisks(
+  folder: string,
+  warn = (message: string): void => void process.stderr.write(`orrery: ${message}\n`),
+): Promise<void> {
   const log = join(folder, redoLogFolder)
   if (!existsSync(log) || readdirSync(log).length === 0) return
   const problems: string[] = []
   await new StoredDisks(folder, { warn: (message) => problems.push(message) }).close()
   if (readdirSync(log).length > 0) throw new Error(`cannot recover the lab after its crash: ${problems.join('; ')}`)
+  for (const problem of problems) warn(problem)
 }

@@ -15,6 +15,11 @@ export interface Disk {
    * Replaces a file synchronously, or throws and leaves it unchanged. It is durable on the host after the next `sync`.
    */
   write(path: string, bytes: Uint8Array): void
+  /**
+   * Registers changes that are still in memory. A stored lab calls `write` before the output that `deadline` names, and
+   * holds command output back until it succeeds.
+   */
+  defer(write: DeferredWrite, deadline: WriteDeadline): void
   /** Reports damage or a failed write to the user. */
   report(message: string): void
   /** Moves a damaged file off the disk, to where the user can find it, and reports that. */
@@ -34,9 +39,18 @@ export interface Disk {
   list(prefix: string): string[]
 }
 
+export interface DeferredWrite {
+  /** Writes the changes to the disk, or throws. It runs between events, so it must not schedule any. */
+  write(): void
+}
+
+/** Command output is what a terminal shows. Any output also includes API responses and the window's views. */
+export type WriteDeadline = 'command-output' | 'any-output'
+
 /** The real storage behind a `SimulatedDisk`: host files, or nothing in a test or an ephemeral lab. */
 export interface DiskBacking {
   write?(path: string, bytes: Uint8Array): void
+  defer?(write: DeferredWrite, deadline: WriteDeadline): void
   report?(message: string): void
   quarantine?(path: string, reason: string): void
   load(): Iterable<readonly [path: string, bytes: Uint8Array]>
@@ -128,6 +142,10 @@ export class SimulatedDisk implements Disk {
       this.#backing?.append(path, bytes)
     }
     this.#keep(path, fileOf(bytes))
+  }
+
+  defer(write: DeferredWrite, deadline: WriteDeadline): void {
+    this.#backing?.defer?.(write, deadline)
   }
 
   report(message: string): void {

@@ -28,6 +28,7 @@ export class PortForwards {
     let output = ''
     const receive = (event: LoginEvent): void => {
       if (event.type === 'unreachable') return update({ error: event.reason })
+      if (event.type === 'blocked') return
       if (event.type === 'exit') {
         const lastLine = event.lost ? '' : output.trim().split('\n').at(-1)
         return update({ error: lastLine || 'The connection was lost' })

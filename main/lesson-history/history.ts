@@ -71,7 +71,7 @@ export class History {
     }
     file.writeAt(file.size, line)
     file.mtime = machine.kernel.now()
-    kept.markEdited(machine.kernel)
+    kept.markEdited()
   }
 }
 

@@ -26,6 +26,9 @@ export function stateReporter(print: (line: string) => void): (state: LabState) 
       if (state.phase === 'ready' && state.safe) print('safe start: workloads are stopped until the next start')
     }
     if (state.unresponsive && !previous?.unresponsive) print('the cluster is not responding')
+    if (state.blocked && state.blocked !== previous?.blocked) print(state.blocked)
+    if (!state.blocked && previous?.blocked && state.server && state.phase === previous.phase)
+      print("the lab's folder can be written again")
     for (const warning of state.warnings ?? []) if (!previous?.warnings?.includes(warning)) print(warning)
     previous = state
   }

@@ -10,6 +10,8 @@ export interface LabState {
   readonly cause?: string
   /** The cluster has missed several heartbeats. */
   readonly unresponsive?: boolean
+  /** Why commands wait, while the host's disk refuses the lab's writes. */
+  readonly blocked?: string
   /** The phase is `failed` because the running cluster hung or died, so a safe start may help. */
   readonly crashed?: boolean
   /** Started with workloads stopped. */

@@ -22,6 +22,12 @@ const warnings = computed(() => state.value?.warnings?.filter((warning) => !dism
       Restart with workloads stopped
     </button>
   </div>
+  <div v-else-if="state?.blocked" class="banner" role="alert">
+    <p>
+      <strong>The lab cannot save its changes.</strong> Commands continue once it can.<br />
+      <span class="fact selectable">{{ state.blocked }}</span>
+    </p>
+  </div>
   <!-- A continued lesson starts with its fault, which the learner has to find. -->
   <div v-else-if="state?.phase === 'degraded' && lesson.state === null" class="banner" role="alert">
     <p>

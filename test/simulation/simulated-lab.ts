@@ -46,7 +46,7 @@ export function createLab(
     backingOf?: (machine: string) => DiskBacking
     performOutbound?: OutboundTransport
     pki?: Pki
-  } & Pick<ClusterOptions, 'unknownImages' | 'workspace' | 'publishPort' | 'download'> = {},
+  } & Pick<ClusterOptions, 'unknownImages' | 'workspace' | 'publishPort' | 'download' | 'commandGate'> = {},
 ): SimulatedLab {
   const pki = options.pki ?? standardPki
   const cluster = new Cluster({
@@ -61,6 +61,7 @@ export function createLab(
     workspace: options.workspace,
     publishPort: options.publishPort,
     download: options.download,
+    commandGate: options.commandGate,
     freeze: options.freeze ?? true,
     ...(options.backingOf ? { backingOf: options.backingOf } : {}),
     ...(options.performOutbound ? { performOutbound: options.performOutbound } : {}),

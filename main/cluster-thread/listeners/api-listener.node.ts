@@ -16,6 +16,7 @@ export async function openApiListener(cluster: Cluster, pki: Pki, port: number):
     tls: { key: pki.server.key, cert: pki.server.certificate, ca: pki.ca.certificate },
     port,
     gate: cluster.options.outputGate,
+    commandGate: cluster.options.commandGate,
     enter: (label, data, run) => cluster.inputs.enter(label, data, run),
   })
   return {

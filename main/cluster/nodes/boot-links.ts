@@ -18,7 +18,7 @@ export function bootLinks(machine: Machine, units: readonly UnitDeclaration[], i
     set(unit, enabled) {
       if (enabled) link(unit, machine.kernel.now())
       else files.remove(bootLinkPath(unit.name), { recursive: true })
-      kept.markEdited(machine.kernel)
+      kept.markEdited()
     },
   }
 }

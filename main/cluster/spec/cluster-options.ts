@@ -39,6 +39,8 @@ export interface ClusterOptions {
   readonly backingOf?: (machine: string) => DiskBacking
   /** Delays output to real sockets until disk writes are durable. If absent, output is sent at once. */
   readonly outputGate?: OutputGate
+  /** The same for a command's output, which also waits until every changed file is saved. */
+  readonly commandGate?: OutputGate
   /** etcd skips ahead to this revision and compacts, so that clients from before a restore relist. */
   readonly revisionFloor?: number
   /** Mounted at ~/workspace on the first control-plane node. */

@@ -38,7 +38,7 @@ function checkSize(bytes: number, entries: number): void {
 }
 
 /** Packs a checkpoint as a gzipped tar file. Leaves out, and returns, the paths that an import would refuse. */
-export async function writeArchive(folder: string, file: string): Promise<string[]> {
+export async function writeArchive(folder: string, file: string, signal?: AbortSignal): Promise<string[]> {
   const skipped: string[] = []
   const entries: [string, Stats][] = []
   let bytes = 0
@@ -53,6 +53,7 @@ export async function writeArchive(folder: string, file: string): Promise<string
   const partial = join(dirname(file), `.${randomUUID()}.partial`)
   try {
     await pipeline(packed(folder, entries), createGzip(), createWriteStream(partial, { mode: 0o600, flush: true }))
+    signal?.throwIfAborted()
     await renamePath(partial, file)
   } finally {
     await rm(partial, { force: true })

@@ -42,6 +42,20 @@ beforeEach(async () => {
   return () => fs.rmSync(home, { recursive: true })
 })
 
+test('a save whose command is killed meanwhile does not replace the checkpoint', async () => {
+  const killed = new AbortController()
+  const copyDisks = async (from: string, to: string) => {
+    fs.cpSync(from, to, { recursive: true })
+    killed.abort()
+  }
+  const abandoned = new Checkpoints(path('a'), { copyDisks, whileStopped: (work) => work() }, killed.signal)
+  await expect(abandoned.save('first', true)).rejects.toThrow('aborted')
+  await expect(abandoned.delete('first')).rejects.toThrow('aborted')
+  expect([contents('a/checkpoints/first'), fs.readdirSync(path('a/checkpoints'))]).toEqual(['old', ['first']])
+  await checkpoints.save('first', true)
+  expect([contents('a/checkpoints/first'), fs.readdirSync(path('a/checkpoints'))]).toEqual(['new', ['first']])
+})
+
 test('a restore can be undone, and turns back neither lab time nor revisions', async () => {
   write('a/disks/lab_clock/time', '500')
   await checkpoints.restore('first')

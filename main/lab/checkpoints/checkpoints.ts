@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { copyFile, lstat, mkdir, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { removePath, renamePath } from '../../kernel/busy-files.node.ts'
+import { syncDirectory } from '../../kernel/disk.node.ts'
 import { undoCheckpoint, type CheckpointSummary } from '../../../preload/contract/checkpoints.ts'
 import { recoverDisks } from '../../disk-storage/stored-disks.node.ts'
 import { revisionFloorFile } from '../../cluster-thread/storage-layout.ts'
@@ -34,8 +35,11 @@ export class Checkpoints {
   readonly #lab: string
   readonly #root: string
   readonly #running: RunningLab
+  readonly #signal: AbortSignal | undefined
 
-  constructor(labFolder: string, running = stopped) {
+  /** After `signal` aborts, an operation that has changed nothing yet is abandoned. */
+  constructor(labFolder: string, running = stopped, signal?: AbortSignal) {
+    this.#signal = signal
     this.#lab = labFolder
     this.#root = join(labFolder, 'checkpoints')
     this.#running = running
@@ -71,8 +75,16 @@ export class Checkpoints {
     await this.#staged(async (staging) => {
       await this.#capture(staging)
       await flushTree(staging)
-      if (existsSync(target)) await this.delete(name)
-      await renamePath(staging, target)
+      this.#signal?.throwIfAborted()
+      await this.#staged(async (trash) => {
+        const old = join(trash, name)
+        if (existsSync(target)) await renamePath(target, old)
+        await renamePath(staging, target).catch(async (error: unknown) => {
+          if (existsSync(old)) await renamePath(old, target)
+          throw error
+        })
+        await syncDirectory(this.#root)
+      }, '.deleted')
     })
   }
 
@@ -85,6 +97,7 @@ export class Checkpoints {
       // The port stays, so that clients find the lab again.
       writeLabFile(staging, { ...saved, port: this.#labFile()?.port })
       await checkRestorable(this.#lab)
+      this.#signal?.throwIfAborted()
       await this.#running.whileStopped(async () => {
         // After a crash, the latest clock may be in the redo log only.
         await recoverDisks(join(this.#lab, 'disks'))
@@ -111,7 +124,7 @@ export class Checkpoints {
     return this.#staged(async (staging) => {
       await (source ? copyTree(source, staging) : this.#capture(staging))
       writePrivate(join(staging, revisionFloorFile), String(numberIn(this.#lab, revisionFloorFile)))
-      return writeArchive(staging, file)
+      return writeArchive(staging, file, this.#signal)
     })
   }
 
@@ -134,6 +147,7 @@ export class Checkpoints {
   }
 
   async #staged<T>(work: (staging: string) => Promise<T>, name = '.staging'): Promise<T> {
+    this.#signal?.throwIfAborted()
     // Refuses a newer lab before anything is written.
     this.#labFile()
     finishRestore(this.#lab)

@@ -1,7 +1,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { createServer, request as httpRequest, type IncomingMessage } from 'node:http'
+import { createServer, request as httpRequest, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
@@ -26,19 +26,28 @@ interface Answer {
   readonly addons?: AddonState[]
 }
 
+/** A response is JSON lines: any number of these, and then a reply. */
+interface Notice {
+  readonly blocked: string
+}
+
 type Reply = Answer | { readonly error: string; readonly usage: boolean }
 
 /** Lets `orrery lab` and `orrery addon` reach the process that has a lab open. Returns how to stop listening. */
 export function serveControl(current: CurrentLab<Lab>): () => void {
   const token = randomBytes(24).toString('hex')
-  const answer = async (incoming: IncomingMessage): Promise<Reply> => {
+  const answer = async (incoming: IncomingMessage, response: ServerResponse): Promise<Reply> => {
+    // A command that was killed must not change a checkpoint later.
+    const abandoned = new AbortController()
+    response.once('close', () => abandoned.abort())
     try {
       const { lab, request } = (await json(incoming)) as { lab: string; request: CheckpointRequest | AddonRequest }
       if ('addon' in request) {
         if (current.own.state.name !== lab) throw new LabUsageError(`lab "${lab}" was closed; try again`)
+        response.once('close', reportBlocked(current.own, response))
         return { skipped: [], addons: await performAddonRequest(current.own, request) }
       }
-      return { skipped: await performOnCurrent(current, lab, request) }
+      return { skipped: await performOnCurrent(current, lab, request, abandoned.signal) }
     } catch (error) {
       return { error: (error as Error).message, usage: error instanceof LabUsageError }
     }
@@ -46,7 +55,7 @@ export function serveControl(current: CurrentLab<Lab>): () => void {
   const server = createServer((incoming, response) => {
     const given = Buffer.from(incoming.headers.authorization ?? '')
     if (given.length !== token.length || !timingSafeEqual(given, Buffer.from(token))) response.writeHead(401).end()
-    else void answer(incoming).then((reply) => response.end(JSON.stringify(reply)))
+    else void answer(incoming, response).then((reply) => response.end(JSON.stringify(reply)))
   })
   const failed = (error: Error): void => current.lab.warn(`"orrery lab" cannot reach this lab: ${error.message}`)
   let announced: Lab | undefined
@@ -66,6 +75,29 @@ export function serveControl(current: CurrentLab<Lab>): () => void {
   return () => void server.close()
 }
 
+/** Tells the client whenever the lab starts to wait for its disk. Returns how to stop. */
+function reportBlocked(lab: Lab, response: ServerResponse): () => void {
+  let reported: string | undefined
+  const report = (): void => {
+    const { blocked } = lab.state
+    if (blocked && blocked !== reported && !response.writableEnded)
+      response.write(`${JSON.stringify({ blocked } satisfies Notice)}\n`)
+    reported = blocked
+  }
+  report()
+  return lab.onChange(report)
+}
+
+async function readReply(response: IncomingMessage): Promise<Reply> {
+  let text = ''
+  for await (const chunk of response.setEncoding('utf8')) {
+    const lines = (text + (chunk as string)).split('\n')
+    text = lines.pop()!
+    for (const line of lines) process.stderr.write(`orrery: ${(JSON.parse(line) as Notice).blocked}\n`)
+  }
+  return JSON.parse(text) as Reply
+}
+
 /** Sends a request to the process that holds a lab's lock. */
 export async function askHolder(
   folder: string,
@@ -80,7 +112,7 @@ export async function askHolder(
   let reply: Reply
   try {
     const [response] = (await once(sent.end(JSON.stringify({ lab, request })), 'response')) as [IncomingMessage]
-    reply = (await json(response)) as Reply
+    reply = await readReply(response)
   } catch (cause) {
     if ('addon' in request) throw new Error(`lab "${lab}" (process ${pid}) stopped; run the command again`, { cause })
     const problem = `lab "${lab}" (process ${pid}) stopped before it confirmed the ${request.action}`

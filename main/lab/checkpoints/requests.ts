@@ -2,7 +2,7 @@ import type { StorageBridge } from '../../cluster-thread/storage-layout.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
-import { Checkpoints, copyStoppedDisks } from './checkpoints.ts'
+import { Checkpoints, copyStoppedDisks, type RunningLab } from './checkpoints.ts'
 
 export type CheckpointRequest =
   | { readonly action: 'save'; readonly name: string; readonly replace?: boolean | undefined }
@@ -24,6 +24,7 @@ export async function performOnCurrent(
   current: CurrentLab<Lab>,
   name: string,
   request: CheckpointRequest,
+  signal?: AbortSignal,
 ): Promise<string[]> {
   let skipped: string[] = []
   await current.exclusive(async (lab) => {
@@ -32,7 +33,7 @@ export async function performOnCurrent(
     if (lab.state.ephemeral) throw new LabUsageError('an ephemeral lab has no checkpoints')
     if (lab.state.name !== name) throw new LabUsageError(`lab "${name}" was closed; try again`)
     lab.acquire()
-    const checkpoints = new Checkpoints(lab.folder, {
+    const running: RunningLab = {
       copyDisks(from, to) {
         const thread = lab.bridge as StorageBridge | undefined
         if (thread && !lab.state.server) throw new LabUsageError('the lab is starting; try again')
@@ -42,8 +43,8 @@ export async function performOnCurrent(
         await lab.stop()
         await work().finally(() => current.launch())
       },
-    })
-    skipped = await perform(checkpoints, request)
+    }
+    skipped = await perform(new Checkpoints(lab.folder, running, signal), request)
   })
   if (request.action === 'restore') await current.ready()
   return skipped

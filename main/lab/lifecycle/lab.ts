@@ -227,6 +227,7 @@ export class Lab {
       safe: this.safe,
       progress: undefined,
       cause: undefined,
+      blocked: undefined,
       failure: undefined,
       startupMs: undefined,
     })
@@ -255,6 +256,7 @@ export class Lab {
       const receive = (message: FromThread): void => {
         if (message.type === 'heartbeat') watchdog.heartbeat()
         else if (message.type === 'warning') this.warn(message.message)
+        else if (message.type === 'blocked') this.#update({ blocked: message.message })
         else if (message.type === 'replaying') branch?.onProgress?.(message.progress)
         else if (message.type === 'branch-refused') fail(new BranchError(message.refusal, message.message))
         else if (message.type === 'branched' && branch) {
@@ -317,7 +319,7 @@ export class Lab {
       await worker.terminate()
       // The next start tries again.
       await removePath(join(this.folder, recordingFolder)).catch(() => {})
-      this.#update({ phase: 'stopped', server: '' })
+      this.#update({ phase: 'stopped', server: '', blocked: undefined })
       this.#stopping = undefined
     })()
     await this.#stopping
@@ -360,7 +362,7 @@ export class Lab {
 
   #failed(error: Error, crashed = false): Error {
     this.#error = error
-    this.#update({ phase: 'failed', failure: error.message, crashed, unresponsive: false })
+    this.#update({ phase: 'failed', failure: error.message, crashed, unresponsive: false, blocked: undefined })
     return error
   }
 

@@ -100,6 +100,7 @@ export class SimulatedLogin implements Backend {
 
   #receive(event: LoginEvent): void {
     if (event.type === 'unreachable') return this.#lost(event.reason)
+    if (event.type === 'blocked') return this.#listener.onData(notice(`The lab is ${event.message}`))
     if (event.type === 'exit') return event.lost ? this.#lost('Connection lost') : this.#exit(event.exitCode)
     if (this.#state === 'reconnecting') this.#listener.onData(notice('Reconnected'))
     this.#state = 'connected'

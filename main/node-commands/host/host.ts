@@ -104,7 +104,7 @@ export class Host {
     }
     const workspace = workspaceMounts(facts.workspace, machine.kernel.now())
     this.files = new LoginFileSystem({ ...disk, mounts: joinedMounts(workspace, disk.mounts) })
-    this.files.onChange = () => this.state.kept.markEdited(machine.kernel)
+    this.files.onChange = () => this.state.kept.markEdited()
     this.filesForContainers = new FileSystem(disk)
   }
 

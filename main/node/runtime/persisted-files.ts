@@ -1,28 +1,23 @@
-import type { Disk } from '../../kernel/disk.ts'
-import type { Kernel } from '../../kernel/kernel.ts'
+import type { DeferredWrite, Disk, WriteDeadline } from '../../kernel/disk.ts'
 import { ArchiveStore } from './files/archive-store.ts'
 import { fingerprintOf, type PathFilter } from './files/archive.ts'
-import type { DirectoryInode } from './files/inode.ts'
+import type { ChangeTracker, DirectoryInode } from './files/inode.ts'
 import { SystemFiles } from './system-files.ts'
 
 interface Policy {
   /** Matches the paths of installed system files. */
   readonly isSystem: (path: string) => boolean
   readonly keeps: (system: SystemFiles) => PathFilter
+  /** Matches the paths whose changes are saved before command output. The others wait for a periodic save. */
+  readonly tracks: (path: string) => boolean
 }
 
-const everything: Policy = { isSystem: () => false, keeps: () => () => true }
+const everything: Policy = { isSystem: () => false, keeps: () => () => true, tracks: () => true }
 
-const edited = new WeakMap<Kernel, Set<{ save(): unknown }>>()
-
-/** File trees that a user has changed. A stored lab saves them before its next output, and empties the set. */
-export function editedFiles(kernel: Kernel): Set<{ save(): unknown }> {
-  let trees = edited.get(kernel)
-  if (!trees) edited.set(kernel, (trees = new Set()))
-  return trees
-}
-
-/** A file tree that survives a restart of the lab. */
+/**
+ * A file tree that survives a restart of the lab. Its inodes report their own changes, so a stored lab saves every write
+ * before the next command output, whichever code made it.
+ */
 export class PersistedFiles {
   readonly #disk: Disk
   readonly #root: DirectoryInode
@@ -32,8 +27,12 @@ export class PersistedFiles {
   /** Paths of the files and links that came from the disk. */
   readonly restored: ReadonlySet<string>
   readonly restoredVersion: number | undefined
-  /** The fingerprint of the last save. */
+  /** The fingerprint of the last save, which finds changes to untracked paths. Undefined after a tracked change. */
   #saved: string | undefined
+  #isDiscarded = false
+
+  readonly #tracker: ChangeTracker = { changed: () => this.#changed('command-output') }
+  readonly #deferred: DeferredWrite = { write: () => void (this.#saved === undefined && this.#write()) }
 
   /** Restores the saved files into `root`. */
   constructor(disk: Disk, root: DirectoryInode, policy = everything) {
@@ -41,41 +40,63 @@ export class PersistedFiles {
     this.#root = root
     this.#store = new ArchiveStore(disk)
     this.system = new SystemFiles(root, policy.isSystem)
-    this.#keeps = policy.keeps(this.system)
+    const keeps = policy.keeps(this.system)
+    // Each walk tracks the inodes that it meets. Until then, the change to a new inode's directory covers it.
+    this.#keeps = (path, inode) => {
+      if (!inode.shared && inode.tracker !== this.#tracker && policy.tracks(path)) inode.tracker = this.#tracker
+      return keeps(path, inode)
+    }
     const loaded = this.#store.load(root)
     this.restored = loaded?.paths ?? new Set()
     this.restoredVersion = loaded?.version
     this.system.restore(this.restored, loaded?.deleted ?? [])
-    if (loaded?.complete !== false) this.#saved = this.#fingerprint(this.system.deleted())
+    root.tracker = this.#tracker
+    if (loaded?.complete === false) this.#changed('command-output')
+    else this.#saved = this.#fingerprint(this.system.deleted())
   }
 
-  /**
-   * Forces a save after a user's edit. On a paused clock, the edit may not change the size or mtime, and so the
-   * fingerprint.
-   */
-  markEdited(kernel: Kernel): void {
-    this.#saved = undefined
-    editedFiles(kernel).add(this)
+  /** Saves the tree before any output, so that an API client cannot see the effect of an edit that a crash undoes. */
+  markEdited(): void {
+    this.#changed('any-output')
   }
 
   /** Writes the tree if it changed. A failure is reported and returns false; the next save tries again. */
   save(): boolean {
+    try {
+      this.#write()
+      return true
+    } catch {
+      return false
+    }
+  }
+
+  /** Stops saving, because the machine and its disk are deleted. */
+  discard(): void {
+    this.#isDiscarded = true
+  }
+
+  #changed(deadline: WriteDeadline): void {
+    this.#saved = undefined
+    this.#disk.defer(this.#deferred, deadline)
+  }
+
+  #write(): void {
+    if (this.#isDiscarded) return
     const deleted = this.system.deleted()
     const fingerprint = this.#fingerprint(deleted)
-    if (fingerprint === this.#saved) return true
-    const failed = (error: unknown): false => {
-      this.#saved = undefined
+    if (fingerprint === this.#saved) return
+    const failed = (error: unknown): void => {
+      this.#changed('command-output')
       const reason = (error as Error).message
       this.#disk.report(`cannot save files and volumes (${reason}); changes are lost if this lasts until the lab stops`)
-      return false
     }
     try {
       this.#store.save(this.#root, this.#keeps, deleted).catch(failed)
     } catch (error) {
-      return failed(error)
+      failed(error)
+      throw error
     }
     this.#saved = fingerprint
-    return true
   }
 
   #fingerprint(deleted: readonly string[]): string {
@@ -100,6 +121,8 @@ export function isData(path: string): boolean {
 export function nodePersistencePolicy(madeAt: number): Policy {
   return {
     isSystem: (path) => configured.test(path) || 'var/lib/kubelet/'.startsWith(`${path}/`),
+    // Each pod's start and end changes its directory, and thousands of pods must not slow a terminal down.
+    tracks: (path) => !path.startsWith('var/lib/kubelet/pods') && (isData(path) || configured.test(path)),
     keeps: (files) => (path, inode) =>
       isData(path) ||
       (configured.test(path) &&

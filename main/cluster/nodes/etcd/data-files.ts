@@ -1,5 +1,6 @@
 import { readDataDirectory } from '../../../control-plane/etcd/log/storage.ts'
 import type { LogDisk } from '../../../control-plane/etcd/log/write-ahead-log.ts'
+import type { Kernel } from '../../../kernel/kernel.ts'
 import type { Machine } from '../../../kernel/machine.ts'
 import type { FileSystem } from '../../../node/runtime/files/file-system.ts'
 import { DirectoryInode, DynamicDirectory, FileInode, type Inode } from '../../../node/runtime/files/inode.ts'
@@ -142,6 +143,8 @@ class EtcdDataFiles {
     const inode = new FileInode(() => last ?? disk.read(path) ?? '', attributes)
     member.plant(`${kind}/${name}`, inode)
     const parent = member.get(kind) as DirectoryInode
+    const holders = withData.get(kernel) ?? new Set()
+    withData.set(kernel, holders.add(this))
     this.#links.set(path, {
       inode,
       release(keep) {
@@ -197,6 +200,13 @@ class EtcdDataFiles {
     }
     return undefined
   }
+}
+
+/** The machines that have held etcd's data: a few, even in a large lab. */
+const withData = new WeakMap<Kernel, Set<{ reconcile(): void }>>()
+
+export function reconcileDataFiles(kernel: Kernel): void {
+  for (const files of withData.get(kernel) ?? []) files.reconcile()
 }
 
 const namesOf = (path: string): string[] => path.split('/').filter((name) => name !== '')

@@ -15,7 +15,7 @@ import type { EdgeRequest, Enter } from './input.ts'
 import { Http1Output, Http2Output } from './output.node.ts'
 import type { EdgeOutput } from './output.node.ts'
 import { EdgeExchange } from './exchange.node.ts'
-import { GatedOutput } from './gated-output.node.ts'
+import { GatedOutput, storageFailure, type GatedSession } from './gated-output.node.ts'
 import { bodyBytesMax } from '../negotiation/request-body.ts'
 import { certificateOf } from './peer-certificate.node.ts'
 import { acceptUpgrades } from './upgrade.node.ts'
@@ -29,6 +29,8 @@ export interface HttpsOptions {
   readonly address?: string
   readonly enter: Enter
   readonly gate?: OutputGate
+  /** For the output of exec and attach. */
+  readonly commandGate?: OutputGate
 }
 
 export interface HttpsListener {
@@ -49,12 +51,17 @@ const bodyMsMax = 60_000
 /** Go's response to a plain HTTP request on an HTTPS port. */
 const plainHttpResponse = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n'
 
+function sessionOf({ path }: Pick<EdgeRequest, 'path'>, gate: OutputGate | undefined): GatedSession | undefined {
+  const isSession = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(?:exec|attach)(?:\?|$)/.test(path)
+  return gate && isSession ? { gate, tty: /[?&]tty=(?:true|1)\b/.test(path) } : undefined
+}
+
 /**
  * The real HTTPS listener. It serves HTTP/1.1 and HTTP/2 on one port, and verifies optional client certificates against
  * the cluster CA. Each request becomes a simulation input. Rejects if the port cannot be bound.
  */
 export async function listenHttps(options: HttpsOptions): Promise<HttpsListener> {
-  const { handler, enter, tls, gate } = options
+  const { handler, enter, tls, gate, commandGate } = options
   let nextId = 1
   const sockets = new Set<TLSSocket>()
   const sessions = new Set<ServerHttp2Session>()
@@ -66,15 +73,17 @@ export async function listenHttps(options: HttpsOptions): Promise<HttpsListener>
     bytes: Uint8Array | undefined,
   ): EdgeExchange => {
     const input: EdgeRequest = { type: 'request', id: nextId++, ...facts }
+    const blocked = gate?.blocked?.()
     const exchange = new EdgeExchange(
       input.id,
       requestOf(input, bytes),
       facts.source,
-      gate ? new GatedOutput(output, gate) : output,
-      enter,
+      gate ? new GatedOutput(output, gate, sessionOf(facts, commandGate)) : output,
+      blocked ? () => {} : enter,
       gate ? () => gate(breakConnection) : breakConnection,
     )
-    enter(edgeLabel, input, () => handler(exchange))
+    if (blocked) output.respond(storageFailure(blocked))
+    else enter(edgeLabel, input, () => handler(exchange))
     return exchange
   }
 

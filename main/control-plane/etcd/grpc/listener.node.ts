@@ -118,8 +118,24 @@ function failureOf(error: unknown): GrpcFailure {
   }
 }
 
-function gated<T>({ gate = openGate }: EtcdListenerOptions, send: (value: T) => void): (value: T) => void {
-  return (value) => gate(() => send(value))
+/** If `failed` is given, it is called instead of `send` when the host's disk refuses writes. */
+function gated<T>(
+  { gate = openGate }: EtcdListenerOptions,
+  send: (value: T) => void,
+  failed?: (failure: GrpcFailure) => void,
+): (value: T) => void {
+  return (value) => {
+    let hasFailed = false
+    const onBlocked = (message: string): void => {
+      hasFailed = true
+      failed?.(storageFailure(`${message}; this request may still take effect`))
+    }
+    gate(() => void (hasFailed || send(value)), failed && onBlocked)
+  }
+}
+
+function storageFailure(message: string): GrpcFailure {
+  return { code: grpcStatus.RESOURCE_EXHAUSTED, details: `the lab is ${message}` }
 }
 
 function enterCall(
@@ -129,12 +145,14 @@ function enterCall(
   done: (response: Uint8Array) => void,
   failed: (failure: GrpcFailure) => void,
 ): void {
+  const blocked = options.gate?.blocked?.()
+  if (blocked) return failed(storageFailure(blocked))
   options.enter('etcd', { type: 'call', method, request: toBase64(request) }, () => {
     const client = options.client()
     if (!client) return failed(failureOf(notRunning()))
     runCall(client, method, request).then(
-      gated(options, done),
-      gated(options, (error: unknown) => failed(failureOf(error))),
+      gated(options, done, failed),
+      gated(options, (error: unknown) => failed(failureOf(error)), failed),
     )
   })
 }
@@ -172,7 +190,10 @@ function snapshot(options: EtcdListenerOptions, call: ServerDuplexStream<Uint8Ar
   call.once('data', () =>
     options.enter('etcd', { type: 'call', method, request: '' }, () => {
       const taken = options.client()?.snapshot() ?? Promise.reject(notRunning())
-      taken.then(gated(options, send), (error: unknown) => call.emit('error', failureOf(error)))
+      taken.then(
+        gated(options, send, (failure) => call.emit('error', failure)),
+        (error: unknown) => call.emit('error', failureOf(error)),
+      )
     }),
   )
 }

@@ -21,7 +21,7 @@ interface Loaded {
 /** Stores a file tree on a disk, as an archive and blobs. */
 export class ArchiveStore {
   readonly #disk: Disk
-  readonly #blobs = new WeakMap<FileInode, { readonly name: string; readonly mtime: number; readonly size: number }>()
+  readonly #blobs = new WeakMap<FileInode, { readonly name: string; readonly revision: number }>()
   /** The blobs that each slot refers to. */
   readonly #needed: ReadonlySet<string>[] = [new Set(), new Set()]
   #sequence = 0
@@ -62,7 +62,7 @@ export class ArchiveStore {
       for (const part of disk.list(`${name}/`)) disk.quarantine(part, `damaged contents of /${path}`)
       return undefined
     })
-    for (const [file, name] of apart) this.#blobs.set(file, { name, mtime: file.mtime, size: file.size })
+    for (const [file, name] of apart) this.#blobs.set(file, { name, revision: file.revision })
     return { paths, deleted: chosen.deleted, version: chosen.version, complete: complete !== undefined }
   }
 
@@ -79,8 +79,8 @@ export class ArchiveStore {
       const { held } = file.parts
       if (held.length < blobBytesMin) return undefined
       let blob = this.#blobs.get(file)
-      if (blob?.mtime !== file.mtime || blob.size !== file.size || !this.#disk.read(partName(blob.name, 0))) {
-        blob = { name: `files/${sequence}-${needed.size}-${checksumOf(held)}`, mtime: file.mtime, size: file.size }
+      if (blob?.revision !== file.revision || !this.#disk.read(partName(blob.name, 0))) {
+        blob = { name: `files/${sequence}-${needed.size}-${checksumOf(held)}`, revision: file.revision }
         // Copy the bytes, because the disk keeps the buffer and the file may change.
         for (let at = 0; at < held.length; at += partBytes)
           write(partName(blob.name, at / partBytes), held.slice(at, at + partBytes))

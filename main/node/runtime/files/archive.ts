@@ -179,7 +179,7 @@ export function unpack(
     if (what !== undefined) paths.add(path)
     if (what === undefined) {
       const existing = inodeAt(root, path)
-      if (existing?.kind === 'directory') Object.assign(existing, attributes)
+      if (existing?.kind === 'directory') existing.setAttributes(attributes)
       else root.plant(path, new DirectoryInode(new Map(), attributes))
     } else if (typeof what === 'string') root.plant(path, new LinkInode(what, attributes))
     else {

@@ -463,10 +463,7 @@ export class FileSystem {
       inode.folder.change(inode.path, attributes)
     }
     this.onChange?.()
-    if (attributes.mode !== undefined) inode.mode = attributes.mode
-    if (attributes.uid !== undefined) inode.uid = attributes.uid
-    if (attributes.gid !== undefined) inode.gid = attributes.gid
-    if (attributes.mtime !== undefined) inode.mtime = attributes.mtime
+    inode.setAttributes(attributes)
   }
 
   #mayChange(inode: Inode, { mode, uid, gid, mtime }: Parameters<FileSystem['change']>[1]): boolean {

@@ -17,17 +17,23 @@ interface Attributes {
   mtime?: number
 }
 
+/** A stored file tree, which its inodes tell of every change. */
+export interface ChangeTracker {
+  changed(): void
+}
+
 // Fields are assigned in the constructor: V8 is slow to run one field initializer for many subclasses.
 abstract class Node {
   /** Permission bits, setuid, setgid and sticky. */
-  declare mode: number
-  declare uid: number
-  declare gid: number
+  declare readonly mode: number
+  declare readonly uid: number
+  declare readonly gid: number
   /** Virtual ms since the epoch. */
   declare mtime: number
   declare shared: boolean
   /** The quota of the program that created the file or last opened it for writing. */
   declare quota: FileQuota | undefined
+  declare tracker: ChangeTracker | undefined
 
   constructor(attributes: Attributes, mode: number) {
     this.mode = attributes.mode ?? mode
@@ -36,6 +42,12 @@ abstract class Node {
     this.mtime = attributes.mtime ?? 0
     this.shared = false
     this.quota = undefined
+    this.tracker = undefined
+  }
+
+  setAttributes({ mode = this.mode, uid = this.uid, gid = this.gid, mtime = this.mtime }: Attributes): void {
+    Object.assign(this, { mode, uid, gid, mtime })
+    this.tracker?.changed()
   }
 }
 
@@ -53,6 +65,8 @@ export class FileInode extends Node {
   onWrite: (() => void) | undefined
   /** The storage that the file counts against. Set when it is opened for writing. */
   medium: Medium | undefined
+  /** Counts writes, which need not change the size or mtime. */
+  #revision = 0
   #buffer: Uint8Array
   #length: number
   #text: string | undefined
@@ -130,6 +144,10 @@ export class FileInode extends Node {
     return this.size - this.#holeBytes
   }
 
+  get revision(): number {
+    return this.#revision
+  }
+
   /** Whether the contents are generated on read, and so cannot be written. */
   get generated(): boolean {
     return this.#source !== undefined
@@ -141,7 +159,7 @@ export class FileInode extends Node {
     this.medium?.take(Math.max(0, end - this.size), '')
     if (position === this.size && (this.#zeros > 0 || bytes.length >= countedZerosMin) && areZeros(bytes)) {
       this.#zeros += bytes.length
-      this.onWrite?.()
+      this.#written()
       return
     }
     this.quota?.take(Math.max(end, this.size) - this.#length)
@@ -163,6 +181,12 @@ export class FileInode extends Node {
     }
     this.#buffer.set(bytes, position)
     if (end > this.#length) this.#length = end
+    this.#written()
+  }
+
+  #written(): void {
+    this.#revision++
+    this.tracker?.changed()
     this.onWrite?.()
   }
 
@@ -188,7 +212,7 @@ export class FileInode extends Node {
     const zeros = Math.max(0, length - held.length)
     this.#holeBytes = Math.min(zeros, this.#holeBytes + Math.max(0, zeros - this.#zeros))
     this.#zeros = zeros
-    this.onWrite?.()
+    this.#written()
   }
 
   /**
@@ -203,7 +227,7 @@ export class FileInode extends Node {
     this.#owned = false
     this.#zeros = 0
     this.#holeBytes = 0
-    this.onWrite?.()
+    this.#written()
   }
 
   /** Reserves space up to `length` without writing, like fallocate. */
@@ -213,7 +237,7 @@ export class FileInode extends Node {
     this.medium?.take(more, '')
     this.#held()
     this.#zeros += more
-    this.onWrite?.()
+    this.#written()
   }
 
   copy(): FileInode {
@@ -263,11 +287,13 @@ export class DirectoryInode extends Node {
   set(name: string, inode: Inode): void {
     this.#entries ??= new Map()
     this.#entries.set(name, inode)
+    this.tracker?.changed()
     this.onChange?.()
   }
 
   delete(name: string): void {
     this.#entries?.delete(name)
+    this.tracker?.changed()
     this.onChange?.()
   }
 

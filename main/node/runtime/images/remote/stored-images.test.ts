@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { SimulatedDisk } from '../../../../kernel/disk.ts'
 import { nodeHost } from '../../../../kernel/host.node.ts'
 import { Kernel } from '../../../../kernel/kernel.ts'
@@ -15,6 +15,21 @@ test('a full store drops its oldest image, but not the blobs that others share',
   const reopened = new StoredImages(disk)
   expect(['a', 'b', 'c'].filter((name) => reopened.digestOf(name))).toEqual(['b', 'c'])
   expect(['a', 'b', 'c', 'shared'].filter((name) => reopened.blob(sha256Digest(name)))).toEqual(['b', 'c', 'shared'])
+})
+
+test('an image that the disk refuses is usable, and is stored before the next command output', () => {
+  const disk = newDisk()
+  const defer = vi.spyOn(disk, 'defer')
+  const store = new StoredImages(disk)
+  disk.capacityBytes = 5
+  store.add('a', sha256Digest('a'), blobs('a'))
+  const [[deferred, deadline]] = defer.mock.calls
+  expect([store.blob(sha256Digest('a'))?.length, deadline]).toEqual([10, 'command-output'])
+  expect(() => deferred.write()).toThrow('no space')
+  disk.capacityBytes = Infinity
+  deferred.write()
+  const reopened = new StoredImages(disk)
+  expect(reopened.blob(reopened.digestOf('a')!)).toHaveLength(10)
 })
 
 test.each([

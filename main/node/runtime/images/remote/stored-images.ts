@@ -1,4 +1,4 @@
-import type { Disk } from '../../../../kernel/disk.ts'
+import type { DeferredWrite, Disk } from '../../../../kernel/disk.ts'
 import { fieldsOf, isDigest, jsonFields } from './oci-documents.ts'
 
 interface StoredImage {
@@ -21,6 +21,9 @@ export class StoredImages {
   /** By reference, the most recently downloaded last. */
   readonly #images = new Map<string, StoredImage>()
   readonly #placeholders = new Set<string>()
+  /** Files that the disk has refused so far, by path. The index comes last. */
+  readonly #unwritten = new Map<string, Uint8Array>()
+  readonly #deferred: DeferredWrite = { write: () => this.#write() }
 
   constructor(disk: Disk, bytesMax = storedBytesMax) {
     this.#disk = disk
@@ -43,7 +46,7 @@ export class StoredImages {
   }
 
   blob(digest: string): Uint8Array | undefined {
-    return this.#disk.read(blobPath(digest))
+    return this.#unwritten.get(blobPath(digest)) ?? this.#disk.read(blobPath(digest))
   }
 
   discard(digest: string): void {
@@ -64,6 +67,7 @@ export class StoredImages {
     }
     const kept = new Set([...used()].map(blobPath))
     for (const path of this.#disk.list(blobFolder)) if (!kept.has(path)) this.#disk.remove(path)
+    for (const path of this.#unwritten.keys()) if (!kept.has(path)) this.#unwritten.delete(path)
     this.#save(absent.map(([each, bytes]) => [blobPath(each), bytes]))
   }
 
@@ -79,18 +83,29 @@ export class StoredImages {
     this.#save([])
   }
 
-  /** A failed write is reported, and the lab continues with the image in memory. */
+  /** A failed write is reported and retried, and the lab continues with the image in memory. */
   #save(files: readonly (readonly [path: string, bytes: Uint8Array])[]): void {
     const images = [...this.#images].map(([name, image]) => ({ name, ...image }))
     const index = new TextEncoder().encode(JSON.stringify({ images, placeholders: [...this.#placeholders] }))
-    const report = (error: unknown): void => this.#disk.report(`cannot store an image: ${(error as Error).message}`)
+    this.#unwritten.delete(indexPath)
+    for (const [path, bytes] of [...files, [indexPath, index] as const]) this.#unwritten.set(path, bytes)
     try {
-      for (const [path, bytes] of [...files, [indexPath, index] as const]) {
-        this.#disk.write(path, bytes)
-        this.#disk.sync(path).catch(report)
-      }
+      this.#write()
     } catch (error) {
-      report(error)
+      this.#report(error)
+      this.#disk.defer(this.#deferred, 'command-output')
     }
+  }
+
+  #write(): void {
+    for (const [path, bytes] of this.#unwritten) {
+      this.#disk.write(path, bytes)
+      this.#disk.persist(path).catch((error: unknown) => this.#report(error))
+      this.#unwritten.delete(path)
+    }
+  }
+
+  #report(error: unknown): void {
+    this.#disk.report(`cannot store an image: ${(error as Error).message}`)
   }
 }
