@@ -101,4 +101,29 @@ describe('the trace feed', () => {
     expect(() => feed.rootOf(first.id)).toThrow('has expired')
     feed.close()
   })
+
+  test('keeps the spans of 400 traces, also when users requested all of them', () => {
+    const { trace } = kernelOf()
+    const feed = new TraceFeed(trace)
+    const traceOf = (attributes) => {
+      const root = trace.start('client@outside', 'request', attributes, 0)
+      const child = trace.start('kube-apiserver@controlplane', 'GET pods', {}, root.id)
+      trace.end(child)
+      trace.end(root)
+      return [root.id, child.id]
+    }
+    const requested = Array.from({ length: 500 }, () => traceOf({ user: true }))
+    const background = Array.from({ length: 1_000 }, () => traceOf({}))
+    const isKept = (id) => {
+      try {
+        return feed.rootOf(id) > 0
+      } catch {
+        return false
+      }
+    }
+    expect([...requested, ...background].flat().filter(isKept)).toEqual(
+      [...requested.slice(-399), background.at(-1)].flat(),
+    )
+    feed.close()
+  })
 })

@@ -151,6 +151,8 @@ export class TraceFeed {
   }
 
   #addTree(root: Span): Tree {
+    // Evict first. If the new tree were evicted, the spans that it gets afterwards would never be removed.
+    if (this.#trees.size >= treesMax) this.#evictOldest()
     const tree: Tree = {
       root,
       spans: [],
@@ -162,7 +164,6 @@ export class TraceFeed {
     }
     this.#trees.set(root.id, tree)
     if (root.attributes.user !== true) this.#background.add(tree)
-    if (this.#trees.size > treesMax) this.#evictOldest()
     return tree
   }
 
