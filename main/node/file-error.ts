@@ -46,9 +46,19 @@ export function isFileErrorCode(code: string): code is FileErrorCode {
 export class FileError extends Error {
   readonly code: FileErrorCode
   readonly path: string
+  /** Which rule or limit of the simulation caused it, if one did. */
+  readonly reason: string | undefined
   constructor(code: FileErrorCode, path: string, reason?: string) {
     super(reason === undefined ? texts[code] : `${texts[code]} (${reason})`)
     this.code = code
     this.path = path
+    this.reason = reason
   }
+}
+
+/** Gives a FileError the path that was asked for. Inodes and shared folders do not know theirs. */
+export function withPath(error: unknown, path: string): unknown {
+  return error instanceof FileError && !error.path.startsWith('/')
+    ? new FileError(error.code, path, error.reason)
+    : error
 }

@@ -110,7 +110,6 @@ test('the simulated tar exchanges archives with GNU tar, and reports damage as i
     const real = spawnSync('tar', ['-tf', '-'], { env, input, encoding: 'utf8' })
     const { code, out, err } = await simulated(input, 'tar tf in.tar')
     expect({ name, code, err }).toEqual({ name, code: real.status, err: real.stderr })
-    // GNU tar also lists the member that is cut off.
-    expect(name === 'cutContent' ? `${out}a\n` : out).toBe(real.stdout)
+    expect(out).toBe(real.stdout)
   }
 })

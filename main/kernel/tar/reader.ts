@@ -27,6 +27,8 @@ export class TarError extends Error {
   readonly problem: keyof typeof messages
   /** How many bytes of the archive had been read. */
   readonly offset: number
+  /** The entry in whose content the archive ends, with the bytes that arrived. Set by `tarMembers`. */
+  cutEntry: TarEntry<MemberType> | undefined
 
   constructor(problem: keyof typeof messages, offset: number) {
     super(messages[problem])
@@ -157,12 +159,15 @@ export const isHeader = (part: TarHeader<MemberType> | Uint8Array): part is TarH
 export function* tarMembers(archive: Uint8Array): Generator<TarEntry<MemberType>> {
   const parser = new TarParser()
   let header!: TarHeader<MemberType>
+  let cutEntry: TarEntry<MemberType> | undefined
   for (const part of parser.push(archive)) {
     if (isHeader(part)) header = part
     const { size, ...attributes } = header
     const bytes = isHeader(part) ? new Uint8Array() : part
-    if (bytes.length === size) yield { ...attributes, bytes }
+    cutEntry = bytes.length < size ? { ...attributes, bytes } : undefined
+    if (!cutEntry) yield { ...attributes, bytes }
   }
+  if (cutEntry) throw Object.assign(new TarError('truncated-content', parser.offset), { cutEntry })
   parser.end()
 }
 

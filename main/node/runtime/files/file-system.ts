@@ -1,6 +1,6 @@
 import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
 import { decodeText } from '../../../kernel/text-file.ts'
-import { FileError } from '../../file-error.ts'
+import { FileError, withPath } from '../../file-error.ts'
 import { RpcError, type RpcService } from '../../../api/contracts/csi.ts'
 import { DirectoryInode, DynamicDirectory, FileInode, LinkInode, SocketInode, type Inode } from './inode.ts'
 import { heldBytes } from './held-bytes.ts'
@@ -174,7 +174,11 @@ export class FileSystem {
     if (inode.kind === 'directory') throw new FileError('EISDIR', path)
     if (inode.kind !== 'file') return new Uint8Array(0)
     this.require(inode, 4, path)
-    return inode.bytes()
+    try {
+      return inode.bytes()
+    } catch (error) {
+      throw withPath(error, path)
+    }
   }
 
   /** For parsing. To write the text back or print it, use `readExact`. */
@@ -238,10 +242,14 @@ export class FileSystem {
   /** A write that fails leaves the old contents. The bytes are not copied, so the caller must not change them. */
   write(path: string, content: Uint8Array | string, options: { append?: boolean; mode?: number } = {}): void {
     const bytes = typeof content === 'string' ? encodeBytes(content) : content
-    const inode = this.fileForWriting(path, { create: true, mode: options.mode })
-    if (options.append) inode.writeAt(inode.size, bytes)
-    else inode.replace(bytes)
-    inode.mtime = this.now()
+    try {
+      const inode = this.fileForWriting(path, { create: true, mode: options.mode })
+      if (options.append) inode.writeAt(inode.size, bytes)
+      else inode.replace(bytes)
+      inode.mtime = this.now()
+    } catch (error) {
+      throw withPath(error, path)
+    }
   }
 
   makeDirectory(path: string, options: { parents?: boolean; mode?: number } = {}): void {
@@ -258,18 +266,17 @@ export class FileSystem {
     }
     if (this.find(path, false)) throw new FileError('EEXIST', path)
     const place = this.#placeForChange(path)
-    place.directory.set(
-      place.name,
-      this.#counted(
-        new DirectoryInode(new Map(), {
-          mode: (options.mode ?? 0o755) | (place.directory.mode & setgid),
-          uid: this.uid,
-          gid: this.#groupIn(place.directory),
-          mtime: this.now(),
-        }),
-        place,
-      ),
-    )
+    const directory = new DirectoryInode(new Map(), {
+      mode: (options.mode ?? 0o755) | (place.directory.mode & setgid),
+      uid: this.uid,
+      gid: this.#groupIn(place.directory),
+      mtime: this.now(),
+    })
+    try {
+      place.directory.set(place.name, this.#counted(directory, place))
+    } catch (error) {
+      throw withPath(error, path)
+    }
     place.directory.mtime = this.now()
   }
 

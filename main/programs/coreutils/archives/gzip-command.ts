@@ -1,12 +1,12 @@
 import { joinBytes } from '../../../kernel/bytes.ts'
 import { FileError } from '../../../node/file-error.ts'
-import { gunzip, GzipWriter, isGzip } from './gzip.ts'
+import { replaceFile } from '../../../node/runtime/files/write-whole.ts'
+import { expandedBytesMax, problemLine } from './gzip-problems.ts'
+import { GzipWriter, isGzip, readGzip, type Expanded } from './gzip.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { printError, nameOf, openInput, readAll } from '../../lib/text-input.ts'
-
-const plainMax = 256 * 1024 * 1024
 
 function zipped(bytes: Uint8Array): Uint8Array {
   const writer = new GzipWriter()
@@ -40,12 +40,8 @@ export const gzip: Program = async (context) => {
   const print = (text: string): Promise<void> =>
     busybox ? printError(context, text) : context.stderr.write(`gzip: ${text}\n`)
   let code = 0
-  const notGzip = async (path: string): Promise<void> => {
-    if (busybox) await print(called === 'zcat' ? 'no gzip/bzip2/xz magic' : 'invalid magic')
-    else await context.stderr.write(`\ngzip: ${path}: not in gzip format\n`)
-    code = 1
-  }
   for (const operand of options.operands.length > 0 ? options.operands : ['-']) {
+    let writing: string | undefined
     try {
       let path = operand
       if (
@@ -79,21 +75,27 @@ export const gzip: Program = async (context) => {
         continue
       }
       const bytes = await readAll(openInput(context, path))
-      let result: Uint8Array
-      if (unpacks) {
-        const plain = isGzip(bytes) ? gunzip(bytes, plainMax) : flags.has('f') && toOutput ? bytes : undefined
-        if (!plain) {
-          if (isGzip(bytes)) {
-            await print(busybox ? 'corrupted data' : `${path}: unexpected end of file`)
-            code = 1
-          } else await notGzip(path === '-' ? 'stdin' : path)
-          continue
-        }
-        result = plain
-      } else result = zipped(bytes)
+      const isCopied = !isGzip(bytes) && flags.has('f') && toOutput
+      const { bytes: result, problem }: Expanded = !unpacks
+        ? { bytes: zipped(bytes) }
+        : isCopied
+          ? { bytes }
+          : readGzip(bytes, expandedBytesMax)
+      const isDamaged = problem !== undefined && problem !== 'trailing-garbage'
+      const reportProblem = async (): Promise<void> => {
+        const seen = busybox && bytes.length === 0 && problem ? 'not-gzip' : problem
+        const line = seen && problemLine(seen, path === '-' ? 'stdin' : path, called, busybox)
+        if (!line) return
+        await context.stderr.write(line)
+        code = isDamaged ? 1 : code || 2
+      }
       const pause = context.work(0.05 + bytes.length / 50_000)
       if (pause) await pause
-      if (flags.has('t')) continue
+      const isRefused = !isGzip(bytes) || problem === 'too-large' || problem === 'too-many-members'
+      if (flags.has('t') || (isDamaged && (isRefused || flags.has('l')))) {
+        await reportProblem()
+        continue
+      }
       if (flags.has('l')) {
         await context.stdout.write(
           `         compressed        uncompressed  ratio uncompressed_name\n${String(bytes.length).padStart(19)} ${String(result.length).padStart(19)} ${`${((1 - bytes.length / Math.max(1, result.length)) * 100).toFixed(1)}%`.padStart(6)} ${path.replace(/\.gz$/, '')}\n`,
@@ -102,6 +104,7 @@ export const gzip: Program = async (context) => {
       }
       if (path === '-' || toOutput) {
         await context.stdout.write(result)
+        await reportProblem()
         continue
       }
       const target = unpacks
@@ -111,14 +114,22 @@ export const gzip: Program = async (context) => {
         await print("invalid suffix ''")
         return 1
       }
-      if (context.files.exists(context.path(target)) && !flags.has('f')) {
+      const existing = context.files.find(context.path(target), false)
+      if (existing && !flags.has('f')) {
         await print(busybox ? `can't open '${target}': File exists` : `${target} already exists;\tnot overwritten`)
         code = busybox ? 1 : 2
         continue
       }
+      await reportProblem()
       const { mode, mtime } = context.files.get(context.path(path))
-      context.files.write(context.path(target), result)
-      context.files.change(context.path(target), { mode, mtime })
+      writing = target
+      if (isDamaged) {
+        // With -f, gzip has removed the old file before it meets the damage.
+        if (existing) context.files.remove(context.path(target))
+        continue
+      }
+      replaceFile(context.files, context.path(target), result, { mode, mtime })
+      writing = undefined
       if (!flags.has('k')) context.files.remove(context.path(path))
       if (flags.has('v'))
         await context.stderr.write(
@@ -126,9 +137,10 @@ export const gzip: Program = async (context) => {
         )
     } catch (error) {
       if (!(error instanceof FileError)) throw error
-      const shown = unpacks && !busybox && !operand.endsWith('.gz') ? `${operand}.gz` : operand
+      const isGuessed = unpacks && !busybox && error.code === 'ENOENT' && !operand.endsWith('.gz')
+      const shown = writing ?? (isGuessed ? `${operand}.gz` : operand)
       await print(
-        busybox && error.code === 'EISDIR'
+        busybox && error.code === 'EISDIR' && writing === undefined
           ? `can't remove file '${operand}': ${error.message}`
           : `${shown}: ${error.message}`,
       )

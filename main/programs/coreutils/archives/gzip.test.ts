@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { gunzip, GzipWriter } from './gzip.ts'
+import { gunzip, GzipWriter, readGzip } from './gzip.ts'
 
 const bytes = fc.oneof(
   fc.uint8Array({ maxLength: 5000 }),
@@ -35,9 +35,9 @@ test('what zlib wrote is read, in every form of block', () => {
 
 test('damage and bombs are noticed', () => {
   const good = gzipSync(Buffer.alloc(100_000))
-  expect(gunzip(good, 99_999)).toBeUndefined()
-  for (let length = 0; length < good.length - 8; length++)
-    expect(gunzip(good.subarray(0, length), 100_000)).toBeUndefined()
+  expect(readGzip(good, 99_999).problem).toBe('too-large')
+  expect(readGzip(Buffer.concat([good, good]), 199_999).problem).toBe('too-large')
+  for (let length = 0; length < good.length; length++) expect(gunzip(good.subarray(0, length), 100_000)).toBeUndefined()
   fc.assert(
     fc.property(bytes, (garbage) => {
       const answer = gunzip(Buffer.concat([good.subarray(0, 10), garbage]), 10_000)

@@ -15,7 +15,7 @@ export function crc32(bytes: Uint8Array, seed = 0): number {
     return crc >>> 0
   }))
   let crc = ~seed
-  for (const byte of bytes) crc = table[(crc ^ byte) & 0xff]! ^ (crc >>> 8)
+  for (let at = 0; at < bytes.length; at++) crc = table[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8)
   return ~crc >>> 0
 }
 
@@ -58,34 +58,94 @@ export function isGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b
 }
 
-/** Decompresses one gzip member. Returns undefined if it is corrupt, truncated or expands past `lengthMax` bytes. */
+export type GzipProblem =
+  'not-gzip' | 'truncated' | 'format' | 'crc' | 'length' | 'trailing-garbage' | 'too-large' | 'too-many-members'
+
+export interface Expanded<Problem = GzipProblem> {
+  /** What could be read before the problem. Empty past a limit. */
+  readonly bytes: Uint8Array
+  readonly problem?: Problem
+}
+
+/** Each member costs a new decompressor, however short it is. */
+export const membersMax = 10_000
+const trailerBytes = 8
+
+/** Decompresses and verifies all members of a gzip file. */
+export function readGzip(bytes: Uint8Array, lengthMax: number): Expanded {
+  const parts: Uint8Array[] = []
+  const result = (problem?: GzipProblem): Expanded => ({
+    bytes: parts.length === 1 ? parts[0]! : joinBytes(parts),
+    problem,
+  })
+  if (!isGzip(bytes)) return result(bytes.length === 0 ? 'truncated' : 'not-gzip')
+  let rest = bytes
+  while (isGzip(rest)) {
+    if (parts.length === membersMax) return { bytes: new Uint8Array(), problem: 'too-many-members' }
+    if (rest.length > 2 && rest[2] !== 8) return result('format')
+    const start = headerLength(rest)
+    const member = inflate(rest.subarray(start), lengthMax)
+    if (member.problem === 'too-large') return member
+    parts.push(member.bytes)
+    lengthMax -= member.bytes.length
+    if (member.problem) return result(member.problem)
+    const end = start + member.consumed
+    if (end + trailerBytes > rest.length) return result('truncated')
+    const trailer = new DataView(rest.buffer, rest.byteOffset + end, trailerBytes)
+    if (trailer.getUint32(0, true) !== crc32(member.bytes)) return result('crc')
+    if (trailer.getUint32(4, true) !== member.bytes.length) return result('length')
+    rest = rest.subarray(end + trailerBytes)
+  }
+  return result(rest.some((byte) => byte !== 0) ? 'trailing-garbage' : undefined)
+}
+
+/** Decompresses a gzip file. Returns undefined if it is corrupt, truncated or expands past `lengthMax` bytes. */
 export function gunzip(bytes: Uint8Array, lengthMax: number): Uint8Array | undefined {
-  if (!isGzip(bytes) || bytes[2] !== 8) return undefined
-  const flags = bytes[3]!
+  const { bytes: plain, problem } = readGzip(bytes, lengthMax)
+  return problem === undefined || problem === 'trailing-garbage' ? plain : undefined
+}
+
+function headerLength(bytes: Uint8Array): number {
+  const flags = bytes[3] ?? 0
   let at = 10
-  if (flags & 4) at += 2 + bytes[at]! + bytes[at + 1]! * 256
+  if (flags & 4) at += 2 + (bytes[at] ?? 0) + (bytes[at + 1] ?? 0) * 256
   for (const flag of [8, 16]) if (flags & flag) while (at < bytes.length && bytes[at++] !== 0);
-  if (flags & 2) at += 2
-  return inflate(bytes.subarray(at), lengthMax)
+  return flags & 2 ? at + 2 : at
 }
 
 /** Input is fed in chunks so that decompression stops soon after the output passes its limit. */
 const chunkBytes = 16_384
 
-/** Raw DEFLATE (RFC 1951); undefined if it is damaged, truncated or expands past `lengthMax`. */
-export function inflate(bytes: Uint8Array, lengthMax: number): Uint8Array | undefined {
-  if (bytes.length === 0) return undefined
+/** fflate has no public way to tell where a stream ends. Its own Gunzip reads these fields. */
+interface InflateState {
+  /** Whether the block is the final one, its code table until it ends, and the bits used of the first pending byte. */
+  readonly s: { readonly f?: number; readonly l?: unknown; readonly p: number }
+  /** The pending input. */
+  readonly p: Uint8Array
+}
+
+/** Raw DEFLATE (RFC 1951). `consumed` is the length of the stream, if it is whole. */
+export function inflate(
+  bytes: Uint8Array,
+  lengthMax: number,
+): Expanded<'truncated' | 'format' | 'too-large'> & { readonly consumed: number } {
   const parts: Uint8Array[] = []
   let length = 0
   const stream = new Inflate((part) => {
     parts.push(part)
     length += part.length
   })
-  try {
-    for (let at = 0; at < bytes.length && length <= lengthMax; at += chunkBytes)
-      stream.push(bytes.subarray(at, at + chunkBytes), at + chunkBytes >= bytes.length)
-  } catch {
-    return undefined
+  for (let at = 0; at < bytes.length;) {
+    const chunk = bytes.subarray(at, at + chunkBytes)
+    at += chunk.length
+    try {
+      stream.push(chunk)
+    } catch {
+      return { bytes: joinBytes(parts), problem: 'format', consumed: at }
+    }
+    if (length > lengthMax) return { bytes: new Uint8Array(), problem: 'too-large', consumed: at }
+    const { s: block, p: pending } = stream as unknown as InflateState
+    if (block.f && !block.l) return { bytes: joinBytes(parts), consumed: at - pending.length + Math.ceil(block.p / 8) }
   }
-  return length > lengthMax ? undefined : joinBytes(parts)
+  return { bytes: joinBytes(parts), problem: 'truncated', consumed: bytes.length }
 }
