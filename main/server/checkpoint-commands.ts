@@ -65,7 +65,7 @@ export const checkpointCommands: Readonly<Record<string, (store: LabStore, args:
     const { values, positionals } = parseArgs({ args, allowPositionals, options: { trust: toggle } })
     const [lab, file] = operands(positionals, 'import', 'NAME', 'FILE')
     const { importLab } = await import('../lab/checkpoints/import-lab.ts')
-    await importLab(store, file, lab)
+    await importLab(store, file, lab, file)
     if (values.trust) await store.trust(lab)
     const note = values.trust
       ? ''

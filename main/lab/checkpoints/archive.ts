@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { createReadStream, createWriteStream, type Stats } from 'node:fs'
-import { lstat, mkdir, open, rm, type FileHandle } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { lstat, mkdir, open, rm, writeFile, type FileHandle } from 'node:fs/promises'
+import { dirname, join, resolve } from 'node:path'
 import { pipeline as pipeStreams } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGunzip, createGzip } from 'node:zlib'
@@ -12,6 +12,7 @@ import type { TarHeader } from '../../kernel/tar/header.ts'
 import { isHeader, TarError, TarParser, type MemberType } from '../../kernel/tar/reader.ts'
 import { endOfArchive, headerBlocks, padding } from '../../kernel/tar/writer.ts'
 import { privateFolders, walk } from '../store/folders.ts'
+import { partialNote } from '../store/leftovers.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 
 const topFiles = ['lab.json', revisionFloorFile]
@@ -52,9 +53,14 @@ export async function writeArchive(folder: string, file: string, signal?: AbortS
   entries.sort(([a], [b]) => Number(b === 'lab.json') - Number(a === 'lab.json'))
   const partial = join(dirname(file), `.${randomUUID()}.partial`)
   try {
+    await writeFile(join(folder, partialNote), resolve(partial))
     await pipeline(packed(folder, entries), createGzip(), createWriteStream(partial, { mode: 0o600, flush: true }))
     signal?.throwIfAborted()
     await renamePath(partial, file)
+  } catch (error) {
+    const { syscall, path = partial, message } = error as NodeJS.ErrnoException
+    if (!syscall || path !== partial) throw error
+    throw new Error(`cannot write ${file}: ${/^E\w+: ([^,]+)/.exec(message)?.[1] ?? message}`, { cause: error })
   } finally {
     await rm(partial, { force: true })
   }

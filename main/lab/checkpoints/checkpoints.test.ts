@@ -166,3 +166,12 @@ test('truncated, padded and oversized archives are refused', async () => {
   const [header] = headerBlocks({ ...plainFile, name: 'disks/large', size: 3 * 1024 ** 3 })
   await refused(gzipSync(header!), 'at most 2 GiB')
 })
+
+test('a failed export or import names the file', async () => {
+  const unreachable = join(home, 'absent', 'a.orrery')
+  await expect(checkpoints.export(unreachable)).rejects.toThrow(
+    `cannot write ${unreachable}: no such file or directory`,
+  )
+  fs.writeFileSync(file, 'text')
+  await expect(importLab(store, file, 'b', file)).rejects.toThrow(`${file} is damaged`)
+})

@@ -9,6 +9,7 @@ import { revisionFloorFile } from '../../cluster-thread/storage-layout.ts'
 import { labNameProblem } from '../host/paths.ts'
 import { copyTree, flushTree, privateFolders, walk } from '../store/folders.ts'
 import { NewerFormatError, readLabFile, writeLabFile, writePrivate, type LabFile } from '../store/lab-file.ts'
+import { removePartialExport } from '../store/leftovers.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { checkRestorable, commitRestore, finishRestore, isLink } from '../store/swap.ts'
 
@@ -152,6 +153,7 @@ export class Checkpoints {
     this.#labFile()
     finishRestore(this.#lab)
     const staging = join(this.#root, name)
+    removePartialExport(staging)
     await removePath(staging)
     await mkdir(staging, privateFolders)
     return work(staging).finally(() => removePath(staging))

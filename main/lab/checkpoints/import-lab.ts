@@ -13,8 +13,8 @@ import { extractArchive } from './archive.ts'
 /** The most that a spec file can ask for. */
 const machinesMax = workersMax + controlPlanesMax
 
-/** Creates an untrusted lab from an exported file, or nothing at all. */
-export async function importLab(store: LabStore, file: string, name: string): Promise<void> {
+/** Creates an untrusted lab from an exported file, or nothing at all. Errors call the file `shown`. */
+export async function importLab(store: LabStore, file: string, name: string, shown = 'the file'): Promise<void> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new LabUsageError(`there is no file ${file}`)
   await store.build(name, async (folder) => {
     const failure = await extractArchive(file, folder).catch((error: NodeJS.ErrnoException) => error)
@@ -22,12 +22,13 @@ export async function importLab(store: LabStore, file: string, name: string): Pr
     try {
       lab = readLabFile(folder)
     } catch (error) {
-      if (error instanceof NewerFormatError) throw new NewerFormatError('the file', error.format)
+      if (error instanceof NewerFormatError) throw new NewerFormatError(shown, error.format)
     }
-    if (failure && (failure instanceof LabUsageError || (failure.syscall && failure.code !== 'EEXIST'))) throw failure
+    if (failure instanceof LabUsageError) throw new LabUsageError(`cannot import ${shown}: ${failure.message}`)
+    if (failure?.syscall && failure.code !== 'EEXIST') throw failure
     if (failure || !lab) {
       const reason = failure ? failure.message : 'no valid lab.json'
-      throw new LabUsageError(`the file is damaged or is not an exported lab (${reason})`)
+      throw new LabUsageError(`${shown} is damaged or is not an exported lab (${reason})`)
     }
     if (lab.spec.machines.length > machinesMax) throw new LabUsageError(`a lab has at most ${machinesMax} nodes`)
     writeLabFile(folder, { spec: lab.spec, ...(lab.pki && { pki: lab.pki }) })

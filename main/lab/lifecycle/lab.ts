@@ -20,7 +20,8 @@ import { readLabFile, writeLabFile, writePrivate } from '../store/lab-file.ts'
 import { lockLab } from '../store/lock.ts'
 import { prepareFolder } from '../store/prepare-folder.ts'
 import { addSamples } from '../store/samples.ts'
-import { createTemporaryFolder, removeTemporaryFolder } from '../store/temporary-folder.ts'
+import { removeLeftovers } from '../store/leftovers.ts'
+import { createTemporaryFolder, removeAbandonedFolders, removeTemporaryFolder } from '../store/temporary-folder.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { Watchdog } from './watchdog.ts'
 import { initCommand } from '../specs/templates.ts'
@@ -168,6 +169,7 @@ export class Lab {
   /** Takes the lab's lock until `release` or `dispose`. Throws LabUsageError if another process has it. */
   acquire(): void {
     const { home, name, ephemeral, keptIn } = this.options
+    if (!this.#unlock) removeLeftovers(home)
     if (keptIn) this.#unlock ??= this.#inFolder(() => lockLab(dirname(keptIn), basename(keptIn)))
     else if (!ephemeral) this.#unlock ??= this.#inFolder(() => lockLab(home, name))
   }
@@ -184,6 +186,7 @@ export class Lab {
     this.#error = this.#origin = undefined
     this.#state = { ...this.#state, warnings: undefined, crashed: undefined }
     try {
+      removeAbandonedFolders()
       this.acquire()
       const warning = this.#inFolder(() => prepareFolder(this.folder))
       if (warning) this.warn(warning)

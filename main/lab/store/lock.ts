@@ -24,16 +24,12 @@ interface Claim {
  * Claims are outside the lab's folder, so they also cover creating, renaming and deleting it.
  */
 export function lockLab(home: string, name: string): () => void {
-  const isWindows = process.platform === 'win32'
-  const identity = isWindows ? heldOpen : (startTimeOf(process.pid) ?? 'unknown')
-  const path = join(home, 'locks', `${name}.${process.pid}.${identity}`)
   const inUse = ({ pid }: Claim): Error => new LabUsageError(`lab "${name}" is in use by process ${pid}`)
-  mkdirSync(join(home, 'locks'), { recursive: true })
   for (const claim of claimsOn(home, name)) {
     if (claim.live) throw inUse(claim)
     rmSync(claim.path, { force: true })
   }
-  const file = openSync(path, constants.O_CREAT | constants.O_WRONLY | (isWindows ? denySharing : 0))
+  const { path, file } = openClaim(home, name)
   const release = (): void => {
     if (!releases.delete(release)) return
     closeSync(file)
@@ -44,6 +40,21 @@ export function lockLab(home: string, name: string): () => void {
   if (!rival) return release
   release()
   throw inUse(rival)
+}
+
+/** Writes this process's claim file, and leaves it open. */
+export function openClaim(home: string, name: string): { readonly path: string; readonly file: number } {
+  const isWindows = process.platform === 'win32'
+  const identity = isWindows ? heldOpen : (startTimeOf(process.pid) ?? 'unknown')
+  const path = join(home, 'locks', `${name}.${process.pid}.${identity}`)
+  mkdirSync(join(home, 'locks'), { recursive: true })
+  return { path, file: openSync(path, constants.O_CREAT | constants.O_WRONLY | (isWindows ? denySharing : 0)) }
+}
+
+/** Whether there are claims, and all their processes have ended. */
+export function isAbandoned(home: string, name: string): boolean {
+  const claims = claimsOn(home, name)
+  return claims.length > 0 && !claims.some(({ live }) => live)
 }
 
 /** For a process that is about to be killed. */
