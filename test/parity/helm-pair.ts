@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { lstatSync, mkdirSync, readlinkSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { runHelm, type HelmHost } from '../../main/cli/helm/run.ts'
 import { Random } from '../../main/kernel/random.ts'
@@ -45,8 +45,10 @@ export async function runOurHelm(folder: string, args: readonly string[]): Promi
       gunzip,
       list: (path: string) => readdirSync(at(path)),
       makeDirectory: (path: string) => mkdirSync(at(path), { recursive: true }),
-      remove: (path: string) => rmSync(at(path)),
+      remove: (path: string) => rmSync(at(path), { recursive: true }),
       write: (path: string, content: string | Uint8Array) => writeFiles(folder, { [path]: content }),
+      linkTarget: (path: string) =>
+        lstatSync(at(path), { throwIfNoEntry: false })?.isSymbolicLink() ? readlinkSync(at(path)) : undefined,
       pay: async () => {},
     },
   }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { deflateSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { WorkspaceFolder, workspaceLimits } from '../../main/console/workspace-folder.node.ts'
 import { checkPackLimits } from '../../main/node-commands/git/pack-limits.node.ts'
 import { DownloadGate } from '../../main/lab/downloads/gate.ts'
 import { mockInternet, redirect, type MockPage } from '../../main/lab/downloads/testing/mock-internet.ts'
@@ -61,7 +62,9 @@ beforeAll(async () => {
     transport: internet.transport,
     cacheFolder: `${folder}/cache`,
   })
-  lab = await bootedLab({ workers: 0, download: gate.download })
+  mkdirSync(`${folder}/workspace`)
+  const workspace = new WorkspaceFolder(`${folder}/workspace`, { ...workspaceLimits, entries: 6 })
+  lab = await bootedLab({ workers: 0, download: gate.download, workspace })
 })
 afterAll(async () => {
   await lab.cluster.stop()
@@ -154,6 +157,15 @@ test('refuses a small repository that expands to too many bytes', async () => {
   const blob = id('hash-object -w --stdin', 'x'.repeat(2 ** 20))
   const tree = id('mktree', Array.from({ length: 200 }, (_, index) => `100644 blob ${blob}\t${index}\n`).join(''))
   expect(await run(branchOf(tree))).toBe('128\nfatal: the repository is over the limit of 128 MiB or 20000 files\n')
+})
+
+test('a checkout that fills the workspace is removed, but not a directory that was there', async () => {
+  const output = await run(
+    `cd ~/workspace; mkdir mine; git clone -q ${url}; git clone -q ${url} mine; touch new; find .`,
+  )
+  expect(output).toMatch(
+    /^\.\n\.\/mine\n\.\/new\n(?:fatal: unable to create '\/root\/workspace\/.+': No space left.*\n){2}$/,
+  )
 })
 
 test('refuses a delta that declares a huge result, before it is applied', () => {

@@ -6,7 +6,10 @@ export interface HelmMachine {
   /** Creates or overwrites a file, and creates its parent directories. */
   write(path: string, content: Uint8Array | string): void
   makeDirectory(path: string): void
+  /** Removes a file or a whole directory. */
   remove(path: string): void
+  /** Undefined unless the path is a symbolic link. */
+  linkTarget(path: string): string | undefined
   list(directory: string): string[]
   /** Returns undefined if the data is corrupt or expands beyond `lengthMax`. */
   gunzip(bytes: Uint8Array, lengthMax: number): Uint8Array | undefined

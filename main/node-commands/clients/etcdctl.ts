@@ -16,6 +16,7 @@ import type { Kernel } from '../../kernel/kernel.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { TlsClient } from '../../kernel/tls.ts'
 import { lookUp } from '../../programs/network/name-lookup.ts'
+import { writeWhole } from '../../node/runtime/files/write-whole.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { contextStreams, environmentOf } from './streams.ts'
 
@@ -28,7 +29,7 @@ export function machineEtcdctl(kernel: Kernel): Program {
       streams,
       environmentOf(context),
       (flags) => new NetworkConnection(context, kernel, flags, streams.err),
-      (path, bytes) => context.files.write(context.path(path), bytes, { mode: 0o600 }),
+      (path, bytes) => writeWhole(context.files, context.path(path), bytes, { mode: 0o600 }),
     )
     await flushed()
     return code

@@ -5,7 +5,12 @@ import { refusalLine } from '../../kernel/downloads.ts'
 import { DialError } from '../../kernel/network/connection.ts'
 import { statusText } from '../../node/runtime/http/http1.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { fetchFollowing, parseWebAddress, type WebFailure } from '../../programs/network/http-client.ts'
+import {
+  fetchFollowing,
+  parseWebAddress,
+  redirectFailure,
+  type WebFailure,
+} from '../../programs/network/http-client.ts'
 import { readResolvConf } from '../../programs/network/name-lookup.ts'
 
 const attempts = 3
@@ -22,6 +27,8 @@ export async function fetchUrl(context: ProcessContext, url: string): Promise<Ui
     }
     const { status } = result.response
     if (status === 200) return result.body
+    const stopped = redirectFailure(result.response)
+    if (stopped) throw new CliError(`Get "${url}": ${stopped}`)
     if (status < 500 || attempt === attempts)
       throw new CliError(
         `unable to read URL "${url}", server reported ${status} ${statusText(status)}, status code=${status}`,

@@ -4,13 +4,14 @@ import { runHelm } from '../../cli/helm/run.ts'
 import { configStore } from '../../cli/common/config/store.ts'
 import { refusalLine } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
+import { writeWhole } from '../../node/runtime/files/write-whole.ts'
 import { statusText } from '../../node/runtime/http/http1.ts'
 import { parseReference, type ImageReference } from '../../node/runtime/images/reference.ts'
 import { fieldsOf, isDigest, jsonFields } from '../../node/runtime/images/remote/oci-documents.ts'
 import { RegistryClient } from '../../node/runtime/images/remote/registry-client.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { gunzip } from '../../programs/coreutils/archives/gzip.ts'
-import { fetchFollowing, parseWebAddress } from '../../programs/network/http-client.ts'
+import { fetchFollowing, parseWebAddress, redirectFailure } from '../../programs/network/http-client.ts'
 import type { Host } from '../host/host.ts'
 import { failureText } from './fetch-url.ts'
 import { connectorOf } from './kubectl.ts'
@@ -46,9 +47,13 @@ function helmMachine(context: ProcessContext): HelmMachine {
     makeDirectory,
     write(path, content) {
       makeDirectory(context.path(path).replace(/[^/]*$/, ''))
-      onFile(path, (at) => files.write(at, content))
+      onFile(path, (at) => writeWhole(files, at, content))
     },
-    remove: (path) => onFile(path, (at) => files.remove(at)),
+    remove: (path) => onFile(path, (at) => files.remove(at, { recursive: true })),
+    linkTarget(path) {
+      const inode = onFile(path, (at) => files.find(at, false))
+      return inode?.kind === 'link' ? inode.target : undefined
+    },
     list: (path) => onFile(path, (at) => files.list(at)),
     download: (url) => download(context, url),
     ...registry(context),
@@ -64,6 +69,8 @@ async function download(context: ProcessContext, url: string): Promise<Uint8Arra
     const cause = failureText(context, result.failure).replace('Unable to connect to the server: ', '')
     throw new Error(`Get "${url}": ${cause}${result.refusal ? `\n${refusalLine(result.refusal).trimEnd()}` : ''}`)
   }
+  const stopped = redirectFailure(result.response)
+  if (stopped) throw new Error(`Get "${url}": ${stopped}`)
   const { status } = result.response
   if (status !== 200) throw new Error(`failed to fetch ${url} : ${status} ${statusText(status)}`)
   return result.body

@@ -28,6 +28,10 @@ export function ctr(host: Host, images: NamespaceImages): Program {
     }
     if (['images', 'image', 'i'].includes(object) && verb === 'import')
       return images.importImages(context, namespace, words.slice(2))
+    if (['images', 'image', 'i'].includes(object) && verb === 'export') {
+      await context.stderr.write('ctr: "images export" is not simulated; use "docker save" or "podman save"\n')
+      return 1
+    }
     const kubernetes = namespace === 'k8s.io'
     const rows = rowsOf(host, object, kubernetes, kubernetes ? host.state.images.list() : images.list(namespace))
     if (!rows || !['ls', 'list'].includes(verb)) {

@@ -5,6 +5,7 @@ import {
   fetchFollowing,
   fetchWeb,
   parseWebAddress,
+  redirectFailure,
   type WebAddress,
   type WebResult,
 } from '../../programs/network/http-client.ts'
@@ -109,11 +110,15 @@ function responseOf(result: WebResult, url: string): CloneResponse {
     const cause =
       failure.kind === 'unresolved'
         ? `Could not resolve host: ${failure.host}`
-        : `Failed to connect to ${failure.host} port ${failure.port}: Couldn't connect to server`
+        : result.partial || refusal?.reason === 'truncated'
+          ? 'transfer closed with outstanding read data remaining'
+          : `Failed to connect to ${failure.host} port ${failure.port}: Couldn't connect to server`
     throw new Fatal(`${prefix} ${cause}\n${refusal ? refusalLine(refusal) : ''}`)
   }
   const { status, headers } = result.response
   if (status === 200) return { headers, body: result.body }
+  const stopped = redirectFailure(result.response)
+  if (stopped) throw new Fatal(`${prefix} ${stopped}`)
   if (status === 404) throw new Fatal(`repository '${url}/' not found`)
   const note = status === 401 ? '\norrery: the repository is private or does not exist; a lab sends no credentials' : ''
   throw new Fatal(`${prefix} The requested URL returned error: ${status}${note}`)
@@ -126,7 +131,25 @@ async function onHost<T>(context: ProcessContext, work: Promise<T>): Promise<T> 
   return work
 }
 
+/** A checkout that fails is removed: it has no .git directory to resume from, and may have filled the workspace. */
 async function checkOut(context: ProcessContext, root: string, entries: readonly CloneEntry[]): Promise<void> {
+  const { files } = context
+  const isNew = !files.find(root, false)
+  try {
+    await writeEntries(context, root, entries)
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error
+    // The directory was empty, but something else may have been saved there since.
+    const own = entries.filter(({ path }) => !path.includes('/')).map(({ path }) => `${root}/${path}`)
+    if (files.find(root)?.kind === 'directory') {
+      for (const path of own) if (files.find(path, false)) files.remove(path, { recursive: true })
+      if (isNew && files.list(root).length === 0) files.remove(root, { directory: true })
+    }
+    throw new Fatal(`unable to create '${error.path}': ${error.message}`)
+  }
+}
+
+async function writeEntries(context: ProcessContext, root: string, entries: readonly CloneEntry[]): Promise<void> {
   const { files } = context
   files.makeDirectory(root, { parents: true })
   const links = entries.filter(({ kind }) => kind === 'link')

@@ -11,6 +11,7 @@ test('curl sends each kind of data as given, and writes the headers with -D', as
   expect(
     await sh(`curl -s $u --data-urlencode 'q=x y&é' -d @/tmp/f --data-raw @f --data-binary @/tmp/f -d z`),
   ).toContain('q=x+y%26%C3%A9&ab&@f&a\r\nb\n&z')
+  expect(await sh(`curl -s --compressed --json '{"a":1}' $u`)).toMatch(/application\/json.*\{"a":1\}/s)
   expect(await sh(`curl -s $u -u 'u:é€'`)).toContain(`Basic ${Buffer.from('u:é€').toString('base64')}`)
   expect(await sh('curl -s -D - -o /dev/null $u')).toMatch(/^HTTP\/1.1 200 OK\r\n.*\r\n\r\n$/s)
   expect(await sh('curl -s -D /tmp/h -o /dev/null $u; head -1 /tmp/h')).toBe('HTTP/1.1 200 OK\r\n')

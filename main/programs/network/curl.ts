@@ -19,6 +19,7 @@ import type { TlsChoice } from './tls/peers.ts'
 import {
   defaultPort,
   fetchWithin,
+  missingBytes,
   parseWebAddress,
   redirectTarget,
   type WebAddress,
@@ -26,6 +27,7 @@ import {
 } from './http-client.ts'
 
 const version = '8.17.0'
+const cutText = 'transfer closed with outstanding read data remaining'
 const long: Readonly<Record<string, string>> = {
   silent: 's',
   'show-error': 'S',
@@ -59,12 +61,12 @@ const long: Readonly<Record<string, string>> = {
   key: 'P',
   json: dataLetters.json,
   'no-progress-meter': '8',
-  'fail-with-body': 'f',
+  'fail-with-body': 'Φ',
   resolve: '9',
   get: 'G',
   'retry-connrefused': 'Z',
   'retry-all-errors': 'Z',
-  compressed: '7',
+  compressed: 'Δ',
   referer: 'e',
   cookie: 'b',
   http1_1: 'Y',
@@ -81,7 +83,7 @@ const long: Readonly<Record<string, string>> = {
   url: 'U',
   disable: 'q',
   interface: 'B',
-  'max-redirs': 'C',
+  'max-redirs': 'Λ',
   noproxy: '0',
   'connect-to': 'J',
   range: 'r',
@@ -102,7 +104,7 @@ const unsimulated: readonly string[] = ['form', 'proxy', 'unix-socket']
 export const curl: Program = async (context) => {
   const options = await readOptions(
     context,
-    `sSo:OviIX:H:kLm:1:w:fu:A:2:3:4E:5:6789:J:P:GZYe:b:#gVW:Nx:T:F:U:jqB:C:D:r:0:${Object.values(dataLetters).join(':')}:`,
+    `sSo:OviIX:H:kLm:1:w:fu:A:2:3:4E:5:689:J:P:GZYe:b:#gVW:Nx:T:F:U:jqB:C:D:r:0:Λ:ΦΔ${Object.values(dataLetters).join(':')}:`,
     long,
   )
   if (!options) {
@@ -125,6 +127,12 @@ export const curl: Program = async (context) => {
   if (refused) {
     await context.stderr.write(`curl: (4) --${refused} is not simulated\n`)
     return 4
+  }
+  if (!/^(?:-1|\d+)$/.test(values.get('Λ') ?? '0')) {
+    await context.stderr.write(
+      "curl: option --max-redirs: expected a proper numerical parameter\ncurl: try 'curl --help' or 'curl --manual' for more information\n",
+    )
+    return 2
   }
   const trust = readTrust(context, options)
   if ('code' in trust) {
@@ -171,7 +179,12 @@ async function transfer(
       protocol ? `Protocol "${protocol}" not supported` : 'URL rejected: Malformed input to a URL function',
     )
   }
-  const remoteName = address.path.split('?')[0]!.split('/').at(-1)!
+  const remoteName =
+    address.path
+      .split('?')[0]!
+      .split('/')
+      .findLast((part) => !/^\.{0,2}$/.test(part)) ?? 'curl_response'
+  const redirectsMax = Number(values.get('Λ') ?? 50)
   const headers: Record<string, string> = { 'user-agent': values.get('A') ?? `curl/${version}`, accept: '*/*' }
   for (const header of all.get('H') ?? []) {
     const colon = header.indexOf(':')
@@ -203,7 +216,7 @@ async function transfer(
   const startedAt = context.clock.now()
   const limitMs = values.has('m') ? Number(values.get('m')) * 1000 : undefined
   const connectMs = values.has('1') ? Number(values.get('1')) * 1000 : limitMs
-  const decode = flags.has('7') ? contentCodings : undefined
+  const decode = flags.has('Δ') ? contentCodings : undefined
   let referrer: string | undefined
   for (let redirects = 0; ; redirects++) {
     const connectTo = pinnedAddress(address, all)
@@ -229,7 +242,7 @@ async function transfer(
           )
       },
     }
-    const result = await fetchWithin(
+    const outcome = await fetchWithin(
       context,
       address,
       { method, headers, body },
@@ -237,7 +250,7 @@ async function transfer(
       limitMs ?? connectMs,
     )
     const elapsed = Math.round(context.clock.now() - startedAt)
-    if (result === 'timeout') {
+    if (outcome === 'timeout') {
       if (values.has('w')) await context.stdout.write(writeOut(values.get('w')!, 0, 0, elapsed, address, '', ''))
       return reportError(
         28,
@@ -246,8 +259,12 @@ async function transfer(
           : `Connection timed out after ${elapsed} milliseconds`,
       )
     }
+    const result = outcome.ok ? outcome : (outcome.partial ?? outcome)
     if (!result.ok) {
-      const failure = describe(result.failure, elapsed, address)
+      const failure =
+        result.refusal?.reason === 'truncated'
+          ? { code: 18, text: cutText }
+          : describe(result.failure, elapsed, address)
       if (values.has('w')) await context.stdout.write(writeOut(values.get('w')!, 0, 0, elapsed, address, '', ''))
       await reportError(failure.code, failure.text)
       // Printed even with -s, so that the user can tell why the output is empty.
@@ -258,7 +275,20 @@ async function transfer(
     const location = response.headers.location
     const isRedirect = location !== undefined && response.status >= 300 && response.status < 400
     const next: WebAddress | undefined = isRedirect ? redirectTarget(address, location) : undefined
-    if (flags.has('L') && next && redirects < 50) {
+    if (flags.has('L') && isRedirect) {
+      const scheme = /^(?!https?:)([a-z][\w+.-]*):/i.exec(location)?.[1]
+      if (redirects === redirectsMax || !next) {
+        if (values.has('w')) {
+          const ip = result.address.address
+          await context.stdout.write(
+            writeOut(values.get('w')!, response.status, 0, elapsed, address, ip, '', { count: redirects, next }),
+          )
+        }
+        if (redirects === redirectsMax) return reportError(47, `Maximum (${redirectsMax}) redirects followed`)
+        return scheme
+          ? reportError(1, `Protocol "${scheme}" not supported`)
+          : reportError(3, 'The redirect target URL could not be parsed')
+      }
       if (response.status === 303 || (response.status < 303 && method === 'POST')) {
         method = 'GET'
         body = undefined
@@ -323,14 +353,17 @@ async function transfer(
     const target = output ?? (flags.has('O') ? remoteName : undefined)
     if (!flags.has('s') && !flags.has('8') && (target !== undefined || !context.descriptors[1]?.terminal))
       await progress(context, bytes.length, elapsed)
-    if (target !== undefined && target !== '-') {
+    // A transfer that is cut before its first byte never opens the file.
+    if (target !== undefined && target !== '-' && (outcome.ok || shown.some((part) => part.length > 0))) {
       try {
         const file = openPath(context, target, 'write')
         for (const part of shown) await file.write(part)
       } catch (error) {
         if (!(error instanceof FileError)) throw error
+        if (!flags.has('s') && error.reason === undefined)
+          await context.stderr.write(`Warning: Failed to open the file ${target}: ${error.message}\n`)
         await reportError(23, 'client returned ERROR on write, 0 bytes')
-        if (error.code === 'EFBIG') await context.stderr.write(`orrery: ${target}: ${error.message}\n`)
+        if (error.reason !== undefined) await context.stderr.write(`orrery: ${target}: ${error.message}\n`)
         return 23
       }
     } else for (const part of shown) await context.stdout.write(part)
@@ -348,6 +381,12 @@ async function transfer(
           { count: redirects, next },
         ),
       )
+    if (!outcome.ok) {
+      const missing = missingBytes(result)
+      return reportError(18, missing > 0 ? `end of response with ${missing} bytes missing` : cutText)
+    }
+    if (response.status >= 400 && flags.has('Φ'))
+      return reportError(22, `The requested URL returned error: ${response.status}`)
     return 0
   }
 }

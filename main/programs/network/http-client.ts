@@ -34,15 +34,23 @@ export type WebFailure =
       readonly error: Error
     }
 
+export interface WebResponse {
+  readonly ok: true
+  readonly response: HttpResponse
+  readonly body: Uint8Array
+  readonly address: Endpoint
+  readonly downloaded?: true
+}
+
 export type WebResult =
+  | WebResponse
   | {
-      readonly ok: true
-      readonly response: HttpResponse
-      readonly body: Uint8Array
-      readonly address: Endpoint
-      readonly downloaded?: true
+      readonly ok: false
+      readonly failure: WebFailure
+      readonly refusal?: DownloadRefusal
+      /** What had arrived when a connection inside the lab was cut. */
+      readonly partial?: WebResponse
     }
-  | { readonly ok: false; readonly failure: WebFailure; readonly refusal?: DownloadRefusal }
 
 export interface WebRequest {
   readonly method: string
@@ -123,8 +131,11 @@ export async function fetchWeb(
       { method: request.method, path: address.path, headers, ...(request.body ? { body: request.body } : {}) },
       { kind: 'traffic', timeoutMs: options.timeoutMs ?? 300_000 },
     )
-    const body = await readBody(stream, options.onData, scope)
-    return { ok: true, response: stream.response, body, address: endpoint }
+    const { body, isBroken } = await readBody(stream, options.onData, scope)
+    const result: WebResponse = { ok: true, response: stream.response, body, address: endpoint }
+    const isShort = request.method !== 'HEAD' && !options.onData && missingBytes(result) > 0
+    if (!isBroken && !isShort) return result
+    return { ok: false, failure: { kind: 'lost', host: address.host, ...endpoint }, partial: result }
   } catch (error) {
     if (!(error instanceof Error)) throw error
     if (error instanceof UntrustedServer || error instanceof NotTls || error instanceof RemoteAlert)
@@ -137,6 +148,21 @@ export async function fetchWeb(
   } finally {
     scope.close()
   }
+}
+
+/** How much shorter the body is than its Content-Length. */
+export function missingBytes({ response, body }: WebResponse): number {
+  const { status, headers } = response
+  const hasLength = status >= 200 && status !== 204 && status !== 304 && !headers['transfer-encoding']
+  const isBytes = response.body === undefined || response.body instanceof Uint8Array
+  return hasLength && isBytes ? Math.max(0, (Number(headers['content-length']) || 0) - body.length) : 0
+}
+
+/** Go's error for a response of `fetchFollowing` that is still a redirect. */
+export function redirectFailure({ status, headers: { location } }: HttpResponse): string | undefined {
+  if (status < 300 || status >= 400 || location === undefined) return undefined
+  const scheme = /^(?!https?:)([a-z][\w+.-]*):/i.exec(location)?.[1]
+  return scheme ? `unsupported protocol scheme "${scheme}"` : `stopped after ${redirectsMax} redirects`
 }
 
 /** Resolves a redirect's Location header. Returns undefined if it is not an HTTP URL. */
@@ -192,7 +218,7 @@ async function readBody(
   stream: HttpStream,
   onData: ((bytes: Uint8Array) => void) | undefined,
   scope: Scope,
-): Promise<Uint8Array> {
+): Promise<{ readonly body: Uint8Array; readonly isBroken: boolean }> {
   const parts: Uint8Array[] = []
   const take = (bytes: Uint8Array): void => {
     if (bytes.length === 0) return
@@ -201,7 +227,7 @@ async function readBody(
   }
   take(bodyBytes(stream.response.body))
   stream.onData((data) => take(dataBytes(data)))
-  if (!scope.closed) await new Promise<void>((resolve) => stream.onEnd(() => resolve()))
+  const isBroken = !scope.closed && (await new Promise<boolean>((resolve) => stream.onEnd((error) => resolve(!!error))))
   let length = 0
   for (const part of parts) length += part.length
   const whole = new Uint8Array(length)
@@ -210,7 +236,7 @@ async function readBody(
     whole.set(part, offset)
     offset += part.length
   }
-  return whole
+  return { body: whole, isBroken }
 }
 
 function dataBytes(data: unknown): Uint8Array {

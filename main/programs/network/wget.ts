@@ -76,7 +76,9 @@ async function retrieve(
     // BusyBox's built-in TLS does not verify certificates; Alpine's ssl_client helper does.
     const verifies = context.files.exists('/etc/alpine-release') && !flags.has('4')
     const webOptions = { timeoutMs, tls: { insecure: !verifies }, referrer }
-    const result = await fetchWithin(context, address, request, webOptions, timeoutMs)
+    const outcome = await fetchWithin(context, address, request, webOptions, timeoutMs)
+    const partial = outcome !== 'timeout' && !outcome.ok ? outcome.partial : undefined
+    const result = partial ?? outcome
     // The download gate always verifies certificates for internet downloads.
     const isDownload = result !== 'timeout' && (result.ok ? result.downloaded : result.refusal)
     if (address.scheme === 'https' && !verifies && !flags.has('4') && !isDownload)
@@ -99,6 +101,7 @@ async function retrieve(
           )
         return fail('error getting response: Connection reset by peer')
       }
+      if (result.refusal?.reason === 'truncated') return fail('connection closed prematurely')
       if (failure.kind === 'lost') return fail('error getting response: Connection reset by peer')
       const reason = {
         refused: 'Connection refused',
@@ -129,7 +132,7 @@ async function retrieve(
       address = next
       continue
     }
-    if (response.status >= 400)
+    if (response.status >= 400 || response.status === 304)
       return fail(`server returned error: HTTP/1.1 ${response.status} ${statusText(response.status)}`)
     if (flags.has('1')) {
       await log('remote file exists\n')
@@ -154,6 +157,7 @@ async function retrieve(
       if (!(error instanceof FileError)) throw error
       return fail(`can't open '${name}': ${error.message}`)
     }
+    if (partial) return fail('connection closed prematurely')
     await log(
       `${(toStdout ? '-' : name).slice(0, 20).padEnd(20)} 100% |********************************| ${humanSize(bytes.length).padStart(5)}  0:00:00 ETA\n${toStdout ? 'written to stdout' : `'${name}' saved`}\n`,
     )

@@ -1,5 +1,5 @@
 import { gzipSync } from 'fflate'
-import { readTar } from '../../../kernel/tar/reader.ts'
+import { readTar, TarError } from '../../../kernel/tar/reader.ts'
 import { writeTar } from '../../../kernel/tar/writer.ts'
 import { cleanPath } from '../functions/strings.ts'
 import type { HelmMachine } from '../machine.ts'
@@ -9,14 +9,33 @@ import type { ChartFiles } from './chart.ts'
 export const chartBytesMax = 100 * 2 ** 20
 export const fileBytesMax = 5 * 2 ** 20
 
+class DamagedError extends Error {}
+
+class NotGzipError extends Error {
+  constructor(name?: string) {
+    super(`file ${name === undefined ? '' : `'${name}' `}does not appear to be a gzipped archive`)
+  }
+}
+
+/** Runs `read`, and adds the archive's name to an error about its bytes. */
+export function namingArchive<T>(name: string, read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof NotGzipError) throw new NotGzipError(name)
+    if (!(error instanceof DamagedError || error instanceof TarError)) throw error
+    throw new Error(`${name}: ${error.message}`, { cause: error })
+  }
+}
+
 /** Returns a function that unpacks chart archives in memory. All its calls share one size limit. */
 export function archiveReader({ gunzip }: Pick<HelmMachine, 'gunzip'>): (archive: Uint8Array) => ChartFiles {
   let bytesLeft = chartBytesMax
   return (archive) => {
-    if (archive[0] !== 0x1f || archive[1] !== 0x8b) throw new Error('file does not appear to be a gzipped archive')
+    if (archive[0] !== 0x1f || archive[1] !== 0x8b) throw new NotGzipError()
     const tar = gunzip(archive, bytesLeft)
     if (!tar)
-      throw new Error(
+      throw new DamagedError(
         `the chart archive is damaged, or larger than the maximum size ${chartBytesMax} when decompressed`,
       )
     bytesLeft -= tar.length

@@ -8,7 +8,7 @@ import { globMatcher } from '../glob.ts'
 import type { Helm } from '../helm.ts'
 import { parseVersion } from '../semver.ts'
 import { overlay, parseValues, type Values } from '../values.ts'
-import { archiveReader, chartBytesMax, fileBytesMax } from './archive.ts'
+import { archiveReader, chartBytesMax, fileBytesMax, namingArchive } from './archive.ts'
 import type { Chart, ChartFiles, Dependency, Metadata } from './chart.ts'
 
 const nestingMax = 20
@@ -33,13 +33,16 @@ export function readValuesFile(bytes: Uint8Array, name: string): Values {
 export async function loadChart(helm: Helm, path: string): Promise<Chart> {
   const unpack = archiveReader(helm.machine)
   const isFolder = helm.connector.kindOfPath(path) === 'folder'
-  const files = isFolder ? await readDirectory(helm, path) : unpack(helm.connector.readFileNow(path))
+  const files = isFolder
+    ? await readDirectory(helm, path)
+    : namingArchive(path, () => unpack(helm.connector.readFileNow(path)))
   return chartFromFiles(helm, files, unpack)
 }
 
-export async function chartFromArchive(helm: Helm, archive: Uint8Array): Promise<Chart> {
+export async function chartFromArchive(helm: Helm, archive: Uint8Array, name: string): Promise<Chart> {
   const unpack = archiveReader(helm.machine)
-  return chartFromFiles(helm, unpack(archive), unpack)
+  const files = namingArchive(name, () => unpack(archive))
+  return chartFromFiles(helm, files, unpack)
 }
 
 function ignoreRules(text: string): (path: string, isFolder: boolean) => boolean {

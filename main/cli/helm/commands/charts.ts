@@ -76,14 +76,25 @@ async function pull(helm: Helm): Promise<void> {
   const { flags, machine } = helm
   for (const reference of helm.args) {
     const archive = await downloadChart(helm, reference, wantedVersion(helm), flags.text('repo'))
-    const { metadata, raw } = await chartFromArchive(helm, archive)
+    const { metadata, raw } = await chartFromArchive(helm, archive, reference)
     const destination = flags.text('destination')
     const into = flags.text('untardir')
     const folder = cleanPath(`${into.startsWith('/') ? '' : destination}/${into}/${metadata.name}`)
     if (!flags.bool('untar')) machine.write(`${destination}/${archiveName(metadata)}`, archive)
     else if (helm.connector.kindOfPath(folder))
       throw new Error(`failed to untar: a file or directory with the name ${folder} already exists`)
-    else for (const [path, bytes] of raw) machine.write(`${folder}/${path}`, bytes)
+    else untar(helm, folder, raw)
+  }
+}
+
+/** Leaves no half of a chart, which would make the next attempt fail too. */
+function untar({ machine }: Helm, folder: string, files: Chart['raw']): void {
+  machine.makeDirectory(folder)
+  try {
+    for (const [path, bytes] of files) machine.write(`${folder}/${path}`, bytes)
+  } catch (error) {
+    machine.remove(folder)
+    throw new Error(`failed to untar: ${(error as Error).message}`, { cause: error })
   }
 }
 

@@ -86,21 +86,55 @@ export async function updateDependencies(helm: Helm, folder: string, fromLock: b
     let { version } = dependency
     if (repository) {
       const bytes = await fetchDependency(helm, folder, dependency)
-      const { metadata } = await chartFromArchive(helm, bytes)
+      const { metadata } = await chartFromArchive(helm, bytes, name)
       version = metadata.version
       archives.set(`${metadata.name}-${version}.tgz`, bytes)
     } else if (!connector.kindOfPath(`${folder}/charts/${name}`))
       throw new Error(`directory ${folder}/charts/${name} not found`)
     locked.push({ name, repository, version })
   }
-  // Write files only after every download has succeeded.
-  for (const [name, bytes] of archives) machine.write(`${folder}/charts/${name}`, bytes)
-  helm.print('Deleting outdated charts')
-  for (const name of machine.list(`${folder}/charts`))
-    if (name.endsWith('.tgz') && !archives.has(name)) machine.remove(`${folder}/charts/${name}`)
   const digest = lockDigest(wanted, locked)
+  const lockTarget = digest === lock?.['digest'] ? undefined : machine.linkTarget(`${folder}/${lockName}`)
+  if (lockTarget !== undefined) throw new Error(`the ${lockName} file is a symlink to ${JSON.stringify(lockTarget)}`)
+  // Write files only after every download has succeeded.
+  saveArchives(helm, `${folder}/charts`, archives)
+  helm.print('Deleting outdated charts')
+  const local = wanted.filter(({ repository }) => !repository).map(({ name }) => name)
+  for (const name of machine.list(`${folder}/charts`)) {
+    const path = `${folder}/charts/${name}`
+    if (name.endsWith('.tgz') && !archives.has(name) && (await isOutdated(helm, path, local))) machine.remove(path)
+  }
   if (digest !== lock?.['digest'])
     machine.write(`${folder}/${lockName}`, toYaml({ dependencies: locked, digest, generated: helm.timestamp() }))
+}
+
+/** After a failure the new files are removed, so that no chart is left in two versions. */
+function saveArchives({ machine, connector }: Helm, folder: string, archives: ReadonlyMap<string, Uint8Array>): void {
+  const added: string[] = []
+  try {
+    for (const [name, bytes] of archives) {
+      const path = `${folder}/${name}`
+      // Helm moves each file into place, which replaces a link instead of writing through it.
+      if (machine.linkTarget(path) !== undefined) machine.remove(path)
+      const isNew = !connector.kindOfPath(path)
+      machine.write(path, bytes)
+      if (isNew) added.push(path)
+    }
+  } catch (error) {
+    for (const path of added) machine.remove(path)
+    throw error
+  }
+}
+
+/** Only a chart archive can be outdated, and not that of a dependency without a repository. */
+async function isOutdated(helm: Helm, path: string, local: readonly string[]): Promise<boolean> {
+  if (helm.connector.kindOfPath(path) !== 'file') return false
+  try {
+    return !local.includes((await loadChart(helm, path)).metadata.name)
+  } catch (error) {
+    helm.print(`Could not verify ${path} for deletion: ${(error as Error).message} (Skipping)`)
+    return false
+  }
 }
 
 async function list(helm: Helm): Promise<void> {

@@ -79,7 +79,7 @@ async function index(helm: Helm): Promise<void> {
     .sort()
     .reverse()) {
     const bytes = helm.connector.readFileNow(`${folder}/${file}`)
-    const { metadata } = await chartFromArchive(helm, bytes)
+    const { metadata } = await chartFromArchive(helm, bytes, `${folder}/${file}`)
     const entry = { ...metadata, created: helm.timestamp(), digest: sha256(bytes), urls: [base + file] }
     entries.set(metadata.name, [...(entries.get(metadata.name) ?? []), entry])
   }

@@ -21,7 +21,7 @@ export async function locateChart(helm: Helm, reference: string): Promise<Chart>
   const repository = helm.flags.text('repo')
   if (!repository && helm.connector.kindOfPath(reference)) return loadChart(helm, reference)
   if (/^[./]/.test(reference)) throw new Error(`path "${reference}" not found`)
-  return chartFromArchive(helm, await downloadChart(helm, reference, wantedVersion(helm), repository))
+  return chartFromArchive(helm, await downloadChart(helm, reference, wantedVersion(helm), repository), reference)
 }
 
 export async function downloadChart(

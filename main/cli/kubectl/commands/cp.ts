@@ -1,6 +1,8 @@
 import { joinBytes } from '../../../kernel/bytes.ts'
 import type { Pod } from '../../../api/generated/types.ts'
-import { readTar } from '../../../kernel/tar/reader.ts'
+import type { TarEntry } from '../../../kernel/tar/header.ts'
+import { unsafePrefix } from '../../../kernel/tar/member-name.ts'
+import { TarError, tarMembers, type MemberType } from '../../../kernel/tar/reader.ts'
 import { writeTar } from '../../../kernel/tar/writer.ts'
 import { pathsOf } from '../../host-paths.ts'
 import { CliError } from '../../common/cli-error.ts'
@@ -73,7 +75,12 @@ async function inContainer(
   context: CommandContext,
   place: FileSpec,
   command: readonly string[],
-  options: { readonly input?: Uint8Array; readonly quiet?: boolean; readonly errors?: (text: string) => void } = {},
+  options: {
+    readonly input?: Uint8Array
+    readonly quiet?: boolean
+    readonly errors?: (text: string) => void
+    readonly received?: Uint8Array[]
+  } = {},
 ): Promise<Uint8Array> {
   const { factory, flags, streams } = context
   const namespace = place.namespace || factory.namespace()
@@ -85,8 +92,7 @@ async function inContainer(
     named === ''
       ? containerOrDefault(pod, '', (text) => (options.quiet ? undefined : streams.err(text)))
       : containerNamed(pod, named)
-  const parts: Uint8Array[] = []
-  const { input } = options
+  const { input, received: parts = [] } = options
   const ends: SessionStreams = {
     output: (bytes) => void parts.push(bytes.slice()),
     errors: (bytes) => (options.quiet ? undefined : (options.errors ?? streams.err)(new TextDecoder().decode(bytes))),
@@ -148,10 +154,28 @@ async function copyTo(context: CommandContext, local: string, place: FileSpec): 
 async function copyFrom(context: CommandContext, place: FileSpec, local: string): Promise<void> {
   const { writeEntries } = await localTree(context)
   const archive = await downloadArchive(context, place)
-  const entries = readTar(archive).filter(({ type }) => type !== 'hardlink')
-  const prefix = place.path.replace(/^\/+/, '').replace(/\/+$/, '')
+  const { entries, damage } = readEntries(archive)
+  const prefix = place.path.slice(unsafePrefix(place.path).length).replace(/\/+$/, '')
   const advice = ` (consider using "kubectl exec -n ${JSON.stringify(place.namespace || context.factory.namespace())} ${JSON.stringify(place.pod)} -- tar cf - ${JSON.stringify(place.path)} | tar xf -")`
   await writeEntries(entries, prefix, atWorkingFolder(context, local), (text) => context.streams.err(text), advice)
+  if (damage) throw new CliError(`${place.pod}:${place.path}: ${damage.message}`)
+}
+
+/** The entries before any damage. As upstream, that includes the start of a file that is cut off. */
+function readEntries(archive: Uint8Array): { entries: TarEntry[]; damage: TarError | undefined } {
+  const members: TarEntry<MemberType>[] = []
+  let damage: TarError | undefined
+  try {
+    for (const member of tarMembers(archive)) members.push(member)
+  } catch (error) {
+    if (!(error instanceof TarError)) throw error
+    damage = error
+    if (error.cutEntry) members.push(error.cutEntry)
+  }
+  return {
+    entries: members.filter((each): each is TarEntry => each.type !== 'hardlink' && each.type !== 'other'),
+    damage,
+  }
 }
 
 /**
@@ -161,12 +185,14 @@ async function copyFrom(context: CommandContext, place: FileSpec, local: string)
 async function downloadArchive(context: CommandContext, place: FileSpec): Promise<Uint8Array> {
   const tries = context.flags.int('retries')
   for (let attempt = 1; ; attempt++) {
+    const received: Uint8Array[] = []
     try {
       return await inContainer(context, place, ['tar', 'cf', '-', place.path], {
         errors: (text) => context.streams.out(text),
+        received,
       })
     } catch (error) {
-      if (error instanceof CliError && error.exitCode > 1) return new Uint8Array()
+      if (error instanceof CliError && error.exitCode > 1) return joinBytes(received)
       if (!(error instanceof CliError) || (tries >= 0 && attempt > tries)) throw error
       context.streams.err(`Resuming copy at 0 bytes, retry ${attempt}/${tries}\n`)
     }

@@ -51,12 +51,15 @@ export async function writeEntries(
       warn(`warning: skipping symlink: ${JSON.stringify(place)} -> ${JSON.stringify(entry.target)}${advice}\n`)
       continue
     }
-    if (entry.type === 'directory') {
-      await mkdir(place, { recursive: true })
-      continue
+    try {
+      await mkdir(entry.type === 'directory' ? place : dirname(place), { recursive: true })
+      if (entry.type === 'directory') continue
+      await writeFile(place, entry.bytes)
+      await chmod(place, entry.mode & 0o777 || 0o644)
+    } catch (error) {
+      // Node's message is "CODE: description, call 'path'", and a failed write has no path.
+      const { message } = error as Error
+      throw new CliError(`open ${place}: ${/^E\w+: ([^,]+)/.exec(message)?.[1] ?? message}`)
     }
-    await mkdir(dirname(place), { recursive: true })
-    await writeFile(place, entry.bytes)
-    await chmod(place, entry.mode & 0o777 || 0o644)
   }
 }

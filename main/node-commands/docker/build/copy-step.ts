@@ -49,13 +49,21 @@ export async function copyEntries(step: CopyStep): Promise<LayerEntry[]> {
     for (const path of missingDirectories(target, directory)) entries.push({ type: 'directory', path, ...owner })
     const inside = (path: string): string => absolutePath(destination, `./${path}`)
     if (tar)
-      for (const entry of await step.unpack(tar))
+      for (const entry of await unpackNamed(step, tar, name))
         add({ ...entry, path: inside(entry.path), ...(entry.type === 'hardlink' && { target: inside(entry.target) }) })
     else
       for (const entry of changesOf(undefined, inode, !isTree && intoDirectory ? inside(name) : destination))
         if (!isTree || entry.path !== destination) add(entry)
   }
   return entries
+}
+
+async function unpackNamed({ unpack }: CopyStep, tar: Uint8Array, name: string): Promise<readonly LayerEntry[]> {
+  try {
+    return await unpack(tar)
+  } catch (error) {
+    throw error instanceof DockerError ? new DockerError(`${name}: ${error.message}`) : error
+  }
 }
 
 /** The directories to create for `path`, outermost first. Throws DockerError if a file is in the way. */

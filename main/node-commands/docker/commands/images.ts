@@ -1,5 +1,8 @@
 import { DockerError } from '../errors/docker-error.ts'
 import { pathMatcher } from '../build/dockerignore.ts'
+import { FileError } from '../../../node/file-error.ts'
+import { writeWhole } from '../../../node/runtime/files/write-whole.ts'
+import { PullFailure } from '../../../node/runtime/images/remote/pull-failure.ts'
 import { familiarName } from '../../../node/runtime/identity.ts'
 import type { ImageManifest } from '../../../node/runtime/images/image.ts'
 import { ago, decimalSize } from '../../crictl/format.ts'
@@ -168,7 +171,16 @@ export const save: Command = {
     }
     const archive = writeArchive([...saved.values()])
     const output = flag('output')
-    if (output !== undefined) return context.files.write(context.path(output), archive, { mode: 0o600 })
+    if (output !== undefined) {
+      try {
+        return writeWhole(context.files, context.path(output), archive, { mode: 0o600 })
+      } catch (error) {
+        if (!(error instanceof FileError)) throw error
+        throw new DockerError(
+          `failed to save image: open ${output}: ${error.message.replace(/^./, (first) => first.toLowerCase())}`,
+        )
+      }
+    }
     if (context.terminal && context.descriptors[1] === context.terminal.file)
       throw new DockerError('cowardly refusing to save to a terminal. Use the -o flag or redirect')
     await context.stdout.write(archive)
@@ -182,9 +194,15 @@ export async function loadArchive(
   path: string,
 ): Promise<{ readonly names: readonly string[]; readonly image: ImageManifest }[]> {
   const loaded = []
-  for (const { names, image } of readArchive(await readInput(invocation.context, path)))
-    loaded.push({ names, image: await onHost(invocation, images.unpack(image)) })
-  if (loaded.length === 0) throw new DockerError('the archive has no image')
+  const bytes = await readInput(invocation.context, path)
+  try {
+    for (const { names, image } of readArchive(bytes))
+      loaded.push({ names, image: await onHost(invocation, images.unpack(image)) })
+    if (loaded.length === 0) throw new DockerError('the archive has no image')
+  } catch (error) {
+    if (path === '-' || !(error instanceof DockerError || error instanceof PullFailure)) throw error
+    throw new DockerError(`${path}: ${error.message}`)
+  }
   for (const { names, image } of loaded) images.add(image, names, true)
   return loaded
 }
