@@ -59,11 +59,12 @@ test('staging folders and an unfinished export are removed, unless their lab is 
   write(partial)
   write('documents/thesis')
   for (const lab of ['idle', 'busy', 'other']) {
-    for (const folder of ['.staging', '.deleted', 'saved']) write(`labs/${lab}/checkpoints/${folder}/lab.json`)
+    for (const folder of ['.staging', '.deleted/saved', 'saved']) write(`labs/${lab}/checkpoints/${folder}/lab.json`)
     write(`labs/.new-${lab}.staging/lab.json`)
   }
   write(`labs/idle/checkpoints/.staging/${partialNote}`, join(root, partial))
   write(`labs/other/checkpoints/.staging/${partialNote}`, join(root, 'documents/thesis'))
+  write('labs/other/checkpoints/.deleted/replaced/lab.json')
   write('labs/.notes/text')
   write(`locks/idle.${endedPid}.1`)
   const releases = [lockLab(root, 'busy'), lockLab(root, 'new-busy')]
@@ -71,6 +72,7 @@ test('staging folders and an unfinished export are removed, unless their lab is 
   for (const release of releases) release()
   expect(list('labs')).toEqual(['.new-busy.staging', '.notes', 'busy', 'idle', 'other'])
   expect(list('labs/idle/checkpoints')).toEqual(['saved'])
+  expect(list('labs/other/checkpoints')).toEqual(['replaced', 'saved'])
   expect(list('labs/busy/checkpoints')).toEqual(['.deleted', '.staging', 'saved'])
   expect([list('documents'), list('locks')]).toEqual([['thesis'], []])
 })

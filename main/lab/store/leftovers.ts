@@ -33,23 +33,36 @@ export function removeLeftovers(home: string): void {
 }
 
 function removeCheckpointLeftovers(home: string, name: string, lab: string): void {
-  const paths = [discarded, '.staging', '.deleted'].map((each) => join(lab, 'checkpoints', each)).filter(existsSync)
-  if (paths.length > 0 && !isNewer(lab)) for (const path of paths) discard(home, name, path)
+  const root = join(lab, 'checkpoints')
+  const [staging, deleted] = [join(root, '.staging'), join(root, '.deleted')]
+  const paths = [join(root, discarded), staging, deleted].filter(existsSync)
+  if (paths.length === 0 || isNewer(lab)) return
+  whileLocked(home, name, () => {
+    // A kill between the two renames that replace a checkpoint leaves its only copies in these folders.
+    for (const old of existsSync(staging) && existsSync(deleted) ? readdirSync(deleted) : [])
+      if (!existsSync(join(root, old))) renamePathSync(join(deleted, old), join(root, old))
+  })
+  for (const path of paths) discard(home, name, path)
 }
 
 /** Holds the lab's lock only for a rename, so that a start of that lab is not refused meanwhile. */
 function discard(home: string, name: string, path: string): void {
   const aside = join(dirname(path), discarded)
-  if (path !== aside) {
-    const release = lockLab(home, name)
-    try {
+  if (path !== aside)
+    whileLocked(home, name, () => {
       removePartialExport(path)
       renamePathSync(path, aside)
-    } finally {
-      release()
-    }
-  }
+    })
   removePathSync(aside)
+}
+
+function whileLocked(home: string, name: string, work: () => void): void {
+  const release = lockLab(home, name)
+  try {
+    work()
+  } finally {
+    release()
+  }
 }
 
 function isNewer(lab: string): boolean {
