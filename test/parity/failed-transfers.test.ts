@@ -224,5 +224,5 @@ test("kubectl cp does not trust the container's tar", async () => {
   expect(err).toMatch(/outside target destination[^]*skipping symlink/)
   expect(contents()).toEqual({ note: 'mine\n', out: '', 'out/l': '', 'out/l/note': 'theirs\n' })
   const cut = await copyOf(writeTar([file('data/a', 'x'.repeat(900))]).subarray(0, 800), 137)
-  expect([cut.code, cut.err]).toEqual([1, 'error: source:data: unexpected EOF\n'])
+  expect([cut.code, cut.err]).toEqual([1, 'error: unexpected EOF\n'])
 })

@@ -6,6 +6,7 @@ export const copyCases: readonly ParityCase[] = [
     name: 'cp',
     files: {
       'a.txt': 'one\n',
+      'cut-tar': '#!/bin/sh\n/bin/tar "$@" 2>/dev/null | head -c 514\n',
       'd/b.txt': 'two\n',
       'd/e/f.txt': 'three\n',
       [`d/${'long-'.repeat(24)}name.txt`]: 'long\n',
@@ -41,6 +42,15 @@ export const copyCases: readonly ParityCase[] = [
       'cp $FILES/a.txt box:/tmp/x -c none',
       'cp $FILES/a.txt box:/tmp/plain --no-preserve',
       'exec box -- cat /tmp/plain',
+      'cp web:/tmp/../tmp/a.txt $FILES/up',
+      'cp $FILES/up box:/tmp/up',
+      'exec box -- cat /tmp/up',
+      // A transfer that breaks off.
+      quietly('cp $FILES/cut-tar web:/usr/local/bin/tar'),
+      quietly('exec web -- chmod +x /usr/local/bin/tar'),
+      'cp web:/tmp/a.txt $FILES/up',
+      'cp $FILES/up box:/tmp/up',
+      'exec box -- cat /tmp/up',
     ],
   },
 ]

@@ -153,12 +153,11 @@ async function copyTo(context: CommandContext, local: string, place: FileSpec): 
 
 async function copyFrom(context: CommandContext, place: FileSpec, local: string): Promise<void> {
   const { writeEntries } = await localTree(context)
-  const archive = await downloadArchive(context, place)
-  const { entries, damage } = readEntries(archive)
+  const { entries, damage } = await downloadEntries(context, place)
   const prefix = place.path.slice(unsafePrefix(place.path).length).replace(/\/+$/, '')
   const advice = ` (consider using "kubectl exec -n ${JSON.stringify(place.namespace || context.factory.namespace())} ${JSON.stringify(place.pod)} -- tar cf - ${JSON.stringify(place.path)} | tar xf -")`
   await writeEntries(entries, prefix, atWorkingFolder(context, local), (text) => context.streams.err(text), advice)
-  if (damage) throw new CliError(`${place.pod}:${place.path}: ${damage.message}`)
+  if (damage) throw new CliError(damage.message)
 }
 
 /** The entries before any damage. As upstream, that includes the start of a file that is cut off. */
@@ -182,20 +181,28 @@ function readEntries(archive: Uint8Array): { entries: TarEntry[]; damage: TarErr
  * Downloads a tar archive of the container path, retrying a failed transfer up to --retries times. As upstream, tar's
  * error messages go to stdout, and its exit code is ignored.
  */
-async function downloadArchive(context: CommandContext, place: FileSpec): Promise<Uint8Array> {
+async function downloadEntries(context: CommandContext, place: FileSpec): Promise<ReturnType<typeof readEntries>> {
   const tries = context.flags.int('retries')
   for (let attempt = 1; ; attempt++) {
+    const isLast = tries >= 0 && attempt > tries
     const received: Uint8Array[] = []
     try {
-      return await inContainer(context, place, ['tar', 'cf', '-', place.path], {
-        errors: (text) => context.streams.out(text),
-        received,
-      })
+      const errors = (text: string): void => context.streams.out(text)
+      await inContainer(context, place, ['tar', 'cf', '-', place.path], { errors, received }).catch(
+        (error: unknown) => {
+          if (!(error instanceof CliError && error.exitCode > 1)) throw error
+        },
+      )
+      const read = readEntries(joinBytes(received))
+      if (!read.damage?.problem.startsWith('truncated')) return read
+      if (isLast) {
+        context.streams.out(`Dropping out copy after ${attempt - 1} retries\n`)
+        return read
+      }
     } catch (error) {
-      if (error instanceof CliError && error.exitCode > 1) return joinBytes(received)
-      if (!(error instanceof CliError) || (tries >= 0 && attempt > tries)) throw error
-      context.streams.err(`Resuming copy at 0 bytes, retry ${attempt}/${tries}\n`)
+      if (!(error instanceof CliError) || isLast) throw error
     }
+    context.streams.err(`Resuming copy at 0 bytes, retry ${attempt}/${tries}\n`)
   }
 }
 
