@@ -1,9 +1,12 @@
+import { noteText, type NoteOptions } from '../kernel/not-simulated.ts'
 import type { HostPaths } from './host-paths.ts'
 
 /** A command's standard streams. Tests supply their own. */
 export interface Streams {
   out(text: string | Uint8Array): void
   err(text: string): void
+  /** Present on a simulated node. Call the function `notSimulated` instead. */
+  note?(feature: string, instead: string, options?: NoteOptions): void
   /** Reads all of standard input. */
   readInput(): Promise<Uint8Array>
   /** Streams standard input, for exec and attach. `end` is called once. Returns a function that stops listening. */
@@ -21,6 +24,12 @@ export interface Streams {
 }
 
 export type Pace = (characters: number) => Promise<void> | undefined
+
+/** Reports a limit of the simulation, as `ProcessContext.notSimulated` does. On the host, it goes to standard error. */
+export function notSimulated(streams: Streams, feature: string, instead: string, options?: NoteOptions): void {
+  if (streams.note) streams.note(feature, instead, options)
+  else if (!options?.silent) streams.err(`${noteText({ feature, instead })}\n`)
+}
 
 /** A command's environment: variables, folders and clock. */
 export interface Environment {

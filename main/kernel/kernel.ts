@@ -4,6 +4,7 @@ import { HostReadings } from './host-readings.ts'
 import type { Host, HostThread } from './host.ts'
 import { InputLog, type RecordedInput } from './input-log.ts'
 import { InstantQueue } from './instant-queue.ts'
+import { NoteLog } from './not-simulated.ts'
 import { RandomSource } from './random.ts'
 import { Trace } from './trace.ts'
 
@@ -38,6 +39,8 @@ export class Kernel {
   readonly readings = new HostReadings()
   /** Covers when each event was scheduled for and ran, and its cause. Components add what they produce. */
   readonly digest = new RunDigest()
+  /** The limits of the simulation that this run has met. */
+  readonly notes = new NoteLog(() => this.#now)
   beforeEvent: (() => void) | undefined
   readonly #host: Host
   readonly #queue = new EventQueue()

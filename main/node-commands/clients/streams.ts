@@ -26,6 +26,7 @@ export function contextStreams(context: ProcessContext): {
     streams: {
       out: (text) => write(1, text),
       err: (text) => write(2, text),
+      note: (feature, instead, options) => context.notSimulated(feature, instead, options),
       readInput: () => readToEnd(context.stdin, 'standard input'),
       onInput(data, end) {
         let over = false

@@ -1,5 +1,6 @@
 import type { RunningProcess } from '../../kernel/machine.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
+import { NoteOutput } from '../../node/runtime/processes/note-output.ts'
 import { nullFile, type OpenFile } from '../../node/runtime/processes/open-file.ts'
 import { PidNamespace } from '../../node/runtime/processes/pid-namespace.ts'
 import { Pipe } from '../../node/runtime/processes/pipe.ts'
@@ -57,11 +58,18 @@ export class HostSession {
     this.number = host.processes.nextSession()
     const firstPid = host.processes.reserve(1_000)
     this.process = facts.machine.start(`sshd-${this.number}`, () => ({}))
+    if (options.tty)
+      this.terminal = new Terminal(
+        (bytes) => this.#output('stdout', bytes),
+        (group, signal) => this.processes.signalGroup(group, signal),
+      )
     this.processes = new PidNamespace({
       kernel: facts.machine.kernel,
       stack: facts.machine.stack,
       random: this.process.random,
       hostname: facts.machine.name,
+      place: `node ${facts.machine.name}`,
+      noteOutput: new NoteOutput((line) => this.#note(line), this.terminal),
       rights: { privileged: true, oomScoreAdj: 0 },
       limits: {
         cpuRequestMillis: 0,
@@ -97,11 +105,7 @@ export class HostSession {
     )
     if (options.from) env.set('SSH_CLIENT', `${options.from} 50022 22`)
     let files: OpenFile[]
-    if (options.tty) {
-      this.terminal = new Terminal(
-        (bytes) => this.#output('stdout', bytes),
-        (group, signal) => this.processes.signalGroup(group, signal),
-      )
+    if (this.terminal) {
       this.terminal.columns = options.columns ?? 80
       this.terminal.rows = options.rows ?? 24
       env.set('TERM', options.term ?? 'xterm-256color')
@@ -178,6 +182,11 @@ export class HostSession {
 
   #output(stream: 'stdout' | 'stderr', bytes: Uint8Array): void {
     if (!this.#over) this.#listener.onOutput(stream, bytes.slice())
+  }
+
+  #note(line: string): void {
+    if (this.terminal) this.#output('stdout', encoder.encode(`${line}\r\n`))
+    else this.#output('stderr', encoder.encode(`${line}\n`))
   }
 
   #end(exitCode: number, lost: boolean): void {

@@ -54,6 +54,8 @@ export class ContainerLauncher {
       stack,
       random: this.#process.random,
       hostname: sandbox.config.hostname,
+      place: `pod ${sandbox.config.namespace}/${sandbox.config.name}, container ${config.name}`,
+      noteOutput: container.noteOutput,
       limits: this.limits(container.resources ?? config.resources),
       rights: config,
       pids: this.#sharedPids(container, sandbox),

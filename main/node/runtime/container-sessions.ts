@@ -8,6 +8,8 @@ import type { PidNamespace } from './processes/pid-namespace.ts'
 import { Pipe } from './processes/pipe.ts'
 import { Terminal } from './processes/terminal.ts'
 import { ExecError } from './processes/program.ts'
+import { NoteOutput } from './processes/note-output.ts'
+import { encodeBytes } from '../../kernel/byte-text.ts'
 
 /** The latency of starting a process in a container. */
 const execCostMs = 22
@@ -88,6 +90,10 @@ export class ContainerSessions {
       output: (stream, bytes) => session.output(stream, bytes),
     })
     started.process.fromExecSession = true
+    started.process.noteOutput = new NoteOutput(
+      (line) => session.output(options.tty ? 'stdout' : 'stderr', encodeBytes(line + (options.tty ? '\r\n' : '\n'))),
+      started.terminal,
+    )
     if (!options.stdin) closeStdin()
     void started.process.wait().then((code) => session.ended(code))
     return session

@@ -1,8 +1,10 @@
+import { encodeBytes } from '../../kernel/byte-text.ts'
 import type { ContainerConfig, ContainerState, ContainerStatus } from '../cri.ts'
 import type { ContainerLog } from './container-log.ts'
 import { groupsOf, userOf } from './image-users.ts'
 import type { RuntimeIdentity } from './identity.ts'
 import type { ImageManifest } from './images/image.ts'
+import { NoteOutput } from './processes/note-output.ts'
 import type { Pipe } from './processes/pipe.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import type { Terminal } from './processes/terminal.ts'
@@ -47,6 +49,7 @@ export class Container {
   lastUsage: { readonly time: number; readonly cpuMs: number; readonly nanoCores: number } | undefined
   endedCpuMs = 0
   #knownUser: ContainerStatus['user']
+  #noteOutput: NoteOutput | undefined
 
   constructor(
     runtime: RuntimeIdentity,
@@ -64,6 +67,16 @@ export class Container {
     this.image = image
     this.createdAt = createdAt
     this.log = log
+  }
+
+  /** Writes each note to the log as a line of its own, and to attached clients. */
+  get noteOutput(): NoteOutput {
+    return (this.#noteOutput ??= new NoteOutput((line) => {
+      this.log.append('stderr', encodeBytes(line), false)
+      const { tty } = this.config
+      for (const client of this.attached ?? [])
+        client(tty ? 'stdout' : 'stderr', encodeBytes(line + (tty ? '\r\n' : '\n')))
+    }))
   }
 
   /** The main process's argv: the pod's command and args, with the image's as defaults. */

@@ -15,6 +15,7 @@ import {
 } from './program.ts'
 import { findExecutable, loadExecutable } from './executable.ts'
 import type { MachineMemory } from './machine-memory.ts'
+import type { NoteOutput } from './note-output.ts'
 import type { OpenFile } from './open-file.ts'
 import { ContainerProcess, type Environment } from './process.ts'
 import { signalNumbers, type Signal } from './signals.ts'
@@ -29,6 +30,9 @@ export interface PidNamespaceOptions {
   readonly stack: NetworkStack
   readonly random: Random
   readonly hostname: string
+  /** Names the container or node in "not simulated" notes. */
+  readonly place: string
+  readonly noteOutput: NoteOutput
   readonly limits: ContainerLimits
   /** The container's security settings. */
   readonly rights?: Pick<ContainerConfig, 'privileged' | 'noNewPrivileges' | 'oomScoreAdj' | 'seccomp'>
@@ -134,6 +138,12 @@ export class PidNamespace {
   }
   get hostname(): string {
     return this.#options.hostname
+  }
+  get place(): string {
+    return this.#options.place
+  }
+  get noteOutput(): NoteOutput {
+    return this.#options.noteOutput
   }
   get limits(): ContainerLimits {
     return this.#limits

@@ -3,6 +3,7 @@ import { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
+import { noteText, type NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import { Scope } from '../../../kernel/scope.ts'
 import type { FileSystem } from '../files/file-system.ts'
@@ -25,6 +26,7 @@ import { ProgramExit } from './program.ts'
 import { AbandonableReader, BrokenPipe, type OpenFile } from './open-file.ts'
 import { findExecutable } from './executable.ts'
 import type { PidNamespace } from './pid-namespace.ts'
+import type { NoteOutput } from './note-output.ts'
 import { OutputBuffer } from './output-buffer.ts'
 import { SignalState } from './signal-state.ts'
 import { defaultAction, signalNumbers, type Signal, type SignalAction } from './signals.ts'
@@ -64,6 +66,8 @@ export class ContainerProcess implements ProcessContext {
   /** Whether its parent has exited. */
   adopted = false
   fromExecSession = false
+  /** Set for a session. Other processes use their namespace's. */
+  noteOutput: NoteOutput | undefined
   group: number
   argv: readonly string[]
   /** What `ps` shows instead of argv. */
@@ -175,6 +179,15 @@ export class ContainerProcess implements ProcessContext {
     const write = async (): Promise<void> =>
       this.descriptors[2]?.write(encodeBytes(`${this.argv[0] ?? ''}: ${message}\n`))
     write().catch(() => {})
+  }
+
+  notSimulated(feature: string, instead: string, { manual, silent }: NoteOptions = {}): void {
+    if (this.ended) return
+    const { kernel, place, noteOutput } = this.#namespace
+    const note = { feature, instead, manual }
+    this.charge(callCostMs)
+    kernel.notes.record(note, place)
+    if (!silent) (this.noteOutput ?? noteOutput).show(noteText(note))
   }
 
   get env(): ReadonlyMap<string, string> {
@@ -462,6 +475,7 @@ export class ContainerProcess implements ProcessContext {
     this.charge(startCostMs, startHostMs)
     child.joined = this.joined
     child.fromExecSession = this.fromExecSession
+    child.noteOutput = this.noteOutput
     child.run(loaded.program)
     return child
   }
@@ -478,6 +492,7 @@ export class ContainerProcess implements ProcessContext {
     child.title = options.title
     child.joined = this.joined
     child.fromExecSession = this.fromExecSession
+    child.noteOutput = this.noteOutput
     this.charge(forkCostMs, startHostMs)
     child.run(program)
     return child

@@ -2,6 +2,7 @@ import type { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
+import type { NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import type { Scope } from '../../../kernel/scope.ts'
 import type { FileSystem } from '../files/file-system.ts'
@@ -166,6 +167,16 @@ export interface ProcessContext extends ChildProcess {
   readonly noNewPrivileges: boolean
   /** Virtual time at which the container started. */
   readonly containerStartedAt: number
+
+  /**
+   * Reports a limit of the simulation: shows `orrery: FEATURE is not simulated: INSTEAD`, and adds it to the lab's list.
+   * The line goes to the session's terminal or the container's log, never through a descriptor, so it cannot be
+   * redirected. Repeats are counted but not shown. To refuse the feature, also return a failing exit code.
+   *
+   * @param feature A singular noun phrase that names the command, such as `tar --zstd`. Leave out operands.
+   * @param instead What happens instead, and any remedy: `the option is ignored`, `the command fails; use gzip`.
+   */
+  notSimulated(feature: string, instead: string, options?: NoteOptions): void
 
   /** Resolves a path against the working directory. */
   path(path: string): string

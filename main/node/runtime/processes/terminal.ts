@@ -21,6 +21,8 @@ export class Terminal {
   echo = true
   /** The process group that receives keyboard signals and SIGHUP. */
   foreground = 0
+  /** How many times the user has typed. */
+  inputs = 0
   readonly file: OpenFile
   readonly #output: (bytes: Uint8Array) => void
   readonly #signalGroup: (group: number, signal: Signal) => void
@@ -56,6 +58,7 @@ export class Terminal {
   /** Handles keyboard input. */
   input(bytes: Uint8Array): void {
     if (this.#hungUp) return
+    this.inputs++
     if (this.raw) {
       this.#releaseLine()
       this.#offer(bytes)
