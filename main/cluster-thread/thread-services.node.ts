@@ -50,6 +50,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'etcd.range': (range) => readEtcd(cluster, range),
       'etcd.history': (wanted) => readHistory(cluster, wanted),
       'observe.rootOf': ({ spanId }) => ({ rootId: observer.traces.rootOf(spanId) }),
+      'observe.noteList': () => cluster.kernel.notes.list(),
       'packet.trace': (request) => tracePacket(cluster, request),
       'images.setPlaceholder': (choice) => (cluster.images.choose(choice), null),
       ...timeCalls(cluster),
@@ -72,6 +73,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'api.watch': ({ path, accept }, emit, end) => watch(cluster, path, accept, emit, end),
       'api.stream': ({ path }, emit, end) => stream(cluster, path, emit, end),
       'observe.machinery': (_, emit) => observer.listenMachinery(emit),
+      'observe.notes': (_, emit) => observer.listenNotes(emit),
       'observe.messages': (_, emit) => observer.messages.listen(emit),
       'observe.topic': ({ processId, topic }, emit, end) => observer.listenTopic(processId, topic, emit, end),
       'observe.journal': ({ processId, tail }, emit, end) =>

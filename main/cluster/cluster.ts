@@ -36,6 +36,7 @@ import { addressesOfMachine, addressOfMachine, type MachineSpec } from './spec/s
 import { preJoin } from './pre-join/pre-join.ts'
 import { preJoinTemplates } from './pre-join/templates.ts'
 import { missingManager } from './startup/managers.ts'
+import { StoredNotes } from './stored-notes.ts'
 
 /** A fault that the user injects. */
 export type Fault =
@@ -85,6 +86,7 @@ export class Cluster {
   #onReady!: () => void
   readonly #stored: StoredObjects
   readonly #history: History
+  readonly #storedNotes: StoredNotes
   readonly #bootstrapToken: ReturnType<typeof randomToken>
   /** Counts removed machines too, so that no address is reused. */
   #machineCount = 0
@@ -95,6 +97,8 @@ export class Cluster {
     this.options = options
     this.kernel = new Kernel({ host: options.host, seed: spec.seed, epoch: options.epoch })
     this.network = new Network(this.kernel)
+    const notesDisk = new SimulatedDisk(this.kernel, 'not-simulated', options.backingOf?.('not_simulated'))
+    this.#storedNotes = new StoredNotes(this.kernel.notes, notesDisk)
     this.#bootstrapToken = randomToken(this.kernel.random.stream('kubeadm/token'))
     this.pacer = new Pacer(this.kernel, options.host)
     this.initProgress = { step: 'waiting for the API server', at: options.epoch }
@@ -415,6 +419,7 @@ export class Cluster {
 
   /** Saves node files, volumes and the cloud's state now. Returns false if a write failed. */
   saveFiles(): boolean {
+    this.#storedNotes.save()
     for (const { machine } of this.nodes.values()) etcdDataFiles(machine).reconcile()
     const nodes = [...this.nodes.values()].map(({ machine }) => runtimeState(machine).kept.save())
     return [...nodes, diskArray(this.kernel).save(), this.cloud?.save() ?? true].every(Boolean)

@@ -4,6 +4,7 @@ import { Journal } from './journal.ts'
 import type { Kernel } from './kernel.ts'
 import type { Network } from './network/network.ts'
 import type { NetworkStack } from './network/stack.ts'
+import { noteText, ShownLines, type NoteOptions } from './not-simulated.ts'
 import type { Random } from './random.ts'
 import { Scope } from './scope.ts'
 import type { Span } from './trace.ts'
@@ -44,6 +45,11 @@ export interface Process {
   readonly startedAt: number
   /** Its CPU and memory usage, if that is tracked. */
   readonly usage?: ProcessUsage | undefined
+  /**
+   * Reports a limit of the simulation in the journal, once, and adds it to the lab's list. See `Note` for the wording.
+   * `place` names the object that uses the feature; the default is this process.
+   */
+  notSimulated(feature: string, instead: string, options?: NoteOptions & { readonly place?: string }): void
   /** Starts a span for this process, and makes it current for the rest of the event. */
   span(name: string, attributes?: Span['attributes'], parent?: number): Span
   endSpan(span: Span, attributes?: Span['attributes']): void
@@ -176,6 +182,7 @@ export class RunningProcess implements Process {
   usage: ProcessUsage | undefined
   program: Program | undefined
   readonly #views = new Map<keyof ProcessTopics, () => unknown>()
+  #shownNotes: ShownLines | undefined
 
   constructor(
     machine: Machine,
@@ -196,6 +203,14 @@ export class RunningProcess implements Process {
     this.disk = machine.disk
     this.journal = journal ?? new Journal(() => machine.kernel.now())
     this.startedAt = machine.kernel.now()
+  }
+
+  notSimulated(feature: string, instead: string, options: NoteOptions & { readonly place?: string } = {}): void {
+    const { manual, silent, place } = options
+    const note = { feature, instead, manual }
+    this.kernel.notes.record(note, place ?? `${this.name} on ${this.machine.name}`)
+    if (!silent && (this.#shownNotes ??= new ShownLines()).add(`${noteText(note)} ${place}`))
+      this.journal.warning(noteText(note), place === undefined ? undefined : { usedBy: place })
   }
 
   span(name: string, attributes?: Span['attributes'], parent?: number): Span {

@@ -48,11 +48,40 @@ export function noteText({ feature, instead }: Note): string {
   return `orrery: ${oneLine(feature)} is not simulated: ${oneLine(instead)}`
 }
 
+/** Refuses a feature from code that has no process context. The process shows the note, and exits with `exitCode`. */
+export class NotSimulatedError extends Error implements Note {
+  readonly feature: string
+  readonly instead: string
+  readonly manual: string | undefined
+  readonly exitCode: number
+
+  constructor(feature: string, instead: string, options: Pick<Note, 'manual'> & { readonly exitCode?: number } = {}) {
+    super(`${feature} is not simulated: ${instead}`)
+    this.feature = feature
+    this.instead = instead
+    this.manual = options.manual
+    this.exitCode = options.exitCode ?? 1
+  }
+}
+
+/** The notes that one output has shown recently. */
+export class ShownLines {
+  readonly #lines = new Set<string>()
+
+  /** Returns false for a repeat. */
+  add(line: string): boolean {
+    if (this.#lines.has(line)) return false
+    if (this.#lines.size >= entriesMax) this.#lines.clear()
+    this.#lines.add(line)
+    return true
+  }
+}
+
 /** The notes of one lab. Recording schedules no event, so it never changes the run. */
 export class NoteLog {
   readonly #now: () => number
   readonly #entries = new Map<string, NoteEntry>()
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Set<(isNew: boolean) => void>()
   #dropped = 0
 
   constructor(now: () => number) {
@@ -62,6 +91,7 @@ export class NoteLog {
   record(note: Note, place: string): void {
     const key = noteText(note)
     const now = this.#now()
+    const { size } = this.#entries
     const known = this.#entries.get(key)
     if (known) {
       const isNew = !known.places.includes(place)
@@ -85,14 +115,21 @@ export class NoteLog {
         firstAt: now,
         lastAt: now,
       })
-    for (const listener of this.#listeners) listener()
+    for (const listener of this.#listeners) listener(this.#entries.size > size)
+  }
+
+  /** Continues the list of an earlier run. */
+  restore({ entries, dropped }: NoteList): void {
+    for (const entry of entries.slice(0, entriesMax)) this.#entries.set(noteText(entry), entry)
+    this.#dropped = dropped
   }
 
   list(): NoteList {
     return { entries: [...this.#entries.values()], dropped: this.#dropped }
   }
 
-  onChange(listener: () => void): () => void {
+  /** `isNew` is true if the list has gained an entry. */
+  onChange(listener: (isNew: boolean) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }

@@ -67,6 +67,22 @@ export interface TestTraffic {
   results(id: number, interval?: { readonly from?: number; readonly to?: number }): Promise<TrafficResults>
 }
 
+/** A limit of the simulation that a lab has met. */
+export interface NotSimulatedNote {
+  readonly feature: string
+  /** What happens instead. */
+  readonly instead: string
+  /** A page in the package's `docs` folder, with an optional anchor. */
+  readonly manual: string
+  /** The first five places where it was used, such as `node worker-1`. */
+  readonly places: readonly string[]
+  readonly morePlaces: boolean
+  readonly count: number
+  /** Times as from `lab.now()`. */
+  readonly firstAt: number
+  readonly lastAt: number
+}
+
 export interface TestLab extends AsyncDisposable {
   /** Path of an administrator's kubeconfig. */
   readonly kubeconfig: string
@@ -79,6 +95,8 @@ export interface TestLab extends AsyncDisposable {
   /** Starts another lab that continues from `time`, a moment of this lab's past. This lab is not changed.
    *  Rejects if the run cannot be reproduced up to there. */
   branch(time: number | Date, options?: BranchOptions): Promise<TestLab>
+  /** The first 200 features that were used in this lab but are not simulated, in order of first use. */
+  notSimulated(): Promise<readonly NotSimulatedNote[]>
   /** Sends HTTP requests inside the cluster, and tells why some fail. */
   readonly traffic: TestTraffic
   /** Stops the cluster and removes its files. */

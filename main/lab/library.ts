@@ -54,6 +54,10 @@ function testLab(lab: Lab): TestLab {
       const options = { signal, onProgress: onProgress && (({ fraction }: BranchProgress) => onProgress(fraction)) }
       return testLab(await branchLab(lab, moments.get(time) ?? { time }, options))
     },
+    async notSimulated() {
+      if (!lab.bridge) throw new Error('the lab has stopped')
+      return (await lab.bridge.call('observe.noteList', null)).entries
+    },
     traffic: testTraffic(lab),
     stop,
     [Symbol.asyncDispose]: stop,

@@ -37,6 +37,8 @@ export interface ShellFacts {
   readonly log?: AppLog
 }
 
+const noNotes = { entries: [], dropped: 0 }
+
 /**
  * The lab's side of the window's contract: what the cluster's thread answers is passed on to it, the rest is answered
  * here.
@@ -85,6 +87,8 @@ export function labServices(
       'etcd.range': relayCall('etcd.range'),
       'etcd.history': relayCall('etcd.history'),
       'observe.rootOf': relayCall('observe.rootOf'),
+      // A note from a task's set-up could name the fault.
+      'observe.noteList': () => (current.lab.options.exam ? noNotes : thread().call('observe.noteList', null)),
       'packet.trace': relayCall('packet.trace'),
       'images.setPlaceholder': relayCall('images.setPlaceholder'),
       'time.pause': relayCall('time.pause'),
@@ -142,6 +146,8 @@ export function labServices(
       'api.watch': relayStream('api.watch'),
       'api.stream': relayStream('api.stream'),
       'observe.machinery': relayStream('observe.machinery'),
+      'observe.notes': (_, emit, end) =>
+        thread().listen('observe.notes', null, current.lab.options.exam ? () => emit(noNotes) : emit, end),
       'observe.messages': relayStream('observe.messages'),
       'observe.topic': relayStream('observe.topic'),
       'observe.journal': relayStream('observe.journal'),

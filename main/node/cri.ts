@@ -211,13 +211,16 @@ export interface ExecResult {
   readonly stderr: Uint8Array
 }
 
+/** `note` is set if the bytes are a "not simulated" note, and not the process's output. */
+export type OutputHandler = (bytes: Uint8Array, note?: string) => void
+
 /** An exec or attach session. */
 export interface StreamSession {
   writeStdin(bytes: Uint8Array): void
   closeStdin(): void
   resize(columns: number, rows: number): void
-  onStdout(handler: (bytes: Uint8Array) => void): void
-  onStderr(handler: (bytes: Uint8Array) => void): void
+  onStdout(handler: OutputHandler): void
+  onStderr(handler: OutputHandler): void
   /** Called when the process exits. For attach, that is the container's main process. */
   onExit(handler: (exitCode: number) => void): void
   /** Disconnects the client, which hangs up the process's terminal. */

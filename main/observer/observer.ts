@@ -4,7 +4,7 @@ import type { Kernel } from '../kernel/kernel.ts'
 import type { Machine, RunningProcess } from '../kernel/machine.ts'
 import type { Network } from '../kernel/network/network.ts'
 import { BridgeError } from '../../preload/contract/bridge.ts'
-import type { JournalLine, MachineryView, SpanView, TraceSummary } from '../../preload/contract/observe.ts'
+import type { JournalLine, MachineryView, NoteList, SpanView, TraceSummary } from '../../preload/contract/observe.ts'
 import { Coalescer, CoalescerGroup } from './coalesce.node.ts'
 import { MessageFeed } from './message-feed.ts'
 import { TraceFeed } from './trace-feed.ts'
@@ -100,6 +100,17 @@ export class Observer {
       coalescer.stop()
       this.#machineryListeners.delete(coalescer.poke)
       release()
+    }
+  }
+
+  listenNotes(emit: (list: NoteList) => void): () => void {
+    const { notes } = this.#kernel
+    const coalescer = new Coalescer(250, () => emit(notes.list()))
+    const forget = notes.onChange(coalescer.poke)
+    emit(notes.list())
+    return () => {
+      coalescer.stop()
+      forget()
     }
   }
 

@@ -3,13 +3,14 @@
  * may drop items under load. Nothing here changes the run.
  */
 
+import type { NoteEntry, NoteList } from '../../main/kernel/not-simulated.ts'
 import type { TrafficKind } from '../../main/kernel/traffic-kind.ts'
 import type { DashboardStreams } from './dashboards.ts'
 import type { Explanation } from './explain.ts'
 import type { SettingWarning } from './setting-warning.ts'
 import type { TopicName, TopicSnapshot } from './topics/topics.ts'
 
-export type { TrafficKind }
+export type { NoteEntry, NoteList, TrafficKind }
 
 /** Where a message starts or ends. */
 export interface PathEnd {
@@ -111,12 +112,16 @@ export interface TraceSummary {
 }
 
 export interface ObserveCalls {
+  /** The limits of the simulation that the lab has met. Empty during an exam. */
+  'observe.noteList': { readonly argument: null; readonly result: NoteList }
   /** The root span id of a span's trace. Fails with `not-found` if the span has expired. */
   'observe.rootOf': { readonly argument: { readonly spanId: number }; readonly result: { readonly rootId: number } }
 }
 
 export interface ObserveStreams extends DashboardStreams {
   'observe.machinery': { readonly argument: null; readonly event: MachineryView }
+  /** `observe.noteList`, sent again on changes, at most 4 times a second. */
+  'observe.notes': { readonly argument: null; readonly event: NoteList }
   'observe.messages': { readonly argument: null; readonly event: MessageBatch }
   /**
    * Emits immediately, then on changes, at most 4 times a second. Ends with `not-found` if there is no such process or

@@ -11,6 +11,7 @@ import {
 } from 'reka-ui'
 import { keyText } from '../design/keys.ts'
 import { localKeys, windowShortcuts } from './shortcuts.ts'
+import './sheet.css'
 
 const emit = defineEmits<{ close: [] }>()
 const all = [...windowShortcuts(), ...localKeys]
@@ -53,35 +54,9 @@ const groups = names.map((name) => ({
 </template>
 
 <style>
-.shade {
-  position: fixed;
-  z-index: 30;
-  inset: 0;
-  background: rgb(0 0 0 / 45%);
-}
-.sheet {
-  position: fixed;
-  z-index: 31;
-  top: 12vh;
-  left: 50%;
-  width: min(720px, calc(100vw - 32px));
-  max-height: 76vh;
-  padding: var(--space-4) var(--space-5) var(--space-5);
-  border: 1px solid var(--hairline-strong);
-  border-radius: 12px;
-  background: var(--depth-2);
-  box-shadow: var(--shadow-float);
-  transform: translateX(-50%);
-  overflow: auto;
-}
 .sheet.shortcuts {
   top: 6vh;
   max-height: 88vh;
-}
-.sheet header {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
 }
 .sheet .groups {
   columns: 2;

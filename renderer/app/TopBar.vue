@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { ChevronDown, Command, Pause, Play, StepBack, StepForward, SquareTerminal } from '@lucide/vue'
+import { ChevronDown, CircleSlash, Command, Pause, Play, StepBack, StepForward, SquareTerminal } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import StateMark from '../design/StateMark.vue'
+import { counted } from '../format/number.ts'
 import { clockText, dateText, elapsedText } from '../format/time.ts'
 import { showLabs } from '../labs/labs.ts'
 import { isPast } from '../bridge/past.ts'
@@ -11,6 +12,7 @@ import { useCluster } from '../stores/cluster.ts'
 import { keyText } from '../design/keys.ts'
 import { useLab } from '../stores/lab.ts'
 import { useNavigation } from '../stores/navigation.ts'
+import { useNotes } from '../stores/notes.ts'
 import { useSettings } from '../stores/settings.ts'
 import { overlay } from '../stores/overlay.ts'
 import { speeds, speedText, useTime } from '../stores/time.ts'
@@ -24,6 +26,7 @@ const time = useTime()
 const timeline = useTimeline()
 const cluster = useCluster()
 const navigation = useNavigation()
+const notes = useNotes()
 const settings = useSettings()
 
 const allSpeeds = computed(() => (speeds.includes(time.speed) ? speeds : [...speeds, time.speed]))
@@ -130,6 +133,16 @@ const paletteKeys = keyText('mod+k').join('+')
 
     <div class="right">
       <button
+        v-if="notes.entries.length > 0"
+        class="health"
+        aria-haspopup="dialog"
+        :title="`This lab has used ${counted(notes.entries.length, 'feature')} that Orrery does not simulate`"
+        @click="overlay = 'notes'"
+      >
+        <CircleSlash class="limit" :size="13" aria-hidden="true" /><span class="fact">{{ notes.entries.length }}</span>
+        <span class="third">not simulated</span>
+      </button>
+      <button
         v-if="outage"
         class="health"
         title="Node and pod status may be out of date"
@@ -235,6 +248,10 @@ const paletteKeys = keyText('mod+k').join('+')
   height: 28px;
   padding: 0 8px;
   border-radius: var(--radius);
+  white-space: nowrap;
+}
+.limit {
+  color: var(--warning);
 }
 .health:hover {
   background: var(--depth-hover);

@@ -37,6 +37,7 @@ const ConnectDialog = defineAsyncComponent(() => import('../remote/ConnectDialog
 const RemoteBanner = defineAsyncComponent(() => import('../remote/RemoteBanner.vue'))
 const TrafficStrip = defineAsyncComponent(() => import('../traffic/TrafficStrip.vue'))
 const TrafficDialog = defineAsyncComponent(() => import('../traffic/TrafficDialog.vue'))
+const NotesDialog = defineAsyncComponent(() => import('./NotesDialog.vue'))
 const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 
 const navigation = useNavigation()
@@ -137,6 +138,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
     <LabsDialog v-if="overlay === 'labs'" @close="overlay = undefined" />
     <ConnectDialog v-if="overlay === 'connect'" />
     <TrafficDialog v-if="overlay === 'traffic'" />
+    <NotesDialog v-if="overlay === 'notes'" @close="overlay = undefined" />
     <ShortcutList v-if="overlay === 'shortcuts'" @close="overlay = undefined" />
   </div>
 </template>

@@ -1,4 +1,4 @@
-import { Boxes, FlaskConical, Plug, Power, RefreshCw, SquareTerminal, SunMoon, Timer } from '@lucide/vue'
+import { Boxes, CircleSlash, FlaskConical, Plug, Power, RefreshCw, SquareTerminal, SunMoon, Timer } from '@lucide/vue'
 import { computed, type ComputedRef } from 'vue'
 import { resourceName, useDiscovery } from '../api/discovery.ts'
 import { referenceTo, type ApiObject } from '../api/object.ts'
@@ -155,6 +155,13 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
       hint: 'lab',
       icon: Boxes,
       run: () => navigation.go('settings'),
+    },
+    {
+      id: 'notes',
+      title: 'Show what was not simulated',
+      hint: 'lab',
+      icon: CircleSlash,
+      run: () => (overlay.value = 'notes'),
     },
     { id: 'new lab', title: 'New lab', hint: 'lab', icon: FlaskConical, run: () => showLabs('standard') },
     {

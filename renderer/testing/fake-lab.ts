@@ -145,6 +145,7 @@ export function fakeLab(
           })),
         }
       },
+      'observe.noteList': () => ({ entries: [], dropped: 0 }),
       'observe.rootOf': ({ spanId }) => ({ rootId: spanId }),
       'packet.trace': ({ machine, pod, name, port, protocol }) => {
         requestLog.push(`packet ${protocol} ${pod ?? machine} ${name}:${port}`)
@@ -317,6 +318,7 @@ export function fakeLab(
         '2027/03/01 09:03:14 [notice] 1#1: using the "epoll" event method\n2027/03/01 09:03:14 [notice] 1#1: nginx/1.14.2\n2027/03/01 09:03:14 [notice] 1#1: start worker processes\n10.244.2.5 - - [01/Mar/2027:09:03:58 +0000] "GET / HTTP/1.1" 200 612 "-" "curl/8.5.0" "-"\n',
       ),
       'observe.machinery': once(machinery),
+      'observe.notes': once({ entries: [], dropped: 0 }),
       'observe.messages': (_, emit) => {
         batchListeners.add(emit)
         return () => batchListeners.delete(emit)

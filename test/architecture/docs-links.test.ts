@@ -56,6 +56,16 @@ test('mentions of a manual page in code, scripts and lessons resolve', () => {
   expect(mentions.filter(isBroken)).toEqual([])
 })
 
+test('"not simulated" notes link to pages and headings that exist', () => {
+  const targets = files
+    .filter((file) => /^main\/.*(?<!\.test)\.ts$/.test(file))
+    .flatMap((file) =>
+      [...read(file).matchAll(/\bmanual: '(.+?)'/g)].map(([, page]) => ({ file, target: `docs/${page}` })),
+    )
+  expect(targets).not.toEqual([])
+  expect(targets.filter(isBroken)).toEqual([])
+})
+
 test('no manual page repeats a heading, which would make its anchor ambiguous', () => {
   for (const page of filesIn('docs')) {
     const { anchors } = parsed.get(page)!

@@ -388,7 +388,13 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'preload/contract',
-    may: ['preload/contract', 'main/api/machinery', 'main/api/kinds', 'main/kernel/traffic-kind.ts'],
+    may: [
+      'preload/contract',
+      'main/api/machinery',
+      'main/api/kinds',
+      'main/kernel/not-simulated.ts',
+      'main/kernel/traffic-kind.ts',
+    ],
     packages: [],
     instead: 'the contract is types and pure functions',
   },

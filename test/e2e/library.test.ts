@@ -40,6 +40,21 @@ test('a branch continues from the time that now() returned, and outlives its ori
   expect(outcome.stdout).toMatch(/^true true true a time is a Date .*\|Cannot branch: that moment is not in/)
 })
 
+test('a branch has the notes of its own past', async () => {
+  const outcome = await withLab(`
+    const { execFile } = await import('node:child_process')
+    const before = await lab.now()
+    const kubectl = [${JSON.stringify(join(root, 'out/main/orrery.js'))}, 'kubectl', '--kubeconfig', lab.kubeconfig]
+    const { promisify } = await import('node:util')
+    await promisify(execFile)(process.execPath, [...kubectl, 'run', 'op', '--image=quay.io/strimzi/operator:0.49'])
+    await lab.advance('1m')
+    for (const each of [lab, await lab.branch(before), await lab.branch(await lab.now())])
+      console.log((await each.notSimulated()).map(({ feature }) => feature).join())
+    process.exit()`)
+  const feature = 'the image quay.io/strimzi/operator:0.49'
+  expect(outcome).toMatchObject({ code: 0, stdout: `${feature}\n\n${feature}\n` })
+})
+
 test("an uncaught error removes the lab's folder", async () => {
   const { code, stderr, left } = await withLab(`throw new Error('failed with ' + lab.kubeconfig)`)
   expect(stderr).toMatch(/failed with .*orrery-library-.*kubeconfig/)

@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { viewDeclarations } from '../../preload/contract/views.ts'
 import { until } from '../support/until.ts'
-import { axeViolations, outsideTerminal } from './accessibility.ts'
+import { axeViolations, expectAccessible, outsideTerminal } from './accessibility.ts'
 import { launchBrowser } from './browser.ts'
 import { orrery, startLab, type LabProcess } from './lab-process.ts'
 
@@ -160,6 +160,21 @@ describe('the views of the window', () => {
       .first()
       .click()
     await still.close()
+  })
+
+  test('lists what was not simulated, and links to the manual', async () => {
+    expect((await kubectl('run', 'op', '--image=quay.io/strimzi/operator:0.49')).code).toBe(0)
+    const button = page.getByRole('button', { name: '1 not simulated' })
+    await button.press('Enter')
+    const dialog = page.getByRole('dialog', { name: 'Not simulated' })
+    await dialog.getByText('pod default/op, container op').waitFor()
+    await expectAccessible(page, '[role=dialog]')
+    await page.keyboard.press('Escape')
+    await button.and(page.locator(':focus')).waitFor()
+    await page.keyboard.press('Enter')
+    await dialog.getByRole('link', { name: /^Manual/ }).press('Enter')
+    await page.getByRole('heading', { name: 'Placeholders' }).waitFor()
+    expect(page.url()).toContain('#/manual/images/placeholders')
   })
 
   test('has no error on the console', () => {

@@ -117,7 +117,7 @@ test("docker kill sends the named signal to a kubelet's container", async () => 
     'docker ps -q | grep -c $id; docker kill -s NOPE $id; docker info -f json >/dev/null'
   expect(await runOnMachine(lab, script, 'docker')).toMatchObject({
     out: '1\n',
-    err: 'Error response from daemon: invalid signal: NOPE\norrery: docker info --format is not simulated\n',
+    err: 'Error response from daemon: invalid signal: NOPE\norrery: docker info --format is not simulated: the option is ignored\n',
   })
 })
 

@@ -54,7 +54,9 @@ it.each([
 ])('a low port with hostNetwork %s and capabilities %j warns: %s', async (hostNetwork, add, warns) => {
   const pod = await start({ securityContext: only(...add) }, { hostNetwork })
   for (const server of ['nc -l', 'nc -lu', 'httpd -f'])
-    expect((await exec(pod, `timeout 1 ${server} -p 81`)).includes('needs NET_BIND_SERVICE')).toBe(warns)
+    expect((await exec(pod, `timeout 1 ${server} -p 81`)).includes('NET_BIND_SERVICE check is not simulated')).toBe(
+      warns,
+    )
 })
 
 it('root needs capabilities', async () => {

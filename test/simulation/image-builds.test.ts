@@ -162,9 +162,10 @@ test('exec and logs honour their flags, and a container has the labels of its im
     docker build -q -t flags . >/dev/null
     docker run -d --name flags -l b=3 flags sh -c 'echo early; sleep 8; echo late; sleep 99' >/dev/null
     docker exec -d flags sh -c 'sleep 2; touch /done'; docker exec flags test -e /done; echo $?; sleep 10
-    docker exec -u root flags ls /done; docker exec -u nobody flags id
+    docker exec -u root flags ls /done; docker exec -u nobody flags id; echo $?
     docker logs --details --until 6s flags; docker inspect -f '{{json .Config.Labels}}' flags; docker rm -f flags`)
   expect(out).toBe(
-    `1\n/done\nexec as a user other than the container's is not simulated\nearly\n{"dev.orrery.base":"docker.io/library/busybox:latest","a":"1","b":"3"}\nflags\n`,
+    `1\n/done\n125\nearly\n{"dev.orrery.base":"docker.io/library/busybox:latest","a":"1","b":"3"}\nflags\n`,
   )
+  expect(lab.cluster.kernel.notes.list().entries.at(-1)?.feature).toBe("exec as a user other than the container's")
 })

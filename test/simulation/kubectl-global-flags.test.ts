@@ -3,7 +3,7 @@ import { controlPlaneLab } from './control-plane-lab.ts'
 
 it('kubectl warns of flags that it ignores, and times out after --request-timeout', async () => {
   const { run, cluster } = await controlPlaneLab()
-  expect(await run('kubectl get --raw /readyz --vmodule=a=1')).toContain('Warning: --vmodule is not simulated')
+  expect(await run('kubectl get --raw /readyz --vmodule=a=1')).toContain('orrery: kubectl --vmodule is not simulated')
   expect(await run('kubectl get --raw /readyz -v=6')).toMatch(/"Response" verb="GET" url="\S+readyz" status="200 OK"/)
   expect(await run('kubectl get namespace default --watch --request-timeout=2s -o name; echo $?')).toMatch(
     /^namespace\/default\n0/,

@@ -24,8 +24,10 @@ export function calicoNode({ network, spec }: AddonNode): Program {
     files.write(nodeNamePath, name)
     journal.info(`Using node name: ${name}`)
     journal.info('Calico node started successfully')
-    journal.warning(
-      "BGP, encapsulation, IPPools and Calico's own policy kinds are not simulated; Kubernetes NetworkPolicies apply",
+    context.notSimulated(
+      "Calico's data plane",
+      'BGP, encapsulation, IPPools and its own policy kinds have no effect; Kubernetes NetworkPolicies apply',
+      { manual: 'addons.md' },
     )
     await context.untilSignal('TERM', 'INT')
     return 0
@@ -33,12 +35,14 @@ export function calicoNode({ network, spec }: AddonNode): Program {
 }
 
 /** The calico-node binary also serves as the pod's init container, probes and preStop hook. */
-async function helper({ argv, files, stderr }: ProcessContext): Promise<number> {
+async function helper(context: ProcessContext): Promise<number> {
+  const { argv, files, stderr } = context
   const option = argv[1]!
   if (/^--?(?:init|shutdown)$/.test(option)) return 0
   const isProbe = /^--?(?:felix|bird6?)-(?:live|ready)$/.test(option)
   if (isProbe && files.exists(nodeNamePath)) return 0
-  await stderr.write(isProbe ? 'calico/node is not ready\n' : `orrery: calico-node ${option} is not simulated\n`)
+  if (isProbe) await stderr.write('calico/node is not ready\n')
+  else context.notSimulated(`calico-node ${option}`, 'the command fails', { manual: 'addons.md' })
   return 1
 }
 

@@ -20,6 +20,7 @@ import { clusterIssuerKind, issuerKind } from './kinds.ts'
 import { requestsController } from './requests.ts'
 import { startupApiCheck } from './startup-check.ts'
 import { admissionHandler, DynamicAuthority } from './webhook.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 type SetUp = (flags: FlagValues, context: ProcessContext, process: Process) => ControllerDefinition[]
 
@@ -43,10 +44,13 @@ const cainjector: SetUp = (_, { files }) => injectors(() => files.readText(token
 
 const webhook: SetUp = (flags, context, process) => {
   const secretName = flags.text('dynamic-serving-ca-secret-name')
-  if (!secretName) throw new Error('serving without --dynamic-serving-ca-secret-name is not simulated')
+  if (!secretName)
+    throw new NotSimulatedError('serving without --dynamic-serving-ca-secret-name', 'the webhook does not start', {
+      manual: 'addons.md',
+    })
   const dnsNames = flags.list('dynamic-serving-dns-names')
   const authority = new DynamicAuthority()
-  context.serveHttp(flags.int('secure-port'), admissionHandler, undefined, {
+  context.serveHttp(flags.int('secure-port'), admissionHandler(context), undefined, {
     certificateFor: () => authority.servingCertificate(process, dnsNames),
   })
   context.serveHttp(flags.int('healthz-port'), (exchange) => {

@@ -22,6 +22,8 @@ import { encode } from './secrets.ts'
 import { authorityIn, csrFor, hourMs, sign, type Authority } from './signing.ts'
 import { validateCertificate, validateIssuer, validateRequest } from './validation.ts'
 import { enqueueOn } from './watches.ts'
+import { admissionWarning } from '../shared/admission-warning.ts'
+import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
 interface AdmissionRequest {
   readonly uid: string
@@ -33,19 +35,24 @@ interface AdmissionRequest {
 
 const text = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value))
 
-export const admissionHandler: HttpHandler = (exchange) => {
-  const { body, path } = exchange.request
-  const headers = { 'content-type': 'application/json' }
-  try {
-    const review: unknown = body instanceof Uint8Array ? JSON.parse(new TextDecoder().decode(body)) : body
-    const { request } = review as { request: AdmissionRequest }
-    const response = { uid: request.uid, ...(path.startsWith('/mutate') ? mutate(request) : validate(request)) }
-    const answer = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response }
-    exchange.respond({ status: 200, headers, body: text(answer) })
-  } catch {
-    exchange.respond({ status: 400, headers, body: text({ message: 'the body is not a valid AdmissionReview' }) })
+export const admissionHandler =
+  (context: ProcessContext): HttpHandler =>
+  (exchange) => {
+    const { body, path } = exchange.request
+    const headers = { 'content-type': 'application/json' }
+    try {
+      const review: unknown = body instanceof Uint8Array ? JSON.parse(new TextDecoder().decode(body)) : body
+      const { request } = review as { request: AdmissionRequest }
+      const response = {
+        uid: request.uid,
+        ...(path.startsWith('/mutate') ? mutate(request) : validate(context, request)),
+      }
+      const answer = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response }
+      exchange.respond({ status: 200, headers, body: text(answer) })
+    } catch {
+      exchange.respond({ status: 400, headers, body: text({ message: 'the body is not a valid AdmissionReview' }) })
+    }
   }
-}
 
 /** Records who created a CertificateRequest. */
 function mutate({ kind, object, oldObject, userInfo }: AdmissionRequest): object {
@@ -55,7 +62,7 @@ function mutate({ kind, object, oldObject, userInfo }: AdmissionRequest): object
   return { allowed: true, patchType: 'JSONPatch', patch: encode(JSON.stringify(patch)) }
 }
 
-function validate({ kind: { kind }, object, oldObject }: AdmissionRequest): object {
+function validate(context: ProcessContext, { kind: { kind }, object, oldObject }: AdmissionRequest): object {
   const deny = (message: string) => ({ allowed: false, status: { code: 406, reason: 'NotAcceptable', message } })
   if (!object.spec) return deny('spec: Required value')
   let errors: FieldError[] = []
@@ -73,7 +80,10 @@ function validate({ kind: { kind }, object, oldObject }: AdmissionRequest): obje
     )
   }
   if (errors.length > 0) return deny(fieldErrorsText(errors))
-  return { allowed: true, warnings: unsimulated.map((field) => `orrery: ${field} is not simulated`) }
+  return {
+    allowed: true,
+    warnings: unsimulated.map((field) => admissionWarning(context, `${kind} ${field}`, 'no certificate is issued')),
+  }
 }
 
 /** An ECDSA key pair, signed by `authority` or else by itself. */

@@ -20,7 +20,9 @@ export const flanneld: Program = async (context) => {
   const healthPort = Number(flagValue(context.argv, 'healthz-port') ?? 0)
   if (healthPort > 0) context.serveHttp(healthPort, (exchange) => exchange.respond(textResponse(200, 'ok')))
   journal.info(`Wrote subnet file to ${subnetPath}`)
-  journal.warning('Backend settings are not simulated: packets between nodes are routed without encapsulation')
+  context.notSimulated("Flannel's backend", 'packets between nodes are routed without encapsulation', {
+    manual: 'addons.md',
+  })
   await context.untilSignal('TERM', 'INT')
   return 0
 }

@@ -22,7 +22,7 @@ import {
 import { selectListener } from '../shared/routing/http-route-matching.ts'
 import { GatewayProxy, refuse } from './proxy.ts'
 import { GatewayResources, listenerProblem } from './resources.ts'
-import { conditions, gatewayStatus, routeStatus } from './status.ts'
+import { conditions, gatewayStatus, refusedFeatures, routeStatus } from './status.ts'
 
 const firstTargetPort = 10_000
 const syncDelayMs = 500
@@ -94,8 +94,14 @@ class GatewayController {
     const unused = new Set(services)
     const writes: Promise<unknown>[] = []
     const setStatus = <T extends KubeObject & { status?: object }>(kind: Kind<T>, object: T, status?: object): void => {
-      if (status && canonicalJson(status) !== canonicalJson(object.status ?? {}))
-        writes.push(this.#client.update(kind, { ...object, status }, { subresource: 'status' }))
+      if (!status || canonicalJson(status) === canonicalJson(object.status ?? {})) return
+      writes.push(this.#client.update(kind, { ...object, status }, { subresource: 'status' }))
+      const { namespace, name } = object.metadata
+      for (const feature of refusedFeatures(status))
+        this.#host.kernel.notes.record(
+          { feature: `Gateway API's ${feature}`, instead: 'it is not accepted', manual: 'addons.md' },
+          `${object.kind} ${namespace}/${name}`,
+        )
     }
     this.#listen(services)
     for (const each of resources.classes.list().filter(({ spec }) => spec.controllerName === controllerName))

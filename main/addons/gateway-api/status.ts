@@ -87,3 +87,12 @@ export function routeStatus(resources: GatewayResources, route: HttpRoute, now: 
   })
   return own.length === 0 && foreign.length === previous.length ? undefined : { parents: [...foreign, ...own] }
 }
+
+/** The protocols, filters and match types that a Gateway's or route's status refuses as not simulated. */
+export function refusedFeatures(status: object): string[] {
+  const { listeners = [], parents = [] } = status as Partial<Record<string, { conditions?: Problem[] }[]>>
+  return [...listeners, ...parents]
+    .flatMap((each) => each.conditions ?? [])
+    .filter(({ reason }) => reason === 'UnsupportedProtocol' || reason === 'UnsupportedValue')
+    .flatMap(({ message }) => /^(.*) is not simulated$/.exec(message)?.[1] ?? [])
+}

@@ -50,7 +50,7 @@ export async function metallbSpeaker(context: HttpContainer): Promise<number> {
   })
   serveHealth(context)
   host.journal.info('MetalLB speaker starting')
-  host.journal.warning('ARP and BGP are not simulated: only nodes and pods reach the addresses')
+  context.notSimulated('announcing by ARP or BGP', 'only nodes and pods reach the addresses', { manual: 'addons.md' })
   await context.untilSignal('TERM', 'INT')
   return 0
 }

@@ -5,6 +5,7 @@ import { ownCertificate } from '../../api/machinery/x509/self-signed-server.ts'
 import type { HttpContainer } from '../../node/network/daemon-host.ts'
 import type { IpAddressPool } from './kinds.ts'
 import { poolProblem } from './pools.ts'
+import { admissionWarning } from '../shared/admission-warning.ts'
 
 const configurationName = 'metallb-webhook-configuration'
 const serviceNames = ['metallb-webhook-service', 'webhook-service']
@@ -30,7 +31,7 @@ export function serveWebhook(
     (exchange) => {
       const { body } = exchange.request
       const { request } = (body instanceof Uint8Array ? JSON.parse(new TextDecoder().decode(body)) : body) as Review
-      const response = { uid: request.uid, ...admissionResponse(request, namespace, pools()) }
+      const response = { uid: request.uid, ...admissionResponse(context, request, namespace, pools()) }
       const review = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response }
       const headers = { 'content-type': 'application/json' }
       exchange.respond({ status: 200, headers, body: new TextEncoder().encode(JSON.stringify(review)) })
@@ -55,6 +56,7 @@ export function serveWebhook(
 }
 
 function admissionResponse(
+  context: HttpContainer,
   { kind: { kind }, object }: Review['request'],
   namespace: string,
   pools: readonly IpAddressPool[],
@@ -67,5 +69,5 @@ function admissionResponse(
         : undefined
   if (message) return { allowed: false, status: { code: 403, reason: 'Forbidden', message } }
   const isSimulated = kind === 'IPAddressPool' || kind === 'L2Advertisement'
-  return { allowed: true, warnings: isSimulated ? [] : [`orrery: BGP is not simulated, so a ${kind} has no effect`] }
+  return { allowed: true, warnings: isSimulated ? [] : [admissionWarning(context, 'BGP', `a ${kind} has no effect`)] }
 }

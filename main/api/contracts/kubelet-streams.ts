@@ -12,7 +12,8 @@ import type { ClientFinished, ClientHello, ServerHello, TlsAlert } from '../../k
  * code 0, otherwise `Failure` with reason NonZeroExitCode and an ExitCode cause, or with reason InternalError.
  */
 export type StreamFrame =
-  | { readonly channel: 'stdin' | 'stdout' | 'stderr'; readonly bytes: Uint8Array }
+  /** `note` marks a "not simulated" note, which a simulated client keeps out of its own streams. */
+  | { readonly channel: 'stdin' | 'stdout' | 'stderr'; readonly bytes: Uint8Array; readonly note?: string }
   | { readonly channel: 'resize'; readonly size: TerminalSize }
   | { readonly channel: 'close'; readonly of: 'stdin' }
   | { readonly channel: 'error'; readonly status: Status }

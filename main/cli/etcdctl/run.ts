@@ -1,7 +1,7 @@
 import { readFlags } from './flags.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import type { Flag } from '../../api/machinery/flags/flag.ts'
-import type { Environment, Streams } from '../streams.ts'
+import { notSimulated, type Environment, type Streams } from '../streams.ts'
 import { CliError, exitCodes } from './cli-error.ts'
 import { errorText, flag, type Command, type Context } from './command.ts'
 import {
@@ -27,6 +27,7 @@ import { jsonPrinter } from './printing/json-printer.ts'
 import type { Printer } from './printing/printer.ts'
 import { simplePrinter } from './printing/simple-printer.ts'
 import { tablePrinter } from './printing/table-printer.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 export const etcdctlVersion = '3.6.8'
 
@@ -114,7 +115,8 @@ export async function runEtcdctl(
     await command.run({ flags, args, streams, environment, connection, printer, saveFile })
     return 0
   } catch (error) {
-    streams.err(`Error: ${errorText(error)}\n`)
+    if (error instanceof NotSimulatedError) notSimulated(streams, error.feature, error.instead, error)
+    else streams.err(`Error: ${errorText(error)}\n`)
     return error instanceof CliError ? error.exitCode : exitCodes.error
   } finally {
     connection?.close()

@@ -3,7 +3,7 @@ import { FlagError } from '../../api/machinery/flags/parse.ts'
 import { parseCommandFlags } from '../common/flags.ts'
 import { FlagValues } from '../../api/machinery/flags/values.ts'
 import { StatusError } from '../../api/machinery/status-error.ts'
-import type { Environment, Streams } from '../streams.ts'
+import { notSimulated, type Environment, type Streams } from '../streams.ts'
 import { CliError, ManyErrors, UsageError, usageError } from '../common/cli-error.ts'
 import type { Command } from './command.ts'
 import { Factory } from '../common/connection/factory.ts'
@@ -11,6 +11,7 @@ import { ConnectionError } from '../common/connection/connection-error.ts'
 import { globalFlags, ignoredFlags, requestTimeoutMs } from '../common/global-flags.ts'
 import { helpText } from './help.ts'
 import { statusErrorText } from './status-error-text.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 /** Runs one kubectl command line and returns its exit code. All I/O dependencies are passed in. */
 export async function runKubectl(
@@ -63,7 +64,8 @@ export async function runKubectl(
     failureCode = command.failureCode ?? 0
     // Validate --request-timeout even for commands that send no request.
     requestTimeoutMs(globals)
-    for (const name of ignoredFlags(globals)) streams.err(`Warning: --${name} is not simulated and has no effect\n`)
+    for (const name of ignoredFlags(globals))
+      notSimulated(streams, `kubectl --${name}`, 'it has no effect', { manual: 'differences.md#built-in-kubectl' })
     const code = await command.run({
       path,
       flags: parsed.values,
@@ -173,6 +175,10 @@ function distance(a: string, b: string): number {
 
 function report(error: unknown, streams: Streams): number {
   const line = (text: string): void => streams.err(text.endsWith('\n') ? text : `${text}\n`)
+  if (error instanceof NotSimulatedError) {
+    notSimulated(streams, error.feature, error.instead, error)
+    return error.exitCode
+  }
   if (error instanceof ManyErrors) {
     for (const one of error.errors) line(errorText(one))
     return 1

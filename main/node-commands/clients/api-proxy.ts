@@ -1,4 +1,3 @@
-import { CliError } from '../../cli/common/cli-error.ts'
 import {
   decodedPath,
   endToEndHeaders,
@@ -9,6 +8,7 @@ import {
 import { textResponse, type ServerExchange } from '../../kernel/http.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { freeEndpoint, hostLink, type PublishPort } from './listening.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const encoder = new TextEncoder()
 const sessionPath = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach|portforward)(\/|$)/
@@ -19,7 +19,8 @@ export async function serveApiProxy(
   publish: PublishPort | undefined,
   options: ApiProxyOptions,
 ): Promise<ApiProxy> {
-  if (options.unixSocket !== undefined) throw new CliError('--unix-socket is not simulated on nodes; use --port')
+  if (options.unixSocket !== undefined)
+    throw new NotSimulatedError('kubectl proxy --unix-socket on a node', 'use --port')
   const at = freeEndpoint(context, options.address, options.port)
   const handle = (exchange: ServerExchange): void => {
     forward(exchange, options).catch((error: Error) => respondText(exchange, 502, error.message))

@@ -10,6 +10,7 @@ import { decodeBackup, restoredFiles, storeOf } from '../../control-plane/etcd/b
 import { initialMembers } from '../../control-plane/etcd/bootstrap.ts'
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const globalFlags: readonly Flag[] = [
   { ...flag.text('write-out', 'output format: fields, json, simple or table', 'simple'), short: 'w' },
@@ -44,6 +45,7 @@ export const etcdutl: Program = async (context) => {
     await context.stdout.write(await run(context))
     return 0
   } catch (error) {
+    if (error instanceof NotSimulatedError) throw error
     const text = error instanceof FileError ? `open ${error.path}: ${error.message.toLowerCase()}` : errorText(error)
     await context.stderr.write(`Error: ${text}\n`)
     return error instanceof CliError ? error.exitCode : exitCodes.error
@@ -55,7 +57,8 @@ async function run(context: ProcessContext): Promise<string> {
   const [group = 'help', command, ...files] = args
   if (flags.bool('help') || group === 'help' || (group === 'snapshot' && command === undefined)) return usage()
   if (group === 'version') return `etcdutl version: ${etcdctlVersion}\nAPI version: 3.6\n`
-  if (['defrag', 'hashkv', 'migrate'].includes(group)) throw new CliError(`etcdutl ${group} is not simulated`)
+  if (['defrag', 'hashkv', 'migrate'].includes(group))
+    throw new NotSimulatedError(`etcdutl ${group}`, 'the command fails', { manual: 'etcd.md' })
   if (group !== 'snapshot' || (command !== 'status' && command !== 'restore'))
     throw new CliError(`unknown command ${JSON.stringify(args.slice(0, 2).join(' '))} for "etcdutl"`)
   if (files.length !== 1) throw badArguments(`snapshot ${command} requires exactly one argument`)

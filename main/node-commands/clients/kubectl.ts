@@ -65,7 +65,7 @@ export function connectorOf(
     access: (flags) => inClusterAccess(context, flags, store.access(flags)),
     transport: (access) => serverTransport(context, host, access),
     webSocket: (access, path, _protocols, headers) =>
-      openChannels(serverTransport(context, host, access), path, headers),
+      openChannels(context, serverTransport(context, host, access), path, headers),
   }
 }
 

@@ -122,6 +122,7 @@ const protocol = channelProtocols[0]!
 
 /** Opens the channels of exec or attach. In the simulation, frames are passed directly instead of over a WebSocket. */
 export async function openChannels(
+  context: ProcessContext,
   transport: HttpTransport,
   path: string,
   headers: Readonly<Record<string, string>>,
@@ -131,8 +132,10 @@ export async function openChannels(
   return {
     protocol: protocol.name,
     onMessage: (handler) =>
-      stream.onData((frame) => {
-        const message = encodeChannel(frame as StreamFrame, protocol)
+      stream.onData((data) => {
+        const frame = data as StreamFrame
+        if ('note' in frame && frame.note) return context.relayNote(frame.note)
+        const message = encodeChannel(frame, protocol)
         if (message instanceof Uint8Array) handler(message)
       }),
     onClose: (handler) => stream.onEnd(handler),

@@ -16,8 +16,10 @@ export async function attachTo(
   const terminal = tty ? context.terminal : undefined
   if (terminal) session.resize(terminal.columns, terminal.rows)
   const exitCode = await new Promise<number>((resolve) => {
-    session.onStdout((bytes) => void context.write(1, terminal ? withoutCarriageReturns(bytes) : bytes))
-    session.onStderr((bytes) => void context.write(2, bytes))
+    session.onStdout((bytes, note) =>
+      note ? context.relayNote(note) : void context.write(1, terminal ? withoutCarriageReturns(bytes) : bytes),
+    )
+    session.onStderr((bytes, note) => (note ? context.relayNote(note) : void context.write(2, bytes)))
     session.onExit((code) => context.clock.after(0, () => resolve(code)))
     if (stdin)
       bridgeInput(context, terminal, {

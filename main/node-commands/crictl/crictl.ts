@@ -6,6 +6,7 @@ import { Config } from './config.ts'
 import { exec, inspect, logs, ps, rm, stats, stop } from './containers.ts'
 import { imagefsinfo, images, inspecti, pull, rmi } from './images.ts'
 import { inspectp, pods, rmp, stopp } from './pods.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const notSimulated: Readonly<Record<string, string>> = {
   'run runp create start': 'the kubelet removes containers that it did not create; use kubectl run',
@@ -44,7 +45,7 @@ async function run(host: Host, context: ProcessContext): Promise<number> {
   const command = commands.find((each) => each.names.includes(name))
   if (!command) {
     const instead = Object.entries(notSimulated).find(([names]) => names.split(' ').includes(name))?.[1]
-    if (instead) throw new Fatal(`crictl ${name} is not simulated: ${instead}`)
+    if (instead) throw new NotSimulatedError(`crictl ${name}`, instead, { manual: 'differences.md#node-tools' })
     await context.stderr.write(`No help topic for '${name}'\n`)
     return 3
   }

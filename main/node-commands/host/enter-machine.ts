@@ -40,7 +40,8 @@ export function runSession(
         stdin: true,
       },
       {
-        onOutput: (stream, bytes) => {
+        onOutput: (stream, bytes, note) => {
+          if (note) return void context.clock.after(0, () => context.relayNote(note))
           const text = terminal ? withoutCarriageReturns(bytes) : bytes
           unwritten += text.length
           context.clock.after(0, () => void relay(stream === 'stdout' ? 1 : 2, text))

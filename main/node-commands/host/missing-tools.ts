@@ -10,7 +10,7 @@ const advice: Readonly<Record<string, string>> = {
   'brew yum dnf apk snap zypper pacman rpm choco winget scoop': 'this node runs Debian; use apt-get',
   nerdctl: "use docker or podman, and crictl for the kubelet's containers",
   buildah: 'use podman build',
-  'docker-compose': 'Compose is not simulated; use docker run, or kubectl apply',
+  'docker-compose': 'nodes have no Compose; use docker run, or kubectl apply',
   'stern kubetail': 'use kubectl logs -f -l SELECTOR --prefix',
   kubectx: 'use kubectl config use-context NAME',
   kubens: 'use kubectl config set-context --current --namespace NAME',

@@ -1,6 +1,6 @@
 import type { RunningProcess } from '../../kernel/machine.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
-import { NoteOutput } from '../../node/runtime/processes/note-output.ts'
+import { asOutput, NoteOutput } from '../../node/runtime/processes/note-output.ts'
 import { nullFile, type OpenFile } from '../../node/runtime/processes/open-file.ts'
 import { PidNamespace } from '../../node/runtime/processes/pid-namespace.ts'
 import { Pipe } from '../../node/runtime/processes/pipe.ts'
@@ -32,7 +32,8 @@ export interface LoginOptions {
 
 /** Receives a session's output and exit code. Called inside events. */
 export interface SessionListener {
-  onOutput(stream: 'stdout' | 'stderr', bytes: Uint8Array): void
+  /** `note` is set if the bytes are a "not simulated" note. */
+  onOutput(stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string): void
   /** `lost` is true if the machine or its sshd went down before the program exited. */
   onExit(exitCode: number, lost: boolean): void
 }
@@ -69,7 +70,7 @@ export class HostSession {
       random: this.process.random,
       hostname: facts.machine.name,
       place: `node ${facts.machine.name}`,
-      noteOutput: new NoteOutput((line) => this.#note(line), this.terminal),
+      noteOutput: new NoteOutput((line) => this.#output(...asOutput(line, options.tty)), this.terminal),
       rights: { privileged: true, oomScoreAdj: 0 },
       limits: {
         cpuRequestMillis: 0,
@@ -180,13 +181,8 @@ export class HostSession {
     return { read: () => undefined, write: (bytes) => this.#output(stream, bytes), retain: () => {}, release: () => {} }
   }
 
-  #output(stream: 'stdout' | 'stderr', bytes: Uint8Array): void {
-    if (!this.#over) this.#listener.onOutput(stream, bytes.slice())
-  }
-
-  #note(line: string): void {
-    if (this.terminal) this.#output('stdout', encoder.encode(`${line}\r\n`))
-    else this.#output('stderr', encoder.encode(`${line}\n`))
+  #output(stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string): void {
+    if (!this.#over) this.#listener.onOutput(stream, bytes.slice(), note)
   }
 
   #end(exitCode: number, lost: boolean): void {

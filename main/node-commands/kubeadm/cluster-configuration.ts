@@ -8,6 +8,7 @@ import { runtimeIdentities } from '../../node/runtime/identity.ts'
 import type { ClusterSettings } from './environment.ts'
 import type { Run } from './run.ts'
 import { resolveHost } from '../host/etc-hosts.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 /** The cluster-wide settings that `kubeadm init` chooses. */
 export interface ClusterConfiguration {
@@ -39,14 +40,20 @@ export function checkFixedFlags(run: Run): void {
   for (const [flag, values] of Object.entries(fixed)) {
     const given = run.text(flag)
     if (given !== undefined && !values.includes(given))
-      throw new Error(`--${flag}=${given} is not simulated: on ${machine.name} it must be ${values[0]}`)
+      throw new NotSimulatedError(`kubeadm --${flag}=${given}`, `on ${machine.name} it must be ${values[0]}`, {
+        manual: 'node-setup.md',
+      })
   }
 }
 
 export function releaseNamed(text: string): string {
   const version = /^stable(-1(\.36)?)?$/.test(text) ? patchReleases[0] : `v${text.replace(/^v/, '')}`
   if (!patchReleases.some((release) => release === version))
-    throw new Error(`version ${JSON.stringify(text)} is not simulated: choose one of ${patchReleases.join(', ')}`)
+    throw new NotSimulatedError(
+      `Kubernetes version ${JSON.stringify(text)}`,
+      `choose one of ${patchReleases.join(', ')}`,
+      { manual: 'node-setup.md' },
+    )
   return version
 }
 

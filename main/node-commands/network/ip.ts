@@ -4,6 +4,7 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import type { Host } from '../host/host.ts'
 import { membershipOf, namedNetworks, networkName } from '../host/namespaces.ts'
 import { execute } from '../system/node-nsenter.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const help = `Usage: ip [-br] [-o] [-4] OBJECT [COMMAND]
 Show network settings. Changing them is not simulated.
@@ -159,8 +160,11 @@ async function netns(
   throw new IpError('')
 }
 
-const unsupported = (object: string, words: string): IpError =>
-  new IpError(`ip ${object} ${words} is not simulated: the node's network can only be shown. See ip help.`, 2)
+const unsupported = (object: string, words: string): Error =>
+  new NotSimulatedError(`ip ${object} ${words}`, "the node's network can only be shown; see ip help", {
+    manual: 'differences.md#node-tools',
+    exitCode: 2,
+  })
 
 async function run(host: Host, context: ProcessContext): Promise<string> {
   const words = context.argv.slice(1)
@@ -171,9 +175,11 @@ async function run(host: Host, context: ProcessContext): Promise<string> {
     const option = ['-oneline', '-netns', '-color', '-help', '-4', '-brief', '-details', '-stats'].find((name) =>
       name.startsWith(word.split('=')[0]!),
     )
-    if (!option) throw new IpError(`Option "${word}" is not simulated, try "ip -help".`, 255)
+    if (!option)
+      throw new NotSimulatedError(`ip ${word}`, 'see ip help', { manual: 'differences.md#node-tools', exitCode: 255 })
     if (option === '-netns') stack = podStack(host, words.shift())
-    if (option === '-details' || option === '-stats') await context.stderr.write(`ip: ${option} is not simulated\n`)
+    if (option === '-details' || option === '-stats')
+      context.notSimulated(`ip ${option}`, 'the option is ignored', { manual: 'differences.md#node-tools' })
     options.add(option)
   }
   const [given, ...rest] = words

@@ -2,10 +2,11 @@ import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { fail } from '../../programs/lib/distribution.ts'
 import { readOptions } from '../../programs/lib/options.ts'
-import { printError } from '../../programs/lib/text-input.ts'
+import { nameOf } from '../../programs/lib/text-input.ts'
 import { alignedRows } from '../system/aligned-rows.ts'
 import type { Host } from '../host/host.ts'
 import { socketsOf, type Socket } from './sockets.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const selectionHelp = `  -l   listening sockets
   -a   listening and connected sockets
@@ -70,8 +71,12 @@ async function printed(context: ProcessContext, text: string): Promise<number> {
 }
 
 /** Warns about unsimulated options instead of failing. They only add columns, so the output is still useful. */
-async function warnOfDetails(context: ProcessContext, flags: ReadonlySet<string>, letters: string): Promise<void> {
-  for (const letter of letters) if (flags.has(letter)) await printError(context, `-${letter} is not simulated`)
+function warnOfDetails(context: ProcessContext, flags: ReadonlySet<string>, letters: string): void {
+  for (const letter of letters)
+    if (flags.has(letter))
+      context.notSimulated(`${nameOf(context)} -${letter}`, 'its columns are left out', {
+        manual: 'differences.md#node-tools',
+      })
 }
 
 function summary(sockets: readonly Socket[]): string {
@@ -89,10 +94,11 @@ export function ss(host: Host): Program {
     if (!options) return 255
     if (options.flags.has('h')) return printed(context, ssHelp)
     if (options.flags.has('s')) return printed(context, summary(socketsOf(host, context.stack)))
-    await warnOfDetails(context, options.flags, 'eoimr')
+    warnOfDetails(context, options.flags, 'eoimr')
     const filter = options.operands.join(' ').replace(/[()]/g, ' ').trim()
     const parts = /^(?:state (listening|established))? *(?:(sport|dport|src|dst) *(?:==?|eq)? *:(\d+))?$/.exec(filter)
-    if (!parts) return fail(context, `the filter '${filter}' is not simulated; see ss --help`)
+    if (!parts)
+      throw new NotSimulatedError(`the ss filter '${filter}'`, 'see ss --help', { manual: 'differences.md#node-tools' })
     const [, state, side, port] = parts
     const flags = new Set([...options.flags, ...(state ? 'a' : '')])
     const rows = selected(host, context, flags)
@@ -126,7 +132,7 @@ export function netstat(host: Host): Program {
     if (!options) return 1
     const { flags } = options
     if (flags.has('h')) return printed(context, netstatHelp)
-    await warnOfDetails(context, flags, 'eov')
+    warnOfDetails(context, flags, 'eov')
     if (flags.has('r')) return context.replace(['route', '-n'])
     const line = (start: string, local: string, peer: string, state: string, owner: string): string =>
       `${start} ${local.padEnd(23)} ${peer.padEnd(23)} ${state.padEnd(11)} ` +

@@ -5,6 +5,7 @@ import { adviceFor } from '../host/missing-tools.ts'
 import { providers } from './base-packages.ts'
 import { availableVersions, repositoryUrl, updateIndex } from './apt-repository.ts'
 import { isHeld, matches, matching, packagesIn, savePackages, statusPath, type Package } from './package-commands.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 class AptError extends Error {}
 
@@ -42,7 +43,8 @@ export const apt: Program = async (context) => {
   }
   try {
     const unknown = options.find((option) => !knownOptions.includes(option))
-    if (unknown) await context.stderr.write(`W: Option ${unknown} is not simulated\n`)
+    if (unknown)
+      context.notSimulated(`apt ${unknown}`, 'the option is ignored', { manual: 'differences.md#node-tools' })
     if (command === 'update') return await updateIndex(context)
     if (command === 'install') return await install(context, command, names, options)
     if (/^(dist-|full-)?upgrade$/.test(command)) return await install(context, 'upgrade', names, options)
@@ -96,7 +98,7 @@ function describe(context: ProcessContext, command: string, installed: Package, 
 
 function insteadOf(name: string): string {
   const advice = adviceFor(name.replace(/^python3-|[.-](io|ce)$/, ''))
-  return advice ? `${name} is not simulated; ${advice}` : 'A simulated node has only the packages that "apt list" shows'
+  return advice ?? 'a node has only the packages that "apt list" shows'
 }
 
 async function install(
@@ -118,7 +120,13 @@ async function install(
       await print('etcdctl is already installed in /usr/local/bin.')
       continue
     }
-    if (!found) throw new AptError(`Unable to locate package ${name}\nN: ${insteadOf(name)}`)
+    if (!found) {
+      await context.stderr.write(`E: Unable to locate package ${name}\n`)
+      throw new NotSimulatedError(`the package ${name}`, insteadOf(name), {
+        manual: 'differences.md#node-tools',
+        exitCode: 100,
+      })
+    }
     if (found.name !== name) await print(`Note, selecting '${found.name}' instead of '${name}'`)
     const version = versionsOf(context, found).find((each) => matches(pattern, each))
     if (!version) throw new AptError(`Version '${pattern}' for '${name}' was not found`)

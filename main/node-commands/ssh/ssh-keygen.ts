@@ -6,6 +6,7 @@ import { readOptions, type ParsedOptions } from '../../programs/lib/options.ts'
 import { prompt } from '../../programs/lib/prompt.ts'
 import { openInput, readText } from '../../programs/lib/text-input.ts'
 import * as format from './key-format.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const help = `usage: ssh-keygen [-q] [-t rsa|ecdsa|ed25519] [-b BITS] [-C COMMENT] [-f FILE] [-m PEM|PKCS8] [-N '']
        ssh-keygen -y [-f FILE]        print the public key of a private key
@@ -26,7 +27,10 @@ export const sshKeygen: Program = async (context) => {
   }
   try {
     if (flags.has('R') || flags.has('F'))
-      throw new KeygenError('known_hosts is not simulated: ssh between nodes checks no keys')
+      throw new NotSimulatedError('known_hosts', 'ssh between nodes checks no keys', {
+        manual: 'differences.md#node-tools',
+        exitCode: 255,
+      })
     return await (flags.has('y') || flags.has('l') ? show(context, options) : generate(context, options))
   } catch (error) {
     if (!(error instanceof KeygenError)) throw error
@@ -117,7 +121,10 @@ async function generate(context: ProcessContext, options: ParsedOptions): Promis
     )
       return 1
     if ((values.get('N') ?? values.get('P') ?? (await askPassphrase(context))) !== '')
-      throw new KeygenError("Passphrases are not simulated: leave it empty, or use -N ''")
+      throw new NotSimulatedError('an SSH key passphrase', "leave it empty, or use -N ''", {
+        manual: 'differences.md#node-tools',
+        exitCode: 255,
+      })
     const key = await makeKey()
     const blob = format.publicBlob(key)
     const secret =

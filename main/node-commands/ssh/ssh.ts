@@ -12,7 +12,7 @@ export function ssh(host: Host): Program {
       return 255
     }
     if (request.options.some((option) => /^-[fNnqTtv]*[DJLRW]/.test(option))) {
-      await context.stderr.write('ssh: forwarding is not simulated; use kubectl port-forward\n')
+      context.notSimulated('ssh forwarding', 'use kubectl port-forward', { manual: 'differences.md#node-tools' })
       return 255
     }
     if (request.options.includes('-n')) {

@@ -4,7 +4,6 @@ import { configBytesMax, readConfigFile } from '../../node/runtime/files/config-
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { declaredProfiles } from '../../node/runtime/security/apparmor.ts'
 import { readOptions } from '../../programs/lib/options.ts'
-import { printError } from '../../programs/lib/text-input.ts'
 import type { Host } from '../host/host.ts'
 
 /** `apparmor_parser`: loads and removes profiles by name. */
@@ -24,7 +23,10 @@ export function apparmorParser({ state }: Host): Program {
         else if (!loaded.delete(name)) throw new FileError('EINVAL', name, 'the profile is not loaded')
       }
     }
-    if (!flags.has('R')) await printError(context, 'profile loaded; its rules are not simulated')
+    if (!flags.has('R'))
+      context.notSimulated('AppArmor enforcement', 'the profile is loaded, but its rules have no effect', {
+        manual: 'container-security.md',
+      })
     return 0
   }
 }

@@ -11,7 +11,9 @@ export function systemctl(host: Host): Program {
     const verb = context.argv.slice(1).find((word) => !word.startsWith('-'))
     if ((verb === 'poweroff' || verb === 'reboot') && !context.argv.some((word) => /^(-h|--help)$/.test(word)))
       return shutDownMachine(host, context, verb, hasForceFlag(context.argv))
-    const result = await runSystemctl(machine, systemd, context.argv.slice(1), host.filesFor(context))
+    const result = await runSystemctl(machine, systemd, context.argv.slice(1), host.filesFor(context), (...note) =>
+      context.notSimulated(...note),
+    )
     await context.stdout.write(result.stdout)
     await context.stderr.write(result.stderr)
     return result.exitCode

@@ -3,6 +3,7 @@ import type { HttpHandler } from '../../kernel/http.ts'
 import type { Journal } from '../../kernel/journal.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
+import type { NoteOptions } from '../../kernel/not-simulated.ts'
 import type { Random } from '../../kernel/random.ts'
 import type { Scope } from '../../kernel/scope.ts'
 import type { TlsServer } from '../../kernel/tls.ts'
@@ -38,4 +39,5 @@ export interface ContainerProcess {
 /** The subset of the runtime's ProcessContext that an HTTP-serving controller needs. */
 export interface HttpContainer extends ContainerProcess {
   serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): () => void
+  notSimulated(feature: string, instead: string, options?: NoteOptions): void
 }

@@ -18,6 +18,8 @@ import { runtimeState, type RuntimeState } from './state.ts'
 import type { ContainerRuntimeOptions } from './runtime.ts'
 import { initContainer, InitError } from './container-init.ts'
 import { PodPidTable, type PidTable } from './processes/pid-table.ts'
+import { placeholderNote } from './images/placeholder-note.ts'
+import { noteText } from '../../kernel/not-simulated.ts'
 
 const terminationMessageBytesMax = 4096
 
@@ -54,7 +56,7 @@ export class ContainerLauncher {
       stack,
       random: this.#process.random,
       hostname: sandbox.config.hostname,
-      place: `pod ${sandbox.config.namespace}/${sandbox.config.name}, container ${config.name}`,
+      place: placeOf(container, sandbox),
       noteOutput: container.noteOutput,
       limits: this.limits(container.resources ?? config.resources),
       rights: config,
@@ -132,7 +134,7 @@ export class ContainerLauncher {
   launch(container: Container, sandbox: Sandbox, stack: NetworkStack): void {
     container.placeholderReason = initialReason(container)
     if (container.image.foreign && container.image.placeholder)
-      note(container, `${container.config.image} is incomplete: ${container.placeholderReason}`)
+      this.#note(container, sandbox, `it is incomplete, because ${container.placeholderReason}`)
     try {
       this.#start(container, sandbox, stack)
     } catch (error) {
@@ -144,8 +146,14 @@ export class ContainerLauncher {
   #startPlaceholder(container: Container, sandbox: Sandbox, stack: NetworkStack, reason: string): void {
     container.placeholderReason = reason
     container.ranPlaceholder = true
-    note(container, `${container.config.image} continues as a placeholder: ${reason}`)
+    this.#note(container, sandbox, `it continues as a placeholder, because ${reason}`)
     this.#start(container, sandbox, stack)
+  }
+
+  #note(container: Container, sandbox: Sandbox, instead: string): void {
+    const note = placeholderNote(container.config.image, instead)
+    this.#process.kernel.notes.record(note, placeOf(container, sandbox))
+    container.noteOutput.show(noteText(note))
   }
 
   #start(container: Container, sandbox: Sandbox, stack: NetworkStack): void {
@@ -241,8 +249,11 @@ function lacksOwnCommand({ image, command }: Container, error: unknown): error i
   return image.foreign === true && command[0] === own && error instanceof ExecError && error.reason === 'not-found'
 }
 
-function note(container: Container, text: string): void {
-  void new LogSink(container.log, 'stderr', container).write(new TextEncoder().encode(`orrery: ${text}\n`))
+/** A container of `docker run` has its engine's name in parentheses as its namespace. */
+function placeOf({ config }: Container, { config: pod }: Sandbox): string {
+  return pod.namespace.startsWith('(')
+    ? `container ${config.name} ${pod.namespace}`
+    : `pod ${pod.namespace}/${pod.name}, container ${config.name}`
 }
 
 /** The TCP ports that a container should listen on: from its pod spec, or else its image. */

@@ -1,15 +1,14 @@
 import { joinBytes } from '../../kernel/bytes.ts'
 import type { Process } from '../../kernel/machine.ts'
 import { CriError, type ExecResult, type StreamSession } from '../cri.ts'
-import type { Container } from './container.ts'
+import type { Container, OutputListener } from './container.ts'
 import { ExecSession } from './exec-session.ts'
 import { nullFile, type OpenFile } from './processes/open-file.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import { Pipe } from './processes/pipe.ts'
 import { Terminal } from './processes/terminal.ts'
 import { ExecError } from './processes/program.ts'
-import { NoteOutput } from './processes/note-output.ts'
-import { encodeBytes } from '../../kernel/byte-text.ts'
+import { asOutput, NoteOutput } from './processes/note-output.ts'
 
 /** The latency of starting a process in a container. */
 const execCostMs = 22
@@ -91,7 +90,7 @@ export class ContainerSessions {
     })
     started.process.fromExecSession = true
     started.process.noteOutput = new NoteOutput(
-      (line) => session.output(options.tty ? 'stdout' : 'stderr', encodeBytes(line + (options.tty ? '\r\n' : '\n'))),
+      (line) => session.output(...asOutput(line, options.tty)),
       started.terminal,
     )
     if (!options.stdin) closeStdin()
@@ -129,7 +128,7 @@ export class ContainerSessions {
         if (takesInput && container.config.stdinOnce) closeContainerStdin(container)
       },
     })
-    const listener = (stream: 'stdout' | 'stderr', bytes: Uint8Array): void => session.output(stream, bytes)
+    const listener: OutputListener = (stream, bytes, note) => session.output(stream, bytes, note)
     ;(container.attached ??= new Set()).add(listener)
     container.onExit.push(() => session.ended(container.exitCode))
     return session

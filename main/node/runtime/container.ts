@@ -4,12 +4,12 @@ import type { ContainerLog } from './container-log.ts'
 import { groupsOf, userOf } from './image-users.ts'
 import type { RuntimeIdentity } from './identity.ts'
 import type { ImageManifest } from './images/image.ts'
-import { NoteOutput } from './processes/note-output.ts'
+import { asOutput, NoteOutput } from './processes/note-output.ts'
 import type { Pipe } from './processes/pipe.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import type { Terminal } from './processes/terminal.ts'
 
-export type OutputListener = (stream: 'stdout' | 'stderr', bytes: Uint8Array) => void
+export type OutputListener = (stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string) => void
 
 /** The runtime's record of a container, from creation to removal. */
 export class Container {
@@ -73,9 +73,7 @@ export class Container {
   get noteOutput(): NoteOutput {
     return (this.#noteOutput ??= new NoteOutput((line) => {
       this.log.append('stderr', encodeBytes(line), false)
-      const { tty } = this.config
-      for (const client of this.attached ?? [])
-        client(tty ? 'stdout' : 'stderr', encodeBytes(line + (tty ? '\r\n' : '\n')))
+      for (const client of this.attached ?? []) client(...asOutput(line, this.config.tty))
     }))
   }
 

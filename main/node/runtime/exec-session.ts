@@ -1,5 +1,5 @@
 import type { Clock } from '../../kernel/clock.ts'
-import type { StreamSession } from '../cri.ts'
+import type { OutputHandler, StreamSession } from '../cri.ts'
 
 /**
  * An exec or attach session. Buffers output until there is a listener, and delivers client input in a separate kernel
@@ -13,9 +13,9 @@ export class ExecSession implements StreamSession {
     resize(columns: number, rows: number): void
     hangUp(): void
   }
-  readonly #early: { readonly stream: 'stdout' | 'stderr'; readonly bytes: Uint8Array }[] = []
-  #onStdout: ((bytes: Uint8Array) => void) | undefined
-  #onStderr: ((bytes: Uint8Array) => void) | undefined
+  readonly #early: { readonly stream: 'stdout' | 'stderr'; readonly bytes: Uint8Array; readonly note?: string }[] = []
+  #onStdout: OutputHandler | undefined
+  #onStderr: OutputHandler | undefined
   #onExit: ((exitCode: number) => void) | undefined
   #exitCode: number | undefined
   #closed = false
@@ -37,11 +37,11 @@ export class ExecSession implements StreamSession {
   resize(columns: number, rows: number): void {
     if (!this.#closed) this.#clock.after(0, () => this.#input.resize(columns, rows))
   }
-  onStdout(handler: (bytes: Uint8Array) => void): void {
+  onStdout(handler: OutputHandler): void {
     this.#onStdout = handler
     this.#flush()
   }
-  onStderr(handler: (bytes: Uint8Array) => void): void {
+  onStderr(handler: OutputHandler): void {
     this.#onStderr = handler
     this.#flush()
   }
@@ -55,11 +55,11 @@ export class ExecSession implements StreamSession {
     this.#clock.after(0, () => this.#input.hangUp())
   }
 
-  output(stream: 'stdout' | 'stderr', bytes: Uint8Array): void {
+  output(stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string): void {
     if (this.#closed) return
     const copy = bytes.slice()
     this.#clock.after(0, () => {
-      this.#early.push({ stream, bytes: copy })
+      this.#early.push({ stream, bytes: copy, note })
       this.#flush()
     })
   }
@@ -74,11 +74,11 @@ export class ExecSession implements StreamSession {
 
   #flush(): void {
     while (this.#early.length > 0) {
-      const { stream, bytes } = this.#early[0]!
+      const { stream, bytes, note } = this.#early[0]!
       const handler = stream === 'stdout' ? this.#onStdout : this.#onStderr
       if (!handler) return
       this.#early.shift()
-      handler(bytes)
+      handler(bytes, note)
     }
   }
 }

@@ -3,6 +3,7 @@ import type { Container } from './container.ts'
 import { nativeProgram } from './images/layers.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import type { ProcessContext, Program, ProgramLookup } from './processes/program.ts'
+import { placeholderNote } from './images/placeholder-note.ts'
 
 /** A later failure is the application's own. */
 const startUpMs = 10_000
@@ -20,12 +21,13 @@ export function initialReason({ image }: Container): string | undefined {
 
 /** Adapts the placeholder program to one container. */
 export function placeholderFor(container: Container, placeholder: Program): Program {
-  return async (context) => {
+  return (context) => {
     const { image, runsToCompletion } = container.config
     container.ranPlaceholder ||= context.isMain
     // An init container or Job must exit, or it would block its pod forever.
     if (!context.isMain || !runsToCompletion || context.expectedPorts.length > 0) return placeholder(context)
-    await context.stderr.write(`orrery: ${image} runs as a placeholder: "${context.argv.join(' ')}" did nothing\n`)
+    const note = placeholderNote(image, `it runs as a placeholder, so ${context.argv[0]} did nothing`)
+    context.notSimulated(note.feature, note.instead, note)
     return 0
   }
 }

@@ -39,12 +39,13 @@ test("a placeholder image listens on its pod's ports, and identifies itself", as
     response: { uid: 'u1', allowed: true },
   })
   expect(node.log(logPath)).toContain(
-    'orrery: quay.io/strimzi/operator:0.49 is a placeholder image: "/opt/strimzi/bin/operator.sh start" responds on port 8080',
+    'orrery: the image quay.io/strimzi/operator:0.49 is not simulated: it runs as a placeholder, which responds on port 8080',
   )
   expect(await node.exec(containerId, '/opt/strimzi/bin/topics.sh', 'get', 'realms')).toMatchObject({
     code: 0,
-    err: expect.stringContaining('did nothing') as string,
+    err: '',
   })
+  expect(node.log(logPath)).toContain('topics.sh did nothing')
   expect(await node.exec(containerId, 'echo', 'from a shell')).toEqual({ code: 0, out: 'from a shell\n', err: '' })
   await node.settle(node.client.stopContainer(containerId, 30))
   expect(await node.settle(node.client.containerStatus(containerId))).toMatchObject({ exitCode: 0 })
@@ -62,7 +63,7 @@ test.each([
   for (const listen of ['onStdout', 'onStderr'] as const)
     session[listen]((bytes) => (output += new TextDecoder().decode(bytes)))
   expect(await node.settle(new Promise((resolve) => session.onExit(resolve)))).toBe(126)
-  expect(output).toMatch(/^orrery: .* is a placeholder and cannot run "[^\n]*"\n$/)
+  expect(output).toMatch(/^orrery: the program \S+ is not simulated: it is a placeholder and cannot run\n$/)
 })
 
 test('a one-off command without ports exits at once, and a server keeps running', async () => {

@@ -7,6 +7,7 @@ import { entryOf, longTime, outputFormats, timeOfEntry, type Entry } from './jou
 import { CommandError, namesUnit, readArguments, systemdVersion, type Arguments } from './options.ts'
 import type { CommandResult } from './systemctl.ts'
 import type { Systemd } from './systemd.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const help = `journalctl [OPTIONS...] [FIELD=VALUE...]
 
@@ -73,7 +74,9 @@ function query(machine: Machine, systemd: Systemd, given: Arguments): Pick<Journ
   })
   if (options.has('help') || options.has('version')) return { stdout: options.has('help') ? help : systemdVersion }
   if (options.has('vacuum-size') || options.has('vacuum-time'))
-    throw new CommandError('Vacuuming is not simulated: the journal keeps only its newest lines.')
+    throw new NotSimulatedError('vacuuming the journal', 'it keeps only its newest lines', {
+      manual: 'differences.md#node-tools',
+    })
   if (options.has('list-boots')) return lines(bootList(machine, systemd))
   const format = outputFormats.get(last('output') ?? 'short')
   if (!format) throw new CommandError(`Unknown output format '${last('output')}'.`)

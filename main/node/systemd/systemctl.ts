@@ -3,6 +3,7 @@ import { outputFormats } from './journal-format.ts'
 import { CommandError, fullName, namesUnit, readArguments, systemdVersion, type Arguments } from './options.ts'
 import { bootLinkPath, processOf, type Systemd, type UnitStatus } from './systemd.ts'
 import { properties, statusText, unitFile, type UnitFiles } from './unit-text.ts'
+import { NotSimulatedError, type NoteOptions } from '../../kernel/not-simulated.ts'
 
 /** A node command's output and exit code. */
 export interface CommandResult {
@@ -62,10 +63,13 @@ const notSimulated: Readonly<Record<string, string>> = {
 const unitVerbs = `status show cat is-active is-enabled is-failed start stop restart try-restart reload
   reload-or-restart kill enable disable`.split(/\s+/)
 
+type NoteFunction = (feature: string, instead: string, options: NoteOptions) => void
+
 interface Invocation extends Arguments {
   readonly machine: Machine
   readonly systemd: Systemd
   readonly files: UnitFiles | undefined
+  readonly note: NoteFunction
   readonly output: { stdout: string; stderr: string; exitCode: number }
 }
 
@@ -75,11 +79,12 @@ export async function systemctl(
   systemd: Systemd,
   argv: readonly string[],
   files?: UnitFiles,
+  note: NoteFunction = () => {},
 ): Promise<CommandResult> {
   const output = { stdout: '', stderr: '', exitCode: 0 }
   const expanded = argv.flatMap((word) => (word.startsWith('-P') ? ['--value', `-p${word.slice(2)}`] : word))
   try {
-    await run({ machine, systemd, files, output, ...readArguments('systemctl', help, expanded) })
+    await run({ machine, systemd, files, note, output, ...readArguments('systemctl', help, expanded) })
     return output
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
@@ -102,7 +107,7 @@ async function run(invocation: Invocation): Promise<void> {
     output.exitCode = Number(units.some(({ state }) => state === 'failed'))
     if (!options.has('quiet')) output.stdout = output.exitCode ? 'degraded\n' : 'running\n'
   } else if (Object.hasOwn(notSimulated, verb))
-    throw new CommandError(`systemctl ${verb} is not simulated: ${notSimulated[verb]}.`)
+    throw new NotSimulatedError(`systemctl ${verb}`, notSimulated[verb]!, { manual: 'differences.md#node-tools' })
   else if (unitVerbs.includes(verb)) {
     if (patterns.length === 0 && verb !== 'status') throw new CommandError('Too few arguments.')
     for (const pattern of patterns.length > 0 ? patterns : ['*']) {
@@ -143,7 +148,8 @@ function inspect(invocation: Invocation, verb: string, status: UnitStatus): bool
     const wanted = listOf(invocation, 'property')
     const all = properties(status, files)
     const unknown = wanted.filter((name) => !Object.hasOwn(all, name))
-    if (unknown.length > 0) output.stderr += `Properties that are not simulated: ${unknown.join(', ')}\n`
+    for (const name of unknown)
+      invocation.note(`systemctl show -p ${name}`, 'the property is left out', { manual: 'differences.md#node-tools' })
     const shown = Object.entries(all).filter(([name, value]) =>
       wanted.length > 0 ? wanted.includes(name) : value !== '' || options.has('all'),
     )
@@ -173,7 +179,10 @@ async function change(invocation: Invocation, verb: string, { declaration, state
     const process = machine.process(processOf(declaration))
     if (/^((SIG)?KILL|9)$/.test(signal)) process?.crash()
     else if (/^((SIG)?(TERM|INT)|15|2)$/.test(signal)) void process?.stop()
-    else throw new CommandError(`Signal ${signal} is not simulated for services.`)
+    else
+      throw new NotSimulatedError(`systemctl kill with signal ${signal}`, 'use TERM, INT or KILL', {
+        manual: 'differences.md#node-tools',
+      })
   } else if (verb === 'start') systemd.start(name)
   else if (verb === 'stop') job = systemd.stop(name)
   else if (verb !== 'try-restart' || state === 'active') job = systemd.restart(name)

@@ -77,6 +77,7 @@ async function start(editor: Editor, { files, before, after, vimrc }: Arguments)
       await step()
     } catch (error) {
       if (!(error instanceof VimError)) throw error
+      editor.recordLimit(error)
       editor.showMessage(error.message, true)
     }
   }

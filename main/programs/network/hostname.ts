@@ -3,6 +3,7 @@ import { fail, isBusybox } from '../lib/distribution.ts'
 import { readOptions } from '../lib/options.ts'
 import { nameOf } from '../lib/text-input.ts'
 import { lookUp } from './name-lookup.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const help = `Usage: hostname [-a|-A|-d|-f|-i|-I|-s]
 Show the host's name or addresses.
@@ -40,7 +41,10 @@ export const hostname: Program = async (context) => {
   const { hostname: name, stack } = context
   if (mode === 'h' || mode === 'V') return print(mode === 'h' ? help.trimEnd() : 'hostname 3.23')
   if (mode === 'F' || options.operands.length > 0) {
-    if (context.files.can('SYS_ADMIN')) return fail(context, 'changing the host name is not simulated')
+    if (context.files.can('SYS_ADMIN'))
+      throw new NotSimulatedError('changing the host name', 'the command fails', {
+        manual: 'differences.md#what-programs-lack',
+      })
     return fail(context, 'you must be root to change the host name', 'sethostname: Operation not permitted')
   }
   if (mode === '') return print(name)

@@ -104,7 +104,9 @@ export const ip: Program = async (context) => {
   const address = context.stack.address
   if (['add', 'del', 'delete', 'set', 'change', 'replace', 'flush'].includes(words[1] ?? '')) {
     if (context.files.can('NET_ADMIN')) {
-      await context.stderr.write(`${nameOf(context)}: permitted, but the change is not simulated\n`)
+      context.notSimulated(`${nameOf(context)} ${what} ${words[1]}`, 'it is permitted, but changes nothing', {
+        manual: 'container-security.md',
+      })
       return 0
     }
     await context.stderr.write(`${nameOf(context)}: RTNETLINK answers: Operation not permitted\n`)

@@ -57,7 +57,7 @@ export const demoApp: Program = async (context) => {
   const { name, listeners, memoryMiB = 16 } = context.settings as DemoSettings
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
   context.useMemory(memoryMiB * 1_048_576)
-  await context.stderr.write(`orrery: this is a simplified version of ${name}\n`)
+  context.notSimulated(`the whole of ${name}`, 'a simplified version runs', { manual: 'images.md#what-an-image-runs' })
   const app = new DemoApp(context)
   for (const { listen, option, tls, routes } of listeners) {
     const [host, port] = splitHostPort((option && flagValue(context.argv, option)) || app.expand(listen))

@@ -4,6 +4,7 @@ import type { ServerCertificate } from '../../kernel/tls.ts'
 import { bodyBytes } from '../../node/runtime/http/http1.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { goKeyPair } from '../network/tls/key-pair.ts'
+import { placeholderNote } from '../../node/runtime/images/placeholder-note.ts'
 
 interface PlaceholderSettings {
   /** The image reference as written in the pod spec. */
@@ -18,32 +19,36 @@ const steps =
 const cannotExecute = 126
 
 /** Fails a command that a user ran in a placeholder container, so that it cannot be mistaken for a success. */
-export async function refuseCommand(context: ProcessContext, image = 'this image'): Promise<number> {
-  await context.stderr.write(`orrery: ${image} is a placeholder and cannot run "${context.argv.join(' ')}"\n`)
+export function refuseCommand(context: ProcessContext): number {
+  context.notSimulated(`the program ${context.argv[0]}`, 'it is a placeholder and cannot run', {
+    manual: 'images.md#placeholders',
+  })
   return cannotExecute
 }
 
 /**
  * The placeholder program for an image that is not simulated. The container's main command responds on the pod's ports
  * and allows every admission review; without ports, a command that looks like a one-off step exits at once. Probes and
- * hooks succeed, so that charts install. Each run reports on stderr that it is a placeholder.
+ * hooks succeed, so that charts install. Each run shows a note.
  */
 export const placeholder: Program = async (context) => {
   const { image } = context.settings as PlaceholderSettings
-  if (context.fromExecSession) return refuseCommand(context, image)
+  if (context.fromExecSession) return refuseCommand(context)
   const ports = context.expectedPorts
   const command = context.argv.join(' ')
-  const log = (text: string): Promise<void> =>
-    context.stderr.write(`orrery: ${image} is a placeholder image: ${text}\n`)
+  const note = (text: string): void => {
+    const { feature, instead, manual } = placeholderNote(image, `it runs as a placeholder, ${text}`)
+    context.notSimulated(feature, instead, { manual })
+  }
   if (!context.isMain || (ports.length === 0 && steps.test(command))) {
-    await log(`"${command}" did nothing`)
+    note(`so ${context.argv[0]} did nothing`)
     return 0
   }
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
   context.useMemory(24 * 1_048_576)
   context.load(2)
   const answering = ports.filter((port) => answerOn(context, port))
-  await log(answering.length === 0 ? `"${command}" waits` : `"${command}" responds on port ${answering.join(', ')}`)
+  note(answering.length === 0 ? 'which only waits' : `which responds on port ${answering.join(', ')}`)
   await stopping
   return 0
 }

@@ -28,7 +28,8 @@ export const podinfo: Program = async (context) => {
   const port = option(context, 'port') ?? '9898'
   await log('Starting podinfo', { version, port })
   for (const name of unsimulated)
-    if (!/^(?:|false|0)$/.test(option(context, name) ?? '')) await log(`orrery: --${name} is not simulated`, {}, 'warn')
+    if (!/^(?:|false|0)$/.test(option(context, name) ?? ''))
+      context.notSimulated(`podinfo --${name}`, 'it has no effect', { manual: 'differences.md#what-programs-lack' })
   let panic!: (code: number) => void
   const panicked = new Promise<number>((resolve) => (panic = resolve))
   const handler = goRoutes(podinfoRoutes(context, version, () => panic(255)))
@@ -100,7 +101,9 @@ function podinfoRoutes(context: ProcessContext, version: string, panic: () => vo
 export const podcli: Program = async (context) => {
   const [, command, protocol, address] = context.argv
   if (command !== 'check' || protocol !== 'http' || !address) {
-    await context.stderr.write('orrery: only "podcli check http ADDRESS" is simulated\n')
+    context.notSimulated('this podcli command', 'only "podcli check http ADDRESS" works', {
+      manual: 'differences.md#what-programs-lack',
+    })
     return 1
   }
   const reply = await goFetch(context, /^https?:/.test(address) ? address : `http://${address}`, { timeoutMs: 5_000 })

@@ -69,7 +69,7 @@ test('ssh-keygen keeps an existing key, and refuses a passphrase', async () => {
     `echo old > k; ssh-keygen -qt ed25519 -f k -N ''; cat k; ssh-keygen -qf p -N secret; ls`,
   )
   expect(out).toBe('k already exists.\nOverwrite (y/n)? old\nk\n')
-  expect(err).toContain('Passphrases are not simulated')
+  expect(err).toContain('passphrase is not simulated')
 })
 
 test('gpg --dearmor', async () => {

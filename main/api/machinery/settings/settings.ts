@@ -1,4 +1,5 @@
 /** Looks up flags and configuration fields in the settings table. */
+import type { Note } from '../../../kernel/not-simulated.ts'
 import { isObject } from '../json-value.ts'
 import { settingsTable, type SettingsOwner } from './table.ts'
 
@@ -12,6 +13,13 @@ export interface Setting {
 export type LabValues = Readonly<Record<string, readonly string[]>>
 
 export const notSimulatedMessage = 'Setting is not simulated'
+
+/** The lab's note for a setting that `notSimulated` returned. */
+export function settingNote(component: string, setting: string): Note {
+  const anchor =
+    component === 'pod' ? '#pod-security-fields' : Object.hasOwn(settingsTable, component) ? `#${component}` : ''
+  return { feature: `${component} ${setting}`, instead: 'the setting has no effect', manual: `settings.md${anchor}` }
+}
 
 export const entriesOf = (list = ''): string[] => list.split(/\s+/).filter((entry) => entry !== '')
 

@@ -5,7 +5,7 @@ import type { HttpRequest, HttpResponse, HttpStream, HttpTransport } from '../..
 import { restClient } from '../../../api/client/rest-client.ts'
 import type { ApiClient } from '../../../api/client/contract.ts'
 import { kubernetesVersion } from '../../../api/machinery/kubernetes-version.ts'
-import type { Environment, Streams } from '../../streams.ts'
+import { notSimulated, type Environment, type Streams } from '../../streams.ts'
 import type { ServerAccess } from '../config/kubeconfig.ts'
 import type { ConfigStore } from '../config/store.ts'
 import { CliError } from '../cli-error.ts'
@@ -164,7 +164,9 @@ export class Factory<C extends Connector = Connector> {
   async #connect(): Promise<HttpTransport> {
     const access = await this.credentials()
     for (const name of access.unsupported ?? [])
-      this.#streams.err(`Warning: the kubeconfig's ${name} is not simulated and has no effect\n`)
+      notSimulated(this.#streams, `the kubeconfig's ${name}`, 'it has no effect', {
+        manual: 'differences.md#built-in-kubectl',
+      })
     const log = this.#requestLog(access)
     const plain = this.connector.transport(access)
     const transport = log ? withRequestLog(plain, log) : plain

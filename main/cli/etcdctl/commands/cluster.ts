@@ -4,6 +4,7 @@ import { badArguments, CliError } from '../cli-error.ts'
 import { errorText, flag, type Command, type Context } from '../command.ts'
 import type { Health, Member, StatusResponse } from '../printing/printer.ts'
 import { tableText } from '../printing/rows.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 type RpcResponse<T> = T & Record<string, unknown>
 type Alarms = RpcResponse<{ readonly alarms: readonly { readonly memberID: string; readonly alarm: number }[] }>
@@ -83,7 +84,9 @@ export const endpointHashKv: Command = {
   async run(context) {
     const { connection, flags, printer, streams } = context
     if (printer.format !== 'simple' && printer.format !== 'table')
-      throw new CliError(`${printer.format} output of endpoint hashkv is not simulated`)
+      throw new NotSimulatedError(`etcdctl endpoint hashkv -w ${printer.format}`, 'use simple or table', {
+        manual: 'etcd.md',
+      })
     const rows: string[][] = []
     for (const endpoint of await endpointsOf(context)) {
       const response = await connection.call('Maintenance/HashKV', { revision: flags.int('rev') }, endpoint)

@@ -6,6 +6,7 @@ import type { Generator, GeneratorOptions } from './generators.ts'
 import type { ImageChange } from './images.ts'
 import type { Patch } from './patches.ts'
 import type { Var } from './vars.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 /** The supported fields of a kustomization file. */
 export interface Kustomization {
@@ -97,7 +98,9 @@ export function parseKustomization(text: string, warn: (line: string) => void): 
   const value = Object.fromEntries(Object.entries(parsed).map(([key, each]) => [fieldOf(key), each]))
   for (const field of Object.keys(value)) {
     if (unsupported.has(field))
-      throw new CliError(`the field ${field} of a kustomization is not supported by this kubectl`)
+      throw new NotSimulatedError(`the kustomization field ${field}`, 'the build fails; use the real kubectl', {
+        manual: 'differences.md#built-in-kubectl',
+      })
     if (!known.has(field)) throw new CliError(`invalid Kustomization: json: unknown field ${JSON.stringify(field)}`)
   }
   for (const [field, instead] of Object.entries(deprecated).sort(([a], [b]) => (a < b ? -1 : 1))) {

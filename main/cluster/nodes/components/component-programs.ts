@@ -3,6 +3,7 @@ import type { LogLine } from '../../../kernel/journal.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Machine, Process, ProcessUsage, Program as Component, RunningProcess } from '../../../kernel/machine.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 /** The idle CPU and memory usage of each component in a small cluster. */
 const footprints: Readonly<Record<string, IdleUsage>> = {
@@ -97,6 +98,10 @@ const startFailureMs = 120
 /** Logs why a component does not start, and resolves with its exit code. */
 export async function commandFailed(context: ProcessContext, error: unknown): Promise<number> {
   await context.clock.sleep(startFailureMs)
+  // The component's own error line shows the note.
+  for (let cause = error; cause instanceof Error; cause = cause.cause)
+    if (cause instanceof NotSimulatedError)
+      context.notSimulated(cause.feature, cause.instead, { manual: cause.manual, silent: true })
   const text = `"command failed" err=${JSON.stringify(error instanceof Error ? error.message : String(error))}`
   await context.stderr.write(`${klog({ time: context.clock.now(), level: 'error', text }, context.pid)}\n`)
   return 1

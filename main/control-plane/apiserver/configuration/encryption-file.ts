@@ -12,6 +12,7 @@ import {
 import type { CommandLine } from './command-line.ts'
 import { readVersioned, type FileForms, type StructShape } from './versioned-file.ts'
 import { watchFile } from './watched-file.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 export interface EncryptionSettings {
   readonly rules: readonly EncryptionRule[]
@@ -115,7 +116,7 @@ function resourceProblem(name: string, earlier: ReadonlySet<string>): string | u
 function transformersOf(entry: ProviderEntry, path: string): Transformer[] {
   const [name, ...more] = Object.keys(entry) as (keyof ProviderEntry)[]
   if (name === undefined || more.length > 0) throw new Error(`${path}: Invalid value: specify exactly one provider`)
-  if (name === 'kms') throw new Error(`${path}.kms: KMS plugins are not simulated: use aescbc, aesgcm or secretbox`)
+  if (name === 'kms') throw new NotSimulatedError('the kms encryption provider', 'use aescbc, aesgcm or secretbox')
   if (name === 'identity') return [identity]
   return required(entry[name]?.keys, `${path}.${name}.keys`).map((key, index) => {
     const at = `${path}.${name}.keys[${index}]`

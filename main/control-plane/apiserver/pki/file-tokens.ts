@@ -15,6 +15,7 @@ import {
 import { bytesOf } from '../../../api/machinery/x509/numbers.ts'
 import { pemBlocks } from '../../../api/machinery/x509/pem.ts'
 import type { PublicJwk, TokenClaims, Tokens } from './tokens.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 /** The public keys in a PEM file of public keys, certificates or a private key. */
 export function publicKeysOf(pem: string): PublicKey[] {
@@ -32,8 +33,9 @@ export function fileTokens(
   publicKeys: readonly PublicKey[],
 ): Tokens {
   if (signingKey.type === 'ec' && signingKey.curve !== p256)
-    throw new Error(
-      `signing service account tokens with a ${signingKey.curve.name} key is not simulated: use RSA or P-256`,
+    throw new NotSimulatedError(
+      `signing service account tokens with a ${signingKey.curve.name} key`,
+      'use RSA or P-256',
     )
   const labKey = parsePrivateKey(lab.key ?? '')
   const isLabKey = (key: PublicKey): boolean => labKey !== undefined && isKeyPair(labKey, key)

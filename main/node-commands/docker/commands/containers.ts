@@ -9,6 +9,7 @@ import type { LocalContainer } from '../engine/containers.ts'
 import { daemonError, findImage, pairsOf, untilExit, type Command, type Invocation } from '../engine/invocation.ts'
 import { imageDetails } from './images.ts'
 import { filterOf, forEachOperand, formatted, hasLabel, printTable } from './output.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 function summaryOf({ container }: LocalContainer): DockerContainer {
   const { id, config, state, command, createdAt, startedAt, finishedAt, exitCode } = container
@@ -114,7 +115,10 @@ function requireOwnUser(invocation: Invocation, name: string): void {
   if (user === undefined || !container) return
   const { image, config } = container
   if (userOf(user, image.root()).uid !== userOf(config.user ?? image.config.user, image.root()).uid)
-    throw new DockerError("exec as a user other than the container's is not simulated", 125)
+    throw new NotSimulatedError("exec as a user other than the container's", 'the command fails', {
+      manual: 'building-images.md#build-limits',
+      exitCode: 125,
+    })
 }
 
 export const exec: Command = {
@@ -237,7 +241,9 @@ export const inspect: Command = {
     const { engine, flag, print } = invocation
     const type = flag('type')
     if (type !== undefined && type !== 'image' && type !== 'container')
-      throw new DockerError(`--type ${type} is not simulated`)
+      throw new NotSimulatedError(`${engine.name} inspect --type ${type}`, 'use image or container', {
+        manual: 'building-images.md#build-limits',
+      })
     const found: object[] = []
     const exitCode = await forEachOperand(invocation, async (name) => {
       const image = type === 'container' ? undefined : findImage(engine, name)?.image

@@ -6,6 +6,7 @@ import { readInput, referenceOf, requirePlatform, type Command, type Invocation 
 import { storeCredentials } from '../engine/credentials.ts'
 import { pullImage, pushImage, request, useAddon } from '../engine/registry-client.ts'
 import { fileText } from '../../../cli/common/file-text.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 export const push: Command = {
   usage: 'NAME[:TAG]',
@@ -68,7 +69,9 @@ export const login: Command = {
     const { context, flag, print } = invocation
     const host = hostOf(invocation)
     if (!isLabRegistry(host))
-      throw new DockerError(`logging in to ${host} is not simulated, and no password leaves the lab; ${useAddon}`)
+      throw new NotSimulatedError(`logging in to ${host}`, `no password leaves the lab; ${useAddon}`, {
+        manual: 'building-images.md#build-limits',
+      })
     if (flag('password-stdin') && !flag('username'))
       throw new DockerError('Must provide --username with --password-stdin')
     const username = flag('username') ?? (await prompt(invocation, 'Username', false))

@@ -15,6 +15,7 @@ import {
 import { imageLabels } from './images.ts'
 import { pullImage } from '../engine/registry-client.ts'
 import { envFileLines } from '../../../cli/common/file-text.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 const adjectives = 'amber brisk calm eager gentle keen lucid merry quiet vivid'.split(' ')
 const nouns = 'comet eclipse galaxy meteor nebula orbit pulsar quasar zenith'.split(' ')
@@ -69,7 +70,7 @@ function attach({ engine, context, flag }: Invocation, local: LocalContainer): P
     resize: (columns, rows) => container.terminal?.resize(columns, rows),
     hangUp: endInput,
   })
-  container.attached = new Set([(stream, bytes) => session.output(stream, bytes)])
+  container.attached = new Set([(stream, bytes, note) => session.output(stream, bytes, note)])
   engine.containers.launch(local)
   container.onExit.push(() => session.ended(container.exitCode))
   // As in Docker, the third interrupt detaches from a container that ignores them.
@@ -87,7 +88,10 @@ function requestOf(invocation: Invocation, image: ImageManifest): ContainerReque
   const [imageName = '', ...args] = operands
   const network = flag('network') ?? 'bridge'
   if (!['bridge', 'default', 'host'].includes(network))
-    throw new DockerError(`--network ${network} is not simulated; use bridge or host`, 125)
+    throw new NotSimulatedError(`${invocation.engine.name} run --network ${network}`, 'use bridge or host', {
+      manual: 'building-images.md#build-limits',
+      exitCode: 125,
+    })
   const fromFiles = values('env-file')
     .flatMap((path) => envFileLines(context.files.read(context.path(path)), path))
     .map(({ line }) => line)

@@ -10,6 +10,7 @@ import type { LayerCache } from './layer-cache.ts'
 import type { LocalContainers } from './containers.ts'
 import { archiveBytesMax } from '../images/limits.ts'
 import type { LocalImages } from '../images/local-images.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 /** The state of docker or podman on one node. */
 export interface Engine {
@@ -134,5 +135,7 @@ export function pairsOf(pairs: readonly string[], inherited?: ReadonlyMap<string
 
 export function requirePlatform(platform: string | undefined): void {
   if (platform !== undefined && !/^linux(?:\/(?:amd64|x86_64))?$/.test(platform))
-    throw new DockerError(`platform ${platform} is not simulated; nodes are linux/amd64`)
+    throw new NotSimulatedError(`the platform ${platform}`, 'nodes are linux/amd64', {
+      manual: 'building-images.md#build-limits',
+    })
 }

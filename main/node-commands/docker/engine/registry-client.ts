@@ -19,6 +19,7 @@ import { verifiedBlob } from '../images/archive.ts'
 import { blobOf, manifestType, type Blob, type OciImage } from '../images/oci-image.ts'
 import { daemonError, findImage, onHost, referenceOf, type Invocation } from './invocation.ts'
 import { credentialsFor } from './credentials.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 export const useAddon = 'use the registry add-on at localhost:5000'
 
@@ -89,9 +90,10 @@ export async function pushImage(invocation: Invocation, name: string, destinatio
   if (!found) throw new DockerError(`An image does not exist locally with the tag: ${name}`)
   if (tag === undefined) throw new DockerError('cannot push a digest reference')
   if (!isLabRegistry(host))
-    throw new DockerError(
-      `denied: pushing to ${host} is not simulated; ${useAddon}:\n` +
-        `  ${engine.name} tag ${name} localhost:5000/${path.split('/').at(-1)}:${tag}`,
+    throw new NotSimulatedError(
+      `pushing to ${host}`,
+      `${useAddon}: ${engine.name} tag ${name} localhost:5000/${path.split('/').at(-1)}:${tag}`,
+      { manual: 'building-images.md#build-limits' },
     )
   const { manifest, config, layers } = engine.images.export(found.image)
   const send = (method: LabRegistryRequest['method'], to: string, blob?: Blob): Promise<LabRegistryResponse> => {

@@ -42,7 +42,10 @@ export async function kubeletDocker(host: Host, context: ProcessContext, words: 
         `docker: 'docker ${words[0]}' requires at least ${command.operands} argument${command.operands > 1 ? 's' : ''}\n\nUsage:  docker ${words[0]} [OPTIONS]\n\nSee 'docker ${words[0]} --help' for more information`,
       )
     for (const flag of command.unsimulated ?? [])
-      if (flags.has(flag)) await context.stderr.write(`orrery: docker ${words[0]} --${flag} is not simulated\n`)
+      if (flags.has(flag))
+        context.notSimulated(`docker ${words[0]} --${flag}`, 'the option is ignored', {
+          manual: 'differences.md#node-tools',
+        })
     const socket = host.state.identity.engineSocketPath!
     const client = new RuntimeClient(process, socket)
     await client.version().catch(() => {

@@ -60,7 +60,10 @@ export async function withConfigFile(run: Run, command: 'init' | 'join'): Promis
   const own = documents.filter(({ kind }) => kinds[command].includes(String(kind)))
   if (own.length === 0) throw new Error(`${path} has no ${kinds[command].join(' or ')}`)
   for (const document of documents)
-    if (!own.includes(document)) await run.warn(`${path}: kind ${String(document.kind)} is not simulated here`)
+    if (!own.includes(document))
+      run.context.notSimulated(`kubeadm ${command} with a ${String(document.kind)}`, 'the document is ignored', {
+        manual: 'node-setup.md',
+      })
   const defaults = new Set(defaultDocuments(run, command).flatMap((each) => leaves(each).map(String)))
   for (const { apiVersion, ...fields } of own) {
     if (!/^kubeadm\.k8s\.io\/v1beta[34]$/.test(String(apiVersion)))
@@ -69,7 +72,8 @@ export async function withConfigFile(run: Run, command: 'init' | 'join'): Promis
     for (const [field, values] of leaves(fields)) {
       const flag = command === 'join' && field === 'skipPhases' ? undefined : flagOfField.get(field)
       if (flag === undefined) {
-        if (!defaults.has(String([field, values]))) await run.warn(`${path}: ${field} is not simulated`)
+        if (!defaults.has(String([field, values])))
+          run.context.notSimulated(`kubeadm's field ${field}`, 'it has no effect', { manual: 'node-setup.md' })
       } else if (!given.includes(flag)) {
         texts.set(flag, values.join())
         lists.set(flag, values)

@@ -22,6 +22,7 @@ import { controlPlaneChecks, nodeChecks, preflight } from '../phases/preflight.t
 import type { Run } from '../run.ts'
 import { kubeletConfiguration } from '../kubelet-config.ts'
 import { finalizedKubeletKubeconfig, kubeletKubeconfigPath } from '../kubeconfig.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 const serverUrl = (run: Run, config: ClusterConfiguration): string =>
   `https://${clusterEndpoint(run, config).address}:6443`
@@ -106,7 +107,8 @@ export async function init(command: Run): Promise<void> {
   const first = run.environment.spec.machines.find(({ role }) => role === 'control-plane')!
   if (first.name !== run.environment.machine.name)
     throw new Error(`a lab has one cluster: run kubeadm init on ${first.name}, and kubeadm join here`)
-  if (run.environment.spec.cloud) throw new Error('kubeadm init is not simulated in a cloud lab')
+  if (run.environment.spec.cloud)
+    throw new NotSimulatedError('kubeadm init in a cloud lab', 'use a lab without a cloud', { manual: 'node-setup.md' })
   const skipped = run.list('skip-phases').flatMap(select)
   await run.print(`[init] Using Kubernetes version: ${config.version}`)
   await runPhases(

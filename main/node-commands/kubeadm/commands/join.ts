@@ -21,6 +21,7 @@ import { runPhases, type Phase } from '../phases/phase.ts'
 import { downloadCerts } from '../phases/upload-certs.ts'
 import { resolveHost } from '../../host/etc-hosts.ts'
 import { bootstrapKubeconfigPath, kubeconfig, kubeletKubeconfigPath } from '../kubeconfig.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 const caPath = '/etc/kubernetes/pki/ca.crt'
 const discoveryMs = 5 * 60_000
@@ -42,7 +43,8 @@ export async function join(command: Run): Promise<void> {
   const token = run.text('discovery-token') ?? run.text('token') ?? ''
   const bootstrapToken = run.text('tls-bootstrap-token') ?? run.text('token') ?? token
   const isControlPlane = run.isSet('control-plane')
-  if (endpoint === 'phase') throw new Error('single phases of kubeadm join are not simulated')
+  if (endpoint === 'phase')
+    throw new NotSimulatedError('kubeadm join phase', 'run the whole of kubeadm join', { manual: 'node-setup.md' })
   if (isControlPlane && (environment.machine.role !== 'control-plane' || environment.spec.cloud))
     throw new Error('--control-plane needs a machine with the control-plane role, in a lab without a cloud')
   if (endpoint === undefined || token === '')

@@ -13,6 +13,7 @@ import { Run } from '../run.ts'
 import { init } from './init.ts'
 import { certificateKey } from '../phases/upload-certs.ts'
 import type { KubeadmEnvironment } from '../environment.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 interface Command {
   /** The subcommand's words, such as `token create`. */
@@ -171,13 +172,13 @@ export function kubeadm(environment: KubeadmEnvironment): Program {
       const parsed = readFlags(words.slice(command.words.split(' ').length), command.flags)
       const run = new Run(context, environment, parsed)
       if (parsed.texts.has('config') && command.run !== init && command.run !== join)
-        await run.warn(`--config is not simulated for kubeadm ${command.words}`)
+        context.notSimulated(`kubeadm ${command.words} --config`, 'the file is ignored', { manual: 'node-setup.md' })
       await command.run(run)
       return 0
     } catch (error) {
       if (error instanceof FlagError)
         return fail(`${error.message}\n'kubeadm ${command.words} --help' lists the simulated flags`)
-      if (context.scope.closed || !(error instanceof Error)) throw error
+      if (context.scope.closed || error instanceof NotSimulatedError || !(error instanceof Error)) throw error
       return fail(error.message)
     }
   }

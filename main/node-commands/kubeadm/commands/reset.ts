@@ -3,6 +3,7 @@ import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { manifestPath } from '../phases/control-plane.ts'
 import { leaveEtcd } from '../phases/etcd.ts'
 import type { Run } from '../run.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 const folder = '/etc/kubernetes'
 const kubeletFolder = '/var/lib/kubelet'
@@ -19,7 +20,10 @@ const kubeconfigs = [
 export async function reset(run: Run): Promise<void> {
   const { context, environment } = run
   const { files } = context
-  if (run.isSet('dry-run')) throw new Error('--dry-run is not simulated for kubeadm reset')
+  if (run.isSet('dry-run'))
+    throw new NotSimulatedError('kubeadm reset --dry-run', 'the command fails and changes nothing', {
+      manual: 'node-setup.md',
+    })
   await run
     .clusterConfiguration('reset')
     .catch((error: Error) =>

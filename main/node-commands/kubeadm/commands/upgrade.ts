@@ -92,7 +92,9 @@ export async function upgradeApply(run: Run): Promise<void> {
   await run.print(`[upgrade/preflight] You have chosen to upgrade the cluster version to ${JSON.stringify(version)}`)
   checkSkew(run, version)
   if (!patchReleases.some((release) => release === version))
-    await run.warn(`${version} is not simulated: the components will report it, and behave as ${run.version}`)
+    run.context.notSimulated(`Kubernetes ${version}`, `the components will report it, and behave as ${run.version}`, {
+      manual: 'administration.md',
+    })
   if (run.isSet('dry-run')) return run.print('[upgrade/successful] Finished dryrunning successfully!')
   if (!run.isSet('yes') && !run.isSet('force')) await run.confirm('upgrade')
   await upgradeControlPlane(run, version)

@@ -7,6 +7,7 @@ import { clusterEndpoint, localEndpoint } from '../cluster-configuration.ts'
 import type { Run } from '../run.ts'
 import type { Phase } from './phase.ts'
 import { embedded, kubeconfig } from '../kubeconfig.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 export const pkiFolder = '/etc/kubernetes/pki'
 const sharedPairs = ['ca', 'front-proxy-ca', 'etcd/ca', 'sa']
@@ -43,7 +44,9 @@ export const authorityPhases = sharedPairs.map((pair): Phase => [
       const lab = new FileSystem({ root, now: () => run.now })
       for (const file of filesOf(pair)) writePki(run, file, lab.readText(`${pkiFolder}/${file}`))
     } else if (pair === 'ca' && run.read(`${pkiFolder}/ca.crt`).trim() !== run.environment.caCertificate.trim())
-      throw new Error(`a custom cluster CA is not simulated: remove ${pkiFolder}/ca.crt and ca.key`)
+      throw new NotSimulatedError('a custom cluster CA', `remove ${pkiFolder}/ca.crt and ca.key`, {
+        manual: 'node-setup.md',
+      })
   },
 ])
 

@@ -12,7 +12,7 @@ import { PodWorker, type SyncCause } from './pod-worker.ts'
 import { isStaticPod } from './static-pods.ts'
 import type { Node } from '../../../api/generated/types.ts'
 import { notSimulatedInPod } from '../../../api/machinery/settings/pod-settings.ts'
-import { notSimulatedMessage } from '../../../api/machinery/settings/settings.ts'
+import { notSimulatedMessage, settingNote } from '../../../api/machinery/settings/settings.ts'
 
 /** The grace period for orphaned pods. */
 const orphanGraceSeconds = 1
@@ -150,11 +150,11 @@ export class PodRegistry {
       return
     }
     if (pod.metadata.deletionTimestamp === undefined && known.sandboxes.length === 0) {
-      for (const setting of notSimulatedInPod(pod.spec))
-        this.#dependencies.process.journal.warning(notSimulatedMessage, {
-          pod: `${pod.metadata.namespace}/${pod.metadata.name}`,
-          setting,
-        })
+      for (const setting of notSimulatedInPod(pod.spec)) {
+        const name = `${pod.metadata.namespace}/${pod.metadata.name}`
+        process.journal.warning(notSimulatedMessage, { pod: name, setting })
+        process.kernel.notes.record(settingNote('pod', setting), `pod ${name}`)
+      }
       const others = this.othersThan(uid)
       const rejection = this.#dependencies.extraAdmission(pod) ?? this.#admit(pod, others)
       if (rejection) {

@@ -115,9 +115,9 @@ function relay(
     (opened) => {
       session = opened
       if (gone) return opened.close()
-      opened.onStdout((bytes) => send({ channel: 'stdout', bytes }, bytes.length))
-      opened.onStderr((bytes) => {
-        if (wantsStderr || !options.tty) send({ channel: 'stderr', bytes }, bytes.length)
+      opened.onStdout((bytes, note) => send({ channel: 'stdout', bytes, ...(note && { note }) }, bytes.length))
+      opened.onStderr((bytes, note) => {
+        if (wantsStderr || !options.tty) send({ channel: 'stderr', bytes, ...(note && { note }) }, bytes.length)
       })
       opened.onExit((exitCode) => {
         send(lastFrame(exitCode))

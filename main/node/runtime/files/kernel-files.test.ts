@@ -50,13 +50,16 @@ test('a container reads its limits, privileges and sysctls from /proc and /sys',
       'sysctl kernel.shm_rmid_forced; sysctl -w kernel.msgmax=1; cat /proc/sys/kernel/msgmax',
       0,
       'kernel.shm_rmid_forced = 0\nkernel.msgmax = 1\n1\n',
-      'sysctl: kernel.msgmax is set, but its effect is not simulated\n',
     ],
     [plain, 'ip link add dummy0 type dummy', 2, '', 'ip: RTNETLINK answers: Operation not permitted\n'],
-    [privileged, 'ip link add dummy0 type dummy', 0, '', 'ip: permitted, but the change is not simulated\n'],
+    [privileged, 'ip link add dummy0 type dummy', 0, ''],
   ] as const) {
     expect([line, await node.exec(where.containerId, 'sh', '-c', line)]).toEqual([line, { code, out, err }])
   }
+  expect(node.kernel.notes.list().entries.map(({ feature }) => feature)).toEqual([
+    'the effect of sysctl kernel.msgmax',
+    'ip link add',
+  ])
 })
 
 test('converts CPU requests to cgroup weights as runc does', () => {

@@ -1,6 +1,14 @@
+import { encodeBytes } from '../../../kernel/byte-text.ts'
+import { ShownLines } from '../../../kernel/not-simulated.ts'
 import type { Terminal } from './terminal.ts'
 
-const rememberedMax = 256
+/**
+ * A note as session output. Clients inside the simulation show `line` out of band. A real client has no such channel,
+ * so it gets the bytes on stderr, or on stdout if the session has a TTY.
+ */
+export function asOutput(line: string, tty: boolean): [stream: 'stdout' | 'stderr', bytes: Uint8Array, note: string] {
+  return tty ? ['stdout', encodeBytes(`${line}\r\n`), line] : ['stderr', encodeBytes(`${line}\n`), line]
+}
 
 /**
  * Where a session or container shows "not simulated" notes. Its processes inherit it, and it is not a descriptor, so no
@@ -9,7 +17,7 @@ const rememberedMax = 256
 export class NoteOutput {
   readonly #write: (line: string) => void
   readonly #terminal: Terminal | undefined
-  #shown: Set<string> | undefined
+  #shown: ShownLines | undefined
   #inputs = 0
 
   /** `write` gets a line without its line ending. */
@@ -20,13 +28,9 @@ export class NoteOutput {
 
   /** Shows each line once, so that a loop cannot flood the output. A terminal shows it again after the user types. */
   show(line: string): void {
-    const shown = (this.#shown ??= new Set())
     const inputs = this.#terminal?.inputs ?? 0
-    if (inputs !== this.#inputs) shown.clear()
+    if (!this.#shown || inputs !== this.#inputs) this.#shown = new ShownLines()
     this.#inputs = inputs
-    if (shown.has(line)) return
-    if (shown.size >= rememberedMax) shown.clear()
-    shown.add(line)
-    this.#write(line)
+    if (this.#shown.add(line)) this.#write(line)
   }
 }

@@ -3,7 +3,7 @@ import { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
-import { noteText, type NoteOptions } from '../../../kernel/not-simulated.ts'
+import { noteText, NotSimulatedError, type NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import { Scope } from '../../../kernel/scope.ts'
 import type { FileSystem } from '../files/file-system.ts'
@@ -35,7 +35,7 @@ import { caps } from './budget/limits.ts'
 import { collectSpent } from './budget/operation.ts'
 import { isSharedZeros } from '../files/zeros.ts'
 import { failureOf } from './failure.ts'
-import { privilegedPortWarning } from './privileged-port.ts'
+import { needsBindCapability } from './privileged-port.ts'
 
 /** The minimum cost of a read or write, so that every I/O loop advances virtual time. */
 const callCostMs = 0.002
@@ -144,6 +144,10 @@ export class ContainerProcess implements ProcessContext {
       .then(finished, (error: unknown) => {
         if (this.ended || generation !== this.#generation) return
         if (error instanceof ProgramExit) return finished(error.code)
+        if (error instanceof NotSimulatedError) {
+          this.notSimulated(error.feature, error.instead, error)
+          return finished(error.exitCode)
+        }
         const failure = failureOf(error)
         if (failure) {
           if (failure.exit === 'out-of-memory') return this.outOfMemory(failure.message)
@@ -183,11 +187,15 @@ export class ContainerProcess implements ProcessContext {
 
   notSimulated(feature: string, instead: string, { manual, silent }: NoteOptions = {}): void {
     if (this.ended) return
-    const { kernel, place, noteOutput } = this.#namespace
+    const { kernel, place } = this.#namespace
     const note = { feature, instead, manual }
     this.charge(callCostMs)
     kernel.notes.record(note, place)
-    if (!silent) (this.noteOutput ?? noteOutput).show(noteText(note))
+    if (!silent) this.relayNote(noteText(note))
+  }
+
+  relayNote(line: string): void {
+    ;(this.noteOutput ?? this.#namespace.noteOutput).show(line)
   }
 
   get env(): ReadonlyMap<string, string> {
@@ -621,8 +629,10 @@ export class ContainerProcess implements ProcessContext {
 
   checkBind(port: number): void {
     if (!this.boundPorts?.includes(port)) this.boundPorts = [...(this.boundPorts ?? []), port]
-    const warning = privilegedPortWarning(this.files, port)
-    if (warning) this.#report(warning)
+    if (needsBindCapability(this.files, port))
+      this.notSimulated('the NET_BIND_SERVICE check', `port ${port} is bound, which a real node may refuse`, {
+        manual: 'container-security.md',
+      })
   }
 
   serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): (graceful?: boolean) => void {

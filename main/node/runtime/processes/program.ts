@@ -142,7 +142,7 @@ export interface ProcessContext extends ChildProcess {
   readonly stderr: ByteWriter
   readonly terminal: Terminal | undefined
   readonly stack: NetworkStack
-  /** Warns on standard error if listening on this port needs a capability that the process lacks. */
+  /** Shows a note if listening on this port needs a capability that the process lacks. */
   checkBind(port: number): void
   readonly resolver: Resolver | undefined
   readonly clock: Clock
@@ -177,6 +177,8 @@ export interface ProcessContext extends ChildProcess {
    * @param instead What happens instead, and any remedy: `the option is ignored`, `the command fails; use gzip`.
    */
   notSimulated(feature: string, instead: string, options?: NoteOptions): void
+  /** Shows the line of a note that a remote session has already recorded. For ssh, `kubectl exec` and the like. */
+  relayNote(line: string): void
 
   /** Resolves a path against the working directory. */
   path(path: string): string

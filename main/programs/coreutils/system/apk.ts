@@ -32,7 +32,9 @@ export const apk: Program = async (context) => {
     (word, index) => !word.startsWith('-') && !/^(?:-[tX]|--virtual|--repository)$/.test(all[index - 1] ?? ''),
   )
   if (!['add', 'update', 'upgrade'].includes(command)) {
-    await context.stderr.write('orrery: only "apk add", "apk update" and "apk upgrade" are simulated\n')
+    context.notSimulated(`apk ${command}`.trim(), 'only add, update and upgrade work', {
+      manual: 'differences.md#what-programs-lack',
+    })
     return 1
   }
   try {
@@ -62,8 +64,11 @@ async function add(context: ProcessContext, names: string[], print: (text: strin
   const unknown = names.filter((name) => !executables(name))
   if (unknown.length > 0) {
     const lines = unknown.map((name) => `  ${name} (no such package):\n    required by: world[${name}]\n`)
-    const note = 'orrery: only packages whose programs are simulated can be installed\n'
-    await context.stderr.write(`ERROR: unable to select packages:\n${lines.join('')}${note}`)
+    await context.stderr.write(`ERROR: unable to select packages:\n${lines.join('')}`)
+    for (const name of unknown)
+      context.notSimulated(`the package ${name}`, 'only packages with simulated programs can be installed', {
+        manual: 'differences.md#what-programs-lack',
+      })
     return 1
   }
   for (const [index, name] of names.entries()) {

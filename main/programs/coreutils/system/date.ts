@@ -104,9 +104,13 @@ export const date: Program = async (context) => {
     if (Number.isNaN(parseBusyboxDate(others[0]!, now, zone))) return fail(context, `invalid date '${others[0]}'`)
   }
   if (values.has('s') || others.length > 0) {
-    const reason = context.files.can('SYS_TIME') ? 'permitted, but not simulated' : 'Operation not permitted'
     // A container cannot set the node's clock. As in the real tool, the requested date is still printed.
-    await context.stderr.write(`${context.argv[0]}: ${busybox ? "can't set date" : 'cannot set date'}: ${reason}\n`)
+    if (context.files.can('SYS_TIME'))
+      context.notSimulated('setting the date', 'the clock is unchanged', { manual: 'container-security.md' })
+    else
+      await context.stderr.write(
+        `${context.argv[0]}: ${busybox ? "can't set date" : 'cannot set date'}: Operation not permitted\n`,
+      )
     if (others.length > 0) time = parseBusyboxDate(others[0]!, now, zone)
   }
   const iso = values.get('I') ?? 'date'

@@ -34,7 +34,9 @@ export const sysctl: Program = async (context) => {
         const previous = ifReadable(() => context.files.readText(path).trim())
         context.files.write(path, `${value.trim()}\n`)
         if (previous !== value.trim())
-          await printError(context, `${name.trim()} is set, but its effect is not simulated`)
+          context.notSimulated(`the effect of sysctl ${name.trim()}`, 'the value is only stored', {
+            manual: 'differences.md#node-tools',
+          })
       }
       if (value === undefined || !flags.has('q')) await show(name.trim(), context.files.readText(path).trimEnd())
     } catch (error) {

@@ -5,6 +5,7 @@ import { linesOf, readAll } from '../../lib/text-input.ts'
 import { AmqpClient, AmqpClosed, type AmqpAddress } from './amqp-client.ts'
 import { tableOf } from './field-table.ts'
 import { writeProperties } from './properties.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 /** Debian's amqp-tools from rabbitmq-c. Each command performs one operation on a broker. */
 
@@ -33,7 +34,7 @@ function addressOf(context: ProcessContext, { values, flags }: ParsedOptions): A
   const url = values.get('u')
   const heartbeat = Number(values.get('B') ?? 0)
   if (flags.has('L') || url?.startsWith('amqps:'))
-    throw new Failure('opening SSL/TLS connection: SSL/TLS connections are not simulated')
+    throw new NotSimulatedError('AMQP over TLS', 'use an amqp:// URL', { manual: 'differences.md#what-programs-lack' })
   if (url !== undefined) {
     for (const [letter, name] of [
       ['s', 'server'],

@@ -137,7 +137,9 @@ export class RabbitServer {
       `\n node           : ${configuration.nodeName}\n home dir       : ${context.env.get('HOME') ?? '/'}\n database dir   : ${configuration.folder}`,
     )
     if (configuration.settings.has('cluster_formation.peer_discovery_backend'))
-      this.log('warning', 'Peer discovery: clustering is not simulated, so this node runs standalone')
+      context.notSimulated('RabbitMQ clustering', 'this node runs standalone', {
+        manual: 'differences.md#what-programs-lack',
+      })
     await context.sleep(startMs)
     context.load(6)
     if (!this.start()) return 1

@@ -6,6 +6,7 @@ import { charAt, charWidth, columnAt, firstNonBlank, indexAt, lastIndex } from '
 import type { Input } from './input.ts'
 import { defaultOptions } from './options.ts'
 import { Registers, type RegionKind } from './registers.ts'
+import type { VimError } from './errors.ts'
 
 export interface Selection {
   kind: RegionKind
@@ -97,6 +98,13 @@ export class Editor {
   /** The number of screen rows available for text. */
   get height(): number {
     return Math.max(1, this.screen.rows - 1)
+  }
+
+  /** Adds an error to the lab's notes if a limit of the simulation caused it. The last line shows the error itself. */
+  recordLimit({ feature }: Partial<VimError>): void {
+    if (!feature) return
+    const name = `vim: ${feature[0]!.toLowerCase()}${feature.slice(1)}`
+    this.context.notSimulated(name, 'the command fails', { manual: 'vim.md#commands', silent: true })
   }
 
   showMessage(message: string, isError = false): void {

@@ -1,5 +1,8 @@
 /** A failed vim command, which also aborts a running macro. An empty message represents vim's beep. */
-export class VimError extends Error {}
+export class VimError extends Error {
+  /** Set if the command failed because this feature is not simulated. */
+  feature: string | undefined
+}
 
 /** Thrown when the terminal has been closed. */
 export class HangUp extends Error {}
@@ -9,5 +12,5 @@ export function fail(message = ''): never {
 }
 
 export function notSimulated(what: string): never {
-  fail(`${what} is not simulated in Orrery's vim`)
+  throw Object.assign(new VimError(`${what} is not simulated in Orrery's vim`), { feature: what })
 }

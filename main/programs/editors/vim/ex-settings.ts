@@ -51,6 +51,7 @@ export async function source(editor: Editor, name: string): Promise<boolean> {
       if (!skipped) await (opens ? notSimulated('Vim script') : editor.ex(line))
     } catch (error) {
       if (!(error instanceof VimError)) throw error
+      editor.recordLimit(error)
       errors.push(`line ${String(at + 1).padStart(4)}:`, error.message)
     }
   }

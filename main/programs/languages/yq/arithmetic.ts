@@ -2,6 +2,7 @@ import { checkTextLength } from '../../../node/runtime/processes/budget/limits.t
 import { spend } from '../../../node/runtime/processes/budget/operation.ts'
 import { matchesWildcard } from '../../lib/wildcard.ts'
 import { deepEquals, integerOf, isNumber, nothing, numberOf, sequence, text, YqError, type YamlNode } from './node.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 export function equals(left: YamlNode | undefined, right: YamlNode | undefined): boolean {
   if (!left || !right || left.isNull) return (left?.isNull ?? true) && (right?.isNull ?? true)
@@ -35,7 +36,8 @@ const scalar = (like: YamlNode, tag: string, value: string): YamlNode => {
 }
 
 function calculate(operator: string, left: YamlNode, right: YamlNode): YamlNode {
-  if (left.tag === '!!timestamp') throw new YqError('date arithmetic is not supported')
+  if (left.tag === '!!timestamp')
+    throw new NotSimulatedError('date arithmetic in yq', 'the command fails', { manual: 'differences.md#yq-limits' })
   if (!isNumber(left) || !isNumber(right)) {
     const verb = { '+': 'added to', '-': 'subtracted from', '*': 'multiplied with', '/': 'a divisor of' }[operator]
     throw new YqError(

@@ -15,6 +15,7 @@ import { OpenSslError, output, readArguments, textInput } from './arguments.ts'
 import { requestText } from './certificate-text.ts'
 import { extensionOf, parseSections, subjectOf, type Sections } from './extensions.ts'
 import { parseRequest } from './signing-request.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 const dayMs = 86_400_000
 /** The CPU time, in milliseconds, of generating an RSA key of this size. */
@@ -157,8 +158,10 @@ function splitOnce(text: string): readonly [string, string] {
 function configuredSubject(sections: Sections): ReturnType<typeof subjectOf> {
   const names = sections.get(sections.get('req')?.get('distinguished_name') ?? '')
   if (!names || names.size === 0)
-    throw new OpenSslError(
-      'error: No objects specified in config file, and no -subj: interactive prompts are not simulated',
+    throw new NotSimulatedError(
+      "openssl req's prompt for a subject",
+      'use -subj, or distinguished_name in a configuration file',
+      { manual: 'differences.md#what-programs-lack' },
     )
   const long: Readonly<Record<string, string>> = {
     countryName: 'C',

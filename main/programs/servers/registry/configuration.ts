@@ -2,6 +2,7 @@ import { parse } from 'yaml'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { checkYamlDepth } from '../../../api/machinery/codec/yaml-depth.ts'
 import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 export interface RegistryConfiguration {
   readonly address: string
@@ -28,7 +29,10 @@ export function readConfiguration(context: ProcessContext, path: string): Regist
     if (sections.test(name)) settings.set(name.slice('REGISTRY_'.length).toLowerCase().replaceAll('_', '.'), value)
   const keys = [...settings].filter(([, value]) => value !== '').map(([key]) => key)
   const unsupported = keys.find((key) => refused.test(key))
-  if (unsupported) throw new Error(`${unsupported} is not simulated`)
+  if (unsupported)
+    throw new NotSimulatedError(`the registry setting ${unsupported}`, 'the registry does not start', {
+      manual: 'differences.md#what-programs-lack',
+    })
   const required = (key: string): string => {
     const value = settings.get(key)
     if (!value) throw new Error(`${key} must be set`)

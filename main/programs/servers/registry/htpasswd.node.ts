@@ -19,7 +19,9 @@ export function htpasswdCheck(context: ProcessContext, path: string): (authoriza
     const [, hash, cost] = /^[^#:][^:]*:(\$2[aby]\$(0[4-9]|[1-3]\d)\$[./A-Za-z0-9]{53})$/.exec(entry ?? '') ?? []
     if (hash === undefined) return false
     if (Number(cost) > costMax) {
-      await context.stderr.write(`registry: a bcrypt cost above ${costMax} is not simulated\n`)
+      context.notSimulated(`a bcrypt cost above ${costMax}`, 'the registry refuses the login', {
+        manual: 'differences.md#what-programs-lack',
+      })
       return false
     }
     const key = `${hash} ${encoded}`

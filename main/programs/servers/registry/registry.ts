@@ -10,6 +10,7 @@ import { DistributionApi, jsonResponse } from './distribution-api.ts'
 import { htpasswdCheck } from './htpasswd.node.ts'
 import { RegistryError } from './registry-error.ts'
 import { RegistryStorage } from './storage.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 const hashMsPerByte = 1 / 100_000
 
@@ -17,20 +18,26 @@ const hashMsPerByte = 1 / 100_000
 export const registry: Program = async (context) => {
   const [, command, path] = context.argv
   if (command !== 'serve' || path === undefined) {
-    await context.stderr.write('registry: only "registry serve CONFIG" is simulated\n')
+    context.notSimulated('this registry command', 'only "registry serve CONFIG" works', {
+      manual: 'differences.md#what-programs-lack',
+    })
     return 1
   }
   let configuration: RegistryConfiguration
   try {
     configuration = readConfiguration(context, path)
   } catch (error) {
+    if (error instanceof NotSimulatedError) throw error
     await context.stderr.write(`configuration error: ${path}: ${(error as Error).message}\n`)
     return 1
   }
   const log = (level: string, message: string): Promise<void> =>
     context.stderr.write(`time="${new Date(context.clock.now()).toISOString()}" level=${level} msg="${message}"\n`)
   const { address, ignored } = configuration
-  if (ignored.length > 0) await log('warning', `not simulated: ${ignored.join(', ')}`)
+  for (const key of ignored)
+    context.notSimulated(`the registry setting ${key}`, 'it has no effect', {
+      manual: 'differences.md#what-programs-lack',
+    })
   const answer = answering(context, configuration)
   const serve = async (exchange: ServerExchange): Promise<void> => {
     const { method, path } = exchange.request
