@@ -3,6 +3,7 @@ import { requestSignatureProblem } from '../control-plane/apiserver/pki/request-
 import { es256Tokens } from '../control-plane/apiserver/pki/tokens.node.ts'
 import type { Downloader } from '../kernel/downloads.ts'
 import { nodeHost } from '../kernel/host.node.ts'
+import type { NoteLog } from '../kernel/not-simulated.ts'
 import { Cluster } from '../cluster/cluster.ts'
 import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
@@ -17,7 +18,7 @@ const limitMs = 24 * 3_600_000
  *  commands: the clock does not stop for anything else. */
 export async function withHeadlessCluster<T>(
   spec: ClusterSpec,
-  work: (run: RunCommand, score: ScoreTraffic) => Promise<T>,
+  work: (run: RunCommand, score: ScoreTraffic, notes: NoteLog) => Promise<T>,
   download?: Downloader,
 ): Promise<T> {
   const pki = createPki({ now: epoch })
@@ -40,7 +41,7 @@ export async function withHeadlessCluster<T>(
     await cluster.kernel.settle(cluster.ready)
     const run = commandRunner(cluster, new ConsoleSessions(cluster))
     const score: ScoreTraffic = (command) => cluster.load.score(command)
-    return await cluster.kernel.settle(work(run, score), limitMs)
+    return await cluster.kernel.settle(work(run, score, cluster.kernel.notes), limitMs)
   } finally {
     // Terminates the host threads of database containers.
     for (const machine of cluster.machines.values()) machine.powerOff()

@@ -5,6 +5,7 @@ import { downloadFlagOptions, parseDownloadFlags } from '../lab/downloads/flags.
 import { DownloadGate } from '../lab/downloads/gate.ts'
 import { builtInFolder, builtInIds, builtInLesson, examTaskIds, findLessons } from '../lab/lessons/catalogue.ts'
 import { drill } from '../lab/lessons/drill.ts'
+import { describeNote, isDeclared } from '../lab/lessons/expected-notes.ts'
 import type { Lesson } from '../lab/lessons/lesson.ts'
 import { loadLesson } from '../lab/lessons/load.ts'
 import { homeFolder } from '../lab/host/paths.ts'
@@ -127,6 +128,7 @@ async function test(args: string[]): Promise<number> {
   if (values.only !== undefined && !only) throw new LabUsageError(`--only takes one of ${answerKinds.join(', ')}`)
   let [failed, accepted, rejected] = [0, 0, 0]
   for (const target of targets) {
+    const notes = new Map<string, string>()
     try {
       const log = values.verbose ? printIndented : undefined
       if ('test' in target) {
@@ -135,7 +137,14 @@ async function test(args: string[]): Promise<number> {
         continue
       }
       const lesson = target.load()
-      const counts = await testLesson(lesson, { log, download: gate.download, only })
+      const counts = await testLesson(lesson, {
+        log,
+        download: gate.download,
+        only,
+        onNote: (note) => {
+          if (values.verbose || !isDeclared(lesson, note)) notes.set(note.feature + note.instead, describeNote(note))
+        },
+      })
       accepted += counts.accepted
       rejected += counts.rejected
       print(`ok   ${target.name}${lesson.steps.some(({ verify }) => verify) ? '' : ' (no checks)'}`)
@@ -144,6 +153,7 @@ async function test(args: string[]): Promise<number> {
       print(`FAIL ${target.name}`)
       printIndented((error as Error).message)
     }
+    for (const line of notes.values()) printIndented(line)
   }
   if (rejected > 0) print(`right answers accepted: ${accepted}; wrong answers rejected: ${rejected}`)
   print(`${targets.length - failed} passed, ${failed} failed`)

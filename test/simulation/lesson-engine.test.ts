@@ -1,5 +1,8 @@
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
+import { builtInFolder } from '../../main/lab/lessons/catalogue.ts'
+import { checkNotes } from '../../main/lab/lessons/expected-notes.ts'
 import { lessonSpec, type Lesson } from '../../main/lab/lessons/lesson.ts'
 import { LessonRunner } from '../../main/lab/lessons/runner.ts'
 import { LessonSession } from '../../main/lab/lessons/session.ts'
@@ -41,6 +44,18 @@ test('the tester counts answers, and tries the solution in every variant', async
   const wrong = [{ file: 'a.sh', script: `${examStep.solution}; rm kept` }]
   const steps = [{ ...examStep, alternative: ': > {{param.file}}; : > b', wrong }]
   expect(await testLesson({ ...examTask, steps })).toEqual({ accepted: 3, rejected: 1 })
+})
+
+test('only a built-in lesson fails for a note that it does not declare', async () => {
+  const own = { ...lesson, steps: [{ ...step, solution: 'ssh -L 1:a:1 a &>/dev/null; touch done' }] }
+  const notes = []
+  await testLesson(own, { onNote: (note) => notes.push(note) })
+  expect(notes).toMatchObject([{ feature: 'ssh forwarding', places: ['node controlplane'] }])
+  const builtIn = { ...own, folder: join(builtInFolder(), 'tasks', 'a') }
+  await expect(testLesson(builtIn)).rejects.toThrow('must avoid or declare "ssh forwarding"')
+  expect(() => checkNotes({ ...builtIn, notSimulated: ['ssh'] }, notes)).toThrow()
+  for (const declared of ['ssh forwarding', 'ssh *'])
+    expect(() => checkNotes({ ...builtIn, notSimulated: [declared] }, notes)).not.toThrow()
 })
 
 test('a session sets each page up once, in order, and a skipped step leaves it incomplete', () =>

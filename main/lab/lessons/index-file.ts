@@ -88,6 +88,7 @@ const index = v.object({
   minutes: wholeNumber(600),
   prerequisites: list(string),
   keywords: list(string),
+  notSimulated: list(string),
   weight: wholeNumber(100),
   host: optionalString,
   parameters: v.optional(v.record(string, parameter, 'must be an object')),

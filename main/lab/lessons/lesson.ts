@@ -61,6 +61,8 @@ export interface Lesson {
   /** Ids of the lessons to take first. */
   readonly prerequisites?: readonly string[]
   readonly keywords?: readonly string[]
+  /** The features whose "not simulated" notes its solutions are expected to cause. A final `*` matches any text. */
+  readonly notSimulated?: readonly string[]
   /** An exam task's share of the score, relative to the other tasks. */
   readonly weight?: number
   /** The machine on which an exam task is solved. */

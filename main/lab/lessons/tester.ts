@@ -1,8 +1,10 @@
 import type { CheckResult } from '../../../preload/contract/lessons.ts'
 import { withHeadlessCluster } from '../../console/headless-cluster.node.ts'
 import type { Downloader } from '../../kernel/downloads.ts'
+import type { NoteEntry } from '../../kernel/not-simulated.ts'
 import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
 import type { Lesson, Page, Step } from './lesson.ts'
+import { checkNotes } from './expected-notes.ts'
 import { variantsOf } from './parameters.ts'
 import { LessonRunner } from './runner.ts'
 
@@ -19,6 +21,8 @@ type RightAnswer = 'solution' | 'alternative'
 export interface TestOptions {
   /** Receives the output of answers and checks. */
   readonly log?: (text: string) => void
+  /** Receives the "not simulated" notes of each run. */
+  readonly onNote?: (note: NoteEntry) => void
   readonly download?: Downloader
   readonly only?: (typeof answerKinds)[number]
 }
@@ -33,12 +37,24 @@ export interface AnswerCounts {
 export async function testLesson(lesson: Lesson, options: TestOptions = {}): Promise<AnswerCounts> {
   const variants = variantsOf(lesson)
   const wanted = (kind: TestOptions['only']): boolean => (options.only ?? kind) === kind
-  const inVariant = async (index: number, work: (test: ClusterTest) => Promise<void>): Promise<void> => {
+  const inVariant = async (
+    index: number,
+    kind: TestOptions['only'],
+    work: (test: ClusterTest) => Promise<void>,
+  ): Promise<void> => {
     const variant = variants[index % variants.length]!
     try {
       await withHeadlessCluster(
         variant.spec,
-        async (run, score) => work(await new ClusterTest(variant, new LessonRunner(run, score), options).start()),
+        async (run, score, notes) => {
+          try {
+            await work(await new ClusterTest(variant, new LessonRunner(run, score), options).start())
+          } finally {
+            // A note may explain a failure.
+            for (const note of notes.list().entries) options.onNote?.(note)
+          }
+          if (kind === 'solution') checkNotes(lesson, notes.list().entries)
+        },
         options.download,
       )
     } catch (cause) {
@@ -48,16 +64,16 @@ export async function testLesson(lesson: Lesson, options: TestOptions = {}): Pro
   }
   let [accepted, rejected] = [0, 0]
   for (const index of wanted('solution') ? variants.keys() : []) {
-    await inVariant(index, (test) => test.acceptAll('solution'))
+    await inVariant(index, 'solution', (test) => test.acceptAll('solution'))
     accepted += lesson.steps.filter(({ verify }) => verify).length
   }
   const alternatives = lesson.steps.filter(({ alternative }) => alternative).length
   if (wanted('alternative') && alternatives > 0) {
-    await inVariant(variants.length - 1, (test) => test.acceptAll('alternative'))
+    await inVariant(variants.length - 1, 'alternative', (test) => test.acceptAll('alternative'))
     accepted += alternatives
   }
   for (const [step, { wrong = [] }] of wanted('wrong') ? lesson.steps.entries() : []) {
-    for (const answer of wrong.keys()) await inVariant(answer, (test) => test.reject(step, answer))
+    for (const answer of wrong.keys()) await inVariant(answer, 'wrong', (test) => test.reject(step, answer))
     rejected += wrong.length
   }
   return { accepted, rejected }
