@@ -50,4 +50,14 @@ describe('the series event recorder', () => {
     await kernel.runFor(1_000)
     expect(api.stored(eventsEventKind)).toHaveLength(2)
   })
+
+  it('writes one Event for each of many objects, however often they repeat it', async () => {
+    const { kernel, api, recorder } = setUp()
+    const pods = Array.from({ length: 700 }, (_, index) => api.seed(testPodKind, testPod(`pending-${index}`)))
+    for (let round = 0; round < 3; round++) {
+      for (const pod of pods) recorder.event(pod, 'Warning', 'FailedScheduling', 'Too many pods')
+      await kernel.runFor(10_000)
+    }
+    expect(api.stored(eventsEventKind).map(({ series }) => series?.count)).toEqual(pods.map(() => 2))
+  })
 })

@@ -12,7 +12,6 @@ const refreshAfterMs = 30 * 60_000
 const noteLengthMax = 1024
 const triesMax = 12
 const retryPauseMs = 10_000
-const seriesMax = 512
 
 /**
  * Records events.k8s.io/v1 events like client-go's tools/events, which the scheduler and kube-proxy use. The first
@@ -39,6 +38,7 @@ class SeriesRecorder implements EventRecorder {
   readonly #controller: string
   readonly #instance: string
   readonly #names: EventNames
+  /** Only idle series are dropped, as upstream. Evicting an active one would turn each repeat into a queued write. */
   readonly #series = new Map<string, EventsEvent>()
   #sweeping = false
 
@@ -89,7 +89,6 @@ class SeriesRecorder implements EventRecorder {
       note: message.slice(0, noteLengthMax),
       type,
     }
-    if (this.#series.size >= seriesMax) this.#series.delete(this.#series.keys().next().value!)
     this.#series.set(key, result)
     this.#inBackground(() => this.#create(result))
     this.#sweepLater()
