@@ -44,11 +44,12 @@ const lint = [[node, '--max-old-space-size=8192', bin('eslint', 'bin/eslint.js')
 const suites = [
   { name: 'generate', allQuick: true, run: [[node, 'main/api/generate/generate.mjs']] },
   { name: 'build', allQuick: true, run: [[node, bin('electron-vite', 'bin/electron-vite.js'), 'build', '--logLevel', 'warn']] },
+  // Longest time limits first: this lane gets little CPU until the other has finished.
   { name: 'source', lane: 'cpu', run: [...(tier === 'quick' ? [] : lint), ...(tier === 'rest' ? [] : types)] },
+  { name: 'lessons', lane: 'cpu', noneQuick: true, ...vitest('lessons') },
+  { name: 'simulation', lane: 'cpu', ...vitest('simulation') },
   { name: 'unit', lane: 'cpu', need: wantEtcdctl, ...vitest('unit') },
   { name: 'window', lane: 'cpu', allQuick: true, ...vitest('window') },
-  { name: 'simulation', lane: 'cpu', ...vitest('simulation') },
-  { name: 'lessons', lane: 'cpu', noneQuick: true, ...vitest('lessons') },
   { name: 'parity', lane: 'realTime', need: needRealTools, ...vitest('parity') },
   { name: 'e2e', lane: 'realTime', need: needChromium, ...vitest('e2e') },
 ]

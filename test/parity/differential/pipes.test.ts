@@ -4,8 +4,9 @@ import { busybox, dash, differences, gnu } from './systems.ts'
 const files = { numbers: Array.from({ length: 60 }, (_, index) => `${index + 1}\n`).join('') }
 
 test.each([gnu, busybox])('$name: only a command with long output is killed by SIGPIPE', async (system) => {
-  const writers = ['grep .', 'sed s/1/x/', 'cut -c1', 'sort', 'uniq', 'tr 1 x', 'cat', 'nl', 'tail -n 50', 'head -n 50']
-  if (system === gnu) writers.push('awk 1')
+  const writers = ['grep .', 'sed s/1/x/', 'cut -c1', 'sort', 'uniq', 'tr 1 x', 'nl', 'tail -n 50', 'head -n 50']
+  // From a file, BusyBox's cat calls sendfile once more at the end, which races with the reader's exit.
+  writers.push(...(system === gnu ? ['awk 1', 'cat'] : ['{ sort | cat; }']))
   const scripts = ['head -n 1', 'grep -q .'].flatMap((reader) => [
     ...writers.map((writer) => `${writer} <numbers | ${reader}`),
     `yes | ${reader}`,
