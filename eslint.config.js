@@ -34,7 +34,7 @@ const unlinted = [
 export default tseslint.config(
   { ignores: ['out/**', 'node_modules/**', 'main/api/generated/**', 'dist/**', 'test-results/**', ...unlinted, 'eslint.config.js', 'main/kernel/host.d.ts'] },
   ...tseslint.configs.recommended,
-  ...vue.configs['flat/recommended'],
+  ...vue.configs['flat/recommended'].map((config) => ({ files: ['renderer/**'], ...config })),
   {
     files: ['main/**/*.ts', 'preload/**/*.ts', 'test/**/*.ts', 'renderer/**/*.ts'],
     languageOptions: { parserOptions: { project: './test/tsconfig.json', tsconfigRootDir: import.meta.dirname } },

@@ -40,7 +40,7 @@ function needRealTools() {
 
 const vitest = (project) => ({ vitest: project })
 const types = [vueTsc('renderer/tsconfig.json'), tsc('main/tsconfig.json'), tsc('main/tsconfig.pure.json'), tsc('preload/tsconfig.json')]
-const lint = [[node, '--max-old-space-size=8192', bin('eslint', 'bin/eslint.js'), '--cache', '--cache-location', 'node_modules/.cache/eslint', '.'], [node, bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', '**/*.{ts,vue}']]
+const lint = [[node, '--max-old-space-size=8192', '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), '--cache', '--cache-location', 'node_modules/.cache/eslint', '.'], [node, '--max-semi-space-size=64', bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', '**/*.{ts,vue}']]
 const suites = [
   { name: 'generate', allQuick: true, run: [[node, 'main/api/generate/generate.mjs']] },
   { name: 'build', allQuick: true, run: [[node, bin('electron-vite', 'bin/electron-vite.js'), 'build', '--logLevel', 'warn']] },
