@@ -3,6 +3,7 @@ import { encodeBytes } from '../../kernel/byte-text.ts'
 import { joinBytes } from '../../kernel/bytes.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
+import { batchedWork } from '../../programs/lib/batched-work.ts'
 
 const pipeMiBMax = 64
 /** Estimates of host time. Ordinary input stays below `yieldAfterMs`, and is free. */
@@ -82,12 +83,8 @@ export function environmentOf(context: ProcessContext): Environment {
 }
 
 function paceOf(context: ProcessContext): Pace {
-  let pendingMs = 0
-  return (characters) => {
-    const hostMs = pendingMs + parseCost.stepMs + characters * parseCost.characterMs
-    pendingMs = hostMs < parseCost.yieldAfterMs ? hostMs : 0
-    return pendingMs > 0 ? undefined : context.work(hostMs / 4, hostMs)
-  }
+  const work = batchedWork(context, parseCost.yieldAfterMs)
+  return (characters) => work(parseCost.stepMs + characters * parseCost.characterMs)
 }
 
 export async function readToEnd(pipe: Pick<OpenFile, 'read'>, name: string): Promise<Uint8Array> {

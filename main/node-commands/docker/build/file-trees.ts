@@ -4,6 +4,7 @@ import { DirectoryInode, FileInode, LinkInode, type Inode } from '../../../node/
 import type { LayerEntry } from '../../../node/runtime/images/layers.ts'
 import { SharedDirectory } from '../../../node/runtime/files/shared-folder.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { batchedWork } from '../../../programs/lib/batched-work.ts'
 import { sizeCounter } from '../images/limits.ts'
 
 /** Estimates of host time. A context that costs less than `yieldAfterMs` is read in one step. */
@@ -23,12 +24,7 @@ export async function readContext(
   const ignoreText = ignoreFile === undefined ? '' : ignoreFileText(files.read(ignoreFile), ignoreFile)
   const rules = parseDockerignore(ignoreText)
   const count = sizeCounter('the build context', '; name a smaller directory, or add a .dockerignore')
-  let pendingMs = 0
-  const pace = async (hostMs: number): Promise<void> => {
-    if ((pendingMs += hostMs) < cost.yieldAfterMs) return
-    await context.work(pendingMs / 4, pendingMs)
-    pendingMs = 0
-  }
+  const pace = batchedWork(context, cost.yieldAfterMs)
   const unread: (() => void)[] = []
   const fill = async (copy: DirectoryInode, source: Inode, prefix: string): Promise<DirectoryInode> => {
     const entries: { name: string; ignored: boolean }[] = []
