@@ -40,7 +40,9 @@ function needRealTools() {
 
 const vitest = (project) => ({ vitest: project })
 const types = [vueTsc('renderer/tsconfig.json'), tsc('main/tsconfig.json'), tsc('main/tsconfig.pure.json'), tsc('preload/tsconfig.json')]
-const lint = [[node, '--max-old-space-size=8192', '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), '--cache', '--cache-location', 'node_modules/.cache/eslint', '.'], [node, '--max-semi-space-size=64', bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', '**/*.{ts,vue}']]
+// ESLint's cache misses findings that follow from a type in another file, so CI does without it.
+const lintCache = process.env.CI ? [] : ['--cache', '--cache-location', 'node_modules/.cache/eslint']
+const lint = [[node, '--max-old-space-size=8192', '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), ...lintCache, '.'], [node, '--max-semi-space-size=64', bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', '**/*.{ts,vue}']]
 const suites = [
   { name: 'generate', allQuick: true, run: [[node, 'main/api/generate/generate.mjs']] },
   { name: 'build', allQuick: true, run: [[node, bin('electron-vite', 'bin/electron-vite.js'), 'build', '--logLevel', 'warn']] },
@@ -61,7 +63,7 @@ const keptOutput = 20_000
 function execute(command, suite) {
   return new Promise((resolve) => {
     const child = spawn(command[0], command.slice(1), { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, FORCE_COLOR: process.env.FORCE_COLOR ?? '0' } })
-    // The suites that run in real time get the processor first, so that their timing is that of an idle machine.
+    // The suites that run in real time get the processor first, because their tests wait with deadlines.
     if (suite.lane === 'cpu' && child.pid) setPriority(child.pid, Math.min(getPriority() + 10, constants.priority.PRIORITY_LOW))
     let output = ''
     for (const [from, to] of [[child.stdout, process.stdout], [child.stderr, process.stderr]])
