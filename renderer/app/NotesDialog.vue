@@ -36,7 +36,7 @@ const linkTo = (manual: string): string => hashOf({ view: 'manual', path: manual
           {{
             entries.length > 0
               ? 'This lab has used these features. A real cluster would behave differently.'
-              : 'This lab has met no limit of the simulation.'
+              : 'This lab has recorded no notes. Some limits of the simulation record none.'
           }}
           <a :href="linkTo('differences.md')" @click="emit('close')">All differences from Kubernetes</a>
         </DialogDescription>
