@@ -1,6 +1,6 @@
 import type { Size } from 'electron'
-import { writeFileSync } from 'node:fs'
 import { readTextFile } from '../lab/host/read-text-file.ts'
+import { writePrivate } from '../lab/store/lab-file.ts'
 
 export interface WindowSize extends Size {
   readonly maximized: boolean
@@ -27,7 +27,7 @@ export function readWindowSize(path: string, screen: Size): WindowSize {
 
 export function saveWindowSize(path: string, { width, height, maximized }: WindowSize): void {
   try {
-    writeFileSync(path, `${JSON.stringify({ width, height, maximized })}\n`)
+    writePrivate(path, `${JSON.stringify({ width, height, maximized })}\n`)
   } catch {
     // The next window opens at the default size.
   }

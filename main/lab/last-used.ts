@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { labNameProblem } from './host/paths.ts'
+import { writePrivate } from './store/lab-file.ts'
 
 /** The stored lab that a window showed last, if it still exists. */
 export function lastUsedLab(home: string): string | undefined {
@@ -14,7 +15,7 @@ export function lastUsedLab(home: string): string | undefined {
 
 export function recordLastUsedLab(home: string, name: string): void {
   try {
-    writeFileSync(join(home, 'last-lab'), `${name}\n`)
+    if (lastUsedLab(home) !== name) writePrivate(join(home, 'last-lab'), `${name}\n`)
   } catch {
     // Only a convenience: the next start opens the default lab.
   }
