@@ -6,6 +6,11 @@ export function isBusybox(context: ProcessContext): boolean {
   return context.files.find('/bin/busybox') !== undefined
 }
 
+/** Whether this process is a BusyBox applet. A package may have put the full tool in its place. */
+export function isApplet(context: ProcessContext): boolean {
+  return (context.settings as { readonly applets?: unknown } | undefined)?.applets !== undefined
+}
+
 export const busyboxBanner = 'BusyBox v1.37.0 (2025-12-16 14:19:28 UTC) multi-call binary.'
 
 /** Prints a usage error in GNU or BusyBox style and exits the program. Only GNU prints the message in `words`. */

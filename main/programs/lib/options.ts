@@ -1,5 +1,7 @@
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { hint, isBusybox, showHelp } from './distribution.ts'
+import { scanArguments, type ScanSettings } from './option-scan.ts'
+import type { OptionTable } from './option-table.ts'
 import { printError, nameOf } from './text-input.ts'
 
 export interface ParsedOptions {
@@ -10,6 +12,54 @@ export interface ParsedOptions {
   /** Option letters and their values, in command-line order. */
   readonly given: readonly (readonly [string, string])[]
   readonly operands: readonly string[]
+}
+
+/**
+ * Parses the arguments by a table of the real tool's options. Each option is stored under its first name, without
+ * dashes. Exits the program on a usage error, and for an option that is not simulated.
+ */
+export function readOptions(
+  context: ProcessContext,
+  table: OptionTable,
+  settings?: ScanSettings,
+): Promise<ParsedOptions>
+/** For a program that has no table: see `readLetters`. */
+export function readOptions(
+  context: ProcessContext,
+  letters: string,
+  long?: Readonly<Record<string, string>>,
+  stop?: boolean,
+  words?: readonly string[],
+): Promise<ParsedOptions | undefined>
+export async function readOptions(
+  context: ProcessContext,
+  table: OptionTable | string,
+  settings: ScanSettings | Readonly<Record<string, string>> = {},
+  stop?: boolean,
+  words?: readonly string[],
+): Promise<ParsedOptions | undefined> {
+  if (typeof table === 'string') return readLetters(context, table, settings as Record<string, string>, stop, words)
+  const flags = new Set<string>()
+  const values = new Map<string, string>()
+  const all = new Map<string, string[]>()
+  const given: [string, string][] = []
+  const operands: string[] = []
+  for (const argument of await scanArguments(context, table, settings as ScanSettings)) {
+    if (typeof argument === 'string') {
+      operands.push(argument)
+      continue
+    }
+    const { key } = argument.option
+    // Keeps the flags in the order of their last use, for options that override each other.
+    flags.delete(key)
+    flags.add(key)
+    for (const value of argument.values) {
+      values.set(key, value)
+      given.push([key, value])
+      if (!all.get(key)?.push(value)) all.set(key, [value])
+    }
+  }
+  return { flags, values, all, given, operands }
 }
 
 /** BusyBox applets that accept no long options in the simulated build. */
@@ -24,10 +74,10 @@ const shortOnly = new Set(
  * and `I%` only if it is attached. `long` maps names to letters. With `stop`, the first operand ends the options
  * (xargs, env). On an error, prints it and returns undefined.
  */
-export async function readOptions(
+async function readLetters(
   context: ProcessContext,
   letters: string,
-  long: Readonly<Record<string, string>> = {},
+  long: Readonly<Record<string, string>>,
   stop = false,
   words: readonly string[] = context.argv.slice(1),
 ): Promise<ParsedOptions | undefined> {
