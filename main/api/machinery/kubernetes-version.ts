@@ -1,16 +1,21 @@
-/** The simulated Kubernetes release, which components report and use as their image tag. */
-export const kubernetesVersion = 'v1.36.2'
+import { defaultRelease, initialVersion, nearestRelease, patchVersions, type Release } from './releases.ts'
 
-/** The patch releases that nodes can install, newest first. They behave alike. */
-export const patchReleases = ['v1.36.3', 'v1.36.2', 'v1.36.1', 'v1.36.0'] as const
+/** The version of a lab that chooses none. A component asks for its own with `runningVersion`. */
+export const kubernetesVersion = initialVersion(defaultRelease)
+
+/** The patch releases of the default release, newest first. */
+export const patchReleases = patchVersions(defaultRelease) as [string, ...string[]]
 
 export const isNewerVersion = (one: string, other: string): boolean =>
   one.localeCompare(other, 'en', { numeric: true }) > 0
 
 const runningVersions = new WeakMap<object, string>()
 
-/** The release of the image or package that a component's process was started from. */
+/** The version of the image or package that a component's process was started from. */
 export const runningVersion = (process: object): string => runningVersions.get(process) ?? kubernetesVersion
+
+/** The release that a component's process behaves as. */
+export const runningRelease = (process: object): Release => nearestRelease(runningVersion(process))
 
 export function setRunningVersion(process: object, version: string): void {
   runningVersions.set(process, version)

@@ -8,7 +8,7 @@ import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { RetryingTransport } from '../../api/client/retrying-transport.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { FlagFiles } from '../../api/machinery/command-line.ts'
-import { kubernetesVersion, runningVersion } from '../../api/machinery/kubernetes-version.ts'
+import { runningVersion } from '../../api/machinery/kubernetes-version.ts'
 import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { HttpClient, serveHttp, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
@@ -94,7 +94,7 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
       new RetryingTransport(new CountedTransport(uncounted, requests, process.clock), process.clock)
     const transport = counted(transportOf(process, options))
     const userAgent = (part: string): string =>
-      `kube-controller-manager/${kubernetesVersion} (linux/amd64) kubernetes/${part}`
+      `kube-controller-manager/${runningVersion(process)} (linux/amd64) kubernetes/${part}`
     const { rateLimit = defaultRateLimits['kube-controller-manager'] } = options
     const limiters = new RateLimiters(process, hostOf(options), requests)
     const manager = restClient(transport, { userAgent: userAgent('tokens'), limiter: limiters.create(rateLimit) })

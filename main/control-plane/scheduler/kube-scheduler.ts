@@ -17,7 +17,7 @@ import { podKind } from '../../api/kinds/core/pod.ts'
 import { replicationControllerKind } from '../../api/kinds/core/replication-controller.ts'
 import { serviceKind } from '../../api/kinds/core/service.ts'
 import { podDisruptionBudgetKind } from '../../api/kinds/policy/pod-disruption-budget.ts'
-import { kubernetesVersion, runningVersion } from '../../api/machinery/kubernetes-version.ts'
+import { runningVersion } from '../../api/machinery/kubernetes-version.ts'
 import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
 import {
   HttpClient,
@@ -250,7 +250,7 @@ function clientFactory(
   const limiters = new RateLimiters(process, host, requests)
   return (part) =>
     restClient(new RetryingTransport(transport, process.clock), {
-      userAgent: `kube-scheduler/${kubernetesVersion} (linux/amd64) kubernetes/${part}`,
+      userAgent: `kube-scheduler/${runningVersion(process)} (linux/amd64) kubernetes/${part}`,
       limiter: limiters.create(options.rateLimit ?? defaultRateLimits['kube-scheduler']),
     })
 }

@@ -8,7 +8,7 @@ import type { EndpointSlice, Node, Service } from '../../api/generated/types.ts'
 import { nodeKind } from '../../api/kinds/core/node.ts'
 import { serviceKind } from '../../api/kinds/core/service.ts'
 import { endpointSliceKind, serviceNameLabel } from '../../api/kinds/discovery/endpoint-slice.ts'
-import { kubernetesVersion, runningVersion } from '../../api/machinery/kubernetes-version.ts'
+import { runningVersion } from '../../api/machinery/kubernetes-version.ts'
 import { objectKey } from '../../api/machinery/object.ts'
 import { timeOr0 } from '../../api/machinery/time.ts'
 import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
@@ -56,7 +56,7 @@ export function kubeProxy(options: KubeProxyOptions): (process: Process) => Prog
     const proxy = new KubeProxy(
       process,
       restClient(transport, {
-        userAgent: `kube-proxy/${kubernetesVersion} (linux/amd64) kubernetes`,
+        userAgent: `kube-proxy/${runningVersion(process)} (linux/amd64) kubernetes`,
         limiter: options.limiter,
       }),
       options.nodeName,
