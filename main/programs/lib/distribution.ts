@@ -8,7 +8,8 @@ export function isBusybox(context: ProcessContext): boolean {
 
 /** Whether this process is a BusyBox applet. A package may have put the full tool in its place. */
 export function isApplet(context: ProcessContext): boolean {
-  return (context.settings as { readonly applets?: unknown } | undefined)?.applets !== undefined
+  const settings = context.settings as { readonly applet?: boolean; readonly applets?: unknown } | undefined
+  return settings?.applet === true || settings?.applets !== undefined
 }
 
 export const busyboxBanner = 'BusyBox v1.37.0 (2025-12-16 14:19:28 UTC) multi-call binary.'

@@ -280,6 +280,7 @@ function plant(
   for (const path of declaration.directories ?? []) root.plant(path, new DirectoryInode())
   for (const path of declaration.openDirectories ?? []) root.plant(path, new DirectoryInode(new Map(), { mode: 0o777 }))
   const tools = Object.entries(declaration.tools ?? {})
+  const ofTool = tools.some(([, names]) => names.includes('busybox')) ? { ...about, applet: true } : about
   for (const [directory, names] of tools) {
     for (const name of names) {
       // BusyBox is one multi-call binary, so it needs the list of its applets.
@@ -292,7 +293,7 @@ function plant(
                 .filter((each) => each !== 'busybox')
                 .sort(),
             }
-          : about
+          : ofTool
       root.plant(
         `${directory}/${name}`,
         new FileInode('', { program: name === 'httpd' ? 'small-httpd' : name, settings }),
