@@ -24,7 +24,7 @@ const contracts = [
   'main/node/cpu-set.ts',
   'main/api/contracts/kubelet-streams.ts',
 ]
-const processInterface = ['processes', 'files', 'http', 'images', 'persisted-files.ts'].map(
+const processInterface = ['processes', 'files', 'images', 'persisted-files.ts'].map(
   (part) => `main/node/runtime/${part}`,
 )
 /** Types only: the values that components expose to dashboards. */

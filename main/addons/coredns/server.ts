@@ -1,6 +1,7 @@
 import { InformerSet } from '../../api/client/informer.ts'
 import type { ApiClient } from '../../api/client/contract.ts'
-import { serveHttp, textResponse, type HttpResponse } from '../../kernel/http.ts'
+import { textResponse, type HttpResponse } from '../../kernel/http.ts'
+import { serveWeb } from '../../kernel/web-server.ts'
 import type { Connection, Protocol } from '../../kernel/network/connection.ts'
 import type { DaemonHost } from '../../node/network/daemon-host.ts'
 import { answerChain, type DnsHandler, type ChainParts } from './answer-chain.ts'
@@ -179,7 +180,7 @@ export class DnsServer {
       const directive = blocks.flatMap(({ directives }) => directives).find((each) => each.name === name)
       if (!directive) return
       const port = Number((directive.args[0] ?? usual).split(':').at(-1))
-      serveHttp(
+      serveWeb(
         this.#host.stack,
         port,
         (exchange) =>

@@ -7,7 +7,8 @@ import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
-import { HttpClient, serveHttp, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
+import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
+import { serveWeb } from '../../kernel/web-server.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
 import { cloudClient, type Cloud } from './cloud-client.ts'
@@ -64,7 +65,7 @@ export function cloudControllerManager(options: CloudControllerManagerOptions): 
     const limiters = new RateLimiters(process, hostPort(typeof server === 'function' ? server() : server))
     const running: RunningController[] = []
     const elected: { election?: LeaderElection } = {}
-    serveHttp(
+    serveWeb(
       process.stack,
       options.port ?? 10_258,
       cloudMetricsHandler(

@@ -10,7 +10,8 @@ import { restClient } from '../../api/client/rest-client.ts'
 import type { FlagFiles } from '../../api/machinery/command-line.ts'
 import { runningVersion } from '../../api/machinery/kubernetes-version.ts'
 import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
-import { HttpClient, serveHttp, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
+import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
+import { serveWeb } from '../../kernel/web-server.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { CertificateAuthority } from './certificate-signing-request/certificate.ts'
@@ -115,7 +116,7 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
     })
     const port = options.port ?? 10257
     if (port !== 0)
-      serveHttp(process.stack, port, healthHandler(facts), {
+      serveWeb(process.stack, port, healthHandler(facts), {
         scope: process.scope,
         tls: componentServer(process, 'kube-controller-manager', process.machine.name),
       })

@@ -1,4 +1,5 @@
-import { serveHttp, textResponse } from '../../kernel/http.ts'
+import { textResponse } from '../../kernel/http.ts'
+import { serveWeb } from '../../kernel/web-server.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { Scope } from '../../kernel/scope.ts'
@@ -7,7 +8,7 @@ import type { Replica } from './replica.ts'
 
 /** Health and Prometheus metrics under etcd's names, as `--listen-metrics-urls` serves them. */
 export function serveMetrics(stack: NetworkStack, scope: Scope, { address, port }: Endpoint, replica: Replica): void {
-  serveHttp(
+  serveWeb(
     stack,
     port,
     (exchange) => {

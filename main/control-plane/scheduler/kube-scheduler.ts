@@ -21,12 +21,12 @@ import { runningVersion } from '../../api/machinery/kubernetes-version.ts'
 import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
 import {
   HttpClient,
-  serveHttp,
   textResponse,
   type ClientCertificate,
   type HttpResponse,
   type HttpTransport,
 } from '../../kernel/http.ts'
+import { serveWeb } from '../../kernel/web-server.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
 import { deviceInformers } from './devices/device-sources.ts'
@@ -150,7 +150,7 @@ function start(process: Process, options: StartOptions): Program {
         }),
       '/metrics/resources': () => podResourcesText(pods.list()),
     }
-    serveHttp(process.stack, port, (exchange) => exchange.respond(responseFor(exchange.request.path, pages)), {
+    serveWeb(process.stack, port, (exchange) => exchange.respond(responseFor(exchange.request.path, pages)), {
       scope: process.scope,
       tls: componentServer(process, 'kube-scheduler', process.machine.name),
     })

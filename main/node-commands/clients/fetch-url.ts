@@ -3,7 +3,7 @@ import { ConnectionError } from '../../cli/common/connection/connection-error.ts
 import { routerAddress } from '../../api/machinery/internet.ts'
 import { refusalLine } from '../../kernel/downloads.ts'
 import { DialError } from '../../kernel/network/connection.ts'
-import { statusText } from '../../node/runtime/http/http1.ts'
+import { statusText } from '../../kernel/http1.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import {
   fetchFollowing,

@@ -1,4 +1,4 @@
-import { serveHttp } from '../../kernel/http.ts'
+import { serveWeb } from '../../kernel/web-server.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { Scope } from '../../kernel/scope.ts'
 import type { DaemonHost } from '../network/daemon-host.ts'
@@ -53,7 +53,7 @@ export class HealthCheckPorts {
     const scope = this.#host.scope.child()
     const served: Served = { port, scope, localEndpoints }
     try {
-      serveHttp(
+      serveWeb(
         this.#host.stack,
         port,
         (exchange) => {

@@ -1,5 +1,6 @@
 import type { Node } from '../../api/generated/types.ts'
-import { serveHttp, textResponse, type HttpResponse } from '../../kernel/http.ts'
+import { textResponse, type HttpResponse } from '../../kernel/http.ts'
+import { serveWeb } from '../../kernel/web-server.ts'
 import type { DaemonHost } from '../network/daemon-host.ts'
 import type { NodeRules } from './node-rules.ts'
 import type { ProxyMetrics } from './proxy-metrics.ts'
@@ -27,10 +28,10 @@ export class ProxyHealth {
     this.#node = node
     this.#startedAt = host.clock.now()
     const { stack, scope } = host
-    serveHttp(stack, 10_256, (exchange) => exchange.respond(this.#health(exchange.request.path.split('?')[0]!)), {
+    serveWeb(stack, 10_256, (exchange) => exchange.respond(this.#health(exchange.request.path.split('?')[0]!)), {
       scope,
     })
-    serveHttp(stack, 10_249, (exchange) => exchange.respond(this.#own(exchange.request.path.split('?')[0]!)), {
+    serveWeb(stack, 10_249, (exchange) => exchange.respond(this.#own(exchange.request.path.split('?')[0]!)), {
       scope,
       address: '127.0.0.1',
     })

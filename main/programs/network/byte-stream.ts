@@ -1,6 +1,6 @@
 import type { HttpFrame, HttpRequest } from '../../kernel/http.ts'
 import type { Connection, Endpoint } from '../../kernel/network/connection.ts'
-import { Http1Parser, requestBytes, responseOf } from '../../node/runtime/http/http1.ts'
+import { Http1Parser, requestBytes, responseOf } from '../../kernel/http1.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { caps } from '../../node/runtime/processes/budget/limits.ts'
 

@@ -1,7 +1,7 @@
 /** The connection and TLS details that `curl -v` prints. */
 import type { Certificate } from '../../api/machinery/x509/certificate.ts'
 import { openSslTrustError, type TrustProblem } from '../../api/machinery/x509/trust.ts'
-import { canonicalHeader } from '../../node/runtime/http/http1.ts'
+import { canonicalHeader } from '../../kernel/http1.ts'
 import { isAddress } from './name-lookup.ts'
 import { defaultPort, type WebAddress } from './http-client.ts'
 

@@ -10,7 +10,7 @@ import {
 import { hostPort } from '../../kernel/network/connection.ts'
 import type { TlsServer } from '../../kernel/tls.ts'
 import { goLog } from '../lib/go-log.ts'
-import { bodyBytes } from '../../node/runtime/http/http1.ts'
+import { bodyBytes } from '../../kernel/http1.ts'
 import { lookUp, readResolvConf } from './name-lookup.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { UntrustedServer, type TlsChoice } from './tls/peers.ts'

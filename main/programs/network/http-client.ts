@@ -4,7 +4,7 @@ import { HttpClient, HttpTimeout, type HttpResponse, type HttpStream } from '../
 import { DialError, type Endpoint } from '../../kernel/network/connection.ts'
 import type { Scope } from '../../kernel/scope.ts'
 import { NotTls, RemoteAlert } from '../../kernel/tls.ts'
-import { bodyBytes } from '../../node/runtime/http/http1.ts'
+import { bodyBytes } from '../../kernel/http1.ts'
 import { authorityOf, fetchInternet, urlOf } from './internet.ts'
 import { lookUp } from './name-lookup.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'

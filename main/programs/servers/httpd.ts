@@ -1,7 +1,7 @@
 import { textResponse, type HttpResponse, type ServerExchange } from '../../kernel/http.ts'
 import { FileError } from '../../node/file-error.ts'
 import { absolutePath, joinPath } from '../../node/runtime/files/path.ts'
-import { bodyBytes } from '../../node/runtime/http/http1.ts'
+import { bodyBytes } from '../../kernel/http1.ts'
 import { asciiTime, contentTypeOf, httpDate, logDate } from '../network/http-text.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { bindAll, portNumber, splitHostPort, type BindError } from '../network/bind.ts'

@@ -1,7 +1,7 @@
 import { textResponse, type HttpRequest, type HttpResponse } from '../../kernel/http.ts'
 import { ownCertificate } from '../../api/machinery/x509/self-signed-server.ts'
 import type { ServerCertificate } from '../../kernel/tls.ts'
-import { bodyBytes } from '../../node/runtime/http/http1.ts'
+import { bodyBytes } from '../../kernel/http1.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { goKeyPair } from '../network/tls/key-pair.ts'
 import { placeholderNote } from '../../node/runtime/images/placeholder-note.ts'

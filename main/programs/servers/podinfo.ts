@@ -1,7 +1,7 @@
 import { textResponse, type HttpResponse } from '../../kernel/http.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { goError, goFetch, goListen, goRoutes, type GoRoute } from '../network/go-http.ts'
-import { canonicalHeader } from '../../node/runtime/http/http1.ts'
+import { canonicalHeader } from '../../kernel/http1.ts'
 import { answerOn } from './placeholder.ts'
 import { flagValue } from './sample-apps.ts'
 

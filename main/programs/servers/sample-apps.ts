@@ -1,6 +1,6 @@
 import { textResponse, type HttpHandler, type HttpResponse, type ServerExchange } from '../../kernel/http.ts'
 import { goTime } from '../lib/go-log.ts'
-import { bodyBytes, canonicalHeader } from '../../node/runtime/http/http1.ts'
+import { bodyBytes, canonicalHeader } from '../../kernel/http1.ts'
 import { logDate } from '../network/http-text.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { redisCommand } from '../databases/redis/redis-client.ts'

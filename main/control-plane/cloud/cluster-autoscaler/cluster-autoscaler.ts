@@ -13,7 +13,8 @@ import { podDisruptionBudgetKind } from '../../../api/kinds/policy/pod-disruptio
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { isPodTerminal } from '../../../api/machinery/pod.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
-import { HttpClient, serveHttp, textResponse, type HttpTransport } from '../../../kernel/http.ts'
+import { HttpClient, textResponse, type HttpTransport } from '../../../kernel/http.ts'
+import { serveWeb } from '../../../kernel/web-server.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
 import { instanceIdOf, type Instance, type NodeGroup } from '../cloud-api.ts'
@@ -62,7 +63,7 @@ export function clusterAutoscaler(options: ClusterAutoscalerOptions): (process: 
     const client = restClient(transport, { userAgent: `${name}/v1.36.0`, limiter: options.limiter })
     const events = eventRecorder(process, client, name)
     let run: Autoscaler | undefined
-    serveHttp(
+    serveWeb(
       process.stack,
       8_085,
       (exchange) => {

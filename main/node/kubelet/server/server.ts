@@ -1,4 +1,5 @@
-import { serveHttp, textResponse, type ServerExchange } from '../../../kernel/http.ts'
+import { textResponse, type ServerExchange } from '../../../kernel/http.ts'
+import { serveWeb } from '../../../kernel/web-server.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import type { Client } from './auth.ts'
@@ -20,7 +21,7 @@ interface Route {
  * the API server.
  */
 export function serveKubelet(process: Process, parts: KubeletServerParts): void {
-  serveHttp(
+  serveWeb(
     process.stack,
     10_248,
     (exchange) =>
@@ -32,7 +33,7 @@ export function serveKubelet(process: Process, parts: KubeletServerParts): void 
       ),
     { scope: process.scope, address: '127.0.0.1' },
   )
-  serveHttp(process.stack, 10_250, (exchange) => dispatch(exchange, parts), { scope: process.scope, tls: parts.tls })
+  serveWeb(process.stack, 10_250, (exchange) => dispatch(exchange, parts), { scope: process.scope, tls: parts.tls })
 }
 
 const routes: Readonly<Record<string, Route>> = {

@@ -8,7 +8,7 @@ import type { Random } from '../../../kernel/random.ts'
 import { Scope } from '../../../kernel/scope.ts'
 import type { FileSystem } from '../files/file-system.ts'
 import { absolutePath } from '../files/path.ts'
-import { serveWeb } from '../http/web-server.ts'
+import { serveWeb } from '../../../kernel/web-server.ts'
 import type {
   ByteReader,
   ByteWriter,

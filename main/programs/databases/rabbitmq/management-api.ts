@@ -1,5 +1,5 @@
 import type { HttpRequest, ServerExchange } from '../../../kernel/http.ts'
-import { bodyBytes } from '../../../node/runtime/http/http1.ts'
+import { bodyBytes } from '../../../kernel/http1.ts'
 import { AmqpError } from './amqp-error.ts'
 import { checkQueueArguments } from './arguments.ts'
 import type { Broker, Definitions } from './broker.ts'

@@ -1,5 +1,5 @@
 import type { ServerExchange } from '../../../kernel/http.ts'
-import { bodyBytes } from '../../../node/runtime/http/http1.ts'
+import { bodyBytes } from '../../../kernel/http1.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { nodeTlsError } from '../../network/tls/error-texts.ts'
 import { fetchWeb, parseWebAddress, type WebFailure } from '../../network/http-client.ts'

@@ -1,7 +1,7 @@
 import type { ServerExchange } from '../../../kernel/http.ts'
 import { DialError } from '../../../kernel/network/connection.ts'
 import { dialBytes, listenBytes, type ByteStream } from '../../network/byte-stream.ts'
-import { bodyBytes } from '../../../node/runtime/http/http1.ts'
+import { bodyBytes } from '../../../kernel/http1.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { pythonTlsError } from '../../network/tls/error-texts.ts'
 import { fetchWeb, parseWebAddress, type WebFailure } from '../../network/http-client.ts'

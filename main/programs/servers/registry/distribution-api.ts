@@ -1,5 +1,5 @@
 import type { HttpRequest, HttpResponse } from '../../../kernel/http.ts'
-import { bodyBytes } from '../../../node/runtime/http/http1.ts'
+import { bodyBytes } from '../../../kernel/http1.ts'
 import { sha256Digest } from '../../../node/runtime/images/image.ts'
 import { parseReference } from '../../../node/runtime/images/reference.ts'
 import { documentBytesMax, fieldsOf, isDigest, jsonFields } from '../../../node/runtime/images/remote/oci-documents.ts'

@@ -1,6 +1,6 @@
 import type { HttpRequest, HttpResponse, ServerExchange } from '../../../kernel/http.ts'
 import { FileError } from '../../../node/file-error.ts'
-import { bodyBytes } from '../../../node/runtime/http/http1.ts'
+import { bodyBytes } from '../../../kernel/http1.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { goError, goListen } from '../../network/go-http.ts'
 import { splitHostPort } from '../../network/bind.ts'

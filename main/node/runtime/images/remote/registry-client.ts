@@ -4,7 +4,7 @@ import type {
   DownloadResponse,
   DownloadResult,
 } from '../../../../kernel/downloads.ts'
-import { statusText } from '../../http/http1.ts'
+import { statusText } from '../../../../kernel/http1.ts'
 import { sha256Digest } from '../image.ts'
 import { canonicalReference, type ImageReference } from '../reference.ts'
 import { isLabRegistry } from './lab-registry.ts'

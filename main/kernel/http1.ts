@@ -1,5 +1,5 @@
-import { joinBytes } from '../../../kernel/bytes.ts'
-import type { HttpRequest, HttpResponse } from '../../../kernel/http.ts'
+import { joinBytes } from './bytes.ts'
+import type { HttpRequest, HttpResponse } from './http.ts'
 
 /**
  * Converts HTTP/1.1 between objects and bytes, so that byte streams (nc, port-forward) can talk to simulated servers

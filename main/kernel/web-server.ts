@@ -1,14 +1,8 @@
-import { joinBytes } from '../../../kernel/bytes.ts'
-import {
-  serveConnection,
-  type HttpHandler,
-  type HttpRequest,
-  type HttpResponse,
-  type ServerExchange,
-} from '../../../kernel/http.ts'
-import type { Connection, Endpoint } from '../../../kernel/network/connection.ts'
-import type { NetworkStack } from '../../../kernel/network/stack.ts'
-import type { Scope } from '../../../kernel/scope.ts'
+import { joinBytes } from './bytes.ts'
+import { serveConnection, type HttpHandler, type HttpRequest, type HttpResponse, type ServerExchange } from './http.ts'
+import type { Connection, Endpoint } from './network/connection.ts'
+import type { NetworkStack } from './network/stack.ts'
+import type { Scope } from './scope.ts'
 import {
   serverHandshake,
   isClientHello,
@@ -16,13 +10,13 @@ import {
   refuseHandshake,
   type TlsServer,
   type TlsSession,
-} from '../../../kernel/tls.ts'
+} from './tls.ts'
 import { bodyBytes, Http1Parser, requestOf, responseHead } from './http1.ts'
 
 const encoder = new TextEncoder()
 
 /**
- * Like the kernel's serveHttp, but also serves clients that send HTTP/1.1 as bytes. A connection's first message
+ * Like serveHttp, but also serves clients that send HTTP/1.1 as bytes. A connection's first message
  * selects the format. Returns a function that stops listening and resets open connections, or with `graceful` leaves
  * them until the scope closes.
  */
