@@ -10,7 +10,6 @@ import { StoredObjects } from '../control-plane/apiserver/storage/stored-objects
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { TimeState } from '../../preload/contract/time.ts'
 import { bootstrapObjects } from '../addons/table.ts'
-import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
 import { CloudSite, type CloudFault } from './cloud/cloud-site.ts'
 import { ApiServers } from '../external-input/api-servers.ts'
 import { ClusterNode } from './nodes/cluster-node.ts'
@@ -36,6 +35,7 @@ import { addressesOfMachine, addressOfMachine, type MachineSpec } from './spec/s
 import { preJoin } from './pre-join/pre-join.ts'
 import { preJoinTemplates } from './pre-join/templates.ts'
 import { missingManager } from './startup/managers.ts'
+import { clusterVersion } from './startup/cluster-version.ts'
 import { StoredNotes } from './stored-notes.ts'
 
 /** A fault that the user injects. */
@@ -84,6 +84,7 @@ export class Cluster {
   readonly ready: Promise<void>
   initProgress: InitProgress
   #onReady!: () => void
+  readonly #controlPlanes: ClusterNode[] = []
   readonly #stored: StoredObjects
   readonly #history: History
   readonly #storedNotes: StoredNotes
@@ -218,6 +219,7 @@ export class Cluster {
       server:
         machineSpec.role === 'control-plane' ? { address: machineSpec.address, port: apiServerPort } : this.server,
       controlPlaneEndpoint: this.server,
+      clusterVersion: () => clusterVersion(options.spec, this.#controlPlanes),
       etcd: { address: '127.0.0.1', port: etcdPort },
       registries: this.images.registries,
       stored: this.#stored,
@@ -236,6 +238,7 @@ export class Cluster {
     })
     this.machines.set(machine.name, machine)
     this.nodes.set(machine.name, node)
+    if (machineSpec.role === 'control-plane') this.#controlPlanes.push(node)
     return node
   }
 
@@ -280,13 +283,15 @@ export class Cluster {
       // One event per node, so that a large lab stays responsive and reports progress.
       for (const node of nodes) this.kernel.schedule(0, () => node.join(tokenText(token)))
     }
-    const forAddons = { spec, serverUrl: url, version: kubernetesVersion }
+    const version = clusterVersion(spec, this.#controlPlanes)
+    const forAddons = { spec, serverUrl: url, version }
     controlPlane.machine.start(
       'kubeadm',
       bootstrapCluster({
         server,
+        version,
         addons: bootstrapObjects('early', forAddons),
-        configMaps: kubeadmConfigMaps(spec, url, this.options.caCertificate),
+        configMaps: kubeadmConfigMaps(spec, url, this.options.caCertificate, { version, certSans: [] }),
         // Instances that the cloud adds later join with the same token.
         ...(joining || (spec.cloud && this.options.keyPairs)
           ? {

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util'
+import { defaultRelease, releases } from '../api/machinery/releases.ts'
 import { downloadFlagOptions, downloadFlagsUsage, parseDownloadFlags } from './downloads/flags.ts'
 import type { DownloadFlags } from './downloads/gate.ts'
 import type { LabOptions } from './lifecycle/lab.ts'
@@ -13,9 +14,11 @@ import {
   singleSpec,
   SpecError,
   standardSpec,
+  versionNamed,
   withCloud,
   withContainerRuntime,
   withDualStack,
+  withKubernetesVersion,
   workersMax,
   type LabSpec,
 } from './specs/specs.ts'
@@ -58,6 +61,9 @@ Flags:
                        the cluster's nodes: a YAML spec file, three workers, a single node,
                        three control-plane nodes and three workers, or those six machines before kubeadm init
   --nodes N            number of worker nodes of the standard, ha and bare specs, up to ${workersMax}
+  --kubernetes-version ${releases.join('|')}
+                       the release that a new lab starts with (default ${defaultRelease}), or one of its patch versions
+                       (in a spec file: "kubernetesVersion")
   --cloud              instances in a simulated cloud: zones, load balancers on 127.0.0.1, routes
                        (in a spec file: "cloud", also with node groups for the cluster autoscaler)
   --dual-stack         IPv6 as well as IPv4 for nodes, pods and Services (in a spec file: "ipFamily: dual")
@@ -76,7 +82,7 @@ ${downloadFlagsUsage}
   --help               show this help
 `
 
-const clusterFlags = ['spec', 'nodes', 'cloud', 'dual-stack', 'container-runtime', 'seed']
+const clusterFlags = ['spec', 'nodes', 'kubernetes-version', 'cloud', 'dual-stack', 'container-runtime', 'seed']
 
 /** Answers the flags, or 'help'. Rejects with a UsageError. */
 export async function parseServeFlags(argv: readonly string[]): Promise<ServeFlags | 'help'> {
@@ -94,6 +100,7 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
         lab: { type: 'string' },
         spec: { type: 'string' },
         nodes: { type: 'string' },
+        'kubernetes-version': { type: 'string' },
         kubeconfig: { type: 'string' },
         port: { type: 'string' },
         'window-port': { type: 'string' },
@@ -123,7 +130,10 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
   const problem = labNameProblem(lab)
   if (problem) throw new UsageError(`--lab: ${problem}`)
   const seed = whole(text('seed'), 'seed', 0, 2 ** 32 - 1) ?? 1
-  const spec = await specOf(text('spec'), whole(text('nodes'), 'nodes', 0, workersMax), lab, seed)
+  const spec = withKubernetesVersion(
+    await specOf(text('spec'), whole(text('nodes'), 'nodes', 0, workersMax), lab, seed),
+    specValue(versionNamed, 'kubernetes-version', text('kubernetes-version')),
+  )
   if (spec.bare && values.cloud) throw new UsageError('--cloud cannot be used with a bare lab')
   return {
     headless: values.headless === true,
@@ -133,7 +143,7 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
     specFlags,
     spec: withContainerRuntime(
       withDualStack(withCloud(spec, values.cloud === true), values['dual-stack'] === true),
-      runtimeOf(text('container-runtime')),
+      specValue(runtimeNamed, 'container-runtime', text('container-runtime')),
     ),
     kubeconfig: text('kubeconfig'),
     port: whole(text('port'), 'port', 0, 65_535) ?? 0,
@@ -211,9 +221,14 @@ function whole(text: string | undefined, flag: string, min: number, max: number)
   return value
 }
 
-function runtimeOf(text: string | undefined): ReturnType<typeof runtimeNamed> | undefined {
+/** Parses a flag like the spec field of the same meaning. */
+function specValue<T>(
+  parse: (value: unknown, what: string) => T,
+  flag: string,
+  text: string | undefined,
+): T | undefined {
   try {
-    return text === undefined ? undefined : runtimeNamed(text, '--container-runtime')
+    return text === undefined ? undefined : parse(text, `--${flag}`)
   } catch (error) {
     throw new UsageError((error as Error).message)
   }

@@ -3,6 +3,8 @@ export interface StartLabOptions {
   /** `standard`, `single`, `ha` or the path of a spec file. */
   readonly spec?: string
   readonly nodes?: number
+  /** A release such as `'1.37'`, or a patch version. */
+  readonly kubernetesVersion?: string
   readonly seed?: number
   readonly speed?: number | 'max'
   readonly cloud?: boolean

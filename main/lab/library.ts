@@ -7,7 +7,17 @@ import { labOptionsOf, parseServeFlags, type ServeFlags } from './flags.ts'
 import { Lab } from './lifecycle/lab.ts'
 import type { StartLabOptions, TestLab, TestTraffic } from './library-types.d.ts'
 
-const optionNames = ['spec', 'nodes', 'seed', 'speed', 'cloud', 'allowDownloads', 'mirrors', 'unknownImages']
+const optionNames = [
+  'spec',
+  'nodes',
+  'seed',
+  'speed',
+  'cloud',
+  'kubernetesVersion',
+  'allowDownloads',
+  'mirrors',
+  'unknownImages',
+]
 const advanceMsMax = 24 * 3_600_000
 
 /** The package's entry: a lab for other projects' tests. */
@@ -16,6 +26,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<TestLab> 
     if (!optionNames.includes(name)) throw new TypeError(`unknown option "${name}"; use ${optionNames.join(', ')}`)
     if (value === undefined || value === false) return []
     if (name === 'allowDownloads') return [value].flat().map((origin) => `--allow-downloads=${origin}`)
+    if (name === 'kubernetesVersion') return `--kubernetes-version=${value}`
     if (name === 'unknownImages') return `--unknown-images=${value}`
     if (name === 'mirrors') return Object.entries(value as object).map(([origin, url]) => `--mirror=${origin}=${url}`)
     return value === true ? `--${name}` : `--${name}=${value}`

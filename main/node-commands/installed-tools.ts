@@ -1,3 +1,4 @@
+import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
 import type { RuntimeIdentity } from '../node/runtime/identity.ts'
 import { loginProfile } from './login-profile.ts'
 import { packageStatus } from './packages/package-commands.ts'
@@ -22,7 +23,7 @@ const standardFiles: Readonly<Record<string, string>> = {
   'etc/passwd':
     'root:x:0:0:root:/root:/bin/bash\ndaemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin\nbin:x:2:2:bin:/bin:/usr/sbin/nologin\nsys:x:3:3:sys:/dev:/usr/sbin/nologin\nmail:x:8:8:mail:/var/mail:/usr/sbin/nologin\nwww-data:x:33:33:www-data:/var/www:/usr/sbin/nologin\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n',
   'etc/group': 'root:x:0:\ndaemon:x:1:\nbin:x:2:\nsys:x:3:\nsudo:x:27:\nwww-data:x:33:\nnogroup:x:65534:\n',
-  'etc/apt/sources.list.d/kubernetes.list': kubernetesSourceList,
+  'etc/apt/sources.list.d/kubernetes.list': kubernetesSourceList(kubernetesVersion),
   'usr/share/bash-completion/bash_completion': '# Completion is built into this shell.\n_init_completion() { :; }\n',
   'etc/debian_version': '12.12\n',
   'etc/profile': loginProfile,

@@ -24,6 +24,7 @@ Checkpoints, of a running or stopped lab:
 
 Flags of create (see "orrery serve --help"):
   --spec FILE|standard|single|ha|bare   --nodes N   --cloud   --dual-stack   --container-runtime NAME   --seed N
+  --kubernetes-version VERSION
 `
 
 const text = { type: 'string' } as const
@@ -32,6 +33,7 @@ const createFlags = {
   spec: text,
   nodes: text,
   seed: text,
+  'kubernetes-version': text,
   'container-runtime': text,
   cloud: toggle,
   'dual-stack': toggle,

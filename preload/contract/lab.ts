@@ -22,7 +22,7 @@ export interface LabState {
   readonly failure?: string
   /** Orrery's own version. */
   readonly version: string
-  /** The simulated version, such as `v1.36.2`. */
+  /** The version that the lab was created with, such as `v1.36.2`. */
   readonly kubernetesVersion: string
   /** Whether the desktop app or the server hosts the lab. */
   readonly host: 'desktop' | 'server'
@@ -70,6 +70,8 @@ export interface NewLab {
   readonly workers?: number
   readonly containerRuntime?: string
   readonly dualStack?: boolean
+  /** A release such as `1.37`, or a patch version. */
+  readonly kubernetesVersion?: string
 }
 
 /** Returns the current lab's state once the change is made; the cluster may still be starting. */

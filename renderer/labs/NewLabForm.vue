@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { defaultRelease, releases } from '../../main/api/machinery/releases.ts'
 import type { LabSummary, NewLab } from '../../preload/contract/lab.ts'
 import { freeName, nameInput, vFocus } from './labs.ts'
 
@@ -25,11 +26,12 @@ const workers = computed({
   set: (value: number) => (typedWorkers.value = value),
 })
 const containerRuntime = ref('containerd')
+const kubernetesVersion = ref(defaultRelease)
 const dualStack = ref(false)
 </script>
 
 <template>
-  <form @submit.prevent="emit('create', { name, template, workers, containerRuntime, dualStack })">
+  <form @submit.prevent="emit('create', { name, template, workers, containerRuntime, dualStack, kubernetesVersion })">
     <div class="templates" role="radiogroup" aria-label="Template">
       <label v-for="[value, title, description] in templates" :key="value">
         <input v-model="template" type="radio" name="template" :value="value" />
@@ -52,6 +54,12 @@ const dualStack = ref(false)
           required
           :disabled="template === 'single'"
         />
+      </label>
+      <label>
+        Kubernetes
+        <select v-model="kubernetesVersion" class="field">
+          <option v-for="release in releases" :key="release">{{ release }}</option>
+        </select>
       </label>
       <label>
         Container runtime
@@ -90,7 +98,7 @@ form,
   border-color: var(--accent);
 }
 .fields {
-  grid-template-columns: 3fr 1fr 2fr;
+  grid-template-columns: 3fr 1fr 1.3fr 2fr;
 }
 .fields label {
   display: grid;

@@ -116,8 +116,8 @@ const motions = [
         <dl class="facts selectable">
           <dt>name</dt>
           <dd class="fact">{{ lab.state.name }}{{ lab.state.ephemeral ? ' (ephemeral)' : '' }}</dd>
-          <dt>Kubernetes</dt>
-          <dd class="fact">{{ lab.state.kubernetesVersion }}</dd>
+          <dt>created with</dt>
+          <dd class="fact">Kubernetes {{ lab.state.kubernetesVersion }}</dd>
           <dt>server</dt>
           <dd class="fact">{{ lab.state.server }}</dd>
           <dt>kubeconfig</dt>

@@ -228,7 +228,7 @@ export const layers: readonly Layer[] = [
   {
     path: 'main/node-commands/kubeadm',
     may: [...nodeCommands, 'main/control-plane'],
-    packages: [],
+    packages: ['diff'],
     instead: 'add what kubeadm needs from the cluster to KubeadmEnvironment, which main/cluster supplies',
   },
   {

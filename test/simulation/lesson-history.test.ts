@@ -66,7 +66,7 @@ test('API writes name the user, the object and the changed fields, but no secret
 test('failures, dry runs, help, reads and echo leave no trace', async () => {
   expect(
     await recorded(`
-      echo kubeadm upgrade node; kubeadm upgrade node --help; kubeadm upgrade node --dry-run; kubeadm upgrade plan
+      echo kubeadm upgrade node; kubeadm upgrade node --help; kubeadm upgrade node --dry-run; kubeadm upgrade diff
       kubeadm upgrade apply -y v9.9.9; etcdutl snapshot restore /missing; etcdctl member list; helm help install
       systemctl restart missing; systemctl status kubelet; kubectl auth can-i get pods
       kubectl drain worker-1 --ignore-daemonsets --dry-run=server; kubectl cordon worker-1 --as=jane

@@ -6,8 +6,7 @@ import { DnsServer } from './server.ts'
 import { flagSettings, notSimulated, notSimulatedMessage } from '../../api/machinery/settings/settings.ts'
 import { corefileSettings } from './corefile-validation.ts'
 
-const version = '1.14.2'
-const banner = `CoreDNS-${version}\nlinux/amd64, go1.25.2, 1db4568`
+const defaultVersion = '1.14.2'
 /** The reload plugin's check interval and maximum jitter. */
 const reloadMs = 30_000
 const reloadJitterMs = 15_000
@@ -23,6 +22,8 @@ export async function runCoreDns(
   onWarnings?: (settings: readonly string[]) => void,
 ): Promise<number> {
   const print = (line: string): void => void context.stdout.write(`${line}\n`)
+  const version = (context.settings as { version?: string } | undefined)?.version?.replace(/^v/, '') ?? defaultVersion
+  const banner = `CoreDNS-${version}\nlinux/amd64, go1.25.2, 1db4568`
   const flags = flagSettings(context.argv.slice(1))
   if (flags.some(({ name }) => name === '--version')) {
     print(banner)

@@ -1,9 +1,11 @@
+import { kubeadmReleases } from '../../api/machinery/kubeadm-releases.ts'
+import { nearestRelease } from '../../api/machinery/releases.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { BootstrapCluster } from '../shared/addon.ts'
 
 const systemNamespace = 'kube-system'
 
-export function coreDnsObjects({ spec }: BootstrapCluster): KubeObject[] {
+export function coreDnsObjects({ spec, version, kubeadm = nearestRelease(version) }: BootstrapCluster): KubeObject[] {
   const labels = { 'k8s-app': 'kube-dns' }
   const account = {
     apiVersion: 'v1',
@@ -78,7 +80,7 @@ export function coreDnsObjects({ spec }: BootstrapCluster): KubeObject[] {
           containers: [
             {
               name: 'coredns',
-              image: 'registry.k8s.io/coredns/coredns:v1.14.2',
+              image: `registry.k8s.io/coredns/coredns:${kubeadmReleases[kubeadm].coreDns}`,
               imagePullPolicy: 'IfNotPresent',
               args: ['-conf', '/etc/coredns/Corefile'],
               resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },

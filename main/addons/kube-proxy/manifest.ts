@@ -1,10 +1,12 @@
+import { kubeadmReleases } from '../../api/machinery/kubeadm-releases.ts'
+import { nearestRelease } from '../../api/machinery/releases.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { BootstrapCluster } from '../shared/addon.ts'
 
 const systemNamespace = 'kube-system'
 
 /** Lists every field with its default, as kubeadm does, because users edit this ConfigMap in place. */
-const proxyConfiguration = (podCidr: string): string => `apiVersion: kubeproxy.config.k8s.io/v1alpha1
+const proxyConfiguration = (podCidr: string, mode: string): string => `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 bindAddress: 0.0.0.0
 bindAddressHardFail: false
 clientConnection:
@@ -55,7 +57,7 @@ logging:
       infoBufferSize: "0"
   verbosity: 0
 metricsBindAddress: ""
-mode: ""
+mode: ${mode || '""'}
 nftables:
   masqueradeAll: false
   masqueradeBit: null
@@ -72,7 +74,12 @@ winkernel:
   rootHnsEndpointName: ""
   sourceVip: ""`
 
-export function kubeProxyObjects({ spec, serverUrl, version }: BootstrapCluster): KubeObject[] {
+export function kubeProxyObjects({
+  spec,
+  serverUrl,
+  version,
+  kubeadm = nearestRelease(version),
+}: BootstrapCluster): KubeObject[] {
   const labels = { 'k8s-app': 'kube-proxy' }
   const account = {
     apiVersion: 'v1',
@@ -84,7 +91,7 @@ export function kubeProxyObjects({ spec, serverUrl, version }: BootstrapCluster)
     kind: 'ConfigMap',
     metadata: { name: 'kube-proxy', namespace: systemNamespace, labels: { app: 'kube-proxy' } },
     data: {
-      'config.conf': proxyConfiguration(spec.podCidr),
+      'config.conf': proxyConfiguration(spec.podCidr, kubeadmReleases[kubeadm].proxyMode),
       'kubeconfig.conf': [
         'apiVersion: v1',
         'kind: Config',

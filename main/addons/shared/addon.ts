@@ -1,4 +1,5 @@
 import type { RateLimit } from '../../api/client/rate-limit.ts'
+import type { Release } from '../../api/machinery/releases.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { Machine, Process, Program as Component } from '../../kernel/machine.ts'
 import type { Scope } from '../../kernel/scope.ts'
@@ -43,6 +44,8 @@ export interface BootstrapCluster {
   readonly serverUrl: string
   /** The Kubernetes version, such as `v1.36.0`. */
   readonly version: string
+  /** The release of the kubeadm that installs the add-on, if it is not that of `version`. */
+  readonly kubeadm?: Release
 }
 
 export interface CatalogueEntry {

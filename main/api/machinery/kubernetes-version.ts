@@ -1,10 +1,7 @@
-import { defaultRelease, initialVersion, nearestRelease, patchVersions, type Release } from './releases.ts'
+import { defaultRelease, initialVersion, nearestRelease, type Release } from './releases.ts'
 
 /** The version of a lab that chooses none. A component asks for its own with `runningVersion`. */
 export const kubernetesVersion = initialVersion(defaultRelease)
-
-/** The patch releases of the default release, newest first. */
-export const patchReleases = patchVersions(defaultRelease) as [string, ...string[]]
 
 export const isNewerVersion = (one: string, other: string): boolean =>
   one.localeCompare(other, 'en', { numeric: true }) > 0

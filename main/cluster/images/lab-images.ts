@@ -13,6 +13,8 @@ import type { LayerReader } from '../../node/runtime/images/remote/layer-reader.
 import { runtimeState } from '../../node/runtime/state.ts'
 import type { ClusterOptions } from '../spec/cluster-options.ts'
 import { withImages } from '../spec/image-spec.ts'
+import { versionOfSpec } from '../spec/version-spec.ts'
+import { withPreloadedVersion } from './preloaded-images.ts'
 
 export const placeholderLabel = 'image-placeholder'
 
@@ -46,7 +48,9 @@ export class LabImages {
     this.#cluster = cluster
     this.registries = new LabRegistries({
       kernel,
-      catalogue: new ImageCatalogue(withImages(options.images, options.spec.images)),
+      catalogue: new ImageCatalogue(
+        withPreloadedVersion(withImages(options.images, options.spec.images), versionOfSpec(options.spec)),
+      ),
       policy: options.unknownImages ?? 'fail',
       fetch: (request) => network.downloads.fetch(request),
       readLayer,

@@ -27,6 +27,9 @@ import { lazyProgram } from './components/lazy-program.ts'
 import { kubeletCommand } from '../../node/kubelet/config/settings.ts'
 import { ManifestFolder } from './components/manifest-folder.ts'
 import { bootstrapKubeconfig, machineHosts, writeKubeletFiles, writeLoginFiles } from './node-files.ts'
+import { installPackages, replacePackages } from './node-packages.ts'
+import { statusPath } from '../../node-commands/packages/package-commands.ts'
+import { versionOfSpec } from '../spec/version-spec.ts'
 import { migrateNodeFiles } from './migrate-files.ts'
 import { ensureSelfSignedCertificate } from './serving-certificate.ts'
 import { controlPlaneManifests } from '../../node-commands/kubeadm/static-pods.ts'
@@ -78,6 +81,7 @@ export class ClusterNode {
     state.diskBytes = spec.storageBytes
     const lacksCredentials = state.kept.system.install(() => {
       migrateNodeFiles(state)
+      installPackages(state, versionOfSpec(options.spec))
       // Manifests that the user changed in an earlier run of the lab take precedence over kubeadm's.
       for (const name of state.files.find(manifestsFolder)?.kind === 'directory'
         ? state.files.list(manifestsFolder)
@@ -90,6 +94,10 @@ export class ClusterNode {
     })
     // After `kubeadm reset`, joining again is up to the user.
     this.#joins = lacksCredentials && state.files.exists('/etc/kubernetes/pki/ca.crt')
+    if (this.#joins && spec.role === 'worker' && !state.kept.restored.has(statusPath.slice(1))) {
+      const version = dependencies.clusterVersion()
+      if (version !== versionOfSpec(options.spec)) replacePackages(state, version)
+    }
     // The remaining files and certificates are created lazily, at the first login or TLS handshake.
     state.installSystem = () => void this.host
     const programs = programTable({

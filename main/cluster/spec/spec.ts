@@ -5,6 +5,7 @@ import { bundledImages } from '../../node/runtime/images/bundled-catalogue.ts'
 import { parseNodeLabels } from './node-labels.ts'
 import { parseRateLimits } from './rate-limits.ts'
 import { SpecError } from './spec-error.ts'
+import { versionNamed, withKubernetesVersion } from './version-spec.ts'
 
 export { SpecError } from './spec-error.ts'
 import type { RateLimitsSpec } from '../../node-commands/kubeadm/rate-limits.ts'
@@ -13,6 +14,8 @@ import type { RateLimitsSpec } from '../../node-commands/kubeadm/rate-limits.ts'
 export interface ClusterSpec {
   readonly name: string
   readonly seed: number
+  /** The version at creation, such as `v1.35.6`. Absent for the default: read it with `versionOfSpec`. */
+  readonly kubernetesVersion?: string
   /** One CIDR, or an IPv4 and an IPv6 CIDR separated by a comma, as in --cluster-cidr. */
   readonly podCidr: string
   /** In the same format, as in --service-cluster-ip-range. */
@@ -189,6 +192,7 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
   const given = value as Record<string, unknown>
   const known = [
     'seed',
+    'kubernetesVersion',
     'controlPlanes',
     'nodes',
     'machines',
@@ -218,10 +222,12 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
   const rateLimits = given.rateLimits === undefined ? undefined : parseRateLimits(given.rateLimits)
   if (rateLimits?.['cloud-controller-manager'] && !cloud)
     throw new SpecError('rateLimits.cloud-controller-manager needs a cloud')
+  const version =
+    given.kubernetesVersion === undefined ? undefined : versionNamed(given.kubernetesVersion, 'kubernetesVersion')
   const withOptions = (made: ClusterSpec): ClusterSpec =>
     withDualStack(
       {
-        ...made,
+        ...withKubernetesVersion(made, version),
         ...(cloud ? { cloud } : {}),
         ...(images ? { images } : {}),
         ...(bare ? { bare } : {}),

@@ -6,7 +6,6 @@ import type { Kind } from '../../api/kinds/kind.ts'
 import { nodeKind } from '../../api/kinds/core/node.ts'
 import { secretKind } from '../../api/kinds/core/secret.ts'
 import { kindFor } from '../../api/kinds/registry.ts'
-import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { isAlreadyExists } from '../../api/machinery/status-error.ts'
 import { HttpClient } from '../../kernel/http.ts'
@@ -28,6 +27,7 @@ export interface InitProgress {
 
 export interface BootstrapOptions {
   readonly server: Endpoint
+  readonly version: string
   readonly addons: readonly KubeObject[]
   /**
    * The ConfigMaps for later joins and upgrades. They are created in the background, because start-up does not need
@@ -62,7 +62,7 @@ const retryMs = 250
 export function bootstrapCluster(options: BootstrapOptions): (process: Process) => Program {
   return (process) => {
     const client = restClient(new HttpClient(process, options.server, adminCertificate), {
-      userAgent: `kubeadm/${kubernetesVersion}`,
+      userAgent: `kubeadm/${options.version}`,
     })
     void (async () => {
       await untilServing(process, client)

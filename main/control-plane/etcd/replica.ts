@@ -16,6 +16,8 @@ export const etcdVersion = '3.6.8'
 
 /** The defaults are those of etcd's corresponding flags. */
 export interface ReplicaSettings {
+  /** The version that the member reports. */
+  readonly version?: string
   readonly quotaBytes?: number
   readonly progressNotifyIntervalMs?: number
   readonly heartbeatMs?: number
@@ -79,7 +81,7 @@ export class Replica {
       {
         clusterId: owner.clusterId,
         facts: { ...options.self, id: owner.memberId },
-        version: etcdVersion,
+        version: options.version ?? etcdVersion,
         quotaBytes: options.quotaBytes ?? 2 * 1024 ** 3,
         progressIntervalMs: options.progressNotifyIntervalMs ?? 5_000,
       },

@@ -97,7 +97,11 @@ class EtcdServer implements Program {
     const { journal, clock } = this.#process
     const { disk = this.#process.disk, dataDir = 'var/lib/etcd', name, forceNewCluster } = this.#options
     const path = dataDir.replace(/^\/+/, '')
-    journal.info('starting an etcd server', { 'etcd-version': etcdVersion, name, 'data-dir': `/${path}` })
+    journal.info('starting an etcd server', {
+      'etcd-version': this.#options.version ?? etcdVersion,
+      name,
+      'data-dir': `/${path}`,
+    })
     let data: DataDirectory
     try {
       data = readDataDirectory(disk, path)

@@ -1,10 +1,10 @@
 import { removePath, removePathSync } from '../../kernel/busy-files.node.ts'
-import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve as resolvePath } from 'node:path'
 import type { Worker } from 'node:worker_threads'
 import type { ReplayPlan } from '../../replay/recording.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
+import { versionOfSpec } from '../../cluster/spec/version-spec.ts'
 import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import type { FromThread, ThreadOptions, ToThread } from '../../cluster-thread/thread.ts'
 import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
@@ -106,7 +106,7 @@ export class Lab {
       name: options.name,
       phase: 'starting',
       version: versionOf(options.product),
-      kubernetesVersion,
+      kubernetesVersion: versionOfSpec(options.spec),
       host: options.host,
       platform: process.platform,
       server: '',
@@ -227,6 +227,7 @@ export class Lab {
       nodes: spec.machines.map((machine) => machine.name),
       initCommand: initCommand(spec),
       seed: spec.seed,
+      kubernetesVersion: versionOfSpec(spec),
       safe: this.safe,
       progress: undefined,
       cause: undefined,

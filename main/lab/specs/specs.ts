@@ -13,3 +13,4 @@ export {
   workersMax,
   type ClusterSpec as LabSpec,
 } from '../../cluster/spec/spec.ts'
+export { versionNamed, withKubernetesVersion } from '../../cluster/spec/version-spec.ts'

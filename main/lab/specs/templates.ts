@@ -18,11 +18,12 @@ export function initCommand({ bare, podCidr, loadBalancerAddress = '' }: Cluster
   return `kubeadm init --pod-network-cidr ${podCidr}${ha}`
 }
 
-export function specFromTemplate({ name, template, workers, containerRuntime, dualStack }: NewLab): ClusterSpec {
+export function specFromTemplate(lab: NewLab): ClusterSpec {
+  const { name, template, workers, containerRuntime, dualStack, kubernetesVersion } = lab
   if (!Object.hasOwn(templates, template)) {
     throw new LabUsageError(`the template must be one of ${Object.keys(templates).join(', ')}`)
   }
   if (template === 'single' && workers) throw new LabUsageError('a single-node lab has no workers')
   const ipFamily = dualStack ? 'dual' : 'ipv4'
-  return parseSpec({ nodes: workers, containerRuntime, ipFamily, ...templates[template] }, name, 1)
+  return parseSpec({ nodes: workers, containerRuntime, ipFamily, kubernetesVersion, ...templates[template] }, name, 1)
 }

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { renamePathSync } from '../../kernel/busy-files.node.ts'
 import { syncDirectorySync } from '../../kernel/disk.node.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
+import { versionNamed } from '../../cluster/spec/version-spec.ts'
 import type { Pki } from '../../cluster-thread/thread.ts'
 import { readTextFile } from '../host/read-text-file.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
@@ -46,6 +47,9 @@ export function readLabFile(folder: string): LabFile | undefined {
     for (const field of ['podCidr', 'serviceCidr', 'dnsAddress', 'clusterDomain'] as const) {
       if (typeof file.spec[field] !== 'string') throw new Error(`spec.${field} is missing`)
     }
+    const { kubernetesVersion: version } = file.spec
+    if (version !== undefined && versionNamed(version, 'spec.kubernetesVersion') !== version)
+      throw new Error('spec.kubernetesVersion must be a full version, such as v1.36.2')
     return file as LabFile
   } catch (error) {
     if (error instanceof LabUsageError) throw error

@@ -1,12 +1,13 @@
 import type { ConfigMap } from '../../api/generated/types.ts'
 import { parseYaml } from '../../api/machinery/codec/yaml.ts'
 import { networkContains, parseCidr, maskedNetwork } from '../../api/machinery/ip.ts'
-import { kubernetesVersion, patchReleases } from '../../api/machinery/kubernetes-version.ts'
+import { nearestRelease, patchVersions } from '../../api/machinery/releases.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import { endpointOf } from '../../node/kubelet/config/credentials.ts'
 import { runtimeIdentities } from '../../node/runtime/identity.ts'
 import type { ClusterSettings } from './environment.ts'
 import type { Run } from './run.ts'
+import { checkDeployable, resolveVersion, versionNotSimulated } from './versions.ts'
 import { resolveHost } from '../host/etc-hosts.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
@@ -25,13 +26,15 @@ export const clusterEndpoint = (run: Run, { spec }: ClusterConfiguration): Endpo
   port: 6443,
 })
 
-/** Rejects flags whose value differs from the one that the lab's spec fixes. */
-export function checkFixedFlags(run: Run): void {
+/** Rejects flags whose value differs from the one that the lab's spec fixes. `only` limits the check to those. */
+export function checkFixedFlags(run: Run, only?: readonly string[]): void {
   const { machine, spec } = run.environment
   const { socketPath } = runtimeIdentities[machine.containerRuntime]
   const fixed = {
     'apiserver-advertise-address': [machine.address, '0.0.0.0'],
     'apiserver-bind-port': ['6443'],
+    'cert-dir': ['/etc/kubernetes/pki'],
+    'kubeconfig-dir': ['/etc/kubernetes'],
     'cri-socket': [`unix://${socketPath}`, `unix:///var${socketPath}`, socketPath, `/var${socketPath}`],
     'image-repository': ['registry.k8s.io'],
     'node-name': [machine.name],
@@ -39,25 +42,22 @@ export function checkFixedFlags(run: Run): void {
   }
   for (const [flag, values] of Object.entries(fixed)) {
     const given = run.text(flag)
-    if (given !== undefined && !values.includes(given))
+    if (given !== undefined && (only?.includes(flag) ?? true) && !values.includes(given))
       throw new NotSimulatedError(`kubeadm --${flag}=${given}`, `on ${machine.name} it must be ${values[0]}`, {
         manual: 'node-setup.md',
       })
   }
 }
 
-export function releaseNamed(text: string): string {
-  const version = /^stable(-1(\.36)?)?$/.test(text) ? patchReleases[0] : `v${text.replace(/^v/, '')}`
-  if (!patchReleases.some((release) => release === version))
-    throw new NotSimulatedError(
-      `Kubernetes version ${JSON.stringify(text)}`,
-      `choose one of ${patchReleases.join(', ')}`,
-      { manual: 'node-setup.md' },
-    )
+/** The version that `--kubernetes-version` chooses, or else kubeadm's own. */
+export async function chosenVersion(run: Run): Promise<string> {
+  const version = await resolveVersion(run, run.text('kubernetes-version') ?? run.version)
+  checkDeployable(run, version)
+  if (!patchVersions(nearestRelease(version)).includes(version)) throw versionNotSimulated(version)
   return version
 }
 
-export function configurationFromFlags(run: Run): ClusterConfiguration {
+export async function configurationFromFlags(run: Run): Promise<ClusterConfiguration> {
   const { spec } = run.environment
   const podCidr = run.text('pod-network-cidr') ?? ''
   if (podCidr !== '') for (const range of podCidr.split(',')) checkPodSubnet(range, spec)
@@ -66,7 +66,7 @@ export function configurationFromFlags(run: Run): ClusterConfiguration {
     throw new Error(`networking.dnsDomain: Invalid value: ${JSON.stringify(clusterDomain)}: must be a DNS subdomain`)
   return {
     spec: { ...spec, podCidr, clusterDomain, loadBalancerAddress: controlPlaneAddress(run) },
-    version: releaseNamed(run.text('kubernetes-version') ?? run.version),
+    version: await chosenVersion(run),
     certSans: run.list('apiserver-cert-extra-sans'),
   }
 }
@@ -108,7 +108,8 @@ interface StoredConfiguration {
 }
 
 /** Reads the `kubeadm-config` ConfigMap. */
-export function storedConfiguration({ environment: { spec } }: Run, map: ConfigMap): ClusterConfiguration {
+export function storedConfiguration(run: Run, map: ConfigMap): ClusterConfiguration {
+  const { spec } = run.environment
   const stored = (parseYaml(map.data?.['ClusterConfiguration'] ?? '') ?? {}) as StoredConfiguration
   const { controlPlaneEndpoint, networking } = stored
   return {
@@ -118,7 +119,7 @@ export function storedConfiguration({ environment: { spec } }: Run, map: ConfigM
       clusterDomain: networking?.dnsDomain ?? spec.clusterDomain,
       loadBalancerAddress: controlPlaneEndpoint ? endpointOf(`https://${controlPlaneEndpoint}`).address : undefined,
     },
-    version: stored.kubernetesVersion ?? kubernetesVersion,
+    version: `v${String(stored.kubernetesVersion ?? run.version).replace(/^v/, '')}`,
     certSans: stored.apiServer?.certSANs ?? [],
   }
 }

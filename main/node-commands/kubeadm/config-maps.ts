@@ -1,5 +1,4 @@
 import { formatYaml } from '../../api/machinery/codec/yaml-format.ts'
-import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { ConfigMap } from '../../api/generated/types.ts'
 import { rateLimitArguments } from './rate-limits.ts'
 import type { ClusterSettings } from './environment.ts'
@@ -21,7 +20,7 @@ export function kubeadmConfigMaps(
   spec: ClusterSettings,
   server: string,
   caCertificate: string,
-  choices: Choices = { version: kubernetesVersion, certSans: [] },
+  choices: Choices,
 ): ConfigMap[] {
   return [
     configMap(systemNamespace, 'kubeadm-config', {

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
+import type { Release } from '../../api/machinery/releases.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import type { DirectoryInode } from '../../node/runtime/files/inode.ts'
 import type { MachineFileSystem } from '../../node/runtime/files/machine-file-system.ts'
@@ -19,6 +20,7 @@ export interface NodeSettings {
 /** The fields of the lab's `ClusterSpec` that kubeadm reads. */
 export interface ClusterSettings {
   readonly name: string
+  readonly kubernetesVersion?: string
   readonly podCidr: string
   readonly serviceCidr: string
   readonly dnsAddress: string
@@ -47,7 +49,12 @@ export interface KubeadmEnvironment {
   readonly kubeletFlags: string
   readonly addonObjects: (
     phase: AddonPhase,
-    cluster: { readonly spec: ClusterSettings; readonly serverUrl: string; readonly version: string },
+    cluster: {
+      readonly spec: ClusterSettings
+      readonly serverUrl: string
+      readonly version: string
+      readonly kubeadm: Release
+    },
   ) => KubeObject[]
   /** Writes the lab's own CAs, keys and certificates to /etc/kubernetes/pki under `root`. */
   readonly writeLabPki: (root: DirectoryInode) => void

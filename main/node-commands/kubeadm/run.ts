@@ -7,6 +7,7 @@ import { HttpClient, type HttpRequest, type HttpTransport } from '../../kernel/h
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { endpointOf, loadKubeconfig, textOfData } from '../../node/kubelet/config/credentials.ts'
+import { nearestRelease, type Release } from '../../api/machinery/releases.ts'
 import type { Flags } from './flags.ts'
 import { kindFor } from '../../api/kinds/registry.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
@@ -40,6 +41,16 @@ export class Run {
     return installedVersion(this.context.files, 'kubeadm')
   }
 
+  get release(): Release {
+    return nearestRelease(this.version)
+  }
+
+  /** A copy in which a flag that was not given has a value. */
+  withDefault(flag: string, value: string): Run {
+    const texts = new Map([[flag, value], ...this.flags.texts])
+    return new Run(this.context, this.environment, { ...this.flags, texts })
+  }
+
   text(flag: string): string | undefined {
     return this.flags.texts.get(flag)
   }
@@ -56,11 +67,19 @@ export class Run {
     return this.context.stdout.write(lines.map((line) => `${line}\n`).join(''))
   }
 
-  /** Writes a warning to standard error, with a klog header. */
   warn(text: string): Promise<void> {
+    return this.log('W', text)
+  }
+
+  info(text: string): Promise<void> {
+    return this.log('I', text)
+  }
+
+  /** Writes to standard error, with a klog header. */
+  private log(severity: string, text: string): Promise<void> {
     const time = new Date(this.now).toISOString()
     return this.context.stderr.write(
-      `W${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 23)}000 ${String(this.context.pid).padStart(7)} ${text}\n`,
+      `${severity}${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 23)}000 ${String(this.context.pid).padStart(7)} ${text}\n`,
     )
   }
 

@@ -1,7 +1,16 @@
+import { kubeadmReleases, type KubeadmRelease } from '../../api/machinery/kubeadm-releases.ts'
 import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
+import { nearestRelease, type Release } from '../../api/machinery/releases.ts'
 import { rateLimitArguments } from './rate-limits.ts'
 import type { ClusterSettings, NodeSettings } from './environment.ts'
+
+interface ManifestChoices {
+  readonly version?: string
+  /** The release of the kubeadm that writes the manifests. */
+  readonly kubeadm?: Release
+  readonly etcdMembers?: readonly string[]
+}
 
 /**
  * The static pod manifests that kubeadm writes to /etc/kubernetes/manifests on a control-plane node, by file name. The
@@ -10,14 +19,18 @@ import type { ClusterSettings, NodeSettings } from './environment.ts'
 export function controlPlaneManifests(
   spec: ClusterSettings,
   machine: NodeSettings,
-  { version = kubernetesVersion, etcdMembers = earlierMembers(spec, machine) } = {},
+  {
+    version = spec.kubernetesVersion ?? kubernetesVersion,
+    kubeadm = nearestRelease(version),
+    etcdMembers = earlierMembers(spec, machine),
+  }: ManifestChoices = {},
 ): Record<string, KubeObject> {
   return {
-    'etcd.yaml': etcd(machine, etcdMembers),
+    'etcd.yaml': etcd(machine, etcdMembers, kubeadmReleases[kubeadm].etcd),
     'kube-apiserver.yaml': apiServer(spec, machine, version),
-    'kube-controller-manager.yaml': controllerManager(spec, version),
+    'kube-controller-manager.yaml': controllerManager(spec, version, kubeadmReleases[kubeadm]),
     'kube-scheduler.yaml': scheduler(spec, version),
-    ...(spec.cloud ? { 'cloud-controller-manager.yaml': cloudControllerManager(spec) } : {}),
+    ...(spec.cloud ? { 'cloud-controller-manager.yaml': cloudControllerManager(spec, version) } : {}),
   }
 }
 
@@ -43,7 +56,12 @@ interface ComponentFacts {
     readonly start?: string
     readonly scheme: 'HTTP' | 'HTTPS'
   }
-  readonly hostPaths: readonly { readonly name: string; readonly path: string; readonly file?: boolean }[]
+  readonly hostPaths: readonly {
+    readonly name: string
+    readonly path: string
+    readonly file?: boolean
+    readonly writable?: boolean
+  }[]
   readonly annotations?: Readonly<Record<string, string>>
 }
 
@@ -96,10 +114,10 @@ function staticPod(facts: ComponentFacts): KubeObject {
             : {
                 readinessProbe: { httpGet: httpGet(ready), failureThreshold: 3, periodSeconds: 1, timeoutSeconds: 15 },
               }),
-          volumeMounts: facts.hostPaths.map(({ name, path }) => ({
+          volumeMounts: facts.hostPaths.map(({ name, path, writable }) => ({
             name,
             mountPath: path,
-            ...(facts.name === 'etcd' ? {} : { readOnly: true }),
+            ...(writable ? {} : { readOnly: true }),
           })),
         },
       ],
@@ -119,12 +137,12 @@ function staticPod(facts: ComponentFacts): KubeObject {
 }
 
 /** `members` are the existing etcd members, each as `NAME=PEER_URL`. */
-function etcd(machine: NodeSettings, members: readonly string[]): KubeObject {
+function etcd(machine: NodeSettings, members: readonly string[], tag: string): KubeObject {
   const client = `https://${machine.address}:2379`
   const peer = `https://${machine.address}:2380`
   return staticPod({
     name: 'etcd',
-    image: 'registry.k8s.io/etcd:3.6.8-0',
+    image: `registry.k8s.io/etcd:${tag}`,
     cpu: '100m',
     memory: '100Mi',
     annotations: { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': client },
@@ -153,8 +171,8 @@ function etcd(machine: NodeSettings, members: readonly string[]): KubeObject {
     ],
     probe: { host: '127.0.0.1', port: 2381, live: '/livez', ready: '/readyz', start: '/readyz', scheme: 'HTTP' },
     hostPaths: [
-      { name: 'etcd-data', path: '/var/lib/etcd' },
-      { name: 'etcd-certs', path: '/etc/kubernetes/pki/etcd' },
+      { name: 'etcd-data', path: '/var/lib/etcd', writable: true },
+      { name: 'etcd-certs', path: '/etc/kubernetes/pki/etcd', writable: true },
     ],
   })
 }
@@ -203,7 +221,13 @@ function apiServer(spec: ClusterSettings, machine: NodeSettings, version: string
 const asFlags = (extraArgs: readonly { name: string; value: string }[]): string[] =>
   extraArgs.map(({ name, value }) => `--${name}=${value}`)
 
-function controllerManager(spec: ClusterSettings, version: string): KubeObject {
+const flexVolumePath = {
+  name: 'flexvolume-dir',
+  path: '/usr/libexec/kubernetes/kubelet-plugins/volume/exec',
+  writable: true,
+}
+
+function controllerManager(spec: ClusterSettings, version: string, kubeadm: KubeadmRelease): KubeObject {
   return staticPod({
     name: 'kube-controller-manager',
     image: `registry.k8s.io/kube-controller-manager:${version}`,
@@ -232,7 +256,9 @@ function controllerManager(spec: ClusterSettings, version: string): KubeObject {
     ],
     probe: { host: '127.0.0.1', port: 10257, live: '/healthz', scheme: 'HTTPS' },
     hostPaths: [
-      ...authorityPaths.slice(0, 3),
+      ...authorityPaths.slice(0, 2),
+      ...(kubeadm.mountsFlexVolumes ? [flexVolumePath] : []),
+      authorityPaths[2]!,
       { name: 'kubeconfig', path: '/etc/kubernetes/controller-manager.conf', file: true },
       ...authorityPaths.slice(3),
     ],
@@ -258,10 +284,10 @@ function scheduler(spec: ClusterSettings, version: string): KubeObject {
   })
 }
 
-function cloudControllerManager(spec: ClusterSettings): KubeObject {
+function cloudControllerManager(spec: ClusterSettings, version: string): KubeObject {
   return staticPod({
     name: 'cloud-controller-manager',
-    image: `registry.k8s.io/cloud-controller-manager:${kubernetesVersion}`,
+    image: `registry.k8s.io/cloud-controller-manager:${version}`,
     cpu: '100m',
     command: [
       'cloud-controller-manager',

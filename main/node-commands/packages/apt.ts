@@ -3,7 +3,7 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import { prompt } from '../../programs/lib/prompt.ts'
 import { adviceFor } from '../host/missing-tools.ts'
 import { providers } from './base-packages.ts'
-import { availableVersions, repositoryUrl, updateIndex } from './apt-repository.ts'
+import { availableVersions, updateIndex } from './apt-repository.ts'
 import { isHeld, matches, matching, packagesIn, savePackages, statusPath, type Package } from './package-commands.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
@@ -68,7 +68,8 @@ export const apt: Program = async (context) => {
 
 /** A package's available and installed versions, newest first. */
 function versionsOf({ files }: ProcessContext, { name, version }: Package): string[] {
-  return [...new Set([...availableVersions(files, name), version])]
+  const all = new Set([...availableVersions(files, name).keys(), version])
+  return [...all].sort((one, other) => (isNewerVersion(one, other) ? -1 : 1))
 }
 
 function describe(context: ProcessContext, command: string, installed: Package, options: readonly string[]): string[] {
@@ -77,7 +78,7 @@ function describe(context: ProcessContext, command: string, installed: Package, 
   const all = versionsOf(context, installed)
   const shown = options.includes('-a') ? all : options.includes('--installed') ? [version] : all.slice(0, 1)
   if (command === 'madison')
-    return available.map((each) => `${name.padStart(10)} | ${each} | ${repositoryUrl}  Packages`)
+    return [...available].map(([each, url]) => `${name.padStart(10)} | ${each} | ${url}  Packages`)
   if (command === 'show')
     return shown.map((each) => `Package: ${name}\nVersion: ${each}\nDescription: ${description}\n`)
   if (command === 'list') {
@@ -89,8 +90,8 @@ function describe(context: ProcessContext, command: string, installed: Package, 
   return [
     `${name}:\n  Installed: ${version}\n  Candidate: ${all[0]}\n  Version table:`,
     ...all.flatMap((each) => [
-      ` ${each === version ? '***' : '   '} ${each} ${available.includes(each) ? 500 : 100}`,
-      ...(available.includes(each) ? [`        500 ${repositoryUrl}  Packages`] : []),
+      ` ${each === version ? '***' : '   '} ${each} ${available.has(each) ? 500 : 100}`,
+      ...(available.has(each) ? [`        500 ${available.get(each)}  Packages`] : []),
       ...(each === version ? [`        100 ${statusPath}`] : []),
     ]),
   ]

@@ -20,8 +20,8 @@ export interface Package {
  * The initial dpkg status file of a Kubernetes node. The Kubernetes packages are held, as kubeadm's documentation
  * advises.
  */
-export function packageStatus(runtime: RuntimeIdentity): string {
-  const kubernetes = `${kubernetesVersion.slice(1)}${suffix}`
+export function packageStatus(runtime: RuntimeIdentity, version: string = kubernetesVersion): string {
+  const kubernetes = `${version.slice(1)}${suffix}`
   const runtimePackage =
     { containerd: 'containerd.io', 'cri-o': 'cri-o', docker: 'docker-ce' }[runtime.name] ?? runtime.name
   const packages: Package[] = [

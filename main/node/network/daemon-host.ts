@@ -26,6 +26,8 @@ export interface DaemonHost {
 export interface ContainerProcess {
   readonly argv: readonly string[]
   readonly env: ReadonlyMap<string, string>
+  /** What the image declares for the program, such as its `version`. */
+  readonly settings?: unknown
   readonly hostname: string
   readonly stack: NetworkStack
   readonly clock: Clock

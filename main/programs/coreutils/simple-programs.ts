@@ -10,6 +10,11 @@ export const falseProgram: Program = () => 1
 
 /** pause: keeps a pod's namespaces alive by sleeping until SIGTERM or SIGINT. */
 export const pause: Program = async (context) => {
+  if (context.argv.slice(1).some((word) => word.toLowerCase() === '-v')) {
+    const { version = '' } = (context.settings ?? {}) as { version?: string }
+    await context.stdout.write(`pause.c v${version}\n`)
+    return 0
+  }
   context.useMemory(524_288)
   await context.untilSignal('INT', 'TERM')
   await context.stderr.write('shutting down, got signal: Terminated\n')

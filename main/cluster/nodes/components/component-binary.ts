@@ -82,7 +82,9 @@ function checkFiles(name: Binary, files: ComponentFiles, context: ProcessContext
 }
 
 function versionOf(name: Binary, version: string): string {
-  return name === 'etcd' ? 'etcd Version: 3.6.8\nGo OS/Arch: linux/amd64\n' : `Kubernetes ${version}\n`
+  return name === 'etcd'
+    ? `etcd Version: ${version.replace(/^v|-\d+$/g, '')}\nGo OS/Arch: linux/amd64\n`
+    : `Kubernetes ${version}\n`
 }
 
 function helpOf(name: Binary): string {

@@ -50,6 +50,7 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
         : 0
     return etcdServer({
       ...flags,
+      version: (context.settings as { version?: string } | undefined)?.version?.replace(/^v|-\d+$/g, ''),
       disk: data.disk,
       dataDir: data.dataDir,
       tls: etcdTls(context, 'client'),

@@ -60,6 +60,11 @@ export class ManifestFolder implements ManifestSource {
     }
   }
 
+  /** The image of a manifest's first container. Undefined if the manifest is missing or invalid. */
+  imageOf(name: string): string | undefined {
+    return this.problemOf(name) ? undefined : this.#entries.pod(name)?.spec?.containers?.[0]?.image
+  }
+
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)

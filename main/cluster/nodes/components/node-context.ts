@@ -15,6 +15,8 @@ import type { NodePodNetwork } from '../../../node/network/pod-network.ts'
 
 /** The cluster-wide endpoints and services that a node needs. */
 export interface NodeDependencies {
+  /** The version of the oldest API server, which no kubelet may exceed. */
+  readonly clusterVersion: () => string
   /**
    * The API server of this node's kubelet, scheduler and controller manager. As in kubeadm's kubeconfigs, it is the
    * local one on a control-plane node, and the control-plane endpoint elsewhere.

@@ -1,5 +1,6 @@
 import { parseYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import { decodeText } from '../../../kernel/text-file.ts'
+import { checkApiVersion } from '../config-api.ts'
 import { defaultDocuments } from './config.ts'
 import { Run } from '../run.ts'
 
@@ -66,8 +67,7 @@ export async function withConfigFile(run: Run, command: 'init' | 'join'): Promis
       })
   const defaults = new Set(defaultDocuments(run, command).flatMap((each) => leaves(each).map(String)))
   for (const { apiVersion, ...fields } of own) {
-    if (!/^kubeadm\.k8s\.io\/v1beta[34]$/.test(String(apiVersion)))
-      throw new Error(`${path}: apiVersion must be kubeadm.k8s.io/v1beta4`)
+    await checkApiVersion(run, String(apiVersion), String(fields.kind))
     if (fields.controlPlane) texts.set('control-plane', 'true')
     for (const [field, values] of leaves(fields)) {
       const flag = command === 'join' && field === 'skipPhases' ? undefined : flagOfField.get(field)

@@ -1,30 +1,26 @@
 import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
+import { releaseOf } from '../../../api/machinery/releases.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { checkFixedFlags } from '../cluster-configuration.ts'
+import { checkDeployable, controlPlaneImages, registry, resolveVersion, versionNotSimulated } from '../versions.ts'
 import type { Run } from '../run.ts'
 import { kubeletConfiguration } from '../kubelet-config.ts'
 
-const repository = 'registry.k8s.io'
-
-function images(run: Run): string[] {
-  const from = run.text('image-repository') ?? repository
-  const version = run.text('kubernetes-version') ?? run.version
-  const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map(
-    (name) => `${from}/${name}:${version}`,
-  )
-  return [
-    ...components,
-    `${from === repository ? `${repository}/coredns` : from}/coredns:v1.14.2`,
-    `${from}/pause:3.10.2`,
-    `${from}/etcd:3.6.8-0`,
-  ]
+async function images(run: Run): Promise<string[]> {
+  const version = await resolveVersion(run, run.text('kubernetes-version') ?? run.version)
+  checkDeployable(run, version)
+  if (!releaseOf(version)) throw versionNotSimulated(version)
+  return controlPlaneImages(run, version, run.text('image-repository'))
 }
 
 export async function configImagesList(run: Run): Promise<void> {
-  await run.print(...images(run))
+  await run.print(...(await images(run)))
 }
 
 /** `kubeadm config images pull`: pulls each image with crictl. */
 export async function configImagesPull(run: Run): Promise<void> {
-  for (const image of images(run)) {
+  checkFixedFlags(run, ['cri-socket'])
+  for (const image of await images(run)) {
     const child = run.context.spawn(['crictl', 'pull', image])
     if ((await child.wait()) !== 0) throw new Error(`failed to pull image ${JSON.stringify(image)}`)
     await run.print(`[config/images] Pulled ${image}`)
@@ -49,11 +45,22 @@ const timeouts = {
 }
 const apiVersion = 'kubeadm.k8s.io/v1beta4'
 
-export async function configPrint(run: Run, kind: 'init' | 'join' | 'reset'): Promise<void> {
+type DefaultsKind = 'init' | 'join' | 'reset' | 'upgrade'
+
+export async function configPrint(run: Run): Promise<void> {
+  const kind = run.flags.subcommand[0]!.replace('-defaults', '') as DefaultsKind
+  for (const name of run.list('component-configs')) {
+    if (name === 'KubeProxyConfiguration')
+      throw new NotSimulatedError(`kubeadm --component-configs ${name}`, "read kube-system's kube-proxy ConfigMap", {
+        manual: 'administration.md#kubeadms-commands',
+      })
+    if (name !== 'KubeletConfiguration')
+      throw new Error(`--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]`)
+  }
   await run.context.stdout.write(defaultDocuments(run, kind).map(formatYaml).join('---\n'))
 }
 
-export function defaultDocuments(run: Run, kind: 'init' | 'join' | 'reset'): object[] {
+export function defaultDocuments(run: Run, kind: DefaultsKind): object[] {
   const documents: object[] = []
   if (kind === 'init') {
     documents.push(
@@ -83,9 +90,9 @@ export function defaultDocuments(run: Run, kind: 'init' | 'join' | 'reset'): obj
         dns: {},
         encryptionAlgorithm: 'RSA-2048',
         etcd: { local: { dataDir: '/var/lib/etcd' } },
-        imageRepository: repository,
+        imageRepository: registry,
         kind: 'ClusterConfiguration',
-        kubernetesVersion: '1.36.0',
+        kubernetesVersion: `${run.release}.0`,
         networking: { dnsDomain: 'cluster.local', serviceSubnet: '10.96.0.0/12' },
         proxy: {},
         scheduler: {},
@@ -109,6 +116,19 @@ export function defaultDocuments(run: Run, kind: 'init' | 'join' | 'reset'): obj
       nodeRegistration,
       timeouts,
     })
-  } else documents.push({ apiVersion, kind: 'ResetConfiguration' })
+  } else if (kind === 'upgrade') {
+    const node = { certificateRenewal: true, etcdUpgrade: true, imagePullPolicy: 'IfNotPresent', imagePullSerial: true }
+    const plan = { etcdUpgrade: true }
+    documents.push({ apiVersion, apply: { ...node }, diff: {}, kind: 'UpgradeConfiguration', node, plan, timeouts })
+  } else {
+    const { criSocket } = nodeRegistration
+    documents.push({
+      apiVersion,
+      certificatesDir: '/etc/kubernetes/pki',
+      criSocket,
+      kind: 'ResetConfiguration',
+      timeouts,
+    })
+  }
   return documents
 }

@@ -16,9 +16,9 @@ import type { AddonPhase } from '../environment.ts'
 import { authorityPhases, certificatePhases, kubeconfigPhases } from '../phases/certs.ts'
 import { manifestPhases, markControlPlane, waitForControlPlane, writeManifest } from '../phases/control-plane.ts'
 import { startKubelet, waitForKubelet, waitForKubeletCertificate } from '../phases/kubelet.ts'
-import { runPhases, type Phase } from '../phases/phase.ts'
+import { chosenPhases, runPhases, type Phase } from '../phases/phase.ts'
 import { certificateKey, uploadCerts } from '../phases/upload-certs.ts'
-import { controlPlaneChecks, nodeChecks, preflight } from '../phases/preflight.ts'
+import { controlPlaneChecks, nodeChecks, preflight, versionChecks } from '../phases/preflight.ts'
 import type { Run } from '../run.ts'
 import { kubeletConfiguration } from '../kubelet-config.ts'
 import { finalizedKubeletKubeconfig, kubeletKubeconfigPath } from '../kubeconfig.ts'
@@ -28,15 +28,24 @@ const serverUrl = (run: Run, config: ClusterConfiguration): string =>
   `https://${clusterEndpoint(run, config).address}:6443`
 
 const addonObjects = (run: Run, config: ClusterConfiguration, phase: AddonPhase): KubeObject[] =>
-  run.environment.addonObjects(phase, { spec: config.spec, serverUrl: serverUrl(run, config), version: config.version })
+  run.environment.addonObjects(phase, {
+    spec: config.spec,
+    serverUrl: serverUrl(run, config),
+    version: config.version,
+    kubeadm: run.release,
+  })
 
 function initPhases(token: BootstrapToken, key: string): Phase[] {
   return [
     [
       'preflight',
-      async (run) => {
+      async (run, { version }) => {
         await run.print('[preflight] Running pre-flight checks')
-        await preflight(run, [...(await controlPlaneChecks(run)), ...(await nodeChecks(run))])
+        await preflight(run, [
+          ...versionChecks(run, version),
+          ...(await controlPlaneChecks(run)),
+          ...(await nodeChecks(run)),
+        ])
       },
     ],
     ...authorityPhases,
@@ -59,7 +68,7 @@ function initPhases(token: BootstrapToken, key: string): Phase[] {
       },
     ],
     [
-      'kubelet-finalize',
+      'kubelet-finalize/enable-client-cert-rotation',
       async (run) => {
         await run.print(
           `[kubelet-finalize] Updating "${kubeletKubeconfigPath}" to point to a rotatable client certificate`,
@@ -94,28 +103,16 @@ function initPhases(token: BootstrapToken, key: string): Phase[] {
 export async function init(command: Run): Promise<void> {
   const run = await withConfigFile(command, 'init')
   checkFixedFlags(run)
-  const config = configurationFromFlags(run)
-  const phases = initPhases(initialToken(run), certificateKey(run))
-  const select = (path: string): Phase[] => {
-    const found = phases.filter(([name]) => `${name}/`.startsWith(`${path.replace(/\/all$/, '')}/`))
-    if (found.length > 0) return found
-    throw new Error(`invalid phase name "${path}"; the phases are:\n${phases.map(([name]) => `  ${name}`).join('\n')}`)
-  }
-  const [subcommand, ...path] = run.flags.operands
-  if (subcommand === 'phase') return runPhases(run, config, select(path.join('/')))
-  if (subcommand !== undefined) throw new Error(`unknown command ${JSON.stringify(subcommand)} for "kubeadm init"`)
+  const config = await configurationFromFlags(run)
+  const phases = chosenPhases(run, initPhases(initialToken(run), certificateKey(run)))
+  if (run.flags.subcommand.length > 0) return runPhases(run, config, phases)
   const first = run.environment.spec.machines.find(({ role }) => role === 'control-plane')!
   if (first.name !== run.environment.machine.name)
     throw new Error(`a lab has one cluster: run kubeadm init on ${first.name}, and kubeadm join here`)
   if (run.environment.spec.cloud)
     throw new NotSimulatedError('kubeadm init in a cloud lab', 'use a lab without a cloud', { manual: 'node-setup.md' })
-  const skipped = run.list('skip-phases').flatMap(select)
   await run.print(`[init] Using Kubernetes version: ${config.version}`)
-  await runPhases(
-    run,
-    config,
-    phases.filter((phase) => !skipped.includes(phase)),
-  )
+  await runPhases(run, config, phases)
 }
 
 function initialToken(run: Run): BootstrapToken {

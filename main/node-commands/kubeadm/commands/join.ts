@@ -21,7 +21,7 @@ import { runPhases, type Phase } from '../phases/phase.ts'
 import { downloadCerts } from '../phases/upload-certs.ts'
 import { resolveHost } from '../../host/etc-hosts.ts'
 import { bootstrapKubeconfigPath, kubeconfig, kubeletKubeconfigPath } from '../kubeconfig.ts'
-import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { checkDeployable } from '../versions.ts'
 
 const caPath = '/etc/kubernetes/pki/ca.crt'
 const discoveryMs = 5 * 60_000
@@ -43,8 +43,6 @@ export async function join(command: Run): Promise<void> {
   const token = run.text('discovery-token') ?? run.text('token') ?? ''
   const bootstrapToken = run.text('tls-bootstrap-token') ?? run.text('token') ?? token
   const isControlPlane = run.isSet('control-plane')
-  if (endpoint === 'phase')
-    throw new NotSimulatedError('kubeadm join phase', 'run the whole of kubeadm join', { manual: 'node-setup.md' })
   if (isControlPlane && (environment.machine.role !== 'control-plane' || environment.spec.cloud))
     throw new Error('--control-plane needs a machine with the control-plane role, in a lab without a cloud')
   if (endpoint === undefined || token === '')
@@ -81,6 +79,14 @@ export async function join(command: Run): Promise<void> {
   })
 
   const config = storedConfiguration(run, await client.get(configMapKind, 'kubeadm-config', 'kube-system'))
+  try {
+    checkDeployable(run, config.version)
+  } catch (cause) {
+    throw new Error(
+      `error execution phase preflight: unable to fetch the kubeadm-config ConfigMap: ${(cause as Error).message}`,
+      { cause },
+    )
+  }
   const node = await client.get(nodeKind, name).catch((error: unknown) => {
     if (isNotFound(error)) return undefined
     throw new Error(

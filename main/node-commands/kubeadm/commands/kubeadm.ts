@@ -1,188 +1,104 @@
-import { FlagError } from '../../../api/machinery/flags/parse.ts'
-import type { Program } from '../../../node/runtime/processes/program.ts'
-import { checkExpiration, renew } from './certs.ts'
-import { configImagesList, configImagesPull, configPrint } from './config.ts'
-import { join } from './join.ts'
-import { kubeconfigUser } from './kubeconfig.ts'
-import { reset } from './reset.ts'
-import { createToken, deleteTokens, generateToken, listTokens } from './token.ts'
-import { upgradeApply, upgradeNode, upgradePlan } from './upgrade.ts'
-import { version } from './version.ts'
-import { readFlags, type FlagKind } from '../flags.ts'
-import { Run } from '../run.ts'
-import { init } from './init.ts'
-import { certificateKey } from '../phases/upload-certs.ts'
-import type { KubeadmEnvironment } from '../environment.ts'
+import type { FlagDeclaration } from '../../../api/machinery/flags/flag.ts'
+import { nearestRelease } from '../../../api/machinery/releases.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
+import { installedVersion } from '../../packages/package-commands.ts'
+import { findCommand, flagsOf, runnableCommands, subcommandsOf } from '../command-tree.ts'
+import type { KubeadmEnvironment } from '../environment.ts'
+import { readFlags, type Flags } from '../flags.ts'
+import { Run } from '../run.ts'
+import { acceptedFlags, implementationOf, type Implementation } from './implementations.ts'
 
-interface Command {
-  /** The subcommand's words, such as `token create`. */
-  readonly words: string
-  readonly flags?: Readonly<Record<string, FlagKind>>
-  readonly run: (run: Run) => Promise<void>
-}
-
-const kubeconfig = { kubeconfig: 'text', config: 'text' } as const
-const yes = { yes: 'bool', 'dry-run': 'bool', 'ignore-preflight-errors': 'list' } as const
-
-const nodeFlags = {
-  config: 'text',
-  token: 'text',
-  'apiserver-advertise-address': 'text',
-  'apiserver-bind-port': 'text',
-  'certificate-key': 'text',
-  'cri-socket': 'text',
-  'ignore-preflight-errors': 'list',
-  'node-name': 'text',
-} as const
-
-const commands: readonly Command[] = [
-  {
-    words: 'init',
-    flags: {
-      ...nodeFlags,
-      kubeconfig: 'text',
-      'apiserver-cert-extra-sans': 'list',
-      'control-plane-endpoint': 'text',
-      'image-repository': 'text',
-      'kubernetes-version': 'text',
-      'pod-network-cidr': 'text',
-      'service-cidr': 'text',
-      'service-dns-domain': 'text',
-      'skip-phases': 'list',
-      'token-ttl': 'text',
-      'upload-certs': 'bool',
-    },
-    run: init,
-  },
-  { words: 'version', flags: { output: 'text' }, run: version },
-  {
-    words: 'config images list',
-    flags: { ...kubeconfig, 'image-repository': 'text', 'kubernetes-version': 'text' },
-    run: configImagesList,
-  },
-  {
-    words: 'config images pull',
-    flags: { ...kubeconfig, 'image-repository': 'text', 'kubernetes-version': 'text', 'cri-socket': 'text' },
-    run: configImagesPull,
-  },
-  {
-    words: 'config print init-defaults',
-    flags: { 'component-configs': 'list' },
-    run: (run) => configPrint(run, 'init'),
-  },
-  { words: 'config print join-defaults', run: (run) => configPrint(run, 'join') },
-  { words: 'config print reset-defaults', run: (run) => configPrint(run, 'reset') },
-  {
-    words: 'token create',
-    flags: {
-      ...kubeconfig,
-      ttl: 'text',
-      description: 'text',
-      usages: 'list',
-      groups: 'list',
-      'print-join-command': 'bool',
-      'certificate-key': 'text',
-    },
-    run: createToken,
-  },
-  { words: 'token generate', flags: kubeconfig, run: generateToken },
-  { words: 'token list', flags: kubeconfig, run: listTokens },
-  { words: 'token delete', flags: kubeconfig, run: deleteTokens },
-  { words: 'certs certificate-key', run: (run) => run.print(certificateKey(run)) },
-  { words: 'certs check-expiration', flags: { ...kubeconfig, 'cert-dir': 'text' }, run: checkExpiration },
-  { words: 'certs renew', flags: { ...kubeconfig, 'cert-dir': 'text' }, run: renew },
-  {
-    words: 'kubeconfig user',
-    flags: { config: 'text', 'client-name': 'text', org: 'list', token: 'text', 'validity-period': 'text' },
-    run: kubeconfigUser,
-  },
-  {
-    words: 'join',
-    flags: {
-      ...nodeFlags,
-      'discovery-token': 'text',
-      'tls-bootstrap-token': 'text',
-      'discovery-token-ca-cert-hash': 'list',
-      'discovery-token-unsafe-skip-ca-verification': 'bool',
-      'control-plane': 'bool',
-    },
-    run: join,
-  },
-  {
-    words: 'reset',
-    flags: {
-      ...kubeconfig,
-      force: 'bool',
-      'cri-socket': 'text',
-      'ignore-preflight-errors': 'list',
-      'cert-dir': 'text',
-    },
-    run: reset,
-  },
-  { words: 'upgrade plan', flags: kubeconfig, run: upgradePlan },
-  {
-    words: 'upgrade apply',
-    flags: { ...kubeconfig, ...yes, force: 'bool', 'certificate-renewal': 'bool', 'etcd-upgrade': 'bool' },
-    run: upgradeApply,
-  },
-  {
-    words: 'upgrade node',
-    flags: { ...kubeconfig, ...yes, 'certificate-renewal': 'bool', 'etcd-upgrade': 'bool' },
-    run: upgradeNode,
-  },
-]
-
-const valueHints = { text: ' string', list: ' strings', bool: '' }
+/** kubeadm's start-up time. */
+const startMs = 60
+const manual = 'administration.md#kubeadms-commands'
 
 /** The kubeadm command. It works on the node's files and through the API server. */
 export function kubeadm(environment: KubeadmEnvironment): Program {
   return async (context) => {
-    const words = context.argv.slice(1)
-    const fail = async (message: string): Promise<number> => {
-      await context.stderr.write(
-        `error: ${message}\nTo see the stack trace of this error execute with --v=5 or higher\n`,
-      )
-      return 1
-    }
     await context.sleep(startMs)
-    const command = commands.find((each) => each.words.split(' ').every((word, index) => words[index] === word))
-    if (!command) {
-      const begun = commands.filter((each) => each.words.startsWith(`${words[0] ?? ''} `)).map((each) => each.words)
-      if (words.length === 0 || words.some((word) => word === '--help' || word === '-h' || word === 'help')) {
-        await context.stdout.write(
-          `Simulated commands:\n${commands.map((each) => `  kubeadm ${each.words}\n`).join('')}`,
-        )
-        return 0
-      }
-      return fail(
-        begun.length > 0
-          ? `invalid subcommand; see '${words[0]} -h' for help`
-          : `unknown command ${JSON.stringify(words[0])} for "kubeadm": \`kubeadm help\` lists the simulated commands`,
-      )
-    }
-    if (words.includes('--help') || words.includes('-h')) {
-      const flags = Object.entries(command.flags ?? {}).map(([name, kind]) => `  --${name}${valueHints[kind]}\n`)
-      await context.stdout.write(
-        `Usage:\n  kubeadm ${command.words} [flags]\n\nSimulated flags:\n${flags.sort().join('')}`,
-      )
-      return 0
-    }
     try {
-      const parsed = readFlags(words.slice(command.words.split(' ').length), command.flags)
-      const run = new Run(context, environment, parsed)
-      if (parsed.texts.has('config') && command.run !== init && command.run !== join)
-        context.notSimulated(`kubeadm ${command.words} --config`, 'the file is ignored', { manual: 'node-setup.md' })
-      await command.run(run)
+      await execute(context, environment)
       return 0
     } catch (error) {
-      if (error instanceof FlagError)
-        return fail(`${error.message}\n'kubeadm ${command.words} --help' lists the simulated flags`)
       if (context.scope.closed || error instanceof NotSimulatedError || !(error instanceof Error)) throw error
-      return fail(error.message)
+      await context.stderr.write(
+        `error: ${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`,
+      )
+      return 1
     }
   }
 }
 
-/** kubeadm's start-up time. */
-const startMs = 60
+async function execute(context: ProcessContext, environment: KubeadmEnvironment): Promise<void> {
+  const words = context.argv.slice(1)
+  const { path, rest } = findCommand(words[0] === 'help' ? [...words.slice(1), '--help'] : words)
+  const name = ['kubeadm', ...path].join(' ')
+  const declared = flagsOf(path, nearestRelease(installedVersion(context.files, 'kubeadm')))
+  const flags = readFlags(rest, declared)
+  const isRunnable = runnableCommands.includes(path.join(' '))
+  const found = isRunnable ? implementationOf(path) : undefined
+  const unknownCommand = (): Error => new Error(`unknown command ${JSON.stringify(flags.operands[0])} for "${name}"`)
+  if (isRunnable && !found) throw new NotSimulatedError(name, 'the command fails and changes nothing', { manual })
+  if (flags.texts.get('help') === 'true' || words.length === 0)
+    return context.stdout.write(helpOf(path, declared, found?.implementation))
+  if (!found) {
+    if (flags.operands.length > 0) throw unknownCommand()
+    await context.stdout.write(helpOf(path, declared, undefined))
+    throw new Error('subcommand is required')
+  }
+  const { implementation, subcommand } = found
+  const { operandsMax = 0 } = implementation
+  if (flags.operands.length > operandsMax)
+    throw operandsMax === 0
+      ? unknownCommand()
+      : new Error(`accepts at most ${operandsMax} arg(s), received ${flags.operands.length}`)
+  checkFlags(context, name, flags, implementation)
+  await implementation.run(new Run(context, environment, { ...flags, subcommand }))
+}
+
+/** Values that ask for what happens without the flag. */
+const defaultValues: Readonly<Record<string, string>> = { output: 'text' }
+
+function checkFlags(
+  context: ProcessContext,
+  name: string,
+  { texts, lists }: Pick<Flags, 'texts' | 'lists'>,
+  implementation: Implementation,
+): void {
+  const accepted = acceptedFlags(implementation)
+  for (const flag of [...texts.keys(), ...lists.keys()]) {
+    if (accepted.includes(flag) || texts.get(flag) === (defaultValues[flag] ?? 'false')) continue
+    if (flag !== 'config' || !implementation.ignoresConfig)
+      throw new NotSimulatedError(`${name} --${flag}`, 'the command fails and changes nothing', { manual })
+    context.notSimulated(`${name} --config`, 'the file is ignored', { manual })
+  }
+}
+
+const valueHints: Readonly<Record<string, string>> = { bool: '', list: ' strings' }
+const refused = '(not simulated)'
+
+function helpOf(
+  path: readonly string[],
+  declared: readonly FlagDeclaration[],
+  implementation: Implementation | undefined,
+): string {
+  const name = ['kubeadm', ...path].join(' ')
+  const line = (text: string, isSimulated: boolean): string =>
+    `${`  ${text.padEnd(52)} ${isSimulated ? '' : refused}`.trimEnd()}\n`
+  const isSimulated = (prefix: string): boolean =>
+    runnableCommands.some((each) => `${each} `.startsWith(`${prefix} `) && implementationOf(each.split(' ')))
+  const commands = subcommandsOf(path).map((word) => line(word, isSimulated([...path, word].join(' '))))
+  const accepted = implementation && acceptedFlags(implementation)
+  const flags = declared.map(({ name: flag, short, type }) =>
+    line(
+      `${short ? `-${short},` : '   '} --${flag}${valueHints[type] ?? ` ${type}`}`,
+      accepted?.includes(flag) ?? true,
+    ),
+  )
+  return [
+    `Usage:\n${implementation ? `  ${name} [flags]\n` : ''}${commands.length > 0 ? `  ${name} [command]\n` : ''}`,
+    ...(commands.length > 0 ? [`Available Commands:\n${commands.join('')}`] : []),
+    ...(implementation ? [`Flags:\n${flags.join('')}`] : []),
+  ].join('\n')
+}

@@ -1,9 +1,7 @@
-import type { Pod } from '../../../api/generated/types.ts'
-import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
+import { checkFixedFlags } from '../cluster-configuration.ts'
 import { manifestPath } from '../phases/control-plane.ts'
-import { leaveEtcd } from '../phases/etcd.ts'
+import { etcdDataDirectory, leaveEtcd } from '../phases/etcd.ts'
 import type { Run } from '../run.ts'
-import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 const folder = '/etc/kubernetes'
 const kubeletFolder = '/var/lib/kubelet'
@@ -20,10 +18,7 @@ const kubeconfigs = [
 export async function reset(run: Run): Promise<void> {
   const { context, environment } = run
   const { files } = context
-  if (run.isSet('dry-run'))
-    throw new NotSimulatedError('kubeadm reset --dry-run', 'the command fails and changes nothing', {
-      manual: 'node-setup.md',
-    })
+  checkFixedFlags(run, ['cri-socket'])
   await run
     .clusterConfiguration('reset')
     .catch((error: Error) =>
@@ -50,6 +45,7 @@ export async function reset(run: Run): Promise<void> {
   await run.crictl('rmp', '--all', '--force')
   for (const path of environment.files.mountsBelow(kubeletFolder)) environment.files.unmount(path)
   const folders = [...etcdData, `${folder}/manifests`, kubeletFolder, run.text('cert-dir') ?? `${folder}/pki`]
+  if (run.isSet('cleanup-tmp-dir')) folders.push(`${folder}/tmp`)
   await run.print(`[reset] Deleting contents of directories: [${folders.join(' ')}]`)
   // Delete through the node's own file system, so that a path from a manifest cannot reach the user's workspace.
   for (const path of folders)
@@ -67,14 +63,4 @@ export async function reset(run: Run): Promise<void> {
     '    https://k8s.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/',
     '',
   )
-}
-
-/** The hostPath that etcd's manifest mounts as its data volume. */
-function etcdDataDirectory(run: Run): string {
-  try {
-    const { spec } = parseYaml(run.read(manifestPath('etcd'))) as Pod
-    return spec?.volumes?.find(({ name }) => name === 'etcd-data')?.hostPath?.path ?? '/var/lib/etcd'
-  } catch {
-    return '/var/lib/etcd'
-  }
 }

@@ -3,7 +3,8 @@ import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import type { Run } from '../run.ts'
 
 export async function version(run: Run): Promise<void> {
-  const { major, minor, gitCommit, gitTreeState, buildDate, goVersion, compiler, platform } = versionInfo
+  const [major, minor] = run.release.split('.')
+  const { gitCommit, gitTreeState, buildDate, goVersion, compiler, platform } = versionInfo
   const gitVersion = run.version
   const output = run.text('output') ?? ''
   if (output === 'short') return run.print(gitVersion)

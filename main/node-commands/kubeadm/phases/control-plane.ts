@@ -15,7 +15,9 @@ export async function writeManifest(
   component: string,
   etcdMembers: readonly string[] = [],
 ): Promise<void> {
-  const pod = controlPlaneManifests(spec, run.environment.machine, { version, etcdMembers })[`${component}.yaml`]!
+  const pod = controlPlaneManifests(spec, run.environment.machine, { version, kubeadm: run.release, etcdMembers })[
+    `${component}.yaml`
+  ]!
   run.write(manifestPath(component), formatYaml(pod), 0o600)
   await run.print(
     `[${component === 'etcd' ? 'etcd' : 'control-plane'}] Creating static Pod manifest for "${component}"`,

@@ -1,9 +1,11 @@
+import type { Pod } from '../../../api/generated/types.ts'
+import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { podKind } from '../../../api/kinds/core/pod.ts'
 import { etcdClient } from '../../../control-plane/etcd/network-client.ts'
 import { endpointOf } from '../../../node/kubelet/config/credentials.ts'
 import type { ClusterConfiguration } from '../cluster-configuration.ts'
 import type { Run } from '../run.ts'
-import { writeManifest } from './control-plane.ts'
+import { manifestPath, writeManifest } from './control-plane.ts'
 
 const callTimeoutMs = 120_000
 const peerUrlOf = ({ environment }: Run): string => `https://${environment.machine.address}:2380`
@@ -65,4 +67,14 @@ export async function leaveEtcd(run: Run): Promise<void> {
     if (self) await etcd.changeMember({ action: 'remove', id: self.id })
   })
   await run.print("[reset] Removed this node's member from the etcd cluster")
+}
+
+/** The hostPath that etcd's manifest mounts as its data volume. */
+export function etcdDataDirectory(run: Run): string {
+  try {
+    const { spec } = parseYaml(run.read(manifestPath('etcd'))) as Pod
+    return spec?.volumes?.find(({ name }) => name === 'etcd-data')?.hostPath?.path ?? '/var/lib/etcd'
+  } catch {
+    return '/var/lib/etcd'
+  }
 }

@@ -1,3 +1,5 @@
+import { minorSkew } from '../../../api/machinery/releases.ts'
+import { installedVersion } from '../../packages/package-commands.ts'
 import type { Run } from '../run.ts'
 import { components, manifestPath } from './control-plane.ts'
 
@@ -56,6 +58,24 @@ export async function nodeChecks(run: Run): Promise<Check[]> {
       true,
     ),
     await portAvailable(run, 10_250),
+  ]
+}
+
+/** Only `kubeadm init` makes these checks: nothing stops a kubelet that is too new from joining, or from restarting. */
+export function versionChecks(run: Run, version: string): Check[] {
+  const kubelet = installedVersion(run.context.files, 'kubelet')
+  return [
+    check(
+      'KubernetesVersion',
+      minorSkew(version, run.version) <= 0,
+      `Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. Kubernetes version: ${version.slice(1)}. Kubeadm version: ${run.release}.x`,
+      true,
+    ),
+    check(
+      'KubeletVersion',
+      minorSkew(kubelet, version) <= 0,
+      `the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster. Kubelet version: "${kubelet.slice(1)}" Control plane version: "${version.slice(1)}"`,
+    ),
   ]
 }
 
