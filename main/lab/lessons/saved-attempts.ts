@@ -61,6 +61,7 @@ export function fingerprintOf({ spec, assets, intro, steps, finish }: Lesson): s
     page ? [page.background, page.foreground] : null,
   )
   const hash = createHash('sha256').update(JSON.stringify([spec.machines.map(({ name }) => name), setups]))
+  if (spec.kubernetesVersion) hash.update(spec.kubernetesVersion)
   for (const { path, content } of assets) hash.update(path).update(content)
   return hash.digest('hex')
 }

@@ -7,9 +7,10 @@ kubectl -n store rollout restart deployment/checkout
 kubectl -n store rollout status deployment/checkout
 kubectl drain $node --ignore-daemonsets --delete-emptydir-data
 ssh $node bash <<'EOF'
+sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
 apt-get update
 apt-get install -y --allow-change-held-packages \
-  'kubeadm=1.36.3-*' 'kubelet=1.36.3-*' 'kubectl={{param.packages.kubectl}}-*'
+  'kubeadm=1.37.0-*' 'kubelet=1.37.0-*' 'kubectl={{param.packages.kubectl}}-*'
 apt-mark hold kubeadm kubelet kubectl
 kubeadm upgrade node
 systemctl restart kubelet

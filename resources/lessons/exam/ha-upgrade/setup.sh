@@ -1,11 +1,12 @@
 set -e
 . /opt/orrery/lesson.sh
 upgrade() {
-  ssh $1 "set -e; apt-get update; apt-mark unhold kubeadm kubelet kubectl
-    apt-get install -y kubeadm=1.36.3-1.1 kubelet=1.36.3-1.1 kubectl=1.36.3-1.1; apt-mark hold kubeadm kubelet kubectl
+  ssh $1 "set -e; sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
+    apt-get update; apt-mark unhold kubeadm kubelet kubectl
+    apt-get install -y kubeadm=1.37.0-1.1 kubelet=1.37.0-1.1 kubectl=1.37.0-1.1; apt-mark hold kubeadm kubelet kubectl
     kubeadm upgrade $2; systemctl restart kubelet"
 }
-upgrade controlplane 'apply -y v1.36.3'
+upgrade controlplane 'apply -y v1.37.0'
 upgrade {{param.node.done}} node
 eventually kubectl create namespace store
 kubectl taint nodes --all node-role.kubernetes.io/control-plane-

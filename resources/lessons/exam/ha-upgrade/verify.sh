@@ -3,7 +3,7 @@ node={{param.node.behind}}
 on_node() { timeout 5 ssh $node "$@"; }
 components_upgraded() {
   happened "^run $node kubeadm upgrade (node|apply)" && for name in apiserver controller-manager scheduler; do
-    prints ':v1\.36\.3$' field pod/kube-$name-$node '.spec.containers[0].image' -n kube-system || return
+    prints ':v1\.37\.0$' field pod/kube-$name-$node '.spec.containers[0].image' -n kube-system || return
   done
 }
 # The upgrade replaces the API server's mirror pod, so an earlier snapshot has a lower revision than that pod.
@@ -16,9 +16,9 @@ has_snapshot() {
     jq '.kvs[0].create_revision')
   ((saved < replaced))
 }
-kubelet_upgraded() { equals v1.36.3 node/$node .status.nodeInfo.kubeletVersion; }
+kubelet_upgraded() { equals v1.37.0 node/$node .status.nodeInfo.kubeletVersion; }
 packages_right() {
-  prints 'v1\.36\.3' on_node kubeadm version -o short &&
+  prints 'v1\.37\.0' on_node kubeadm version -o short &&
     prints 'v{{param.packages.kubectl}}' on_node kubectl version --client &&
     [ "$(on_node apt-mark showhold | grep -Ec '^kube(adm|let|ctl)$')" = 3 ]
 }
@@ -33,8 +33,8 @@ budget_respected() {
 }
 check 'A snapshot from before the upgrade exists' has_snapshot
 check 'kubeadm upgraded the components on {{param.node.behind}}' components_upgraded
-check 'Its kubelet is v1.36.3' kubelet_upgraded
-check 'The new kubelet started while the node was drained' while_drained $node "^start $node kubelet v1.36.3"
+check 'Its kubelet is v1.37.0' kubelet_upgraded
+check 'The new kubelet started while the node was drained' while_drained $node "^start $node kubelet v1.37.0"
 check 'Its packages have the right versions, and are held' packages_right
 check 'The upgraded node is in service, and checkout has 2 replicas' in_service
 guard 'The disruption budget was respected' budget_respected

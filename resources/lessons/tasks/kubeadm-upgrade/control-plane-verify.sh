@@ -2,12 +2,12 @@
 upgraded() {
   local name
   for name in kube-controller-manager kube-scheduler; do
-    prints v1.36.3 field "pod/$name-controlplane" '.spec.containers[0].image' -n kube-system || return
+    prints v1.37.0 field "pod/$name-controlplane" '.spec.containers[0].image' -n kube-system || return
   done
-  prints 'Server Version: v1.36.3' kubectl version --request-timeout=3s
+  prints 'Server Version: v1.37.0' kubectl version --request-timeout=3s
 }
-check 'kubeadm is v1.36.3' prints v1.36.3 kubeadm version -o short
+check 'kubeadm is v1.37.0' prints v1.37.0 kubeadm version -o short
 check 'kubeadm applied the upgrade' happened '^run controlplane kubeadm upgrade apply'
-check 'The API server, controller manager and scheduler are v1.36.3' upgraded
-check 'kubeadm-config records v1.36.3' prints v1.36.3 field configmap/kubeadm-config .data -n kube-system
-check 'kube-proxy is v1.36.3' prints v1.36.3 field daemonset/kube-proxy ..image -n kube-system
+check 'The API server, controller manager and scheduler are v1.37.0' upgraded
+check 'kubeadm-config records v1.37.0' prints v1.37.0 field configmap/kubeadm-config .data -n kube-system
+check 'kube-proxy is v1.37.0' prints v1.37.0 field daemonset/kube-proxy ..image -n kube-system

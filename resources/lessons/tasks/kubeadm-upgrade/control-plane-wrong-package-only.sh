@@ -1,5 +1,6 @@
 set -e
+sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
 apt-get update
 apt-mark unhold kubeadm
-apt-get install -y kubeadm=1.36.3-1.1
+apt-get install -y kubeadm=1.37.0-1.1
 apt-mark hold kubeadm

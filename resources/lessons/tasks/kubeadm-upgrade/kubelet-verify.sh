@@ -1,7 +1,9 @@
 . /opt/orrery/lesson.sh
+# The first step's version. An attempt that began in Orrery 0.3 went to v1.36.3.
+version=$(kubeadm version -o short)
 check 'The new kubelet started while controlplane was drained' \
-  while_drained controlplane '^start controlplane kubelet v1.36.3'
-check 'It reports v1.36.3' equals v1.36.3 node/controlplane .status.nodeInfo.kubeletVersion
+  while_drained controlplane "^start controlplane kubelet $version"
+check "It reports $version" equals $version node/controlplane .status.nodeInfo.kubeletVersion
 check 'controlplane is Ready' ready node/controlplane
 check 'controlplane is schedulable' equals '' node/controlplane .spec.unschedulable
-check 'kubectl is v1.36.3' prints v1.36.3 kubectl version --client
+check "kubectl is $version" prints $version kubectl version --client

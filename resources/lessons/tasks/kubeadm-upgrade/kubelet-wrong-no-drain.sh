@@ -1,3 +1,3 @@
 set -e
-apt-get install -y --allow-change-held-packages kubelet=1.36.3-1.1 kubectl=1.36.3-1.1
+apt-get install -y --allow-change-held-packages kubelet=1.37.0-1.1 kubectl=1.37.0-1.1
 systemctl restart kubelet

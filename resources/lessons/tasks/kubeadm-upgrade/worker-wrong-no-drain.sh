@@ -1,7 +1,8 @@
 ssh node01 '
 set -e
+sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
 apt-get update
-apt-get install -y --allow-change-held-packages kubeadm=1.36.3-1.1 kubelet=1.36.3-1.1
+apt-get install -y --allow-change-held-packages kubeadm=1.37.0-1.1 kubelet=1.37.0-1.1
 kubeadm upgrade node
 systemctl restart kubelet
 '
