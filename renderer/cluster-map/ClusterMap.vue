@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Cable, Zap } from '@lucide/vue'
+import { Cable, Tag, TriangleAlert, Zap } from '@lucide/vue'
 import { computed, defineAsyncComponent, shallowRef } from 'vue'
 import type { ApiObject } from '../api/object.ts'
 import { useCluster } from '../stores/cluster.ts'
@@ -14,16 +14,19 @@ import { isPathId } from '../map-canvas/paths.ts'
 import { selects } from '../api/workloads.ts'
 import WorkloadStrip from './WorkloadStrip.vue'
 import { useLab } from '../stores/lab.ts'
+import { useVersions } from '../stores/versions.ts'
 
 const ExplainView = defineAsyncComponent(() => import('../explain/ExplainView.vue'))
 const FaultPanel = defineAsyncComponent(() => import('./FaultPanel.vue'))
 const PathPanel = defineAsyncComponent(() => import('./PathPanel.vue'))
+const VersionPanel = defineAsyncComponent(() => import('./VersionPanel.vue'))
 
 const lab = useLab()
 const cluster = useCluster()
 const navigation = useNavigation()
 const settings = useSettings()
 const faults = useFaults()
+const versions = useVersions()
 usePathMessages()
 
 const mode = computed(() => (lab.can('simulation') ? navigation.place.path[0] : undefined))
@@ -41,6 +44,19 @@ const highlighted = computed(() => {
   <MapFrame v-else>
     <template #bar>
       <WorkloadStrip @point="pointed = $event" />
+      <button
+        v-if="versions.range.length"
+        class="button"
+        :class="{ danger: versions.isUnsupported }"
+        title="Versions of the components"
+        @click="navigation.go('map', 'versions')"
+      >
+        <template v-if="versions.isUnsupported"><TriangleAlert :size="13" />Version skew</template>
+        <template v-else
+          ><Tag :size="13" />{{ versions.range[0]
+          }}{{ versions.range.length > 1 ? ` to ${versions.range.at(-1)}` : '' }}</template
+        >
+      </button>
       <template v-if="lab.can('simulation')">
         <ExplainButton v-if="!settings.terminalOpen" />
         <button v-if="faults.active.length" class="button primary" @click="faults.healAll()">Heal all</button>
@@ -52,6 +68,7 @@ const highlighted = computed(() => {
     <template #side>
       <PathPanel v-if="path" :id="path" />
       <FaultPanel v-else-if="mode === 'faults'" :name="argument" />
+      <VersionPanel v-else-if="navigation.place.path[0] === 'versions'" />
     </template>
   </MapFrame>
 </template>

@@ -9,6 +9,8 @@ import StateMark from '../design/StateMark.vue'
 import { useTopic } from '../stores/topic.ts'
 import { rateText } from '../format/number.ts'
 import { componentSummary, leaderElected, summaryTopics } from './component-summary.ts'
+import VersionTag from './VersionTag.vue'
+import { useVersions } from '../stores/versions.ts'
 import { healthProblem } from '../stores/api-server-health.ts'
 
 /** A control-plane component's card: its role, request rate and, if there is space, its latest requests. */
@@ -24,7 +26,9 @@ const roles: Readonly<Record<string, string>> = {
 const activity = useActivity()
 const lab = useLab()
 const navigation = useNavigation()
+const versions = useVersions()
 
+const version = computed(() => (props.quiet ? undefined : versions.of(props.name, props.machine)))
 const id = computed(() => `${props.name}@${props.machine}`)
 const process = computed(() => lab.process(id.value))
 const problem = computed(() => (process.value ? healthProblem(process.value) : 'not running'))
@@ -59,6 +63,7 @@ const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slic
     <span class="top">
       <StateMark :mark="problem ? 'failed' : 'running'" :size="9" />
       <span class="title clip" :class="{ third: isStandby }">{{ title }}</span>
+      <VersionTag v-if="version" :of="version" />
       <span v-if="!quiet" class="fact third rate">{{ !process ? 'down' : isStandby ? 'standby' : `${rate}/s` }}</span>
     </span>
     <span v-if="quiet && height >= 48" class="third facts">{{ roles[name] }}</span>

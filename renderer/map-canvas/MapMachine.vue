@@ -16,6 +16,8 @@ import { loadText, type Load } from './load.ts'
 import LoadRate from './LoadRate.vue'
 import MapComponent from './MapComponent.vue'
 import { componentTitles } from './model.ts'
+import VersionTag from './VersionTag.vue'
+import { useVersions } from '../stores/versions.ts'
 import { isSystem } from '../api/workloads.ts'
 
 /** One machine on the map: its node status, agents and pods, in as much detail as fits. */
@@ -36,7 +38,9 @@ const faults = useFaults()
 const cluster = useCluster()
 const images = useImages()
 const navigation = useNavigation()
+const versions = useVersions()
 
+const kubelet = computed(() => (props.quiet ? undefined : versions.of('kubelet', props.box.name)))
 const health = computed(() => {
   if (props.off) return { mark: 'failed' as HealthMark, sentence: 'The machine is powered off.' }
   if (!props.machine && cluster.nodesUnknown)
@@ -119,8 +123,8 @@ const podLabel = (pod: ApiObject): string =>
     <span class="counts"
       ><span v-for="entry in counts" :key="entry.mark" class="fact"
         ><StateMark :mark="entry.mark" :size="9" />{{ entry.count }}</span
-      ></span
-    >
+      ><VersionTag v-if="kubelet?.skew" :of="kubelet"
+    /></span>
   </button>
   <template v-else>
     <div
@@ -138,6 +142,7 @@ const podLabel = (pod: ApiObject): string =>
       >
         <StateMark :mark="health.mark" :size="11" />
         <span class="fact name clip">{{ box.name }}</span>
+        <VersionTag v-if="kubelet" :of="kubelet" />
         <span v-if="fault" class="fault">{{ off ? 'off' : 'partitioned' }}</span>
         <LoadRate v-if="nodeLoad" :counts="nodeLoad" />
         <span v-else-if="!fault && box.rect.width > (box.controlPlane ? 540 : 300)" class="third fact clip address">{{
@@ -178,7 +183,7 @@ const podLabel = (pod: ApiObject): string =>
       data-map-item
       tabindex="-1"
       :aria-label="`${agent.name} on ${box.name}${isDown(agent.name) ? ', not running' : ''}`"
-      :title="`${agent.name} on ${box.name}`"
+      :title="`${agent.name} on ${box.name} ${versions.of(agent.name, box.name)?.version ?? ''}`.trim()"
       @click="navigation.selectProcess(`${agent.name}@${box.name}`)"
     >
       {{ componentTitles[agent.name] ?? agent.name }}
