@@ -75,7 +75,9 @@ import { patch } from './coreutils/text/patch.ts'
 import type { Program, ProgramTable } from '../node/runtime/processes/program.ts'
 import { postgres } from './databases/postgres/postgres.ts'
 import { pgIsReady, psql } from './databases/postgres/psql.ts'
-import { processesByName, ps, top } from './coreutils/processes/ps.ts'
+import { processesByName } from './coreutils/processes/process-search.ts'
+import { ps, top } from './coreutils/processes/ps.ts'
+import * as inert from './coreutils/system/inert-tools.ts'
 import { pip } from './languages/python/pip.ts'
 import { python } from './languages/python/python.ts'
 import * as amqp from './databases/rabbitmq/amqp-tools.ts'
@@ -112,11 +114,9 @@ import { tar } from './coreutils/archives/tar.ts'
 import { tr } from './coreutils/text/tr.ts'
 import { unzip } from './coreutils/archives/unzip.ts'
 import { wc } from './coreutils/text/wc.ts'
-import { wget } from './network/wget.ts'
+import { wget } from './network/wget/wget.ts'
 import { wordpress } from './servers/wordpress.ts'
 import { xargs } from './coreutils/processes/xargs.ts'
-
-const silent = identity.silent
 
 /** Every simulated program, by the name that image catalogues use. */
 export const standardPrograms: ProgramTable = new Map<string, Program>([
@@ -157,7 +157,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['diff', compare.diff],
   ['dig', dig],
   ['dirname', file.dirname],
-  ['dmesg', silent],
+  ['dmesg', inert.dmesg],
   ['dpkg', simple.dpkg],
   ['du', du],
   ['echo', echo],
@@ -260,7 +260,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['redis-entrypoint', redisEntrypoint],
   ['redis-follower', redisFollower],
   ['redis-server', redisServer],
-  ['renice', silent],
+  ['renice', inert.renice],
   ['reset', identity.clear],
   ['resource-consumer', resourceConsumer],
   ['rev', rev],
@@ -283,7 +283,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['stress', stress],
   ['stty', identity.stty],
   ['su', simple.su],
-  ['sync', silent],
+  ['sync', inert.sync],
   ['sysctl', sysctl],
   ['tac', tac],
   ['tail', ends.tail],
@@ -377,12 +377,12 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['deluser', removeAccount],
   ['dnsdomainname', hostname],
   ['fallocate', fallocate],
-  ['fsync', silent],
+  ['fsync', inert.sync],
   ['groupadd', addAccount],
   ['groupdel', removeAccount],
   ['hd', dumps.hexdump],
-  ['logread', silent],
-  ['mesg', silent],
+  ['logread', inert.logread],
+  ['mesg', inert.mesg],
   ['mountpoint', mountpoint],
   ['ping6', net.ping],
   ['pwdx', pwdx],

@@ -143,7 +143,7 @@ test('a download that fails names the cause and changes nothing', async () => {
   await fails(`curl -fsSL -o note ${site}/loop`, 'curl: (47) Maximum (50) redirects followed\n')
   await fails(`curl -sS -o note ${site}/cut`, 'curl: (18) ')
   await fails(`curl -o absent/note ${site}/file`, 'Failed to open the file absent/note: No such file')
-  await fails(`wget -O note ${site}/cut`, 'wget: connection closed prematurely')
+  await fails(`wget -t 1 -O note ${site}/cut`, 'No data received.')
   await fails(`kubectl apply -f ${site}/loop`, 'stopped after 10 redirects')
   await fails(`helm pull ${site}/loop`, 'stopped after 10 redirects')
   await fails(`helm pull ${site}/file`, `file '${site}/file' does not appear to be a gzipped archive`)

@@ -69,7 +69,7 @@ describe('downloads in a lab', () => {
 
   test.each([
     ['curl -sS https://example.net', 'curl: (6) Could not resolve host: example.net', 6],
-    ['wget -q https://example.net', "wget: bad address 'example.net'", 1],
+    ['wget -nv https://example.net', "wget: unable to resolve host address 'example.net'", 4],
     [
       'kubectl apply -f https://example.net/a.yaml',
       'Unable to connect to the server: dial tcp: lookup example.net on 192.168.64.1:53: no such host',
@@ -103,7 +103,9 @@ describe('downloads in a lab', () => {
       expect(await run(`kubectl exec client -- wget -q ${name}`)).toMatch(/^wget: bad address '.*'\ncommand terminated/)
     close()
     expect(prompts).toEqual([])
-    expect(await run('kubectl exec client -- nslookup example.com')).toContain('orrery: public names have no address')
+    expect(await run('kubectl exec client -- nslookup example.com')).toContain(
+      'orrery: the address of example.com is not simulated',
+    )
   })
 
   test("a command waits for the user's consent, beyond its own deadline", async () => {

@@ -2,6 +2,8 @@ import { nameOf } from '../lib/text-input.ts'
 import { startOrReport } from './processes/launch-tools.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { busyboxBanner } from '../lib/distribution.ts'
+import { readOptions } from '../lib/options.ts'
+import { pwdOptions } from './system/options.ts'
 
 /** Small programs such as true, false, pause, pwd and su. */
 
@@ -34,7 +36,9 @@ export const execEntrypoint: Program = async (context) => {
 }
 
 export const pwd: Program = async (context) => {
-  await context.stdout.write(`${context.cwd}\n`)
+  const { flags } = await readOptions(context, pwdOptions)
+  const isLogical = ([...flags].at(-1) ?? 'P') === 'L' || !context.files.exists(context.cwd)
+  await context.stdout.write(`${isLogical ? context.cwd : context.files.realPath(context.cwd)}\n`)
   return 0
 }
 

@@ -5,11 +5,11 @@ import type { Program } from '../../node/runtime/processes/program.ts'
 import { isBusybox } from '../lib/distribution.ts'
 import { printError, linesOf } from '../lib/text-input.ts'
 import { MeteredRegExp } from '../lib/regexp/metered-regexp.ts'
+import { edOptions } from './options.ts'
 
 /** ed: the line editor, with its addresses and the commands a c d i j k m p n l s t w q Q e r f =. */
 export const ed: Program = async (context) => {
-  const options = await readOptions(context, 'sp:', { quiet: 's', silent: 's', prompt: 'p' })
-  if (!options) return 1
+  const options = await readOptions(context, edOptions)
   const busybox = isBusybox(context)
   const { stdout } = context
   let name = options.operands[0] ?? ''

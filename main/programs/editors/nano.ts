@@ -4,17 +4,17 @@ import { encodeFile } from './file-format.ts'
 import { Keyboard } from './keyboard.ts'
 import { columnOf, Screen, visible } from './screen.ts'
 import { loadFile, TextBuffer } from './text-buffer.ts'
+import { refusal } from '../lib/option-scan.ts'
+import { readOptions } from '../lib/options.ts'
+import { nanoOptions } from './options.ts'
 
 const version = '7.2'
 
 /** The nano editor. Not modelled: multiple files, spell checking and the file browser. */
 export const nano: Program = async (context) => {
   const terminal = context.terminal
-  const words = context.argv.slice(1)
-  if (words[0] === '--version' || words[0] === '-V') {
-    await context.stdout.write(` GNU nano, version ${version}\n`)
-    return 0
-  }
+  const { operands: words } = await readOptions(context, nanoOptions)
+  if (words.filter((word) => !word.startsWith('+')).length > 1) throw refusal(context, 'with several files')
   if (!terminal || !context.descriptors[0]?.terminal) {
     await context.stderr.write('Standard input is not a terminal\n')
     return 1

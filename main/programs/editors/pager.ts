@@ -1,12 +1,14 @@
 import { FileError } from '../../node/file-error.ts'
 import { posixPattern } from '../lib/posix-pattern.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import { printError, nameOf, openInput, readText } from '../lib/text-input.ts'
-import { cat } from '../coreutils/text/cat.ts'
+import { forEachInput, printError, nameOf, openInput, readText } from '../lib/text-input.ts'
 import { isPiped } from './child-shell.ts'
 import { Keyboard } from './keyboard.ts'
 import { Screen, visible } from './screen.ts'
 import { MeteredRegExp } from '../lib/regexp/metered-regexp.ts'
+import { refusal } from '../lib/option-scan.ts'
+import { readOptions } from '../lib/options.ts'
+import { lessOptions, moreOptions } from './options.ts'
 
 /**
  * less and more. If the output is not a terminal, they copy their input as cat does. A pipe is read to its end first.
@@ -15,9 +17,14 @@ import { MeteredRegExp } from '../lib/regexp/metered-regexp.ts'
 export const pager: Program = async (context) => {
   const name = nameOf(context)
   const { terminal } = context
-  const words = context.argv.slice(1)
-  if (!terminal || !context.descriptors[1]?.terminal) return cat(context)
-  const paths = words.filter((word) => word === '-' || (!word.startsWith('-') && !word.startsWith('+')))
+  const { flags, operands } = await readOptions(context, name === 'more' ? moreOptions : lessOptions)
+  const paths = operands.filter((word) => !word.startsWith('+'))
+  if (!terminal || !context.descriptors[1]?.terminal)
+    return forEachInput(context, paths, async (reader) => {
+      for (let bytes = await reader.read(); bytes; bytes = await reader.read()) await context.stdout.write(bytes)
+    })
+  const start = operands.find((word) => word.startsWith('+'))
+  if (start !== undefined && (name === 'more' || !/^\+(G$|\/|\d)/.test(start))) throw refusal(context, start)
   if (paths.length === 0 && !isPiped(context)) {
     await context.stderr.write(
       name === 'more'
@@ -44,17 +51,17 @@ export const pager: Program = async (context) => {
   const lines = text.replace(/\n$/, '').split('\n')
   const keys = new Keyboard(terminal, context)
   if (name === 'more') return more(context, keys, lines)
-  const flags = words.filter((word) => /^-\w+$/.test(word)).join('')
-  if (flags.includes('F') && lines.length < terminal.rows) {
+
+  if (flags.has('F') && lines.length < terminal.rows) {
     await context.stdout.write(text)
     return 0
   }
   const less = new Less(context, keys, new Screen(context, terminal), lines, {
-    numbers: flags.includes('N'),
-    ignoreCase: /i/i.test(flags),
+    numbers: flags.has('N'),
+    ignoreCase: flags.has('i') || flags.has('I'),
     file: paths[0] ?? '',
   })
-  return less.run(words.find((word) => word.startsWith('+')))
+  return less.run(start)
 }
 
 /** more: prints one screenful at a time and waits for a key. Exits at the end of the text. */

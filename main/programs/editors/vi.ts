@@ -1,4 +1,5 @@
-import type { Program } from '../../node/runtime/processes/program.ts'
+import { scanArguments, type Argument, refusal } from '../lib/option-scan.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { nameOf } from '../lib/text-input.ts'
 import { Keyboard } from './keyboard.ts'
 import { Screen } from './screen.ts'
@@ -10,9 +11,9 @@ import { runEx } from './vim/ex.ts'
 import { openFile, pathOf } from './vim/files.ts'
 import { Input } from './vim/input.ts'
 import { normalCommand } from './vim/normal.ts'
+import { vimVersion, viOptions } from './options.ts'
 
-const version = 'VIM - Vi IMproved 9.0 (2022 Jun 28)'
-const usage = `${version}
+const usage = `${vimVersion}
 
 Usage: vim [arguments] [file ..]       edit specified file(s)
 
@@ -39,22 +40,17 @@ interface Arguments {
   readOnly: boolean
 }
 
-/** Parses the command line. Returns an error message for unsupported arguments. */
-function parseArguments(words: readonly string[]): Arguments | string {
+function parseArguments(context: ProcessContext, found: readonly Argument[]): Arguments {
   const parsed: Arguments = { files: [], before: [], after: [], readOnly: false }
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!
-    if (word === '--') return { ...parsed, files: [...parsed.files, ...words.slice(at + 1)] }
-    if (['-c', '--cmd', '-u'].includes(word)) {
-      const value = words[++at]
-      if (value === undefined) return `Argument missing after: "${word}"`
-      if (word === '-u') parsed.vimrc = value
-      else parsed[word === '-c' ? 'after' : 'before'].push(value)
-    } else if (word === '-R') parsed.readOnly = true
-    else if (word === '--clean') parsed.vimrc = 'DEFAULTS'
+  for (const word of found) {
+    if (typeof word !== 'string') {
+      const { key } = word.option
+      if (key === 'R') parsed.readOnly = true
+      else if (key === 'u' || key === 'clean') parsed.vimrc = word.values[0] ?? 'DEFAULTS'
+      else parsed[key === 'c' ? 'after' : 'before'].push(...word.values)
+    } else if (word === '-') throw refusal(context, 'reading standard input')
     else if (word.startsWith('+')) parsed.after.push(word.replace(/^\+\//, '$;/').replace(/^\+/, '') || '$')
-    else if (!word.startsWith('-')) parsed.files.push(word)
-    else if (word !== '-n' && word !== '-N') return `Unknown option argument: "${word}" (or not simulated)`
+    else parsed.files.push(word)
   }
   return parsed
 }
@@ -86,16 +82,13 @@ async function start(editor: Editor, { files, before, after, vimrc }: Arguments)
 /** vim, vi and view. */
 export const vi: Program = async (context) => {
   const { terminal } = context
-  const words = context.argv.slice(1)
-  if (['--version', '-h', '--help'].includes(words[0]!)) {
-    await context.stdout.write(words[0] === '--version' ? `${version}\n` : usage)
+  const found = await scanArguments(context, viOptions)
+  const keys = found.map((word) => typeof word !== 'string' && word.option.key)
+  if (keys.includes('h') || keys.includes('version')) {
+    await context.stdout.write(keys.includes('h') ? usage : `${vimVersion}\n`)
     return 0
   }
-  const parsed = parseArguments(words)
-  if (typeof parsed === 'string') {
-    await context.stderr.write(`${version}\n${parsed}\nMore info with: "vim -h"\n`)
-    return 1
-  }
+  const parsed = parseArguments(context, found)
   if (!terminal || !context.descriptors[0]?.terminal) {
     await context.stderr.write(`${nameOf(context)}: input is not from a terminal\n`)
     return 1

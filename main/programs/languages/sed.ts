@@ -12,6 +12,7 @@ import { MeteredRegExp } from '../lib/regexp/metered-regexp.ts'
 import { checkItemCount, checkTextLength } from '../../node/runtime/processes/budget/limits.ts'
 import { concatenate } from '../lib/metered-values.ts'
 import { spend } from '../../node/runtime/processes/budget/operation.ts'
+import { sedOptions } from './tool-options.ts'
 
 type Address =
   | { readonly kind: 'line'; readonly number: number }
@@ -50,18 +51,7 @@ class ScriptError extends Error {
 /** sed, with all of GNU sed's commands except e and v. */
 export const sed: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'i%rEne:f:' : 'nrEe:f:szi%ul:b', {
-    quiet: 'n',
-    silent: 'n',
-    expression: 'e',
-    file: 'f',
-    'regexp-extended': 'E',
-    'in-place': 'i',
-    separate: 's',
-    'null-data': 'z',
-    unbuffered: 'u',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, sedOptions)
   const { flags } = options
   const operands = [...options.operands]
   const scripts = [...(options.all.get('e') ?? [])]
@@ -95,7 +85,7 @@ export const sed: Program = async (context) => {
   }
   const view = localeView(context)
   const script = view(scripts.join('\n'))
-  const parser = new SedParser(script, flags.has('E') || flags.has('r'), busybox, view)
+  const parser = new SedParser(script, flags.has('E'), busybox, view)
   let commands: SedCommand[]
   try {
     commands = parser.parse()

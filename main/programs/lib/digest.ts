@@ -5,6 +5,7 @@ import { readOptions } from './options.ts'
 import type { ByteReader, Program } from '../../node/runtime/processes/program.ts'
 import { isBusybox, usageError } from './distribution.ts'
 import { printError, forEachInput, linesOf, nameOf, openInput } from './text-input.ts'
+import { digestOptions } from './digest-options.ts'
 
 const hexOf = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
 type Algorithm = { create(): { update(bytes: Uint8Array): unknown; digest(): Uint8Array } }
@@ -30,36 +31,42 @@ export const digest: Program = async (context) => {
   const name = nameOf(context)
   const hash = hashes[name] ?? sha256
   const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'csw' : 'cbtwzσqι', {
-    check: 'c',
-    binary: 'b',
-    text: 't',
-    warn: 'w',
-    zero: 'z',
-    status: 'σ',
-    quiet: 'q',
-    'ignore-missing': 'ι',
-    tag: 'τ',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, digestOptions)
   const { flags, operands } = options
   if (!flags.has('c')) {
     return forEachInput(context, operands, async (reader, path) => {
-      await context.stdout.write(
-        `${await sumOf(hash, reader)} ${flags.has('b') ? '*' : ' '}${path}${flags.has('z') ? '\0' : '\n'}`,
-      )
+      const sum = await sumOf(hash, reader)
+      const line = flags.has('tag')
+        ? `${name.slice(0, -3).toUpperCase()} (${path}) = ${sum}`
+        : `${sum} ${flags.has('b') ? '*' : ' '}${path}`
+      await context.stdout.write(line + (flags.has('z') ? '\0' : '\n'))
     })
   }
   if (operands.length === 0 && busybox) return usageError(context, '')
-  const silent = flags.has('σ') || flags.has('s')
+  const silent = flags.has('status') || flags.has('s')
   let checked = 0
   let wrong = 0
   let unreadable = 0
+  let malformed = 0
   const code = await forEachInput(context, operands, async (reader, list) => {
     let rows = 0
+    let number = 0
     for await (const { text } of linesOf(reader)) {
-      const found = busybox ? /^(\S+) [ *]?(.*)$/.exec(text) : /^\\?([0-9a-f]{32,128}) [ *](.*)$/i.exec(text)
-      if (!found) continue
+      number++
+      const line = text.replace(/^\w+ \((.*)\) = ([0-9a-f]+)$/i, '$2  $1')
+      const found = busybox ? /^(\S+) [ *]?(.*)$/.exec(text) : /^\\?([0-9a-f]{32,128}) [ *](.*)$/i.exec(line)
+      if (!found) {
+        if (/^(#|$)/.test(text)) continue
+        malformed++
+        if (flags.has('w'))
+          await printError(
+            context,
+            busybox
+              ? 'invalid format'
+              : `${list}: ${number}: improperly formatted ${name.slice(0, -3).toUpperCase()} checksum line`,
+          )
+        continue
+      }
       rows++
       checked++
       let sum: string | undefined
@@ -67,7 +74,7 @@ export const digest: Program = async (context) => {
         sum = await sumOf(hash, openInput(context, found[2]!))
       } catch (error) {
         if (!(error instanceof FileError)) throw error
-        if (flags.has('ι') && error.code === 'ENOENT') continue
+        if (flags.has('ignore-missing') && error.code === 'ENOENT') continue
         await printError(
           context,
           busybox ? `can't open '${found[2]}': ${error.message}` : `${found[2]}: ${error.message}`,
@@ -76,7 +83,7 @@ export const digest: Program = async (context) => {
       }
       const good = sum === found[1]!.toLowerCase()
       if (!good && (busybox || sum !== undefined)) wrong++
-      if (!silent && !(good && flags.has('q')))
+      if (!silent && !(good && flags.has('quiet')))
         await context.stdout.write(
           `${found[2]}: ${good ? 'OK' : sum === undefined && !busybox ? 'FAILED open or read' : 'FAILED'}\n`,
         )
@@ -95,7 +102,7 @@ export const digest: Program = async (context) => {
         ? `WARNING: ${wrong} of ${checked} computed checksums did NOT match`
         : `WARNING: ${wrong} computed checksum${wrong === 1 ? '' : 's'} did NOT match`,
     )
-  return code !== 0 || wrong !== 0 || unreadable > 0 ? 1 : 0
+  return code !== 0 || wrong !== 0 || unreadable > 0 || (flags.has('strict') && malformed > 0) ? 1 : 0
 }
 
 export function sha1(bytes: Uint8Array): string {

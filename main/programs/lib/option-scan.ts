@@ -1,6 +1,6 @@
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import { ProgramExit, type ProcessContext } from '../../node/runtime/processes/program.ts'
-import { hint, isApplet, showHelp } from './distribution.ts'
+import { hint, isApplet, showHelp, fail } from './distribution.ts'
 import { matchOption, optionList, type OptionName, type OptionProblem, type OptionTable } from './option-table.ts'
 import { nameOf } from './text-input.ts'
 
@@ -42,6 +42,27 @@ export async function checkOption(
   return option
 }
 
+/**
+ * Resolves an option's value, which may be abbreviated, against the values that the real tool knows. Exits the program
+ * unless it is simulated. The lists are separated by white space.
+ */
+export async function checkValue(
+  context: ProcessContext,
+  option: string,
+  value: string,
+  { simulated, notSimulated = '', exitCode = 1 }: Pick<OptionTable, 'simulated' | 'notSimulated' | 'exitCode'>,
+): Promise<string> {
+  const works: readonly string[] = simulated?.match(/\S+/g) ?? []
+  const known = [...works, ...(notSimulated.match(/\S+/g) ?? [])]
+  const found = known.includes(value) ? [value] : known.filter((each) => each.startsWith(value))
+  if (found.length !== 1) {
+    const problem = found.length === 0 ? 'invalid' : 'ambiguous'
+    return fail(context, `${problem} argument '${value}' for '${option}'`, undefined, exitCode)
+  }
+  if (!works.includes(found[0]!)) throw refusal(context, `${option}=${found[0]}`, exitCode)
+  return found[0]!
+}
+
 /** Splits the arguments by the real tool's syntax, and checks each option as `checkOption` does. */
 export async function scanArguments(
   context: ProcessContext,
@@ -49,6 +70,7 @@ export async function scanArguments(
   { stop = false, words = context.argv.slice(1), command = nameOf(context) }: ScanSettings = {},
 ): Promise<Argument[]> {
   const table = variantOf(context, tool)
+  if (table.syntax === 'operands' && words[0] !== '--help') return [...words]
   const found: Argument[] = []
   let at = 0
   const take = async (option: OptionName, attached: string | undefined): Promise<void> => {

@@ -15,8 +15,11 @@ export interface OptionTable {
   readonly version?: readonly [names: string, text: string]
   /** The exit code of a usage error or a refusal. Default: 1. */
   readonly exitCode?: number
-  /** `words`: options are not clustered, and one or two dashes start a name (openssl, Go). Default: getopt_long. */
-  readonly syntax?: 'words'
+  /**
+   * `words`: options are not clustered, and one or two dashes start a name (openssl, Go). `operands`: the tool has no
+   * options, so every word is an operand. Default: getopt_long.
+   */
+  readonly syntax?: 'words' | 'operands'
   /** Long options cannot be abbreviated. */
   readonly exact?: boolean
   /** Each long option that takes no value also has a `--no-` form. */

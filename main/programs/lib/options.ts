@@ -196,12 +196,12 @@ export function sizeOf(text: string): number {
 }
 
 /** Formats a size as `ls -h` and `df -h` do: `1.5K`, `23M`. */
-export function humanSize(bytes: number): string {
+export function humanSize(bytes: number, base = 1024): string {
   const units = ['', 'K', 'M', 'G', 'T']
   let value = bytes
   let unit = 0
-  while (value >= 1024 && unit < units.length - 1) {
-    value /= 1024
+  while (value >= base && unit < units.length - 1) {
+    value /= base
     unit++
   }
   return unit === 0 ? String(Math.round(value)) : `${value < 10 ? value.toFixed(1) : Math.round(value)}${units[unit]}`

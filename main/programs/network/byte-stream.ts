@@ -24,6 +24,7 @@ export class ByteStream {
   /** The connection is dropped when more than this many bytes are unread, because TCP flow control is not simulated. */
   unreadMax: number = caps.unreadSocketBytes
   #wasReset = false
+  #hasWritten = false
   #translation: { readonly parser: Http1Parser; readonly streams: number[] } | undefined
 
   constructor(connection: Connection) {
@@ -65,6 +66,7 @@ export class ByteStream {
 
   write(bytes: Uint8Array): void {
     if (bytes.length === 0) return
+    this.#hasWritten = true
     const translation = this.#translation
     if (!translation) {
       this.#send(bytes, bytes.length)
@@ -80,6 +82,8 @@ export class ByteStream {
   /** Half-closes the connection, like shutdown(SHUT_WR). */
   finish(): void {
     if (!this.#translation) this.#send({ fin: true } satisfies Fin, 0)
+    // A response without a length ends here, and the client is waiting for it.
+    else if (this.#hasWritten && this.#translation.streams.length > 0) this.close()
   }
 
   close(): void {

@@ -3,9 +3,6 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { ParsedOptions } from '../lib/options.ts'
 import { readAll } from '../lib/text-input.ts'
 
-/** Internal option letters for curl's request body options. Only `d` is a real short option. */
-export const dataLetters = { text: 'd', json: '7', raw: '=', binary: '@', urlencode: '+' } as const
-
 function urlEncode(text: string): string {
   const encoded = (byte: number): string => {
     const character = String.fromCharCode(byte)
@@ -22,10 +19,10 @@ export async function readData(context: ProcessContext, { given }: ParsedOptions
   const parts: string[] = []
   for (const [letter, value] of given) {
     const path = value.startsWith('@') ? value.slice(1) : undefined
-    if (letter === dataLetters.raw) parts.push(value)
-    else if (letter === dataLetters.text) parts.push(path ? (await read(path)).replace(/[\r\n]/g, '') : value)
-    else if (letter === dataLetters.binary || letter === dataLetters.json) parts.push(path ? await read(path) : value)
-    else if (letter === dataLetters.urlencode) {
+    if (letter === 'data-raw') parts.push(value)
+    else if (letter === 'd') parts.push(path ? (await read(path)).replace(/[\r\n]/g, '') : value)
+    else if (letter === 'data-binary' || letter === 'json') parts.push(path ? await read(path) : value)
+    else if (letter === 'data-urlencode') {
       const at = value.includes('=') ? value.indexOf('=') : value.indexOf('@')
       const rest = value.slice(at + 1)
       parts.push(`${at > 0 ? `${value.slice(0, at)}=` : ''}${urlEncode(value[at] === '@' ? await read(rest) : rest)}`)

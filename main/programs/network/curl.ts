@@ -2,22 +2,23 @@ import { encodeBase64 } from '../../api/machinery/codec/base64.ts'
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { isKeyPair, parsePrivateKey } from '../../api/machinery/x509/keys.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
-import { contentCodings, refusalLine } from '../../kernel/downloads.ts'
+import { contentCodings } from '../../kernel/downloads.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
+import { directoryName } from '../../node/runtime/files/path.ts'
+import { unsimulatedVariable, writeOut } from './curl-write-out.ts'
 import { httpDate } from './http-text.ts'
 import { canonicalHeader, statusText } from '../../kernel/http1.ts'
-import { urlOf } from './internet.ts'
+import { urlOf, reportRefusal } from './internet.ts'
 import { isAddress } from './name-lookup.ts'
-import { readOptions } from '../lib/options.ts'
+import { readOptions, type ParsedOptions } from '../lib/options.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { readAll } from '../lib/text-input.ts'
-import { dataLetters, readData } from './curl-data.ts'
+import { readData } from './curl-data.ts'
 import { connectionLines, handshakeLines, requestLines } from './curl-verbose.ts'
 import { curlTlsError } from './tls/error-texts.ts'
 import type { TlsChoice } from './tls/peers.ts'
 import {
-  defaultPort,
   fetchWithin,
   missingBytes,
   parseWebAddress,
@@ -25,112 +26,32 @@ import {
   type WebAddress,
   type WebFailure,
 } from './http-client.ts'
+import { refusal } from '../lib/option-scan.ts'
+import { curlHint, curlOptions } from './curl-options.ts'
 
 const version = '8.17.0'
 const cutText = 'transfer closed with outstanding read data remaining'
-const long: Readonly<Record<string, string>> = {
-  silent: 's',
-  'show-error': 'S',
-  output: 'o',
-  'remote-name': 'O',
-  'remote-name-all': 'O',
-  verbose: 'v',
-  include: 'i',
-  head: 'I',
-  request: 'X',
-  data: 'd',
-  'data-raw': dataLetters.raw,
-  'data-binary': dataLetters.binary,
-  'data-urlencode': dataLetters.urlencode,
-  'dump-header': 'D',
-  header: 'H',
-  insecure: 'k',
-  location: 'L',
-  'max-time': 'm',
-  'connect-timeout': '1',
-  'write-out': 'w',
-  fail: 'f',
-  user: 'u',
-  'user-agent': 'A',
-  retry: '2',
-  'retry-delay': '3',
-  ipv4: '4',
-  ipv6: '6',
-  cacert: '5',
-  cert: 'E',
-  key: 'P',
-  json: dataLetters.json,
-  'no-progress-meter': '8',
-  'fail-with-body': 'Φ',
-  resolve: '9',
-  get: 'G',
-  'retry-connrefused': 'Z',
-  'retry-all-errors': 'Z',
-  compressed: 'Δ',
-  referer: 'e',
-  cookie: 'b',
-  http1_1: 'Y',
-  'progress-bar': '#',
-  globoff: 'g',
-  version: 'V',
-  'unix-socket': 'W',
-  'no-buffer': 'N',
-  proxy: 'x',
-  'http1.1': 'Y',
-  http2: 'Y',
-  'upload-file': 'T',
-  form: 'F',
-  url: 'U',
-  disable: 'q',
-  interface: 'B',
-  'max-redirs': 'Λ',
-  noproxy: '0',
-  'connect-to': 'J',
-  range: 'r',
-  'http1.0': 'Y',
-  'tlsv1.2': 'Y',
-  'tlsv1.3': 'Y',
-  'path-as-is': 'Y',
-  'keepalive-time': '0',
-  'fail-early': 'Y',
-  parallel: 'Y',
-  'tcp-nodelay': 'Y',
-}
-
-/** Options that are not simulated. They are rejected, because ignoring them would send a different request. */
-const unsimulated: readonly string[] = ['form', 'proxy', 'unix-socket']
 
 /** curl for HTTP and HTTPS, with the options commonly used in pods. */
 export const curl: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    `sSo:OviIX:H:kLm:1:w:fu:A:2:3:4E:5:689:J:P:GZYe:b:#gVW:Nx:T:F:U:jqB:C:D:r:0:Λ:ΦΔ${Object.values(dataLetters).join(':')}:`,
-    long,
-  )
-  if (!options) {
-    await context.stderr.write("curl: try 'curl --help' or 'curl --manual' for more information\n")
-    return 2
-  }
+  const options = await readOptions(context, curlOptions)
   const { flags, values } = options
   if (flags.has('V')) {
     await context.stdout.write(`curl ${version} (x86_64-pc-linux-gnu) libcurl/${version}\nProtocols: http https\n`)
     return 0
   }
-  const urls = [...options.operands, ...(options.all.get('U') ?? [])]
+  const urls = [...options.operands, ...(options.all.get('url') ?? [])]
   if (urls.length === 0) {
     await context.stderr.write(
       "curl: (2) no URL specified\ncurl: try 'curl --help' or 'curl --manual' for more information\n",
     )
     return 2
   }
-  const refused = unsimulated.find((name) => values.get(long[name]!))
-  if (refused) {
-    await context.stderr.write(`curl: (4) --${refused} is not simulated\n`)
-    return 4
-  }
-  if (!/^(?:-1|\d+)$/.test(values.get('Λ') ?? '0')) {
+  refuseValues(context, options, urls)
+  for (const key of ['max-redirs', 'retry', 'retry-delay', 'retry-max-time', 'm', 'connect-timeout']) {
+    if (/^(?:-1|\d+(\.\d*)?|\.\d+)$/.test(values.get(key) ?? '0')) continue
     await context.stderr.write(
-      "curl: option --max-redirs: expected a proper numerical parameter\ncurl: try 'curl --help' or 'curl --manual' for more information\n",
+      `curl: option ${key === 'm' ? '-' : '--'}${key}: expected a proper numerical parameter\n${curlHint}`,
     )
     return 2
   }
@@ -141,23 +62,61 @@ export const curl: Program = async (context) => {
   }
   let code = 0
   for (const [index, url] of urls.entries()) {
-    const retries = Number(values.get('2') ?? 0)
+    const retries = Number(values.get('retry') ?? 0)
+    const lastAt = context.clock.now() + (Number(values.get('retry-max-time')) || Infinity) * 1000
     for (let attempt = 0; ; attempt++) {
-      code = await transfer(context, url, options, trust, options.all.get('o')?.[index])
-      const again = code === 28 || (code === 7 && flags.has('Z')) || (flags.has('Z') && code !== 0)
-      if (!again || attempt >= retries) break
-      const delay = values.has('3') ? Number(values.get('3')) : 2 ** attempt
+      let status = 0
+      code = await transfer(context, url, options, trust, options.all.get('o')?.[index], (seen) => (status = seen))
+      const problem = retryReason(code, status, flags)
+      if (!problem || attempt >= retries || context.clock.now() >= lastAt) break
+      const delay = Number(values.get('retry-delay')) || Math.min(600, 2 ** attempt)
       if (!flags.has('s'))
         await context.stderr.write(
-          `Warning: Problem: timeout. Will retry in ${delay} seconds. ${retries - attempt} retries left.\n`,
+          `Warning: Problem${problem}. Will retry in ${delay} seconds. ${retries - attempt} retries left.\n`,
         )
       await context.sleep(delay * 1000)
     }
+    if (code !== 0 && flags.has('fail-early')) break
   }
   return code
 }
 
-type Options = NonNullable<Awaited<ReturnType<typeof readOptions>>>
+function retryReason(code: number, status: number, flags: ReadonlySet<string>): string | undefined {
+  if (code === 28 || code === 6) return ': timeout'
+  if (code === 7 && flags.has('retry-connrefused')) return ': connection refused'
+  if ([408, 429, 500, 502, 503, 504].includes(status)) return ': HTTP error'
+  return code !== 0 && flags.has('retry-all-errors') ? ' (retrying all errors)' : undefined
+}
+
+/** Refuses the uses of simulated options that would send another request than the real curl does. */
+function refuseValues(context: ProcessContext, { flags, values, all }: Options, urls: readonly string[]): void {
+  const output = values.get('o') ?? urls[0]!.split('?')[0]!.split('/').at(-1)!
+  const isResumed = (flags.has('o') || flags.has('O')) && context.files.exists(context.path(output))
+  const protocol = urls
+    .map(
+      (url) =>
+        /^(dict|file|[st]?ftps?|gophers?|imaps?|ldaps?|mqtt|pop3s?|rtsp|scp|smbs?|smtps?|telnet|wss?):\/\//i.exec(
+          url,
+        )?.[1],
+    )
+    .find(Boolean)
+  const uses: Readonly<Record<string, unknown>> = {
+    '--proxy': values.get('x'),
+    '-C for a partial file': flags.has('C') && (isResumed || !/^[-0]$/.test(values.get('C')!)),
+    '-b with a cookie file': values.get('b') && !values.get('b')!.includes('='),
+    '-H @FILE': all.get('H')?.some((header) => header.startsWith('@')),
+    '-u with a password prompt': values.get('u')?.includes(':') === false,
+    '-6 with a host name': flags.has('6') && urls.some((url) => !url.includes('[')),
+    '--proto with + or -': values.get('proto')?.startsWith('=') === false,
+    '--interface with a name': !isAddress(values.get('interface') ?? '::') && values.get('interface') !== 'eth0',
+    'with a URL pattern': !flags.has('g') && urls.some((url) => /\[\w+-\w+(:\d+)?\]|\{[^}]*,[^}]*\}/.test(url)),
+    [`with ${protocol}://`]: protocol,
+  }
+  const use = Object.keys(uses).find((name) => uses[name]) ?? unsimulatedVariable(values.get('w') ?? '')
+  if (use) throw refusal(context, use, 2)
+}
+
+type Options = ParsedOptions
 
 async function transfer(
   context: ProcessContext,
@@ -165,6 +124,7 @@ async function transfer(
   options: Options,
   trust: TlsChoice,
   output: string | undefined,
+  onStatus: (status: number) => void,
 ): Promise<number> {
   const { flags, values, all } = options
   const reportError = async (code: number, text: string): Promise<number> => {
@@ -179,19 +139,24 @@ async function transfer(
       protocol ? `Protocol "${protocol}" not supported` : 'URL rejected: Malformed input to a URL function',
     )
   }
+  if (values.get('proto')?.slice(1).split(',').includes(address.scheme) === false)
+    return reportError(1, `Protocol "${address.scheme}" is disabled`)
   const remoteName =
     address.path
       .split('?')[0]!
       .split('/')
       .findLast((part) => !/^\.{0,2}$/.test(part)) ?? 'curl_response'
-  const redirectsMax = Number(values.get('Λ') ?? 50)
+  const redirectsMax = Number(values.get('max-redirs') ?? 50)
   const headers: Record<string, string> = { 'user-agent': values.get('A') ?? `curl/${version}`, accept: '*/*' }
   for (const header of all.get('H') ?? []) {
     const colon = header.indexOf(':')
-    if (colon > 0) headers[header.slice(0, colon).toLowerCase()] = header.slice(colon + 1).trim()
+    const [name, value] = [header.slice(0, colon).toLowerCase(), header.slice(colon + 1).trim()]
+    if (colon > 0 && value === '') delete headers[name]
+    else if (colon > 0) headers[name] = value
   }
   const user = values.get('u')
   if (user !== undefined) headers.authorization = `Basic ${encodeBase64(encodeBytes(user))}`
+  if (values.has('oauth2-bearer')) headers.authorization = `Bearer ${values.get('oauth2-bearer')}`
   if (values.has('e')) headers.referer = values.get('e')!
   if (values.has('r')) headers.range = `bytes=${values.get('r')}`
   if (values.has('b')) headers.cookie = values.get('b')!
@@ -202,7 +167,7 @@ async function transfer(
       address = { ...address, path: `${address.path}${address.path.includes('?') ? '&' : '?'}${parts.join('&')}` }
     else {
       body = encodeBytes(parts.join('&'))
-      headers['content-type'] ??= all.has(dataLetters.json) ? 'application/json' : 'application/x-www-form-urlencoded'
+      headers['content-type'] ??= all.has('json') ? 'application/json' : 'application/x-www-form-urlencoded'
       headers['content-length'] = String(body.length)
     }
   }
@@ -210,13 +175,13 @@ async function transfer(
   if (upload !== undefined)
     body = upload === '-' ? await readAll(context.stdin) : context.files.read(context.path(upload)).slice()
   let method = values.get('X') ?? (flags.has('I') ? 'HEAD' : upload !== undefined ? 'PUT' : body ? 'POST' : 'GET')
-  const from = values.get('B')
+  const from = values.get('interface')
   if (from !== undefined && isAddress(from) && !from.startsWith('127.') && !context.stack.addresses.includes(from))
     return reportError(45, 'bind failed with errno 99: Address not available')
   const startedAt = context.clock.now()
   const limitMs = values.has('m') ? Number(values.get('m')) * 1000 : undefined
-  const connectMs = values.has('1') ? Number(values.get('1')) * 1000 : limitMs
-  const decode = flags.has('Δ') ? contentCodings : undefined
+  const connectMs = values.has('connect-timeout') ? Number(values.get('connect-timeout')) * 1000 : undefined
+  const decode = flags.has('compressed') ? contentCodings : undefined
   let referrer: string | undefined
   for (let redirects = 0; ; redirects++) {
     const connectTo = pinnedAddress(address, all)
@@ -228,6 +193,7 @@ async function transfer(
       )
     const tls: TlsChoice = {
       ...trust,
+      ...(flags.has('http1.1') ? { protocols: ['http/1.1'] } : {}),
       onPeer: (chain, problems, chosen) => {
         protocol = chosen
         if (flags.has('v'))
@@ -235,7 +201,7 @@ async function transfer(
             handshakeLines(chain, problems, {
               host: address!.host,
               protocol: chosen,
-              authorities: values.get('5'),
+              authorities: values.get('cacert'),
               insecure: flags.has('k'),
               asking,
             }),
@@ -246,15 +212,15 @@ async function transfer(
       context,
       address,
       { method, headers, body },
-      { timeoutMs: limitMs ?? 600_000, downloadTimeoutMs: limitMs, tls, connectTo, referrer, decode },
-      limitMs ?? connectMs,
+      { timeoutMs: limitMs || 600_000, downloadTimeoutMs: limitMs, tls, connectTo, referrer, decode },
+      { totalMs: limitMs, connectMs },
     )
     const elapsed = Math.round(context.clock.now() - startedAt)
     if (outcome === 'timeout') {
       if (values.has('w')) await context.stdout.write(writeOut(values.get('w')!, 0, 0, elapsed, address, '', ''))
       return reportError(
         28,
-        connectMs !== undefined && connectMs !== limitMs
+        connectMs !== undefined && elapsed < (limitMs ?? Infinity)
           ? `Failed to connect to ${address.host} port ${address.port} after ${elapsed} ms: Timeout was reached`
           : `Connection timed out after ${elapsed} milliseconds`,
       )
@@ -268,10 +234,11 @@ async function transfer(
       if (values.has('w')) await context.stdout.write(writeOut(values.get('w')!, 0, 0, elapsed, address, '', ''))
       await reportError(failure.code, failure.text)
       // Printed even with -s, so that the user can tell why the output is empty.
-      if (result.refusal) await context.stderr.write(refusalLine(result.refusal))
+      await reportRefusal(context, result.refusal)
       return failure.code
     }
     const { response } = result
+    onStatus(response.status)
     const location = response.headers.location
     const isRedirect = location !== undefined && response.status >= 300 && response.status < 400
     const next: WebAddress | undefined = isRedirect ? redirectTarget(address, location) : undefined
@@ -350,12 +317,28 @@ async function transfer(
     }
     const shown =
       flags.has('i') || flags.has('I') ? [new TextEncoder().encode(head), ...(flags.has('I') ? [] : [bytes])] : [bytes]
-    const target = output ?? (flags.has('O') ? remoteName : undefined)
-    if (!flags.has('s') && !flags.has('8') && (target !== undefined || !context.descriptors[1]?.terminal))
-      await progress(context, bytes.length, elapsed)
+    const suggested = flags.has('J')
+      ? /filename="?(?:[^";]*[/\\])?([^";/\\]+)/.exec(response.headers['content-disposition'] ?? '')?.[1]
+      : undefined
+    const name = output ?? (flags.has('O') || flags.has('remote-name-all') ? (suggested ?? remoteName) : undefined)
+    const target =
+      name !== undefined && name !== '-' && values.has('output-dir') ? `${values.get('output-dir')}/${name}` : name
+    if (
+      !flags.has('s') &&
+      !flags.has('no-progress-meter') &&
+      (target !== undefined || !context.descriptors[1]?.terminal)
+    )
+      await (flags.has('#')
+        ? context.stderr.write(`${'#'.repeat(72)} 100.0%\n`)
+        : progress(context, bytes.length, elapsed))
     // A transfer that is cut before its first byte never opens the file.
     if (target !== undefined && target !== '-' && (outcome.ok || shown.some((part) => part.length > 0))) {
       try {
+        if (flags.has('create-dirs'))
+          context.files.makeDirectory(directoryName(context.path(target)), { parents: true })
+        // A name that the server chose never replaces a file.
+        if (output === undefined && suggested && context.files.exists(context.path(target)))
+          throw new FileError('EEXIST', target)
         const file = openPath(context, target, 'write')
         for (const part of shown) await file.write(part)
       } catch (error) {
@@ -385,7 +368,7 @@ async function transfer(
       const missing = missingBytes(result)
       return reportError(18, missing > 0 ? `end of response with ${missing} bytes missing` : cutText)
     }
-    if (response.status >= 400 && flags.has('Φ'))
+    if (response.status >= 400 && flags.has('fail-with-body'))
       return reportError(22, `The requested URL returned error: ${response.status}`)
     return 0
   }
@@ -405,9 +388,9 @@ function readTrust(
     }
   }
   const [authorityPath, certificatePath, keyPath] = [
-    values.get('5'),
+    values.get('cacert'),
     values.get('E')?.replace(/(?<=.):[^:/]*$/, ''),
-    values.get('P'),
+    values.get('key'),
   ]
   const authorities = authorityPath === undefined ? undefined : read(authorityPath)
   if (authorityPath !== undefined && (authorities === undefined || certificatesOf(authorities).length === 0))
@@ -436,11 +419,11 @@ function pinnedAddress(
   { host, port }: WebAddress,
   all: Options['all'],
 ): { readonly address: string; readonly port: number } | undefined {
-  for (const entry of all.get('9') ?? []) {
+  for (const entry of all.get('resolve') ?? []) {
     const [, name, at, address] = /^[+-]?([^:]+):(\d+):\[?([^\],]+)\]?/.exec(entry) ?? []
     if ((name === host || name === '*') && Number(at) === port && address !== undefined) return { address, port }
   }
-  for (const entry of all.get('J') ?? []) {
+  for (const entry of all.get('connect-to') ?? []) {
     const [name, at, address, toPort] = entry.split(':')
     if ((name === '' || name === host) && (at === '' || Number(at) === port) && address && isAddress(address))
       return { address, port: toPort ? Number(toPort) : port }
@@ -465,41 +448,6 @@ function describe(
     code: 7,
     text: `Failed to connect to ${address.host} port ${address.port} after ${elapsedMs} ms: Could not connect to server`,
   }
-}
-
-function writeOut(
-  format: string,
-  status: number,
-  size: number,
-  elapsedMs: number,
-  address: WebAddress,
-  remote: string,
-  type: string,
-  redirects: { readonly count: number; readonly next?: WebAddress } = { count: 0 },
-): string {
-  const seconds = (elapsedMs / 1000).toFixed(6)
-  const values: Readonly<Record<string, string>> = {
-    http_code: String(status).padStart(3, '0'),
-    response_code: String(status).padStart(3, '0'),
-    size_download: String(size),
-    time_total: seconds,
-    time_connect: seconds,
-    time_namelookup: '0.000000',
-    time_starttransfer: seconds,
-    time_pretransfer: seconds,
-    url_effective: `${address.scheme}://${address.host}${address.port === defaultPort[address.scheme] ? '' : `:${address.port}`}${address.path}`,
-    remote_ip: remote,
-    remote_port: String(address.port),
-    content_type: type,
-    num_redirects: String(redirects.count),
-    redirect_url: redirects.next ? urlOf(redirects.next) : '',
-    exitcode: status === 0 ? '7' : '0',
-  }
-  return format
-    .replace(/%\{(\w+)\}/g, (_, name: string) => values[name] ?? '')
-    .replaceAll('\\n', '\n')
-    .replaceAll('\\t', '\t')
-    .replaceAll('%%', '%')
 }
 
 async function progress(context: ProcessContext, size: number, elapsedMs: number): Promise<void> {

@@ -1,8 +1,11 @@
-import { publicNameNote } from './internet.ts'
 import { asciiTime } from './http-text.ts'
-import { askWithTries, candidates, readResolvConf } from './name-lookup.ts'
+import { aliasIn, askWithTries, candidates, readResolvConf } from './name-lookup.ts'
 import { reverseOf } from './nslookup.ts'
 import type { DnsRecord, Program } from '../../node/runtime/processes/program.ts'
+import { refusal, checkOption, scanArguments } from '../lib/option-scan.ts'
+import { matchOption } from '../lib/option-table.ts'
+import { digOptions, digQueryOptions } from './options.ts'
+import { notePublicName } from './internet.ts'
 
 const version = '9.20.15'
 const types = /^(A|AAAA|CNAME|SRV|PTR|TXT|NS|SOA|ANY|MX)$/i
@@ -31,26 +34,31 @@ export const dig: Program = async (context) => {
   let tries = 3
   let type: string | undefined
   let name: string | undefined
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!
-    const [option, value] = word.slice(1).split('=')
-    if (word.startsWith('@')) server = word.slice(1)
+  const found = await scanArguments(context, digOptions)
+  for (const [at, word] of found.entries()) {
+    if (typeof word !== 'string') {
+      const { key } = word.option
+      const value = word.values[0]!
+      if (key === 'x') [name, type] = [reverseOf(value), type ?? 'PTR']
+      else if (key === 't') type = value
+      else if (key === 'q') name = value
+      else if (!(key === 'p' ? /^53$/ : /^IN$/i).test(value)) throw refusal(context, `-${key} ${value}`)
+    } else if (word.startsWith('@')) server = word.slice(1)
     else if (word.startsWith('+')) {
-      const off = option!.startsWith('no') && option !== 'noall'
-      if (option === 'all' || option === 'noall') for (const section of sections) shown[section] = option === 'all'
-      else if (option === 'time' || option === 'timeout') waitMs = Math.max(1, Number(value) || 1) * 1000
-      else if (option === 'tries') tries = Math.max(1, Number(value) || 1)
-      else if (option === 'retry') tries = 1 + Math.max(0, Number(value) || 0)
-      else shown[off ? option!.slice(2) : option!] = !off
-    } else if (word === '-x') {
-      name = reverseOf(words[++at] ?? '')
-      type ??= 'PTR'
-    } else if (word === '-t') type = words[++at]
-    else if (word === '-q') name = words[++at]
-    else if (word === '-p') at++
-    else if (word.startsWith('-')) continue
-    else if (types.test(word) && (name !== undefined || at < words.length - 1 || type === undefined)) type = word
-    else if (!/^(IN|CH)$/i.test(word)) name ??= word
+      const [, off, typed, value] = /^\+(no)?([^=]*)=?(.*)$/s.exec(word)!
+      const [option, ...others] = matchOption(digQueryOptions, `--${typed}`)
+      if (option?.class === 'notSimulated' && others.length === 0) throw refusal(context, word.split('=')[0]!)
+      const { key } = await checkOption(context, digQueryOptions, `--${typed}`)
+      if (key === 'all') for (const section of sections) shown[section] = !off
+      else if (key === 'timeout') waitMs = Math.max(1, Number(value) || 1) * 1000
+      else if (key === 'tries') tries = Math.max(1, Number(value) || 1)
+      else if (key === 'retry') tries = 1 + Math.max(0, Number(value) || 0)
+      else shown[key] = !off
+    } else if (types.test(word) && (name !== undefined || at < found.length - 1 || type === undefined)) type = word
+    else if (/^(CH|AXFR|IXFR)$/i.test(word)) throw refusal(context, word)
+    else if (/^IN$/i.test(word)) continue
+    else if (name !== undefined) throw refusal(context, 'with several names')
+    else name = word
   }
   const asking = (type ?? 'A').toUpperCase()
   const startedAt = context.clock.now()
@@ -67,7 +75,7 @@ export const dig: Program = async (context) => {
     await context.stdout.write(`${head};; no servers could be reached\n`)
     return 9
   }
-  if (reply.status === 'NXDOMAIN') await context.stderr.write(publicNameNote(asked))
+  if (reply.status === 'NXDOMAIN') notePublicName(context, aliasIn(reply) ?? asked)
   if (shown.short) {
     await context.stdout.write(reply.answers.map((record) => `${dataOf(record)}\n`).join(''))
     return 0

@@ -4,6 +4,7 @@ import { readOptions } from '../lib/options.ts'
 import { nameOf } from '../lib/text-input.ts'
 import { lookUp } from './name-lookup.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { hostnameOptions } from './options.ts'
 
 const help = `Usage: hostname [-a|-A|-d|-f|-i|-I|-s]
 Show the host's name or addresses.
@@ -16,10 +17,6 @@ Show the host's name or addresses.
   -i, --ip-address         the addresses that the name resolves to
   -I, --all-ip-addresses   the addresses of all interfaces
 `
-const longOptions = {
-  ...Object.fromEntries([...help.matchAll(/-(\w), --([\w-]+)/g)].map(([, short, long]) => [long!, short!])),
-  ...{ long: 'f', file: 'F', boot: 'b', yp: 'y', nis: 'y', help: 'h', version: 'V' },
-}
 
 /** The lines of /etc/hosts: an address, its canonical name, and aliases. */
 function hostsLines({ files }: ProcessContext): string[][] {
@@ -30,8 +27,7 @@ function hostsLines({ files }: ProcessContext): string[][] {
 /** hostname, and dnsdomainname, which is `hostname -d`. */
 export const hostname: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'sfdivF:' : 'sfdivF:aAIbyhV', longOptions)
-  if (!options) return busybox ? 1 : 255
+  const options = await readOptions(context, hostnameOptions)
   const print = async (line: string): Promise<number> => {
     await context.stdout.write(`${line}\n`)
     return 0

@@ -5,7 +5,7 @@ import { DialError, type Endpoint } from '../../kernel/network/connection.ts'
 import type { Scope } from '../../kernel/scope.ts'
 import { NotTls, RemoteAlert } from '../../kernel/tls.ts'
 import { bodyBytes } from '../../kernel/http1.ts'
-import { authorityOf, fetchInternet, urlOf } from './internet.ts'
+import { authorityOf, fetchInternet, urlOf, notePublicName } from './internet.ts'
 import { lookUp } from './name-lookup.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { tlsClient, UntrustedServer, type TlsChoice } from './tls/peers.ts'
@@ -63,6 +63,10 @@ export interface WebOptions {
   readonly connectTo?: Endpoint
   readonly onData?: (bytes: Uint8Array) => void
   readonly tls?: TlsChoice
+  /** Called after the name lookup. */
+  readonly onResolved?: () => void
+  /** Called after the TCP and TLS handshakes. */
+  readonly onConnect?: () => void
   /**
    * Called when the request goes to the internet. The caller should stop its timeout, because the user may be prompted
    * for consent.
@@ -109,6 +113,7 @@ export async function fetchWeb(
     const { network } = context.stack
     const found = await lookUp(context, host)
     const unresolved = (again: boolean): WebResult => ({ ok: false, failure: { kind: 'unresolved', host, again } })
+    if (!found.found && found.alias !== undefined) notePublicName(context, found.alias)
     if (!found.found && (!found.upstream || nameKind(host) === 'cluster'))
       return unresolved(found.reason === 'try-again')
     endpoint = { address: found.found ? found.addresses[0]! : internetAddress, port }
@@ -118,6 +123,7 @@ export async function fetchWeb(
     // A request blocked by a NetworkPolicy times out as usual, unless the name is probably a mistyped Service.
     if (!found.found && address.scheme === 'http' && nameKind(host) !== 'public') return unresolved(false)
   }
+  options.onResolved?.()
   const scope = context.scope.child()
   const client = new HttpClient(
     { stack: context.stack, clock: context.clock, scope, kernel: context.stack.network.kernel },
@@ -126,6 +132,10 @@ export async function fetchWeb(
     address.scheme === 'https' ? tlsClient(context, address.host, options.tls) : 'plain',
   )
   try {
+    if (options.onConnect) {
+      await client.connect()
+      options.onConnect()
+    }
     const headers = { host: authorityOf(address), ...request.headers }
     const stream = await client.stream(
       { method: request.method, path: address.path, headers, ...(request.body ? { body: request.body } : {}) },
@@ -197,20 +207,38 @@ export async function fetchFollowing(
   }
 }
 
-/** `fetchWeb` with a deadline for the whole request. Waiting for the user's consent does not count. */
+export interface Deadlines {
+  /** For the whole request. */
+  readonly totalMs?: number
+  readonly connectMs?: number
+  /** The clock starts after the name lookup. */
+  readonly afterLookup?: boolean
+}
+
+/** `fetchWeb` with deadlines. Waiting for the user's consent does not count. */
 export function fetchWithin(
   context: ProcessContext,
   address: WebAddress,
   request: WebRequest,
   options: WebOptions,
-  limitMs: number | undefined,
+  { totalMs, connectMs, afterLookup }: Deadlines,
 ): Promise<WebResult | 'timeout'> {
-  if (limitMs === undefined) return fetchWeb(context, address, request, options)
   return new Promise((resolve, reject) => {
-    const timer = context.clock.after(limitMs, () => resolve('timeout'))
-    fetchWeb(context, address, request, { ...options, onDownload: () => timer.cancel() })
+    let timers: ({ cancel(): void } | undefined)[] = []
+    const start = (): void => {
+      timers = [connectMs, totalMs].map((ms) => (ms ? context.clock.after(ms, () => resolve('timeout')) : undefined))
+    }
+    const stop = (): void => timers.forEach((timer) => timer?.cancel())
+    if (!afterLookup) start()
+    const onConnect = connectMs ? (): void => timers[0]?.cancel() : undefined
+    fetchWeb(context, address, request, {
+      ...options,
+      onDownload: stop,
+      onConnect,
+      ...(afterLookup && { onResolved: start }),
+    })
       .then(resolve, reject)
-      .finally(() => timer.cancel())
+      .finally(stop)
   })
 }
 

@@ -4,6 +4,7 @@
  */
 import { internetAddress, isInternetAddress, nameKind } from '../../api/machinery/internet.ts'
 import type { DownloadRefusal, DownloadResult } from '../../kernel/downloads.ts'
+import { refusalLine } from '../../kernel/downloads.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { WebAddress, WebFailure, WebOptions, WebRequest, WebResult } from './http-client.ts'
 
@@ -34,10 +35,19 @@ export function urlOf(address: WebAddress): string {
   return `${address.scheme}://${authorityOf(address)}${address.path}`
 }
 
-/** A notice for tools that need the IP address of a public name, which a lab cannot resolve. Empty for other names. */
-export function publicNameNote(name: string): string {
-  if (nameKind(name) !== 'public') return ''
-  return `orrery: public names have no address in a lab; use curl or wget to reach ${name}\n`
+/** Explains a failed lookup of a public name, which a lab cannot resolve. `name` may be the target of a CNAME. */
+export function notePublicName(context: ProcessContext, name: string): void {
+  if (nameKind(name) === 'public')
+    context.notSimulated(`the address of ${name}`, 'the lookup fails; curl and wget can download from it', {
+      manual: 'downloads.md',
+    })
+}
+
+/** Says why a request did not leave the lab. */
+export async function reportRefusal(context: ProcessContext, refused: DownloadRefusal | undefined): Promise<void> {
+  if (refused?.reason === 'unsupported')
+    context.notSimulated('this request to the internet', refused.message, { manual: 'downloads.md' })
+  else if (refused) await context.stderr.write(refusalLine(refused))
 }
 
 /**

@@ -1,17 +1,10 @@
 import { readOptions } from '../lib/options.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { usageError } from '../lib/distribution.ts'
+import { ipcalcOptions } from './options.ts'
 
 export const ipcalc: Program = async (context) => {
-  const options = await readOptions(context, 'bnmphs', {
-    broadcast: 'b',
-    network: 'n',
-    netmask: 'm',
-    prefix: 'p',
-    hostname: 'h',
-    silent: 's',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, ipcalcOptions)
   const found = /^(\d+)\.(\d+)\.(\d+)\.(\d+)(?:\/(\d+))?$/.exec(options.operands[0] ?? '')
   if (!found || options.flags.size === 0) return usageError(context, '')
   const address = found.slice(1, 5).reduce((sum, part) => sum * 256 + Number(part), 0)

@@ -14,7 +14,13 @@ export interface ResolvConf {
 export type LookupResult =
   | { readonly found: true; readonly name: string; readonly addresses: readonly string[] }
   /** `upstream`: the name reached the name server outside the lab, so it may exist on the internet. */
-  | { readonly found: false; readonly reason: 'not-found' | 'try-again'; readonly upstream?: boolean }
+  | {
+      readonly found: false
+      readonly reason: 'not-found' | 'try-again'
+      readonly upstream?: boolean
+      /** The name that a CNAME record led to, which has no address. */
+      readonly alias?: string
+    }
 
 export function readResolvConf(context: ProcessContext): ResolvConf {
   const servers: string[] = []
@@ -81,6 +87,7 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
   // musl skips the search list for a name with at least `ndots` dots.
   const names = musl && all[0] === asTyped ? [asTyped] : all
   let searching = true
+  let alias: string | undefined
   for (const candidate of names) {
     if (!searching && candidate !== asTyped) continue
     const reply = await askServers(context, conf, candidate, 'A')
@@ -93,6 +100,7 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
     }
     const addresses = addressesIn(reply)
     if (addresses.length > 0) return { found: true, name: candidate, addresses }
+    alias ??= aliasIn(reply)
     if (candidate === name.replace(/\.$/, '')) upstream = 'upstream' in reply
     if (isFailure(reply)) reason = 'try-again'
     if (reply.status === 'REFUSED' && candidate !== asTyped) searching = false
@@ -102,7 +110,11 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
     if (others && addressesIn(others).length > 0)
       return { found: true, name: candidate, addresses: addressesIn(others) }
   }
-  return { found: false, reason, upstream }
+  return { found: false, reason, upstream, ...(alias === undefined ? {} : { alias }) }
+}
+
+export function aliasIn({ answers }: DnsReply): string | undefined {
+  return answers.findLast(({ type }) => type === 'CNAME')?.data.replace(/\.$/, '')
 }
 
 function addressesIn({ answers }: DnsReply): string[] {

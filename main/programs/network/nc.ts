@@ -7,14 +7,29 @@ import { readOptions } from '../lib/options.ts'
 import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { bindAddress, BindError } from './bind.ts'
-import { publicNameNote } from './internet.ts'
+import { refusal } from '../lib/option-scan.ts'
+import { isApplet } from '../lib/distribution.ts'
+import { ncOptions, telnetOptions } from './options.ts'
+import { notePublicName } from './internet.ts'
+
+interface Input {
+  readonly isRead: boolean
+  /** How long after the end of the input nc quits. If negative, it waits for the peer. */
+  readonly quitMs: number
+}
 
 /** nc: connects or listens, and copies bytes. -z scans ports, -e runs a program on the connection, and -u uses UDP. */
 export const nc: Program = async (context) => {
-  const options = await readOptions(context, 'lp:kvzw:nue:q:s:i:c:CNdt46U', {}, false)
-  if (!options) return 1
+  // BusyBox passes all that follows -e to the program.
+  const words = context.argv.slice(1)
+  const commandEnd = isApplet(context) && words.includes('-e') ? words.indexOf('-e') + 2 : words.length
+  const options = await readOptions(context, ncOptions, { words: words.slice(0, commandEnd) })
   const { flags, values } = options
-  const command = values.get('e') ?? values.get('c')
+  const command = values.has('c')
+    ? ['sh', '-c', values.get('c')!]
+    : values.get('e')?.split(/\s+/).concat(words.slice(commandEnd))
+  const input: Input = { isRead: !flags.has('d'), quitMs: Number(values.get('q') ?? -1) * 1000 }
+  for (const key of ['U', 's', 'p']) if (flags.has(key) && !flags.has('l')) throw refusal(context, `-${key} without -l`)
   if (flags.has('U') && flags.has('l')) {
     const path = context.path(options.operands[0] ?? '')
     // Byte streams over Unix sockets are not simulated, so only create the socket and wait forever.
@@ -28,7 +43,8 @@ export const nc: Program = async (context) => {
       values.get('s') ?? (values.has('p') || options.operands.length < 2 ? '' : options.operands[0]!),
       Number(values.get('p') ?? options.operands.at(-1)),
       flags,
-      command === undefined ? undefined : command.split(/\s+/),
+      command,
+      input,
     )
   const [host, portText] = options.operands
   if (host === undefined || portText === undefined) {
@@ -39,7 +55,8 @@ export const nc: Program = async (context) => {
   }
   const found = await lookUp(context, host)
   if (!found.found) {
-    await context.stderr.write(`nc: bad address '${host}'\n${publicNameNote(host)}`)
+    await context.stderr.write(`nc: bad address '${host}'\n`)
+    notePublicName(context, found.alias ?? host)
     return 1
   }
   const address = found.addresses[0]!
@@ -64,8 +81,8 @@ export const nc: Program = async (context) => {
     }
     if (flags.has('v')) await context.stderr.write(`${host} (${address}:${port}) open\n`)
     if (flags.has('z')) stream.close()
-    else if (command !== undefined) return runBehind(context, stream, command.split(/\s+/))
-    else await copy(context, stream, waitMs)
+    else if (command !== undefined) return runBehind(context, stream, command)
+    else await copy(context, stream, waitMs, input)
   }
   return code
 }
@@ -188,6 +205,7 @@ async function listen(
   port: number,
   flags: ReadonlySet<string>,
   command: readonly string[] | undefined,
+  input: Input,
 ): Promise<number> {
   if (!Number.isInteger(port) || port < 1) {
     await context.stderr.write('nc: missing port with option -l\n')
@@ -213,16 +231,22 @@ async function listen(
     if (command) {
       const code = await runBehind(context, stream, command)
       if (!flags.has('k')) return code
-    } else await copy(context, stream, undefined)
+    } else await copy(context, stream, undefined, input)
     stop()
     if (!flags.has('k')) return 0
   }
 }
 
 /** Copies standard input to the connection, and the connection to standard output, until the peer closes it. */
-async function copy(context: ProcessContext, stream: ByteStream, waitMs: number | undefined): Promise<void> {
+async function copy(
+  context: ProcessContext,
+  stream: ByteStream,
+  waitMs: number | undefined,
+  { isRead, quitMs }: Input = { isRead: true, quitMs: -1 },
+): Promise<void> {
   let inputOver = false
   void (async () => {
+    if (!isRead) return
     for (;;) {
       const bytes = await context.stdin.read()
       if (!bytes) break
@@ -230,6 +254,7 @@ async function copy(context: ProcessContext, stream: ByteStream, waitMs: number 
     }
     inputOver = true
     stream.finish()
+    if (quitMs >= 0) context.clock.after(quitMs, () => stream.close())
   })()
   for (;;) {
     const bytes =
@@ -257,14 +282,15 @@ async function runBehind(context: ProcessContext, stream: ByteStream, command: r
 
 /** telnet: a line-based TCP client. */
 export const telnet: Program = async (context) => {
-  const [host, port = '23'] = context.argv.slice(1).filter((word) => !word.startsWith('-'))
+  const [host, port = '23'] = (await readOptions(context, telnetOptions)).operands
   if (host === undefined) {
     await context.stderr.write('Usage: telnet [-a] [-l USER] HOST [PORT]\n')
     return 1
   }
   const found = await lookUp(context, host)
   if (!found.found) {
-    await context.stderr.write(`telnet: bad address '${host}'\n${publicNameNote(host)}`)
+    await context.stderr.write(`telnet: bad address '${host}'\n`)
+    notePublicName(context, found.alias ?? host)
     return 1
   }
   const stream = await connect(context, found.addresses[0]!, Number(port), undefined)

@@ -1,8 +1,20 @@
-import { publicNameNote } from './internet.ts'
 import { lookUp } from './name-lookup.ts'
 import { readOptions } from '../lib/options.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { nameOf } from '../lib/text-input.ts'
+import { refusal } from '../lib/option-scan.ts'
+import { fail } from '../lib/distribution.ts'
+import {
+  arpOptions,
+  ifconfigOptions,
+  ipOptions,
+  netstatOptions,
+  pingOptions,
+  routeOptions,
+  ssOptions,
+  tracerouteOptions,
+} from './options.ts'
+import { notePublicName } from './internet.ts'
 
 /** Network diagnostic tools for pods: ping, ip, ifconfig, route, netstat, ss, arp and traceroute. */
 
@@ -24,8 +36,7 @@ function reaches(context: ProcessContext, address: string): boolean {
 }
 
 export const ping: Program = async (context) => {
-  const options = await readOptions(context, 'c:i:w:W:s:q4I:nt:v')
-  if (!options) return 1
+  const options = await readOptions(context, pingOptions)
   const host = options.operands[0]
   if (host === undefined) {
     await context.stderr.write('BusyBox v1.37.0 () multi-call binary.\n\nUsage: ping [OPTIONS] HOST\n')
@@ -39,7 +50,8 @@ export const ping: Program = async (context) => {
   }
   const found = await lookUp(context, host)
   if (!found.found) {
-    await context.stderr.write(`ping: bad address '${host}'\n${publicNameNote(host)}`)
+    await context.stderr.write(`ping: bad address '${host}'\n`)
+    notePublicName(context, found.alias ?? host)
     return 1
   }
   const address = found.addresses[0]!
@@ -98,8 +110,11 @@ function subnet(context: ProcessContext): string {
   return context.stack.address.replace(/\.\d+$/, '.0')
 }
 
+const otherIpObjects =
+  /^(addrlabel|fou|ila|ioam|l2tp|macsec|maddr(ess)?|monitor|mptcp|mroute|mrule|netconf|netns|nexthop|ntable|rule?|sr|stats|tcp_?metrics|token|tunnel|tuntap|vrf|xfrm)$/
+
 export const ip: Program = async (context) => {
-  const words = context.argv.slice(1).filter((word) => !word.startsWith('-'))
+  const { flags, operands: words } = await readOptions(context, ipOptions, { stop: true })
   const what = words[0] ?? 'help'
   const address = context.stack.address
   if (['add', 'del', 'delete', 'set', 'change', 'replace', 'flush'].includes(words[1] ?? '')) {
@@ -112,11 +127,37 @@ export const ip: Program = async (context) => {
     await context.stderr.write(`${nameOf(context)}: RTNETLINK answers: Operation not permitted\n`)
     return 2
   }
-  if ('address'.startsWith(what) || 'link'.startsWith(what)) {
-    const withAddresses = 'address'.startsWith(what)
-    await context.stdout.write(
-      `1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN qlen 1000\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n${withAddresses ? '    inet 127.0.0.1/8 scope host lo\n       valid_lft forever preferred_lft forever\n' : ''}2: eth0@if7: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu ${mtu} qdisc noqueue state UP qlen 1000\n    link/ether ${hardwareAddress(address)} brd ff:ff:ff:ff:ff:ff\n${withAddresses ? `    inet ${address}/24 brd ${address.replace(/\.\d+$/, '.255')} scope global eth0\n       valid_lft forever preferred_lft forever\n` : ''}`,
-    )
+  if (otherIpObjects.test(what)) throw refusal(context, what)
+  const isList = ['show', 'list', 'ls'].some((verb) => verb.startsWith(words[1] ?? ''))
+  const selectors = words.slice(isList ? 2 : 1).filter((word) => word !== 'dev')
+  const isInterface = 'address'.startsWith(what) || 'link'.startsWith(what)
+  if (!isList || selectors.length > (isInterface ? 1 : 0)) throw refusal(context, words.join(' '))
+  if (isInterface) {
+    const shown = [
+      [
+        '1: lo',
+        '<LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN qlen 1000',
+        'link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00',
+        'inet 127.0.0.1/8 scope host lo',
+      ],
+      [
+        '2: eth0@if7',
+        `<BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu ${mtu} qdisc noqueue state UP qlen 1000`,
+        `link/ether ${hardwareAddress(address)} brd ff:ff:ff:ff:ff:ff`,
+        `inet ${address}/24 brd ${address.replace(/\.\d+$/, '.255')} scope global eth0`,
+      ],
+    ].filter(([name]) => selectors[0] === undefined || name!.split(/[ @]/)[1] === selectors[0])
+    if (shown.length === 0)
+      return fail(context, `Device "${selectors[0]}" does not exist.`, `can't find device '${selectors[0]}'`)
+    const lifetime = '       valid_lft forever preferred_lft forever'
+    for (const [name, state, link, inet] of shown) {
+      const lines = 'link'.startsWith(what)
+        ? [`${name}: ${state}`, `    ${link}`]
+        : flags.has('o')
+          ? [`${name!.split('@')[0]}    ${inet}`, lifetime]
+          : [`${name}: ${state}`, ...(flags.has('4') ? [] : [`    ${link}`]), `    ${inet}`, lifetime]
+      await context.stdout.write(`${lines.join(flags.has('o') ? '\\' : '\n')}\n`)
+    }
     return 0
   }
   if ('route'.startsWith(what)) {
@@ -138,14 +179,23 @@ export const ip: Program = async (context) => {
 }
 
 export const ifconfig: Program = async (context) => {
+  const [name, ...settings] = (await readOptions(context, ifconfigOptions, { stop: true })).operands
+  if (settings.length > 0) throw refusal(context, 'with settings')
   const address = context.stack.address
-  await context.stdout.write(
-    `eth0      Link encap:Ethernet  HWaddr ${hardwareAddress(address).toUpperCase()}  \n          inet addr:${address}  Bcast:${address.replace(/\.\d+$/, '.255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:${mtu}  Metric:1\n\nlo        Link encap:Local Loopback  \n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n\n`,
-  )
+  const text = `eth0      Link encap:Ethernet  HWaddr ${hardwareAddress(address).toUpperCase()}  \n          inet addr:${address}  Bcast:${address.replace(/\.\d+$/, '.255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:${mtu}  Metric:1\n\nlo        Link encap:Local Loopback  \n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n\n`
+  const shown = text.split(/(?<=\n\n)/).filter((block) => name === undefined || block.startsWith(`${name} `))
+  if (shown.length === 0) return fail(context, `${name}: error fetching interface information: Device not found`)
+  await context.stdout.write(shown.join(''))
   return 0
 }
 
 export const route: Program = async (context) => {
+  const { operands } = await readOptions(context, routeOptions, { stop: true })
+  if (operands.length > 0) throw refusal(context, operands[0]!)
+  return printRoutes(context)
+}
+
+async function printRoutes(context: ProcessContext): Promise<number> {
   await context.stdout.write(
     `Kernel IP routing table\nDestination     Gateway         Genmask         Flags Metric Ref    Use Iface\n${'0.0.0.0'.padEnd(15)} ${gateway(context).padEnd(15)} 0.0.0.0         UG    0      0        0 eth0\n${subnet(context).padEnd(15)} 0.0.0.0         255.255.255.0   U     0      0        0 eth0\n`,
   )
@@ -153,6 +203,7 @@ export const route: Program = async (context) => {
 }
 
 export const arp: Program = async (context) => {
+  if ((await readOptions(context, arpOptions)).operands.length > 0) throw refusal(context, 'for one host')
   await context.stdout.write(`? (${gateway(context)}) at ${hardwareAddress(gateway(context))} [ether]  on eth0\n`)
   return 0
 }
@@ -169,11 +220,17 @@ function listenersOf(context: ProcessContext, letters: string): ReturnType<Proce
 const endpointText = ({ address, port }: { readonly address: string; readonly port: number }): string =>
   `${address === '*' ? '0.0.0.0' : address}:${port}`
 
+function noteConnections(context: ProcessContext, flags: ReadonlySet<string>): void {
+  if (!flags.has('l')) context.notSimulated("the list of a container's connections", 'only listening sockets are shown')
+}
+
 /** ss: `ss -ltn`, `ss -ant 'sport = :80'`. Connections are not shown. */
 export const ss: Program = async (context) => {
-  const words = context.argv.slice(1)
-  const letters = words.filter((word) => word.startsWith('-') && !word.startsWith('--')).join('')
-  const filter = /\bsport\s*(?:=|==|eq)\s*:(\d+)/.exec(words.join(' '))?.[1]
+  const { flags, operands } = await readOptions(context, ssOptions)
+  const letters = [...flags].join('')
+  const filter = /^\(? *sport\s*(?:=|==|eq)\s*:(\d+) *\)?$/.exec(operands.join(' '))?.[1]
+  if (operands.length > 0 && filter === undefined) throw refusal(context, 'with a filter other than sport')
+  noteConnections(context, flags)
   const oneProtocol = letters.includes('t') !== letters.includes('u')
   const rows = [['Netid', 'State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process']]
   if (/[la]/.test(letters)) {
@@ -193,6 +250,7 @@ export const ss: Program = async (context) => {
   const widths = [6, 7, 7, 7, 24, 24, 0]
   await context.stdout.write(
     rows
+      .slice(flags.has('H') ? 1 : 0)
       .map(
         (row) =>
           `${row.map((cell, index) => (index === 0 && oneProtocol ? '' : cell.padEnd(widths[index]!))).join('')}\n`,
@@ -204,8 +262,10 @@ export const ss: Program = async (context) => {
 
 /** netstat: `netstat -tln`, and the routes with -r. */
 export const netstat: Program = async (context) => {
-  const letters = context.argv.slice(1).join('')
-  if (letters.includes('r')) return route(context)
+  const { flags } = await readOptions(context, netstatOptions)
+  const letters = [...flags].join('')
+  if (flags.has('r')) return printRoutes(context)
+  noteConnections(context, flags)
   await context.stdout.write(
     `Active Internet connections (${letters.includes('l') ? 'only servers' : letters.includes('a') ? 'servers and established' : 'w/o servers'})\nProto Recv-Q Send-Q Local Address           Foreign Address         State       ${letters.includes('p') ? 'PID/Program name    ' : ''}\n`,
   )
@@ -219,22 +279,28 @@ export const netstat: Program = async (context) => {
 }
 
 export const traceroute: Program = async (context) => {
-  const host = context.argv.slice(1).find((word) => !word.startsWith('-'))
+  const { flags, values, operands } = await readOptions(context, tracerouteOptions)
+  const [host] = operands
+  const hopsMax = Math.min(255, Number(values.get('m')) || 30)
   if (host === undefined) return 1
   const found = await lookUp(context, host)
   if (!found.found) {
-    await context.stderr.write(`traceroute: bad address '${host}'\n${publicNameNote(host)}`)
+    await context.stderr.write(`traceroute: bad address '${host}'\n`)
+    notePublicName(context, found.alias ?? host)
     return 1
   }
   const address = found.addresses[0]!
-  await context.stdout.write(`traceroute to ${host} (${address}), 30 hops max, 46 byte packets\n`)
+  await context.stdout.write(`traceroute to ${host} (${address}), ${hopsMax} hops max, 46 byte packets\n`)
   const { network } = context.stack
   const hop = async (number: number, at: string, machine: string): Promise<void> => {
+    if (number > hopsMax) return
     const times: string[] = []
     for (let probe = 0; probe < 3; probe++)
       times.push(`${(network.delayMs(context.stack.machine, machine) * 2).toFixed(3)} ms`)
     await context.sleep(1)
-    await context.stdout.write(`${String(number).padStart(2)}  ${at} (${at})  ${times.join('  ')}\n`)
+    await context.stdout.write(
+      `${String(number).padStart(2)}  ${at}${flags.has('n') ? '' : ` (${at})`}    ${times.join('  ')}\n`,
+    )
   }
   await hop(1, gateway(context), context.stack.machine)
   const target = network.stackAt(address)
@@ -244,7 +310,7 @@ export const traceroute: Program = async (context) => {
     await hop(parent && parent.machine !== context.stack.machine ? 3 : 2, address, target.machine)
     return 0
   }
-  for (let number = 2; number <= 30; number++) {
+  for (let number = 2; number <= hopsMax; number++) {
     await context.sleep(15_000)
     await context.stdout.write(`${String(number).padStart(2)}  *  *  *\n`)
   }

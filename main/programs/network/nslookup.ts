@@ -1,10 +1,12 @@
-import { publicNameNote } from './internet.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
 import { reverseName } from '../../api/machinery/reverse-name.ts'
 import type { ToolSettings } from '../../node/runtime/images/catalogue.ts'
-import { ask, askServer, askWithTries, candidates, isAddress, lookUp, readResolvConf } from './name-lookup.ts'
+import { aliasIn, ask, askServer, askWithTries, candidates, isAddress, lookUp, readResolvConf } from './name-lookup.ts'
 import type { DnsRecord, ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { nameOf } from '../lib/text-input.ts'
+import { readOptions } from '../lib/options.ts'
+import { hostOptions, nslookupOptions } from './options.ts'
+import { notePublicName } from './internet.ts'
 
 /** nslookup and host. */
 
@@ -15,11 +17,10 @@ export function reverseOf(address: string): string {
 }
 
 export const nslookup: Program = async (context) => {
-  const words = context.argv.slice(1)
-  const type = (
-    words.map((word) => /^-(?:query|type|q)=(\w+)$/.exec(word)?.[1]).find((each) => each !== undefined) ?? 'A'
-  ).toUpperCase()
-  const [name, server] = words.filter((word) => !word.startsWith('-'))
+  const { values, operands } = await readOptions(context, nslookupOptions)
+  const type = (values.get('type') ?? 'A').toUpperCase()
+  const timeoutMs = (Number(values.get('timeout')) || 5) * 1000
+  const [name, server] = operands
   if (name === undefined) {
     await context.stderr.write('Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SERVER]\n')
     return 1
@@ -51,18 +52,20 @@ export const nslookup: Program = async (context) => {
   const lines: string[] = []
   let found = false
   let heard = false
+  let alias: string | undefined
   const failures: string[] = []
   for (const each of names) {
     const question = { name: each, type: reverse ? 'PTR' : type }
     // Neither BusyBox nor BIND's tools use the timeout in resolv.conf.
     const reply = await (busybox
-      ? askServer(context, asked, each, question.type, 5_000)
-      : askWithTries(context, asked, question, 3))
+      ? askServer(context, asked, each, question.type, timeoutMs)
+      : askWithTries(context, asked, question, Number(values.get('retry')) || 3, timeoutMs))
     if (!reply) {
       if (!heard) break
       continue
     }
     heard = true
+    alias ??= reply.answers.every((record) => record.type === 'CNAME') && type === 'A' ? aliasIn(reply) : undefined
     if (reply.status !== 'NOERROR') failures.push(`** server can't find ${each}: ${reply.status}\n`)
     else if (reply.answers.length === 0) failures.push(`*** Can't find ${each}: No answer\n`)
     else {
@@ -87,7 +90,7 @@ export const nslookup: Program = async (context) => {
       ? ''
       : `${failures.at(-1) ?? ''}\n`
   await context.stdout.write(`${head}${shownFailures}${lines.join('')}${found ? '\n' : ''}`)
-  if (!found) await context.stderr.write(publicNameNote(name))
+  if (!found || alias) notePublicName(context, alias ?? name)
   return found ? 0 : 1
 }
 
@@ -101,7 +104,8 @@ async function oldLookup(context: ProcessContext, name: string, server: string):
   await context.stdout.write(`Server:    ${server}\nAddress 1: ${await nameOfAddress(server)}\n\n`)
   const found = await lookUp(context, name)
   if (!found.found) {
-    await context.stderr.write(`nslookup: can't resolve '${name}'\n${publicNameNote(name)}`)
+    await context.stderr.write(`nslookup: can't resolve '${name}'\n`)
+    notePublicName(context, found.alias ?? name)
     return 1
   }
   let number = 0
@@ -130,7 +134,9 @@ function nslookupLine(record: DnsRecord): string {
 }
 
 export const host: Program = async (context: ProcessContext) => {
-  const [name, server] = context.argv.slice(1).filter((word) => !word.startsWith('-'))
+  const { values, operands } = await readOptions(context, hostOptions)
+  const [name, server] = operands
+  const type = values.get('t')?.toUpperCase() ?? 'A'
   if (name === undefined) {
     await context.stderr.write(`Usage: ${nameOf(context)} [-aCdilrTvVw] hostname [server]\n`)
     return 1
@@ -139,7 +145,13 @@ export const host: Program = async (context: ProcessContext) => {
   const reverse = isAddress(name)
   for (const each of reverse ? [reverseOf(name)] : candidates(name, conf)) {
     const asked = server ?? conf.servers[0] ?? '127.0.0.1'
-    const reply = await askWithTries(context, asked, { name: each, type: reverse ? 'PTR' : 'A' }, 2)
+    const reply = await askWithTries(
+      context,
+      asked,
+      { name: each, type: reverse ? 'PTR' : type },
+      2,
+      (Number(values.get('W')) || 5) * 1000,
+    )
     if (!reply) {
       await context.stdout.write(';; no servers could be reached\n')
       return 1
@@ -151,11 +163,13 @@ export const host: Program = async (context: ProcessContext) => {
           ? `${record.name} has address ${record.data}\n`
           : record.type === 'CNAME'
             ? `${record.name} is an alias for ${record.data}.\n`
-            : `${record.name} domain name pointer ${record.data}.\n`,
+            : record.type === 'PTR'
+              ? `${record.name} domain name pointer ${record.data}.\n`
+              : `${record.name} ${{ AAAA: 'has IPv6 address', TXT: 'descriptive text' }[record.type] ?? `has ${record.type} record`} ${record.data}\n`,
       )
     return 0
   }
   await context.stdout.write(`Host ${name} not found: 3(NXDOMAIN)\n`)
-  await context.stderr.write(publicNameNote(name))
+  notePublicName(context, name)
   return 1
 }

@@ -148,7 +148,7 @@ test('a limit of the lab is named, and leaves the files', async () => {
   expect(outcome).toEqual({
     status: 1,
     out: '',
-    err: 'orrery: o.gz: has more than 10000 gzip members, the limit in a lab\n',
+    err: 'orrery: a gzip file of more than 10000 members is not simulated: the command fails\n',
     files,
   })
 })

@@ -38,9 +38,10 @@ test('an edit that would leave an alias without its anchor keeps the file', asyn
 })
 
 test.each([
-  [`yq 'pivot' web.yaml`, /operator 'pivot' is not supported/],
-  [`yq -o xml web.yaml`, /format 'xml' is not supported/],
-  [`yq --front-matter=process . web.yaml`, /flag --front-matter is not supported/],
+  [`yq 'pivot' web.yaml`, /yq with the operator pivot is not simulated/],
+  [`yq -o xml web.yaml`, /yq with the format xml is not simulated/],
+  [`yq --front-matter=process . web.yaml`, /yq --front-matter is not simulated/],
+  [`yq --invented . web.yaml`, /unknown flag: --invented/],
   [`printf 'a: \\xe9' > l.yaml; yq . l.yaml`, /'l.yaml': line 1 is not valid UTF-8/],
   [`yes 'a: 1' | head -c 3000000 | yq .`, /is 2.9 MiB, over Orrery's limit of 2 MiB/],
   [`yq -n '"ab" * 99999999'`, /limit/],

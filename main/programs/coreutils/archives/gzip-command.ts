@@ -7,6 +7,8 @@ import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { printError, nameOf, openInput, readAll } from '../../lib/text-input.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { gzipOptions } from './options.ts'
 
 function zipped(bytes: Uint8Array): Uint8Array {
   const writer = new GzipWriter()
@@ -17,28 +19,15 @@ function zipped(bytes: Uint8Array): Uint8Array {
 export const gzip: Program = async (context) => {
   const busybox = isBusybox(context)
   const called = nameOf(context)
-  const options = await readOptions(context, '123456789cdfhklnNqrS:tvV', {
-    stdout: 'c',
-    'to-stdout': 'c',
-    decompress: 'd',
-    uncompress: 'd',
-    force: 'f',
-    keep: 'k',
-    list: 'l',
-    quiet: 'q',
-    recursive: 'r',
-    test: 't',
-    verbose: 'v',
-    fast: '1',
-    best: '9',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, gzipOptions)
   const { flags } = options
   const unpacks = called !== 'gzip' || flags.has('d') || flags.has('t') || flags.has('l')
   const toOutput = called === 'zcat' || flags.has('c')
   // GNU's gunzip is a wrapper script around gzip, so its errors start with "gzip:".
   const print = (text: string): Promise<void> =>
     busybox ? printError(context, text) : context.stderr.write(`gzip: ${text}\n`)
+  const warn = (text: string): Promise<void> => (flags.has('q') ? Promise.resolve() : print(text))
+  if (unpacks && flags.has('S')) throw refusal(context, '-d -S')
   let code = 0
   for (const operand of options.operands.length > 0 ? options.operands : ['-']) {
     let writing: string | undefined
@@ -53,7 +42,7 @@ export const gzip: Program = async (context) => {
       )
         path = `${operand}.gz`
       if (operand !== '-' && context.files.find(context.path(path))?.kind === 'directory' && !busybox) {
-        await print(`${path} is a directory -- ignored`)
+        await warn(`${path} is a directory -- ignored`)
         code = 2
         continue
       }
@@ -66,12 +55,12 @@ export const gzip: Program = async (context) => {
         !/\.(?:gz|tgz|z)$/i.test(path) &&
         context.files.exists(context.path(path))
       ) {
-        await print(busybox ? `${path}: unknown suffix - ignored` : `${path}: unknown suffix -- ignored`)
+        await warn(busybox ? `${path}: unknown suffix - ignored` : `${path}: unknown suffix -- ignored`)
         code = busybox ? 1 : 2
         continue
       }
       if (!unpacks && operand.endsWith('.gz') && !flags.has('f') && !toOutput && !busybox) {
-        await print(`${path} already has .gz suffix -- unchanged`)
+        await warn(`${path} already has .gz suffix -- unchanged`)
         continue
       }
       const bytes = await readAll(openInput(context, path))

@@ -1,4 +1,5 @@
 import { membersMax, type GzipProblem } from './gzip.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 /** The most that gzip, tar and unzip expand a file to. */
 export const expandedBytesMax = 256 * 1024 * 1024
@@ -20,15 +21,18 @@ const busyboxTexts = {
   length: 'incorrect length',
 } as const
 
-export function limitLine(path: string): string {
-  return `orrery: ${path}: expands to more than ${expandedBytesMax / 1024 ** 2} MiB, the limit in a lab\n`
+export function limitError(): NotSimulatedError {
+  return new NotSimulatedError(
+    `an archive that expands to more than ${expandedBytesMax / 1024 ** 2} MiB`,
+    'the command fails',
+  )
 }
 
-/** What `program` prints about a gzip file. Empty if it does not mind the problem. */
+/** What `program` prints about a gzip file. Empty if it does not mind the problem. Throws past a limit. */
 export function problemLine(problem: GzipProblem, path: string, program: string, busybox: boolean): string {
-  if (problem === 'too-large') return limitLine(path)
+  if (problem === 'too-large') throw limitError()
   if (problem === 'too-many-members')
-    return `orrery: ${path}: has more than ${membersMax} gzip members, the limit in a lab\n`
+    throw new NotSimulatedError(`a gzip file of more than ${membersMax} members`, 'the command fails')
   if (!busybox) return `\ngzip: ${path}: ${gnuTexts[problem]}\n`
   if (problem === 'trailing-garbage') return ''
   return `${program}: ${problem === 'not-gzip' && program === 'zcat' ? 'no gzip/bzip2/xz magic' : busyboxTexts[problem]}\n`

@@ -16,6 +16,19 @@ import { GzipWriter, isGzip } from './gzip.ts'
 import { prefixRemover } from './name-prefixes.ts'
 import { fatal } from './tar-errors.ts'
 
+/** Whether a pattern of --exclude matches the name, or any run of its components. */
+export function isExcluded(name: string, patterns: readonly string[]): boolean {
+  if (patterns.length === 0) return false
+  const parts = name.replace(/\/$/, '').split('/')
+  return parts.some((_, from) =>
+    parts
+      .slice(from)
+      .some((_, count) =>
+        patterns.some((pattern) => matchGlob(pattern, parts.slice(from, from + count + 1).join('/'))),
+      ),
+  )
+}
+
 /** Modes c and r. Returns the exit code. */
 export async function create(
   context: ProcessContext,
@@ -28,12 +41,14 @@ export async function create(
     excluded,
     append,
     absoluteNames,
+    dereference,
   }: {
     readonly verbose: boolean
     readonly gzip: boolean
     readonly excluded: readonly string[]
     readonly append: boolean
     readonly absoluteNames: boolean
+    readonly dereference: boolean
   },
 ): Promise<number> {
   const busybox = isBusybox(context)
@@ -59,20 +74,13 @@ export async function create(
   }
   if (zipped) await write(zipped.begin())
   const add = async (name: string): Promise<void> => {
-    if (
-      excluded.some(
-        (pattern) =>
-          name === pattern ||
-          name.endsWith(`/${pattern}`) ||
-          matchGlob(pattern, name) ||
-          matchGlob(pattern, name.split('/').at(-1)!),
-      )
-    )
-      return
+    if (isExcluded(name, excluded)) return
     const path = name.startsWith('/') ? name : joinPath(base, name)
-    const inode = context.files.get(path.replace(/(.)\/+$/, '$1'), false)
+    const inode = context.files.get(path.replace(/(.)\/+$/, '$1'), dereference)
     if (inode.kind === 'file' && absolutePath('/', path) === itself)
       return printError(context, `${name}: file is the archive; ${busybox ? 'skipping' : 'not dumped'}`)
+    if (!['file', 'directory', 'link'].includes(inode.kind))
+      context.notSimulated('a device, pipe or socket in a tar archive', 'it is stored as an empty file')
     const stored = absoluteNames ? name : await relative(name)
     if (stored !== '') {
       if (verbose) await (file === '-' ? context.stderr : context.stdout).write(`${stored}\n`)

@@ -7,6 +7,8 @@ import { fail, isBusybox } from '../../lib/distribution.ts'
 import { printError } from '../../lib/text-input.ts'
 import { modeText } from '../files/ls.ts'
 import { prefixRemover } from './name-prefixes.ts'
+import { matchGlob } from '../../shell/glob.ts'
+import { isExcluded } from './tar-create.ts'
 import { fatal } from './tar-errors.ts'
 import { BusyboxTarget, GnuTarget, MemberError } from './tar-target.ts'
 
@@ -17,6 +19,11 @@ export interface ExtractOptions {
   readonly keep: boolean
   readonly strip: number
   readonly wanted: readonly string[]
+  readonly excluded: readonly string[]
+  /** `wanted` holds patterns. */
+  readonly wildcards: boolean
+  /** Files get the current time. */
+  readonly touch: boolean
   readonly absoluteNames: boolean
   /** GNU tar's last error, if the data is what gzip could read of a damaged file. */
   readonly gzipFailure: string | undefined
@@ -64,9 +71,15 @@ export async function extract(
     const isHardLink = member.type === 'hardlink'
     let link = member.target ?? ''
     if (isHardLink && !busybox && !options.absoluteNames) link = await relative(link, 'hard link targets')
-    const matches = options.wanted.filter((each) => shown === each || shown.startsWith(`${each.replace(/\/$/, '')}/`))
+    const matches = options.wanted.filter(
+      (each) =>
+        shown === each ||
+        shown.startsWith(`${each.replace(/\/$/, '')}/`) ||
+        (options.wildcards && matchGlob(each, shown)),
+    )
     if (options.wanted.length > 0 && matches.length === 0) return false
     for (const each of matches) missing.delete(each)
+    if (isExcluded(shown, options.excluded)) return false
     if (options.list) {
       await context.stdout.write(`${options.verbose ? details(member, busybox) : ''}${shown}\n`)
       return false
@@ -80,8 +93,18 @@ export async function extract(
     if (name === '' || name === './' || name === '.') return false
     if (options.verbose) await context.stdout.write(`${name}\n`)
     if (options.toStdout) await context.stdout.write(member.bytes.slice())
-    else if (member.type === 'other') await report(`${name}: devices, pipes and sparse files are not simulated`)
-    else await attempt(() => target.add({ ...member, name: name.replace(/(?<=[^/])\/+$/, ''), target: link }))
+    else if (member.type === 'other') {
+      context.notSimulated('a device, pipe or sparse file in a tar archive', 'it is skipped, and tar fails')
+      await report(`${name}: Cannot mknod: Operation not permitted`)
+    } else
+      await attempt(() =>
+        target.add({
+          ...member,
+          name: name.replace(/(?<=[^/])\/+$/, ''),
+          target: link,
+          modifiedMs: options.touch ? context.clock.now() : member.modifiedMs,
+        }),
+      )
     const pause = context.work(0.02 + member.bytes.length / 200_000)
     if (pause) await pause
     return true

@@ -1,57 +1,44 @@
 import { blockBytes, decodeHeader } from '../../../kernel/tar/header.ts'
 import { FileError } from '../../../node/file-error.ts'
-import type { Program } from '../../../node/runtime/processes/program.ts'
+import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { fail, hint, isBusybox, usageError } from '../../lib/distribution.ts'
 import { readOptions } from '../../lib/options.ts'
-import { openInput, readAll } from '../../lib/text-input.ts'
+import { openInput, readAll, readText } from '../../lib/text-input.ts'
 import { expandedBytesMax, problemLine } from './gzip-problems.ts'
 import { isGzip, readGzip } from './gzip.ts'
 import { create } from './tar-create.ts'
 import { fatal } from './tar-errors.ts'
 import { extract, type ExtractOptions } from './tar-extract.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { matchOption } from '../../lib/option-table.ts'
+import { tarOptions } from './options.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
-/**
- * tar, with gzip support: modes c, r, x and t, and options f, z, a, C, v, m, k, O, P, -T, --exclude and
- * --strip-components. `kubectl cp` depends on it.
- */
+/** The other compression formats, by file name and by first bytes. */
+const otherFormats = [
+  ['bzip2', /\.(bz2|tbz2?)$/, [0x42, 0x5a, 0x68]],
+  ['xz', /\.t?xz$/, [0xfd, 0x37, 0x7a, 0x58]],
+  ['zstd', /\.t?zst$/, [0x28, 0xb5, 0x2f, 0xfd]],
+] as const
+
+const formatError = (name: string): NotSimulatedError =>
+  new NotSimulatedError(`${name} compression`, 'tar fails; use gzip', { exitCode: 2 })
+
+/** Rewrites the old style, as in `tar cfz FILE`, where the values follow all the letters. */
+function withDashes(context: ProcessContext): string[] {
+  const [first = '', ...rest] = context.argv.slice(1)
+  if (!/^[^-]/.test(first)) return context.argv.slice(1)
+  const options = [...first].flatMap((letter) => [
+    `-${letter}`,
+    ...rest.splice(0, matchOption(tarOptions, `-${letter}`)[0]?.values === 1 ? 1 : 0),
+  ])
+  return [...options, ...rest]
+}
+
+/** tar, with gzip as its only compression. `kubectl cp` depends on it. */
 export const tar: Program = async (context) => {
   const busybox = isBusybox(context)
-  const given = context.argv.slice(1)
-  const words = given[0] !== undefined && !given[0].startsWith('-') ? [`-${given[0]}`, ...given.slice(1)] : given
-  const options = await readOptions(
-    context,
-    busybox ? 'cxtvOmzjJZaf:C:T:X:kphoΕ:Σ:Ω' : 'cxtrf:C:vmOpzjJahkoT:X:SPΕ:Σ:Ω',
-    {
-      create: 'c',
-      append: 'r',
-      extract: 'x',
-      get: 'x',
-      list: 't',
-      file: 'f',
-      directory: 'C',
-      verbose: 'v',
-      exclude: 'Ε',
-      'exclude-from': 'X',
-      'files-from': 'T',
-      'strip-components': 'Σ',
-      'no-same-owner': 'o',
-      'no-same-permissions': 'o',
-      'same-permissions': 'p',
-      'preserve-permissions': 'p',
-      gzip: 'z',
-      'auto-compress': 'a',
-      touch: 'm',
-      'to-stdout': 'O',
-      overwrite: 'Ω',
-      'keep-old-files': 'k',
-      dereference: 'h',
-      'numeric-owner': 'o',
-      'absolute-names': 'P',
-    },
-    false,
-    words,
-  )
-  if (!options) return busybox ? 1 : 2
+  const options = await readOptions(context, tarOptions, { words: withDashes(context) })
   const { flags, values } = options
   const modes = ['c', 'r', 'x', 't'].filter((letter) => flags.has(letter))
   if (modes.length !== 1) {
@@ -63,13 +50,7 @@ export const tar: Program = async (context) => {
       2,
     )
   }
-  if (flags.has('j') || flags.has('J'))
-    return fail(
-      context,
-      `${flags.has('j') ? 'bzip2' : 'xz'}: Cannot exec: No such file or directory`,
-      'no gzip magic',
-      2,
-    )
+  if (new Set(options.all.get('C')).size > 1) throw refusal(context, 'with more than one -C', 2)
   const base = values.has('C') ? context.path(values.get('C')!) : context.cwd
   if (context.files.find(base)?.kind !== 'directory')
     return fail(
@@ -83,17 +64,17 @@ export const tar: Program = async (context) => {
     const path = values.get(letter)
     if (path === undefined) return []
     try {
-      return context.files
-        .readText(context.path(path))
-        .split('\n')
-        .filter((line) => line !== '')
+      return (await readText(openInput(context, path))).split('\n').filter((line) => line !== '')
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       return fatal(context, `${path}: Cannot stat: ${error.message}`, `can't open '${path}': ${error.message}`)
     }
   }
+  const names = [...options.operands, ...(await listed('T'))]
+  const excluded = [...(options.all.get('exclude') ?? []), ...(await listed('X'))]
   if (modes[0] === 'c' || modes[0] === 'r') {
-    const names = [...options.operands, ...(await listed('T'))]
+    const format = otherFormats.find(([, suffix]) => flags.has('a') && suffix.test(file))
+    if (format) throw formatError(format[0])
     if (names.length === 0)
       return fail(
         context,
@@ -101,7 +82,6 @@ export const tar: Program = async (context) => {
         'empty archive',
         2,
       )
-    const excluded = [...(options.all.get('Ε') ?? []), ...(await listed('X'))]
     if (modes[0] === 'r' && flags.has('z')) return usageError(context, 'Cannot update compressed archives', 2)
     return create(context, base, file, names, {
       verbose: flags.has('v'),
@@ -109,6 +89,7 @@ export const tar: Program = async (context) => {
       excluded,
       absoluteNames: flags.has('P'),
       append: modes[0] === 'r',
+      dereference: flags.has('h'),
     })
   }
   let data: Uint8Array
@@ -124,12 +105,13 @@ export const tar: Program = async (context) => {
       2,
     )
   }
+  const format = otherFormats.find(([, , magic]) => magic.every((byte, at) => data[at] === byte))
+  if (format && !decodeHeader(data.subarray(0, blockBytes))) throw formatError(format[0])
   let gzipFailure: ExtractOptions['gzipFailure']
   if (isGzip(data) || flags.has('z')) {
     const { bytes, problem } = readGzip(data, expandedBytesMax)
-    const isLimit = problem === 'too-large' || problem === 'too-many-members'
     // GNU tar pipes the file through gzip.
-    const line = problem && problemLine(problem, isLimit && file !== '-' ? file : 'stdin', 'tar', busybox)
+    const line = problem && problemLine(problem, 'stdin', 'tar', busybox)
     if (line) {
       await context.stderr.write(line)
       gzipFailure = `Child returned status ${problem === 'trailing-garbage' ? 2 : 1}`
@@ -156,8 +138,11 @@ export const tar: Program = async (context) => {
     verbose: flags.has('v'),
     toStdout: flags.has('O'),
     keep: flags.has('k'),
-    strip: Number(values.get('Σ') ?? 0),
-    wanted: options.operands,
+    strip: Number(values.get('strip-components') ?? 0),
+    wanted: names,
+    excluded,
+    wildcards: busybox || flags.has('wildcards'),
+    touch: flags.has('m'),
     absoluteNames: flags.has('P'),
     gzipFailure,
   })

@@ -7,9 +7,11 @@ import { formatDate } from '../../lib/date-text.ts'
 import { fail, usageError } from '../../lib/distribution.ts'
 import { readOptions } from '../../lib/options.ts'
 import { matchGlob } from '../../shell/glob.ts'
-import { expandedBytesMax, limitLine } from './gzip-problems.ts'
+import { expandedBytesMax, limitError } from './gzip-problems.ts'
 import { prefixRemover } from './name-prefixes.ts'
 import { zipEntries, ZipError } from './zip.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { unzipOptions } from './options.ts'
 
 const typeBits = 0o170000
 const linkType = 0o120000
@@ -17,8 +19,7 @@ const linkType = 0o120000
 /** BusyBox unzip. */
 export const unzip: Program = async (context) => {
   const words = context.argv.slice(1)
-  const options = await readOptions(context, 'lnopqd:xj')
-  if (!options) return 1
+  const options = await readOptions(context, unzipOptions)
   const { flags, operands } = options
   if (operands[0] === undefined) return usageError(context, '')
   const { files } = context
@@ -71,10 +72,7 @@ export const unzip: Program = async (context) => {
         if (existing && existing.kind !== 'file') throw new ZipError(`'${name}' exists but is not a regular file`)
         if (existing && !(await mayReplace(name))) continue
       }
-      if (total > expandedBytesMax) {
-        await context.stderr.write(limitLine(path))
-        return 1
-      }
+      if (total > expandedBytesMax) throw limitError()
       // The stated size is the limit, so an entry cannot expand past what was counted.
       const { bytes, problem } = entry.read(size)
       if (flags.has('p')) await context.stdout.write(bytes)
@@ -117,7 +115,7 @@ function replacePrompt(context: ProcessContext, always: boolean): (name: string)
       if (line === '') throw new ZipError("can't read standard input")
       const answer = line[0]!
       if (answer === 'y' || answer === 'n') return answer === 'y'
-      if (answer === 'r') throw new ZipError('renaming is not simulated')
+      if (answer === 'r') throw refusal(context, 'with renaming')
       if (answer === 'A' || answer === 'N') standing = answer === 'A'
       else await context.stdout.write(`error: invalid response [${answer}]\n`)
     }

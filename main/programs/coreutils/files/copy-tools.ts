@@ -8,6 +8,8 @@ import { readOptions, type ParsedOptions } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError, nameOf } from '../../lib/text-input.ts'
+import { checkValue } from '../../lib/option-scan.ts'
+import { cpOptions, installOptions, linkOptions, lnOptions, mvOptions } from './options.ts'
 
 /** Programs that copy, move and link files: cp, mv, ln, install and link. */
 
@@ -102,35 +104,27 @@ async function destination(context: ProcessContext, options: ParsedOptions): Pro
   return { sources, target, into }
 }
 
+function checkBackup(context: ProcessContext, { values }: ParsedOptions): Promise<string> {
+  return checkValue(context, '--backup', values.get('b') ?? 'simple', {
+    simulated: 'simple never existing nil',
+    notSimulated: 'numbered t none off',
+  })
+}
+
 /** A copy of a simulated executable still runs the same program. */
 export const cp: Program = async (context) => {
-  const options = await readOptions(context, 'rRafpPHnvLdit:u%TslbxΠΡ%', {
-    recursive: 'r',
-    archive: 'a',
-    force: 'f',
-    'target-directory': 't',
-    'no-clobber': 'n',
-    update: 'u',
-    preserve: 'Ρ',
-    parents: 'Π',
-    verbose: 'v',
-    interactive: 'i',
-    'no-target-directory': 'T',
-    'symbolic-link': 's',
-    link: 'l',
-    dereference: 'L',
-    'no-dereference': 'P',
-    backup: 'b',
-    'one-file-system': 'x',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, cpOptions)
+  await checkBackup(context, options)
+  const kept = options.values.get('preserve')?.split(',')
+  if (kept && !kept.includes('all') && !['mode', 'ownership', 'timestamps'].every((name) => kept.includes(name)))
+    context.notSimulated('cp --preserve with a list', 'the mode, owner and times are all preserved')
   const busybox = isBusybox(context)
   const { flags } = options
   const { sources, target, into } = await destination(context, options)
   const recursive = flags.has('r') || flags.has('R') || flags.has('a')
   const asLinks = flags.has('P') || flags.has('d') || (recursive && !flags.has('L') && !flags.has('H'))
   const how: Copying = {
-    preserve: flags.has('p') || flags.has('a') || flags.has('Ρ'),
+    preserve: flags.has('p') || flags.has('a') || flags.has('preserve'),
     verbose: flags.has('v'),
     symbolic: flags.has('s'),
     hard: flags.has('l'),
@@ -173,8 +167,8 @@ export const cp: Program = async (context) => {
       if (inode.kind === 'file' && inode.program === undefined && !context.files.permits(inode, 4))
         throw new FileError('EACCES', path)
       const contents = /(?:^|\/)\.\/?$/.test(operand)
-      const name = flags.has('Π') ? operand : baseName(operand)
-      if (flags.has('Π'))
+      const name = flags.has('parents') ? operand : baseName(operand)
+      if (flags.has('parents'))
         context.files.makeDirectory(directoryName(joinPath(context.path(target), operand)), { parents: true })
       const shown = into && !contents ? joinPath(target, name) : target
       const place = context.path(shown)
@@ -214,17 +208,8 @@ const exitCodeIfReported = (error: unknown): number => {
 }
 
 export const mv: Program = async (context) => {
-  const options = await readOptions(context, 'fnivTt:ub', {
-    force: 'f',
-    'no-clobber': 'n',
-    interactive: 'i',
-    verbose: 'v',
-    'target-directory': 't',
-    'no-target-directory': 'T',
-    update: 'u',
-    backup: 'b',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, mvOptions)
+  await checkBackup(context, options)
   const busybox = isBusybox(context)
   const { flags } = options
   const { sources, target, into } = await destination(context, options)
@@ -264,17 +249,8 @@ export const mv: Program = async (context) => {
 
 export const ln: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'sfnbS:vT' : 'sfnvrTbt:iPL', {
-    symbolic: 's',
-    force: 'f',
-    'no-dereference': 'n',
-    verbose: 'v',
-    relative: 'r',
-    'no-target-directory': 'T',
-    'target-directory': 't',
-    backup: 'b',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, lnOptions)
+  await checkBackup(context, options)
   const { flags } = options
   const targets = [...options.operands]
   if (targets.length === 0) return usageError(context, 'missing file operand')
@@ -326,7 +302,7 @@ export const ln: Program = async (context) => {
 
 /** link: creates one hard link. */
 export const link: Program = async (context) => {
-  const [from, to, more] = context.argv.slice(1)
+  const [from, to, more] = (await readOptions(context, linkOptions)).operands
   if (from === undefined || to === undefined || more !== undefined)
     return usageError(
       context,
@@ -349,17 +325,7 @@ export const link: Program = async (context) => {
 
 /** install: copies files and sets their mode and owner, or creates directories. */
 export const install: Program = async (context) => {
-  const options = await readOptions(context, 'cdDm:o:g:psvt:T', {
-    directory: 'd',
-    mode: 'm',
-    owner: 'o',
-    group: 'g',
-    'preserve-timestamps': 'p',
-    strip: 's',
-    verbose: 'v',
-    'target-directory': 't',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, installOptions)
   const { flags, values } = options
   const given = values.get('m') ?? '755'
   const mode = changedMode(given, 0)
@@ -391,7 +357,8 @@ export const install: Program = async (context) => {
       },
     )
   }
-  if (flags.has('D') && options.operands.length > 1)
+  if (flags.has('D') && values.has('t')) context.files.makeDirectory(context.path(values.get('t')!), { parents: true })
+  else if (flags.has('D') && options.operands.length > 1)
     context.files.makeDirectory(directoryName(context.path(options.operands.at(-1)!)), { parents: true })
   const { sources, target, into } = await destination(context, options)
   return each(

@@ -1,10 +1,12 @@
 import { FileError } from '../../../node/file-error.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
-import { humanSize, sizeOf } from '../../lib/options.ts'
+import { humanSize, sizeOf, readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError } from '../../lib/text-input.ts'
 import { isSharedZeros } from '../../../node/runtime/files/zeros.ts'
+import { refusal, checkValue } from '../../lib/option-scan.ts'
+import { ddOptions } from './options.ts'
 
 const known = new Set([
   'if',
@@ -20,16 +22,35 @@ const known = new Set([
   'iflag',
   'oflag',
   'cbs',
+  'iseek',
+  'oseek',
 ])
+/** The flags that work change only caching and blocking, which a simulated file does not have. */
+const fileFlags = {
+  simulated: 'direct dsync sync fullblock nocache noatime noctty binary text',
+  notSimulated: 'append count_bytes skip_bytes seek_bytes directory nofollow nolinks nonblock cio',
+}
+const listedValues = {
+  conv: {
+    simulated: 'notrunc lcase ucase fsync fdatasync noerror',
+    notSimulated: 'ascii ebcdic ibm block unblock sparse swab sync excl nocreat',
+  },
+  iflag: fileFlags,
+  oflag: fileFlags,
+  status: { simulated: 'none noxfer progress' },
+}
 
 export const dd: Program = async (context) => {
   const busybox = isBusybox(context)
   const given = new Map<string, string>()
-  for (const word of context.argv.slice(1)) {
+  for (const word of (await readOptions(context, ddOptions)).operands) {
     const name = word.slice(0, word.indexOf('='))
     if (!word.includes('=') || !known.has(name)) return usageError(context, `unrecognized operand '${word}'`)
     given.set(name, word.slice(word.indexOf('=') + 1))
   }
+  for (const name of ['cbs', 'iseek', 'oseek']) if (given.has(name)) throw refusal(context, `${name}=`)
+  for (const [name, values] of Object.entries(listedValues))
+    for (const value of given.get(name)?.split(',') ?? []) await checkValue(context, name, value, values)
   const sizes = { bs: 512, count: Infinity, skip: 0, seek: 0 }
   for (const name of ['bs', 'count', 'skip', 'seek'] as const) {
     const text = given.get(name) ?? (name === 'bs' ? (given.get('ibs') ?? given.get('obs')) : undefined)

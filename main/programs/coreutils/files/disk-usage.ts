@@ -7,27 +7,17 @@ import type { Program } from '../../../node/runtime/processes/program.ts'
 import { matchGlob } from '../../shell/glob.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { printError } from '../../lib/text-input.ts'
+import { refusal, checkValue } from '../../lib/option-scan.ts'
+import { dfOptions, duOptions } from './options.ts'
 
 /** Disk usage tools: du and df. */
 
 export const du: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'aHLd:clsxhmkb' : 'shakmbcd:xlHLSB:tAΕ:0', {
-    'max-depth': 'd',
-    summarize: 's',
-    'human-readable': 'h',
-    all: 'a',
-    total: 'c',
-    bytes: 'b',
-    'one-file-system': 'x',
-    'apparent-size': 'A',
-    exclude: 'Ε',
-    'block-size': 'B',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, duOptions)
   const { flags, values } = options
   const depthMax = flags.has('s') ? 0 : Number(values.get('d') ?? Infinity)
-  const apparent = flags.has('b') || flags.has('A')
+  const apparent = flags.has('b') || flags.has('apparent-size')
   const unit = flags.has('b')
     ? 1
     : flags.has('m')
@@ -57,7 +47,10 @@ export const du: Program = async (context) => {
                 : 0
         if (inode.kind === 'directory' && !path.startsWith('/proc')) {
           for (const child of context.files.list(path))
-            if (!(options.all.get('Ε') ?? []).some((glob) => matchGlob(glob, child)))
+            if (
+              !(options.all.get('exclude') ?? []).some((glob) => matchGlob(glob, child)) &&
+              !(flags.has('x') && context.files.mounts.has(joinPath(path, child)))
+            )
               size += measure(joinPath(path, child), joinPath(name, child), depth + 1)
         }
         if (depth <= depthMax && (inode.kind === 'directory' || flags.has('a') || depth === 0))
@@ -82,27 +75,22 @@ interface Column {
 
 export const df: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'PkmhTait:B:H' : 'hkmTiaPHB:t:x:lΟ%Σ', {
-    'human-readable': 'h',
-    'print-type': 'T',
-    inodes: 'i',
-    all: 'a',
-    portability: 'P',
-    'block-size': 'B',
-    type: 't',
-    'exclude-type': 'x',
-    output: 'Ο',
-    total: 'Σ',
-    si: 'H',
-    local: 'l',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, dfOptions)
   const { flags, values } = options
   const human = flags.has('h') || flags.has('H')
+  const withUnit = (value: number): string =>
+    flags.has('H') ? humanSize(value, 1000).replace('K', 'k') : humanSize(value)
+  if (flags.has('a') && options.operands.length === 0) throw refusal(context, '-a')
+  if (flags.has('output') && !values.has('output')) throw refusal(context, '--output without a list')
+  for (const name of values.get('output')?.split(',') ?? [])
+    await checkValue(context, '--output', name, {
+      simulated: 'source fstype size used avail pcent target',
+      notSimulated: 'itotal iused iavail ipcent file',
+    })
   const root = context.files.mountable('/')!
   const rows = [['/', root] as const, ...context.files.mounts].flatMap(([path, { type, device, medium }]) => {
     if (type === 'proc' || type === 'sysfs' || type === 'cgroup2') return []
-    if ((values.has('t') && values.get('t') !== type) || (values.has('x') && values.get('x') === type)) return []
+    if (options.all.get('t')?.includes(type) === false || options.all.get('x')?.includes(type)) return []
     // A mount without a backing medium, such as /dev, shows as empty and 64 MiB, the size that container runtimes use.
     const { capacityBytes, usedBytes } = (type === 'tmpfs' ? medium : (medium ?? root.medium)) ?? {
       capacityBytes: 64 * 1_048_576,
@@ -132,7 +120,7 @@ export const df: Program = async (context) => {
   const given = values.get('B')
   const unit =
     given !== undefined ? sizeOf(/^\d/.test(given) ? given : `1${given}`) || 1024 : flags.has('m') ? 1_048_576 : 1024
-  const size = (bytes: number): string => (human ? humanSize(bytes) : String(Math.ceil(bytes / unit)))
+  const size = (bytes: number): string => (human ? withUnit(bytes) : String(Math.ceil(bytes / unit)))
   const percent = (used: number, total: number): string => (total === 0 ? '-' : `${Math.ceil((used / total) * 100)}%`)
   const unitName =
     unit === 1024
@@ -157,7 +145,7 @@ export const df: Program = async (context) => {
     used: Math.round(row.used / 65_536) + 1,
   }))
   const counted = flags.has('i') ? inodes : chosen
-  const text = flags.has('i') ? (value: number): string => (human ? humanSize(value) : String(value)) : size
+  const text = flags.has('i') ? (value: number): string => (human ? withUnit(value) : String(value)) : size
   if (busybox) {
     const type = flags.has('T')
     const title = flags.has('i')
@@ -226,7 +214,7 @@ export const df: Program = async (context) => {
       true,
     ),
   }
-  const names = values.get('Ο')?.split(',') ?? [
+  const names = values.get('output')?.split(',') ?? [
     'source',
     ...(flags.has('T') ? ['fstype'] : []),
     'size',

@@ -9,12 +9,26 @@ import { readOptions, sizeOf } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError, nameOf } from '../../lib/text-input.ts'
+import {
+  basenameOptions,
+  dirnameOptions,
+  mkdirOptions,
+  mkfifoOptions,
+  mktempOptions,
+  readlinkOptions,
+  realpathOptions,
+  rmOptions,
+  rmdirOptions,
+  shredOptions,
+  touchOptions,
+  truncateOptions,
+  unlinkOptions,
+} from './options.ts'
 
 /** Programs that create, remove and name files: mkdir, rm, touch, truncate, mktemp, readlink, basename and others. */
 
 export const mkdir: Program = async (context) => {
-  const options = await readOptions(context, 'pm:v', { parents: 'p', mode: 'm', verbose: 'v' })
-  if (!options) return 1
+  const options = await readOptions(context, mkdirOptions)
   if (options.operands.length === 0) return usageError(context, 'missing operand')
   const busybox = isBusybox(context)
   const given = options.values.get('m')
@@ -62,15 +76,14 @@ export const mkdir: Program = async (context) => {
 }
 
 export const rmdir: Program = async (context) => {
-  const options = await readOptions(context, 'pvI', { parents: 'p', verbose: 'v', 'ignore-fail-on-non-empty': 'I' })
-  if (!options) return 1
+  const options = await readOptions(context, rmdirOptions)
   if (options.operands.length === 0) return usageError(context, 'missing operand')
   let ignored = false
   const code = await each(
     context,
     options.operands,
     (operand, error) => {
-      ignored = error.code === 'ENOTEMPTY' && options.flags.has('I')
+      ignored = error.code === 'ENOTEMPTY' && options.flags.has('ignore-fail-on-non-empty')
       return ignored
         ? undefined
         : isBusybox(context)
@@ -94,19 +107,14 @@ export const rmdir: Program = async (context) => {
 
 export const rm: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'rRfiv' : 'rRfivdIΡ%', {
-    recursive: 'r',
-    force: 'f',
-    interactive: 'i',
-    verbose: 'v',
-    dir: 'd',
-    'no-preserve-root': 'Ρ',
-    'preserve-root': 'Ρ',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, rmOptions)
   const force = options.flags.has('f')
   const recursive = options.flags.has('r') || options.flags.has('R')
   if (options.operands.length === 0) return force ? 0 : usageError(context, 'missing operand')
+  const count = options.operands.length
+  const question = `rm: remove ${count} argument${count === 1 ? '' : 's'}${recursive ? ' recursively' : ''}? `
+  const asksOnce = [...options.flags].findLast((flag) => 'fI'.includes(flag)) === 'I' && (recursive || count > 3)
+  if (asksOnce && !(await confirm(context, question))) return 0
   return each(
     context,
     options.operands,
@@ -122,7 +130,7 @@ export const rm: Program = async (context) => {
         await printError(context, `refusing to remove '.' or '..' directory: skipping '${operand}'`)
         throw new SilentFailure()
       }
-      if (context.path(operand) === '/' && recursive && !busybox && !options.flags.has('Ρ')) {
+      if (context.path(operand) === '/' && recursive && !busybox && !options.flags.has('no-preserve-root')) {
         await printError(
           context,
           "it is dangerous to operate recursively on '/'\nrm: use --no-preserve-root to override this failsafe",
@@ -173,7 +181,7 @@ export const rm: Program = async (context) => {
 class SilentFailure extends Error {}
 
 export const unlink: Program = async (context) => {
-  const operands = context.argv.slice(1)
+  const { operands } = await readOptions(context, unlinkOptions)
   if (operands.length !== 1)
     return usageError(context, operands.length === 0 ? 'missing operand' : `extra operand '${operands[1]}'`)
   return each(
@@ -188,14 +196,8 @@ export const unlink: Program = async (context) => {
 }
 
 export const touch: Program = async (context) => {
-  const options = await readOptions(context, 'cd:r:t:amhf', {
-    'no-create': 'c',
-    date: 'd',
-    reference: 'r',
-    'no-dereference': 'h',
-    time: 'a',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, touchOptions)
+
   if (options.operands.length === 0) return usageError(context, 'missing file operand')
   const busybox = isBusybox(context)
   const { values } = options
@@ -230,14 +232,14 @@ export const touch: Program = async (context) => {
         if (options.flags.has('c')) return
         context.files.fileForWriting(path, { create: true })
       }
-      context.files.change(path, { mtime: time }, !asLink)
+      // A file has no access time of its own.
+      if (!options.flags.has('a') || options.flags.has('m')) context.files.change(path, { mtime: time }, !asLink)
     },
   )
 }
 
 export const truncate: Program = async (context) => {
-  const options = await readOptions(context, 's:cr:o', { size: 's', 'no-create': 'c', reference: 'r' })
-  if (!options) return 1
+  const options = await readOptions(context, truncateOptions)
   const given = options.values.get('s')
   const reference = options.values.get('r')
   if (given === undefined && reference === undefined)
@@ -282,27 +284,12 @@ export function relativePath(from: string, to: string): string {
 export const readlink: Program = async (context) => {
   const busybox = isBusybox(context)
   const real = nameOf(context) === 'realpath'
-  // BusyBox's realpath has no options and treats every argument as a path.
-  const options =
-    busybox && real
-      ? { flags: new Set<string>(), values: new Map<string, string>(), operands: context.argv.slice(1) }
-      : await readOptions(context, busybox ? 'fnqsv' : 'fenmqsvzLPΡ:', {
-          canonicalize: 'f',
-          'canonicalize-existing': 'e',
-          'canonicalize-missing': 'm',
-          'no-newline': 'n',
-          verbose: 'v',
-          strip: 's',
-          'no-symlinks': 's',
-          'relative-to': 'Ρ',
-          quiet: 'q',
-        })
-  if (!options) return 1
+  const options = await readOptions(context, real ? realpathOptions : readlinkOptions)
   const { flags, operands } = options
   if (operands.length === 0 || (busybox && !real && operands.length > 1)) return usageError(context, 'missing operand')
   const verbose = flags.has('v') || (real && !flags.has('q'))
   const put = (path: string): Promise<void> => {
-    const base = options.values.get('Ρ')
+    const base = options.values.get('relative-to')
     return context.stdout.write(
       (base === undefined ? path : relativePath(context.files.realPath(context.path(base)), path)) +
         (flags.has('n') ? '' : '\n'),
@@ -337,8 +324,7 @@ export const readlink: Program = async (context) => {
 }
 
 export const basename: Program = async (context) => {
-  const options = await readOptions(context, 'as:z', { multiple: 'a', suffix: 's', zero: 'z' }, true)
-  if (!options) return 1
+  const options = await readOptions(context, basenameOptions, { stop: true })
   const { operands } = options
   const many = options.flags.has('a') || options.flags.has('s')
   if (operands.length === 0) return usageError(context, 'missing operand')
@@ -354,8 +340,7 @@ export const basename: Program = async (context) => {
 }
 
 export const dirname: Program = async (context) => {
-  const options = await readOptions(context, 'z')
-  if (!options) return 1
+  const options = await readOptions(context, dirnameOptions)
   if (options.operands.length === 0 || (isBusybox(context) && options.operands.length > 1))
     return usageError(context, 'missing operand')
   for (const path of options.operands) await context.stdout.write(`${directoryName(path)}\n`)
@@ -363,24 +348,20 @@ export const dirname: Program = async (context) => {
 }
 
 export const mktemp: Program = async (context) => {
-  const options = await readOptions(context, 'dqup:tΣ:', {
-    directory: 'd',
-    quiet: 'q',
-    'dry-run': 'u',
-    tmpdir: 'p',
-    suffix: 'Σ',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, mktempOptions)
   const template = options.operands[0] ?? 'tmp.XXXXXXXXXX'
   if (!/XXX/.test(template) || (isBusybox(context) && !/XXXXXX$/.test(template)))
     return fail(context, `too few X's in template '${template}'`, `: Invalid argument`)
   const base =
     options.values.get('p') ??
-    (options.operands[0] === undefined || options.flags.has('t') ? (context.env.get('TMPDIR') ?? '/tmp') : '')
+    options.values.get('tmpdir') ??
+    (options.operands[0] === undefined || options.flags.has('tmpdir') || options.flags.has('t')
+      ? (context.env.get('TMPDIR') ?? '/tmp')
+      : '')
   const alphabet = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789']
   const name =
     template.replace(/X{3,}(?!.*XXX)/, (run) => Array.from(run, () => context.random.pick(alphabet)).join('')) +
-    (options.values.get('Σ') ?? '')
+    (options.values.get('suffix') ?? '')
   const shown = base === '' ? name : joinPath(base, name)
   const path = context.path(shown)
   if (!options.flags.has('u')) {
@@ -389,6 +370,7 @@ export const mktemp: Program = async (context) => {
       else context.files.fileForWriting(path, { create: true, mode: 0o600 })
     } catch (error) {
       if (!(error instanceof FileError)) throw error
+      if (options.flags.has('q')) return 1
       return fail(
         context,
         `failed to create ${options.flags.has('d') ? 'directory' : 'file'} via template '${base === '' ? template : joinPath(base, template)}': ${error.message}`,
@@ -402,16 +384,7 @@ export const mktemp: Program = async (context) => {
 
 /** shred: overwrites a file's contents and, with -u, removes the file. */
 export const shred: Program = async (context) => {
-  const options = await readOptions(context, 'fuzn:vxs:', {
-    force: 'f',
-    remove: 'u',
-    zero: 'z',
-    iterations: 'n',
-    verbose: 'v',
-    exact: 'x',
-    size: 's',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, shredOptions)
   if (options.operands.length === 0) return usageError(context, 'missing file operand')
   return each(
     context,
@@ -436,8 +409,7 @@ export const shred: Program = async (context) => {
 }
 
 export const mkfifo: Program = async (context) => {
-  const options = await readOptions(context, 'm:', { mode: 'm' })
-  if (!options) return 1
+  const options = await readOptions(context, mkfifoOptions)
   if (options.operands.length === 0) return usageError(context, 'missing operand')
   const given = options.values.get('m')
   const mode = given === undefined ? 0o644 : changedMode(given, 0o666)

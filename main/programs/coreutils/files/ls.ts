@@ -7,6 +7,8 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { matchGlob } from '../../shell/glob.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { printError } from '../../lib/text-input.ts'
+import { refusal, checkValue } from '../../lib/option-scan.ts'
+import { lsOptions } from './options.ts'
 
 interface Entry {
   readonly name: string
@@ -20,49 +22,45 @@ interface ListOptions {
   readonly busybox: boolean
 }
 
-const long = {
-  all: 'a',
-  'almost-all': 'A',
-  recursive: 'R',
-  'human-readable': 'h',
-  directory: 'd',
-  reverse: 'r',
-  inode: 'i',
-  size: 's',
-  'numeric-uid-gid': 'n',
-  'no-group': 'G',
-  dereference: 'L',
-  classify: 'F',
-  'quote-name': 'Q',
-  width: 'w',
-  ignore: 'I',
-  color: 'Χ',
-  'full-time': 'Φ',
-  'time-style': 'Τ',
-  'group-directories-first': 'Δ',
-  'block-size': 'Β',
-  'file-type': 'p',
-  'ignore-backups': 'B',
-  escape: 'b',
-  format: 'Ο',
-  sort: 'Σ',
-  time: 'Ω',
-  'show-control-chars': 'N',
-  literal: 'N',
-  zero: 'Ζ',
+const colorSynonyms: Readonly<Record<string, string>> = {
+  yes: 'always',
+  force: 'always',
+  no: 'never',
+  none: 'never',
+  tty: 'auto',
+  'if-tty': 'auto',
 }
-const busyboxLong = { color: 'Χ', 'full-time': 'Φ', 'group-directories-first': 'Δ' }
+const formatLetters: Readonly<Record<string, string>> = {
+  across: 'x',
+  horizontal: 'x',
+  commas: 'm',
+  long: 'l',
+  verbose: 'l',
+  'single-column': '1',
+  vertical: 'C',
+}
+const listedValues = {
+  color: { simulated: `always auto never ${Object.keys(colorSynonyms).join(' ')}` },
+  F: { simulated: 'always', notSimulated: 'auto never' },
+  format: { simulated: Object.keys(formatLetters).join(' ') },
+  sort: { simulated: 'none size time version extension', notSimulated: 'width' },
+  'time-style': { simulated: 'full-iso long-iso iso locale', exitCode: 2 },
+}
 
 export const ls: Program = async (context) => {
   const busybox = isBusybox(context)
-  const letters = busybox
-    ? 'AaCxdLHRFplinshrSXvctukgQT:w:1Χ%ΦΔ'
-    : 'laA1RrtShdFinopgGCcuLHXsk1xmQbBqNvUfZDT:w:I:Χ%ΦΤ:ΔΒ:Ο:Σ:Ω:Ζ'
-  const options = await readOptions(context, letters, busybox ? busyboxLong : long)
-  if (!options) return busybox ? 1 : 2
+  const options = await readOptions(context, lsOptions)
   const flags = new Set(options.flags)
-  if (flags.has('n') || flags.has('o') || (flags.has('g') && !busybox) || flags.has('Φ')) flags.add('l')
-  const look: ListOptions = { flags, values: options.values, busybox }
+  const values = new Map(options.values)
+  for (const [name, known] of Object.entries(listedValues))
+    if (values.has(name) && !values.get(name)!.startsWith('+'))
+      values.set(name, await checkValue(context, `--${name}`, values.get(name)!, known))
+  if (values.has('color')) values.set('color', colorSynonyms[values.get('color')!] ?? values.get('color')!)
+  if (values.has('format')) flags.add(formatLetters[values.get('format')!]!)
+  if (!/^[kKM1]$/.test(values.get('block-size') ?? '1'))
+    throw refusal(context, `--block-size=${values.get('block-size')}`, 2)
+  if (flags.has('n') || flags.has('o') || (flags.has('g') && !busybox) || flags.has('full-time')) flags.add('l')
+  const look: ListOptions = { flags, values, busybox }
   let code = 0
   const files: Entry[] = []
   const directories: string[] = []
@@ -142,7 +140,7 @@ function list(context: ProcessContext, path: string, look: ListOptions, ignored:
 
 function sorted(entries: readonly Entry[], { flags, values }: ListOptions): Entry[] {
   const result = [...entries]
-  const by = values.get('Σ')
+  const by = values.get('sort')
   if (flags.has('U') || flags.has('f') || by === 'none') return result
   const extension = (name: string): string => (name.lastIndexOf('.') > 0 ? name.slice(name.lastIndexOf('.')) : '')
   if (flags.has('t') || by === 'time') result.sort((a, b) => b.inode.mtime - a.inode.mtime)
@@ -152,7 +150,8 @@ function sorted(entries: readonly Entry[], { flags, values }: ListOptions): Entr
   else if (flags.has('v') || by === 'version')
     result.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   if (flags.has('r')) result.reverse()
-  if (flags.has('Δ')) result.sort((a, b) => Number(b.inode.kind === 'directory') - Number(a.inode.kind === 'directory'))
+  if (flags.has('group-directories-first'))
+    result.sort((a, b) => Number(b.inode.kind === 'directory') - Number(a.inode.kind === 'directory'))
   return result
 }
 
@@ -233,9 +232,9 @@ async function print(context: ProcessContext, entries: readonly Entry[], look: L
   if (entries.length === 0) return
   const terminal = context.descriptors[1]?.terminal
   const colours =
-    (values.get('Χ') ?? (flags.has('Χ') ? 'always' : busybox && terminal ? 'auto' : 'never')) !== 'never' &&
-    (values.get('Χ') !== 'auto' || terminal !== undefined) &&
-    (terminal !== undefined || flags.has('Χ'))
+    (values.get('color') ?? (flags.has('color') ? 'always' : busybox && terminal ? 'auto' : 'never')) !== 'never' &&
+    (values.get('color') !== 'auto' || terminal !== undefined) &&
+    (terminal !== undefined || flags.has('color'))
   const mark = (inode: Inode): string =>
     inode.kind === 'directory' && (flags.has('F') || flags.has('p'))
       ? '/'
@@ -251,9 +250,11 @@ async function print(context: ProcessContext, entries: readonly Entry[], look: L
   const shownName = ({ name, inode }: Entry): string => {
     const quoted = flags.has('Q')
       ? JSON.stringify(name)
-      : !busybox && terminal && !flags.has('N') && /[\s'"\\$&;()<>|*?[\]#~`!]/.test(name)
-        ? `'${name.replaceAll("'", "'\\''")}'`
-        : name
+      : flags.has('b')
+        ? JSON.stringify(name).slice(1, -1).replaceAll('\\"', '"').replaceAll(' ', '\\ ')
+        : !busybox && terminal && !flags.has('N') && /[\s'"\\$&;()<>|*?[\]#~`!]/.test(name)
+          ? `'${name.replaceAll("'", "'\\''")}'`
+          : name
     return (colours ? coloured(quoted, inode, busybox) : quoted) + mark(inode)
   }
   const blocksWidth = busybox ? 6 : Math.max(...entries.map((entry) => String(blocksOf(entry.inode)).length))
@@ -270,10 +271,10 @@ async function print(context: ProcessContext, entries: readonly Entry[], look: L
     text: before(entry) + shownName(entry),
     width: (before(entry) + entry.name + mark(entry.inode)).length + (flags.has('Q') ? 2 : 0),
   }))
-  const format = values.get('Ο')
-  const across = flags.has('x') || format === 'across'
+
+  const across = flags.has('x')
   const width = Number(values.get('w') ?? terminal?.columns ?? context.env.get('COLUMNS') ?? 80) || 80
-  if (flags.has('m') || format === 'commas') {
+  if (flags.has('m')) {
     let text = ''
     let column = 0
     for (const [index, name] of names.entries()) {
@@ -286,7 +287,7 @@ async function print(context: ProcessContext, entries: readonly Entry[], look: L
       column += name.width
     }
     await context.stdout.write(`${text}\n`)
-  } else if ((flags.has('C') || across || format === 'vertical' || terminal) && !flags.has('1'))
+  } else if ((flags.has('C') || across || terminal) && !flags.has('1'))
     await context.stdout.write(busybox ? evenColumns(names, width, across) : fittedColumns(names, width, across))
   else await context.stdout.write(names.map((name) => `${name.text}\n`).join(''))
 }
@@ -298,7 +299,7 @@ function longRows(
   before: (entry: Entry) => string,
   shownName: (entry: Entry) => string,
 ): string {
-  const unit = values.get('Β')
+  const unit = values.get('block-size')
   const rows = entries.map((entry) => {
     const { inode } = entry
     const device = (inode.kind === 'device' && !inode.fifo) || inode.kind === 'block'
@@ -322,7 +323,7 @@ function longRows(
       when: timeText(
         inode.mtime,
         context.clock.now(),
-        flags.has('Φ') ? (busybox ? 'busybox-full' : 'full-iso') : values.get('Τ'),
+        flags.has('full-time') ? (busybox ? 'busybox-full' : 'full-iso') : values.get('time-style'),
       ),
     }
   })

@@ -5,6 +5,7 @@ import { readOptions } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { nameOf } from '../../lib/text-input.ts'
+import { chmodOptions, chownOptions } from './options.ts'
 
 /** File permission and ownership tools: chmod, chown and chgrp. */
 
@@ -45,16 +46,11 @@ export const chmod: Program = async (context) => {
   const busybox = isBusybox(context)
   // A mode may look like an option: `chmod -x file`.
   const words = context.argv.slice(1)
-  const options = await readOptions(
-    context,
-    'RvcfΡ:',
-    { recursive: 'R', verbose: 'v', changes: 'c', silent: 'f', quiet: 'f', reference: 'Ρ' },
-    false,
-    words.map((word) => (/^-[rwxXst]+$/.test(word) ? `\0${word}` : word)),
-  )
-  if (!options) return 1
+  const options = await readOptions(context, chmodOptions, {
+    words: words.map((word) => (/^-[rwxXstugoa0-7][-+=,\w]*$/.test(word) ? `\0${word}` : word)),
+  })
   const operands = options.operands.map((word) => word.replace(/^\0/, ''))
-  const reference = options.values.get('Ρ')
+  const reference = options.values.get('reference')
   const mode =
     reference === undefined ? operands.shift() : (context.files.get(context.path(reference)).mode & 0o7777).toString(8)
   if (mode === undefined) return usageError(context, 'missing operand')
@@ -113,19 +109,10 @@ function accountNumber(context: ProcessContext, file: '/etc/passwd' | '/etc/grou
 }
 
 export const chown: Program = async (context) => {
-  const options = await readOptions(context, 'RvfhcHLPΡ:', {
-    recursive: 'R',
-    verbose: 'v',
-    changes: 'c',
-    silent: 'f',
-    quiet: 'f',
-    'no-dereference': 'h',
-    reference: 'Ρ',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, chownOptions)
   const busybox = isBusybox(context)
   const group = nameOf(context) === 'chgrp'
-  const reference = options.values.get('Ρ')
+  const reference = options.values.get('reference')
   const operands = [...options.operands]
   const source = reference === undefined ? undefined : context.files.get(context.path(reference))
   const owner = source ? `${source.uid}:${source.gid}` : operands.shift()

@@ -9,12 +9,13 @@ import { isBusybox } from '../../lib/distribution.ts'
 import { readOptions, sizeOf } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { printError } from '../../lib/text-input.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { losetupOptions, mkfsOptions, mknodOptions, mountOptions, umountOptions } from './options.ts'
 
 /** Device and mount tools: mount, umount, losetup, mkfs and mknod. */
 
 export const mount: Program = async (context) => {
-  const options = await readOptions(context, 't:o:lrwnvB', { bind: 'B', rbind: 'B', types: 't', options: 'o' })
-  if (!options) return 1
+  const options = await readOptions(context, mountOptions)
   const { files } = context
   const [source, target] = options.operands
   if (source === undefined) {
@@ -36,6 +37,11 @@ export const mount: Program = async (context) => {
   const asked = new Map(
     (options.values.get('o') ?? '').split(',').map((word) => [word.split('=')[0]!, word.split('=')[1] ?? '']),
   )
+  for (const name of asked.keys()) {
+    if (/^(remount|move|loop|r?(shared|slave|private|unbindable))$/.test(name)) throw refusal(context, `-o ${name}`)
+    if (!/^(|ro|rw|r?bind|size|defaults|(no|rel)atime|nodev|nosuid|async|sync|discard|nofail)$/.test(name))
+      context.notSimulated(`mount -o ${name}`, 'the option is ignored')
+  }
   const readOnly = options.flags.has('r') || asked.has('ro')
   const path = context.path(target ?? source)
   const fail = async (text: string): Promise<number> => {
@@ -49,7 +55,7 @@ export const mount: Program = async (context) => {
     if (!context.files.can('SYS_ADMIN')) throw new FileError('EPERM', path)
     if (files.find(path) === undefined)
       return await fail(isBusybox(context) ? 'No such file or directory' : 'mount point does not exist.')
-    if (options.flags.has('B') || asked.has('bind') || asked.has('rbind'))
+    if (options.flags.has('B') || options.flags.has('R') || asked.has('bind') || asked.has('rbind'))
       files.bind(context.path(source), path, readOnly)
     else if (options.values.get('t') === 'tmpfs') {
       const root = new DirectoryInode(new Map(), { mode: 0o1777, mtime: files.now() })
@@ -89,8 +95,7 @@ export const mount: Program = async (context) => {
 }
 
 export const umount: Program = async (context) => {
-  const options = await readOptions(context, 'lfnrR')
-  if (!options) return 1
+  const options = await readOptions(context, umountOptions)
   let code = 0
   for (const operand of options.operands) {
     const path = context.files.exists(context.path(operand))
@@ -119,20 +124,13 @@ export const umount: Program = async (context) => {
 
 /** losetup: attaches a file to a loop device (-f), detaches it (-d), refreshes its size (-c), or lists loop devices. */
 export const losetup: Program = async (context) => {
-  const options = await readOptions(context, 'facdjPrv', {
-    find: 'f',
-    all: 'a',
-    detach: 'd',
-    'set-capacity': 'c',
-    show: 's',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, losetupOptions)
   const { files } = context
   const loops = files
     .list('/dev')
     .filter((name) => /^loop\d+$/.test(name))
     .map((name) => [`/dev/${name}`, files.get(`/dev/${name}`)] as const)
-  const [operand] = options.operands
+  const operand = options.values.get('d') ?? options.operands[0]
   if (options.flags.has('d')) {
     if (operand === undefined || !files.exists(operand)) {
       await printError(context, `${operand}: failed to use device: No such device`)
@@ -144,6 +142,7 @@ export const losetup: Program = async (context) => {
   // -c is a no-op, because a simulated loop device always has the size of its backing file.
   if (options.flags.has('c')) return 0
   if (!options.flags.has('f')) {
+    if (operand !== undefined) throw refusal(context, 'with a device name')
     const rows = loops.map(
       ([path, device]) =>
         `${path}         0      0         0  0 ${device.kind === 'block' ? device.backing : ''}   0     512\n`,
@@ -163,14 +162,13 @@ export const losetup: Program = async (context) => {
   const device = new BlockInode(data, { mtime: files.now() })
   device.backing = path
   files.place(`/dev/loop${number}`, device)
-  if (options.flags.has('s')) await context.stdout.write(`/dev/loop${number}\n`)
+  if (options.flags.has('show')) await context.stdout.write(`/dev/loop${number}\n`)
   return 0
 }
 
 /** mkfs, mkfs.ext4 and similar: create an empty file system on a device. */
 export const mkfs: Program = async (context) => {
-  const options = await readOptions(context, 't:FqL:m:b:', { type: 't' })
-  if (!options) return 1
+  const options = await readOptions(context, mkfsOptions)
   const operand = options.operands[0] ?? ''
   const type = options.values.get('t') ?? /\.(\w+)$/.exec(context.argv[0] ?? '')?.[1] ?? 'ext2'
   const device = context.files.find(context.path(operand))
@@ -183,15 +181,15 @@ export const mkfs: Program = async (context) => {
     return 1
   }
   format(device, type, context.files.now())
-  await context.stdout.write(
-    `Creating filesystem with ${Math.floor(device.data.size / 4096)} 4k blocks\nWriting superblocks and filesystem accounting information: done\n`,
-  )
+  if (!options.flags.has('q'))
+    await context.stdout.write(
+      `Creating filesystem with ${Math.floor(device.data.size / 4096)} 4k blocks\nWriting superblocks and filesystem accounting information: done\n`,
+    )
   return 0
 }
 
 export const mknod: Program = async (context) => {
-  const options = await readOptions(context, 'm:Z')
-  if (!options) return 1
+  const options = await readOptions(context, mknodOptions)
   const [operand = '', type, major, minor] = options.operands
   const mode = {
     mode: options.values.has('m') ? parseInt(options.values.get('m')!, 8) : 0o644,

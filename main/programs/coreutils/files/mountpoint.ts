@@ -1,10 +1,10 @@
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
+import { mountpointOptions } from './options.ts'
 
 export const mountpoint: Program = async (context) => {
-  const options = await readOptions(context, 'qdxn')
-  if (!options) return 1
+  const options = await readOptions(context, mountpointOptions)
   const [operand] = options.operands
   if (operand === undefined) return usageError(context, '')
   const path = context.path(operand)

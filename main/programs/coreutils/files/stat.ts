@@ -6,6 +6,8 @@ import { readOptions } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { unescapeAll } from '../../shell/printf.ts'
 import { isBusybox, usageError } from '../../lib/distribution.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { statOptions } from './options.ts'
 
 const typeBits = {
   file: 0o100000,
@@ -33,18 +35,14 @@ function kindOf(inode: Inode): string {
 
 export const stat: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'Ltfc:' : 'c:tfLΠ:', {
-    format: 'c',
-    printf: 'Π',
-    terse: 't',
-    dereference: 'L',
-    'file-system': 'f',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, statOptions)
   const { flags, values, operands } = options
   if (operands.length === 0) return usageError(context, 'missing operand')
-  const printf = values.get('Π')
+  const printf = values.get('printf')
   const format = printf ?? values.get('c')
+  const lacking = /%[-+ 0#]*\d*(?:\.\d*[WXYZ]|[CrR]|[HL][dr])/.exec(format?.replaceAll('%%', '') ?? '')
+  if (lacking && !busybox) throw refusal(context, `with the format ${lacking[0]}`)
+  if (flags.has('f') && flags.has('t')) throw refusal(context, '-f -t')
   const fill = async (pattern: string, fields: Readonly<Record<string, string | number>>): Promise<void> => {
     const text = pattern.replace(
       /%([-+ 0#]*)(\d*)(?:\.\d+)?([A-Za-z%])/g,

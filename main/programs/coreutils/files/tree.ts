@@ -5,6 +5,7 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { fail, isBusybox } from '../../lib/distribution.ts'
 import { readOptions, type ParsedOptions } from '../../lib/options.ts'
 import { matchesWildcard } from '../../lib/wildcard.ts'
+import { treeOptions } from './options.ts'
 
 const help = `Usage: tree [options] [DIRECTORY...]
 List directories as a tree.
@@ -25,7 +26,6 @@ List directories as a tree.
   --noreport       leave out the totals
   --charset ascii  draw the lines in ASCII
 `
-const longOptions = { dirsfirst: '1', prune: '2', noreport: '3', charset: '4', help: '5', version: '6' }
 
 interface Entry {
   readonly name: string
@@ -42,16 +42,15 @@ const counted = (count: number, one: string, many: string): string => `${count} 
 
 export const tree: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? '' : 'adfFpshriCnL:P:I:1234:56', busybox ? {} : longOptions)
-  if (!options) return 1
+  const options = await readOptions(context, treeOptions)
   const { flags, values, operands } = options
-  if (flags.has('5') || flags.has('6')) {
-    await context.stdout.write(flags.has('5') ? help : 'tree v2.1.0\n')
+  if (flags.has('help') || flags.has('version')) {
+    await context.stdout.write(flags.has('help') ? help : 'tree v2.1.0\n')
     return 0
   }
   const levels = Number(values.get('L') ?? Infinity)
   if (!(levels >= 1)) return fail(context, 'Invalid level, must be greater than 0.')
-  const isAscii = /^(us-)?ascii$/i.test(values.get('4') ?? '')
+  const isAscii = /^(us-)?ascii$/i.test(values.get('charset') ?? '')
   const [branch, corner, stem] = isAscii ? ['|-- ', '`-- ', '|   '] : ['├── ', '└── ', busybox ? '│   ' : '│\xa0\xa0 ']
   let [directories, files, code] = [0, 0, 0]
   const print = async (entries: readonly Entry[], margin: string): Promise<void> => {
@@ -78,7 +77,8 @@ export const tree: Program = async (context) => {
     else code = 2
   }
   const fileCount = flags.has('d') ? '' : `, ${counted(files, 'file', 'files')}`
-  if (!flags.has('3')) await context.stdout.write(`\n${counted(directories, 'directory', 'directories')}${fileCount}\n`)
+  if (!flags.has('noreport'))
+    await context.stdout.write(`\n${counted(directories, 'directory', 'directories')}${fileCount}\n`)
   return code
 }
 
@@ -114,10 +114,10 @@ async function read(
     const target = inode.kind === 'link' ? find(context, path, true) : inode
     if ((flags.has('d') && !isDirectory({ target })) || (inode.kind !== 'directory' && matches('P') === false)) continue
     const children = inode.kind === 'directory' && levels > 1 ? await read(context, path, levels - 1, options) : []
-    if (flags.has('2') && isDirectory({ target }) && children?.length === 0) continue
+    if (flags.has('prune') && isDirectory({ target }) && children?.length === 0) continue
     entries.push({ name, path, inode, target, children })
   }
-  return flags.has('1') ? entries.sort((a, b) => Number(isDirectory(b)) - Number(isDirectory(a))) : entries
+  return flags.has('dirsfirst') ? entries.sort((a, b) => Number(isDirectory(b)) - Number(isDirectory(a))) : entries
 }
 
 function label({ name, path, inode, target, children }: Entry, flags: ReadonlySet<string>): string {

@@ -4,6 +4,7 @@ import { readOptions } from '../../lib/options.ts'
 import { ExecError, type ProcessContext, type Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError, openInput, readText } from '../../lib/text-input.ts'
+import { crondOptions, crontabOptions, startStopDaemonOptions } from './options.ts'
 
 /** Scheduled and background jobs: crond, crontab and start-stop-daemon. */
 
@@ -60,8 +61,7 @@ function dueCommand(line: string, time: Date): string | undefined {
 }
 
 export const crond: Program = async (context) => {
-  const options = await readOptions(context, 'fbSl:d:L:c:n')
-  if (!options) return 1
+  const options = await readOptions(context, crondOptions)
   const { flags, values } = options
   const run: Program = async (server) => {
     const loud = values.has('d') || values.has('L') || flags.has('f')
@@ -93,8 +93,7 @@ export const crond: Program = async (context) => {
 }
 
 export const crontab: Program = async (context) => {
-  const options = await readOptions(context, 'c:lerdu:')
-  if (!options) return 1
+  const options = await readOptions(context, crontabOptions)
   const { flags, values, operands } = options
   const user = values.get('u') ?? 'root'
   const directory = values.get('c') ?? tablesOf(context)
@@ -120,31 +119,7 @@ export const crontab: Program = async (context) => {
 }
 
 export const startStopDaemon: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    'SKbqtovma:u:n:x:p:s:d:c:N:O:R:g:',
-    {
-      start: 'S',
-      stop: 'K',
-      background: 'b',
-      quiet: 'q',
-      test: 't',
-      oknodo: 'o',
-      verbose: 'v',
-      'make-pidfile': 'm',
-      startas: 'a',
-      user: 'u',
-      name: 'n',
-      exec: 'x',
-      pidfile: 'p',
-      signal: 's',
-      chdir: 'd',
-      chuid: 'c',
-      retry: 'R',
-    },
-    true,
-  )
-  if (!options) return 1
+  const options = await readOptions(context, startStopDaemonOptions, { stop: true })
   const { flags, values, operands } = options
   if (flags.has('S') === flags.has('K')) return usageError(context, 'need one of --start or --stop')
   const pidFile = values.get('p')

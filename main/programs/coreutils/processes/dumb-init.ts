@@ -1,5 +1,7 @@
 import { ExecError, type Program } from '../../../node/runtime/processes/program.ts'
 import type { Signal } from '../../../node/runtime/processes/signals.ts'
+import { readOptions } from '../../lib/options.ts'
+import { dumbInitOptions } from './options.ts'
 
 const passedOn: readonly Signal[] = ['TERM', 'INT', 'HUP', 'QUIT', 'USR1', 'USR2']
 
@@ -8,8 +10,7 @@ const passedOn: readonly Signal[] = ['TERM', 'INT', 'HUP', 'QUIT', 'USR1', 'USR2
  * status.
  */
 export const dumbInit: Program = async (context) => {
-  const words = context.argv.slice(1)
-  while (words[0]?.startsWith('-') && words.shift() !== '--');
+  const { operands: words } = await readOptions(context, dumbInitOptions, { stop: true })
   if (words.length === 0) {
     await context.stderr.write(`Usage: ${context.argv[0]} [option] program [args]\n`)
     return 1

@@ -10,6 +10,22 @@ import {
 import { fail, hint, isBusybox, usageError } from '../../lib/distribution.ts'
 import { sendSignal } from '../../lib/send-signal.ts'
 import { printError, nameOf } from '../../lib/text-input.ts'
+import { checkOption } from '../../lib/option-scan.ts'
+import {
+  chrtOptions,
+  envOptions,
+  flockOptions,
+  ioniceOptions,
+  killOptions,
+  niceOptions,
+  nohupOptions,
+  runPartsOptions,
+  setsidOptions,
+  stdbufOptions,
+  tasksetOptions,
+  timeOptions,
+  timeoutOptions,
+} from './options.ts'
 
 /**
  * Programs that launch another program: env, nice, nohup, setsid, timeout, time, taskset, chrt, ionice, flock and
@@ -47,17 +63,9 @@ export async function startOrReport(
 }
 
 export const env: Program = async (context) => {
-  const busybox = isBusybox(context)
   const words = context.argv.slice(1)
   if (words[0] === '-') words[0] = '-i'
-  const options = await readOptions(
-    context,
-    busybox ? 'i0u:' : 'i0u:C:S:v',
-    { 'ignore-environment': 'i', null: '0', unset: 'u', chdir: 'C', 'split-string': 'S', debug: 'v' },
-    true,
-    words,
-  )
-  if (!options) return busybox ? 1 : 125
+  const options = await readOptions(context, envOptions, { stop: true, words })
   const { flags } = options
   const environment = new Map(flags.has('i') ? [] : context.env)
   for (const name of options.all.get('u') ?? []) environment.delete(name)
@@ -80,7 +88,7 @@ export const env: Program = async (context) => {
 }
 
 export const nohup: Program = async (context) => {
-  const command = context.argv.slice(context.argv[1] === '--' ? 2 : 1)
+  const { operands: command } = await readOptions(context, nohupOptions, { stop: true })
   if (command.length === 0) return usageError(context, 'missing operand', 125, 127)
   context.onSignal('HUP', 'ignore')
   return startOrReport(context, command)
@@ -88,21 +96,14 @@ export const nohup: Program = async (context) => {
 
 export const nice: Program = async (context) => {
   const words = context.argv.slice(1).map((word) => (/^--?\d+$/.test(word) ? `-n${word.slice(1)}` : word))
-  const options = await readOptions(context, 'n:', { adjustment: 'n' }, true, words)
-  if (!options) return 125
+  const options = await readOptions(context, niceOptions, { stop: true, words })
   if (options.operands.length > 0) return startOrReport(context, options.operands)
   await context.stdout.write('0\n')
   return 0
 }
 
 export const setsid: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    isBusybox(context) ? 'c' : 'cfw',
-    { ctty: 'c', fork: 'f', wait: 'w' },
-    true,
-  )
-  if (!options) return 1
+  const options = await readOptions(context, setsidOptions, { stop: true })
   if (options.operands.length === 0) return usageError(context, 'no command specified')
   try {
     const child = context.spawn(options.operands, { newGroup: true })
@@ -121,13 +122,7 @@ export const setsid: Program = async (context) => {
 
 export const timeout: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(
-    context,
-    busybox ? 's:k:' : 's:k:fpv',
-    { signal: 's', 'kill-after': 'k', foreground: 'f', 'preserve-status': 'p', verbose: 'v' },
-    true,
-  )
-  if (!options) return busybox ? 1 : 125
+  const options = await readOptions(context, timeoutOptions, { stop: true })
   const { flags, values } = options
   const [limit, ...command] = options.operands
   if (limit === undefined || command.length === 0) {
@@ -158,7 +153,7 @@ export const timeout: Program = async (context) => {
   }
   // GNU timeout signals its whole process group, so the command's children are terminated too.
   const pass = (sent: Signal): void => {
-    const pids = busybox || flags.has('f') ? [child.pid] : withDescendants(context, child.pid)
+    const pids = busybox || flags.has('foreground') ? [child.pid] : withDescendants(context, child.pid)
     for (const each of [sent, 'CONT'] as const) for (const pid of pids) context.find(pid)?.kill(each)
   }
   // Ctrl-C reaches the command directly, since it stays in this process group.
@@ -191,7 +186,7 @@ export const timeout: Program = async (context) => {
     context.onSignal(signal, 'default')
     context.kill(killed ? 'KILL' : signal)
   }
-  return busybox || flags.has('p') ? code : killed ? 137 : 124
+  return busybox || flags.has('preserve-status') ? code : killed ? 137 : 124
 }
 
 function withDescendants(context: ProcessContext, root: number): number[] {
@@ -202,7 +197,7 @@ function withDescendants(context: ProcessContext, root: number): number[] {
 }
 
 export const time: Program = async (context) => {
-  const command = context.argv.slice(1).filter((word, index) => index > 0 || !word.startsWith('-'))
+  const { flags, operands: command } = await readOptions(context, timeOptions, { stop: true })
   if (command.length === 0) return usageError(context, '')
   const startedAt = context.clock.now()
   let child: ChildProcess
@@ -216,7 +211,9 @@ export const time: Program = async (context) => {
   const code = await child.wait()
   const seconds = (context.clock.now() - startedAt) / 1000
   await context.stderr.write(
-    `real\t${Math.floor(seconds / 60)}m ${(seconds % 60).toFixed(2)}s\nuser\t0m 0.00s\nsys\t0m 0.00s\n`,
+    flags.has('p')
+      ? `real ${seconds.toFixed(2)}\nuser 0.00\nsys 0.00\n`
+      : `real\t${Math.floor(seconds / 60)}m ${(seconds % 60).toFixed(2)}s\nuser\t0m 0.00s\nsys\t0m 0.00s\n`,
   )
   return code
 }
@@ -228,22 +225,9 @@ export const scheduling: Program = async (context) => {
   const name = nameOf(context)
   const options = await readOptions(
     context,
-    name === 'taskset' ? 'apc' : name === 'chrt' ? 'mprfobi' : 'c:n:p:tPu',
-    {
-      pid: 'p',
-      'cpu-list': 'c',
-      class: 'c',
-      classdata: 'n',
-      max: 'm',
-      other: 'o',
-      fifo: 'f',
-      rr: 'r',
-      batch: 'b',
-      idle: 'i',
-    },
-    true,
+    name === 'taskset' ? tasksetOptions : name === 'chrt' ? chrtOptions : ioniceOptions,
+    { stop: true },
   )
-  if (!options) return 1
   const { flags, operands } = options
   const cpus = context.limits.cpus?.count ?? context.limits.machineCpus
   if (name === 'ionice') {
@@ -257,6 +241,7 @@ export const scheduling: Program = async (context) => {
     )
     return 0
   }
+  if (operands.length > 1) context.notSimulated(`the effect of ${name}`, 'all processes are scheduled alike')
   if (!flags.has('p')) return operands.length < 2 ? usageError(context, '') : startOrReport(context, operands.slice(1))
   const pid = operands.at(-1)
   if (pid === undefined) return usageError(context, '')
@@ -283,29 +268,16 @@ const locks = new WeakMap<object, Promise<void>>()
 
 /** flock: runs a command while holding a file lock. The lock is on the inode, so all paths to the file share it. */
 export const flock: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    'sxeunw:c:oE:F',
-    {
-      shared: 's',
-      exclusive: 'x',
-      unlock: 'u',
-      nonblock: 'n',
-      timeout: 'w',
-      command: 'c',
-      close: 'o',
-      'conflict-exit-code': 'E',
-    },
-    true,
-  )
-  if (!options) return 1
+  const options = await readOptions(context, flockOptions, { stop: true })
   const [path, ...command] = options.operands
   if (path === undefined) return usageError(context, 'requires file descriptor, file or directory')
   if (command[0] === '-c') command.splice(0, 2, 'sh', '-c', command[1] ?? '')
   const shell = options.values.get('c')
-  // Locking a descriptor (`flock 9`) is not simulated and always succeeds immediately.
-  if (command.length === 0 && shell === undefined)
-    return /^\d+$/.test(path) ? 0 : usageError(context, 'requires file descriptor, file or directory')
+  if (command.length === 0 && shell === undefined) {
+    if (!/^\d+$/.test(path)) return usageError(context, 'requires file descriptor, file or directory')
+    context.notSimulated('flock on a file descriptor', 'it succeeds at once, and holds no lock')
+    return 0
+  }
   let inode: object
   try {
     const absolute = context.path(path)
@@ -322,9 +294,13 @@ export const flock: Program = async (context) => {
       66,
     )
   }
-  const before = locks.get(inode)
-  if (before && options.flags.has('n')) return Number(options.values.get('E') ?? 1)
-  if (before) await before
+  const waitMs = options.flags.has('n') ? 0 : Number(options.values.get('w') ?? Infinity) * 1000
+  const deadline = context.clock.now() + waitMs
+  for (let before = locks.get(inode); before; before = locks.get(inode)) {
+    const leftMs = deadline - context.clock.now()
+    if (!(leftMs > 0)) return Number(options.values.get('E') ?? 1)
+    await (leftMs === Infinity ? before : Promise.race([before, context.sleep(leftMs)]))
+  }
   let release = (): void => {}
   const held = new Promise<void>((resolve) => {
     release = resolve
@@ -354,17 +330,7 @@ export const flock: Program = async (context) => {
 /** run-parts: runs the executables in a directory, in order. */
 export const runParts: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, 'a:u:vtlr:', {
-    arg: 'a',
-    umask: 'u',
-    test: 't',
-    list: 'l',
-    verbose: 'v',
-    report: 'v',
-    regex: 'r',
-    'exit-on-error': 'e',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, runPartsOptions)
   const [directory] = options.operands
   if (directory === undefined) return usageError(context, 'missing operand')
   const path = context.path(directory)
@@ -379,7 +345,7 @@ export const runParts: Program = async (context) => {
     const inode = context.files.find(`${path}/${name}`)
     if (!/^[\w-]+$/.test(name) || inode?.kind !== 'file' || (inode.mode & 0o111) === 0) continue
     const shown = `${directory.replace(/\/$/, '')}/${name}`
-    if (options.flags.has('t') || options.flags.has('l')) {
+    if (options.flags.has('test') || options.flags.has('list')) {
       await context.stdout.write(`${shown}\n`)
       continue
     }
@@ -390,14 +356,14 @@ export const runParts: Program = async (context) => {
       busybox ? `${shown}: exit status ${status}` : `${shown} exited with return code ${status}`,
     )
     code = 1
+    if (options.flags.has('exit-on-error')) break
   }
   return code
 }
 
 /** stdbuf: passes the buffering mode in the environment, as GNU stdbuf does. Only standard output is ever buffered. */
 export const stdbuf: Program = async (context) => {
-  const options = await readOptions(context, 'i:o:e:', { input: 'i', output: 'o', error: 'e' }, true)
-  if (!options) return 125
+  const options = await readOptions(context, stdbufOptions, { stop: true })
   const mode = options.values.get('o')
   return options.operands.length === 0
     ? usageError(context, 'missing operand', 125)
@@ -412,6 +378,11 @@ export const stdbuf: Program = async (context) => {
 export const kill: Program = async (context) => {
   const busybox = isBusybox(context)
   const words = context.argv.slice(1)
+  const [first = '', value] = words[0]?.split('=') ?? []
+  if (!busybox && /^(--.|-[hqV]$)/.test(first)) {
+    const { key } = await checkOption(context, killOptions, first)
+    words.splice(0, 1, `-${key}`, ...(value === undefined ? [] : [value]))
+  }
   const names =
     'HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH POLL PWR SYS'.split(
       ' ',

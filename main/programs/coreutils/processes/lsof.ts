@@ -3,6 +3,8 @@ import { readOptions } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError } from '../../lib/text-input.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { fuserOptions } from './options.ts'
 
 /** lsof and fuser, which read processes' open files from /proc. */
 
@@ -39,17 +41,11 @@ export const lsof: Program = async (context) => {
 export const fuser: Program = async (context) => {
   const words = context.argv.slice(1)
   const signalWord = words.find((word) => word.startsWith('-') && parseSignal(word.slice(1)) !== undefined)
-  const options = await readOptions(
-    context,
-    'mk4s6va',
-    {},
-    false,
-    words.filter((word) => word !== signalWord),
-  )
-  if (!options) return 1
+  const options = await readOptions(context, fuserOptions, { words: words.filter((word) => word !== signalWord) })
   if (options.operands.length === 0) return usageError(context, 'No process specification given')
   let code = 1
   for (const operand of options.operands) {
+    if (/^\d+\/(tcp|udp)$/.test(operand)) throw refusal(context, 'for a port')
     const path = context.path(operand)
     if (!context.files.exists(path)) {
       if (isBusybox(context)) return fail(context, '', `can't stat '${operand}': No such file or directory`)

@@ -1,10 +1,10 @@
-import { parseSignal } from '../../../node/runtime/processes/signals.ts'
+import { readPsArguments, rejectField } from './ps-arguments.ts'
 import { TopKeys } from './top-keys.ts'
 import type { ProcessContext, ProcessEntry, Program } from '../../../node/runtime/processes/program.ts'
 import { formatDate } from '../../lib/date-text.ts'
-import { fail, hint, isBusybox, usageError, showHelp } from '../../lib/distribution.ts'
-import { printError, nameOf } from '../../lib/text-input.ts'
-import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
+import { fail, isBusybox } from '../../lib/distribution.ts'
+import { readOptions } from '../../lib/options.ts'
+import { topOptions } from './options.ts'
 
 interface PsColumn {
   readonly title: string
@@ -22,6 +22,8 @@ const psColumns: Readonly<Record<string, PsColumn>> = {
   ppid: { title: 'PPID', width: 7, right: true, of: (entry) => String(entry.parentPid) },
   pgid: { title: 'PGID', width: 7, right: true, of: (entry) => String(entry.pid) },
   user: { title: 'USER', width: 8, right: false, of: (entry) => entry.user },
+  uid: { title: 'UID', width: 5, right: true, of: (entry, context) => String(context.find(entry.pid)?.userId ?? 0) },
+  stime: { title: 'STIME', width: 5, right: false, of: startTime },
   comm: { title: 'COMMAND', width: 15, right: false, of: nameOfEntry },
   args: { title: 'COMMAND', width: 27, right: false, of: commandText },
   cmd: { title: 'CMD', width: 27, right: false, of: commandText },
@@ -60,7 +62,9 @@ const otherNames: Readonly<Record<string, string>> = {
   tt: 'tty',
   euser: 'user',
   ruser: 'user',
-  uid: 'user',
+  euid: 'uid',
+  uname: 'user',
+  start_time: 'stime',
   ucmd: 'comm',
   cputime: 'time',
   rssize: 'rss',
@@ -86,55 +90,14 @@ const busyboxWidths: Readonly<Record<string, number>> = {
 /** ps from BusyBox (PID USER TIME COMMAND) or procps (aux, -ef, -o). */
 export const ps: Program = async (context) => {
   const busybox = isBusybox(context)
-  const words = context.argv.slice(1)
-  const fields: string[] = []
-  let letters = ''
-  let [sort, titled] = ['', true]
-  const chosen: ((entry: ProcessEntry) => boolean)[] = []
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!
-    if (word.startsWith('--')) {
-      const [name, value = ''] = word.slice(2).split('=')
-      if (busybox) return rejectOption(context, `unrecognized option '${word}'`)
-      if (name === 'sort') sort = value || (words[++at] ?? '')
-      else if (/^no-?head/.test(name!)) titled = false
-      else if (name === 'help') return showHelp(context)
-      continue
-    }
-    const text = word.replace(/^-/, '')
-    for (let index = 0; index < text.length; index++) {
-      const letter = text[index]!
-      if (busybox && word.startsWith('-') && !'aAdefloTx'.includes(letter))
-        return rejectOption(
-          context,
-          context.files.exists('/etc/alpine-release')
-            ? `unrecognized option: ${letter}`
-            : `invalid option -- '${letter}'`,
-        )
-      const takes =
-        letter === 'o' ||
-        letter === 'O' ||
-        (word.startsWith('-') && 'pCugUGt'.includes(letter)) ||
-        (/^\d/.test(text) && index === 0)
-      if (!takes) {
-        letters += letter
-        continue
-      }
-      const value = /^\d/.test(text) ? text : index + 1 < text.length ? text.slice(index + 1) : (words[++at] ?? '')
-      const list = value.split(/[,\s]+/)
-      if (letter === 'o' || letter === 'O') fields.push(...(value.includes('=') ? [value] : list))
-      else if (letter === 'p' || /^\d/.test(text)) chosen.push((entry) => list.includes(String(entry.pid)))
-      else if (letter === 'C') chosen.push((entry) => list.includes(nameOfEntry(entry)))
-      else if (letter === 'u' || letter === 'U') chosen.push((entry) => list.includes(entry.user))
-      break
-    }
-  }
-  if (letters.includes('z') && !busybox) {
-    await context.stderr.write(
-      "error: unsupported SysV option\n\nUsage:\n ps [options]\n\n Try 'ps --help <simple|list|output|threads|misc|all>'\n  or 'ps --help <s|l|o|t|m|a>'\n for additional help text.\n\nFor more details see ps(1).\n",
-    )
-    return 1
-  }
+  const { fields, letters, sort, titled, isBsd, isForest, selections } = await readPsArguments(context)
+  const chosen = selections.map(
+    ([key, list]) =>
+      (entry: ProcessEntry): boolean =>
+        key === 'u'
+          ? list.includes(entry.user) || list.includes(psColumns.uid!.of(entry, context))
+          : list.includes(psColumns[key]!.of(entry, context)),
+  )
   const all = context.processes()
   const terminalOnly = !busybox && chosen.length === 0 && !/[eaxA]/.test(letters)
   const entries =
@@ -143,19 +106,15 @@ export const ps: Program = async (context) => {
       : terminalOnly
         ? all.filter((entry) => entry.pid !== 1)
         : [...all]
-  const sortKey = sort.replace(/^[-+]/, '')
-  if (sortKey !== '') {
-    const column = psColumns[otherNames[sortKey] ?? sortKey]
-    if (column)
-      entries.sort(
-        (a, b) =>
-          (column.right
-            ? parseFloat(column.of(a, context)) - parseFloat(column.of(b, context))
-            : column.of(a, context) < column.of(b, context)
-              ? -1
-              : 1) * (sort.startsWith('-') ? -1 : 1),
-      )
+  for (const key of sort.split(',').filter(Boolean).reverse()) {
+    const name = key.replace(/^[-+]/, '')
+    const column = psColumns[otherNames[name] ?? name]
+    if (!column) return rejectField(context, name, 'error: unknown sort specifier')
+    const order = (a: string, b: string): number =>
+      column.right && !Number.isNaN(Number(a)) ? Number(a) - Number(b) : Number(a > b) - Number(a < b)
+    entries.sort((a, b) => order(column.of(a, context), column.of(b, context)) * (key.startsWith('-') ? -1 : 1))
   }
+  if (isForest) entries.splice(0, Infinity, ...asForest(entries))
   const code = entries.length === 0 ? 1 : 0
   const write = async (title: string, rows: readonly string[]): Promise<number> => {
     await context.stdout.write([...(titled && title !== '' ? [title] : []), ...rows].map((row) => `${row}\n`).join(''))
@@ -167,14 +126,7 @@ export const ps: Program = async (context) => {
       const [name = '', title] = field.split('=')
       const known = otherNames[name] ?? name
       const column = busybox && name === 'cmd' ? undefined : psColumns[known]
-      if (!column)
-        return fail(
-          context,
-          `error: unknown user-defined format specifier "${name}"`,
-          `bad -o argument '${name}', supported arguments: user,group,comm,args,pid,ppid,pgid,etime,nice,rgroup,ruser,time,tty,vsz,sid,stat,rss`,
-          1,
-          1,
-        )
+      if (!column) return rejectField(context, name, `error: unknown user-defined format specifier "${name}"`)
       columns.push({
         ...column,
         width: Math.max(
@@ -236,7 +188,7 @@ export const ps: Program = async (context) => {
           `${entry.user.padEnd(8)} ${String(entry.pid).padStart(7)} ${String(entry.parentPid).padStart(7)}  0 ${startTime(entry)} ?        ${longTime(entry)} ${commandText(entry)}`,
       ),
     )
-  if (letters.includes('x') && words.some((word) => !word.startsWith('-')))
+  if (letters.includes('x') && isBsd)
     return write(
       '    PID TTY      STAT   TIME COMMAND',
       entries.map(
@@ -250,10 +202,18 @@ export const ps: Program = async (context) => {
   )
 }
 
-async function rejectOption(context: ProcessContext, text: string): Promise<number> {
-  await printError(context, text)
-  await context.stderr.write(hint(context))
-  return 1
+/** Orders processes below their parents, and draws the tree before each command. */
+function asForest(entries: readonly ProcessEntry[]): ProcessEntry[] {
+  const pids = new Set(entries.map(({ pid }) => pid))
+  // As in procps, the children of PID 1 are not indented.
+  const isRoot = ({ parentPid }: ProcessEntry): boolean => parentPid === 1 || !pids.has(parentPid)
+  const rows = (entry: ProcessEntry, branch: string, margin: string): ProcessEntry[] => [
+    { ...entry, command: [branch + (entry.command[0] ?? ''), ...entry.command.slice(1)] },
+    ...entries
+      .filter((child) => child.parentPid === entry.pid && !isRoot(child))
+      .flatMap((child, at, { length }) => rows(child, `${margin} \\_ `, margin + (at < length - 1 ? ' |  ' : '    '))),
+  ]
+  return entries.filter(isRoot).flatMap((entry) => rows(entry, '', ''))
 }
 
 export function commandText(entry: ProcessEntry): string {
@@ -282,20 +242,25 @@ function startTime(entry: ProcessEntry): string {
 
 /** top: prints one screen in batch mode, or refreshes every few seconds until interrupted. */
 export const top: Program = async (context) => {
-  const words = context.argv.slice(1)
-  const batch = words.some((word) => /^-\w*b/.test(word))
-  const countAt = words.findIndex((word) => /^-\w*n$/.test(word))
-  const inline = words.map((word) => /^-\w*n(\d+)$/.exec(word)?.[1]).find((value) => value !== undefined)
-  const count = inline !== undefined ? Number(inline) : countAt >= 0 ? Number(words[countAt + 1]) : Infinity
+  const { flags, values, all } = await readOptions(context, topOptions)
+  const batch = flags.has('b')
+  const count = Number(values.get('n') ?? Infinity)
+  const delayMs = Math.max(100, Number(values.get('d') ?? (isBusybox(context) ? 5 : 3)) * 1000)
+  if (Number.isNaN(count + delayMs))
+    return fail(context, `invalid number '${Number.isNaN(count) ? values.get('n') : values.get('d')}'`)
+  const pids = all.get('p')?.flatMap((list) => list.split(',').map(Number))
   const { terminal } = context
   const keys = batch || !terminal ? undefined : new TopKeys(context, terminal)
   for (let page = 0; page < count; page++) {
-    if (page > 0) await (keys?.pause(5000) ?? context.sleep(5000))
+    if (page > 0) await (keys?.pause(delayMs) ?? context.sleep(delayMs))
     if (keys?.quit) {
       await context.stdout.write('\n')
       break
     }
-    const entries = [...context.processes()].sort((a, b) => b.cpuMs - a.cpuMs)
+    const entries = context
+      .processes()
+      .filter(({ pid }) => pids?.includes(pid) ?? true)
+      .sort((a, b) => b.cpuMs - a.cpuMs)
     const total = Math.round(context.limits.machineMemoryBytes / 1024)
     const used = Math.round(total * 0.38)
     const rows = entries.map(
@@ -303,7 +268,7 @@ export const top: Program = async (context) => {
         `${String(entry.pid).padStart(5)} ${String(entry.parentPid).padStart(5)} ${entry.user.slice(0, 8).padEnd(8)} S    ${String(Math.round(entry.memoryBytes / 400)).padStart(6)}   0%   0   0% ${commandText(entry)}`,
     )
     const text = !isBusybox(context)
-      ? procpsPage(context, entries)
+      ? procpsPage(context, entries, flags.has('c') ? commandText : nameOfEntry)
       : `Mem: ${used}K used, ${total - used}K free, 1204K shrd, 21480K buff, ${Math.round(total * 0.17)}K cached\nCPU:   2% usr   1% sys   0% nic  97% idle   0% io   0% irq   0% sirq\nLoad average: 0.08 0.06 0.01 1/214 ${context.pid}\n  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n${rows.join('\n')}\n`
     await context.stdout.write(batch || !terminal ? text : `\x1b[H\x1b[J${text}`)
   }
@@ -312,7 +277,11 @@ export const top: Program = async (context) => {
 }
 
 /** Renders one screen of procps top. */
-function procpsPage(context: ProcessContext, entries: readonly ProcessEntry[]): string {
+function procpsPage(
+  context: ProcessContext,
+  entries: readonly ProcessEntry[],
+  title: (entry: ProcessEntry) => string,
+): string {
   const now = context.clock.now()
   const mib = (bytes: number): string => (bytes / 1_048_576).toFixed(1).padStart(8)
   const total = context.limits.machineMemoryBytes
@@ -320,7 +289,7 @@ function procpsPage(context: ProcessContext, entries: readonly ProcessEntry[]): 
   const up = minutes >= 60 ? `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}` : `${minutes} min`
   const rows = entries.map(
     (entry) =>
-      `${String(entry.pid).padStart(7)} ${entry.user.slice(0, 8).padEnd(8)}  20   0 ${kib(entry.memoryBytes * 2.5).padStart(7)} ${kib(entry.memoryBytes).padStart(6)} ${kib(entry.memoryBytes * 0.8).padStart(6)} S ${cpuShare(context, entry).padStart(5)} ${((entry.memoryBytes / total) * 100).toFixed(1).padStart(5)} ${`${Math.floor(entry.cpuMs / 60_000)}:${((entry.cpuMs / 1000) % 60).toFixed(2).padStart(5, '0')}`.padStart(9)} ${nameOfEntry(entry)}`,
+      `${String(entry.pid).padStart(7)} ${entry.user.slice(0, 8).padEnd(8)}  20   0 ${kib(entry.memoryBytes * 2.5).padStart(7)} ${kib(entry.memoryBytes).padStart(6)} ${kib(entry.memoryBytes * 0.8).padStart(6)} S ${cpuShare(context, entry).padStart(5)} ${((entry.memoryBytes / total) * 100).toFixed(1).padStart(5)} ${`${Math.floor(entry.cpuMs / 60_000)}:${((entry.cpuMs / 1000) % 60).toFixed(2).padStart(5, '0')}`.padStart(9)} ${title(entry)}`,
   )
   return `top - ${formatDate('%H:%M:%S', now)} up ${up},  0 users,  load average: 0.08, 0.06, 0.01
 Tasks: ${String(entries.length).padStart(3)} total,   1 running, ${String(Math.max(0, entries.length - 1)).padStart(3)} sleeping,   0 stopped,   0 zombie
@@ -331,54 +300,4 @@ MiB Swap: ${mib(0)} total, ${mib(0)} free, ${mib(0)} used. ${mib(total * 0.61)} 
     PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND
 ${rows.join('\n')}
 `
-}
-
-/** pgrep, pkill, pidof and killall: find or signal processes by name. */
-export const processesByName: Program = async (context) => {
-  const name = nameOf(context)
-  const words = context.argv.slice(1)
-  const full = words.includes('-f') || words.includes('-lf') || words.includes('-fl')
-  const exact = words.includes('-x') || name === 'pidof' || name === 'killall'
-  const signalWord = words.find((word) => /^-(?:\d+|[A-Z]+\d?)$/.test(word) && word !== '-f' && word !== '-x')
-  const patterns = words.filter((word) => !word.startsWith('-'))
-  if (patterns.length === 0) {
-    if (name === 'killall') return fail(context, 'no process name specified', 'you need to specify whom to kill')
-    return name === 'pidof' ? 1 : usageError(context, 'no matching criteria specified', 2)
-  }
-  const found = context.processes().filter((entry) => {
-    if (entry.pid === context.pid) return false
-    const short = (entry.command[0] ?? '').split('/').at(-1)!.replace(/:$/, '').split(':')[0]!
-    return patterns.some((pattern) =>
-      exact ? short === pattern : new MeteredRegExp(pattern).test(full ? commandText(entry) : short),
-    )
-  })
-  if (found.length === 0) {
-    if (name === 'killall') await context.stderr.write(`killall: ${patterns[0]}: no process killed\n`)
-    return 1
-  }
-  if (name === 'pkill' || name === 'killall') {
-    const signal = signalWord === undefined ? 'TERM' : (parseSignal(signalWord.slice(1)) ?? 'TERM')
-    const denied = found.filter(({ pid }) => context.find(pid)?.denied)
-    for (const { pid } of denied)
-      await context.stderr.write(`${name}: can't kill pid ${pid}: Operation not permitted\n`)
-    for (const entry of found) context.find(entry.pid)?.kill(signal)
-    return denied.length === found.length ? 1 : 0
-  }
-  if (name === 'pidof')
-    await context.stdout.write(
-      `${found
-        .map((entry) => entry.pid)
-        .reverse()
-        .join(' ')}\n`,
-    )
-  else
-    await context.stdout.write(
-      found
-        .map(
-          (entry) =>
-            `${entry.pid}${words.some((word) => /^-\w*a/.test(word)) && !isBusybox(context) ? ` ${commandText(entry)}` : words.some((word) => /^-\w*[la]/.test(word)) ? ` ${nameOfEntry(entry)}` : ''}\n`,
-        )
-        .join(''),
-    )
-  return 0
 }

@@ -1,10 +1,24 @@
 import { parseDuration } from '../../../api/machinery/time.ts'
 import { klog } from '../../lib/go-log.ts'
-import { sizeOf } from '../../lib/options.ts'
+import type { OptionTable } from '../../lib/option-table.ts'
+import { sizeOf, readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { nameOf } from '../../lib/text-input.ts'
+import { stressOptions, vishStressOptions } from './options.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 const mebibyte = 1_048_576
+
+/** stress-ng has about a thousand options, so any name that is not simulated is refused without a check. */
+const stressNgOptions: OptionTable = {
+  simulated: stressOptions.simulated,
+  noEffect: '-v,--verbose --vm-keep --hdd-bytes= --cpu-method= --vm-method= --vm-populate',
+  exact: true,
+  error: (problem, name) => {
+    if (problem === 'unknown') throw new NotSimulatedError(`stress-ng ${name}`, 'the command fails')
+    return `stress-ng: option '${name}' requires an argument\n`
+  },
+}
 
 function seconds(text: string): number {
   const match = /^(\d+(?:\.\d+)?)([smhd]?)$/.exec(text)
@@ -14,26 +28,20 @@ function seconds(text: string): number {
 /** stress, and the matching options of stress-ng: workers that consume CPU, memory or disk for a given time. */
 export const stress: Program = async (context) => {
   const words = context.argv.slice(1)
-  const value = (...names: string[]): string | undefined => {
-    for (let index = 0; index < words.length; index++) {
-      const [name, inline] = words[index]!.split('=')
-      if (names.includes(name!)) return inline ?? words[index + 1]
-    }
-    return undefined
-  }
+  const { values } = await readOptions(context, nameOf(context) === 'stress-ng' ? stressNgOptions : stressOptions)
   if (words.length === 0) {
     await context.stdout.write(
       "`stress' imposes certain types of compute stress on your system\n\nUsage: stress [OPTION [ARG]] ...\n",
     )
     return 0
   }
-  const cpu = Number(value('-c', '--cpu') ?? 0)
-  const io = Number(value('-i', '--io') ?? 0)
-  const memoryWorkers = Number(value('-m', '--vm') ?? 0)
-  const hdd = Number(value('-d', '--hdd') ?? 0)
-  const bytes = sizeOf(value('--vm-bytes') ?? '256M')
-  const hang = value('--vm-hang')
-  const timeoutText = value('-t', '--timeout')
+  const cpu = Number(values.get('c') ?? 0)
+  const io = Number(values.get('i') ?? 0)
+  const memoryWorkers = Number(values.get('m') ?? 0)
+  const hdd = Number(values.get('d') ?? 0)
+  const bytes = sizeOf(values.get('vm-bytes') ?? '256M')
+  const hang = values.get('vm-hang')
+  const timeoutText = values.get('t')
   const { pid } = context
   await context.stdout.write(
     `stress: info: [${pid}] dispatching hogs: ${cpu} cpu, ${io} io, ${memoryWorkers} vm, ${hdd} hdd\n`,
@@ -83,14 +91,8 @@ export const stress: Program = async (context) => {
 
 /** vish/stress: `-cpus 2 -mem-total 100Mi -mem-alloc-size 10Mi -mem-alloc-sleep 1s`. */
 export const vishStress: Program = async (context) => {
-  const words = context.argv.slice(1)
-  const flag = (name: string): string | undefined => {
-    for (let index = 0; index < words.length; index++) {
-      const match = new RegExp(`^--?${name}(?:=(.*))?$`).exec(words[index]!)
-      if (match) return match[1] ?? words[index + 1]
-    }
-    return undefined
-  }
+  const { values } = await readOptions(context, vishStressOptions)
+  const flag = (name: string): string | undefined => values.get(name)
   const size = (text: string | undefined): number => {
     const match = /^(\d+)(Ki|Mi|Gi|k|M|G)?$/.exec(text ?? '0')
     return match

@@ -3,21 +3,11 @@ import { readOptions } from '../../lib/options.ts'
 import { ExecError, type ProcessContext, type Program } from '../../../node/runtime/processes/program.ts'
 import { captureOutput } from '../../shell/capture.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
-
-const longOptions = {
-  interval: 'n',
-  'no-title': 't',
-  differences: 'd',
-  exec: 'x',
-  color: 'c',
-  chgexit: 'g',
-  errexit: 'e',
-}
+import { watchOptions } from './options.ts'
 
 /** Repeats a command. The screen is drawn once the command has ended, so it does not flicker. */
 export const watch: Program = async (context) => {
-  const options = await readOptions(context, isBusybox(context) ? 'n:t' : 'n:td%gecxbp', longOptions, true)
-  if (!options) return 1
+  const options = await readOptions(context, watchOptions, { stop: true })
   const { flags, values, operands } = options
   if (operands.length === 0) return usageError(context, '')
   const interval = values.get('n') ?? '2'

@@ -1,7 +1,8 @@
 import { readOptions } from '../../lib/options.ts'
 import { ExecError, type Program } from '../../../node/runtime/processes/program.ts'
-import { fail, isBusybox } from '../../lib/distribution.ts'
+import { fail } from '../../lib/distribution.ts'
 import { printError, openInput, readText } from '../../lib/text-input.ts'
+import { xargsOptions } from './options.ts'
 
 /** Splits input on whitespace, honouring quotes and backslashes. `open` is set if a quote is unterminated. */
 function quotedWords(text: string): { readonly words: string[]; readonly open?: string } {
@@ -26,30 +27,10 @@ function quotedWords(text: string): { readonly words: string[]; readonly open?: 
 }
 
 export const xargs: Program = async (context) => {
-  const busybox = isBusybox(context)
-  const options = await readOptions(
-    context,
-    busybox ? 'prt0xn:s:E:I:i%e%P:a:o' : 'n:I:rt0P:L:l%d:i%xs:a:E:po',
-    {
-      null: '0',
-      'max-args': 'n',
-      'no-run-if-empty': 'r',
-      replace: 'I',
-      delimiter: 'd',
-      'max-procs': 'P',
-      'max-lines': 'L',
-      'max-chars': 's',
-      'arg-file': 'a',
-      verbose: 't',
-      interactive: 'p',
-      exit: 'x',
-    },
-    true,
-  )
-  if (!options) return 1
+  const options = await readOptions(context, xargsOptions, { stop: true })
   const { flags, values } = options
   const size = Number(values.get('n') ?? Infinity)
-  const lines = values.get('L')
+  const lines = values.get('L') ?? values.get('l') ?? (flags.has('l') ? '1' : undefined)
   if (!(size >= 1))
     return fail(
       context,

@@ -1,6 +1,7 @@
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, usageError } from '../../lib/distribution.ts'
+import { calOptions } from './options.ts'
 
 const months = [
   'January',
@@ -46,8 +47,7 @@ function weeks(year: number, month: number, monday: boolean): string[] {
 
 /** cal: prints the calendar of a month or a year. */
 export const cal: Program = async (context) => {
-  const options = await readOptions(context, 'jmy')
-  if (!options) return 1
+  const options = await readOptions(context, calOptions)
   const { operands, flags } = options
   if (operands.length > 2) return usageError(context, '')
   const today = new Date(context.clock.now())

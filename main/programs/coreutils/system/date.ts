@@ -3,6 +3,8 @@ import { formatDate, parseBusyboxDate, parseDate, utc, zoneOf, monthNames } from
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
+import { refusal, checkValue } from '../../lib/option-scan.ts'
+import { dateOptions } from './options.ts'
 
 const isoPatterns: Readonly<Record<string, string>> = {
   date: '%Y-%m-%d',
@@ -56,23 +58,7 @@ function dateBy(pattern: string, text: string): number {
 
 export const date: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(
-    context,
-    busybox ? 'uRI%d:D:s:r:' : 'uRI%d:f:s:r:Ρ:',
-    busybox
-      ? { utc: 'u', date: 'd', reference: 'r', set: 's' }
-      : {
-          utc: 'u',
-          universal: 'u',
-          date: 'd',
-          'iso-8601': 'I',
-          'rfc-3339': 'Ρ',
-          'rfc-email': 'R',
-          reference: 'r',
-          set: 's',
-        },
-  )
-  if (!options) return 1
+  const options = await readOptions(context, dateOptions)
   const { flags, values, operands } = options
   const zone = flags.has('u') ? utc : zoneOf(context.env.get('TZ'))
   const given = values.get('d') ?? values.get('s')
@@ -113,13 +99,19 @@ export const date: Program = async (context) => {
       )
     if (others.length > 0) time = parseBusyboxDate(others[0]!, now, zone)
   }
-  const iso = values.get('I') ?? 'date'
-  const strict = values.get('Ρ')
+  const iso = await checkValue(context, '--iso-8601', values.get('I') ?? 'date', {
+    simulated: Object.keys(isoPatterns).join(' '),
+  })
+  const strict = values.has('rfc-3339')
+    ? await checkValue(context, '--rfc-3339', values.get('rfc-3339')!, { simulated: 'date seconds ns' })
+    : undefined
+  const lacking = /%[-_0^]*(?:[#+]\d*[A-Za-z]|\d*(?:::+z|[EO][A-Za-z]))/.exec(format?.replaceAll('%%', '') ?? '')
+  if (lacking) throw refusal(context, `with the format ${lacking[0]}`)
   const pattern =
     format !== undefined
       ? format.slice(1)
       : flags.has('I')
-        ? isoPatterns[Object.keys(isoPatterns).find((name) => name.startsWith(iso)) ?? 'date']!
+        ? isoPatterns[iso]!
         : strict !== undefined
           ? strict === 'date'
             ? '%Y-%m-%d'

@@ -6,14 +6,31 @@ import { commandText } from '../processes/ps.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError } from '../../lib/text-input.ts'
 import { formatDate } from '../../lib/date-text.ts'
+import { refusal, checkOption } from '../../lib/option-scan.ts'
+import { pstreeOptions } from '../processes/options.ts'
+import {
+  archOptions,
+  clearOptions,
+  freeOptions,
+  getentOptions,
+  groupsOptions,
+  idOptions,
+  nprocOptions,
+  printenvOptions,
+  sttyOptions,
+  ttyOptions,
+  unameOptions,
+  uptimeOptions,
+  whichOptions,
+  whoamiOptions,
+} from './options.ts'
 
 /** Programs that report user and system information: id, whoami, uname, printenv, free, uptime and others. */
 
 const kernelRelease = '6.1.0-40-amd64'
 
 export const whoami: Program = async (context) => {
-  const options = await readOptions(context, '')
-  if (!options) return 1
+  const options = await readOptions(context, whoamiOptions)
   if (options.operands.length > 0) return usageError(context, `extra operand '${options.operands[0]}'`)
   const name = accountName(context, '/etc/passwd', context.userId)
   if (name === String(context.userId) && context.userId !== 0) {
@@ -30,15 +47,7 @@ export const whoami: Program = async (context) => {
 }
 
 export const id: Program = async (context) => {
-  const options = await readOptions(context, 'ugGnrz', {
-    user: 'u',
-    group: 'g',
-    groups: 'G',
-    name: 'n',
-    real: 'r',
-    zero: 'z',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, idOptions)
   const { flags, operands } = options
   const one = flags.has('u') || flags.has('g') || flags.has('G')
   if (!one && (flags.has('n') || flags.has('r')))
@@ -98,7 +107,7 @@ function lookUpAccount(
 const allGroups = ({ groupId, files }: ProcessContext): number[] => [...new Set([groupId, ...files.groups])]
 
 export const groups: Program = async (context) => {
-  const names = context.argv.slice(1)
+  const { operands: names } = await readOptions(context, groupsOptions)
   const namesOf = (ids: readonly number[]): string =>
     ids.map((gid) => accountName(context, '/etc/group', gid)).join(' ')
   if (names.length === 0) await context.stdout.write(`${namesOf(allGroups(context))}\n`)
@@ -111,15 +120,7 @@ export const groups: Program = async (context) => {
 }
 
 export const uname: Program = async (context) => {
-  const options = await readOptions(context, 'asnrvmpio', {
-    all: 'a',
-    'kernel-name': 's',
-    'kernel-release': 'r',
-    machine: 'm',
-    nodename: 'n',
-    'operating-system': 'o',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, unameOptions)
   const { flags } = options
   if (options.operands.length > 0) return usageError(context, `extra operand '${options.operands[0]}'`)
   const parts: readonly (readonly [string, string])[] = [
@@ -128,46 +129,42 @@ export const uname: Program = async (context) => {
     ['r', kernelRelease],
     ['v', '#1 SMP PREEMPT_DYNAMIC Debian 6.1.153-1 (2025-09-20)'],
     ['m', 'x86_64'],
+    ['p', 'unknown'],
+    ['i', 'unknown'],
     ['o', context.files.exists('/etc/alpine-release') ? 'Linux' : 'GNU/Linux'],
   ]
-  const shown = flags.size === 0 ? parts.slice(0, 1) : parts.filter(([letter]) => flags.has('a') || flags.has(letter))
+  const shown =
+    flags.size === 0
+      ? parts.slice(0, 1)
+      : parts.filter(([letter, text]) => (flags.has('a') ? text !== 'unknown' : flags.has(letter)))
   await context.stdout.write(`${shown.map(([, text]) => text).join(' ')}\n`)
   return 0
 }
 
 export const arch: Program = async (context) => {
+  await readOptions(context, archOptions)
   await context.stdout.write('x86_64\n')
   return 0
 }
 
 export const printenv: Program = async (context) => {
-  const names = context.argv.slice(1)
+  const { flags, operands: names } = await readOptions(context, printenvOptions, { stop: true })
+  const end = flags.has('0') ? '\0' : '\n'
   if (names.length === 0) {
-    await context.stdout.write([...context.env].map(([name, value]) => `${name}=${value}\n`).join(''))
+    await context.stdout.write([...context.env].map(([name, value]) => `${name}=${value}${end}`).join(''))
     return 0
   }
   let code = 0
   for (const name of names) {
     const value = context.env.get(name)
     if (value === undefined) code = 1
-    else await context.stdout.write(`${value}\n`)
+    else await context.stdout.write(value + end)
   }
   return code
 }
 
 export const free: Program = async (context) => {
-  const options = await readOptions(context, isBusybox(context) ? 'bkmgh' : 'bkmghtwls:c:', {
-    bytes: 'b',
-    kibi: 'k',
-    mebi: 'm',
-    gibi: 'g',
-    human: 'h',
-    total: 't',
-    wide: 'w',
-    seconds: 's',
-    count: 'c',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, freeOptions)
   const words = [...options.flags].join('')
   const factor = words.includes('g') ? 1024 ** 3 : words.includes('m') ? 1024 ** 2 : words.includes('b') ? 1 : 1024
   const human = words.includes('h')
@@ -184,6 +181,7 @@ export const free: Program = async (context) => {
 }
 
 export const uptime: Program = async (context) => {
+  await readOptions(context, uptimeOptions)
   const minutes = Math.floor((context.clock.now() - context.containerStartedAt) / 60_000)
   const up = minutes >= 60 ? `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}` : `${minutes} min`
   await context.stdout.write(
@@ -193,17 +191,33 @@ export const uptime: Program = async (context) => {
 }
 
 export const nproc: Program = async (context) => {
-  await context.stdout.write(`${context.limits.cpus?.count ?? context.limits.machineCpus}\n`)
+  const { flags, values } = await readOptions(context, nprocOptions)
+  const { cpus, machineCpus } = context.limits
+  const ignored = values.get('ignore') ?? '0'
+  if (!/^\d+$/.test(ignored)) return fail(context, `invalid number: '${ignored}'`)
+  const count = flags.has('all') ? machineCpus : (cpus?.count ?? machineCpus)
+  await context.stdout.write(`${Math.max(1, count - Number(ignored))}\n`)
   return 0
 }
 
 export const tty: Program = async (context) => {
   const terminal = context.descriptors[0]?.terminal
-  if (context.argv[1] !== '-s') await context.stdout.write(terminal ? '/dev/pts/0\n' : 'not a tty\n')
+  if (!(await readOptions(context, ttyOptions)).flags.has('s'))
+    await context.stdout.write(terminal ? '/dev/pts/0\n' : 'not a tty\n')
   return terminal ? 0 : 1
 }
 
+/** The settings of stty that are not simulated. Most also have a form that starts with a dash. */
+const sttySettings =
+  /^-?(\d+|(bs|cr|ff|nl|tab|vt)\d|cs[5-8]|brkint|cbreak|clocal|cmspar|cols|columns|cooked|cread|crt|crterase|crtkill|crtscts|cstopb|ctlecho|dec|decctlq|discard|drain|echo(ctl|e|k|ke|nl|prt)|ek|eof|eol2?|erase|evenp|extproc|flusho|hup(cl)?|icanon|icrnl|iexten|ign(brk|cr|par)|imaxbel|inlcr|inpck|intr|isig|[io]?speed|istrip|iuclc|iutf8|ix(any|off|on)|kill|lcase|line|litout|lnext|min|nl|noflsh|ocrnl|oddp|ofdel|ofill|olcuc|onlcr|onlret|onocr|opost|par(enb|ity|mrk|odd)|pass8|prterase|quit|raw|rows|rprnt|start|stop|susp|swtch|tabs|tandem|time|tostop|werase|xcase)$/
+
 export const stty: Program = async (context) => {
+  const words = context.argv.slice(1)
+  for (const word of words) {
+    if (/^(--.|-[agF]$)/.test(word)) await checkOption(context, sttyOptions, word.split('=')[0]!)
+    else if (sttySettings.test(word)) throw refusal(context, word)
+    else if (!/^(size|sane|-?echo)$/.test(word)) return usageError(context, `invalid argument '${word}'`)
+  }
   const { terminal } = context
   if (!terminal) {
     await printError(
@@ -214,22 +228,29 @@ export const stty: Program = async (context) => {
     )
     return 1
   }
-  const words = context.argv.slice(1)
   if (words.includes('size')) await context.stdout.write(`${terminal.rows} ${terminal.columns}\n`)
   else if (words.includes('-echo')) terminal.echo = false
   else if (words.includes('echo') || words.includes('sane')) terminal.echo = true
-  else if (words.length === 0 || words.includes('-a'))
+  else if (words.length === 0 || words.some((word) => /^--?a/.test(word)))
     await context.stdout.write(`speed 38400 baud; rows ${terminal.rows}; columns ${terminal.columns}; line = 0;\n`)
   return 0
 }
 
 export const clear: Program = async (context) => {
+  await readOptions(context, clearOptions)
   await context.stdout.write('\x1b[H\x1b[J')
   return 0
 }
 
 export const getent: Program = async (context) => {
-  const [database, ...keys] = context.argv.slice(1)
+  const [database, ...keys] = (await readOptions(context, getentOptions)).operands
+  if (
+    /^(ahostsv6|aliases|ethers|gshadow|initgroups|netgroup|networks|protocols|rpc|services|shadow)$/.test(
+      database ?? '',
+    )
+  )
+    throw refusal(context, database!)
+  if (database?.includes('hosts') && keys.length === 0) throw refusal(context, `${database} without a name`)
   if (database === 'hosts' || database === 'ahosts' || database === 'ahostsv4') {
     for (const key of keys) {
       const found = await lookUp(context, key)
@@ -261,21 +282,25 @@ export const getent: Program = async (context) => {
 }
 
 export const pstree: Program = async (context) => {
+  const { flags, operands } = await readOptions(context, pstreeOptions)
+  if (!/^\d+$/.test(operands[0] ?? '0')) throw refusal(context, 'for a user')
   const entries = context.processes()
   const lines: string[] = []
   const visit = (pid: number, depth: number): void => {
     const entry = entries.find((each) => each.pid === pid)
-    if (entry) lines.push(`${'  '.repeat(depth)}${commandText(entry).split(' ')[0]!.split('/').at(-1)}`)
+    if (entry)
+      lines.push(
+        `${'  '.repeat(depth)}${commandText(entry).split(' ')[0]!.split('/').at(-1)}${flags.has('p') ? `(${pid})` : ''}`,
+      )
     for (const child of entries) if (child.parentPid === pid) visit(child.pid, depth + (entry ? 1 : 0))
   }
-  visit(0, -1)
+  visit(Number(operands[0] ?? 0), 0)
   await context.stdout.write(`${lines.join('\n')}\n`)
   return 0
 }
 
 export const which: Program = async (context) => {
-  const options = await readOptions(context, 'as', {}, true)
-  if (!options) return 2
+  const options = await readOptions(context, whichOptions, { stop: true })
   if (options.operands.length === 0) return isBusybox(context) ? usageError(context, '') : 1
   let code = 0
   for (const name of options.operands) {
@@ -289,6 +314,3 @@ export const which: Program = async (context) => {
   }
   return code
 }
-
-/** A no-op that succeeds, for dmesg, sync and similar commands. */
-export const silent: Program = () => 0

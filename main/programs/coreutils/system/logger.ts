@@ -1,11 +1,11 @@
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { readText } from '../../lib/text-input.ts'
+import { loggerOptions } from './options.ts'
 
 /** logger: a container has no log daemon, so the message is discarded unless `-s` prints it. */
 export const logger: Program = async (context) => {
-  const options = await readOptions(context, 'st:p:i', { stderr: 's', tag: 't', priority: 'p', id: 'i' })
-  if (!options) return 1
+  const options = await readOptions(context, loggerOptions)
   const lines =
     options.operands.length > 0
       ? [options.operands.join(' ')]

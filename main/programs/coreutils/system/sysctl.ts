@@ -3,28 +3,23 @@ import { readOptions } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { printError } from '../../lib/text-input.ts'
 import { configLines, ifReadable } from '../../../node/runtime/files/config-file.ts'
+import { sysctlOptions } from './options.ts'
 
 const root = '/proc/sys'
 
 /** sysctl: reads and sets kernel parameters through /proc/sys. */
 export const sysctl: Program = async (context) => {
-  const options = await readOptions(context, 'aAnewpqNS', {
-    system: 'S',
-    load: 'p',
-    quiet: 'q',
-    all: 'a',
-    values: 'n',
-    write: 'w',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, sysctlOptions)
   const { flags } = options
-  let { operands } = options
-  if (flags.has('S') || flags.has('p')) {
-    const paths = flags.has('S') ? systemFiles(context) : operands.length > 0 ? operands : ['/etc/sysctl.conf']
+  let operands = [...(options.all.get('p') ?? []), ...options.operands]
+  if (flags.has('system') || flags.has('p')) {
+    const paths = flags.has('system') ? systemFiles(context) : operands.length > 0 ? operands : ['/etc/sysctl.conf']
     operands = paths.flatMap((path) => configLines(context.files, context.path(path)))
   }
   const show = (name: string, value: string): Promise<void> =>
-    context.stdout.write(`${flags.has('n') ? '' : `${name.replaceAll('/', '.')} = `}${value}\n`)
+    context.stdout.write(
+      flags.has('N') ? `${name}\n` : `${flags.has('n') ? '' : `${name.replaceAll('/', '.')} = `}${value}\n`,
+    )
   let code = 0
   for (const operand of flags.has('a') || flags.has('A') ? parameters(context, root) : operands) {
     const [, name = '', value] = /^([^=]*)(?:=([\s\S]*))?$/.exec(operand)!

@@ -3,6 +3,7 @@ import type { Program } from '../../../node/runtime/processes/program.ts'
 import { md5, sha1 } from '../../lib/digest.ts'
 import { usageError } from '../../lib/distribution.ts'
 import { readOptions } from '../../lib/options.ts'
+import { uuidgenOptions } from './options.ts'
 
 const help = `Usage: uuidgen [options]
 Print a new UUID.
@@ -14,7 +15,7 @@ Print a new UUID.
   -m, --md5              hash the name with MD5
   -s, --sha1             hash the name with SHA-1
 `
-const longOptions = { random: 'r', time: 't', namespace: 'n', name: 'N', md5: 'm', sha1: 's', help: 'h', version: 'V' }
+
 /** The predefined namespace UUIDs of RFC 9562, section 6.6. */
 const namespaces = new Map(
   Object.entries({ '@dns': 0, '@url': 1, '@oid': 2, '@x500': 4 }).map(([name, digit]) => [
@@ -31,8 +32,7 @@ function formatted(hex: string, version: number): string {
 }
 
 export const uuidgen: Program = async (context) => {
-  const options = await readOptions(context, 'rtn:N:mshV', longOptions)
-  if (!options) return 1
+  const options = await readOptions(context, uuidgenOptions)
   const { flags, values } = options
   let uuid = context.random.uuid()
   if (flags.has('h') || flags.has('V')) uuid = flags.has('h') ? help.trimEnd() : 'uuidgen from util-linux 2.38.1'

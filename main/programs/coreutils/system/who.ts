@@ -1,10 +1,16 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox } from '../../lib/distribution.ts'
 import { nameOf } from '../../lib/text-input.ts'
+import { readOptions } from '../../lib/options.ts'
+import { lastOptions, lognameOptions, usersOptions, wOptions, whoOptions } from './options.ts'
 
 /** who, users, w, last and logname. A container has no login sessions to list. */
 export const logins: Program = async (context) => {
   const name = nameOf(context)
+  await readOptions(
+    context,
+    { last: lastOptions, logname: lognameOptions, users: usersOptions, w: wOptions }[name] ?? whoOptions,
+  )
   if (name === 'logname') return fail(context, 'no login name', 'getlogin: No such device or address')
   if (name === 'last')
     await context.stdout.write(

@@ -3,6 +3,9 @@ import type { ByteReader, ProcessContext, Program } from '../../../node/runtime/
 import { formatPrintf } from '../../shell/printf.ts'
 import { printError, forEachInput, readAll } from '../../lib/text-input.ts'
 import { checkItemCount } from '../../../node/runtime/processes/budget/limits.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { fail } from '../../lib/distribution.ts'
+import { hexdumpOptions, odOptions, xxdOptions } from './options.ts'
 
 /** Byte dump tools: hexdump, od and xxd. */
 
@@ -165,8 +168,7 @@ const canonical = (row: Uint8Array, at: number): string => {
 }
 
 export const hexdump: Program = async (context) => {
-  const options = await readOptions(context, 'Cbcdoxn:s:ve:')
-  if (!options) return 1
+  const options = await readOptions(context, hexdumpOptions)
   const skip = sizeOf(options.values.get('s') ?? '0')
   const { bytes, code } = await inputBytes(context, options.operands, skip, countOf(options, 'n'))
   const all = options.flags.has('v')
@@ -193,10 +195,10 @@ export const hexdump: Program = async (context) => {
     return code
   }
   const ends = (width: number): string => (bytes.length > 0 ? `${hex(skip + bytes.length, width)}\n` : '')
-  if (options.flags.has('C'))
+  if (options.flags.has('C') || /(^|\/)hd$/.test(context.argv[0]!))
     await context.stdout.write(dumpRows(bytes, 16, all, (row, at) => canonical(row, skip + at)) + ends(8))
   else {
-    const kind = ['b', 'c', 'd', 'o'].find((letter) => options.flags.has(letter)) ?? 'x'
+    const kind = ['b', 'c', 'd', 'o', 'x'].find((letter) => options.flags.has(letter)) ?? ''
     await context.stdout.write(
       dumpRows(bytes, 16, all, (row, at) => `${hex(skip + at, 7)}${words(row, kind)}\n`) + ends(7),
     )
@@ -214,7 +216,7 @@ function words(row: Uint8Array, kind: string): string {
           ? ` ${row[at]!.toString(8).padStart(3, '0')}`
           : nameOf(row[at]!).padStart(4),
     ).join('')
-  const [width, radix, gap] = kind === 'd' ? [5, 10, 3] : kind === 'o' ? [6, 8, 2] : [4, 16, 1]
+  const [width, radix, gap] = kind === 'd' ? [5, 10, 3] : kind === 'o' ? [6, 8, 2] : [4, 16, kind === 'x' ? 4 : 1]
   return Array.from(
     { length: 8 },
     (_, at) =>
@@ -239,7 +241,7 @@ const odWidths: Readonly<Record<string, Readonly<Record<number, number>>>> = {
   u: { 1: 3, 2: 5, 4: 10 },
   d: { 1: 4, 2: 6, 4: 11 },
 }
-const odShort: Readonly<Record<string, string>> = { b: 'o1', c: 'c', d: 'u2', o: 'o2', s: 'd2', x: 'x2' }
+const odShort: Readonly<Record<string, string>> = { b: 'o1', c: 'c', d: 'u2', i: 'd4', o: 'o2', s: 'd2', x: 'x2' }
 
 /** The size in bytes and the printed width of one field of an od type. */
 function odField(type: string): { readonly size: number; readonly width: number } {
@@ -262,14 +264,7 @@ function odRow(row: Uint8Array, type: string, byteWidth: number): string {
 }
 
 export const od: Program = async (context) => {
-  const options = await readOptions(context, 'A:N:j:t:vbcdosxw:', {
-    'address-radix': 'A',
-    'read-bytes': 'N',
-    'skip-bytes': 'j',
-    format: 't',
-    'output-duplicates': 'v',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, odOptions)
   const skip = sizeOf(options.values.get('j') ?? '0')
   const { bytes, code } = await inputBytes(context, options.operands, skip, countOf(options, 'N'))
   const types = [
@@ -278,17 +273,20 @@ export const od: Program = async (context) => {
       .filter((letter) => options.flags.has(letter))
       .map((letter) => odShort[letter]!),
   ]
+  for (const list of options.all.get('t') ?? []) if (/[af8L]/.test(list)) throw refusal(context, `-t ${list}`)
+  const rowBytes = Number(options.values.get('w') ?? (options.flags.has('w') ? 32 : 16))
+  if (!(rowBytes > 0)) return fail(context, `invalid -w argument '${options.values.get('w')}'`)
   if (types.length === 0) types.push('o2')
   const byteWidth = Math.max(...types.map((type) => (odField(type.replace('z', '')).width + 1) / odField(type).size))
   const radix = { d: 10, o: 8, x: 16 }[options.values.get('A') ?? 'o']
   const address = (at: number): string =>
     radix === undefined ? '' : at.toString(radix).padStart(radix === 16 ? 6 : 7, '0')
-  const text = dumpRows(bytes, Number(options.values.get('w') ?? 16), options.flags.has('v'), (row, at) =>
+  const text = dumpRows(bytes, rowBytes, options.flags.has('v'), (row, at) =>
     types
       .map((type, index) => {
         const text = `${index === 0 ? address(skip + at) : address(0).replace(/./g, ' ')}${odRow(row, type.replace('z', ''), byteWidth)}`
         return type.endsWith('z')
-          ? `${text.padEnd(address(0).length + Number(options.values.get('w') ?? 16) * byteWidth)}  >${Array.from(row, printable).join('')}<\n`
+          ? `${text.padEnd(address(0).length + rowBytes * byteWidth)}  >${Array.from(row, printable).join('')}<\n`
           : `${text}\n`
       })
       .join(''),
@@ -297,9 +295,17 @@ export const od: Program = async (context) => {
   return code
 }
 
+/** xxd also takes each option spelled out, with one dash or two. */
+const shortXxdOption = (word: string): string =>
+  word.replace(
+    /^--?(ps|plain|postscript|revert|cols|len|seek|skip|groupsize|autoskip|bits|include|name)$/,
+    (_, name: string) => `-${name[0]}`,
+  )
+
 export const xxd: Program = async (context) => {
-  const options = await readOptions(context, 'pruc:g:l:s:')
-  if (!options) return 1
+  const options = await readOptions(context, xxdOptions, { words: context.argv.slice(1).map(shortXxdOption) })
+  if (options.operands.length > 1) throw refusal(context, 'with an output file')
+  if (options.values.get('s')?.startsWith('-')) throw refusal(context, '-s with a negative offset')
   if (options.flags.has('r')) {
     return forEachInput(context, options.operands, async (reader) => {
       const text = new TextDecoder().decode(await readAll(reader))

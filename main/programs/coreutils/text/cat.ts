@@ -4,24 +4,10 @@ import type { ByteReader, Program } from '../../../node/runtime/processes/progra
 import { isBusybox } from '../../lib/distribution.ts'
 import { localeView } from '../../lib/locale.ts'
 import { printError, forEachInput, isOwnOutput, keptLinesOf, linesOf } from '../../lib/text-input.ts'
+import { catOptions, revOptions, tacOptions } from './options.ts'
 
 export const cat: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    isBusybox(context) ? 'nbvteAu' : 'nbsvetAEuT',
-    isBusybox(context)
-      ? {}
-      : {
-          number: 'n',
-          'number-nonblank': 'b',
-          'squeeze-blank': 's',
-          'show-all': 'A',
-          'show-ends': 'E',
-          'show-tabs': 'T',
-          'show-nonprinting': 'v',
-        },
-  )
-  if (!options) return 1
+  const options = await readOptions(context, catOptions)
   const { flags } = options
   const numbers = flags.has('n') || flags.has('b')
   const ends = flags.has('e') || flags.has('E') || flags.has('A')
@@ -71,18 +57,19 @@ function caretNotation(text: string): string {
   })
 }
 
-export const tac: Program = (context) =>
-  forEachInput(context, context.argv.slice(1), async (reader) => {
+export const tac: Program = async (context) =>
+  forEachInput(context, (await readOptions(context, tacOptions)).operands, async (reader) => {
     const lines: string[] = []
     for await (const line of keptLinesOf(reader)) lines.push(line.text + (line.ended ? '\n' : ''))
     // As in the real tac, no newline is added to a final line that lacks one.
     await context.stdout.write(lines.reverse().join(''))
   })
 
-export const rev: Program = (context) => {
+export const rev: Program = async (context) => {
+  const { operands } = await readOptions(context, revOptions)
   const view = localeView(context)
   context.bufferOutput()
-  return forEachInput(context, context.argv.slice(1), async (reader) => {
+  return forEachInput(context, operands, async (reader) => {
     for await (const line of linesOf(reader))
       await context.stdout.write(`${[...view(line.text)].reverse().join('')}${line.ended ? '\n' : ''}`)
   })

@@ -3,6 +3,7 @@ import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { forEachInput, nameOf, readAll } from '../../lib/text-input.ts'
+import { cksumOptions, sumOptions } from './options.ts'
 
 /** Non-cryptographic checksums: cksum (POSIX), sum (BSD and System V) and crc32. */
 
@@ -19,8 +20,7 @@ function posixCrc(bytes: Uint8Array): number {
 }
 
 export const cksum: Program = async (context) => {
-  const options = await readOptions(context, '')
-  if (!options) return 1
+  const options = await readOptions(context, cksumOptions)
   const ethernet = nameOf(context) === 'crc32'
   return forEachInput(context, options.operands, async (reader, path) => {
     const bytes = await readAll(reader)
@@ -34,8 +34,7 @@ export const cksum: Program = async (context) => {
 }
 
 export const sum: Program = async (context) => {
-  const options = await readOptions(context, 'rs', { sysv: 's' })
-  if (!options) return 1
+  const options = await readOptions(context, sumOptions)
   const { flags, operands } = options
   return forEachInput(context, operands, async (reader, path) => {
     const bytes = await readAll(reader)

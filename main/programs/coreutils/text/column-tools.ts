@@ -3,21 +3,12 @@ import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { byteLinesOf, forEachInput, linesOf, openInput } from '../../lib/text-input.ts'
+import { cutOptions, foldOptions, pasteOptions } from './options.ts'
 
 /** Column tools: cut, paste and fold. */
 
 export const cut: Program = async (context) => {
-  const options = await readOptions(context, 'd:f:c:b:snzO:Δ', {
-    delimiter: 'd',
-    fields: 'f',
-    characters: 'c',
-    bytes: 'b',
-    'only-delimited': 's',
-    'output-delimiter': 'O',
-    complement: 'Δ',
-    'zero-terminated': 'z',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, cutOptions)
   const busybox = isBusybox(context)
   const lists = ['f', 'c', 'b'].filter((letter) => options.values.has(letter))
   if (lists.length === 0) {
@@ -54,9 +45,9 @@ export const cut: Program = async (context) => {
       return busybox ? fail(context, '', `${to}<${from - 1}`) : usageError(context, 'invalid decreasing range')
     ranges.push([from, to])
   }
-  const complement = options.flags.has('Δ')
+  const complement = options.flags.has('complement')
   const chosen = (index: number): boolean => ranges.some(([from, to]) => index >= from && index <= to) !== complement
-  const joint = options.values.get('O') ?? (byFields ? delimiter : '')
+  const joint = options.values.get('output-delimiter') ?? options.values.get('O') ?? (byFields ? delimiter : '')
   const end = options.flags.has('z') ? '\0' : '\n'
   context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
@@ -74,8 +65,7 @@ export const cut: Program = async (context) => {
 }
 
 export const paste: Program = async (context) => {
-  const options = await readOptions(context, 'd:sz', { delimiters: 'd', serial: 's' })
-  if (!options) return 1
+  const options = await readOptions(context, pasteOptions)
   const delimiters = [
     ...(options.values.get('d') ?? '\t').replace(
       /\\([nt0\\])/g,
@@ -117,8 +107,7 @@ export const paste: Program = async (context) => {
 
 export const fold: Program = async (context) => {
   const words = context.argv.slice(1).map((word) => (/^-\d+$/.test(word) ? `-w${word.slice(1)}` : word))
-  const options = await readOptions(context, 'w:sb', { width: 'w', spaces: 's', bytes: 'b' }, false, words)
-  if (!options) return 1
+  const options = await readOptions(context, foldOptions, { words })
   const width = Number(options.values.get('w') ?? 80)
   if (!(width > 0))
     return fail(

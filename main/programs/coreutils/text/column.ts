@@ -3,6 +3,7 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { fail } from '../../lib/distribution.ts'
 import { readOptions, type ParsedOptions } from '../../lib/options.ts'
 import { printError, forEachInput, keptLinesOf } from '../../lib/text-input.ts'
+import { columnOptions } from './options.ts'
 
 const help = `Usage: column [options] [FILE...]
 Arrange lines in columns, or align their fields as a table.
@@ -22,10 +23,6 @@ Arrange lines in columns, or align their fields as a table.
   -c, --output-width WIDTH        fit a list in this width
   -x, --fillrows                  fill a list row by row
 `
-const longOptions = Object.fromEntries(
-  [...help.matchAll(/-(\w), --([\w-]+)/g)].map(([, short, long]) => [long!, short!]),
-)
-
 const wide = /[\p{Script=Han}\p{Emoji_Presentation}\u3000-\u33ff\uac00-\ud7a3\uff01-\uff60]/gu
 
 /** The display width in terminal cells, ignoring colour escape sequences. */
@@ -38,8 +35,7 @@ const widest = (texts: readonly string[]): number => texts.reduce((most, text) =
 
 /** util-linux's column. Like the real tool, it prints invalid UTF-8 bytes as `\xe9`. */
 export const column: Program = async (context) => {
-  const options = await readOptions(context, 'ts:o:N:l:dR:H:O:Jn:Lc:xhV', { ...longOptions, help: 'h', version: 'V' })
-  if (!options) return 1
+  const options = await readOptions(context, columnOptions)
   const { flags, values } = options
   if (flags.has('h') || flags.has('V')) {
     await context.stdout.write(flags.has('h') ? help : 'column from util-linux 2.38.1\n')

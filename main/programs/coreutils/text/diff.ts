@@ -8,30 +8,17 @@ import { matchGlob } from '../../shell/glob.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError, openInput, readAll, readText } from '../../lib/text-input.ts'
 import { spend } from '../../../node/runtime/processes/budget/operation.ts'
+import { checkValue } from '../../lib/option-scan.ts'
+import { cmpOptions, diffOptions } from './options.ts'
 
 /** diff and cmp. */
 
 export const diff: Program = async (context) => {
-  const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'abdiL:NqrsS:tTU:uwB' : 'uU%c%C:qNrabBwiysdL:x:ptTeEZΣ%', {
-    unified: 'U',
-    context: 'C',
-    brief: 'q',
-    label: 'L',
-    'new-file': 'N',
-    recursive: 'r',
-    'ignore-case': 'i',
-    'ignore-all-space': 'w',
-    'ignore-space-change': 'b',
-    'ignore-blank-lines': 'B',
-    'report-identical-files': 's',
-    'side-by-side': 'y',
-    exclude: 'x',
-    text: 'a',
-    color: 'Σ',
-    'strip-trailing-cr': 'd',
+  const options = await readOptions(context, diffOptions)
+  await checkValue(context, '--color', options.values.get('color') ?? 'auto', {
+    simulated: 'always auto never',
+    exitCode: 2,
   })
-  if (!options) return busybox ? 1 : 2
   const [left, right] = options.operands
   if (left === undefined || right === undefined)
     return usageError(context, left === undefined ? 'missing operand' : `missing operand after '${left}'`, 2)
@@ -99,6 +86,8 @@ async function compare(
   const [a, b] = sides as [Side, Side]
   const keyOf = (line: string, last: boolean): string => {
     let key = splitBytes(line)
+    if (flags.has('strip-trailing-cr')) key = key.replace(/\r$/, '')
+    if (flags.has('Z')) key = key.trimEnd()
     if (flags.has('w')) key = key.replace(/\s+/g, '')
     else if (flags.has('b')) key = key.replace(/\s+/g, ' ').trimEnd()
     if (flags.has('i')) key = key.toLowerCase()
@@ -107,7 +96,9 @@ async function compare(
   const keys = (side: Side): string[] =>
     side.lines.map((line, index) => keyOf(line, side.open && index === side.lines.length - 1))
   const edits = editsBetween(keys(a), keys(b))
-  if (edits.every((edit) => edit.mark === ' ')) {
+  const isIgnored = (edit: Edit): boolean =>
+    flags.has('B') && edit.mark !== ' ' && keyOf((edit.mark === '-' ? a.lines[edit.a] : b.lines[edit.b])!, false) === ''
+  if (edits.every((edit) => edit.mark === ' ' || isIgnored(edit))) {
     if (flags.has('s')) await stdout.write(`Files ${left} and ${right} are identical\n`)
     if (!flags.has('y')) return 0
   }
@@ -115,12 +106,9 @@ async function compare(
     await stdout.write(`Files ${paths[0]} and ${paths[1]} differ\n`)
     return 1
   }
-  if (!top)
-    await stdout.write(
-      busybox
-        ? ''
-        : `diff ${[...flags].filter((flag) => !'xL'.includes(flag)).length > 0 ? `-${[...flags].filter((flag) => !'xL'.includes(flag)).join('')} ` : ''}${paths.join(' ')}\n`,
-    )
+  if (edits.some(isIgnored)) context.notSimulated('diff -B for files that differ', 'changed blank lines are shown too')
+  const switches = context.argv.slice(1).filter((word) => !options.operands.includes(word))
+  if (!top && !busybox) await stdout.write(`${['diff', ...switches, ...paths].join(' ')}\n`)
   if (flags.has('y')) {
     const rows = edits.map((edit) =>
       edit.mark === ' '
@@ -132,12 +120,26 @@ async function compare(
     await stdout.write(rows.map((row) => `${row}\n`).join(''))
     return edits.every((edit) => edit.mark === ' ') ? 0 : 1
   }
-  const around = options.values.get('U') ?? options.values.get('C') ?? options.values.get('c') ?? '3'
-  if (busybox || flags.has('u') || flags.has('U'))
-    await stdout.write(unified(a, b, edits, Number(around), !busybox && !options.values.has('L')))
-  else if (flags.has('c') || flags.has('C')) await stdout.write(contextual(a, b, edits, Number(around)))
-  else await stdout.write(normal(a, b, edits))
+  const { values } = options
+  const around = Number(values.get('U') ?? values.get('unified') ?? values.get('C') ?? values.get('context') ?? 3)
+  const text =
+    busybox || ['u', 'U', 'unified'].some((name) => flags.has(name))
+      ? unified(a, b, edits, around, !busybox && !values.has('L'))
+      : ['c', 'C', 'context'].some((name) => flags.has(name))
+        ? contextual(a, b, edits, around)
+        : normal(a, b, edits)
+  const when = values.get('color') ?? (flags.has('color') ? 'auto' : 'never')
+  const colors = when.startsWith('al') || (when.startsWith('au') && context.descriptors[1]?.terminal !== undefined)
+  await stdout.write(colors ? colored(text) : text)
   return 1
+}
+
+function colored(text: string): string {
+  return text.replace(
+    /^(?:((?:---|\+\+\+) .*)|([@\d].*)|(?!---$)([-<].*)|([+>].*))$/gm,
+    (line, title?: string, range?: string, old?: string) =>
+      `\x1b[${title ? 1 : range ? 36 : old ? 31 : 32}m${line}\x1b[0m`,
+  )
 }
 
 interface Edit {
@@ -268,8 +270,7 @@ function contextual(a: Side, b: Side, edits: readonly Edit[], around: number): s
 
 export const cmp: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(context, 'lsn:bi:', { silent: 's', quiet: 's', verbose: 'l', bytes: 'n' })
-  if (!options) return 2
+  const options = await readOptions(context, cmpOptions)
   const { operands, flags } = options
   if (operands[0] === undefined) return usageError(context, "missing operand after 'cmp'", 2)
   const sides: Uint8Array[] = []

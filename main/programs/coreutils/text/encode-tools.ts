@@ -4,6 +4,7 @@ import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError, forEachInput, nameOf, openInput, readAll } from '../../lib/text-input.ts'
 import { joinBytes } from '../../../kernel/bytes.ts'
 import { checkItemCount } from '../../../node/runtime/processes/budget/limits.ts'
+import { base64Options, uudecodeOptions, uuencodeOptions } from './options.ts'
 
 /** Binary-to-text encodings: base64, base32 and uuencode. */
 
@@ -73,8 +74,7 @@ async function writeEncoded(context: ProcessContext, reader: ByteReader, bits: 5
 }
 
 export const base64: Program = async (context) => {
-  const options = await readOptions(context, 'dw:i', { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' })
-  if (!options) return 1
+  const options = await readOptions(context, base64Options)
   const bits = nameOf(context) === 'base32' ? 5 : 6
   const busybox = isBusybox(context)
   const width = Number(options.values.get('w') ?? 76)
@@ -105,8 +105,7 @@ export const base64: Program = async (context) => {
 const uuChar = (value: number): string => (value === 0 ? '`' : String.fromCharCode(value + 32))
 
 export const uuencode: Program = async (context) => {
-  const options = await readOptions(context, 'm')
-  if (!options) return 1
+  const options = await readOptions(context, uuencodeOptions)
   const [first, second] = options.operands
   if (first === undefined) return usageError(context, '')
   const bytes = await readAll(second === undefined ? context.stdin : openInput(context, first))
@@ -133,8 +132,7 @@ export const uuencode: Program = async (context) => {
 }
 
 export const uudecode: Program = async (context) => {
-  const options = await readOptions(context, 'o:')
-  if (!options) return 1
+  const options = await readOptions(context, uudecodeOptions)
   const lines = new TextDecoder().decode(await readAll(openInput(context, options.operands[0] ?? '-'))).split('\n')
   const start = lines.findIndex((line) => /^begin(?:-base64)? [0-7]+ /.test(line))
   if (start < 0) return fail(context, "no 'begin' line")

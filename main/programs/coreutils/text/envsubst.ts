@@ -2,6 +2,7 @@ import type { Program } from '../../../node/runtime/processes/program.ts'
 import { usageError } from '../../lib/distribution.ts'
 import { readOptions } from '../../lib/options.ts'
 import { printError, linesOf } from '../../lib/text-input.ts'
+import { envsubstOptions } from './options.ts'
 
 const reference = /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g
 
@@ -14,8 +15,7 @@ With SHELL-FORMAT, such as '$HOST $PORT', replace only the variables in it.
 `
 
 export const envsubst: Program = async (context) => {
-  const options = await readOptions(context, 'vhV', { variables: 'v', help: 'h', version: 'V' })
-  if (!options) return 1
+  const options = await readOptions(context, envsubstOptions)
   const { flags, operands } = options
   if (flags.has('h') || flags.has('V')) {
     await context.stdout.write(flags.has('h') ? help : 'envsubst (GNU gettext-runtime) 0.21\n')

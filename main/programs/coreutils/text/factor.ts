@@ -1,6 +1,8 @@
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError, readText } from '../../lib/text-input.ts'
+import { readOptions } from '../../lib/options.ts'
+import { factorOptions } from './options.ts'
 
 async function factorsOf(context: ProcessContext, value: bigint): Promise<bigint[]> {
   const factors: bigint[] = []
@@ -28,7 +30,7 @@ async function factorsOf(context: ProcessContext, value: bigint): Promise<bigint
 }
 
 export const factor: Program = async (context) => {
-  const given = context.argv.slice(1)
+  const given = (await readOptions(context, factorOptions)).operands
   const words = given.length > 0 ? given : (await readText(context.stdin)).split(/\s+/).filter((word) => word !== '')
   let code = 0
   for (const word of words) {

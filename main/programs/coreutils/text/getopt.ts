@@ -1,5 +1,6 @@
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
+import { getoptOptions } from './options.ts'
 
 const shellQuoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
 
@@ -18,13 +19,7 @@ export const getopt: Program = async (context) => {
     rest = words.slice(words[1] === '--' ? 2 : 1)
     quoted = false
   } else {
-    const options = await readOptions(
-      context,
-      'o:l:n:quTas:',
-      { options: 'o', longoptions: 'l', name: 'n', unquoted: 'u', quiet: 'q', test: 'T', alternative: 'a', shell: 's' },
-      true,
-    )
-    if (!options) return 2
+    const options = await readOptions(context, getoptOptions, { stop: true })
     if (options.flags.has('T')) return 4
     letters = options.values.get('o') ?? ''
     long.push(...(options.all.get('l') ?? []).flatMap((list) => list.split(/[,\s]+/)))

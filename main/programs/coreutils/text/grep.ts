@@ -9,47 +9,9 @@ import { fail, hint, isBusybox } from '../../lib/distribution.ts'
 import { isUtf8Locale, localeView } from '../../lib/locale.ts'
 import { printError, isOwnOutput, keptLinesOf, linesOf, nameOf, openInput } from '../../lib/text-input.ts'
 import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
+import { checkValue, refusal } from '../../lib/option-scan.ts'
+import { grepOptions } from './options.ts'
 
-const long = {
-  'extended-regexp': 'E',
-  'fixed-strings': 'F',
-  'basic-regexp': 'G',
-  'perl-regexp': 'P',
-  'ignore-case': 'i',
-  'invert-match': 'v',
-  'line-number': 'n',
-  count: 'c',
-  quiet: 'q',
-  silent: 'q',
-  recursive: 'r',
-  'dereference-recursive': 'R',
-  'only-matching': 'o',
-  'word-regexp': 'w',
-  'line-regexp': 'x',
-  'files-with-matches': 'l',
-  'files-without-match': 'L',
-  'line-buffered': 'Λ',
-  'binary-files': 'Β',
-  'max-count': 'm',
-  'no-messages': 's',
-  regexp: 'e',
-  file: 'f',
-  'no-filename': 'h',
-  'with-filename': 'H',
-  'after-context': 'A',
-  'before-context': 'B',
-  context: 'C',
-  'byte-offset': 'b',
-  text: 'a',
-  null: 'Z',
-  'null-data': 'z',
-  include: 'Ι',
-  exclude: 'Ε',
-  'exclude-dir': 'Δ',
-  color: 'Χ',
-  colour: 'Χ',
-  binary: 'U',
-}
 const red = (text: string): string => `\x1b[01;31m\x1b[K${text}\x1b[m\x1b[K`
 
 /** In the C locale, `\xe9` is that byte, as in the search for non-ASCII text `[^\x00-\x7f]`. */
@@ -64,10 +26,16 @@ export const grep: Program = async (context) => {
   const words = context.argv
     .slice(1)
     .flatMap((word) => (/^-\d+$/.test(word) && !busybox ? ['-C', word.slice(1)] : [word]))
-  const letters = busybox ? 'EFivnclLqrRhHowxse:f:m:A:B:C:aΧ%' : 'EFGPivnclLqrRhHowxse:f:m:A:B:C:azbZTyUIΛΒ:Ι:Ε:Δ:Χ%'
-  const options = await readOptions(context, letters, busybox ? { color: 'Χ' } : long, false, words)
-  if (!options) return 2
+  const options = await readOptions(context, grepOptions, { words })
   const { flags, values } = options
+  const when = await checkValue(context, '--color', values.get('color') ?? (flags.has('color') ? 'auto' : 'never'), {
+    simulated: 'always yes force auto tty if-tty never no none',
+    exitCode: 2,
+  })
+  await checkValue(context, '--binary-files', values.get('binary-files') ?? 'binary', {
+    simulated: 'binary text without-match',
+    exitCode: 2,
+  })
   const operands = [...options.operands]
   const patterns = (options.all.get('e') ?? []).flatMap((pattern) => pattern.split('\n'))
   for (const path of options.all.get('f') ?? []) {
@@ -92,10 +60,10 @@ export const grep: Program = async (context) => {
   const fixed = flags.has('F') || nameOf(context) === 'fgrep'
   const insensitive = flags.has('i') || flags.has('y')
   const view = localeView(context)
-  const binaryFiles = flags.has('I') ? 'without-match' : flags.has('a') || busybox ? 'text' : values.get('Β')
+  const binaryFiles = flags.has('I') ? 'without-match' : flags.has('a') || busybox ? 'text' : values.get('binary-files')
   const checksEncoding = binaryFiles !== 'text' && isUtf8Locale(context)
   const printsLines = !['q', 'l', 'L', 'c'].some((letter) => flags.has(letter))
-  if (!flags.has('Λ')) context.bufferOutput()
+  if (!flags.has('line-buffered')) context.bufferOutput()
   let matcher: RegExp
   try {
     const sources = patterns
@@ -126,12 +94,10 @@ export const grep: Program = async (context) => {
   const grouped = ['A', 'B', 'C'].some((letter) => values.has(letter)) && !flags.has('o')
   const limit = Number(values.get('m') ?? Infinity)
   const colours =
-    values.get('Χ') === 'always' ||
-    ((values.get('Χ') === 'auto' || (flags.has('Χ') && !values.has('Χ'))) &&
-      context.descriptors[1]?.terminal !== undefined)
+    /always|yes|force/.test(when) || (/auto|tty/.test(when) && context.descriptors[1]?.terminal !== undefined)
   const picks = (name: string): boolean =>
-    (!values.has('Ι') || options.all.get('Ι')!.some((glob) => matchGlob(glob, name))) &&
-    !(options.all.get('Ε') ?? []).some((glob) => matchGlob(glob, name))
+    (!values.has('include') || options.all.get('include')!.some((glob) => matchGlob(glob, name))) &&
+    !(options.all.get('exclude') ?? []).some((glob) => matchGlob(glob, name))
   let matched = false
   let failed = false
   if (limit === 0 && !busybox) return 1
@@ -142,7 +108,7 @@ export const grep: Program = async (context) => {
     const name = path.split('/').at(-1)!
     const inode = path === '-' ? undefined : context.files.find(absolute, depth === 0 || busybox || flags.has('R'))
     if (inode?.kind === 'directory' && recursive) {
-      if (depth > 0 && (options.all.get('Δ') ?? []).some((glob) => matchGlob(glob, name))) return
+      if (depth > 0 && (options.all.get('exclude-dir') ?? []).some((glob) => matchGlob(glob, name))) return
       for (const child of context.files.list(absolute))
         await collect(path === '.' && depth === 0 && operands.length === 0 ? child : joinPath(path, child), depth + 1)
     } else if (depth === 0 ? picks(name) || path === '-' : inode?.kind === 'file' && picks(name)) paths.push(path)
@@ -152,6 +118,7 @@ export const grep: Program = async (context) => {
   }
   for (const path of operands.length > 0 ? operands : [recursive ? '.' : '-']) await collect(path, 0)
   const named = flags.has('H') || ((paths.length > 1 || operands.length > 1 || recursive) && !flags.has('h'))
+  if (flags.has('T') && (named || flags.has('n') || flags.has('b'))) throw refusal(context, '-T with a prefix', 2)
   let wrote = false
   for (const path of paths) {
     const label = path === '-' ? '(standard input)' : path

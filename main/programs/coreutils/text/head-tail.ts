@@ -4,6 +4,8 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { fail, isBusybox } from '../../lib/distribution.ts'
 import { printError, forEachInput, keptLinesOf, linesOf, readAll } from '../../lib/text-input.ts'
 import { HeapMeter } from '../../../node/runtime/processes/budget/heap-meter.ts'
+import { checkValue } from '../../lib/option-scan.ts'
+import { headOptions, tailOptions } from './options.ts'
 
 /** head and tail. */
 
@@ -48,14 +50,7 @@ async function countOf(
 }
 
 export const head: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    'n:c:qvz',
-    { lines: 'n', bytes: 'c', quiet: 'q', silent: 'q', verbose: 'v' },
-    false,
-    countWords(context.argv.slice(1)),
-  )
-  if (!options) return 1
+  const options = await readOptions(context, headOptions, { words: countWords(context.argv.slice(1)) })
   const byBytes = options.values.get('c')
   const { sign, count } = await countOf(
     context,
@@ -103,14 +98,7 @@ export const head: Program = async (context) => {
 }
 
 export const tail: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    'n:c:fFqvzs:',
-    { lines: 'n', bytes: 'c', follow: 'f', quiet: 'q', silent: 'q', verbose: 'v', retry: 'F', 'sleep-interval': 's' },
-    false,
-    countWords(context.argv.slice(1), true),
-  )
-  if (!options) return 1
+  const options = await readOptions(context, tailOptions, { words: countWords(context.argv.slice(1), true) })
   const byBytes = options.values.get('c')
   const { sign, count } = await countOf(
     context,
@@ -119,7 +107,9 @@ export const tail: Program = async (context) => {
   )
   const fromStart = sign === '+'
   const separator = options.flags.has('z') ? '\0' : '\n'
-  const follows = options.flags.has('f') || options.flags.has('F')
+  const follows = ['f', 'F', 'follow'].some((name) => options.flags.has(name))
+  const retries = options.flags.has('F') || options.flags.has('retry')
+  await checkValue(context, '--follow', options.values.get('follow') ?? 'name', { simulated: 'name descriptor' })
   const missing = new Set<string>()
   if (isBusybox(context))
     for (const path of options.operands)
@@ -154,12 +144,12 @@ export const tail: Program = async (context) => {
     if (count > 0) await context.stdout.write(kept.slice(-count).join(''))
   })
   if (!follows || options.operands.length === 0) return code
-  const paths = options.operands.filter((path) => options.flags.has('F') || context.files.exists(context.path(path)))
+  const paths = options.operands.filter((path) => retries || context.files.exists(context.path(path)))
   if (paths.length === 0) {
     if (!isBusybox(context)) await printError(context, 'no files remaining')
     return 1
   }
-  return follow(context, paths, options.flags.has('F'), titled, Number(options.values.get('s') ?? 1))
+  return follow(context, paths, retries, titled, Number(options.values.get('s') ?? 1))
 }
 
 /** `tail -f`: prints appended data forever. It polls once a second, as BusyBox and coreutils do without inotify. */

@@ -3,22 +3,14 @@ import type { Program } from '../../../node/runtime/processes/program.ts'
 import { posixPattern } from '../../lib/posix-pattern.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { printError, byteLinesOf, forEachInput, linesOf } from '../../lib/text-input.ts'
+import { dos2unixOptions, expandOptions, nlOptions, unexpandOptions } from './options.ts'
 
 /** Line numbering and whitespace conversion: nl, expand, unexpand and dos2unix. */
 
 const sections = ['\\:\\:\\:', '\\:\\:', '\\:']
 
 export const nl: Program = async (context) => {
-  const options = await readOptions(context, 'b:h:f:i:l:n:ps:v:w:d:', {
-    'body-numbering': 'b',
-    'line-increment': 'i',
-    'number-format': 'n',
-    'number-separator': 's',
-    'starting-line-number': 'v',
-    'number-width': 'w',
-    'no-renumber': 'p',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, nlOptions)
   const { values } = options
   const styles = { header: values.get('h') ?? 'n', body: values.get('b') ?? 't', footer: values.get('f') ?? 'n' }
   for (const style of Object.values(styles)) {
@@ -66,8 +58,7 @@ function tabStops(text: string | undefined): (column: number) => number {
 }
 
 export const expand: Program = async (context) => {
-  const options = await readOptions(context, 'it:', { initial: 'i', tabs: 't' })
-  if (!options) return 1
+  const options = await readOptions(context, expandOptions)
   const next = tabStops(options.values.get('t'))
   context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
@@ -85,10 +76,9 @@ export const expand: Program = async (context) => {
 }
 
 export const unexpand: Program = async (context) => {
-  const options = await readOptions(context, 'aft:', { all: 'a', 'first-only': 'f', tabs: 't' })
-  if (!options) return 1
+  const options = await readOptions(context, unexpandOptions)
   const next = tabStops(options.values.get('t'))
-  const everywhere = (options.flags.has('a') || options.values.has('t')) && !options.flags.has('f')
+  const everywhere = (options.flags.has('a') || options.values.has('t')) && !options.flags.has('first-only')
   context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
     for await (const line of byteLinesOf(reader)) {
@@ -122,8 +112,7 @@ export const unexpand: Program = async (context) => {
 export const lineEnds =
   (dos: boolean): Program =>
   async (context) => {
-    const options = await readOptions(context, 'ud')
-    if (!options) return 1
+    const options = await readOptions(context, dos2unixOptions)
     const toDos = options.flags.has('d') || (dos && !options.flags.has('u'))
     const changed = (text: string): string => text.replace(/\r?\n/g, toDos ? '\r\n' : '\n')
     if (options.operands.length === 0) {

@@ -2,6 +2,7 @@ import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail } from '../../lib/distribution.ts'
 import { openInput, readText } from '../../lib/text-input.ts'
+import { patchOptions } from './options.ts'
 
 interface Hunk {
   readonly from: number
@@ -56,28 +57,9 @@ function patchesOf(text: string, reverse: boolean): FilePatch[] {
 
 /** patch: applies unified diffs. If a hunk does not match at its line number, nearby lines are searched. */
 export const patch: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    'p:RNi:d:Eo:sfbtu',
-    {
-      strip: 'p',
-      reverse: 'R',
-      forward: 'N',
-      input: 'i',
-      directory: 'd',
-      'dry-run': 'Δ',
-      quiet: 's',
-      silent: 's',
-      force: 'f',
-      backup: 'b',
-      output: 'o',
-    },
-    false,
-    context.argv.slice(1).filter((word) => word !== '--dry-run'),
-  )
-  if (!options) return 2
+  const options = await readOptions(context, patchOptions)
   const { flags, values, operands } = options
-  const dry = context.argv.includes('--dry-run')
+  const dry = flags.has('dry-run')
   if (values.has('d')) context.cwd = context.path(values.get('d')!)
   const source = values.get('i') ?? operands[1] ?? '-'
   if (source !== '-' && !context.files.exists(context.path(source)))

@@ -2,17 +2,14 @@ import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { formatPrintf } from '../../shell/printf.ts'
 import { isBusybox, usageError } from '../../lib/distribution.ts'
+import { seqOptions } from './options.ts'
 
 export const seq: Program = async (context) => {
   const busybox = isBusybox(context)
-  const options = await readOptions(
-    context,
-    busybox ? 'ws:' : 's:wf:',
-    { separator: 's', 'equal-width': 'w', format: 'f' },
-    true,
-    context.argv.slice(1).map((word) => (/^-[\d.]/.test(word) ? `\0${word}` : word)),
-  )
-  if (!options) return 1
+  const options = await readOptions(context, seqOptions, {
+    stop: true,
+    words: context.argv.slice(1).map((word) => (/^-[\d.]/.test(word) ? `\0${word}` : word)),
+  })
   const numbers = options.operands.map((word) => word.replace('\0', ''))
   if (numbers.length === 0) return usageError(context, 'missing operand')
   if (numbers.length > 3) return usageError(context, `extra operand '${numbers[3]}'`)

@@ -5,22 +5,15 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { forEachInput, keptLinesOf, linesOf, openInput } from '../../lib/text-input.ts'
 import { checkItemCount } from '../../../node/runtime/processes/budget/limits.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { commOptions, joinOptions, shufOptions, uniqOptions } from './options.ts'
 
 /** Tools that compare or reorder lines: uniq, comm, join and shuf. */
 
 export const uniq: Program = async (context) => {
-  const options = await readOptions(context, 'cduif:s:w:Dz', {
-    count: 'c',
-    repeated: 'd',
-    unique: 'u',
-    'ignore-case': 'i',
-    'skip-fields': 'f',
-    'skip-chars': 's',
-    'check-chars': 'w',
-    'zero-terminated': 'z',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, uniqOptions)
   const { flags, values, operands } = options
+  if (values.has('D') && values.get('D') !== 'none') throw refusal(context, `--all-repeated=${values.get('D')}`)
   if (operands.length > 2 && !isBusybox(context)) return usageError(context, `extra operand '${operands[2]}'`)
   const end = flags.has('z') ? '\0' : '\n'
   const keyOf = (line: string): string => {
@@ -75,8 +68,7 @@ async function linesOfFile(context: ProcessContext, path: string): Promise<strin
 }
 
 export const comm: Program = async (context) => {
-  const options = await readOptions(context, '123')
-  if (!options) return 1
+  const options = await readOptions(context, commOptions)
   const { flags, operands } = options
   if (operands.length !== 2)
     return usageError(
@@ -109,8 +101,7 @@ export const comm: Program = async (context) => {
 
 /** join: merges the lines of two files on a common field. */
 export const join: Program = async (context) => {
-  const options = await readOptions(context, '1:2:j:t:a:v:i')
-  if (!options) return 1
+  const options = await readOptions(context, joinOptions)
   const { values, operands } = options
   if (operands.length !== 2)
     return usageError(context, operands.length === 0 ? 'missing operand' : `missing operand after '${operands[0]}'`)
@@ -142,8 +133,7 @@ export const join: Program = async (context) => {
 }
 
 export const shuf: Program = async (context) => {
-  const options = await readOptions(context, 'n:ei:', { 'head-count': 'n', echo: 'e', 'input-range': 'i' })
-  if (!options) return 1
+  const options = await readOptions(context, shufOptions)
   let lines: string[] = []
   const range = options.values.get('i')
   if (range !== undefined) {

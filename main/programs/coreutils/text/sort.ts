@@ -5,6 +5,7 @@ import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox } from '../../lib/distribution.ts'
 import { printError, keptLinesOf, openInput } from '../../lib/text-input.ts'
 import { mergeSort } from '../../lib/merge-sort.ts'
+import { sortOptions } from './options.ts'
 
 const months = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC']
 const suffixes = ' KMGTPE'
@@ -109,30 +110,7 @@ function order(a: string, b: string, letters: string, randomKey: (text: string) 
 }
 
 export const sort: Program = async (context) => {
-  const options = await readOptions(context, 'nrufk:t:hVbdMcCo:sgizmRS:T:Π:', {
-    'numeric-sort': 'n',
-    reverse: 'r',
-    unique: 'u',
-    key: 'k',
-    'human-numeric-sort': 'h',
-    'version-sort': 'V',
-    'ignore-leading-blanks': 'b',
-    'dictionary-order': 'd',
-    'ignore-case': 'f',
-    'month-sort': 'M',
-    'general-numeric-sort': 'g',
-    check: 'c',
-    output: 'o',
-    stable: 's',
-    merge: 'm',
-    'random-sort': 'R',
-    'field-separator': 't',
-    'zero-terminated': 'z',
-    parallel: 'Π',
-    'buffer-size': 'S',
-    'temporary-directory': 'T',
-  })
-  if (!options) return 2
+  const options = await readOptions(context, sortOptions)
   const busybox = isBusybox(context)
   const { flags, values } = options
   const separator = values.get('t') === '\\0' ? '\0' : values.get('t')
@@ -197,7 +175,7 @@ export const sort: Program = async (context) => {
         index > 0 && (flags.has('u') ? byKeys(lines[index - 1]!, line) >= 0 : compare(lines[index - 1]!, line) > 0),
     )
     if (wrong < 0) return 0
-    if (flags.has('c'))
+    if (flags.has('c') && !/^[qs]/.test(values.get('c') ?? ''))
       await context.stderr.write(
         busybox
           ? `Check line ${wrong}\n`

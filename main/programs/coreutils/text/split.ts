@@ -1,25 +1,20 @@
 import { FileError } from '../../../node/file-error.ts'
 import { readOptions, sizeOf } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
-import { fail, isBusybox } from '../../lib/distribution.ts'
+import { fail } from '../../lib/distribution.ts'
 import { openInput, readAll } from '../../lib/text-input.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { splitOptions } from './options.ts'
 
 const letters = 'abcdefghijklmnopqrstuvwxyz'
 
 export const split: Program = async (context) => {
-  const busybox = isBusybox(context)
-  const options = await readOptions(context, busybox ? 'b:l:a:' : 'l:b:a:dn:C:xΑ:', {
-    lines: 'l',
-    bytes: 'b',
-    'suffix-length': 'a',
-    'numeric-suffixes': 'd',
-    number: 'n',
-    'additional-suffix': 'Α',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, splitOptions)
   const { values } = options
+  if (values.has('d')) throw refusal(context, '--numeric-suffixes=FROM')
+  if (values.get('n')?.includes('/')) throw refusal(context, `-n ${values.get('n')}`)
   const count = Number(values.get('l') ?? 1000)
-  const bytesEach = sizeOf(values.get('b') ?? values.get('C') ?? '0')
+  const bytesEach = sizeOf(values.get('b') ?? '0')
   if (!(count > 0) || Number.isNaN(bytesEach))
     return fail(
       context,
@@ -59,7 +54,7 @@ export const split: Program = async (context) => {
     let suffix = ''
     for (let rest = index, place = 0; place < length; place++, rest = Math.floor(rest / alphabet.length))
       suffix = alphabet[rest % alphabet.length]! + suffix
-    context.files.write(context.path(prefix + suffix + (values.get('Α') ?? '')), part)
+    context.files.write(context.path(prefix + suffix + (values.get('additional-suffix') ?? '')), part)
   }
   return 0
 }

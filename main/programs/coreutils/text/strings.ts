@@ -1,18 +1,12 @@
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { forEachInput, readAll } from '../../lib/text-input.ts'
+import { stringsOptions } from './options.ts'
 
 /** strings: prints runs of printable characters. */
 export const strings: Program = async (context) => {
   const words = context.argv.slice(1).map((word) => (/^-\d+$/.test(word) ? `-n${word.slice(1)}` : word))
-  const options = await readOptions(
-    context,
-    'afon:t:',
-    { all: 'a', 'print-file-name': 'f', bytes: 'n', radix: 't' },
-    false,
-    words,
-  )
-  if (!options) return 1
+  const options = await readOptions(context, stringsOptions, { words })
   const least = Number(options.values.get('n') ?? 4)
   const radix = { d: 10, o: 8, x: 16 }[options.values.get('t') ?? (options.flags.has('o') ? 'o' : '')]
   return forEachInput(context, options.operands, async (reader, path) => {

@@ -4,10 +4,10 @@ import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { printError, isOwnOutput } from '../../lib/text-input.ts'
+import { teeOptions } from './options.ts'
 
 export const tee: Program = async (context) => {
-  const options = await readOptions(context, 'ai', { append: 'a' })
-  if (!options) return 1
+  const options = await readOptions(context, teeOptions)
   if (options.flags.has('i')) context.onSignal('INT', 'ignore')
   let code = 0
   const outputs = new Map<OpenFile, string>()

@@ -2,6 +2,7 @@ import { encodeBytes } from '../../../kernel/byte-text.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
+import { trOptions } from './options.ts'
 
 const ascii = Array.from({ length: 128 }, (_, code) => code)
 const classOf = (pattern: RegExp): readonly number[] => ascii.filter((code) => pattern.test(String.fromCharCode(code)))
@@ -75,13 +76,7 @@ function bytesOf(text: string, strict: boolean, length: number): number[] {
 
 /** tr operates on bytes, as GNU and BusyBox tr do. */
 export const tr: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    'dscCt',
-    { delete: 'd', 'squeeze-repeats': 's', complement: 'c', 'truncate-set1': 't' },
-    true,
-  )
-  if (!options) return 1
+  const options = await readOptions(context, trOptions, { stop: true })
   const { flags, operands } = options
   const [one, two] = operands
   const deletes = flags.has('d')

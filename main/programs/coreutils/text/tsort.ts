@@ -1,18 +1,21 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail } from '../../lib/distribution.ts'
 import { forEachInput, readText } from '../../lib/text-input.ts'
+import { readOptions } from '../../lib/options.ts'
+import { tsortOptions } from './options.ts'
 
 /** tsort: sorts pairs topologically. */
 export const tsort: Program = async (context) => {
+  const { operands } = await readOptions(context, tsortOptions)
   const words: string[] = []
   const code = await forEachInput(
     context,
-    context.argv.slice(1, 2),
+    operands.slice(0, 1),
     async (reader) => void words.push(...(await readText(reader)).split(/\s+/).filter((word) => word !== '')),
   )
   if (code !== 0) return code
   if (words.length % 2 !== 0)
-    return fail(context, `${context.argv[1] ?? '-'}: input contains an odd number of tokens`, 'odd input')
+    return fail(context, `${operands[0] ?? '-'}: input contains an odd number of tokens`, 'odd input')
   const followers = new Map<string, string[]>()
   const waits = new Map<string, number>()
   for (const word of words) {
@@ -34,5 +37,5 @@ export const tsort: Program = async (context) => {
       if (waits.get(next) === 0) ready.push(next)
     }
   }
-  return done === waits.size ? 0 : fail(context, `${context.argv[1] ?? '-'}: input contains a loop:`, 'cycle at input')
+  return done === waits.size ? 0 : fail(context, `${operands[0] ?? '-'}: input contains a loop:`, 'cycle at input')
 }

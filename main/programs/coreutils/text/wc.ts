@@ -3,6 +3,7 @@ import { readOptions } from '../../lib/options.ts'
 import type { ByteReader, Program } from '../../../node/runtime/processes/program.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { printError, openInput } from '../../lib/text-input.ts'
+import { wcOptions } from './options.ts'
 
 interface Counts {
   lines: number
@@ -38,14 +39,7 @@ async function count(reader: ByteReader): Promise<Counts> {
 }
 
 export const wc: Program = async (context) => {
-  const options = await readOptions(context, 'lwcmL', {
-    lines: 'l',
-    words: 'w',
-    bytes: 'c',
-    chars: 'm',
-    'max-line-length': 'L',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, wcOptions)
   const { flags, operands } = options
   const busybox = isBusybox(context)
   const order = [

@@ -1,5 +1,6 @@
 import type { Editor } from './editor.ts'
-import { fail, VimError } from './errors.ts'
+import { realCommand } from './real-names.ts'
+import { fail, notSimulated, VimError } from './errors.ts'
 import type { ExCommand } from './ex-call.ts'
 import { fileCommands } from './ex-files.ts'
 import { lineCommands } from './ex-lines.ts'
@@ -34,6 +35,11 @@ export async function runEx(editor: Editor, line: string): Promise<void> {
   }
 }
 
+function rejectCommand(name: string, line: string): never {
+  const real = realCommand(name)
+  return real ? notSimulated(`:${real}`) : fail(`E492: Not an editor command: ${line.trim()}`)
+}
+
 /** Runs the first command on the line, and returns the rest of the line. */
 async function runFirst(editor: Editor, line: string): Promise<string | void> {
   const { buffer } = editor
@@ -48,8 +54,7 @@ async function runFirst(editor: Editor, line: string): Promise<string | void> {
     return tail.startsWith('|') ? tail.slice(1) : undefined
   }
   const { command, full } =
-    commands.find((each) => name.startsWith(each.shortest) && each.full.startsWith(name)) ??
-    fail(`E492: Not an editor command: ${line.trim()} (or not simulated)`)
+    commands.find((each) => name.startsWith(each.shortest) && each.full.startsWith(name)) ?? rejectCommand(name, line)
   if (rows.length > 0 && !command.range) fail('E481: No range allowed')
   const given = rows.length > 0 ? rows : command.range === 'all' ? [0, buffer.lastRow] : [buffer.row]
   if (given.some((row) => row < -1 || row > buffer.lastRow)) fail('E16: Invalid range')

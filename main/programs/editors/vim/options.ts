@@ -1,3 +1,4 @@
+import { isRealOption } from './real-names.ts'
 import { fail, notSimulated } from './errors.ts'
 
 const defaults = {
@@ -113,7 +114,11 @@ export function changedOptions(options: Options): string[] {
 export function setOption(options: Options, word: string): string | undefined {
   const [, head = '', operator = '', text = ''] = /^([a-z_]*)([-+^]?=|:|[!?&]$)?(.*)$/s.exec(word)!
   const prefix = nameOf(head) ? '' : (/^(no|inv)/.exec(head)?.[0] ?? '')
-  const name = nameOf(head.slice(prefix.length)) ?? fail(`E518: Unknown option: ${word} (or not simulated)`)
+  const name =
+    nameOf(head.slice(prefix.length)) ??
+    (isRealOption(head) || isRealOption(head.slice(prefix.length))
+      ? notSimulated(`:set ${head}`)
+      : fail(`E518: Unknown option: ${word}`))
   const current = options[name]
   const isSwitch = typeof current === 'boolean'
   const assigns = operator.endsWith('=') || operator === ':'

@@ -7,47 +7,40 @@ import { printError } from '../../lib/text-input.ts'
 import { AwkMachine } from './machine.ts'
 import { parseAwk } from './parse.ts'
 import type { AwkProgram } from './syntax.ts'
+import { refusal, checkOption } from '../../lib/option-scan.ts'
+import { readOptions } from '../../lib/options.ts'
+import { awkOptions } from '../tool-options.ts'
 
 const unescaped = (text: string): string => withEscapesResolved(text, '', '\\').replace(/\\([\\"/])/g, '$1')
 
 /** POSIX awk. */
 export const awk: Program = async (context) => {
   const busybox = isBusybox(context)
-  const words = context.argv.slice(1).map(splitBytes)
+  const { given, operands } = await readOptions(context, awkOptions, { stop: true })
+  const words = operands.map(splitBytes)
   const variables: [string, string][] = []
   const sources: string[] = []
   let separator = ' '
   let buffers = !busybox
   let at = 0
-  for (; at < words.length && words[at]!.startsWith('-') && words[at] !== '-'; at++) {
-    const word = words[at]!
-    if (word === '--') {
-      at++
-      break
-    }
-    const value = (): string => (word.length > 2 ? word.slice(2) : (words[++at] ?? ''))
-    if (word.startsWith('-F')) separator = unescaped(value())
-    else if (word.startsWith('-v')) {
-      const pair = value()
-      variables.push([pair.slice(0, pair.indexOf('=')), unescaped(pair.slice(pair.indexOf('=') + 1))])
-    } else if (word.startsWith('-f')) {
-      const path = value()
-      if (!context.files.exists(context.path(path)))
+  for (const [key, text] of given) {
+    const value = splitBytes(text)
+    if (key === 'F') separator = unescaped(value)
+    else if (key === 'v')
+      variables.push([value.slice(0, value.indexOf('=')), unescaped(value.slice(value.indexOf('=') + 1))])
+    else if (key === 'e') sources.push(value)
+    else if (key === 'f') {
+      if (!context.files.exists(context.path(text)))
         return fail(
           context,
-          `cannot open ${path} (No such file or directory)`,
-          `can't open '${path}': No such file or directory`,
+          `cannot open ${text} (No such file or directory)`,
+          `can't open '${text}': No such file or directory`,
           2,
         )
-      sources.push(splitBytes(scriptText(context.files.read(context.path(path)))))
-    } else if (word.startsWith('-e') && busybox) sources.push(value())
-    else if (word.startsWith('-W') && /^i/.test(word.length > 2 ? word.slice(2) : (words[at + 1] ?? ''))) {
-      value()
-      buffers = false
-    } else if (word === '--version' || word === '-W') {
-      await context.stdout.write('mawk 1.3.4 20200120\n')
-      return 0
-    } else return fail(context, `not an option: ${word}`, `invalid option -- '${word[1]}'`, 2)
+      sources.push(splitBytes(scriptText(context.files.read(context.path(text)))))
+    } else if (value.startsWith('i')) buffers = false
+    else if (value.startsWith('v')) await checkOption(context, awkOptions, '--version')
+    else throw refusal(context, `-W ${value}`, 2)
   }
   if (sources.length === 0) {
     const source = words[at++]

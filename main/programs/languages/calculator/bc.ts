@@ -20,6 +20,7 @@ import {
 } from './decimal.ts'
 import { HeapMeter } from '../../../node/runtime/processes/budget/heap-meter.ts'
 import { bigintBytes } from '../../../node/runtime/processes/budget/reachable-size.ts'
+import { bcOptions } from '../tool-options.ts'
 
 type Node =
   | { readonly type: 'number'; readonly text: string }
@@ -423,14 +424,7 @@ class Calculator {
 
 /** bc: evaluates each line as it is read, once its braces are balanced. */
 export const bc: Program = async (context) => {
-  const options = await readOptions(context, 'lqsiw', {
-    mathlib: 'l',
-    quiet: 'q',
-    standard: 's',
-    interactive: 'i',
-    warn: 'w',
-  })
-  if (!options) return 1
+  const options = await readOptions(context, bcOptions)
   const calculator = new Calculator(context, options.flags.has('l') ? 20 : 0)
   const interactive = context.descriptors[0]?.terminal !== undefined
   const work = async (source: string): Promise<boolean> => {

@@ -18,6 +18,8 @@ import {
 } from './decimal.ts'
 import { HeapMeter } from '../../../node/runtime/processes/budget/heap-meter.ts'
 import { bigintBytes } from '../../../node/runtime/processes/budget/reachable-size.ts'
+import { checkedWords } from '../../lib/option-scan.ts'
+import { dcOptions } from '../tool-options.ts'
 
 type Item = Decimal | string
 
@@ -25,7 +27,7 @@ class Stop extends Error {}
 
 /** dc: a calculator with a stack, registers and macros. */
 export const dc: Program = async (context) => {
-  const words = context.argv.slice(1)
+  const words = await checkedWords(context, dcOptions)
   const stack: Item[] = []
   const registers = new Map<string, Item[]>()
   let [scale, input, output] = [0, 10, 10]

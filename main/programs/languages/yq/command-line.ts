@@ -1,6 +1,6 @@
 import type { FlagDeclaration } from '../../../api/machinery/flags/flag.ts'
 import { FlagError, parseFlags } from '../../../api/machinery/flags/parse.ts'
-import { YqError } from './node.ts'
+import { YqError, yqLimit } from './node.ts'
 import { operatorNames } from './operators.ts'
 
 export const version = 'yq (https://github.com/mikefarah/yq/) version v4.53.2'
@@ -50,6 +50,14 @@ Operators:
 ${`and or as ref ireduce ${operatorNames.join(' ')} `.replace(/(.{1,76}) /g, '  $1\n')}`
 }
 
+/** The real yq's flags that are not simulated. */
+const otherFlags = `--csv-auto-parse --csv-separator --debug-node-info -f --front-matter --header-preprocess -j --tojson
+  --lua-globals --lua-prefix --lua-suffix --lua-unquoted --properties-array-brackets --properties-separator
+  --security-disable-env-ops --security-disable-file-ops --security-enable-system-operator --shell-key-separator
+  --split-exp-file --string-interpolation --tsv-auto-parse -v --verbose --xml-attribute-prefix --xml-content-name
+  --xml-directive-name --xml-keep-namespace --xml-proc-inst-prefix --xml-raw-token --xml-skip-directives
+  --xml-skip-proc-inst --xml-strict-mode --yaml-fix-merge-anchor-to-spec`
+
 const declared = flags.map(([short, name, value]): FlagDeclaration => ({
   name,
   short,
@@ -63,7 +71,8 @@ export function readCommandLine(words: readonly string[]): { given: Map<string, 
     return { given: new Map(values.typed.map(({ flag, value }) => [flag.name, value])), operands: [...args] }
   } catch (error) {
     if (!(error instanceof FlagError)) throw error
-    throw new YqError(error.unknownFlag ? `flag ${error.unknownFlag} is not supported; see yq --help` : error.message)
+    if (otherFlags.split(/\s+/).includes(error.unknownFlag ?? '')) throw yqLimit(error.unknownFlag!, 'see yq --help')
+    throw new YqError(error.message)
   }
 }
 
@@ -85,5 +94,7 @@ export function formatOf(flag: string | undefined, path: string, supported: read
     : flag
   const format = Object.hasOwn(formatNames, name) ? formatNames[name]! : name
   if (supported.includes(format)) return format
-  throw new YqError(`${isAuto ? `${path}: ` : ''}format '${name}' is not supported; use ${supported.join(', ')}`)
+  if (/^(props|csv|tsv|xml|x|base64|base64url|uri|toml|shell|sh?|lua|l|ini|i|hcl|h|tf|kyaml|ky)$/.test(format))
+    throw yqLimit(`with the format ${name}`, `use ${supported.join(', ')}`)
+  throw new YqError(`unknown format '${name}' please use [${supported.join('|')}]`)
 }

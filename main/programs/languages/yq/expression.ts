@@ -1,4 +1,4 @@
-import { plainTag, YqError } from './node.ts'
+import { plainTag, YqError, yqLimit } from './node.ts'
 
 export type Expression =
   | { readonly type: 'self' }
@@ -43,6 +43,10 @@ const self: Expression = { type: 'self' }
 
 /** `line_comment`, `lineComment` and `linecomment` are one operator. */
 export const canonical = (name: string): string => name.replaceAll('_', '').toLowerCase()
+
+/** The real yq's operators that are not simulated, by canonical name. */
+const otherOperators =
+  /^(@(base64d?|csvd?|jsond?|propsd?|sh|tsvd?|urid?|xmld?|yamld?)|(from|to)(csv|json|props|tsv|unix|xml|yaml)|alias|anchor|arraytomap|column|delpaths|envsubst|error|eval|explode|filter|first|formatdatetime|iskey|kind|line|load(base64|props|str|xml)?|omit|parents?|pick|pivot|root|setpath|shuffle|splitdoc|strload|system|tz|withdtf|xmlload)$/
 
 /** `arities` gives the argument counts of each supported operator, by canonical name. */
 export function parseExpression(source: string, arities: (name: string) => readonly number[] | undefined): Expression {
@@ -156,8 +160,8 @@ class ExpressionParser {
     const name = this.#take(/@?[a-zA-Z_]\w*/y)?.[0]
     if (!name) throw this.#unexpected()
     const arities = this.#arities(canonical(name))
-    if (!arities)
-      throw new YqError(`operator '${name}' is not supported; see yq --help. Strings need double quotes: "${name}"`)
+    if (!arities && otherOperators.test(canonical(name))) throw yqLimit(`with the operator ${name}`, 'see yq --help')
+    if (!arities) throw new YqError(`lexer: invalid input text "${name}". Strings need double quotes`)
     return this.#call(name, arities)
   }
 

@@ -1,5 +1,10 @@
 import { checkTextLength } from '../../../node/runtime/processes/budget/limits.ts'
 import { spend } from '../../../node/runtime/processes/budget/operation.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+
+export function yqLimit(feature: string, remedy: string): NotSimulatedError {
+  return new NotSimulatedError(`yq ${feature}`, `the command fails; ${remedy}`, { manual: 'differences.md#yq-limits' })
+}
 
 /** Ends yq with `Error: message` and status 1. */
 export class YqError extends Error {}

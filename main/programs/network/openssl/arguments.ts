@@ -1,7 +1,12 @@
+import type { PrivateKey, PublicKey } from '../../../api/machinery/x509/keys.ts'
+import type { OptionTable } from '../../lib/option-table.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { readAll } from '../../lib/text-input.ts'
+import { matchOption } from '../../lib/option-table.ts'
+import { readOptions } from '../../lib/options.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 /** Parsed arguments in OpenSSL's style: `-name` and `-name value`. */
 export interface OpenSslArguments {
@@ -14,38 +19,37 @@ export interface OpenSslArguments {
 /** A fatal openssl error, whose message is printed to stderr. */
 export class OpenSslError extends Error {}
 
-/** Parses a subcommand's arguments. `valued` lists the options that take a value. Throws on an unknown option. */
-export function readArguments(
-  command: string,
+/** Parses a subcommand's arguments. Any cipher or digest can be named as an option, so no table lists them all. */
+export async function readArguments(
+  context: ProcessContext,
+  name: string,
+  table: OptionTable,
   words: readonly string[],
-  valued: string,
-  flags: string,
-): OpenSslArguments {
-  const takesValue = new Set(valued.split(' '))
-  const known = new Set(flags.split(' '))
-  const values = new Map<string, string[]>()
-  const operands: string[] = []
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!
-    if (!word.startsWith('-') || word === '-') {
-      operands.push(word)
-      continue
-    }
-    const name = word.replace(/^--?/, '')
-    if (takesValue.has(name)) {
-      const value = words[++at]
-      if (value === undefined)
-        throw new OpenSslError(`${command}: Option -${name} needs a value\n${command}: Use -help for summary.`)
-      values.set(name, [...(values.get(name) ?? []), value])
-    } else if (known.has(name)) values.set(name, values.get(name) ?? [])
-    else throw new OpenSslError(`${command}: Unknown option: -${name}\n${command}: Use -help for summary.`)
-  }
-  return {
-    has: (name) => values.has(name),
-    value: (name) => values.get(name)?.at(-1),
-    all: (name) => values.get(name) ?? [],
-    operands,
-  }
+): Promise<OpenSslArguments> {
+  const command = `openssl ${name}`
+  const algorithm = words.find(
+    (word) => word[0] === '-' && isAlgorithm(word.slice(1)) && matchOption(table, word).length === 0,
+  )
+  if (algorithm) throw new NotSimulatedError(`${command} ${algorithm}`, 'the command fails')
+  const { flags, values, all, operands } = await readOptions(context, table, { words, command })
+  if (values.get('inform')?.toUpperCase() === 'DER')
+    throw new NotSimulatedError(`${command} -inform DER`, 'the command fails')
+  return { has: (key) => flags.has(key), value: (key) => values.get(key), all: (key) => all.get(key) ?? [], operands }
+}
+
+export const isAlgorithm = (name: string): boolean =>
+  /^((aes|aria|camellia)-?(128|192|256)|bf|blake2[bs]\d+|cast5?|chacha20|des[3x]?|md[45]|rc[24]|ripemd160|rmd160|seed|sha(1|224|256|384|512|3|ke\d+)|sm[34])(-[\w-]+)?$/.test(
+    name,
+  )
+
+/** The line of `-modulus`. */
+export const modulusLine = (key: PublicKey | PrivateKey | undefined): string =>
+  `Modulus=${key?.type === 'rsa' ? key.modulus.toString(16).toUpperCase() : 'No modulus for this public key type'}`
+
+export function serialOf(text: string): Uint8Array {
+  if (!/^(\d+|0x[\da-f]+)$/i.test(text)) throw new OpenSslError(`Invalid serial number: ${text}`)
+  const hex = BigInt(text).toString(16)
+  return Uint8Array.from((hex.length % 2 ? `0${hex}` : hex).match(/../g)!, (pair) => parseInt(pair, 16))
 }
 
 /** Reads a file, or standard input if no path is given. */

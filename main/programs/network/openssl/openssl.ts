@@ -1,13 +1,21 @@
-import { parsePrivateKey, privateKeyPem, publicKeyInfo, traditionalKeyPem } from '../../../api/machinery/x509/keys.ts'
+import {
+  parsePrivateKey,
+  parsePublicKey,
+  privateKeyPem,
+  publicKeyInfo,
+  traditionalKeyPem,
+} from '../../../api/machinery/x509/keys.ts'
 import { pemBlocks, pemText } from '../../../api/machinery/x509/pem.ts'
 import { sha256 } from '../../../api/machinery/sha256.ts'
 import { sha384Bytes, sha512Bytes } from '../../../api/machinery/sha512.ts'
 import { md5, sha1 } from '../../lib/digest.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
-import { input, OpenSslError, output, readArguments, textInput } from './arguments.ts'
+import { input, isAlgorithm, modulusLine, OpenSslError, output, readArguments, textInput } from './arguments.ts'
 import { makeKey, request } from './request.ts'
 import { sClient } from './s-client.ts'
 import { verify, x509 } from './x509.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { rsaOptions, ecOptions, pkeyOptions, dgstOptions, randOptions, encOptions, versionOptions } from './options.ts'
 
 type Command = (context: ProcessContext, words: readonly string[]) => Promise<number>
 
@@ -37,13 +45,18 @@ const commands: Readonly<Record<string, Command>> = {
   rand: random,
   base64: (context, words) => encode(context, ['-base64', ...words]),
   enc: encode,
-  version: async (context) => {
+  version: async (context, words) => {
+    await readArguments(context, 'version', versionOptions, words)
     await context.stdout.write(versionText)
     return 0
   },
 }
 
-/** The certificate and key commands of OpenSSL. Not modelled: ciphers, CMS, the `ca` command and servers. */
+const otherCommands = `asn1parse ca ciphers cmp cms crl crl2pkcs7 dhparam dsa dsaparam engine errstr fipsinstall gendsa
+  info kdf list mac nseq ocsp passwd pkcs12 pkcs7 pkcs8 pkeyparam pkeyutl prime rehash rsautl s_server s_time sess_id smime
+  speed spkac srp storeutl ts`
+
+/** The certificate and key commands of OpenSSL. */
 export const openssl: Program = async (context) => {
   const [, name = '', ...words] = context.argv
   const command = Object.hasOwn(commands, name)
@@ -51,11 +64,14 @@ export const openssl: Program = async (context) => {
     : Object.hasOwn(digests, name)
       ? (of: ProcessContext, rest: readonly string[]) => digest(of, [`-${name}`, ...rest])
       : undefined
+  if (/^(|-{0,2}help|-h)$/.test(name)) {
+    await context.stderr.write(`help:\n\nStandard commands\n${Object.keys(commands).sort().join(' ')}\n`)
+    return 0
+  }
   if (!command) {
-    await context.stderr.write(
-      name === '' ? 'help:\n\nStandard commands\n' : `Invalid command '${name}'; type "help" for a list.\n`,
-    )
-    return name === '' ? 0 : 1
+    if (otherCommands.split(/\s+/).includes(name) || isAlgorithm(name)) throw refusal(context, name)
+    await context.stderr.write(`Invalid command '${name}'; type "help" for a list.\n`)
+    return 1
   }
   try {
     return await command(context, words)
@@ -68,12 +84,7 @@ export const openssl: Program = async (context) => {
 
 /** `openssl rsa`, `ec` and `pkey`: converts a key to another format, or extracts its public key. */
 async function convertKey(context: ProcessContext, command: string, words: readonly string[]): Promise<number> {
-  const given = readArguments(
-    command,
-    words,
-    'in out inform outform passin',
-    'pubin pubout noout check text traditional',
-  )
+  const given = await readArguments(context, command, { rsa: rsaOptions, ec: ecOptions }[command] ?? pkeyOptions, words)
   const pem = await textInput(context, given.value('in'), given.has('pubin') ? 'public key' : 'private key')
   const key = given.has('pubin') ? undefined : parsePrivateKey(pem)
   const info = key ? publicKeyInfo(key) : pemBlocks(pem).find(({ type }) => type === 'PUBLIC KEY')?.bytes
@@ -81,6 +92,7 @@ async function convertKey(context: ProcessContext, command: string, words: reado
     throw new OpenSslError(
       `Could not read ${given.has('pubin') ? 'public' : 'private'} key from ${given.value('in') ?? '<stdin>'}`,
     )
+  if (given.has('modulus')) await context.stdout.write(`${modulusLine(key ?? parsePublicKey(info))}\n`)
   if (given.has('check')) await context.stdout.write(command === 'rsa' ? 'RSA key ok\n' : 'Key is valid\n')
   if (given.has('noout')) return 0
   if (command !== 'pkey') await context.stderr.write(`writing ${command.toUpperCase()} key\n`)
@@ -100,7 +112,7 @@ async function convertKey(context: ProcessContext, command: string, words: reado
 }
 
 async function digest(context: ProcessContext, words: readonly string[]): Promise<number> {
-  const given = readArguments('dgst', words, 'out', `hex binary r c ${Object.keys(digests).join(' ')}`)
+  const given = await readArguments(context, 'dgst', dgstOptions, words)
   const name = Object.keys(digests).find((each) => given.has(each)) ?? 'sha256'
   for (const path of given.operands.length > 0 ? given.operands : [undefined]) {
     const hex = digests[name]!(await input(context, path, 'data'))
@@ -123,7 +135,7 @@ async function digest(context: ProcessContext, words: readonly string[]): Promis
 }
 
 async function random(context: ProcessContext, words: readonly string[]): Promise<number> {
-  const given = readArguments('rand', words, 'out', 'hex base64')
+  const given = await readArguments(context, 'rand', randOptions, words)
   const bytes = Uint8Array.from({ length: Number(given.operands[0] ?? 0) }, () => context.random.below(256))
   await output(
     context,
@@ -136,9 +148,10 @@ async function random(context: ProcessContext, words: readonly string[]): Promis
 const wrapped = (base64: string): string => (base64.match(/.{1,64}/g) ?? []).map((line) => `${line}\n`).join('')
 
 async function encode(context: ProcessContext, words: readonly string[]): Promise<number> {
-  const given = readArguments('enc', words, 'in out', 'base64 a d e A')
+  const given = await readArguments(context, 'enc', encOptions, words)
   const bytes = await input(context, given.value('in'), 'data')
-  if (given.has('d'))
+  if (!given.has('base64')) await output(context, given.value('out'), bytes)
+  else if (given.has('d'))
     await output(
       context,
       given.value('out'),

@@ -11,11 +11,13 @@ import {
 import { openSslName } from '../../../api/machinery/x509/name.ts'
 import { pemText } from '../../../api/machinery/x509/pem.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { OpenSslError, output, readArguments, textInput } from './arguments.ts'
+import { OpenSslError, output, readArguments, serialOf, textInput, type OpenSslArguments } from './arguments.ts'
 import { requestText } from './certificate-text.ts'
 import { extensionOf, parseSections, subjectOf, type Sections } from './extensions.ts'
 import { parseRequest } from './signing-request.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { reqOptions, genrsaOptions, genpkeyOptions, ecparamOptions } from './options.ts'
 
 const dayMs = 86_400_000
 /** The CPU time, in milliseconds, of generating an RSA key of this size. */
@@ -39,6 +41,11 @@ async function newKey(context: ProcessContext, kind: string, options: readonly s
   }
   const wanted = option('ec_paramgen_curve') ?? p256.name
   const curve = curves.find(({ name, openSslName: other }) => name === wanted || other === wanted)
+  if (
+    /^(ed|x)(25519|448)$|^(dh|dsa|rsa-pss)$/.test(algorithm) ||
+    (!curve && /^(sec[pt]|brainpool|prime|[PKB]-)/.test(wanted))
+  )
+    throw refusal(context, `with ${algorithm === 'ec' ? wanted : algorithm} keys`)
   if (algorithm !== 'ec' || !curve)
     throw new OpenSslError(`Error initializing ${algorithm === 'ec' ? `curve ${wanted}` : algorithm} context`)
   return generateKey(context.random, { curve })
@@ -56,12 +63,13 @@ export async function loadKey(
 
 /** `openssl genrsa`, `openssl genpkey` and `openssl ecparam -genkey`. */
 export async function makeKey(context: ProcessContext, command: string, words: readonly string[]): Promise<number> {
-  const given = readArguments(
+  const given = await readArguments(
+    context,
     command,
+    { genrsa: genrsaOptions, ecparam: ecparamOptions }[command] ?? genpkeyOptions,
     words,
-    'out algorithm pkeyopt name outform',
-    'genkey noout traditional quiet verbose',
   )
+  if (command === 'ecparam' && !given.has('genkey')) throw refusal(context, 'ecparam without -genkey')
   const kind =
     command === 'genrsa'
       ? `rsa:${given.operands[0] ?? 2048}`
@@ -84,14 +92,11 @@ export async function makeKey(context: ProcessContext, command: string, words: r
 
 /** `openssl req`: creates certificate requests, or self-signed certificates with -x509. */
 export async function request(context: ProcessContext, words: readonly string[]): Promise<number> {
-  const given = readArguments(
-    'req',
-    words,
-    'newkey key keyout out in subj days addext config extensions reqexts pkeyopt set_serial CA CAkey',
-    'new x509 nodes noenc text noout subject verify sha256 sha384 sha512 batch utf8 pubkey quiet',
-  )
+  const given = await readArguments(context, 'req', reqOptions, words)
   if (!given.has('new') && !given.has('newkey') && !given.has('x509'))
     return showRequest(context, given.value('in'), given)
+  for (const name of ['text', 'noout', 'subject', 'pubkey'])
+    if (given.has(name)) throw refusal(context, `req -${name} for a new request`)
   const sections = parseSections(
     given.value('config') === undefined ? '' : await textInput(context, given.value('config'), 'config'),
   )
@@ -106,6 +111,8 @@ export async function request(context: ProcessContext, words: readonly string[])
     const file = given.value('keyout') ?? own?.get('default_keyfile') ?? 'privkey.pem'
     await output(context, file, privateKeyPem(key), 0o600)
     await context.stderr.write('-----\n')
+    if (!given.has('nodes') && own?.get('encrypt_key') !== 'no')
+      context.notSimulated('a pass phrase for a key', 'the key is not encrypted, as with -nodes')
   }
   const info = publicKeyInfo(key)
   const isCertificate = given.has('x509')
@@ -130,7 +137,7 @@ export async function request(context: ProcessContext, words: readonly string[])
         {
           subject,
           publicKeyInfo: info,
-          serial: serialNumber(context),
+          serial: given.has('set_serial') ? serialOf(given.value('set_serial')!) : serialNumber(context),
           notBefore: now,
           notAfter: now + Number(given.value('days') ?? 30) * dayMs,
           extensions,
@@ -179,7 +186,7 @@ function configuredSubject(sections: Sections): ReturnType<typeof subjectOf> {
 async function showRequest(
   context: ProcessContext,
   path: string | undefined,
-  given: ReturnType<typeof readArguments>,
+  given: OpenSslArguments,
 ): Promise<number> {
   const pem = await textInput(context, path, 'certificate request')
   const found = parseRequest(pem)

@@ -12,15 +12,12 @@ import { openSslError } from '../tls/error-texts.ts'
 import { tlsClient } from '../tls/peers.ts'
 import { readArguments, textInput } from './arguments.ts'
 import { dateText } from './certificate-text.ts'
+import { sClientOptions } from './options.ts'
+import { notePublicName } from '../internet.ts'
 
 /** `openssl s_client`: prints the TLS handshake and certificate chain, then relays data to the server. */
 export async function sClient(context: ProcessContext, words: readonly string[]): Promise<number> {
-  const given = readArguments(
-    's_client',
-    words,
-    'connect servername CAfile cert key verify alpn verify_hostname starttls host port CApath',
-    'showcerts brief quiet tls1_2 tls1_3 verify_return_error ign_eof noservername no_ign_eof',
-  )
+  const given = await readArguments(context, 's_client', sClientOptions, words)
   const [, host = 'localhost', port = '4433'] =
     /^\[?(.*?)\]?:(\d+)$/.exec(
       given.value('connect') ??
@@ -30,6 +27,7 @@ export async function sClient(context: ProcessContext, words: readonly string[])
   const found = await lookUp(context, host)
   const print = (text: string): Promise<void> => context.stdout.write(text)
   if (!found.found) {
+    notePublicName(context, found.alias ?? host)
     await context.stderr.write(
       `40A7C2D3E47F0000:error:10080002:BIO routines:BIO_lookup_ex:system lib:../crypto/bio/bio_addr.c:738:Name or service not known\nconnect:errno=0\n`,
     )
@@ -54,15 +52,16 @@ export async function sClient(context: ProcessContext, words: readonly string[])
   })
   try {
     const connection = await context.stack.dial({ address: found.addresses[0]!, port: Number(port) })
-    await print('CONNECTED(00000003)\n')
+    if (!given.has('quiet')) await print('CONNECTED(00000003)\n')
     const { asksForCertificate } = await clientHandshake(connection, {
       ...client,
       protocols: given.value('alpn')?.split(',') ?? [],
     })
     const verifyError = openSslTrustError(problems, chain)
     await context.stderr.write(chainLines(chain, verifyError))
-    await print(handshakeText(chain, verifyError, { protocol, showAll: given.has('showcerts'), asksForCertificate }))
-    return await relay(context, new ByteStream(connection))
+    if (!given.has('quiet'))
+      await print(handshakeText(chain, verifyError, { protocol, showAll: given.has('showcerts'), asksForCertificate }))
+    return await relay(context, new ByteStream(connection), given.has('quiet') || given.has('ign_eof'))
   } catch (error) {
     if (error instanceof DialError) {
       await context.stderr.write(
@@ -126,13 +125,14 @@ const keyText = (certificate: Certificate): string =>
   `${certificate.publicKey?.type === 'rsa' ? 'rsaEncryption' : 'id-ecPublicKey'}, ${keySize(certificate)} (bit)`
 
 /** Relays standard input to the server and prints its replies, until either side closes. */
-async function relay(context: ProcessContext, stream: ByteStream): Promise<number> {
+async function relay(context: ProcessContext, stream: ByteStream, ignoresEnd: boolean): Promise<number> {
   const sending = async (): Promise<number> => {
     for (;;) {
       const bytes = await context.stdin.read()
       if (!bytes) break
       stream.write(bytes)
     }
+    if (ignoresEnd) return new Promise(() => {})
     // Wait briefly after end of input, so that the reply to the last data can still arrive.
     await context.sleep(100)
     await context.stderr.write('DONE\n')

@@ -8,11 +8,21 @@ import { sha256Bytes } from '../../../api/machinery/sha256.ts'
 import { sha1 } from '../../lib/digest.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { systemAuthorities } from '../tls/peers.ts'
-import { OpenSslError, output, readArguments, textInput, type OpenSslArguments } from './arguments.ts'
+import {
+  OpenSslError,
+  output,
+  readArguments,
+  modulusLine,
+  serialOf,
+  textInput,
+  type OpenSslArguments,
+} from './arguments.ts'
 import { certificateText, dateText, extensionLines, fingerprintText } from './certificate-text.ts'
 import { extensionOf, parseSections } from './extensions.ts'
 import { loadKey, serialNumber } from './request.ts'
 import { parseRequest } from './signing-request.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { x509Options, verifyOptions } from './options.ts'
 
 const dayMs = 86_400_000
 
@@ -28,13 +38,9 @@ async function loadCertificate(
 
 /** `openssl x509`: shows certificates, and signs requests. */
 export async function x509(context: ProcessContext, words: readonly string[]): Promise<number> {
-  const given = readArguments(
-    'x509',
-    words,
-    'in out CA CAkey CAserial days extfile extensions set_serial signkey key checkend checkhost checkip ext inform outform nameopt copy_extensions',
-    'req noout text subject issuer dates startdate enddate serial fingerprint sha1 sha256 sha384 sha512 pubkey CAcreateserial modulus purpose email hash',
-  )
+  const given = await readArguments(context, 'x509', x509Options, words)
   if (given.has('req')) return signRequest(context, given)
+  if (['CA', 'signkey', 'key'].some((name) => given.has(name))) throw refusal(context, 'x509 signing without -req')
   const certificate = await loadCertificate(context, given.value('in'))
   await context.stdout.write(described(certificate, given))
   const { value } = given
@@ -69,6 +75,7 @@ function described(certificate: Certificate, { has, value }: OpenSslArguments): 
   if (has('issuer')) lines.push(`issuer=${openSslName(issuer)}`)
   if (has('dates') || has('startdate')) lines.push(`notBefore=${dateText(notBefore)}`)
   if (has('dates') || has('enddate')) lines.push(`notAfter=${dateText(notAfter)}`)
+  if (has('modulus')) lines.push(modulusLine(certificate.publicKey))
   if (has('fingerprint'))
     lines.push(
       has('sha256')
@@ -134,19 +141,9 @@ async function signRequest(context: ProcessContext, given: OpenSslArguments): Pr
   return 0
 }
 
-function serialOf(text: string): Uint8Array {
-  const hex = BigInt(text).toString(16)
-  return Uint8Array.from((hex.length % 2 ? `0${hex}` : hex).match(/../g)!, (pair) => parseInt(pair, 16))
-}
-
 /** `openssl verify`: checks certificates against trusted CAs. */
 export async function verify(context: ProcessContext, words: readonly string[]): Promise<number> {
-  const given = readArguments(
-    'verify',
-    words,
-    'CAfile untrusted purpose verify_hostname verify_ip CApath',
-    'show_chain verbose partial_chain',
-  )
+  const given = await readArguments(context, 'verify', verifyOptions, words)
   const authorities = certificatesOf(
     given.value('CAfile') === undefined
       ? systemAuthorities(context)

@@ -18,6 +18,8 @@ export interface TlsChoice {
    * longer does.
    */
   readonly takesCommonName?: boolean
+  /** The protocols to offer. Default: HTTP/2 and HTTP/1.1. */
+  readonly protocols?: readonly string[]
   /** The name to verify the certificate against, if it differs from the host. */
   readonly serverName?: string
   /** Called with the server's certificate chain, whether or not it passes verification. */
@@ -59,7 +61,7 @@ export function tlsClient(context: ProcessContext, host: string, choice: TlsChoi
   const name = choice.serverName ?? host
   return {
     serverName: isAddress(name) ? '' : name,
-    protocols: ['h2', 'http/1.1'],
+    protocols: choice.protocols ?? ['h2', 'http/1.1'],
     ...(choice.chain === undefined ? {} : { chain: choice.chain }),
     verify({ certificate, protocol }) {
       const chain = certificatesOf(certificate.certificate)

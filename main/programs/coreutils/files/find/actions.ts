@@ -1,3 +1,5 @@
+import { baseName, directoryName } from '../../../../node/runtime/files/path.ts'
+import { prompt } from '../../../lib/prompt.ts'
 import { FileError } from '../../../../node/file-error.ts'
 import { ExecError, ProgramExit, type ProcessContext } from '../../../../node/runtime/processes/program.ts'
 import { formatDate } from '../../../lib/date-text.ts'
@@ -7,6 +9,7 @@ import { accountName, inodeNumber, linksOf, modeText, sizeOfInode } from '../ls.
 import type { Primary } from './arguments.ts'
 import { formatFile } from './printf.ts'
 import { Quit } from './search.ts'
+import { refusal } from '../../../lib/option-scan.ts'
 
 const prune: Primary = (_word, _args, search) => {
   return () => {
@@ -33,6 +36,8 @@ const print: Primary = (word, _args, search) => {
 const printFormatted: Primary = async (word, args, search) => {
   search.hasAction = true
   const format = await args.operand(word)
+  const lacking = /%[-0 ]*\d*(?:[aBcDFSYZ]|\.\d)|\\c/.exec(format.replaceAll('%%', ''))
+  if (lacking) throw refusal(search.context, `-printf ${lacking[0]}`)
   return async (candidate) => {
     await search.context.stdout.write(formatFile(search.context, format, candidate))
     return true
@@ -78,7 +83,8 @@ const exec: Primary = async (word, args, search) => {
     command.push(args.next()!)
   const end = args.next()
   if (end === undefined || command.length === 0) return args.failMissing(word)
-  if (end === '+') {
+  const inDirectory = word.endsWith('dir')
+  if (end === '+' && word === '-exec') {
     const paths: string[] = []
     search.batches.push({ command: command.slice(0, -1), paths })
     return ({ path }) => {
@@ -86,11 +92,19 @@ const exec: Primary = async (word, args, search) => {
       return true
     }
   }
-  return async ({ path }) =>
-    (await execute(
-      search.context,
-      command.map((part) => part.replaceAll('{}', path)),
-    )) === 0
+  return async ({ path, absolute }) => {
+    const { context } = search
+    const name = inDirectory ? `./${baseName(path)}` : path
+    const words = command.map((part) => part.replaceAll('{}', name))
+    const question = search.busybox ? `${words.join(' ')} ?` : `< ${command[0]} ... ${path} > ? `
+    if (
+      word.startsWith('-ok') &&
+      !/^\s*y/i.test((await prompt({ stdin: context.stdin, stdout: context.stderr }, question)) ?? '')
+    )
+      return false
+    const cwd = !inDirectory ? undefined : path.includes('/') ? directoryName(absolute) : context.cwd
+    return (await execute(context, words, cwd)) === 0
+  }
 }
 
 /** find's actions, which print, delete, run commands or control the traversal. */
@@ -105,12 +119,13 @@ export const actions: ReadonlyMap<string, Primary> = new Map([
   ['-exec', exec],
   ['-execdir', exec],
   ['-ok', exec],
+  ['-okdir', exec],
 ])
 
 /** Runs a command and returns its exit status, or 127 if it cannot be started. */
-export async function execute(context: ProcessContext, command: readonly string[]): Promise<number> {
+export async function execute(context: ProcessContext, command: readonly string[], cwd?: string): Promise<number> {
   try {
-    return await context.spawn(command).wait()
+    return await context.spawn(command, { cwd }).wait()
   } catch (error) {
     if (error instanceof ProgramExit || !(error instanceof ExecError)) throw error
     await printError(

@@ -4,10 +4,16 @@ import type { Arguments, Primary } from './arguments.ts'
 import { options } from './options.ts'
 import { predicates } from './predicates.ts'
 import type { Predicate, Search } from './search.ts'
+import { refusal } from '../../../lib/option-scan.ts'
 
-const gnuOnly = new Set(
-  '-printf -ls -readable -writable -newermt -cmin -fprint -nouser -nogroup -regextype -used'.split(' '),
+/** The primaries of BusyBox's find. GNU's has all that are simulated, and those of `notSimulated`. */
+const ofBusybox = new Set(
+  `! ( -not -follow -xdev -depth -mindepth -maxdepth -print -print0 -prune -quit -delete -empty -exec -ok -executable
+  -name -iname -path -wholename -ipath -regex -type -perm -mtime -atime -ctime -mmin -amin -cmin -newer -inum -samefile
+  -user -group -size -links`.split(/\s+/),
 )
+const notSimulated =
+  /^-(daystart|files0-from|context|fstype|i?lname|used|fprint[f0]?|fls|[ac]newer|newer[aBcm][aBcmt]|D|O\d+)$/
 
 const negation: Primary = async (_word, args, search) => {
   const inner = await parsePrimary(args, search)
@@ -43,7 +49,8 @@ const primaries: ReadonlyMap<string, Primary> = new Map([
 
 function parsePrimary(args: Arguments, search: Search): Promise<Predicate> {
   const word = args.next() ?? ''
-  const primary = search.busybox && gnuOnly.has(word) ? undefined : primaries.get(word)
+  const primary = search.busybox && !ofBusybox.has(word) ? undefined : primaries.get(word)
+  if (!primary && !search.busybox && notSimulated.test(word)) throw refusal(search.context, word)
   return Promise.resolve((primary ?? unknown)(word, args, search))
 }
 
@@ -57,13 +64,26 @@ async function parseConjunction(args: Arguments, search: Search): Promise<Predic
   return left
 }
 
-/** Parses find's expression into one predicate, and records its options in `search`. Exits the program on an error. */
-export async function parseExpression(args: Arguments, search: Search): Promise<Predicate> {
+async function parseDisjunction(args: Arguments, search: Search): Promise<Predicate> {
   let left = await parseConjunction(args, search)
   while (args.peek() === '-o' || args.peek() === '-or') {
     args.next()
     const [first, second] = [left, await parseConjunction(args, search)]
     left = async (candidate) => (await first(candidate)) || (await second(candidate))
+  }
+  return left
+}
+
+/** Parses find's expression into one predicate, and records its options in `search`. Exits the program on an error. */
+export async function parseExpression(args: Arguments, search: Search): Promise<Predicate> {
+  let left = await parseDisjunction(args, search)
+  while (args.peek() === ',' && !search.busybox) {
+    args.next()
+    const [first, second] = [left, await parseDisjunction(args, search)]
+    left = async (candidate) => {
+      await first(candidate)
+      return second(candidate)
+    }
   }
   return left
 }

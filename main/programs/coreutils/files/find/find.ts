@@ -1,7 +1,7 @@
 import { FileError } from '../../../../node/file-error.ts'
 import { joinPath } from '../../../../node/runtime/files/path.ts'
 import type { Program } from '../../../../node/runtime/processes/program.ts'
-import { isBusybox } from '../../../lib/distribution.ts'
+import { isBusybox, showHelp, fail } from '../../../lib/distribution.ts'
 import { printError } from '../../../lib/text-input.ts'
 import { execute } from './actions.ts'
 import { Arguments } from './arguments.ts'
@@ -17,6 +17,9 @@ export const find: Program = async (context) => {
     startedAt: context.clock.now(),
     batches: [],
     followsLinks: false,
+    followsStart: false,
+    sameFileSystem: false,
+    regexType: 'emacs',
     depthMin: 0,
     depthMax: Infinity,
     depthFirst: false,
@@ -25,10 +28,19 @@ export const find: Program = async (context) => {
     exitCode: 0,
   }
   const starts: string[] = []
-  while (/^-[HLP]$/.test(words[0] ?? '')) search.followsLinks = words.shift() === '-L'
+  if (/^--?help$/.test(words[0] ?? '')) return showHelp(context)
+  if (/^--?version$/.test(words[0] ?? '') && !search.busybox) {
+    await context.stdout.write('find (GNU findutils) 4.9.0\n')
+    return 0
+  }
+  while (/^-[HLP]$/.test(words[0] ?? '')) {
+    search.followsStart = words[0] === '-H'
+    search.followsLinks = words.shift() === '-L'
+  }
   while (words.length > 0 && !/^[-!(]/.test(words[0]!)) starts.push(words.shift()!)
-  const predicate =
-    words.length > 0 ? await parseExpression(new Arguments(context, words), search) : (): boolean => true
+  const args = new Arguments(context, words)
+  const predicate = words.length > 0 ? await parseExpression(args, search) : (): boolean => true
+  if (args.peek() !== undefined) return fail(context, "you have too many ')'", `unrecognized: ${args.peek()}`)
   for (const path of starts.length > 0 ? starts : ['.']) {
     try {
       await visit(search, predicate, path, 0, path)
@@ -47,14 +59,16 @@ export const find: Program = async (context) => {
 async function visit(search: Search, predicate: Predicate, path: string, depth: number, start: string): Promise<void> {
   const { context } = search
   const absolute = context.path(path)
-  const inode = (search.followsLinks ? context.files.find(absolute) : undefined) ?? context.files.get(absolute, false)
+  const follows = search.followsLinks || (search.followsStart && depth === 0)
+  const inode = (follows ? context.files.find(absolute) : undefined) ?? context.files.get(absolute, false)
   search.pruned = false
   const evaluate = async (): Promise<void> => {
     if (depth < search.depthMin || !(await predicate({ path, absolute, inode, depth, start }))) return
     if (!search.hasAction) await context.stdout.write(`${path}\n`)
   }
   if (!search.depthFirst) await evaluate()
-  if (inode.kind === 'directory' && depth < search.depthMax && !search.pruned) {
+  const isOtherFileSystem = search.sameFileSystem && depth > 0 && context.files.mounts.has(absolute)
+  if (inode.kind === 'directory' && depth < search.depthMax && !search.pruned && !isOtherFileSystem) {
     for (const name of context.files.list(absolute)) {
       const pause = context.work(0.005)
       if (pause) await pause

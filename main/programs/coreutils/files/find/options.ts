@@ -1,4 +1,5 @@
 import type { Primary } from './arguments.ts'
+import { checkValue } from '../../../lib/option-scan.ts'
 
 const maxDepth: Primary = async (word, args, search) => {
   search.depthMax = Number(await args.numeric(word))
@@ -20,8 +21,16 @@ const followLinks: Primary = (_word, _args, search) => {
   return () => true
 }
 
-const ignoredWithOperand: Primary = async (word, args) => {
-  await args.operand(word)
+const regexType: Primary = async (word, args, search) => {
+  search.regexType = await checkValue(search.context, word, await args.operand(word), {
+    simulated: 'emacs findutils-default posix-basic grep sed ed posix-extended posix-egrep egrep posix-awk',
+    notSimulated: 'awk gnu-awk posix-minimal-basic',
+  })
+  return () => true
+}
+
+const sameFileSystem: Primary = (_word, _args, search) => {
+  search.sameFileSystem = true
   return () => true
 }
 
@@ -36,8 +45,12 @@ export const options: ReadonlyMap<string, Primary> = new Map([
   ['-depth', depthFirst],
   ['-d', depthFirst],
   ['-follow', followLinks],
-  ['-regextype', ignoredWithOperand],
-  ['-xdev', ignored],
-  ['-mount', ignored],
+  ['-regextype', regexType],
+  ['-xdev', sameFileSystem],
+  ['-mount', sameFileSystem],
+  ['-warn', ignored],
+  ['-nowarn', ignored],
+  ['-ignore_readdir_race', ignored],
+  ['-noignore_readdir_race', ignored],
   ['-noleaf', ignored],
 ])

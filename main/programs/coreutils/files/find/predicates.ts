@@ -1,5 +1,7 @@
 import type { Inode } from '../../../../node/runtime/files/inode.ts'
 import { fail } from '../../../lib/distribution.ts'
+import { posixPattern, regexErrorMessage } from '../../../lib/posix-pattern.ts'
+import { parseDate, zoneOf } from '../../../lib/date-text.ts'
 import { MeteredRegExp } from '../../../lib/regexp/metered-regexp.ts'
 import { matchGlob } from '../../../shell/glob.ts'
 import { accountName, inodeNumber, linksOf, sizeOfInode } from '../ls.ts'
@@ -62,26 +64,39 @@ const byName: Primary = async (word, args) => {
 const byPath: Primary = async (word, args) => {
   const pattern = await args.operand(word)
   return ({ path }) =>
-    word === '-ipath' ? matchGlob(pattern.toLowerCase(), path.toLowerCase()) : matchGlob(pattern, path)
+    word.startsWith('-i') ? matchGlob(pattern.toLowerCase(), path.toLowerCase()) : matchGlob(pattern, path)
 }
 
-const byRegex: Primary = async (word, args) => {
-  const pattern = new MeteredRegExp(
-    `^(?:${(await args.operand(word))
-      .replace(/\\([(){}|])/g, '\0$1')
-      .replace(/(^|[^\0])([(){}|])/g, '$1\\$2')
-      .replaceAll('\0', '')})$`,
-    word === '-iregex' ? 'i' : '',
-  )
+const byRegex: Primary = async (word, args, { busybox, context, regexType }) => {
+  const text = await args.operand(word)
+  const isEmacs = !busybox && /^(emacs|findutils)/.test(regexType)
+  // Emacs' syntax is the basic one, except that + and ? need no backslash.
+  const basic = isEmacs
+    ? text.replace(/\[\^?\]?[^\]]*\]|\\[^+?]|\\?[+?]/g, (part) =>
+        /^[+?]$/.test(part) ? `\\${part}` : /^\\[+?]$/.test(part) ? part[1]! : part,
+      )
+    : text
+  let pattern: RegExp
+  try {
+    const { source } = posixPattern(basic, /extended|egrep|awk/.test(regexType))
+    pattern = new MeteredRegExp(`^(?:${source})$`, word === '-iregex' ? 'i' : '')
+  } catch (error) {
+    return fail(context, `failed to compile regular expression '${text}': ${regexErrorMessage(error as Error)}`)
+  }
   return ({ path }) => pattern.test(path)
 }
 
-const byType: Primary = async (word, args, { busybox, context }) => {
+const byType: Primary = async (word, args, search) => {
+  const { busybox, context } = search
   const text = await args.operand(word)
   const wanted = (busybox ? [text] : text.split(',')).map((letter) => (letter === 'p' ? 'fifo' : kinds[letter]))
   if (wanted.includes(undefined))
     return fail(context, `Unknown argument to -type: ${text}`, `invalid argument '${text}' to '-type'`)
-  return ({ inode }) => wanted.includes(inode.kind === 'device' && inode.fifo ? 'fifo' : inode.kind)
+  return ({ inode: own, absolute }) => {
+    // -xtype looks at the other end of a link from the one that -type sees.
+    const inode = (word === '-xtype' ? context.files.find(absolute, !search.followsLinks) : undefined) ?? own
+    return wanted.includes(inode.kind === 'device' && inode.fifo ? 'fifo' : inode.kind)
+  }
 }
 
 const empty: Primary = () => {
@@ -107,6 +122,13 @@ const byReferenceFile: Primary = async (word, args, { context }) => {
   const other = context.files.find(context.path(path))
   if (!other) return fail(context, `'${path}': No such file or directory`, `${path}: No such file or directory`)
   return ({ inode }) => (word === '-newer' ? inode.mtime > other.mtime : inode === other)
+}
+
+const byDate: Primary = async (word, args, { context, startedAt }) => {
+  const text = await args.operand(word)
+  const time = parseDate(text, startedAt, zoneOf(context.env.get('TZ')))
+  if (Number.isNaN(time)) return fail(context, `I cannot figure out how to interpret '${text}' as a date or time`)
+  return ({ inode }) => inode.mtime > time
 }
 
 const byMode: Primary = async (word, args, { context }) => {
@@ -167,6 +189,7 @@ export const predicates: ReadonlyMap<string, Primary> = new Map([
   ['-path', byPath],
   ['-wholename', byPath],
   ['-ipath', byPath],
+  ['-iwholename', byPath],
   ['-regex', byRegex],
   ['-iregex', byRegex],
   ['-type', byType],
@@ -180,6 +203,7 @@ export const predicates: ReadonlyMap<string, Primary> = new Map([
   ['-cmin', byAge],
   ['-ctime', byAge],
   ['-newer', byReferenceFile],
+  ['-newermt', byDate],
   ['-samefile', byReferenceFile],
   ['-perm', byMode],
   ['-executable', byAccess],

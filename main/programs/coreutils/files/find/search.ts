@@ -21,6 +21,10 @@ export interface Search {
   /** The `-exec … +` commands, with the paths collected for each. */
   readonly batches: { readonly command: readonly string[]; readonly paths: string[] }[]
   followsLinks: boolean
+  /** `-H`: only starting points that are links are followed. */
+  followsStart: boolean
+  sameFileSystem: boolean
+  regexType: string
   depthMin: number
   depthMax: number
   depthFirst: boolean

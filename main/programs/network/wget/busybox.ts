@@ -1,32 +1,17 @@
-import { openSslTrustError } from '../../api/machinery/x509/trust.ts'
-import { encodeBytes } from '../../kernel/byte-text.ts'
-import { refusalLine } from '../../kernel/downloads.ts'
-import { FileError } from '../../node/file-error.ts'
-import { openPath } from '../../node/runtime/processes/open-path.ts'
-import { canonicalHeader, statusText } from '../../kernel/http1.ts'
-import { humanSize, readOptions } from '../lib/options.ts'
-import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import { urlOf } from './internet.ts'
-import { UntrustedServer } from './tls/peers.ts'
-import { defaultPort, fetchWithin, parseWebAddress, redirectTarget } from './http-client.ts'
+import { openSslTrustError } from '../../../api/machinery/x509/trust.ts'
+import { FileError } from '../../../node/file-error.ts'
+import { openPath } from '../../../node/runtime/processes/open-path.ts'
+import { canonicalHeader, statusText } from '../../../kernel/http1.ts'
+import { humanSize, type ParsedOptions } from '../../lib/options.ts'
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { contentOf, requestOf } from './request.ts'
+import { urlOf, reportRefusal } from '../internet.ts'
+import { UntrustedServer } from '../tls/peers.ts'
+import { defaultPort, fetchWithin, parseWebAddress, redirectTarget } from '../http-client.ts'
+import { refusal } from '../../lib/option-scan.ts'
 
 /** BusyBox wget. */
-export const wget: Program = async (context) => {
-  const options = await readOptions(context, 'qO:cST:t:U:P:Ynd12:3:4', {
-    quiet: 'q',
-    'output-document': 'O',
-    timeout: 'T',
-    tries: 't',
-    'server-response': 'S',
-    spider: '1',
-    header: '2',
-    'post-data': '3',
-    'no-check-certificate': '4',
-    'user-agent': 'U',
-    'no-verbose': 'q',
-    'directory-prefix': 'P',
-  })
-  if (!options) return 1
+export async function busyboxWget(context: ProcessContext, options: ParsedOptions): Promise<number> {
   if (options.operands.length === 0) {
     await context.stderr.write(
       'BusyBox v1.37.0 () multi-call binary.\n\nUsage: wget [-cqS] [--spider] [-O FILE] [-T SEC] [--header STR] [--post-data STR] URL...\n',
@@ -44,49 +29,39 @@ export const wget: Program = async (context) => {
 async function retrieve(
   context: ProcessContext,
   url: string,
-  options: NonNullable<Awaited<ReturnType<typeof readOptions>>>,
+  options: ParsedOptions,
   isLater: boolean,
 ): Promise<number> {
   const { flags, values } = options
   const log = async (text: string): Promise<void> => {
     if (!flags.has('q')) await context.stderr.write(text)
   }
-  let note = ''
+
   const fail = async (text: string): Promise<number> => {
-    await context.stderr.write(`wget: ${text}\n${note}`)
+    await context.stderr.write(`wget: ${text}\n`)
     return 1
   }
   let address = parseWebAddress(url)
   if (!address) return fail(`not an http or ftp url: ${url}`)
-  const headers: Record<string, string> = { 'user-agent': values.get('U') ?? 'Wget', connection: 'close' }
-  for (const header of options.all.get('2') ?? []) {
-    const colon = header.indexOf(':')
-    if (colon > 0) headers[header.slice(0, colon).toLowerCase()] = header.slice(colon + 1).trim()
-  }
-  const post = values.get('3')
   const timeoutMs = values.has('T') ? Number(values.get('T')) * 1000 : 900_000
   const remoteName = address.path.split('?')[0]!.split('/').at(-1) || 'index.html'
+  const request = requestOf(context, options, { 'user-agent': 'Wget', connection: 'close' })
   let referrer: string | undefined
   for (let redirects = 0; redirects < 10; redirects++) {
-    const request = {
-      method: post === undefined ? (flags.has('1') ? 'HEAD' : 'GET') : 'POST',
-      headers: post === undefined ? headers : { 'content-type': 'application/x-www-form-urlencoded', ...headers },
-      ...(post === undefined ? {} : { body: encodeBytes(post) }),
-    }
     // BusyBox's built-in TLS does not verify certificates; Alpine's ssl_client helper does.
-    const verifies = context.files.exists('/etc/alpine-release') && !flags.has('4')
+    const verifies = context.files.exists('/etc/alpine-release') && !flags.has('no-check-certificate')
     const webOptions = { timeoutMs, tls: { insecure: !verifies }, referrer }
-    const outcome = await fetchWithin(context, address, request, webOptions, timeoutMs)
+    const outcome = await fetchWithin(context, address, request, webOptions, { totalMs: timeoutMs, afterLookup: true })
     const partial = outcome !== 'timeout' && !outcome.ok ? outcome.partial : undefined
     const result = partial ?? outcome
     // The download gate always verifies certificates for internet downloads.
     const isDownload = result !== 'timeout' && (result.ok ? result.downloaded : result.refusal)
-    if (address.scheme === 'https' && !verifies && !flags.has('4') && !isDownload)
+    if (address.scheme === 'https' && !verifies && !flags.has('no-check-certificate') && !isDownload)
       await context.stderr.write('wget: note: TLS certificate validation not implemented\n')
     if (result === 'timeout') return fail('download timed out')
     if (!result.ok) {
       const { failure } = result
-      note = result.refusal ? refusalLine(result.refusal) : ''
+      await reportRefusal(context, result.refusal)
       if (failure.kind === 'unresolved')
         return fail(
           `bad address '${address.host}${address.port === defaultPort[address.scheme] ? '' : `:${address.port}`}'`,
@@ -134,20 +109,18 @@ async function retrieve(
     }
     if (response.status >= 400 || response.status === 304)
       return fail(`server returned error: HTTP/1.1 ${response.status} ${statusText(response.status)}`)
-    if (flags.has('1')) {
+    if (flags.has('spider')) {
       await log('remote file exists\n')
       return 0
     }
     const name = values.get('O') ?? (values.has('P') ? `${values.get('P')}/${remoteName}` : remoteName)
     const toStdout = name === '-'
     await log(toStdout ? 'writing to stdout\n' : `saving to '${name}'\n`)
-    const bytes =
-      response.body !== undefined && !(response.body instanceof Uint8Array)
-        ? new TextEncoder().encode(`${JSON.stringify(response.body, null, 2)}\n`)
-        : result.body
+    const bytes = contentOf(result)
     try {
       if (toStdout) await context.stdout.write(bytes)
       else {
+        if (flags.has('c') && context.files.exists(context.path(name))) throw refusal(context, '-c for a partial file')
         if (!values.has('O') && context.files.exists(context.path(name)))
           return await fail(`can't open '${name}': File exists`)
         if (values.has('P')) context.files.makeDirectory(context.path(values.get('P')!), { parents: true })
