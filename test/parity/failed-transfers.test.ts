@@ -99,7 +99,7 @@ afterAll(async () => {
 
 async function onHost(command: string): Promise<object> {
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const line = command.replace('URL', origin).replace('wget', 'busybox wget')
+  const line = command.replace('URL', origin)
   const options = { cwd: hostFolder, env: { PATH: process.env.PATH, HOME: hostFolder } }
   return new Promise((resolve) =>
     execFile('sh', ['-c', line], options, (error, out) =>
@@ -124,7 +124,7 @@ test.each([
   expect({ code, out, files: contents() }).toEqual(await onHost(command))
 })
 
-test.each(['curl -s -o note URL/cut', 'wget -q -O note URL/cut'])('%s in the lab', async (command) => {
+test.each(['curl -s -o note URL/cut', 'wget -q -t 1 -O note URL/cut'])('%s in the lab', async (command) => {
   const script = `read line; printf "${cutResponse.replaceAll('\r\n', '\\r\\n')}"`
   const serve = `echo '${script}' >/tmp/serve; nc -l -p 8099 -e 'sh /tmp/serve' & sleep 1`
   const { code, out } = await run(`${serve}; ${command.replace('URL', 'http://127.0.0.1:8099')}`)
@@ -143,7 +143,7 @@ test('a download that fails names the cause and changes nothing', async () => {
   await fails(`curl -fsSL -o note ${site}/loop`, 'curl: (47) Maximum (50) redirects followed\n')
   await fails(`curl -sS -o note ${site}/cut`, 'curl: (18) ')
   await fails(`curl -o absent/note ${site}/file`, 'Failed to open the file absent/note: No such file')
-  await fails(`wget -t 1 -O note ${site}/cut`, 'No data received.')
+  await fails(`wget -t 1 ${site}/cut`, 'No data received.')
   await fails(`kubectl apply -f ${site}/loop`, 'stopped after 10 redirects')
   await fails(`helm pull ${site}/loop`, 'stopped after 10 redirects')
   await fails(`helm pull ${site}/file`, `file '${site}/file' does not appear to be a gzipped archive`)

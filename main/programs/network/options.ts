@@ -77,7 +77,7 @@ export const ncOptions: OptionTable = {
   simulated: '-c= -d -e= -k -l -p= -q= -s= -u -U -v -w= -z',
   noEffect: '-4 -n -N',
   notSimulated: '-6 -b -C -D -F -I= -i= -M= -m= -O= -P= -r -S -T= -t -V= -W= -X= -x= -Z',
-  help: '-h',
+  help: '-h,--help',
   busybox: { simulated: '-e= -k -l -p= -s= -u -v -w= -z', noEffect: '-n', notSimulated: '-b -i= -o=' },
 }
 
@@ -107,7 +107,7 @@ export const pingOptions: OptionTable = {
   noEffect: '-4 -n',
   notSimulated: '-b -R -T= -6 -F= -N= -a -A -B -C -d -D -e= -f -I= -l= -L -m= -M= -O -p= -Q= -r -S= -t= -U -v -V',
   exitCode: 2,
-  help: '-h',
+  help: '-h,--help',
   busybox: { simulated: '-c= -i= -q -s= -w= -W=', noEffect: '-4 -n', notSimulated: '-v -A -t= -I= -p= -6' },
 }
 

@@ -60,6 +60,17 @@ export async function gnuWget(context: ProcessContext, given: ParsedOptions): Pr
     const listed = values.has('i') ? await readText(openInput(context, values.get('i')!)) : ''
     const urls = [...given.operands, ...(listed.match(/\S+/g) ?? [])]
     if (urls.length === 0) return await usageError(context, 'missing URL\nUsage: wget [OPTION]... [URL]...\n')
+    const output = values.get('O') ?? '-'
+    if (output !== '-') {
+      const exists = context.files.exists(context.path(output))
+      if (exists && flags.has('c')) throw refusal(context, '-c for a partial file')
+      if (exists && flags.has('no-clobber')) {
+        await log(`File '${output}' already there; not retrieving.\n`)
+        return exit.generic
+      }
+      // As the real wget does, this empties the file even if the download fails.
+      openPath(context, output, 'write')
+    }
     const codes: number[] = []
     for (const url of urls) codes.push(await retrieve(run, url, codes.includes(0)))
     // The lowest code above 1 takes precedence.
@@ -82,9 +93,9 @@ async function retrieve(run: Run, url: string, isLater: boolean): Promise<number
     return exit.generic
   }
   const name = fileName(run, address)
-  if (flags.has('no-clobber') && context.files.exists(context.path(name))) {
+  if (flags.has('no-clobber') && !values.has('O') && context.files.exists(context.path(name))) {
     await log(`File '${name}' already there; not retrieving.\n\n`)
-    return values.has('O') ? exit.generic : 0
+    return 0
   }
   const number = (key: string, otherwise: number): number =>
     parseFloat((values.get(key) ?? String(otherwise)).replace('inf', '0'))
@@ -188,7 +199,7 @@ function fileName({ context, options: { flags, values } }: Run, { path }: WebAdd
   const own = `${path.split('?')[0]!.split('/').at(-1) || 'index.html'}${path.replace(/^[^?]*/, '').replaceAll('/', '%2F')}`
   const name = values.get('O') ?? (values.has('P') ? `${values.get('P')!.replace(/\/$/, '')}/${own}` : own)
   const exists = (candidate: string): boolean => context.files.exists(context.path(candidate))
-  if (flags.has('c') && exists(name)) throw refusal(context, '-c for a partial file')
+  if (flags.has('c') && !values.has('O') && exists(name)) throw refusal(context, '-c for a partial file')
   if (values.has('O') || flags.has('N') || flags.has('no-clobber')) return name
   let candidate = name
   for (let number = 1; exists(candidate); number++) candidate = `${name}.${number}`
