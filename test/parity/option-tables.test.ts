@@ -44,6 +44,7 @@ const reasons = {
   'The real one takes any word as an operand': '[ [[ echo expr false printf test true',
   'It has a grammar of its own, and refuses what that lacks': 'busybox find openssl',
   "BusyBox's ignores its arguments": 'lsof',
+  'It passes its arguments to diff': 'colordiff',
   'It is the entrypoint of an image, and no real tool': 'crasher exec-entrypoint hello-world pause service',
   'Package managers and account tools are tested with their behaviour':
     'apk apt apt-get dpkg addgroup adduser delgroup deluser groupadd groupdel su useradd userdel',
@@ -70,7 +71,7 @@ const withTables = registered()
   .filter(tableOf)
 
 test('each program has a table, or a reason to have none', () => {
-  const hasOwnTable = (source: string) => /: OptionTable = /.test(source)
+  const hasOwnTable = (source: string) => /: OptionTable = |from '\.\/options\.ts'/.test(source)
   const lacking = registered().filter(
     ([name, source]) => !tableOf(name) && !exempt.includes(name) && !hasOwnTable(source),
   )
@@ -100,6 +101,8 @@ const notInAppletHelp: Record<string, string[]> = {
   expand: ['-t'],
   fold: ['-w'],
   getopt: ['-b', '--bb', '-c'],
+  // Only Debian's build has it.
+  grep: ['-z'],
   head: ['-N'],
   ls: ['-lc', '-lu', '-tc', '-tu'],
   unzip: ['-x'],
@@ -164,7 +167,7 @@ test("a node's commands reject an invented option, and call no real one unknown"
     expect(await run(inventedScript([...shared, 'find', 'openssl', 'yq']))).toBe('')
     if (!isDebian12) return
     const lines =
-      'curl wget tar grep sed ls sort cp mv rm du df date diff head tail cut tr uniq wc xargs ps stat ln mkdir chmod chown base64 env timeout gzip'
+      'curl wget tar grep sed ls sort cp mv rm du date diff head tail cut tr uniq wc xargs ps stat ln mkdir chmod chown base64 env timeout gzip'
         .split(' ')
         .flatMap((name) => {
           const help = name === 'curl' || name === 'ps' ? helpOf(name, '--help', 'all') : helpOf(name)

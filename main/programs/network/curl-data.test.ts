@@ -18,12 +18,13 @@ test('curl sends each kind of data as given, and writes the headers with -D', as
 })
 
 test.each([
-  ['-F a=b', 'curl: (4) --form is not simulated\n4\n'],
-  ['-x http://proxy:3128', 'curl: (4) --proxy is not simulated\n4\n'],
-  ['--unix-socket /run/a.sock', 'curl: (4) --unix-socket is not simulated\n4\n'],
-  ["-x ''", '7\n'],
-])('curl %s', async (flag, expected) => {
+  ['-F a=b', '2\n', ['curl -F']],
+  ['-x http://proxy:3128', '2\n', ['curl --proxy']],
+  ['--unix-socket /run/a.sock', '2\n', ['curl --unix-socket']],
+  ["-x ''", '7\n', []],
+])('curl %s', async (flag, expected, features) => {
   const node = new NodeUnderTest()
   const { containerId } = await node.run('kiamol/ch03-sleep')
   expect((await node.exec(containerId, 'sh', '-c', `curl -s ${flag} localhost 2>&1; echo $?`)).out).toBe(expected)
+  expect(node.kernel.notes.list().entries.map(({ feature }) => feature)).toEqual(features)
 })

@@ -144,11 +144,7 @@ test('no truncated or altered zip file makes unzip crash or write outside its di
 
 test('a limit of the lab is named, and leaves the files', async () => {
   const files = { 'o.gz': text(gzipSync('')).repeat(10_001), o: 'mine' }
-  const outcome = await new Simulation(gnu).run({ script: 'gunzip -f o.gz', files })
-  expect(outcome).toEqual({
-    status: 1,
-    out: '',
-    err: 'orrery: a gzip file of more than 10000 members is not simulated: the command fails\n',
-    files,
-  })
+  const simulation = new Simulation(gnu)
+  expect(await simulation.run({ script: 'gunzip -f o.gz', files })).toEqual({ status: 1, out: '', err: '', files })
+  expect(simulation.notes).toEqual(['a gzip file of more than 10000 members'])
 })

@@ -71,6 +71,11 @@ export class Simulation {
     this.#system = system
   }
 
+  /** The features that have been reported as not simulated. */
+  get notes(): string[] {
+    return this.#node.kernel.notes.list().entries.map(({ feature }) => feature)
+  }
+
   async run({ script, files = {} }: Case): Promise<Outcome> {
     const node = this.#node
     const { image, shell, locale } = this.#system
