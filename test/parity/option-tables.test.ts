@@ -45,6 +45,7 @@ const reasons = {
   'It has a grammar of its own, and refuses what that lacks': 'busybox find openssl',
   "BusyBox's ignores its arguments": 'lsof',
   'It passes its arguments to diff': 'colordiff',
+  'It prints its message whatever the arguments': 'nologin',
   'It is the entrypoint of an image, and no real tool': 'crasher exec-entrypoint hello-world pause service',
   'Package managers and account tools are tested with their behaviour':
     'apk apt apt-get dpkg addgroup adduser delgroup deluser groupadd groupdel su useradd userdel',
@@ -177,7 +178,6 @@ test("a node's commands reject an invented option, and call no real one unknown"
     const output = await run(`mkdir /tmp/empty; cd /tmp/empty; { ${lines.join('\n')}\n} 2>&1 </dev/null`)
     expect(output.match(/.*(unrecognized|unknown|ambiguous|invalid option).*/g)).toBeNull()
     expect(lines.length).toBeGreaterThan(900)
-    console.log(lines.length)
   } finally {
     lab.cluster.stop()
   }
