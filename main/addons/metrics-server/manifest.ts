@@ -1,4 +1,7 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
+import { existsIn, nearestRelease } from '../../api/machinery/releases.ts'
+import type { BootstrapCluster } from '../shared/addon.ts'
+import { metricsVersions } from './api-versions.ts'
 
 const namespace = 'kube-system'
 const name = 'metrics-server'
@@ -6,7 +9,7 @@ const rbac = 'rbac.authorization.k8s.io'
 const labels = { 'k8s-app': name }
 
 /** metrics-server, as the components.yaml of its releases installs it. */
-export function metricsServerObjects(): KubeObject[] {
+export function metricsServerObjects(cluster: Pick<BootstrapCluster, 'version'>): KubeObject[] {
   const subjects = [{ kind: 'ServiceAccount', name, namespace }]
   const aggregated = (role: string): Record<string, string> => ({ [`${rbac}/aggregate-to-${role}`]: 'true' })
   const binding = (kind: string, bound: string, role: string, roleKind: string): object => ({
@@ -102,18 +105,20 @@ export function metricsServerObjects(): KubeObject[] {
         },
       },
     },
-    {
-      apiVersion: 'apiregistration.k8s.io/v1',
-      kind: 'APIService',
-      metadata: { name: 'v1beta1.metrics.k8s.io', labels },
-      spec: {
-        group: 'metrics.k8s.io',
-        groupPriorityMinimum: 100,
-        insecureSkipTLSVerify: true,
-        service: { name, namespace },
-        version: 'v1beta1',
-        versionPriority: 100,
-      },
-    },
+    ...metricsVersions
+      .filter((each) => existsIn(each, nearestRelease(cluster.version)))
+      .map(({ version }) => ({
+        apiVersion: 'apiregistration.k8s.io/v1',
+        kind: 'APIService',
+        metadata: { name: `${version}.metrics.k8s.io`, labels },
+        spec: {
+          group: 'metrics.k8s.io',
+          groupPriorityMinimum: 100,
+          insecureSkipTLSVerify: true,
+          service: { name, namespace },
+          version,
+          versionPriority: 100,
+        },
+      })),
   ] as KubeObject[]
 }

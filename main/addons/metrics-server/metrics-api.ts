@@ -1,4 +1,4 @@
-/** The metrics.k8s.io/v1beta1 API, as metrics-server serves it. */
+/** The metrics.k8s.io API, as metrics-server serves it. Clients reach the versions that have an APIService. */
 import type { Node, ObjectMeta, Pod } from '../../api/generated/types.ts'
 import { matchesFields, parseFieldSelector } from '../../api/machinery/fields.ts'
 import { matchesSelector, parseSelector } from '../../api/machinery/labels.ts'
@@ -17,6 +17,7 @@ import { formatDuration, formatTime } from '../../api/machinery/time.ts'
 import { textResponse, type HttpHandler, type HttpRequest, type ServerExchange } from '../../kernel/http.ts'
 import type { MetricsStorage } from './metrics-storage.ts'
 import type { Usage } from './resource-metrics.ts'
+import { metricsVersions } from './api-versions.ts'
 
 export interface MetricsApiParts {
   readonly storage: MetricsStorage
@@ -37,26 +38,22 @@ interface PodMetrics extends Metrics {
 }
 
 const group = 'metrics.k8s.io'
-const version = 'v1beta1'
-const apiVersion = `${group}/${version}`
 const verbs = ['get', 'list']
-const groupDocument = {
-  name: group,
-  versions: [{ groupVersion: apiVersion, version }],
-  preferredVersion: { groupVersion: apiVersion, version },
-}
+const versions = metricsVersions.map(({ version }) => ({ groupVersion: `${group}/${version}`, version }))
+const groupDocument = { name: group, versions, preferredVersion: versions[0] }
+const resources = [
+  { name: 'nodes', singularName: '', namespaced: false, kind: 'NodeMetrics', verbs },
+  { name: 'pods', singularName: '', namespaced: true, kind: 'PodMetrics', verbs },
+]
 const documents: Readonly<Record<string, object>> = {
   '/apis': { kind: 'APIGroupList', apiVersion: 'v1', groups: [groupDocument] },
   [`/apis/${group}`]: { kind: 'APIGroup', apiVersion: 'v1', ...groupDocument },
-  [`/apis/${apiVersion}`]: {
-    kind: 'APIResourceList',
-    apiVersion: 'v1',
-    groupVersion: apiVersion,
-    resources: [
-      { name: 'nodes', singularName: '', namespaced: false, kind: 'NodeMetrics', verbs },
-      { name: 'pods', singularName: '', namespaced: true, kind: 'PodMetrics', verbs },
-    ],
-  },
+  ...Object.fromEntries(
+    versions.map(({ groupVersion }) => [
+      `/apis/${groupVersion}`,
+      { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources },
+    ]),
+  ),
 }
 
 /**
@@ -91,7 +88,10 @@ export function metricsApi(parts: MetricsApiParts): HttpHandler {
 
 function answerOf(parts: MetricsApiParts, request: HttpRequest): object | undefined {
   const url = new URL(request.path, 'https://metrics-server')
-  if (!url.pathname.startsWith(`/apis/${apiVersion}/`)) return undefined
+  const apiVersion = versions.find(({ groupVersion }) =>
+    url.pathname.startsWith(`/apis/${groupVersion}/`),
+  )?.groupVersion
+  if (!apiVersion) return undefined
   const segments = url.pathname.slice(`/apis/${apiVersion}/`.length).split('/').map(decodeURIComponent)
   const namespace = segments[0] === 'namespaces' ? segments[1] : undefined
   const [resource, name, ...more] = namespace === undefined ? segments : segments.slice(2)
@@ -108,7 +108,7 @@ function answerOf(parts: MetricsApiParts, request: HttpRequest): object | undefi
   )
     throw methodNotSupported({ group, resource }, request.method === 'GET' ? 'watch' : request.method.toLowerCase())
   const all: readonly (NodeMetrics | PodMetrics)[] =
-    resource === 'nodes' ? nodeMetrics(parts, name) : podMetrics(parts, namespace, name)
+    resource === 'nodes' ? nodeMetrics(parts, apiVersion, name) : podMetrics(parts, apiVersion, namespace, name)
   const found = name ? all : selected(all, url.searchParams)
   if (name && found.length === 0)
     throw notFound(
@@ -137,7 +137,11 @@ function selected<T extends Metrics>(all: readonly T[], query: URLSearchParams):
   }
 }
 
-function nodeMetrics({ storage, nodes, now }: MetricsApiParts, name: string | undefined): NodeMetrics[] {
+function nodeMetrics(
+  { storage, nodes, now }: MetricsApiParts,
+  apiVersion: string,
+  name: string | undefined,
+): NodeMetrics[] {
   return nodes()
     .filter(({ metadata }) => name === undefined || metadata.name === name)
     .flatMap((node) => {
@@ -160,6 +164,7 @@ function nodeMetrics({ storage, nodes, now }: MetricsApiParts, name: string | un
 
 function podMetrics(
   { storage, pods, now }: MetricsApiParts,
+  apiVersion: string,
   namespace: string | undefined,
   name: string | undefined,
 ): PodMetrics[] {

@@ -4,6 +4,7 @@ import { quote } from '../machinery/go-text.ts'
 import { MetricSet } from '../machinery/metrics/metric-set.ts'
 import type { ApiClient, EventRecorder, Informers } from './contract.ts'
 import { WorkQueue, type WorkQueueOptions } from './work-queue.ts'
+import type { Availability } from '../machinery/feature-gates/gates.ts'
 
 /** A controller's dependencies. */
 export interface ControllerContext {
@@ -19,7 +20,8 @@ export interface ControllerContext {
 /** The result of a reconcile: requeue after a delay, or undefined to wait for the next add. Errors are thrown. */
 export type Outcome = { readonly requeueAfterMs: number } | undefined
 
-export interface ControllerDefinition {
+/** `since`, `until` and `gate` select the releases of the controller manager that run it. */
+export interface ControllerDefinition extends Availability {
   /** As in `--controllers`: `replicaset-controller`. */
   readonly name: string
   /** The source of its events: `replicaset-controller`, `node-controller`; default: the name. */

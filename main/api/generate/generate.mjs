@@ -7,7 +7,10 @@
  *    StringList …`, a definition (short inside its own package), `T[]` or `{T}` for a map with string keys;
  *  - annotations: `set`, `keys=a,b` (associative lists), `atomic` (maps), `granular`, `default=json`, `patch=strategy:key`
  *    (strategic merge), `ptr` (a zero is not absent), `keep` (written even when empty), `always` (an object that is never absent),
- *    `enum=Type` (see enums.json) and `go=pkg.Type` (the name that decoding errors show).
+ *    `enum=Type` (see enums.json), `go=pkg.Type` (the name that decoding errors show), `since=1.37` and `until=1.35` (the releases
+ *    that have the field), `dropped` (with `since` or `until`: an alpha field that decoding drops) and `required`.
+ *
+ *  `resources/api/descriptions.json` describes what the npm packages lack; the key `""` describes the definition itself.
  *
  *  Skips when the outputs are newer than every input. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
@@ -19,6 +22,7 @@ const here = dirname(fileURLToPath(import.meta.url))
 const root = join(here, '../../..')
 const factsFile = join(root, 'resources/api/facts.json')
 const enumsFile = join(root, 'resources/api/enums.json')
+const ownDescriptionsFile = join(root, 'resources/api/descriptions.json')
 const modelsFolder = join(root, 'node_modules/@kubernetes/client-node/dist/gen/models')
 const outFolder = join(root, 'main/api/generated')
 const outputs = ['types.ts', 'schema-text.ts', 'description-text.ts'].map((name) => join(outFolder, name))
@@ -47,13 +51,14 @@ generateColumns()
 
 function upToDate() {
   if (!outputs.every((file) => existsSync(file))) return false
-  const inputs = [fileURLToPath(import.meta.url), join(here, 'documentation.mjs'), factsFile, enumsFile, join(modelsFolder, 'all.js'), ...documentationInputs]
+  const inputs = [fileURLToPath(import.meta.url), join(here, 'documentation.mjs'), factsFile, enumsFile, ownDescriptionsFile, join(modelsFolder, 'all.js'), ...documentationInputs]
   const newestInput = Math.max(...inputs.map((file) => statSync(file).mtimeMs))
   return outputs.every((file) => statSync(file).mtimeMs >= newestInput)
 }
 
 function generate() {
   const facts = JSON.parse(readFileSync(factsFile, 'utf8'))
+  const ownDescriptions = JSON.parse(readFileSync(ownDescriptionsFile, 'utf8'))
   const names = typeNames(facts)
   const schema = {}
   const descriptions = {}
@@ -63,6 +68,9 @@ function generate() {
     const fields = joinFields(definition, fact, model)
     schema[definition] = schemaLine(fact, fields)
     descriptions[definition] = describe(definition, fields, model.description)
+    const { '': whole, ...own } = ownDescriptions[definition] ?? {}
+    if (whole) descriptions[definition][0] = whole
+    Object.assign(descriptions[definition][1], own)
     types.push(interfaceOf(definition, fields, names, model.description))
   }
   for (const definition of wellKnown) descriptions[definition] = describe(definition, [], '')
@@ -138,7 +146,7 @@ function joinFields(definition, fact, model) {
     const [wire, type, ...annotations] = line.split(' ')
     const from = known.get(name)
     const qualified = type.replace(/[A-Z][A-Za-z0-9]*$|[A-Z][A-Za-z0-9]*(?=[\]}[])/, (short) => (type.includes('io.k8s.') || isBuiltIn(short) ? short : own + short))
-    return { name, wire, type, qualified, annotations, required: from?.required ?? false, description: from?.description ?? '', format: from?.format ?? '' }
+    return { name, wire, type, qualified, annotations: annotations.filter((each) => each !== 'required'), required: from?.required ?? annotations.includes('required'), description: from?.description ?? '', format: from?.format ?? '' }
   })
 }
 

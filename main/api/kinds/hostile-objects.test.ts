@@ -8,7 +8,7 @@ import { mustSchemaOf } from '../machinery/schema.ts'
 import { randomOf } from '../machinery/testing/sample.ts'
 import { apiVersionOf } from './kind.ts'
 import type { Kind, Strategy, StrategyContext } from './kind.ts'
-import { builtInKinds, kindFor } from './registry.ts'
+import { declaredKinds, kindFor } from './registry.ts'
 import { randomObject } from './testing/random-object.ts'
 
 const now = Date.UTC(2026, 0, 1)
@@ -50,7 +50,7 @@ function endpointsOf(kind: Kind, stored: Kind): Hooks[] {
 }
 
 describe("random objects never make a kind's hooks throw", () => {
-  it.each(builtInKinds.map((kind) => [`${apiVersionOf(kind)} ${kind.kind}`, kind] as const))('%s', (_, kind) => {
+  it.each(declaredKinds.map((kind) => [`${apiVersionOf(kind)} ${kind.kind}`, kind] as const))('%s', (_, kind) => {
     const { storedAs } = kind
     const stored = storedAs ? kindFor(storedAs.group, storedAs.kind)! : kind
     const { strategy } = stored

@@ -3,12 +3,15 @@ import type { DisabledField } from '../machinery/disabled-fields.ts'
 import type { FieldError } from '../machinery/field-error.ts'
 import type { JsonObject } from '../machinery/json-value.ts'
 import type { KubeObject } from '../machinery/object.ts'
+import type { Availability } from '../machinery/feature-gates/gates.ts'
+import type { Release } from '../machinery/releases.ts'
+import type { Note } from '../../kernel/not-simulated.ts'
 
 /**
  * The single declaration of an API kind. The API server, discovery, OpenAPI, kubectl and the UI all read it, so shared
- * code never switches on the kind.
+ * code never switches on the kind. `since`, `until` and `gate` select the releases that serve it.
  */
-export interface Kind<T extends KubeObject = KubeObject> {
+export interface Kind<T extends KubeObject = KubeObject> extends Availability {
   /** '' for the core group. */
   readonly group: string
   readonly version: string
@@ -68,6 +71,15 @@ export interface Kind<T extends KubeObject = KubeObject> {
   rowConditions?(object: T): readonly RowCondition[]
   /** Sorts table rows, for kinds whose upstream printer does (FlowSchemas). By default, rows are in list order. */
   rowOrder?(a: T, b: T): number
+  /** What some releases declare differently. A rule inside a hook uses `isGateOn` or `isServed` instead. */
+  readonly changes?: readonly KindChange<T>[]
+  /** The release that `kindIn` made this kind for. If absent, it is the default release. */
+  readonly release?: Release
+}
+
+export interface KindChange<T extends KubeObject>
+  extends Availability, Partial<Pick<Kind<T>, 'columns' | 'selectableFields' | 'storageVersion'>> {
+  readonly strategy?: Partial<Strategy<T>>
 }
 
 /** Returns the value of a selectable field. */
@@ -188,7 +200,9 @@ export interface Strategy<T extends KubeObject> {
   validateUpdate?(object: T, old: T): FieldError[]
   /** Messages for Warning headers. */
   warnings?(object: T, old: T | undefined): string[]
-  /** Fields behind feature gates that are off by default: dropped after `prepare…`, unless the old object has them. */
+  /** What the object asks for that nothing acts on. Clients get each note as a warning. */
+  notSimulated?(object: T, old: T | undefined): Note[]
+  /** Fields behind feature gates that are off: dropped before `prepare…`, unless the old object has them. */
   readonly disabledFields?: readonly DisabledField[]
   /** The final normalization before storage. May mutate `object`. */
   canonicalize?(object: T): void

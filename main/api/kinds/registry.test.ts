@@ -3,16 +3,16 @@ import { schemaOf } from '../machinery/schema.ts'
 import { fieldErrorText } from '../machinery/field-error.ts'
 import type { KubeObject } from '../machinery/object.ts'
 import { apiserverPolicy, kubeadmPolicy } from './rbac/bootstrap.ts'
-import { builtInKinds, kindFor, kindForResource } from './registry.ts'
+import { declaredKinds, kindFor, kindForResource } from './registry.ts'
 
 describe('the built-in kinds', () => {
-  it.each(builtInKinds.map((kind) => [`${kind.group}/${kind.kind}`, kind] as const))(
+  it.each(declaredKinds.map((kind) => [`${kind.group}/${kind.kind}`, kind] as const))(
     '%s has a consistent declaration',
     (_, kind) => {
       expect(schemaOf(kind.schema)).toBeDefined()
       // The preferred version comes first, and is the storage version.
       expect(kindFor(kind.group, kind.kind)).toBe(
-        builtInKinds.find((each) => each.group === kind.group && each.kind === kind.kind),
+        declaredKinds.find((each) => each.group === kind.group && each.kind === kind.kind),
       )
       expect(kindForResource(kind.group, kind.version, kind.plural)).toBe(kind)
       for (const subresource of kind.subresources)
@@ -26,12 +26,16 @@ describe('the built-in kinds', () => {
   )
 
   it('have unique storage prefixes, except for the alternate Event and HPA versions', () => {
-    const places = builtInKinds.filter((kind) => kind.storagePrefix && !kind.storedAs).map((kind) => kind.storagePrefix)
+    const places = declaredKinds
+      .filter((kind) => kind.storagePrefix && !kind.storedAs)
+      .map((kind) => kind.storagePrefix)
     expect(new Set(places).size).toBe(places.length)
   })
 
   it('have unique short names per group and version', () => {
-    const names = builtInKinds.flatMap((kind) => kind.shortNames.map((name) => `${kind.group}/${kind.version}/${name}`))
+    const names = declaredKinds.flatMap((kind) =>
+      kind.shortNames.map((name) => `${kind.group}/${kind.version}/${name}`),
+    )
     expect(new Set(names).size).toBe(names.length)
   })
 })

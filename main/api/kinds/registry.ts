@@ -69,9 +69,16 @@ import { csiStorageCapacityKind } from './storage/csi-storage-capacity.ts'
 import { storageClassKind } from './storage/storage-class.ts'
 import { volumeAttachmentKind } from './storage/volume-attachment.ts'
 import { volumeAttributesClassKind } from './storage/volume-attributes-class.ts'
+import { clusterTrustBundleKind } from './certificates/cluster-trust-bundle.ts'
+import { podCertificateRequestKind } from './certificates/pod-certificate-request.ts'
+import { deviceTaintRuleKind } from './resource/device-taint-rule.ts'
+import { storageVersionMigrationKind } from './storagemigration/storage-version-migration.ts'
+import { isAvailable } from '../machinery/feature-gates/gates.ts'
+import { defaultRelease, type Release } from '../machinery/releases.ts'
+import { kindIn } from './kind-in-release.ts'
 
-/** In the order of `kubectl api-resources`: core first, then by group. */
-export const builtInKinds: readonly Kind[] = [
+/** The kinds of every release, in the order of `kubectl api-resources`: core first, then by group. */
+export const declaredKinds: readonly Kind[] = [
   bindingKind,
   componentStatusKind,
   configMapKind,
@@ -113,6 +120,8 @@ export const builtInKinds: readonly Kind[] = [
   cronJobKind,
   jobKind,
   certificateSigningRequestKind,
+  clusterTrustBundleKind,
+  podCertificateRequestKind,
   leaseKind,
   endpointSliceKind,
   eventsEventKind,
@@ -130,6 +139,7 @@ export const builtInKinds: readonly Kind[] = [
   roleBindingKind,
   roleKind,
   deviceClassKind,
+  deviceTaintRuleKind,
   resourceClaimTemplateKind,
   resourceClaimKind,
   resourceSliceKind,
@@ -140,19 +150,35 @@ export const builtInKinds: readonly Kind[] = [
   storageClassKind,
   volumeAttachmentKind,
   volumeAttributesClassKind,
+  storageVersionMigrationKind,
 ]
+
+const byRelease = new Map<Release, readonly Kind[]>()
+
+/** The kinds that the API server of a release serves. */
+export function kindsOf(release: Release): readonly Kind[] {
+  let kinds = byRelease.get(release)
+  if (!kinds) {
+    kinds = declaredKinds.filter((kind) => isAvailable(kind, release)).map((kind) => kindIn(kind, release))
+    byRelease.set(release, kinds)
+  }
+  return kinds
+}
+
+/** The kinds of the default release. */
+export const builtInKinds = kindsOf(defaultRelease)
 
 let byKind: ReadonlyMap<string, Kind> | undefined
 let byResource: ReadonlyMap<string, Kind> | undefined
 
 /** The built-in kind with this group and name in its preferred version, or undefined. */
 export function kindFor(group: string, kind: string): Kind | undefined {
-  byKind ??= new Map([...builtInKinds].reverse().map((each) => [`${each.group}/${each.kind}`, each]))
+  byKind ??= new Map([...declaredKinds].reverse().map((each) => [`${each.group}/${each.kind}`, each]))
   return byKind.get(`${group}/${kind}`)
 }
 
 /** The built-in kind served at that group, version and plural, or undefined. */
 export function kindForResource(group: string, version: string, plural: string): Kind | undefined {
-  byResource ??= new Map(builtInKinds.map((each) => [`${each.group}/${each.version}/${each.plural}`, each]))
+  byResource ??= new Map(declaredKinds.map((each) => [`${each.group}/${each.version}/${each.plural}`, each]))
   return byResource.get(`${group}/${version}/${plural}`)
 }

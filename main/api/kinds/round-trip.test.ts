@@ -12,15 +12,15 @@ import type { Definition } from '../machinery/schema.ts'
 import { randomOf } from '../machinery/testing/sample.ts'
 import { apiVersionOf } from './kind.ts'
 import type { Kind } from './kind.ts'
-import { builtInKinds } from './registry.ts'
+import { declaredKinds } from './registry.ts'
 import { randomObject } from './testing/random-object.ts'
 
 /** Every body type, including those of subresources. */
 const forms: readonly (readonly [name: string, apiVersion: string, kind: string, schema: string])[] = [
-  ...builtInKinds.map(
+  ...declaredKinds.map(
     (kind) => [`${apiVersionOf(kind)} ${kind.kind}`, apiVersionOf(kind), kind.kind, kind.schema] as const,
   ),
-  ...bodiesOf(builtInKinds),
+  ...bodiesOf(declaredKinds),
   ['autoscaling/v1 Scale', 'autoscaling/v1', 'Scale', 'io.k8s.api.autoscaling.v1.Scale'],
   ['v1 Status', 'v1', 'Status', 'io.k8s.apimachinery.pkg.apis.meta.v1.Status'],
 ]

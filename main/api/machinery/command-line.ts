@@ -4,6 +4,7 @@ import { FlagError, parseFlags } from './flags/parse.ts'
 import { numberError, parseBool } from './go-strconv.ts'
 import { quote } from './go-text.ts'
 import { parseDuration } from './time.ts'
+import type { Lifetime } from './releases.ts'
 
 /** A flag's value type. */
 export type FlagKind = 'bool' | 'int' | 'float' | 'duration' | 'pair' | 'text'
@@ -25,11 +26,17 @@ export function componentFlag(name: string, kind: FlagKind): FlagDeclaration {
   return { name, type: kind === 'text' ? 'string' : kind, ...(name === 'help' ? { short: 'h' } : {}) }
 }
 
-/** Builds a flag table from space-separated flag names per type. */
-export function flagTable(names: Partial<Record<FlagKind, string>>): FlagTable {
+/** The lifetimes of the serving flags that all control plane components share. */
+export const servingFlagLifetimes: Readonly<Record<string, Lifetime>> = { 'tls-curve-preferences': { since: '1.36' } }
+
+/** Builds a flag table from space-separated flag names per type, and the lifetimes of those that some release lacks. */
+export function flagTable(
+  names: Partial<Record<FlagKind, string>>,
+  lifetimes: Readonly<Record<string, Lifetime>> = {},
+): FlagTable {
   return new Map(
     (Object.keys(names) as FlagKind[]).flatMap((kind) =>
-      names[kind]!.split(/\s+/).map((name) => [name, componentFlag(name, kind)] as const),
+      names[kind]!.split(/\s+/).map((name) => [name, { ...componentFlag(name, kind), ...lifetimes[name] }] as const),
     ),
   )
 }

@@ -1,20 +1,34 @@
 /** Fields behind disabled feature gates. The server drops them unless the old object already had them. */
+import { isEnabled, type FeatureGate } from './feature-gates/gates.ts'
+import { defaultRelease, type Release } from './releases.ts'
 
 /**
  * A field path: `spec.containers[].lifecycle?.stopSignal`. `[]` iterates over a list or map. A segment with `?` is also
  * removed when it becomes empty.
  */
-export type DisabledField = string
+type FieldPattern = string
+
+/** A field that every release drops, or fields that are dropped where their gate is off. */
+export type DisabledField = FieldPattern | { readonly gate: FeatureGate; readonly fields: readonly FieldPattern[] }
 
 type Node = Record<string, unknown>
 
 /** Removes the fields from `object`, except those that `old` has. */
-export function dropDisabledFields(object: object, old: object | undefined, fields: readonly DisabledField[]): void {
-  for (const field of fields) {
-    const steps = stepsOf(field)
-    if (old && (object as Node)[steps[0]!.name] === (old as Node)[steps[0]!.name]) continue
-    if (has(object as Node, steps, 0) && !(old && has(old as Node, steps, 0))) remove(object as Node, steps, 0)
+export function dropDisabledFields(
+  object: object,
+  old: object | undefined,
+  disabled: readonly DisabledField[],
+  release: Release = defaultRelease,
+): void {
+  for (const entry of disabled) {
+    if (typeof entry === 'string') drop(object as Node, old as Node | undefined, stepsOf(entry))
+    else if (!isEnabled(entry.gate, release)) dropDisabledFields(object, old, entry.fields)
   }
+}
+
+function drop(object: Node, old: Node | undefined, steps: readonly Step[]): void {
+  if (old && object[steps[0]!.name] === old[steps[0]!.name]) return
+  if (has(object, steps, 0) && !(old && has(old, steps, 0))) remove(object, steps, 0)
 }
 
 interface Step {
@@ -23,9 +37,9 @@ interface Step {
   readonly goesEmpty: boolean
 }
 
-const known = new Map<DisabledField, readonly Step[]>()
+const known = new Map<FieldPattern, readonly Step[]>()
 
-function stepsOf(field: DisabledField): readonly Step[] {
+function stepsOf(field: FieldPattern): readonly Step[] {
   let steps = known.get(field)
   if (!steps) {
     steps = field.split('.').map((part) => ({

@@ -3,7 +3,8 @@
  * pod-template-hash matches a real cluster's only if this dump is identical.
  */
 import { formatQuantity, mustParseQuantity, type Quantity } from './quantity.ts'
-import { mustSchemaOf, type Definition, type Field, type SchemaType } from './schema.ts'
+import { mustSchemaOf, type Definition, type Field, type SchemaType, hasField } from './schema.ts'
+import { defaultRelease } from './releases.ts'
 
 /** Go field names that are not just the capitalized JSON name. */
 const goNames: { readonly [jsonName: string]: string } = {
@@ -90,6 +91,8 @@ function dumpStruct({ name, fields }: Definition, value: Fields | undefined): st
   const parts: string[] = []
   const inlined: string[] = []
   for (const field of fields.values()) {
+    // Hashes must not change with the release, or an upgrade would rename ControllerRevisions.
+    if (!hasField(defaultRelease, field)) continue
     const text = dumpField(type, field, value?.[field.name])
     if (inner === undefined || field.wire.length < 2) {
       parts.push(text)

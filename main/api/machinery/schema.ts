@@ -1,6 +1,7 @@
 /** Schemas of the built-in API: every definition's fields with type, protobuf numbers and merge rules.
  *  The text is parsed on first use and each definition compiled on first access, so importing costs nothing. */
 import { schemaText } from '../generated/schema-text.ts'
+import { existsIn, type Lifetime, type Release } from './releases.ts'
 
 /** A value whose shape the schema does not describe further. */
 export type ScalarName =
@@ -73,7 +74,13 @@ export interface Field {
   readonly enum?: readonly string[]
   /** The Go type of a named scalar, as decoding errors print it: `v1.PullPolicy`. */
   readonly goType?: string
+  /** The releases that have the field. Undefined means all. */
+  readonly lifetime?: Lifetime | undefined
+  /** An alpha field that no simulated release enables. Decoding accepts and drops it. */
+  readonly dropped?: boolean
 }
+
+export const hasField = (release: Release, { lifetime }: Field): boolean => !lifetime || existsIn(lifetime, release)
 
 export interface Definition {
   /** Upstream's OpenAPI name: `io.k8s.api.apps.v1.Deployment`. */
@@ -148,6 +155,7 @@ function compileField(text: string, own: string): Field {
     pointer: false,
     keepsZero: false,
     always: false,
+    lifetime: undefined,
   }
   for (let at = 3; at < parts.length; at++) annotate(field, parts[at] as string, own)
   return field
@@ -167,6 +175,13 @@ function annotate(field: MutableField, annotation: string, own: string): void {
       break
     case 'always':
       field.always = true
+      break
+    case 'since':
+    case 'until':
+      field.lifetime = { ...field.lifetime, [annotation.slice(0, equals)]: value as Release }
+      break
+    case 'dropped':
+      field.dropped = true
       break
     case 'set':
       field.merge = { how: 'set' }

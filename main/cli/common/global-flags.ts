@@ -3,9 +3,10 @@ import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import type { Flag } from '../../api/machinery/flags/flag.ts'
 import { parseDuration } from '../../api/machinery/time.ts'
 import { CliError } from './cli-error.ts'
+import { defaultRelease, existsIn } from '../../api/machinery/releases.ts'
 
-/** Flags that every command takes. */
-export const globalFlags: readonly Flag[] = [
+/** Flags that every command takes, in any release. */
+export const declaredGlobalFlags: readonly Flag[] = [
   {
     name: 'as',
     type: 'string',
@@ -65,6 +66,7 @@ export const globalFlags: readonly Flag[] = [
     default: 'profile.pprof',
     help: 'File to write the profile to',
   },
+  { name: 'proxy-url', type: 'string', since: '1.37', help: 'Reach the API server through this proxy' },
   {
     name: 'request-timeout',
     type: 'string',
@@ -101,7 +103,9 @@ export const globalFlags: readonly Flag[] = [
   },
 ]
 
-const notSimulated = ['kuberc', 'profile', 'profile-output', 'vmodule']
+export const globalFlags = declaredGlobalFlags.filter((flag) => existsIn(flag, defaultRelease))
+
+const notSimulated = ['kuberc', 'profile', 'profile-output', 'proxy-url', 'vmodule']
 
 export function ignoredFlags(values: FlagValues): string[] {
   return notSimulated.filter((name) => values.changed(name))

@@ -6,12 +6,14 @@ import { StatusError } from '../../api/machinery/status-error.ts'
 import { notSimulated, type Environment, type Streams } from '../streams.ts'
 import { CliError, ManyErrors, UsageError, usageError } from '../common/cli-error.ts'
 import type { Command } from './command.ts'
-import { Factory } from '../common/connection/factory.ts'
+import { Factory, clientRelease } from '../common/connection/factory.ts'
 import { ConnectionError } from '../common/connection/connection-error.ts'
-import { globalFlags, ignoredFlags, requestTimeoutMs } from '../common/global-flags.ts'
+import { declaredGlobalFlags as globalFlags, ignoredFlags, requestTimeoutMs } from '../common/global-flags.ts'
 import { helpText } from './help.ts'
 import { statusErrorText } from './status-error-text.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { existsIn } from '../../api/machinery/releases.ts'
+import { flagsIn } from './release-flags.ts'
 
 /** Runs one kubectl command line and returns its exit code. All I/O dependencies are passed in. */
 export async function runKubectl(
@@ -31,8 +33,10 @@ export async function runKubectl(
         argv.slice(1).filter((word) => !word.startsWith('-')),
         streams,
       )
-    const { command, path, rest } = find(root, argv)
-    const own = command.flags ?? []
+    const { command: declared, path, rest } = find(root, argv)
+    const release = clientRelease(connect)
+    const own = flagsIn(declared.flags ?? [], release)
+    const command = declared.flags ? { ...declared, flags: own } : declared
     const shadowed = (name: string): boolean => own.some((flag) => flag.name === name)
     const parsed = (() => {
       try {
@@ -43,10 +47,12 @@ export async function runKubectl(
         throw error instanceof FlagError ? new UsageError(error.message, path) : error
       }
     })()
+    const unknown = parsed.values.typed.find(({ flag }) => !existsIn(flag, release))
+    if (unknown) throw new UsageError(`unknown flag: --${unknown.flag.name}`, path)
     for (const { flag } of parsed.values.typed)
       if (flag.deprecated) streams.err(`Flag --${flag.name} has been deprecated, ${flag.deprecated}\n`)
     if (parsed.help || !command.run) {
-      if (!parsed.help && command !== root && !command.lenient) {
+      if (!parsed.help && declared !== root && !command.lenient) {
         if (parsed.args.length > 0) throw usageError(path, `unknown command ${JSON.stringify(parsed.args.join(' '))}`)
         const text = helpText(command, path)
         if (command.helpOnOutput) streams.out(text)

@@ -1,5 +1,5 @@
 import type { Node } from '../../api/generated/types.ts'
-import { builtInKinds } from '../../api/kinds/registry.ts'
+import { kindsOf } from '../../api/kinds/registry.ts'
 import type { Kind } from '../../api/kinds/kind.ts'
 import type { BootstrapPolicy } from '../../api/kinds/rbac/bootstrap.ts'
 import { statusOf } from '../../api/machinery/status-error.ts'
@@ -60,6 +60,7 @@ import { WebhookMetrics } from './webhooks/webhook-metrics.ts'
 import type { Tokens } from './pki/tokens.ts'
 import { reloadEncryption } from './configuration/encryption-file.ts'
 import { Encryption } from './storage/encryption/encryption.ts'
+import { runningRelease } from '../../api/machinery/kubernetes-version.ts'
 
 export interface ApiServerOptions extends LifecycleOptions {
   readonly etcd: EtcdClient
@@ -74,7 +75,7 @@ export interface ApiServerOptions extends LifecycleOptions {
   readonly serviceCidrs?: readonly string[]
   /** Default 30000-32767. */
   readonly nodePorts?: { readonly first: number; readonly last: number }
-  /** Default: all built-in kinds. */
+  /** Default: the built-in kinds of the server's release. */
   readonly kinds?: readonly Kind[]
   /** The `iss` of service-account tokens. Default https://kubernetes.default.svc.cluster.local. */
   readonly issuer?: string
@@ -149,7 +150,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       },
       new Encryption(stored, process.random, configuration.encryption.rules),
     )
-    const kinds = options.kinds ?? builtInKinds
+    const kinds = options.kinds ?? kindsOf(runningRelease(process))
     for (const kind of kinds)
       resources.add(
         kind,

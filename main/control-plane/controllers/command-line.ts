@@ -63,6 +63,7 @@ const concurrencyFlags: Readonly<Record<string, string>> = {
   'daemonset-controller': 'daemonset',
   'deployment-controller': 'deployment',
   'device-taint-eviction-controller': 'device-taint-eviction',
+  'disruption-controller': 'disruption',
   'endpoints-controller': 'endpoint',
   'ephemeral-volume-controller': 'ephemeralvolume',
   'garbage-collector-controller': 'gc',

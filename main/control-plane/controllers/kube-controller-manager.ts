@@ -8,7 +8,7 @@ import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { RetryingTransport } from '../../api/client/retrying-transport.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { FlagFiles } from '../../api/machinery/command-line.ts'
-import { runningVersion } from '../../api/machinery/kubernetes-version.ts'
+import { runningVersion, runningRelease } from '../../api/machinery/kubernetes-version.ts'
 import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
 import { serveWeb } from '../../kernel/web-server.ts'
@@ -24,6 +24,7 @@ import type { SecretTokenClaims } from './service-account/tokens-controller.ts'
 import { healthHandler } from './health.ts'
 import type { AutoscalerSettings } from './horizontal-pod-autoscaler/settings.ts'
 import type { ManagerFacts } from './metrics/metrics-page.ts'
+import { isAvailable } from '../../api/machinery/feature-gates/gates.ts'
 
 export interface KubeControllerManagerOptions {
   /** The API server's endpoint. A function is called for each new connection. */
@@ -84,7 +85,7 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
     let definitions: readonly ControllerDefinition[]
     try {
       options = given.flags && given.files ? managerSettings(given, given.flags, given.files) : given
-      definitions = enabled(options)
+      definitions = enabled(options).filter((definition) => isAvailable(definition, runningRelease(process)))
     } catch (error) {
       process.journal.error('command failed', { err: (error as Error).message })
       process.clock.after(exitDelayMs, () => process.scope.close())

@@ -17,7 +17,7 @@ import { podKind } from '../../api/kinds/core/pod.ts'
 import { replicationControllerKind } from '../../api/kinds/core/replication-controller.ts'
 import { serviceKind } from '../../api/kinds/core/service.ts'
 import { podDisruptionBudgetKind } from '../../api/kinds/policy/pod-disruption-budget.ts'
-import { runningVersion } from '../../api/machinery/kubernetes-version.ts'
+import { runningVersion, runningRelease } from '../../api/machinery/kubernetes-version.ts'
 import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
 import {
   HttpClient,
@@ -39,6 +39,7 @@ import { Scheduler, type SchedulerProfile } from './scheduler.ts'
 import { defaultSpreadingSelector } from './spreading.ts'
 import { queuesView, schedulerMetrics } from './view.ts'
 import { volumeInformers } from './volumes/volume-sources.ts'
+import type { Release } from '../../api/machinery/releases.ts'
 
 export interface KubeSchedulerOptions {
   /** The API server's endpoint. A function is called for each new connection. */
@@ -79,7 +80,10 @@ interface StartOptions extends KubeSchedulerOptions {
 export function kubeScheduler(given: KubeSchedulerOptions): (process: Process) => Program {
   return (process) => {
     try {
-      return start(process, given.flags ? { ...given, ...optionsOf(given.flags, given.readText) } : given)
+      return start(
+        process,
+        given.flags ? { ...given, ...optionsOf(runningRelease(process), given.flags, given.readText) } : given,
+      )
     } catch (error) {
       process.journal.error('command failed', { err: (error as Error).message })
       process.clock.after(exitDelayMs, () => process.scope.close())
@@ -93,6 +97,7 @@ const exitDelayMs = 120
 
 /** The options from the flags and the configuration file. */
 function optionsOf(
+  release: Release,
   flags: readonly string[],
   readText: (path: string) => string = (path) => {
     throw new Error(`open ${path}: no such file or directory`)
@@ -113,7 +118,7 @@ function optionsOf(
       plugins: (dependencies) =>
         profilePlugins(
           profile.schedulerName,
-          defaultPlugins({ ...dependencies, arguments: profile.arguments }),
+          defaultPlugins({ ...dependencies, arguments: profile.arguments, release }),
           profile.plugins,
         ),
       ...(profile.percentageOfNodesToScore !== undefined && {

@@ -6,6 +6,8 @@ import type { ProcessStats } from '../../api/machinery/metrics/process-metrics.t
 import { writeQueue } from './metrics.ts'
 import type { Scheduler } from './scheduler.ts'
 import type { QueueEntry } from './queue/queue-entry.ts'
+import { featureMetrics } from '../../api/machinery/metrics/feature-metrics.ts'
+import { nearestRelease } from '../../api/machinery/releases.ts'
 
 const podsShown = 100
 const movesShown = 60
@@ -66,6 +68,7 @@ export function schedulerMetrics(
     { compiler: 'gc', git_version: version, major, minor, platform: 'linux/amd64' },
     1,
   )
+  featureMetrics(page, nearestRelease(version))
   page.family(
     'leader_election_master_status',
     'gauge',

@@ -8,7 +8,7 @@ import { secretKind } from '../../api/kinds/core/secret.ts'
 import { serviceAccountKind } from '../../api/kinds/core/service-account.ts'
 import { serviceKind } from '../../api/kinds/core/service.ts'
 import { runtimeClassKind } from '../../api/kinds/node/runtime-class.ts'
-import { runningVersion } from '../../api/machinery/kubernetes-version.ts'
+import { runningVersion, runningRelease } from '../../api/machinery/kubernetes-version.ts'
 import { objectKey } from '../../api/machinery/object.ts'
 import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
 import type { ServerCertificate } from '../../kernel/tls.ts'
@@ -300,7 +300,7 @@ export class Kubelet implements Program {
       extraAdmission: (pod) =>
         this.#shutdown.admits() ??
         this.#evictionManager.admits(pod) ??
-        admitSysctls(pod, options.limits?.unsafeSysctls ?? []) ??
+        admitSysctls(pod, options.limits?.unsafeSysctls ?? [], runningRelease(process)) ??
         admitToManagers(pod, this.#live, this.#devices, options.managers),
       ...(options.limits?.processesPerPod === undefined ? {} : { processesMax: options.limits.processesPerPod }),
       seccompDefault: options.limits?.seccompDefault ?? false,

@@ -4,6 +4,9 @@ import { serveWeb } from '../../kernel/web-server.ts'
 import type { DaemonHost } from '../network/daemon-host.ts'
 import type { NodeRules } from './node-rules.ts'
 import type { ProxyMetrics } from './proxy-metrics.ts'
+import { featureMetrics } from '../../api/machinery/metrics/feature-metrics.ts'
+import { MetricsPage } from '../../api/machinery/metrics/page.ts'
+import { runningRelease } from '../../api/machinery/kubernetes-version.ts'
 
 /** How long a sync may be pending before the proxy is unhealthy: twice its sync period. */
 const healthTimeoutMs = 60_000
@@ -75,8 +78,9 @@ export class ProxyHealth {
   #own(path: string): HttpResponse {
     if (path === '/healthz') return textResponse(200, 'ok')
     if (path === '/proxyMode') return textResponse(200, this.#rules.mode)
-    return path === '/metrics'
-      ? textResponse(200, this.#metrics.text(this.#rules))
-      : textResponse(404, '404 page not found\n')
+    if (path !== '/metrics') return textResponse(404, '404 page not found\n')
+    const gates = new MetricsPage()
+    featureMetrics(gates, runningRelease(this.#host))
+    return textResponse(200, this.#metrics.text(this.#rules) + gates.text)
   }
 }

@@ -14,6 +14,8 @@ export const mutatingAdmissionPolicyBindingKind = defineKind<MutatingAdmissionPo
   namespaced: false,
   schema: 'io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicyBinding',
   storagePrefix: 'mutatingadmissionpolicybindings',
+  gate: 'MutatingAdmissionPolicy',
+  changes: [{ since: '1.37', storageVersion: 'v1' }],
   storageVersion: 'v1beta1',
   strategy: {
     validateName: isDns1123Subdomain,

@@ -15,6 +15,8 @@ export const mutatingAdmissionPolicyKind = defineKind<MutatingAdmissionPolicy>({
   namespaced: false,
   schema: 'io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicy',
   storagePrefix: 'mutatingadmissionpolicies',
+  gate: 'MutatingAdmissionPolicy',
+  changes: [{ since: '1.37', storageVersion: 'v1' }],
   storageVersion: 'v1beta1',
   strategy: {
     validateName: isDns1123Subdomain,

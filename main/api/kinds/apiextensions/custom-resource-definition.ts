@@ -12,6 +12,7 @@ import {
 } from './definition-validation.ts'
 import { isKnownFormat } from './schema/formats.ts'
 import { someSchema } from './schema/structural.ts'
+import { column, nameColumn } from '../columns.ts'
 
 /** Keeps a CRD until all its custom resources are deleted. */
 export const cleanupFinalizer = 'customresourcecleanup.apiextensions.k8s.io'
@@ -119,6 +120,26 @@ export const customResourceDefinitionKind = defineKind<CustomResourceDefinition>
     },
   },
   subresources: [statusSubresource(validateDefinitionStatusUpdate)],
+  changes: [
+    {
+      since: '1.37',
+      columns: [
+        nameColumn(),
+        column('Group', 'The API group of the custom resources.', ({ spec }) => spec.group),
+        column('Scope', 'Cluster or Namespaced.', ({ spec }) => spec.scope),
+        column('Versions', 'The served versions.', ({ spec }) =>
+          spec.versions
+            .filter(({ served }) => served)
+            .map(({ name, storage }) => (storage ? `${name}(storage)` : name))
+            .sort()
+            .join(','),
+        ),
+        column('Created At', 'When the definition was created.', ({ metadata }) => metadata.creationTimestamp ?? '', {
+          type: 'date',
+        }),
+      ],
+    },
+  ],
   health(crd) {
     if (crd.metadata.deletionTimestamp)
       return {

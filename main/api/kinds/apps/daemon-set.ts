@@ -8,8 +8,9 @@ import { templateColumns } from '../core/pod-template-columns.ts'
 import { templateWarnings } from '../core/pod-warnings.ts'
 import { ageColumn, column, integerColumn, labelsText, nameColumn, wideColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
-import { keepStatus, statusSubresource } from '../spec-and-status.ts'
+import { keepStatus, statusSubresource, isRewritten } from '../spec-and-status.ts'
 import { validateDaemonSet, validateDaemonSetStatusUpdate, validateDaemonSetUpdate } from './daemon-set-validation.ts'
+import { podSpecNotes } from '../core/pod-notes.ts'
 
 const noStatus = () => ({ currentNumberScheduled: 0, desiredNumberScheduled: 0, numberMisscheduled: 0, numberReady: 0 })
 
@@ -65,6 +66,7 @@ export const daemonSetKind = defineKind<DaemonSet>({
   strategy: {
     validateName: isDns1123Subdomain,
     allowUnconditionalUpdate: true,
+    notSimulated: (object, old) => (isRewritten(object, old) ? podSpecNotes(object.spec?.template?.spec) : []),
     disabledFields: disabledPodFields('spec.template.spec'),
     defaultPropagation: 'Background',
     generationOf: (set) => set.spec,

@@ -8,13 +8,14 @@ import { namedTemplateWarnings } from '../core/pod-warnings.ts'
 import { ageColumn, column, nameColumn, wideColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
 import type { Health } from '../kind.ts'
-import { keepStatus, statusSubresource } from '../spec-and-status.ts'
+import { keepStatus, statusSubresource, isRewritten } from '../spec-and-status.ts'
 import {
   validateDeployment,
   validateDeploymentStatusUpdate,
   validateDeploymentUpdate,
 } from './deployment-validation.ts'
 import { replicasHealth } from './replicas-health.ts'
+import { podSpecNotes } from '../core/pod-notes.ts'
 
 const status = 'io.k8s.api.apps.v1.DeploymentStatus'
 
@@ -49,6 +50,7 @@ export const deploymentKind = defineKind<Deployment>({
   strategy: {
     validateName: isDns1123Subdomain,
     allowUnconditionalUpdate: true,
+    notSimulated: (object, old) => (isRewritten(object, old) ? podSpecNotes(object.spec?.template?.spec) : []),
     disabledFields: disabledPodFields('spec.template.spec'),
     defaultPropagation: 'Background',
     generationOf: (deployment) => ({ spec: deployment.spec, annotations: deployment.metadata.annotations ?? {} }),

@@ -7,13 +7,14 @@ import { templateColumns } from '../core/pod-template-columns.ts'
 import { namedTemplateWarnings } from '../core/pod-warnings.ts'
 import { ageColumn, integerColumn, nameColumn, wideColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
-import { keepStatus, statusSubresource } from '../spec-and-status.ts'
+import { keepStatus, statusSubresource, isRewritten } from '../spec-and-status.ts'
 import {
   validateReplicaSet,
   validateReplicaSetStatusUpdate,
   validateReplicaSetUpdate,
 } from './replica-set-validation.ts'
 import { replicasHealth } from './replicas-health.ts'
+import { podSpecNotes } from '../core/pod-notes.ts'
 
 const spec = 'io.k8s.api.apps.v1.ReplicaSetSpec'
 const status = 'io.k8s.api.apps.v1.ReplicaSetStatus'
@@ -31,6 +32,7 @@ export const replicaSetKind = defineKind<ReplicaSet>({
   strategy: {
     validateName: isDns1123Subdomain,
     allowUnconditionalUpdate: true,
+    notSimulated: (object, old) => (isRewritten(object, old) ? podSpecNotes(object.spec?.template?.spec) : []),
     disabledFields: disabledPodFields('spec.template.spec'),
     defaultPropagation: 'Background',
     generationOf: (set) => set.spec,

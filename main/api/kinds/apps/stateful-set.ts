@@ -10,13 +10,15 @@ import { canonicalizeResources } from '../core/resource-defaults.ts'
 import { claimSizeWarnings } from '../core/volume-warnings.ts'
 import { ageColumn, column, nameColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
-import { keepStatus, statusSubresource } from '../spec-and-status.ts'
+import { keepStatus, statusSubresource, isRewritten } from '../spec-and-status.ts'
 import { replicasHealth } from './replicas-health.ts'
 import {
   validateStatefulSet,
   validateStatefulSetStatusUpdate,
   validateStatefulSetUpdate,
 } from './stateful-set-validation.ts'
+import { podSpecNotes } from '../core/pod-notes.ts'
+import { isGateOn } from '../serving-release.ts'
 
 function defaultStatefulSet(set: StatefulSet): void {
   const spec = (set.spec ??= { selector: {}, template: {} })
@@ -28,8 +30,10 @@ function defaultStatefulSet(set: StatefulSet): void {
     spec.updateStrategy.type = 'RollingUpdate'
     spec.updateStrategy.rollingUpdate ??= {}
   }
-  if (spec.updateStrategy.type === 'RollingUpdate' && spec.updateStrategy.rollingUpdate)
+  if (spec.updateStrategy.type === 'RollingUpdate' && spec.updateStrategy.rollingUpdate) {
     spec.updateStrategy.rollingUpdate.partition ??= 0
+    if (isGateOn('MaxUnavailableStatefulSet')) spec.updateStrategy.rollingUpdate.maxUnavailable ??= 1
+  }
   spec.persistentVolumeClaimRetentionPolicy ??= {}
   spec.persistentVolumeClaimRetentionPolicy.whenDeleted ||= 'Retain'
   spec.persistentVolumeClaimRetentionPolicy.whenScaled ||= 'Retain'
@@ -63,7 +67,11 @@ export const statefulSetKind = defineKind<StatefulSet>({
   strategy: {
     validateName: isDns1123Label,
     allowUnconditionalUpdate: true,
-    disabledFields: [...disabledPodFields('spec.template.spec'), 'spec.updateStrategy.rollingUpdate.maxUnavailable'],
+    notSimulated: (object, old) => (isRewritten(object, old) ? podSpecNotes(object.spec?.template?.spec) : []),
+    disabledFields: [
+      ...disabledPodFields('spec.template.spec'),
+      { gate: 'MaxUnavailableStatefulSet', fields: ['spec.updateStrategy.rollingUpdate.maxUnavailable'] },
+    ],
     defaultPropagation: 'Background',
     generationOf: (set) => set.spec,
     defaults: defaultStatefulSet,

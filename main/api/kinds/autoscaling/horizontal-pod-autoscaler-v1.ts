@@ -50,12 +50,13 @@ export function autoscalerToV1(stored: V2HorizontalPodAutoscaler): HorizontalPod
   if (currentMetrics?.length) annotations[currentMetricsAnnotation] = goJson(currentMetrics.map(statusToV1))
   if (conditions?.length) {
     annotations[conditionsAnnotation] = goJson(
-      conditions.map(({ type, status, lastTransitionTime = null, reason, message }) => ({
+      conditions.map(({ type, status, lastTransitionTime = null, reason, message, observedGeneration }) => ({
         type,
         status,
         lastTransitionTime,
         ...(reason ? { reason } : {}),
         ...(message ? { message } : {}),
+        ...(observedGeneration === undefined ? {} : { observedGeneration }),
       })),
     )
   }

@@ -21,6 +21,7 @@ import { parseQuantity } from '../../machinery/quantity.ts'
 import { nonNegative } from '../core/number-validation.ts'
 import { nonNegativeQuantity } from '../core/quantity-validation.ts'
 import { containerResourceNameErrors } from '../core/resource-names.ts'
+import { isGateOn } from '../serving-release.ts'
 
 const metricTypes = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource']
 const selectPolicies = ['Disabled', 'Max', 'Min']
@@ -37,7 +38,7 @@ interface ValidationOptions {
 }
 
 export function validateHorizontalPodAutoscaler({ spec }: V2HorizontalPodAutoscaler): FieldError[] {
-  return specErrors(spec, { lowestMin: 1, checkTarget: true, checkObjects: true })
+  return specErrors(spec, { lowestMin: isGateOn('HPAScaleToZero') ? 0 : 1, checkTarget: true, checkObjects: true })
 }
 
 /** An existing minReplicas of 0 and existing invalid apiVersions remain allowed. */
@@ -47,7 +48,7 @@ export function validateHorizontalPodAutoscalerUpdate(
 ): FieldError[] {
   const [target, oldTarget] = [spec.scaleTargetRef, old.scaleTargetRef]
   return specErrors(spec, {
-    lowestMin: old.minReplicas === 0 ? 0 : 1,
+    lowestMin: old.minReplicas === 0 || isGateOn('HPAScaleToZero') ? 0 : 1,
     checkTarget: (target.apiVersion ?? '') !== (oldTarget.apiVersion ?? '') || target.kind !== oldTarget.kind,
     checkObjects: !old.metrics?.some(
       ({ type, object }) =>

@@ -85,6 +85,7 @@ export const horizontalPodAutoscalerKind = defineKind<V2HorizontalPodAutoscaler>
     validateUpdate: validateHorizontalPodAutoscalerUpdate,
   },
   subresources: [statusSubresource(validateHorizontalPodAutoscalerStatusUpdate)],
+  changes: [{ gate: 'HPAGeneration', strategy: { generationOf: (autoscaler) => autoscaler.spec } }],
   columns: autoscalerColumns,
   health: autoscalerHealth,
   relations: autoscalerRelations,

@@ -11,11 +11,12 @@ import { defaultPodTemplate } from '../core/pod-defaults.ts'
 import { templateColumns } from '../core/pod-template-columns.ts'
 import { defineKind } from '../kind.ts'
 import type { Health, Relation } from '../kind.ts'
-import { keepStatus, statusSubresource } from '../spec-and-status.ts'
+import { keepStatus, statusSubresource, isRewritten } from '../spec-and-status.ts'
 import { isTimeZone, parseCronSchedule } from './cron-schedule.ts'
 import { jobWarnings } from './job.ts'
 import { validateJobSpec } from './job-validation.ts'
 import { defaultFailurePolicy } from './job.ts'
+import { podSpecNotes } from '../core/pod-notes.ts'
 
 const spec = 'io.k8s.api.batch.v1.CronJobSpec'
 const status = 'io.k8s.api.batch.v1.CronJobStatus'
@@ -112,6 +113,8 @@ export const cronJobKind = defineKind<CronJob>({
   strategy: {
     validateName: isDns1123Subdomain,
     allowUnconditionalUpdate: true,
+    notSimulated: (object, old) =>
+      isRewritten(object, old) ? podSpecNotes(object.spec?.jobTemplate?.spec?.template?.spec) : [],
     disabledFields: disabledPodFields('spec.jobTemplate.spec.template.spec'),
     defaultPropagation: 'Background',
     generationOf: (cronJob) => cronJob.spec,

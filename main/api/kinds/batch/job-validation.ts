@@ -17,6 +17,7 @@ import { validateLabelSelector } from '../core/label-validation.ts'
 import { nonNegative } from '../core/number-validation.ts'
 import { validatePodTemplate } from '../core/pod-template-validation.ts'
 import { podFailurePolicyErrors, successPolicyErrors } from './job-policy-validation.ts'
+import { isGateOn } from '../serving-release.ts'
 
 const specPath = fieldPath('spec')
 const indexedParallelismMax = 100_000
@@ -266,12 +267,17 @@ function comparedTemplate(job: Job, old: Job): PodTemplateSpec {
   const is = job.spec?.template ?? {}
   const mutable =
     old.spec?.suspend &&
-    (old.status?.startTime === undefined || (hasCondition(old.status.conditions, 'Suspended') && !old.status.active))
+    (old.status?.startTime === undefined ||
+      (isGateOn('MutableSchedulingDirectivesForSuspendedJobs') &&
+        hasCondition(old.status.conditions, 'Suspended') &&
+        !old.status.active))
   if (!mutable || !was.spec || !is.spec) return was
   const { nodeSelector, tolerations, schedulingGates } = is.spec
   const affinity = { ...was.spec.affinity, nodeAffinity: is.spec.affinity?.nodeAffinity }
   const resources = (field: 'containers' | 'initContainers') =>
-    was.spec![field]?.map((container, index) => ({ ...container, resources: is.spec?.[field]?.[index]?.resources }))
+    isGateOn('MutablePodResourcesForSuspendedJobs')
+      ? was.spec![field]?.map((container, index) => ({ ...container, resources: is.spec?.[field]?.[index]?.resources }))
+      : was.spec![field]
   const { labels, annotations } = is.metadata ?? {}
   return {
     ...was,

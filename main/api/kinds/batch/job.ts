@@ -15,6 +15,7 @@ import type { Health } from '../kind.ts'
 import { isRewritten, keepStatus, statusSubresource } from '../spec-and-status.ts'
 import { validateJobStatusUpdate } from './job-status-validation.ts'
 import { generatedLabels, validateJob, validateJobUpdate } from './job-validation.ts'
+import { podSpecNotes } from '../core/pod-notes.ts'
 
 const int32Max = 2147483647
 
@@ -91,6 +92,7 @@ export const jobKind = defineKind<Job>({
     validateName: isDns1123Subdomain,
     rechecksMetadata: true,
     allowUnconditionalUpdate: true,
+    notSimulated: (object, old) => (isRewritten(object, old) ? podSpecNotes(object.spec?.template?.spec) : []),
     disabledFields: disabledPodFields('spec.template.spec'),
     // Upstream orphans the pods by default. kubectl sends Background.
     defaultPropagation: 'Orphan',

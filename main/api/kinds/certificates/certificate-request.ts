@@ -34,7 +34,11 @@ export function parseCertificateRequest(request: string): CertificateRequest {
   const text = base64Bytes(request)
   const block = text && pemBlocks(decoder.decode(text))[0]
   if (block?.type !== 'CERTIFICATE REQUEST') throw new Error('PEM block type must be CERTIFICATE REQUEST')
-  const [info, algorithm, signature] = derElements(derElement(block.bytes, derTag.sequence).content)
+  return parseRequestDer(block.bytes)
+}
+
+export function parseRequestDer(der: Uint8Array): CertificateRequest {
+  const [info, algorithm, signature] = derElements(derElement(der, derTag.sequence).content)
   const signed = expectTag(info, derTag.sequence)
   const [version, subject, publicKey, ...attributes] = derElements(signed.content)
   expectTag(version, derTag.integer)

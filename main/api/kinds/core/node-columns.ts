@@ -1,6 +1,7 @@
 import type { Node } from '../../generated/types.ts'
 import { ageColumn, column, nameColumn, wideColumn } from '../columns.ts'
 import type { Column } from '../kind.ts'
+import { isServed } from '../serving-release.ts'
 
 const rolePrefix = 'node-role.kubernetes.io/'
 
@@ -49,5 +50,5 @@ export const nodeColumns: readonly Column<Node>[] = [
 /** `6.8.0-31-generic (amd64)`. */
 function kernelText({ status }: Node): string {
   const { kernelVersion = '', architecture = '' } = status?.nodeInfo ?? {}
-  return `${kernelVersion || '<unknown>'}${architecture ? ` (${architecture})` : ''}`
+  return `${kernelVersion || '<unknown>'}${architecture && isServed({ since: '1.36' }) ? ` (${architecture})` : ''}`
 }

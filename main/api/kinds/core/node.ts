@@ -60,7 +60,7 @@ export const nodeKind = defineKind<Node>({
     validate: validateNode,
     validateUpdate: validateNodeUpdate,
     warnings: nodeWarnings,
-    disabledFields: ['spec.configSource'],
+    disabledFields: ['spec.configSource', { gate: 'NodeDeclaredFeatures', fields: ['status.declaredFeatures'] }],
   },
   subresources: [
     { type: 'status', prepareForUpdate: keepAllButStatusWithoutConfig, validateUpdate: validateNodeChange },

@@ -1,6 +1,7 @@
 /** The fields that each pod subresource can change. */
 import type { Container, Pod, PodSpec } from '../../generated/types.ts'
 import { keepAllButStatus } from '../spec-and-status.ts'
+import { isGateOn } from '../serving-release.ts'
 
 /**
  * The status subresource keeps everything else, including ownerReferences and deletionTimestamp. An omitted qosClass
@@ -50,8 +51,10 @@ export function keepNonResized(pod: Pod, old: Pod): void {
     }
   }
   const spec: PodSpec = { ...(old.spec ?? { containers: [] }) }
-  if (pod.spec?.resources) spec.resources = pod.spec.resources
-  else delete spec.resources
+  if (isGateOn('InPlacePodLevelResourcesVerticalScaling')) {
+    if (pod.spec?.resources) spec.resources = pod.spec.resources
+    else delete spec.resources
+  }
   const { containers = [] } = spec
   pod.metadata = {
     ...old.metadata,

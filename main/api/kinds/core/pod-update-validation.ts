@@ -9,6 +9,7 @@ import { unifiedDiff } from './pod-diff.ts'
 import { podQosClass } from './pod-qos.ts'
 import { validatePodMetadataAndSpec } from './pod-validation.ts'
 import { validateTolerations } from './toleration-validation.ts'
+import { isGateOn } from '../serving-release.ts'
 
 const specPath = fieldPath('spec')
 const int32Max = 2147483647
@@ -164,6 +165,21 @@ function podLevelResizeErrors(now: PodSpec['resources'], before: PodSpec['resour
   return errors
 }
 
+function gatedResizeErrors(spec: PodSpec, was: PodSpec): FieldError[] {
+  const { requests, limits } = was.resources ?? {}
+  if (!isGateOn('InPlacePodLevelResourcesVerticalScaling') && Object.keys({ ...requests, ...limits }).length > 0)
+    return [
+      fieldForbidden(
+        fieldPath(''),
+        'resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled',
+      ),
+    ]
+  if (isGateOn('InPlacePodVerticalScalingInitContainers')) return []
+  return (spec.initContainers ?? [])
+    .filter((each, index) => each.restartPolicy !== 'Always' && !decodedEqual(each, was.initContainers?.[index]))
+    .map(() => fieldForbidden(specPath, 'resources for non-sidecar init containers are immutable'))
+}
+
 /** A resize can change only CPU and memory, and must keep the QoS class. */
 export function validatePodResize(pod: Pod, old: Pod): FieldError[] {
   const errors = validatePodMetadataAndSpec(pod)
@@ -172,6 +188,7 @@ export function validatePodResize(pod: Pod, old: Pod): FieldError[] {
   const after = podQosClass(spec)
   if (after !== before)
     errors.push(fieldInvalid(specPath, after, 'Pod QOS Class may not change as a result of resizing'))
+  errors.push(...gatedResizeErrors(spec, old.spec ?? noSpec))
   errors.push(...podLevelResizeErrors(spec.resources, old.spec?.resources))
   for (const field of ['containers', 'initContainers'] as const) {
     for (const [index, container] of (spec[field] ?? []).entries()) {

@@ -1,7 +1,7 @@
 import type { Pod } from '../../generated/types.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
 import { defineKind, unsupportedField } from '../kind.ts'
-import { keepStatus } from '../spec-and-status.ts'
+import { keepStatus, isRewritten } from '../spec-and-status.ts'
 import { disabledPodFields } from './disabled-pod-fields.ts'
 import { mergePodLabelKeys } from './label-keys.ts'
 import { podColumns, podRowConditions } from './pod-columns.ts'
@@ -13,9 +13,11 @@ import { validatePodStatusUpdate } from './pod-status-validation.ts'
 import { validateEphemeralContainersUpdate, validatePodResize, validatePodUpdate } from './pod-update-validation.ts'
 import { validatePod } from './pod-validation.ts'
 import { podWarnings } from './pod-warnings.ts'
+import { podSpecNotes } from './pod-notes.ts'
 
 const eviction = { group: 'policy', version: 'v1', kind: 'Eviction', schema: 'io.k8s.api.policy.v1.Eviction' }
 const binding = { group: '', version: 'v1', kind: 'Binding', schema: 'io.k8s.api.core.v1.Binding' }
+const statusLists = ['container', 'initContainer', 'ephemeralContainer'].map((list) => `status.${list}Statuses[]`)
 const anyVerb = ['create', 'delete', 'get', 'patch', 'update'] as const
 
 export const podKind = defineKind<Pod>({
@@ -33,12 +35,14 @@ export const podKind = defineKind<Pod>({
     validateName: isDns1123Subdomain,
     rechecksMetadata: true,
     allowUnconditionalUpdate: true,
+    notSimulated: (object, old) => (isRewritten(object, old) ? podSpecNotes(object.spec) : []),
     disabledFields: [
       ...disabledPodFields('spec'),
       'status.nodeAllocatableResourceClaimStatuses',
-      ...['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'].map(
-        (list) => `status.${list}[].volumeMounts[].volumeStatus`,
-      ),
+      ...statusLists.map((list) => `${list}.volumeMounts[].volumeStatus`),
+      { gate: 'ResourceHealthStatus', fields: statusLists.map((list) => `${list}.allocatedResourcesStatus`) },
+      { gate: 'DRAExtendedResource', fields: ['status.extendedResourceClaimStatus'] },
+      { gate: 'InPlacePodLevelResourcesVerticalScaling', fields: ['status.resources', 'status.allocatedResources'] },
     ],
     defaultPropagation: 'Background',
     returnsDeleted: true,

@@ -4,11 +4,13 @@ import { fieldForbidden, fieldInvalid, fieldRequired } from '../../machinery/fie
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { plainPathErrors } from './path-validation.ts'
 import { downwardErrors, itemErrors } from './volume-file-validation.ts'
+import {
+  certificatePathFields,
+  podCertificateProjectionErrors,
+  trustBundleProjectionErrors,
+} from './certificate-projection-validation.ts'
 
-/**
- * `at` is the projected volume's path. Sources behind disabled feature gates (trust bundles, pod certificates) are
- * dropped earlier.
- */
+/** `at` is the projected volume's path. */
 export function projectedErrors(sources: readonly VolumeProjection[] | undefined, at: FieldPath): FieldError[] {
   const errors: FieldError[] = []
   const taken = new Set<string>()
@@ -32,6 +34,11 @@ export function projectedErrors(sources: readonly VolumeProjection[] | undefined
     }
     if (source.serviceAccountToken)
       errors.push(...tokenErrors(source.serviceAccountToken, place.child('serviceAccountToken'), at.child('path')))
+    const { clusterTrustBundle: bundle, podCertificate: certificate } = source
+    if (bundle) errors.push(...trustBundleProjectionErrors(bundle, place.child('clusterTrustBundle')))
+    if (certificate) errors.push(...podCertificateProjectionErrors(certificate, place.child('podCertificate')))
+    for (const path of [bundle?.path, ...certificatePathFields.map((field) => certificate?.[field])])
+      take(path, path ?? '')
     if (Object.values(source).filter((one) => one != null).length > 1)
       errors.push(fieldForbidden(place, 'may not specify more than 1 volume type per source'))
   }

@@ -3,7 +3,7 @@ import { formatSelector, selectorFromSet } from '../../machinery/labels.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
 import { ageColumn, integerColumn, labelsText, nameColumn, wideColumn } from '../columns.ts'
 import { defineKind, unsupportedField } from '../kind.ts'
-import { keepStatus, statusSubresource } from '../spec-and-status.ts'
+import { keepStatus, statusSubresource, isRewritten } from '../spec-and-status.ts'
 import { replicasHealth } from '../apps/replicas-health.ts'
 import { disabledPodFields } from './disabled-pod-fields.ts'
 import { defaultPodTemplate } from './pod-defaults.ts'
@@ -14,6 +14,7 @@ import {
   validateReplicationControllerStatusUpdate,
   validateReplicationControllerUpdate,
 } from './replication-controller-validation.ts'
+import { podSpecNotes } from './pod-notes.ts'
 
 const spec = 'io.k8s.api.core.v1.ReplicationControllerSpec'
 const status = 'io.k8s.api.core.v1.ReplicationControllerStatus'
@@ -32,6 +33,7 @@ export const replicationControllerKind = defineKind<ReplicationController>({
     validateName: isDns1123Subdomain,
     anyGenerateName: true,
     allowUnconditionalUpdate: true,
+    notSimulated: (object, old) => (isRewritten(object, old) ? podSpecNotes(object.spec?.template?.spec) : []),
     disabledFields: disabledPodFields('spec.template.spec'),
     // v1 ReplicationControllers orphan their pods by default.
     defaultPropagation: 'Orphan',

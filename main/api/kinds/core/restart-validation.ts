@@ -8,9 +8,9 @@ import {
   fieldTooMany,
 } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
+import { isGateOn } from '../serving-release.ts'
 
 const policies = ['Always', 'Never', 'OnFailure']
-const actions = ['Restart', 'RestartAllContainers']
 const operators = ['In', 'NotIn']
 const rulesMax = 20
 const exitCodesMax = 255
@@ -28,6 +28,7 @@ export function restartErrors({ restartPolicy, restartPolicyRules: rules = [] }:
   } else if (!policies.includes(restartPolicy))
     errors.push(fieldNotSupported(at.child('restartPolicy'), restartPolicy, policies))
   if (rules.length > rulesMax) errors.push(fieldTooMany(at.child('restartPolicyRules'), rules.length, rulesMax))
+  const actions = isGateOn('RestartAllContainersOnContainerExits') ? ['Restart', 'RestartAllContainers'] : ['Restart']
   for (const [index, { action = '', exitCodes }] of rules.entries()) {
     const path = at.child('restartPolicyRules').index(index)
     if (!actions.includes(action)) errors.push(fieldNotSupported(path.child('action'), action, actions))

@@ -1,5 +1,4 @@
 import type { Service } from '../../generated/types.ts'
-import { isDns1123Label } from '../../machinery/names.ts'
 import { defineKind, unsupportedField } from '../kind.ts'
 import { dropStatus, keepStatus, statusSubresource } from '../spec-and-status.ts'
 import { serviceColumns } from './service-columns.ts'
@@ -11,6 +10,7 @@ import {
 } from './service-defaults.ts'
 import { validateService, validateServiceStatusUpdate, validateServiceUpdate } from './service-validation.ts'
 import { serviceWarnings } from './service-warnings.ts'
+import { serviceNameErrors } from './service-name.ts'
 
 export const serviceKind = defineKind<Service>({
   group: '',
@@ -23,7 +23,7 @@ export const serviceKind = defineKind<Service>({
   schema: 'io.k8s.api.core.v1.Service',
   storagePrefix: 'services/specs',
   strategy: {
-    validateName: isDns1123Label,
+    validateName: serviceNameErrors,
     allowCreateOnUpdate: true,
     allowUnconditionalUpdate: true,
     defaultPropagation: 'Background',

@@ -8,7 +8,6 @@ import type {
 import { fieldInvalid, fieldNotSupported, fieldPath, fieldRequired } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import {
-  isDns1123Label,
   isDns1123Subdomain,
   isPathSegmentName,
   isValidPortName,
@@ -17,6 +16,7 @@ import {
 } from '../../machinery/names.ts'
 import { ipErrors } from '../core/ip-validation.ts'
 import { parseIp } from './ip-ranges.ts'
+import { serviceNameErrors } from '../core/service-name.ts'
 
 /** The deprecated annotation that predates ingressClassName. */
 export const ingressClassAnnotation = 'kubernetes.io/ingress.class'
@@ -129,7 +129,8 @@ function backendErrors({ resource, service }: IngressBackend, at: FieldPath): Fi
   const errors: FieldError[] = []
   const { name, port: { name: portName = '', number = 0 } = {} } = service
   if (!name) errors.push(fieldRequired(at.child('service', 'name')))
-  else errors.push(...isDns1123Label(name).map((message) => fieldInvalid(at.child('service', 'name'), name, message)))
+  else
+    errors.push(...serviceNameErrors(name).map((message) => fieldInvalid(at.child('service', 'name'), name, message)))
   if (portName !== '' && number !== 0) errors.push(fieldInvalid(at, '', 'cannot set both port name & port number'))
   else if (portName !== '')
     errors.push(

@@ -5,6 +5,7 @@
 import { fieldInvalid } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { quote } from '../../machinery/go-text.ts'
+import { isGateOn } from '../serving-release.ts'
 
 export interface IpAddress {
   readonly bits: 32 | 128
@@ -112,7 +113,7 @@ export function canonicalIpErrors(text: string): string[] {
 }
 
 /** Error messages for a malformed or ambiguous CIDR. Non-canonical forms are accepted. */
-export function strictCidrMessages(text: string): string[] {
+function strictCidrMessages(text: string): string[] {
   const range = parseCidr(text)
   if (!range) return ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']
   if (range.hasLeadingZeros) return ['must not have leading 0s in IP or prefix length']
@@ -120,7 +121,19 @@ export function strictCidrMessages(text: string): string[] {
   return masked(range) === range.value ? [] : ['must not have bits set beyond the prefix length']
 }
 
-export function strictCidrErrors(text: string, at: FieldPath): FieldError[] {
+/** For older fields, which accept ambiguous forms where StrictIPCIDRValidation is off. */
+export function legacyCidrMessages(text: string): string[] {
+  return !isGateOn('StrictIPCIDRValidation') && parseCidr(text) ? [] : strictCidrMessages(text)
+}
+
+export function legacyCidrErrors(text: string, at: FieldPath): FieldError[] {
+  return legacyCidrMessages(text).map((message) => fieldInvalid(at, text, message))
+}
+
+export const nonStandardVerdict = (): string =>
+  isGateOn('StrictIPCIDRValidation') ? 'is invalid' : 'will be considered invalid in a future Kubernetes release'
+
+function strictCidrErrors(text: string, at: FieldPath): FieldError[] {
   return strictCidrMessages(text).map((message) => fieldInvalid(at, text, message))
 }
 
@@ -143,7 +156,9 @@ export function cidrWarnings(text: string, at: FieldPath): string[] {
       `${String(at)}: CIDR value ${quote(text)} is ambiguous in this context (should be ${quote(canonical)} or ${quote(`${ipText(range)}/${range.bits}`)}?)`,
     )
   if (range.hasLeadingZeros || range.isMapped)
-    warnings.push(`${String(at)}: non-standard CIDR value ${quote(text)} is invalid: use ${quote(canonical)}`)
+    warnings.push(
+      `${String(at)}: non-standard CIDR value ${quote(text)} ${nonStandardVerdict()}: use ${quote(canonical)}`,
+    )
   if (warnings.length === 0 && range.bits === 128 && canonical !== text)
     warnings.push(
       `${String(at)}: IPv6 CIDR value ${quote(text)} should be in RFC 5952 canonical format (${quote(canonical)})`,

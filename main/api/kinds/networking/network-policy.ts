@@ -12,7 +12,7 @@ import { isDns1123Subdomain, isValidPortName, isValidPortNumber } from '../../ma
 import { validateLabelSelector } from '../core/label-validation.ts'
 import { ageColumn, column, nameColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
-import { cidrWarnings, isStrictSubset, parseCidr, strictCidrErrors } from './ip-ranges.ts'
+import { cidrWarnings, isStrictSubset, parseCidr, legacyCidrErrors } from './ip-ranges.ts'
 
 const at = fieldPath('spec')
 const protocols = ['TCP', 'UDP', 'SCTP']
@@ -91,12 +91,12 @@ function peerErrors(
 
 function ipBlockErrors({ cidr, except = [] }: IPBlock, known: ReadonlySet<string>, path: FieldPath): FieldError[] {
   if (!cidr) return [fieldRequired(path.child('cidr'))]
-  const errors = known.has(cidr) ? [] : strictCidrErrors(cidr, path.child('cidr'))
+  const errors = known.has(cidr) ? [] : legacyCidrErrors(cidr, path.child('cidr'))
   const outer = parseCidr(cidr)
   if (!outer) return errors
   for (const [index, text] of except.entries()) {
     const here = path.child('except').index(index)
-    if (!known.has(text)) errors.push(...strictCidrErrors(text, here))
+    if (!known.has(text)) errors.push(...legacyCidrErrors(text, here))
     const inner = parseCidr(text)
     if (inner && !isStrictSubset(inner, outer))
       errors.push(fieldInvalid(here, text, 'must be a strict subset of `cidr`'))

@@ -1,6 +1,8 @@
 /** The RBAC roles of the controllers' service accounts in kube-system. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule } from '../../generated/types.ts'
-import { account, clusterRole, clusterRoleBinding, eventsRule, read, rule } from './policy-rule.ts'
+import { account, clusterRole, clusterRoleBinding, eventsRule, read, rule, gated } from './policy-rule.ts'
+import type { FeatureGate } from '../../machinery/feature-gates/gates.ts'
+import { isServed } from '../serving-release.ts'
 
 const prefix = 'system:controller:'
 const both = 'apps,extensions'
@@ -62,6 +64,11 @@ function rulesByController(): { readonly [controller: string]: readonly PolicyRu
       rule(read, devices, 'resourceslices'),
       rule(read, devices, 'deviceclasses'),
       events,
+      ...gated(
+        'DRADeviceTaintRules',
+        rule('update,patch', devices, 'devicetaintrules/status'),
+        rule(read, devices, 'devicetaintrules'),
+      ),
     ],
     'disruption-controller': [
       rule(read, both, 'deployments'),
@@ -172,7 +179,7 @@ function rulesByController(): { readonly [controller: string]: readonly PolicyRu
       rule('update,patch', devices, 'resourceclaims,resourceclaims/status'),
       rule('update,patch', '', 'pods/status'),
       events,
-      rule('update,patch', devices, 'resourceclaims/binding'),
+      ...gated('DRAResourceClaimGranularStatusAuthorization', rule('update,patch', devices, 'resourceclaims/binding')),
     ],
     'resourcequota-controller': [rule('list,watch', '*', '*'), rule('update', '', 'resourcequotas/status'), events],
     'route-controller': [rule('list,watch', '', 'nodes'), rule('patch', '', 'nodes/status'), events],
@@ -247,15 +254,38 @@ function rulesByController(): { readonly [controller: string]: readonly PolicyRu
       rule('get', '', 'configmaps', 'kube-apiserver-legacy-service-account-token-tracking'),
       rule('patch,delete', '', 'secrets'),
     ],
+    podcertificaterequestcleaner: [rule('get,list,watch,delete', certificates, 'podcertificaterequests')],
+    'kube-apiserver-serving-clustertrustbundle-publisher': [
+      rule('attest', certificates, 'signers', 'kubernetes.io/kube-apiserver-serving'),
+      rule('create,update,delete,list,watch', certificates, 'clustertrustbundles'),
+      events,
+    ],
+    'storage-version-migrator-controller': [
+      rule('list,create,patch', '*', '*'),
+      rule('get', 'apiextensions.k8s.io', 'customresourcedefinitions'),
+      rule('patch', 'apiextensions.k8s.io', 'customresourcedefinitions/status'),
+      rule('update', 'storagemigration.k8s.io', 'storageversionmigrations/status'),
+    ],
   }
 }
 
+/** The controllers that have a role only while a gate is on. */
+const controllerGates: Readonly<Record<string, FeatureGate>> = {
+  'device-taint-eviction-controller': 'DRADeviceTaints',
+  'kube-apiserver-serving-clustertrustbundle-publisher': 'ClusterTrustBundle',
+  podcertificaterequestcleaner: 'PodCertificateRequest',
+  'storage-version-migrator-controller': 'StorageVersionMigrator',
+}
+
+const enabledControllers = (): [string, readonly PolicyRule[]][] =>
+  Object.entries(rulesByController()).filter(([name]) => isServed({ gate: controllerGates[name] }))
+
 export function controllerClusterRoles(): ClusterRole[] {
-  return Object.entries(rulesByController()).map(([name, rules]) => clusterRole(prefix + name, [...rules]))
+  return enabledControllers().map(([name, rules]) => clusterRole(prefix + name, [...rules]))
 }
 
 export function controllerClusterRoleBindings(): ClusterRoleBinding[] {
-  return Object.keys(rulesByController()).map((name) =>
+  return enabledControllers().map(([name]) =>
     clusterRoleBinding(prefix + name, prefix + name, [account('kube-system', name)]),
   )
 }

@@ -9,6 +9,8 @@ import type {
 } from '../../generated/types.ts'
 import { compareBytes } from '../../machinery/go-text.ts'
 import { rbacGroup } from './validation.ts'
+import type { FeatureGate } from '../../machinery/feature-gates/gates.ts'
+import { isGateOn } from '../serving-release.ts'
 
 function sortedList(list: string): string[] {
   return list.split(',').sort(compareBytes)
@@ -28,6 +30,9 @@ export function rule(verbs: string, groups: string, resources: string, names?: s
 export function urlRule(verbs: string, urls: string): PolicyRule {
   return { nonResourceURLs: sortedList(urls), verbs: sortedList(verbs) }
 }
+
+/** The rules, or other parts of the policy, that exist only while a gate is on. */
+export const gated = <T>(gate: FeatureGate, ...parts: T[]): T[] => (isGateOn(gate) ? parts : [])
 
 export const readWrite = 'get,list,watch,create,update,patch,delete,deletecollection'
 export const read = 'get,list,watch'

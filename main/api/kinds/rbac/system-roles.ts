@@ -13,6 +13,7 @@ import {
   rule,
   urlRule,
   user,
+  gated,
 } from './policy-rule.ts'
 
 const reviews: () => PolicyRule[] = () => [
@@ -21,6 +22,7 @@ const reviews: () => PolicyRule[] = () => [
 ]
 const csrs = 'certificatesigningrequests'
 const certificates = 'certificates.k8s.io'
+const trustBundleDiscovery = 'system:cluster-trust-bundle-discovery'
 const devices = 'resource.k8s.io'
 
 function approver(name: string, signer: string): ClusterRole {
@@ -33,7 +35,14 @@ export function systemClusterRoles(): ClusterRole[] {
       urlRule('get', '/livez,/readyz,/healthz,/version,/version/,/openapi,/openapi/*,/api,/api/*,/apis,/apis/*'),
     ]),
     clusterRole('system:monitoring', [
-      urlRule('get', '/metrics,/metrics/slis,/livez,/readyz,/healthz,/livez/*,/readyz/*,/healthz/*,/flagz,/statusz'),
+      urlRule(
+        'get',
+        [
+          '/metrics,/metrics/slis,/livez,/readyz,/healthz,/livez/*,/readyz/*,/healthz/*',
+          ...gated('ComponentFlagz', '/flagz'),
+          ...gated('ComponentStatusz', '/statusz'),
+        ].join(),
+      ),
       rule('get', '', 'nodes/metrics'),
     ]),
     clusterRole('system:basic-user', [
@@ -96,6 +105,10 @@ export function systemClusterRoles(): ClusterRole[] {
       rule('list,watch', 'discovery.k8s.io', 'endpointslices'),
     ]),
     clusterRole('system:kube-scheduler', schedulerRules()),
+    ...gated(
+      'ClusterTrustBundle',
+      clusterRole(trustBundleDiscovery, [rule(read, certificates, 'clustertrustbundles')]),
+    ),
   ]
 }
 
@@ -141,8 +154,9 @@ function schedulerRules(): PolicyRule[] {
     rule('get,list,watch,update,patch', devices, 'resourceclaims/status'),
     rule('update', '', 'pods/finalizers'),
     rule(read, devices, 'resourceslices'),
-    rule('create,delete', devices, 'resourceclaims'),
-    rule('update,patch', devices, 'resourceclaims/binding'),
+    ...gated('DRAExtendedResource', rule('create,delete', devices, 'resourceclaims')),
+    ...gated('DRADeviceTaintRules', rule(read, devices, 'devicetaintrules')),
+    ...gated('DRAResourceClaimGranularStatusAuthorization', rule('update,patch', devices, 'resourceclaims/binding')),
   ]
 }
 
@@ -173,7 +187,9 @@ export function nodeRules(): PolicyRule[] {
     rule(read, 'node.k8s.io', 'runtimeclasses'),
     rule('get', devices, 'resourceclaims'),
     rule('deletecollection', devices, 'resourceslices'),
+    ...gated('ClusterTrustBundle', rule(read, certificates, 'clustertrustbundles')),
     rule('get', '', 'serviceaccounts'),
+    ...gated('PodCertificateRequest', rule('get,list,watch,create', certificates, 'podcertificaterequests')),
   ]
 }
 
@@ -199,6 +215,10 @@ export function systemClusterRoleBindings(): ClusterRoleBinding[] {
     clusterRoleBinding('system:service-account-issuer-discovery', 'system:service-account-issuer-discovery', [
       group('system:serviceaccounts'),
     ]),
+    ...gated(
+      'ClusterTrustBundle',
+      clusterRoleBinding(trustBundleDiscovery, trustBundleDiscovery, [group('system:serviceaccounts')]),
+    ),
   ]
 }
 

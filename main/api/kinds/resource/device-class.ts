@@ -41,6 +41,7 @@ export const deviceClassKind = defineKind<DeviceClass>({
     allowUnconditionalUpdate: true,
     defaultPropagation: 'Background',
     generationOf: ({ spec }) => spec,
+    disabledFields: [{ gate: 'DRAExtendedResource', fields: ['spec.extendedResourceName'] }],
     validate: validateDeviceClass,
     validateUpdate: validateDeviceClass,
   },

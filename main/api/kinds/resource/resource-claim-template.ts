@@ -10,6 +10,7 @@ import { defineKind } from '../kind.ts'
 import { defaultClaimSpec } from './claim-defaults.ts'
 import { claimSpecErrors } from './claim-validation.ts'
 import { deviceClassesOf } from './resource-claim.ts'
+import { disabledClaimFields } from './disabled-claim-fields.ts'
 
 function validateTemplate({ spec }: ResourceClaimTemplate): FieldError[] {
   return [
@@ -38,6 +39,7 @@ export const resourceClaimTemplateKind = defineKind<ResourceClaimTemplate>({
     rechecksMetadata: true,
     allowUnconditionalUpdate: true,
     defaultPropagation: 'Background',
+    disabledFields: disabledClaimFields('spec.spec'),
     defaults: ({ spec }) => defaultClaimSpec(spec?.spec),
     validate: validateTemplate,
     validateUpdate: (template, old) => [...validateTemplate(template), ...changeErrors(template, old)],

@@ -11,6 +11,7 @@ import {
   validateResourceClaimStatusUpdate,
   validateResourceClaimUpdate,
 } from './claim-validation.ts'
+import { disabledClaimFields } from './disabled-claim-fields.ts'
 
 /** `allocated,reserved`. */
 function stateText({ metadata, status }: ResourceClaim): string {
@@ -39,6 +40,8 @@ function dropFreedDevices({ status }: ResourceClaim, old: ResourceClaim): void {
   if (status.devices.length === 0) delete status.devices
 }
 
+const results = 'status.allocation.devices.results[]'
+
 export const resourceClaimKind = defineKind<ResourceClaim>({
   group: 'resource.k8s.io',
   version: 'v1',
@@ -54,6 +57,21 @@ export const resourceClaimKind = defineKind<ResourceClaim>({
     rechecksMetadata: true,
     allowUnconditionalUpdate: true,
     defaultPropagation: 'Background',
+    disabledFields: [
+      ...disabledClaimFields('spec'),
+      {
+        gate: 'DRAConsumableCapacity',
+        fields: [`${results}.shareID`, `${results}.consumedCapacity`, 'status.devices[].shareID'],
+      },
+      {
+        gate: 'DRADeviceBindingConditions',
+        fields: [
+          `${results}.bindingConditions`,
+          `${results}.bindingFailureConditions`,
+          'status.allocation.allocationTimestamp',
+        ],
+      },
+    ],
     defaults: ({ spec }) => defaultClaimSpec(spec),
     prepareForCreate(claim) {
       claim.status = {}

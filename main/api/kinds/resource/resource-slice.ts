@@ -10,6 +10,11 @@ function stampTaints(slice: ResourceSlice, timestamp: string): void {
   for (const { taints } of slice.spec.devices ?? []) for (const taint of taints ?? []) taint.timeAdded ??= timestamp
 }
 
+const selectableFields = {
+  'spec.driver': (slice: ResourceSlice) => slice.spec?.driver ?? '',
+  'spec.nodeName': (slice: ResourceSlice) => slice.spec?.nodeName ?? '',
+}
+
 export const resourceSliceKind = defineKind<ResourceSlice>({
   group: 'resource.k8s.io',
   version: 'v1',
@@ -27,6 +32,25 @@ export const resourceSliceKind = defineKind<ResourceSlice>({
     disabledFields: [
       'spec.devices[].nodeAllocatableResourceMappings',
       ...['ints', 'bools', 'strings', 'versions'].map((list) => `spec.devices[].attributes[].${list}`),
+      { gate: 'DRADeviceTaints', fields: ['spec.devices[].taints'] },
+      {
+        gate: 'DRAPartitionableDevices',
+        fields: [
+          'spec.sharedCounters',
+          'spec.perDeviceNodeSelection',
+          ...['consumesCounters', 'nodeName', 'nodeSelector', 'allNodes'].map((field) => `spec.devices[].${field}`),
+        ],
+      },
+      {
+        gate: 'DRADeviceBindingConditions',
+        fields: ['bindsToNode', 'bindingConditions', 'bindingFailureConditions'].map(
+          (field) => `spec.devices[].${field}`,
+        ),
+      },
+      {
+        gate: 'DRAConsumableCapacity',
+        fields: ['spec.devices[].allowMultipleAllocations', 'spec.devices[].capacity[].requestPolicy'],
+      },
     ],
     warnings: ({ spec }) =>
       spec.driver === spec.driver.toLowerCase()
@@ -38,10 +62,13 @@ export const resourceSliceKind = defineKind<ResourceSlice>({
     validateUpdate: validateResourceSlice,
   },
   fieldSelectorError: (field) => `field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: ${field}`,
-  selectableFields: {
-    'spec.driver': (slice) => slice.spec?.driver ?? '',
-    'spec.nodeName': (slice) => slice.spec?.nodeName ?? '',
-  },
+  selectableFields,
+  changes: [
+    {
+      since: '1.37',
+      selectableFields: { ...selectableFields, 'spec.pool.name': (slice) => slice.spec?.pool?.name ?? '' },
+    },
+  ],
   columns: [
     nameColumn(),
     column('Node', ['io.k8s.api.resource.v1.ResourceSliceSpec', 'nodeName'], (slice) => slice.spec?.nodeName ?? ''),

@@ -12,6 +12,7 @@ import type { FieldError } from '../../machinery/field-error.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
 import { ageColumn, column, nameColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
+import { isGateOn } from '../serving-release.ts'
 
 const spec = 'io.k8s.api.storage.v1.CSIDriverSpec'
 const specPath = fieldPath('spec')
@@ -31,7 +32,7 @@ export const csiDriverKind = defineKind<CSIDriver>({
     validateName: isDns1123Subdomain,
     defaultPropagation: 'Background',
     returnsDeleted: true,
-    disabledFields: ['spec.preventPodSchedulingIfMissing'],
+    disabledFields: [{ gate: 'VolumeLimitScaling', fields: ['spec.preventPodSchedulingIfMissing'] }],
     defaults({ spec: it }) {
       it.attachRequired ??= true
       it.podInfoOnMount ??= false
@@ -40,6 +41,7 @@ export const csiDriverKind = defineKind<CSIDriver>({
       if (!it.volumeLifecycleModes?.length) it.volumeLifecycleModes = ['Persistent']
       it.requiresRepublish ??= false
       it.seLinuxMount ??= false
+      if (isGateOn('VolumeLimitScaling')) it.preventPodSchedulingIfMissing ??= false
     },
     prepareForUpdate(driver, old) {
       // Upstream's generation starts at 0 for this kind, so `generationOf` cannot be used.

@@ -9,6 +9,7 @@ import type { StatusError } from '../status-error.ts'
 import { DecodeError, parseJson, strictProblems } from './json.ts'
 import { decodeTyped } from './typed.ts'
 import { parseYaml } from './yaml.ts'
+import type { Release } from '../releases.ts'
 
 /** What to do with unknown and duplicate fields. Upstream's default is Warn. */
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict'
@@ -27,6 +28,8 @@ export interface DecodeOptions {
   readonly kind: GroupVersionKind
   /** Parse as YAML, which also accepts JSON but is slower. */
   readonly yaml?: boolean
+  /** Fields that this release lacks are unknown. */
+  readonly release?: Release
 }
 
 /** Throws a 400 StatusError with upstream's message. */
@@ -55,12 +58,12 @@ export function decodeBody(text: string, options: DecodeOptions): DecodedBody {
   let unknownFields: readonly string[] = []
   if (options.definition) {
     try {
-      const decoded = decodeTyped(value, options.definition)
+      const decoded = decodeTyped(value, options.definition, undefined, options.release)
       object = withSentManagers(decoded.object, value)
       unknownFields = decoded.unknownFields
       // Upstream converts YAML to JSON with sorted keys first, which determines the order of the errors.
       if (options.yaml && unknownFields.length > 1)
-        unknownFields = decodeTyped(withSortedKeys(value), options.definition).unknownFields
+        unknownFields = decodeTyped(withSortedKeys(value), options.definition, undefined, options.release).unknownFields
     } catch (error) {
       if (error instanceof DecodeError) throw bodyError(value, options.kind, error.message, text)
       throw error

@@ -7,11 +7,12 @@
 import { extensibleCopy, isObject, setOwn } from '../json-value.ts'
 import type { JsonObject } from '../json-value.ts'
 import { canonicalQuantity, quantityError } from '../quantity.ts'
-import { mustSchemaOf } from '../schema.ts'
+import { mustSchemaOf, hasField } from '../schema.ts'
 import type { Definition, Field, ScalarName, SchemaType } from '../schema.ts'
 import { formatMicroTime, formatTime, parseTime } from '../time.ts'
 import { DecodeError } from './json.ts'
 import type { TypeMismatch } from './json.ts'
+import type { Release } from '../releases.ts'
 
 export interface TypedResult<T> {
   readonly object: T
@@ -20,15 +21,16 @@ export interface TypedResult<T> {
 }
 
 /**
- * Top-level fields that are reference-equal to those of `canonical`, a previously decoded object, are skipped. Throws
- * DecodeError with Go's message for a type mismatch.
+ * Top-level fields that are reference-equal to those of `canonical`, a previously decoded object, are skipped. Fields
+ * that `release` lacks are unknown. Throws DecodeError with Go's message for a type mismatch.
  */
 export function decodeTyped<T = JsonObject>(
   value: unknown,
   definition: Definition,
   canonical?: JsonObject,
+  release?: Release,
 ): TypedResult<T> {
-  const walk = new Decoder(canonical)
+  const walk = new Decoder(canonical, release)
   const object = walk.object(value, definition, undefined)
   return { object: (object ?? {}) as T, unknownFields: walk.unknown }
 }
@@ -48,8 +50,10 @@ class Decoder {
   readonly unknown: string[] = []
   readonly #path: (string | number)[] = []
   readonly #canonical: JsonObject | undefined
+  readonly #release: Release | undefined
 
-  constructor(canonical: JsonObject | undefined) {
+  constructor(canonical: JsonObject | undefined, release: Release | undefined) {
+    this.#release = release
     this.#canonical = canonical
   }
 
@@ -61,8 +65,9 @@ class Decoder {
       if (item === undefined) continue
       if (place === undefined && typeof item === 'object' && item !== null && this.#canonical?.[key] === item) continue
       const field = definition.fields.get(key)
-      if (!field) {
-        this.#reportUnknown(key)
+      const isUnknown = !field || (this.#release !== undefined && !hasField(this.#release, field))
+      if (isUnknown || (field.lifetime && field.dropped)) {
+        if (isUnknown) this.#reportUnknown(key)
         out ??= { ...value }
         delete out[key]
         continue

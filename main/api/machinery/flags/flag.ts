@@ -1,8 +1,10 @@
+import type { Lifetime } from '../releases.ts'
+
 /** `list` and `pairs` (`key=value`) split at commas and are repeatable; `array` is repeatable but does not split. */
 export type FlagType = 'bool' | 'string' | 'int' | 'float' | 'duration' | 'list' | 'array' | 'pairs'
 
-/** A flag of a program that uses Go's spf13/pflag. */
-export interface FlagDeclaration {
+/** A flag of a program that uses Go's spf13/pflag. A Kubernetes flag's lifetime tells the releases that have it. */
+export interface FlagDeclaration extends Lifetime {
   readonly name: string
   readonly short?: string
   /** Other long names. */
@@ -22,4 +24,6 @@ export interface FlagDeclaration {
 export interface Flag extends FlagDeclaration {
   readonly help: string
   readonly hidden?: boolean
+  /** What some releases of kubectl declare differently. */
+  readonly changes?: readonly (Lifetime & Partial<Pick<Flag, 'default' | 'deprecated' | 'short' | 'type'>>)[]
 }

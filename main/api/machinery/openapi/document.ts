@@ -12,6 +12,7 @@ import type { OpenApiKind } from './kind.ts'
 import { pathItemsOf, shareParameters } from './path-items.ts'
 import { routesOf } from './routes.ts'
 import type { Route } from './routes.ts'
+import { nearestRelease, type Release } from '../releases.ts'
 
 const extension = 'x-kubernetes-group-version-kind'
 const objectMeta = 'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta'
@@ -27,7 +28,7 @@ export interface DocumentContent {
 
 /** The v3 document for one index path: the kinds of one group version, or the server's discovery routes. */
 export function openApiV3(content: DocumentContent, serverVersion: string, descriptions: Descriptions): JsonObject {
-  const { paths, schemas } = collect(content, 'v3', descriptions)
+  const { paths, schemas } = collect(content, 'v3', descriptions, nearestRelease(serverVersion))
   // Custom resource documents have their own title and version.
   if (content.kinds.some(({ structural }) => structural))
     return {
@@ -56,7 +57,7 @@ export function openApiV3(content: DocumentContent, serverVersion: string, descr
 
 /** The single v2 document for all groups. */
 export function openApiV2(content: DocumentContent, serverVersion: string, descriptions: Descriptions): JsonObject {
-  const { paths, schemas } = collect(content, 'v2', descriptions)
+  const { paths, schemas } = collect(content, 'v2', descriptions, nearestRelease(serverVersion))
   const parameters = shareParameters(paths)
   return {
     swagger: '2.0',
@@ -87,8 +88,9 @@ function collect(
   { kinds, routes }: DocumentContent,
   dialect: Dialect,
   descriptions: Descriptions,
+  release: Release,
 ): { paths: { [path: string]: JsonObject }; schemas: { [name: string]: JsonObject } } {
-  const collection = new SchemaCollection(dialect, descriptions)
+  const collection = new SchemaCollection(dialect, descriptions, release)
   const kindsOf = new Map<string, GroupVersionKind[]>()
   const mark = (schema: string, kind: GroupVersionKind): void => {
     const known = kindsOf.get(schema) ?? []

@@ -1,8 +1,9 @@
 /** Definitions as JSON schemas, in the dialects of OpenAPI v3 and v2 that Kubernetes publishes. */
 import type { JsonObject } from '../json-value.ts'
-import { schemaOf } from '../schema.ts'
+import { schemaOf, hasField } from '../schema.ts'
 import type { Definition, Field, ScalarName, SchemaType } from '../schema.ts'
 import type { Descriptions } from './descriptions.ts'
+import type { Release } from '../releases.ts'
 
 export type Dialect = 'v3' | 'v2'
 
@@ -77,8 +78,10 @@ export class SchemaCollection {
   readonly #dialect: Dialect
   readonly #descriptions: Descriptions
   readonly #schemas = new Map<string, JsonObject>()
+  readonly #release: Release
 
-  constructor(dialect: Dialect, descriptions: Descriptions) {
+  constructor(dialect: Dialect, descriptions: Descriptions, release: Release) {
+    this.#release = release
     this.#dialect = dialect
     this.#descriptions = descriptions
   }
@@ -121,6 +124,7 @@ export class SchemaCollection {
     const properties: JsonObject = {}
     const required: string[] = []
     for (const field of definition.fields.values()) {
+      if (!hasField(this.#release, field)) continue
       properties[field.name] = this.#property(field, definition.name)
       if (field.required) required.push(field.name)
     }

@@ -19,6 +19,7 @@ import type { MergeType } from './merge-type.ts'
 import { fieldSetOf } from './to-field-set.ts'
 import { applyConfiguration, updateOwnership } from './updater.ts'
 import { typeErrors, typeErrorsText } from './validate-type.ts'
+import type { Release } from '../releases.ts'
 
 export interface TrackOptions {
   /** The stored object before the write; undefined on create. */
@@ -51,6 +52,8 @@ export interface ApplyOptions {
   readonly manager: string
   /** Take over fields that others own. */
   readonly force: boolean
+  /** Fields that this release lacks are refused. */
+  readonly release?: Release
   readonly subresource?: string
   readonly type: MergeType
   readonly timestamp: string
@@ -180,7 +183,7 @@ export function applyPatch(options: ApplyOptions): KubeObject {
   }
   if (applied.metadata?.managedFields !== undefined && applied.metadata.managedFields !== null)
     throw badRequest('metadata.managedFields must be nil')
-  const errors = typeErrors(applied, options.type)
+  const errors = typeErrors(applied, options.type, options.release)
   if (errors.length > 0)
     throw plainError(`failed to create typed patch object (${describe(applied)}): ${typeErrorsText(errors)}`)
   let managers: Managers

@@ -32,6 +32,8 @@ export interface StructMerge {
   /** Fields that Go writes as null when unset. */
   readonly nulls?: readonly string[]
   readonly fieldType: (name: string) => MergeType | undefined
+  /** The schema of a built-in type, which tells the releases that have each field. */
+  readonly definition?: Definition
   readonly open: boolean
 }
 
@@ -76,6 +78,7 @@ export function mergeTypeOf(definition: Definition): StructMerge {
     type = {
       how: 'struct',
       open: false,
+      definition,
       ...(nulls.length > 0 ? { nulls } : {}),
       fieldType: (name) => {
         let known = fields.get(name)

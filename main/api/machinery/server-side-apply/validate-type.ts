@@ -4,11 +4,13 @@ import { isObject } from '../json-value.ts'
 import { pathText } from './field-set.ts'
 import { itemElement } from './merge-type.ts'
 import type { AtomicMerge, MergeType } from './merge-type.ts'
+import type { Release } from '../releases.ts'
+import { hasField } from '../schema.ts'
 
-/** Returns errors such as `.spec.foo: field not declared in schema`. */
-export function typeErrors(value: unknown, type: MergeType): string[] {
+/** Returns errors such as `.spec.foo: field not declared in schema`, also for fields that `release` lacks. */
+export function typeErrors(value: unknown, type: MergeType, release?: Release): string[] {
   const errors: string[] = []
-  check(value, type, '', errors)
+  check(value, type, '', errors, release)
   return errors
 }
 
@@ -17,7 +19,13 @@ export function typeErrorsText(errors: readonly string[]): string {
   return errors.length === 1 ? (errors[0] as string) : ['errors:', ...errors.map((error) => `  ${error}`)].join('\n')
 }
 
-function check(value: unknown, type: AtomicMerge['inner'] | MergeType, path: string, errors: string[]): void {
+function check(
+  value: unknown,
+  type: AtomicMerge['inner'] | MergeType,
+  path: string,
+  errors: string[],
+  release: Release | undefined,
+): void {
   const fail = (text: string): void => void errors.push(path ? `${path}: ${text}` : text)
   if (value === null || value === undefined) return
   switch (type.how) {
@@ -31,18 +39,20 @@ function check(value: unknown, type: AtomicMerge['inner'] | MergeType, path: str
     case 'deduced':
       return
     case 'atomic':
-      check(value, type.inner, path, errors)
+      check(value, type.inner, path, errors, release)
       return
     case 'list':
       if (!Array.isArray(value)) return fail(`expected list, got ${goJson(value)}`)
-      value.forEach((item, index) => check(item, type.items, `${path}[${index}]`, errors))
+      value.forEach((item, index) => check(item, type.items, `${path}[${index}]`, errors, release))
       return
     case 'struct':
     case 'map':
       if (!isObject(value)) return fail(`expected map, got ${goJson(value)}`)
       for (const key of Object.keys(value)) {
         const inner = type.how === 'map' ? type.values : type.fieldType(key)
-        if (inner) check(value[key], inner, `${path}.${key}`, errors)
+        const field = type.how === 'struct' ? type.definition?.fields.get(key) : undefined
+        if (inner && (!field || !release || hasField(release, field)))
+          check(value[key], inner, `${path}.${key}`, errors, release)
         else if (type.how === 'struct' && !type.open) {
           // Upstream stops at the first unknown field of a map.
           errors.push(`${path}.${key}: field not declared in schema`)
@@ -64,7 +74,7 @@ function check(value: unknown, type: AtomicMerge['inner'] | MergeType, path: str
         const text = pathText([element])
         if (seen.has(element)) fail(`duplicate entries for key ${text}`)
         seen.add(element)
-        check(item, type.items, path + text, errors)
+        check(item, type.items, path + text, errors, release)
       }
     }
   }

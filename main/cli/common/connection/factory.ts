@@ -16,6 +16,7 @@ import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { klogLine } from '../klog.ts'
 import { withExecCredentials, type ProgramRunner } from './exec-credentials.ts'
 import { logged, withRequestLog, type RequestLog } from './request-log.ts'
+import { existsIn, nearestRelease, type Lifetime, type Release } from '../../../api/machinery/releases.ts'
 
 /** The file and socket access that the entry point supplies to kubectl or Helm. */
 export interface Connector extends ConfigStore {
@@ -41,7 +42,9 @@ export interface Connector extends ConfigStore {
   kindOfPath(path: string): 'file' | 'folder' | undefined
 }
 
-const userAgent = `kubectl/${kubernetesVersion} (orrery)`
+/** The release that this kubectl behaves as. */
+export const clientRelease = ({ clientVersion = kubernetesVersion }: Connector): Release =>
+  nearestRelease(clientVersion)
 
 /** Lazily creates everything that depends on the kubeconfig or the API server, like kubectl's cmdutil.Factory. */
 export class Factory<C extends Connector = Connector> {
@@ -69,6 +72,15 @@ export class Factory<C extends Connector = Connector> {
     this.#flags = flags
     this.#streams = streams
     this.connector = connector
+  }
+
+  /** Whether this kubectl's release has a behaviour. */
+  has(lifetime: Lifetime): boolean {
+    return existsIn(lifetime, clientRelease(this.connector))
+  }
+
+  get #userAgent(): string {
+    return `kubectl/${this.connector.clientVersion ?? kubernetesVersion} (orrery)`
   }
 
   access(): ServerAccess {
@@ -132,7 +144,7 @@ export class Factory<C extends Connector = Connector> {
   upgradeHeaders(): Record<string, string> {
     const { basic, impersonation } = this.access()
     return {
-      'user-agent': userAgent,
+      'user-agent': this.#userAgent,
       ...this.#commandHeaders(),
       ...(basic ? { authorization: `Basic ${encodeBase64(new TextEncoder().encode(basic))}` } : {}),
       ...impersonation,
@@ -140,7 +152,7 @@ export class Factory<C extends Connector = Connector> {
   }
 
   client(): ApiClient {
-    return (this.#client ??= restClient(this.transport(), { userAgent }))
+    return (this.#client ??= restClient(this.transport(), { userAgent: this.#userAgent }))
   }
 
   /**

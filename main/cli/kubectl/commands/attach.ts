@@ -20,6 +20,7 @@ export const attachCommand: Command = {
     },
     {
       name: 'detach-keys',
+      since: '1.36',
       type: 'string',
       default: 'ctrl-p,ctrl-q',
       help: 'Keys that detach from the container',

@@ -28,6 +28,7 @@ export const diffCommand: Command = {
     ...pruneFlags,
     {
       name: 'show-secrets',
+      since: '1.36',
       type: 'bool',
       default: 'false',
       help: 'Show the values of secrets, which are masked otherwise.',

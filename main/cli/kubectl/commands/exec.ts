@@ -32,7 +32,8 @@ export const execCommand: Command = {
   async run(context) {
     const { args, argsBeforeDash, flags } = context
     const word = args.length > 0 && argsBeforeDash !== 0 ? args[0]! : ''
-    if (argsBeforeDash < 0 && (args.length > 1 || (args.length > 0 && filesGiven(context)))) {
+    const isMisplaced = argsBeforeDash < 0 || (argsBeforeDash > 1 && context.factory.has({ since: '1.37' }))
+    if (isMisplaced && (args.length > 1 || (args.length > 0 && filesGiven(context)))) {
       throw usageError(
         context.path,
         'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',

@@ -40,11 +40,22 @@ export const explainCommand: Command = {
       name: 'recursive',
       short: 'R',
       type: 'bool',
+      changes: [{ until: '1.35', short: undefined }],
       help: 'List all nested fields, without descriptions',
+    },
+    {
+      name: 'max-depth',
+      type: 'int',
+      default: '0',
+      since: '1.37',
+      help: 'With --recursive: the levels to list; 0 means all',
     },
   ],
   async run(context) {
     const { flags, args, streams, factory } = context
+    const depthMax = Number(flags.text('max-depth'))
+    if (depthMax > 0 && !flags.bool('recursive')) throw new CliError('--max-depth requires --recursive')
+    if (depthMax < 0) throw new CliError('--max-depth must be non-negative')
     if (args.length === 0)
       throw new CliError(
         'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
@@ -77,7 +88,7 @@ export const explainCommand: Command = {
     streams.out(
       `${group === '' ? '' : `GROUP:      ${group}\n`}KIND:       ${resource.kind}\nVERSION:    ${version}\n\n`,
     )
-    streams.out(explainer.explain(schema, path, flags.bool('recursive')))
+    streams.out(explainer.explain(schema, path, flags.bool('recursive'), depthMax || Infinity))
   },
 }
 
@@ -101,7 +112,7 @@ class Explainer {
     )
   }
 
-  explain(root: Schema, path: readonly string[], recursive: boolean): string {
+  explain(root: Schema, path: readonly string[], recursive: boolean, levels: number): string {
     let schema = root
     let name = ''
     for (const step of path) {
@@ -126,7 +137,7 @@ class Explainer {
     if (!fields) return `${parts.join('')}\n`
     parts.push('FIELDS:\n')
     const required = new Set(this.#target(schema).required)
-    if (recursive) parts.push(this.#tree(schema, 2, []), '\n')
+    if (recursive) parts.push(this.#tree(schema, 2, [], levels), '\n')
     else {
       for (const key of Object.keys(fields).sort()) {
         const field = fields[key]!
@@ -141,7 +152,7 @@ class Explainer {
     return parts.join('')
   }
 
-  #tree(schema: Schema, depth: number, within: readonly Schema[]): string {
+  #tree(schema: Schema, depth: number, within: readonly Schema[], levels: number): string {
     const target = this.#target(schema)
     const fields = target.properties ?? {}
     const required = new Set(target.required)
@@ -152,7 +163,10 @@ class Explainer {
         const inner = this.#target(field)
         const line = `${' '.repeat(depth)}${key}\t<${this.#typeName(field)}>${required.has(key) ? ' -required-' : ''}\n${field.enum ? `${' '.repeat(depth)}enum: ${enumText(field.enum)}\n` : ''}`
         return (
-          line + (inner.properties && !within.includes(inner) ? this.#tree(field, depth + 2, [...within, target]) : '')
+          line +
+          (levels > 1 && inner.properties && !within.includes(inner)
+            ? this.#tree(field, depth + 2, [...within, target], levels - 1)
+            : '')
         )
       })
       .join('')

@@ -16,6 +16,11 @@ import { propagationOf } from './delete.ts'
 import { untilDeleted } from '../resources/watch-until.ts'
 import { isImageName } from './debug/check-flags.ts'
 
+const ignoredFilename = {
+  since: '1.37',
+  deprecated: 'it is ignored by kubectl run and will be removed in a future release',
+} as const
+
 /** `kubectl run` creates one pod, and attaches to it with -i or --attach. */
 export const runCommand: Command = {
   name: 'run',
@@ -24,7 +29,7 @@ export const runCommand: Command = {
   long: 'Starts a single pod from an image.',
   flags: [
     ...objectOutputFlags,
-    ...filenameFlags,
+    ...filenameFlags.map((flag) => (flag.name === 'filename' ? { ...flag, changes: [ignoredFilename] } : flag)),
     dryRunFlag,
     recordFlag,
     {
@@ -39,7 +44,13 @@ export const runCommand: Command = {
       bare: 'background',
       help: 'How to delete dependents: background, foreground or orphan',
     },
-    { name: 'detach-keys', type: 'string', default: 'ctrl-p,ctrl-q', help: 'Keys that detach from the container' },
+    {
+      name: 'detach-keys',
+      since: '1.36',
+      type: 'string',
+      default: 'ctrl-p,ctrl-q',
+      help: 'Keys that detach from the container',
+    },
     { name: 'force', type: 'bool', help: 'Delete immediately, without graceful termination' },
     {
       name: 'grace-period',
@@ -115,12 +126,20 @@ async function run(context: CommandContext): Promise<number> {
   const image = flags.text('image')
   if (image === '') throw new CliError('--image is required')
   if (!isImageName(image)) throw new CliError(`Invalid image name ${quote(image)}: invalid reference format`)
+  const valid = (values: string): string =>
+    context.factory.has({ since: '1.37' }) ? `, valid values are: ${values}` : ''
   if (!['', 'Always', 'IfNotPresent', 'Never'].includes(flags.text('image-pull-policy')))
-    throw usageError(context.path, `invalid image pull policy: ${flags.text('image-pull-policy')}`)
+    throw usageError(
+      context.path,
+      `invalid image pull policy: ${flags.text('image-pull-policy')}${valid('Always, IfNotPresent, Never')}`,
+    )
   const name = args[0]!
   const extra = args.slice(1)
   if (flags.text('restart') && !['Always', 'OnFailure', 'Never'].includes(flags.text('restart')))
-    throw usageError(context.path, `invalid restart policy: ${flags.text('restart')}`)
+    throw usageError(
+      context.path,
+      `invalid restart policy: ${flags.text('restart')}${valid('Always, OnFailure, Never')}`,
+    )
   const input = flags.bool('stdin')
   if (flags.bool('tty') && !input)
     throw usageError(context.path, '-i/--stdin is required for containers with -t/--tty=true')

@@ -6,6 +6,7 @@ import type { Command, CommandContext } from '../command.ts'
 import { TabWriter } from '../../common/tab-writer.ts'
 import { aggregated } from '../../common/connection/mapper.ts'
 import { requestJson } from '../resources/requests.ts'
+import { keyOf } from '../../../api/machinery/object.ts'
 
 /** `kubectl top` shows usage from the Metrics API (metrics.k8s.io). */
 export const topCommand: Command = {
@@ -23,7 +24,7 @@ function topOf(
   name: string,
   aliases: readonly string[],
   short: string,
-  run: (context: CommandContext) => Promise<void>,
+  run: (context: CommandContext, metricsApi: string) => Promise<void>,
 ): Command {
   return {
     name,
@@ -71,32 +72,38 @@ function topOf(
       if (context.args.length > 1) throw usageError(context.path, `${name} [NAME | -l label]`)
       if (context.args.length === 1 && context.flags.text('selector'))
         throw new CliError('only one of NAME or --selector can be provided')
-      if (!(await hasMetrics(context))) throw new CliError('Metrics API not available')
-      await run(context)
+      const version = await metricsVersion(context)
+      if (!version) throw new CliError('Metrics API not available')
+      await run(context, `/apis/${metricsGroup}/${version}`)
     },
   }
 }
 
-/** Whether discovery lists the metrics API group, and its backing server is available. */
-async function hasMetrics(context: CommandContext): Promise<boolean> {
+/** The preferred version of the metrics API that this kubectl knows and whose backing server is available. */
+async function metricsVersion(context: CommandContext): Promise<string | undefined> {
   const { items = [], groups = [] } = await requestJson<Discovered>(context, 'GET', '/apis', {
     accept: `${aggregated},application/json`,
   })
-  const isAvailable = ({ metadata, versions = [] }: NonNullable<Discovered['items']>[number]): boolean =>
-    metadata?.name === metricsGroup && versions.some(({ freshness }) => freshness !== 'Stale')
-  return items.some(isAvailable) || groups.some(({ name }) => name === metricsGroup)
+  const group =
+    items.find(({ metadata }) => metadata?.name === metricsGroup) ?? groups.find(({ name }) => name === metricsGroup)
+  const known = context.factory.has({ since: '1.37' }) ? ['v1', 'v1beta1'] : ['v1beta1']
+  return group?.versions?.find(({ version, freshness }) => known.includes(version) && freshness !== 'Stale')?.version
+}
+
+interface DiscoveredVersion {
+  readonly version: string
+  readonly freshness?: string
 }
 
 interface Discovered {
   readonly items?: readonly {
     readonly metadata?: { readonly name?: string }
-    readonly versions?: readonly { readonly freshness?: string }[]
+    readonly versions?: readonly DiscoveredVersion[]
   }[]
-  readonly groups?: readonly { readonly name: string }[]
+  readonly groups?: readonly { readonly name: string; readonly versions?: readonly DiscoveredVersion[] }[]
 }
 
 const metricsGroup = 'metrics.k8s.io'
-const metricsApi = '/apis/metrics.k8s.io/v1beta1'
 
 type Amounts = Readonly<Record<string, string>>
 interface NodeMetrics extends KubeObject {
@@ -144,12 +151,16 @@ function sorted<T extends { readonly key: string; readonly usage: Usage }>(items
 }
 
 /** Fetches the named object under `path`, or the list that matches the command's selectors. */
-async function measured<T extends KubeObject>(context: CommandContext, path: string): Promise<T[]> {
+async function measured<T extends KubeObject>(
+  context: CommandContext,
+  path: string,
+  selectsFields = true,
+): Promise<T[]> {
   const { args, flags } = context
   if (args[0] !== undefined) return [await requestJson<T>(context, 'GET', `${path}/${encodeURIComponent(args[0])}`)]
   const query = new URLSearchParams()
   if (flags.text('selector')) query.set('labelSelector', flags.text('selector'))
-  if (flags.has('field-selector') && flags.text('field-selector'))
+  if (selectsFields && flags.has('field-selector') && flags.text('field-selector'))
     query.set('fieldSelector', flags.text('field-selector'))
   return (
     (await requestJson<{ items?: T[] }>(context, 'GET', `${path}${query.size > 0 ? `?${query.toString()}` : ''}`))
@@ -163,7 +174,7 @@ function usageTable(): { row(cells: readonly string[]): void; flush(): string } 
   return { row: (cells) => writer.row([...cells, '']), flush: () => writer.flush() }
 }
 
-async function topNodes(context: CommandContext): Promise<void> {
+async function topNodes(context: CommandContext, metricsApi: string): Promise<void> {
   const { flags, streams } = context
   const metrics = await measured<NodeMetrics>(context, `${metricsApi}/nodes`)
   if (metrics.length === 0) throw new CliError('metrics not available yet')
@@ -195,11 +206,11 @@ async function topNodes(context: CommandContext): Promise<void> {
   streams.out(writer.flush())
 }
 
-async function topPods(context: CommandContext): Promise<void> {
+async function topPods(context: CommandContext, metricsApi: string): Promise<void> {
   const { flags, streams, factory } = context
   const everywhere = flags.bool('all-namespaces')
   const scope = everywhere ? '' : `/namespaces/${encodeURIComponent(factory.namespace())}`
-  const metrics = await measured<PodMetrics>(context, `${metricsApi}${scope}/pods`)
+  const metrics = await podMetrics(context, metricsApi, scope)
   if (metrics.length === 0) return noPodMetrics(context, scope)
   const inside = flags.bool('containers')
   const rows = sorted(
@@ -235,6 +246,15 @@ async function topPods(context: CommandContext): Promise<void> {
     writer.row([...blanks, cpuText(total), memoryText(total)])
   }
   streams.out(writer.flush())
+}
+
+/** The metrics API selects only by name and namespace, so newer releases apply --field-selector to the pods instead. */
+async function podMetrics(context: CommandContext, metricsApi: string, scope: string): Promise<PodMetrics[]> {
+  const byPods = context.factory.has({ since: '1.37' }) && context.flags.text('field-selector') !== ''
+  const metrics = await measured<PodMetrics>(context, `${metricsApi}${scope}/pods`, !byPods)
+  if (!byPods) return metrics
+  const selected = new Set((await measured<Pod>(context, `/api/v1${scope}/pods`)).map(keyOf))
+  return metrics.filter((each) => selected.has(keyOf(each)))
 }
 
 /** Explains an empty metrics list: either there are no pods, or their metrics are not available yet. */

@@ -182,12 +182,21 @@ export async function describeStatefulSet(set: StatefulSet, describing: Describe
   out.write(0, `Selector:\t${selector}\n`)
   describeLabels(out, 'Labels', metadata.labels)
   describeAnnotations(out, 'Annotations', metadata.annotations)
+  const policies = describing.context.factory.has({ since: '1.37' }) ? spec : undefined
+  if (policies?.serviceName) out.write(0, `Service Name:\t${policies.serviceName}\n`)
+  if (policies?.podManagementPolicy) out.write(0, `Pod Management Policy:\t${policies.podManagementPolicy}\n`)
   out.write(0, `Replicas:\t${spec?.replicas ?? 0} desired | ${status?.replicas ?? 0} total\n`)
   out.write(0, `Update Strategy:\t${spec?.updateStrategy?.type ?? ''}\n`)
   const rolling = spec?.updateStrategy?.rollingUpdate
   if (rolling?.partition !== undefined) {
     out.write(1, `Partition:\t${rolling.partition}\n`)
     if (rolling.maxUnavailable !== undefined) out.write(1, `MaxUnavailable:\t${rolling.maxUnavailable}\n`)
+  }
+  const retention = policies?.persistentVolumeClaimRetentionPolicy
+  if (retention) {
+    out.write(0, 'Persistent Volume Claim Retention Policy:\n')
+    out.write(1, `WhenDeleted:\t${retention.whenDeleted ?? ''}\n`)
+    out.write(1, `WhenScaled:\t${retention.whenScaled ?? ''}\n`)
   }
   out.write(0, `Pods Status:\t${counts}\n`)
   describePodTemplate(out, spec?.template)

@@ -12,6 +12,8 @@ import { ComponentFiles } from './component-files.ts'
 import { labValues } from './lab-values.ts'
 import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { loadKubeconfig } from '../../../node/kubelet/config/credentials.ts'
+import { existsIn, nearestRelease } from '../../../api/machinery/releases.ts'
+import { noteOtherRelease, settingsOfRelease } from './release-settings.ts'
 
 /** All flags of each binary, if a list exists. */
 const knownFlags = {
@@ -45,7 +47,7 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
   const { version = kubernetesVersion } = (context.settings ?? {}) as { version?: string }
   const isOn = (flag: string): boolean => (files.flag(flag) ?? 'false') !== 'false'
   if (isOn('--version') || isOn('--help') || isOn('--h')) {
-    await context.stdout.write(isOn('--version') ? versionOf(name, version) : helpOf(name))
+    await context.stdout.write(isOn('--version') ? versionOf(name, version) : helpOf(name, version))
     return 0
   }
   let warnings: string[]
@@ -53,7 +55,9 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     if (node.options.keyPairs) checkFiles(name, files, context)
     // The component itself rejects unknown flags.
     const flags = files.flags.filter((flag) => knownFlags[name]?.has(flag.name.slice(2)) ?? true)
-    warnings = notSimulated(name, [...flags, ...files.fields()], labValues(node.options.spec, node.spec))
+    const settings = [...flags, ...files.fields()]
+    const given = name === 'etcd' ? settings : settingsOfRelease(settings, nearestRelease(version), knownFlags[name])
+    warnings = notSimulated(name, given, labValues(node.options.spec, node.spec))
   } catch (error) {
     return commandFailed(context, error)
   }
@@ -62,6 +66,7 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     stopWatching()
     setRunningVersion(process, version)
     warnNotSimulated(process, warnings)
+    if (name !== 'etcd') noteOtherRelease(process, name, version)
   })
   context.scope.onClose(stopWatching)
   return program(context)
@@ -87,12 +92,14 @@ function versionOf(name: Binary, version: string): string {
     : `Kubernetes ${version}\n`
 }
 
-function helpOf(name: Binary): string {
+function helpOf(name: Binary, version: string): string {
   const simulated = entriesOf(settingsTable[name].simulated)
   const fixed = entriesOf(settingsTable[name].fixed)
   const known = knownFlags[name]
   const flags = known
-    ? [...known.keys()].filter((flag) => flag !== 'help' && flag !== 'version').map((flag) => `--${flag}`)
+    ? [...known.values()]
+        .filter((flag) => flag.name !== 'help' && flag.name !== 'version' && existsIn(flag, nearestRelease(version)))
+        .map((flag) => `--${flag.name}`)
     : [...simulated, ...fixed].filter((entry) => entry.startsWith('--')).map((entry) => entry.split('=')[0]!)
   const note = (flag: string): string => {
     if (flag === '--enable-admission-plugins') return admissionHelp()

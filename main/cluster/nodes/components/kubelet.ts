@@ -23,9 +23,10 @@ import { notSimulated } from '../../../api/machinery/settings/settings.ts'
 import { warnNotSimulated } from './setting-warnings.ts'
 import { labValues } from './lab-values.ts'
 import { nameserversOf } from '../../../node/network/dns/client.ts'
-import { setRunningVersion } from '../../../api/machinery/kubernetes-version.ts'
+import { setRunningVersion, runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 import { installedVersion } from '../../../node-commands/packages/package-commands.ts'
 import { unknownService } from '../../../node/runtime/cri-server.ts'
+import { settingsOfRelease } from './release-settings.ts'
 
 export interface KubeletNode {
   readonly machine: Machine
@@ -48,7 +49,12 @@ export function startKubelet(process: Process, node: KubeletNode): Component {
   const isSingleNode = options.spec.machines.length === 1
   const settings = readKubeletSettings(files, process.clock.now(), options.keyPairs !== undefined)
   if (!('access' in settings)) return refuseToStart(process, settings)
-  warnNotSimulated(process, notSimulated('kubelet', settings.given, labValues(options.spec, spec)))
+  try {
+    const given = settingsOfRelease(settings.given, runningRelease(process))
+    warnNotSimulated(process, notSimulated('kubelet', given, labValues(options.spec, spec)))
+  } catch (error) {
+    return refuseToStart(process, { command: `failed to set feature gates: ${(error as Error).message}` })
+  }
   const problem = nodeProblem(node, settings)
   if (problem) return refuseToStart(process, { command: `failed to run Kubelet: ${problem}` })
   const { resolvConf } = settings.configuration

@@ -1,16 +1,22 @@
 /** Admission plugins that restrict requesting, approving and signing CertificateSigningRequests. */
-import type { CertificateSigningRequest } from '../../../api/generated/types.ts'
+import type {
+  CertificateSigningRequest,
+  ClusterTrustBundle,
+  PodCertificateRequest,
+} from '../../../api/generated/types.ts'
 import { parseCertificateRequest } from '../../../api/kinds/certificates/certificate-request.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
-import type { KubeObject } from '../../../api/machinery/object.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { mastersGroup } from '../authn/user.ts'
 import type { User } from '../authn/user.ts'
 import type { SyncAuthorizer } from '../authz/attributes.ts'
 import { targetsResource, admissionForbidden } from './admission.ts'
-import type { AdmissionPlugin } from './admission.ts'
+import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts'
+import { invalid } from '../../../api/machinery/status-error.ts'
+import { fieldForbidden } from '../../../api/machinery/field-error.ts'
 
 const group = 'certificates.k8s.io'
+const podRequests = 'podcertificaterequests'
 const requests = 'certificatesigningrequests'
 
 /**
@@ -54,8 +60,11 @@ export function certificateSigning(authorizer: SyncAuthorizer): AdmissionPlugin 
   return {
     name: 'CertificateSigning',
     handles: (attributes) =>
-      targetsResource(attributes, group, requests, 'status') && attributes.operation === 'UPDATE',
+      attributes.operation === 'UPDATE' &&
+      (targetsResource(attributes, group, requests, 'status') ||
+        targetsResource(attributes, group, podRequests, 'status')),
     validate(attributes) {
+      if (attributes.kind.plural === podRequests) return checkPodSigner(authorizer, attributes)
       const [now, before] = [
         attributes.object as CertificateSigningRequest,
         attributes.oldObject as CertificateSigningRequest,
@@ -71,6 +80,18 @@ export function certificateSigning(authorizer: SyncAuthorizer): AdmissionPlugin 
   }
 }
 
+/** Upstream checks this during validation, so the error is Invalid. */
+function checkPodSigner(
+  authorizer: SyncAuthorizer,
+  { object, oldObject, context, kind, name }: AdmissionAttributes,
+): void {
+  const { spec, status } = oldObject as PodCertificateRequest
+  if (jsonEqual(status, (object as PodCertificateRequest).status)) return
+  if (isAuthorizedForSigner(authorizer, context.user, 'sign', spec.signerName)) return
+  const detail = `User ${quote(context.user.name)} is not permitted to "sign" for signer ${quote(spec.signerName)}`
+  throw invalid({ group, kind: kind.kind }, name, [fieldForbidden('spec.signerName', detail)])
+}
+
 export function clusterTrustBundleAttest(authorizer: SyncAuthorizer): AdmissionPlugin {
   return {
     name: 'ClusterTrustBundleAttest',
@@ -78,14 +99,11 @@ export function clusterTrustBundleAttest(authorizer: SyncAuthorizer): AdmissionP
       targetsResource(attributes, group, 'clustertrustbundles') &&
       (attributes.operation === 'CREATE' || attributes.operation === 'UPDATE'),
     validate(attributes) {
-      const { signerName = '' } = (attributes.object as ClusterTrustBundleObject).spec ?? {}
+      const { signerName = '' } = (attributes.object as ClusterTrustBundle).spec ?? {}
       if (
         signerName === '' ||
         (attributes.operation === 'UPDATE' &&
-          jsonEqual(
-            (attributes.oldObject as ClusterTrustBundleObject).spec,
-            (attributes.object as ClusterTrustBundleObject).spec,
-          ))
+          jsonEqual((attributes.oldObject as ClusterTrustBundle).spec, (attributes.object as ClusterTrustBundle).spec))
       )
         return
       if (!isAuthorizedForSigner(authorizer, attributes.context.user, 'attest', signerName))
@@ -93,8 +111,6 @@ export function clusterTrustBundleAttest(authorizer: SyncAuthorizer): AdmissionP
     },
   }
 }
-
-type ClusterTrustBundleObject = KubeObject & { spec?: { signerName?: string } }
 
 /** Rejects requests for an API server client certificate in the system:masters group. */
 export const certificateSubjectRestriction: AdmissionPlugin = {

@@ -53,6 +53,8 @@ import { runtimeClassAdmission } from './runtime-class.ts'
 import { serviceAccountAdmission } from './service-account.ts'
 import { storageObjectInUseProtection } from './storage-object-in-use-protection.ts'
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts'
+import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
+import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 
 /** The built-in admission plugins. Flags determine which are enabled, and `order.ts` determines their order. */
 export function admissionPlugins(
@@ -118,6 +120,7 @@ export function admissionPlugins(
     podSecurity({
       namespace: (name) => namespaces.cached('', name) ?? found(namespaces, '', name),
       podsOf: (namespace) => all<Pod>('', 'pods', namespace),
+      release: runningRelease(process),
       ...security,
     }),
     priorityAdmission(resources.storeOf('scheduling.k8s.io', 'priorityclasses').cache),
@@ -148,7 +151,9 @@ export function admissionPlugins(
     authorizingPlugin(authorizer, (syncAuthorizer) => escalationCheck(rbac, syncAuthorizer)),
     authorizingPlugin(authorizer, (syncAuthorizer) => policyReferenceCheck(resources, syncAuthorizer)),
     adminAccessCheck((name) => namespaces.cached('', name) as Namespace | undefined),
-    authorizingPlugin(authorizer, claimStatusCheck),
+    ...(isEnabled('DRAResourceClaimGranularStatusAuthorization', runningRelease(process))
+      ? [authorizingPlugin(authorizer, claimStatusCheck)]
+      : []),
   ]
 }
 

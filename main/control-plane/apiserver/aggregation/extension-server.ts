@@ -88,7 +88,7 @@ export function extensionServer({
       }),
     }
     const discovery = new Discovery(resources)
-    const openApi = new OpenApi(resources)
+    const openApi = new OpenApi(resources, versionInfo.gitVersion)
     const checks = new HealthChecks(
       healthChecks({ process, resources, feed, etcd, isReady: () => isReady, isStopping: running.isStopping }),
     )

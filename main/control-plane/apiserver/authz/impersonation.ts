@@ -17,6 +17,8 @@ import type { User } from '../authn/user.ts'
 import type { Attributes, Authorizer, SyncAuthorizer } from './attributes.ts'
 import { forbiddenError } from './forbidden.ts'
 import { withSyncAuthorizer } from './evaluate.ts'
+import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
+import { defaultRelease, type Release } from '../../../api/machinery/releases.ts'
 
 export interface Impersonated {
   readonly user: User
@@ -71,16 +73,17 @@ const rememberedMax = 10_000
 const manyChecks = 4
 
 /**
- * Authorizes impersonation. Follows upstream's constrained impersonation, enabled by default in 1.36. The requestor
- * needs either `impersonate:<mode>` on the target and `impersonate-on:<mode>:<verb>` on the request, or the legacy
- * `impersonate` verb.
+ * Authorizes impersonation. The requestor needs the legacy `impersonate` verb or, with ConstrainedImpersonation,
+ * `impersonate:<mode>` on the target and `impersonate-on:<mode>:<verb>` on the request.
  */
 export class Impersonation {
   readonly #authorizer: Authorizer
   readonly #lastMode = new Map<string, Mode>()
+  readonly #modes: readonly Mode[]
 
-  constructor(authorizer: Authorizer) {
+  constructor(authorizer: Authorizer, release: Release = defaultRelease) {
     this.#authorizer = authorizer
+    this.#modes = isEnabled('ConstrainedImpersonation', release) ? modes : modes.filter(({ name }) => name === '')
   }
 
   /**
@@ -97,7 +100,7 @@ export class Impersonation {
     const requestor = attributes.user
     const last = this.#lastMode.get(requestor.name)
     let first: StatusError | undefined
-    for (const mode of last ? [last, ...modes.filter((each) => each !== last)] : modes) {
+    for (const mode of last ? [last, ...this.#modes.filter((each) => each !== last)] : this.#modes) {
       if (!mode.applies(wanted, requestor)) continue
       const outcome = checker.tryMode(mode, wanted, attributes)
       if ('user' in outcome) {

@@ -36,6 +36,7 @@ const priorities: Readonly<Record<string, readonly [group: number, version: numb
   'discovery.k8s.io/v1': [16_200, 15],
   'resource.k8s.io/v1': [16_200, 21],
   'flowcontrol.apiserver.k8s.io/v1': [16_100, 21],
+  'storagemigration.k8s.io/v1': [15_800, 15],
 }
 const customPriorities = [1_000, 100] as const
 

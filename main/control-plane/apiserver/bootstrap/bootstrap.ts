@@ -10,6 +10,7 @@ import { ensurePriorityClasses } from './priority-classes.ts'
 import { reconcileRbac } from './rbac.ts'
 import { ensureDefaultServiceCidr } from './service-cidr.ts'
 import { ensureSystemNamespaces } from './system-namespaces.ts'
+import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 
 /** Creates the objects that the API server maintains, if they do not exist. */
 export async function bootstrap(
@@ -24,7 +25,8 @@ export async function bootstrap(
     ensureFlowControl(own),
     reconcileApiServices(own, resources),
   ])
-  for (const policy of settings.policies ?? [apiserverPolicy(), kubeadmPolicy()]) await reconcileRbac(own, policy)
+  for (const policy of settings.policies ?? [apiserverPolicy(runningRelease(process)), kubeadmPolicy()])
+    await reconcileRbac(own, policy)
   await Promise.all([
     reconcileExtensionAuthentication(own, settings.clientAuthority),
     reconcileLegacyTokenTracking(process, own),

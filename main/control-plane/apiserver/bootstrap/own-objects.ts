@@ -1,7 +1,7 @@
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { canonicalObject } from '../../../api/machinery/codec/typed.ts'
 import { cloneJson } from '../../../api/machinery/json-value.ts'
-import { kubernetesVersion } from '../../../api/machinery/kubernetes-version.ts'
+import { runningVersion } from '../../../api/machinery/kubernetes-version.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { applyPatch } from '../../../api/machinery/server-side-apply/field-manager.ts'
 import { schemaOf } from '../../../api/machinery/schema.ts'
@@ -33,7 +33,7 @@ export class OwnObjects {
   context(): RequestContext {
     return {
       user: apiserverUser,
-      userAgent: `${component}/${kubernetesVersion} (linux/amd64) kubernetes`,
+      userAgent: `${component}/${runningVersion(this.#process)} (linux/amd64) kubernetes`,
       warnings: new Warnings(),
       process: this.#process,
       timestamp: formatTime(this.#process.clock.now()),

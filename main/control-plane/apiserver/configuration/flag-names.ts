@@ -1,4 +1,4 @@
-import { componentFlag, type FlagTable } from '../../../api/machinery/command-line.ts'
+import { componentFlag, type FlagTable, servingFlagLifetimes } from '../../../api/machinery/command-line.ts'
 
 /** kube-apiserver's flags by value type, with their defaults. List defaults are in brackets. */
 const names = {
@@ -46,6 +46,8 @@ const all = (Object.keys(names) as (keyof typeof names)[]).flatMap((kind) =>
   }),
 )
 
-export const apiServerFlags: FlagTable = new Map(all.map(({ name, kind }) => [name, componentFlag(name, kind)]))
+export const apiServerFlags: FlagTable = new Map(
+  all.map(({ name, kind }) => [name, { ...componentFlag(name, kind), ...servingFlagLifetimes[name] }]),
+)
 
 export const flagDefaults: ReadonlyMap<string, string> = new Map(all.map(({ name, value }) => [name, value]))

@@ -66,6 +66,7 @@ const groupOrder = [
   'discovery.k8s.io',
   'resource.k8s.io',
   'flowcontrol.apiserver.k8s.io',
+  'storagemigration.k8s.io',
 ]
 
 /** The priority of the groups of custom resources. */

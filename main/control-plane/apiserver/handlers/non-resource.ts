@@ -4,7 +4,7 @@ import { serveDiscovery } from '../discovery/serve.ts'
 import { healthChecks } from '../health/checks.ts'
 import { flowDump } from '../flowcontrol/dumps.ts'
 import { HealthChecks, respondText } from '../health/health.ts'
-import { versionInfo } from '../health/version.ts'
+import { versionInfoOf } from '../health/version.ts'
 import { serveFlagz, serveStatusz } from '../health/z-pages.ts'
 import { metricsContentType, metricsPage, slisPage } from '../metrics/metrics.ts'
 import { OpenApi } from '../openapi/openapi.ts'
@@ -13,18 +13,23 @@ import { methodNotAllowed, unknownResource } from '../pipeline/pipeline.ts'
 import type { Resources } from '../registry/resources.ts'
 import { respondWith } from './response.ts'
 import type { ApiHandler, ApiRequest } from './request.ts'
-import { runningVersion } from '../../../api/machinery/kubernetes-version.ts'
+import { runningVersion, runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 import { pausedHeader } from '../../../api/machinery/paused-clock.ts'
+import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
 
 const reading = new Set(['GET', 'HEAD'])
 /** For documents that change only when the signing keys do. */
 const forAnHour = { 'cache-control': 'public, max-age=3600' }
+const zPageGates = { '/flagz': 'ComponentFlagz', '/statusz': 'ComponentStatusz' } as const
 const flowDebug = '/debug/api_priority_and_fairness/'
 
 export function nonResourceHandler(parts: Parts): ApiHandler {
   const { resources, settings, feed, process, flow } = parts
   const discovery = new Discovery(resources, parts.aggregation?.discovery)
-  const openApi = new OpenApi(resources, parts.aggregation)
+  const openApi = new OpenApi(resources, runningVersion(process), parts.aggregation)
+  const zPages = Object.entries(zPageGates).flatMap(([path, gate]) =>
+    isEnabled(gate, runningRelease(process)) ? [path] : [],
+  )
   const checks = new HealthChecks(
     healthChecks({
       process,
@@ -68,13 +73,13 @@ export function nonResourceHandler(parts: Parts): ApiHandler {
     const health = reading.has(exchange.request.method) && checks.serve(request)
     if (health) return health
     const answered = (): false | void | Promise<void> => {
-      if (path === '/' || path === '') return json(request, { paths: pathsOf(discovery, checks) })
-      if (path === '/version' || path === '/version/')
-        return json(request, { ...versionInfo, gitVersion: runningVersion(process) })
+      if (path === '/' || path === '')
+        return json(request, { paths: [...pathsOf(discovery, checks), ...zPages].sort() })
+      if (path === '/version' || path === '/version/') return json(request, versionInfoOf(runningVersion(process)))
       if (path === '/metrics') return respondText(request, 200, metricsPage(parts), metricsContentType, started)
       if (path === '/metrics/slis') return respondText(request, 200, slisPage(checks), metricsContentType, started)
-      if (path === '/statusz') return serveStatusz(request, process)
-      if (path === '/flagz') return serveFlagz(request, settings.flags ?? [])
+      if (path === '/statusz' && zPages.includes(path)) return serveStatusz(request, process)
+      if (path === '/flagz' && zPages.includes(path)) return serveFlagz(request, settings.flags ?? [])
       if (flow && path.startsWith(flowDebug)) {
         const dump = flowDump(flow, path.slice(flowDebug.length), info.query.get('includeRequestDetails') !== '')
         return dump === undefined ? false : respondText(request, 200, dump)
@@ -86,7 +91,7 @@ export function nonResourceHandler(parts: Parts): ApiHandler {
       return openApi.serve(request)
     }
     if (!reading.has(exchange.request.method)) {
-      if (isKnown(path, discovery)) throw methodNotAllowed()
+      if (zPages.includes(path) || isKnown(path, discovery)) throw methodNotAllowed()
       return notFound(request, resources)
     }
     const outcome = answered()
@@ -104,8 +109,6 @@ function isKnown(path: string, discovery: Discovery): boolean {
       '/livez',
       '/readyz',
       '/healthz',
-      '/statusz',
-      '/flagz',
       '/api',
       '/apis',
       '/openapi/v2',
@@ -134,18 +137,8 @@ function pathsOf(discovery: Discovery, { checks }: HealthChecks): string[] {
       `/${endpoint}`,
       ...checks.filter(({ endpoints }) => endpoints.includes(endpoint)).map(({ name }) => `/${endpoint}/${name}`),
     )
-  paths.push(
-    '/flagz',
-    '/metrics',
-    '/metrics/slis',
-    '/openapi/v2',
-    '/openapi/v3',
-    '/openapi/v3/',
-    '/openid/v1/jwks',
-    '/statusz',
-    '/version',
-  )
-  return paths.sort()
+  paths.push('/metrics', '/metrics/slis', '/openapi/v2', '/openapi/v3', '/openapi/v3/', '/openid/v1/jwks', '/version')
+  return paths
 }
 
 /** Unknown paths under a built-in group get a Status. All others get a plain-text 404. */

@@ -1,7 +1,7 @@
 /** JSON patch, merge patch, strategic merge patch and server-side apply. */
 import { DecodeError, parseJson, strictProblems } from '../../../api/machinery/codec/json.ts'
 import { parseRepeatingYaml, strictText, strictWarnings } from '../../../api/machinery/codec/strict.ts'
-import { canonicalObject, decodeTyped } from '../../../api/machinery/codec/typed.ts'
+import { canonicalObject, decodeTyped, type TypedResult } from '../../../api/machinery/codec/typed.ts'
 import { converterText, goText } from '../../../api/machinery/codec/unstructured.ts'
 import { inFieldOrder } from '../../../api/machinery/codec/field-order.ts'
 import { fieldInvalid } from '../../../api/machinery/field-error.ts'
@@ -42,6 +42,7 @@ import type { Kind } from '../../../api/kinds/kind.ts'
 import { apiVersionOf } from '../../../api/kinds/kind.ts'
 import { withNameChecked } from './names.ts'
 import { privateCopy } from '../registry/private-copy.ts'
+import { defaultRelease, type Release } from '../../../api/machinery/releases.ts'
 
 export type PatchType = 'json' | 'merge' | 'strategic' | 'apply'
 
@@ -96,7 +97,7 @@ export function readPatch(
     const shared = endpoint.subresource === 'status' && schemaOf(kind.schema) ? before : undefined
     const after = shared ? privateStatus(changed, shared) : privateCopy(changed)
     const object = withIdentity(
-      typed(after, read, type, kind, options, shared, () => patchedText(before, read.patch, type, resource)),
+      typed(after, before, read, type, kind, options, shared, () => patchedText(before, read.patch, type, resource)),
       current!,
     )
     withNameChecked(object, options.name, kind.namespaced ? options.namespace : '')
@@ -116,6 +117,7 @@ interface ReadPatch {
  */
 function typed(
   after: JsonObject,
+  before: JsonObject,
   { patch, problems }: ReadPatch,
   type: PatchType,
   kind: Kind,
@@ -132,7 +134,7 @@ function typed(
     const { object, unknownFields } = kind.custom
       ? decodedCustom(after, kind)
       : definition
-        ? decodeTyped(after, definition, canonical)
+        ? decodedPatched(after, before, definition, canonical, kind.release ?? defaultRelease)
         : { object: after, unknownFields: [] }
     if (options.fieldValidation !== 'Ignore' && (problems.length > 0 || unknownFields.length > 0)) {
       const all = [...problems, ...unknownFields.map((path) => `unknown field ${JSON.stringify(path)}`)]
@@ -148,6 +150,20 @@ function typed(
     if (error instanceof DecodeError) throw refuse(type === 'strategic' ? converterText(error) : error.message)
     throw error
   }
+}
+
+/** A newer server may have stored fields that this release lacks. They are dropped, but are not the client's error. */
+function decodedPatched(
+  after: JsonObject,
+  before: JsonObject,
+  definition: Definition,
+  canonical: JsonObject | undefined,
+  release: Release,
+): TypedResult<JsonObject> {
+  const decoded = decodeTyped(after, definition, canonical, release)
+  if (decoded.unknownFields.length === 0) return decoded
+  const stored = decodeTyped(before, definition, undefined, release).unknownFields
+  return { ...decoded, unknownFields: decoded.unknownFields.filter((path) => !stored.includes(path)) }
 }
 
 /**
@@ -305,6 +321,7 @@ function applyOf(
       force: options.force === true,
       subresource: endpoint.subresource,
       type: mergeTypeFor(kind),
+      release: kind.release ?? defaultRelease,
       timestamp: options.timestamp,
       resetFields: resetFieldsFor(kind, endpoint.subresource),
       apiVersion: wanted,

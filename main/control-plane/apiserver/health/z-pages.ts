@@ -6,7 +6,7 @@ import { flagDefaults } from '../configuration/flag-names.ts'
 import type { ApiRequest } from '../handlers/request.ts'
 import { parseAccept } from '../negotiation/accept.ts'
 import { respondText } from './health.ts'
-import { versionInfo } from './version.ts'
+import { versionInfoOf } from './version.ts'
 import { runningVersion } from '../../../api/machinery/kubernetes-version.ts'
 
 const component = 'apiserver'
@@ -21,7 +21,8 @@ const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 /** Serves `/statusz`. Throws 406 for an unsupported media type. */
 export function serveStatusz(request: ApiRequest, process: Process): void {
   const seconds = Math.floor((process.clock.now() - process.startedAt) / 1000)
-  const version = runningVersion(process).slice(1)
+  const versionInfo = versionInfoOf(runningVersion(process))
+  const version = versionInfo.gitVersion.slice(1)
   const emulation = `${versionInfo.emulationMajor}.${versionInfo.emulationMinor}`
   const apiVersion = wantedVersion(request, 'Statusz')
   if (apiVersion) {

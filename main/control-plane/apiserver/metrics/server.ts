@@ -4,11 +4,12 @@ import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { compareBytes } from '../../../api/machinery/go-text.ts'
 import type { Parts } from '../dependencies.ts'
 import type { HealthChecks } from '../health/health.ts'
-import { versionInfo } from '../health/version.ts'
+import { versionInfoOf } from '../health/version.ts'
 import type { MetricsPage } from '../../../api/machinery/metrics/page.ts'
 import { processMetrics } from '../../../api/machinery/metrics/process-metrics.ts'
 import { webhookMetrics } from './webhooks.ts'
-import { runningVersion } from '../../../api/machinery/kubernetes-version.ts'
+import { runningVersion, runningRelease } from '../../../api/machinery/kubernetes-version.ts'
+import { featureMetrics } from '../../../api/machinery/metrics/feature-metrics.ts'
 
 /** Reports the availability of each APIService. */
 function availabilityMetrics(page: MetricsPage, { resources }: Parts): void {
@@ -70,6 +71,7 @@ export function serverMetrics(page: MetricsPage, parts: Parts): void {
   for (const [result, count] of log.authentications) page.sample('authentication_attempts', { result }, count)
   page.family('authorization_attempts_total', 'counter', 'ALPHA', 'Authorization checks, by outcome')
   for (const [result, count] of log.authorizations) page.sample('authorization_attempts_total', { result }, count)
+  const versionInfo = versionInfoOf(runningVersion(process))
   page.family('kubernetes_build_info', 'gauge', 'ALPHA', 'Always 1; the labels describe the build')
   page.sample(
     'kubernetes_build_info',
@@ -78,7 +80,7 @@ export function serverMetrics(page: MetricsPage, parts: Parts): void {
       compiler: versionInfo.compiler,
       git_commit: versionInfo.gitCommit,
       git_tree_state: versionInfo.gitTreeState,
-      git_version: runningVersion(process),
+      git_version: versionInfo.gitVersion,
       go_version: versionInfo.goVersion,
       major: versionInfo.major,
       minor: versionInfo.minor,
@@ -86,6 +88,7 @@ export function serverMetrics(page: MetricsPage, parts: Parts): void {
     },
     1,
   )
+  featureMetrics(page, runningRelease(process))
   processMetrics(page, process, process.clock.now())
 }
 

@@ -17,11 +17,12 @@ import type { HttpRequest } from '../../../kernel/http.ts'
 import type { Warnings } from '../pipeline/request-context.ts'
 import { mediaTypes } from './output.ts'
 import { privateCopy } from '../registry/private-copy.ts'
+import { defaultRelease } from '../../../api/machinery/releases.ts'
 
 /** The request body size limit (upstream's MaxRequestBodyBytes). */
 export const bodyBytesMax = 3 * 1024 * 1024
 
-export type BodyKind = Pick<Kind, 'group' | 'version' | 'kind' | 'schema' | 'custom'>
+export type BodyKind = Pick<Kind, 'group' | 'version' | 'kind' | 'schema' | 'custom' | 'release'>
 
 export interface DecodeOptions {
   /** How unknown fields are handled. */
@@ -60,7 +61,9 @@ export function decodeObject(request: HttpRequest, expected: BodyKind, options: 
   }
   const type = contentTypeOf(request)
   if (expected.custom && type === mediaTypes.protobuf) throw unsupportedMediaType([mediaTypes.json, mediaTypes.yaml])
-  if (type === mediaTypes.protobuf) return checkedObject(fromProtobuf(bytes, expected), expected, options)
+  // Protobuf decoding skips unknown fields silently.
+  if (type === mediaTypes.protobuf)
+    return checkedObject(fromProtobuf(bytes, expected), expected, { ...options, validation: 'Ignore' })
   if (type !== '' && type !== mediaTypes.json && type !== mediaTypes.yaml)
     throw unsupportedMediaType([mediaTypes.json, mediaTypes.yaml, mediaTypes.protobuf])
   const { object, warnings } = decodeBody(textDecoder.decode(bytes), {
@@ -68,6 +71,7 @@ export function decodeObject(request: HttpRequest, expected: BodyKind, options: 
     fieldValidation: options.validation,
     kind: expected,
     yaml: type === mediaTypes.yaml,
+    release: expected.release ?? defaultRelease,
   })
   for (const warning of warnings) options.warnings.add(warning)
   return expected.custom
@@ -189,6 +193,7 @@ function checkedObject(value: unknown, expected: BodyKind, options: DecodeOption
       value,
       definition,
       options.stored as unknown as JsonObject | undefined,
+      expected.release ?? defaultRelease,
     )
     if (unknownFields.length > 0 && options.validation !== 'Ignore') {
       const problems = unknownFields.map((path) => `unknown field ${JSON.stringify(path)}`)

@@ -22,10 +22,10 @@ import type { DocumentPart } from '../aggregation/remote-discovery.ts'
 import type { Aggregation } from '../aggregation/aggregation.ts'
 import { connectOptionsOf } from '../discovery/discovery.ts'
 import type { ApiRequest } from '../handlers/request.ts'
-import { versionInfo } from '../health/version.ts'
 import { parseAccept } from '../negotiation/accept.ts'
 import type { Resources } from '../registry/resources.ts'
 import { nameOf } from '../pipeline/router.ts'
+import { nearestRelease } from '../../../api/machinery/releases.ts'
 
 const encoder = new TextEncoder()
 /** The types that clients request. The first is not a valid media type, so responses never use it. */
@@ -35,7 +35,6 @@ const v2ProtobufAccepted: readonly string[] = [
 ]
 const v2Protobuf = v2ProtobufAccepted[1]!
 const v3Protobuf = 'application/com.github.proto-openapi.spec.v3@v1.0+protobuf'
-const documentVersion = `${versionInfo.major}.${versionInfo.minor}`
 const scale = { group: 'autoscaling', version: 'v1', kind: 'Scale', schema: 'io.k8s.api.autoscaling.v1.Scale' }
 
 /**
@@ -48,8 +47,10 @@ export class OpenApi {
   readonly #aggregation: Aggregation | undefined
   #index: Readonly<Record<string, string>> | undefined
   #content: ReadonlyMap<string, DocumentContent> | undefined
+  readonly #version: string
 
-  constructor(resources: Resources, aggregation?: Aggregation) {
+  constructor(resources: Resources, version: string, aggregation?: Aggregation) {
+    this.#version = version
     this.#resources = resources
     this.#aggregation = aggregation
     aggregation?.discovery.onChange(() => {
@@ -106,7 +107,7 @@ export class OpenApi {
     if (this.#unchanged(request, tag)) return
     const body = await this.#document(request, protobuf ? 'v2 protobuf' : 'v2', async () => {
       const document = withRemote(
-        openApiV2(this.#everything(), documentVersion, await loadDescriptions()),
+        openApiV2(this.#everything(), nearestRelease(this.#version), await loadDescriptions()),
         this.#aggregation?.discovery.documentParts() ?? [],
       )
       return protobuf ? encodeOpenApiV2(document) : encoder.encode(JSON.stringify(document))
@@ -119,7 +120,9 @@ export class OpenApi {
     if (this.#unchanged(request, hash)) return
     const body = await this.#document(request, groupVersion, async () =>
       encoder.encode(
-        JSON.stringify(openApiV3(this.#contents().get(groupVersion)!, documentVersion, await loadDescriptions())),
+        JSON.stringify(
+          openApiV3(this.#contents().get(groupVersion)!, nearestRelease(this.#version), await loadDescriptions()),
+        ),
       ),
     )
     const immutable =
@@ -175,7 +178,7 @@ export class OpenApi {
     return (this.#index ??= Object.fromEntries(
       [...this.#contents()].map(([path, { kinds, routes }]) => [
         path,
-        longHash([versionInfo.gitVersion, canonicalJson(routes), ...kinds.map(hashOf)].join(' ')),
+        longHash([this.#version, canonicalJson(routes), ...kinds.map(hashOf)].join(' ')),
       ]),
     ))
   }

@@ -32,6 +32,7 @@ import { requestInfoOf } from '../request-info/request-info.ts'
 import type { RequestInfo } from '../request-info/request-info.ts'
 import type { RequestLog } from './request-log.ts'
 import { RequestRecord } from './request-record.ts'
+import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 
 export interface PipelineParts {
   readonly process: Process
@@ -53,7 +54,7 @@ export interface PipelineParts {
  */
 export function pipeline(parts: PipelineParts): HttpHandler {
   const deadlines = new Deadlines(parts.process)
-  const impersonation = new Impersonation(parts.authorizer)
+  const impersonation = new Impersonation(parts.authorizer, runningRelease(parts.process))
   const { gate, auditor, process } = parts
   return (exchange) => {
     const { method, path } = exchange.request

@@ -12,6 +12,7 @@ import {
   namespaceSelectorMatches,
   objectSelectorMatches,
   subjectOf,
+  isReview,
 } from '../webhooks/matching.ts'
 import type { Equivalents, NamespaceLookup, Subject } from '../webhooks/matching.ts'
 import { paramKindText, paramResource, paramsOf } from './params.ts'
@@ -25,19 +26,9 @@ export interface PolicyParts {
   readonly authorizer: Authorizer
 }
 
-/** Token and access reviews are exempt from policies. */
-const excluded = new Set([
-  'selfsubjectreviews.authentication.k8s.io',
-  'tokenreviews.authentication.k8s.io',
-  'localsubjectaccessreviews.authorization.k8s.io',
-  'selfsubjectaccessreviews.authorization.k8s.io',
-  'selfsubjectrulesreviews.authorization.k8s.io',
-  'subjectaccessreviews.authorization.k8s.io',
-])
-
 export function isSubjectToPolicies(attributes: AdmissionAttributes): boolean {
   const subject = subjectOf(attributes)
-  return !isExempt(subject) && !excluded.has(`${subject.kind.plural}.${subject.kind.group}`)
+  return !isExempt(subject) && !isReview(subject)
 }
 
 /** Returns the matched resource, whose version the policy is evaluated in, or undefined if nothing matches. */

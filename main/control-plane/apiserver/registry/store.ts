@@ -39,6 +39,7 @@ import type { StoreHooks } from './store-hooks.ts'
 import type { View } from './view.ts'
 import type { Leases } from './leases.ts'
 import { exceededLimit } from '../storage/object-limit.ts'
+import { noteText } from '../../../kernel/not-simulated.ts'
 
 export interface WriteOptions {
   readonly dryRun: boolean
@@ -204,7 +205,7 @@ export class Store {
     const finish = hooks?.beginCreate && (await hooks.beginCreate(object, options.dryRun))
     let written = false
     try {
-      if (strategy.disabledFields) dropDisabledFields(object, undefined, strategy.disabledFields)
+      if (strategy.disabledFields) dropDisabledFields(object, undefined, strategy.disabledFields, this.kind.release)
       strategy.prepareForCreate?.(object, strategyContext)
       // As upstream, kinds that do not track a generation keep the client's value.
       if (strategy.generationOf) metadata.generation = 1
@@ -214,7 +215,7 @@ export class Store {
       this.#throwInvalid(context, metadata.name ?? '', errors)
       if (strategy.anyMetadata || strategy.anyGenerateName)
         this.#throwInvalid(context, metadata.name ?? '', validateMetadata(metadata, this.kind.namespaced, commonRules))
-      for (const warning of strategy.warnings?.(object, undefined) ?? []) context.warnings.add(warning)
+      this.#warn(context, object, undefined)
       strategy.canonicalize?.(object)
       await this.#parts.admission.validate({ ...attributes, object, name: metadata.name ?? '' })
       if (!options.dryRun && metadata.resourceVersion && metadata.resourceVersion !== '0')
@@ -337,7 +338,7 @@ export class Store {
     try {
       metadata.resourceVersion = String(current.modRevision)
       metadata.generation = old.metadata.generation
-      if (strategy.disabledFields) dropDisabledFields(object, old, strategy.disabledFields)
+      if (strategy.disabledFields) dropDisabledFields(object, old, strategy.disabledFields, this.kind.release)
       endpoint.prepareForUpdate?.(object, old, strategyContext)
       restoreSystemFields(object, old)
       // selfLink is cleared on storage.
@@ -347,15 +348,15 @@ export class Store {
       if (
         strategy.generationOf &&
         !plan.keepsGeneration &&
-        !specsEqual(strategy.generationOf(object), strategy.generationOf(old))
+        !specsEqual(strategy.generationOf(object), strategy.generationOf(old)) &&
+        !this.#onlyGainsDefaults(object, old)
       )
         object.metadata.generation = (old.metadata.generation ?? 0) + 1
       // prepareForUpdate may have replaced the object's metadata.
       const errors = validateMetadataUpdate(object.metadata, old.metadata, this.kind.namespaced, strategy, object)
       if (endpoint.validateUpdate) errors.push(...endpoint.validateUpdate(object, old))
       this.#throwInvalid(context, name, errors)
-      if (plan.subresource === '')
-        for (const warning of strategy.warnings?.(object, old) ?? []) context.warnings.add(warning)
+      if (plan.subresource === '') this.#warn(context, object, old)
       strategy.canonicalize?.(object)
       if (plan.reviewed !== 'done') await this.#parts.admission.validate(attributes)
       if (isUnchanged(object, old) && !this.#isStale(current)) return { object: this.#shown(old), created: false }
@@ -470,6 +471,22 @@ export class Store {
       }
     }
     throw conflict(this.groupResource, name)
+  }
+
+  #warn(context: RequestContext, object: KubeObject, old: KubeObject | undefined): void {
+    for (const warning of this.#strategy.warnings?.(object, old) ?? []) context.warnings.add(warning)
+    for (const { feature, instead, manual } of this.#strategy.notSimulated?.(object, old) ?? []) {
+      this.#parts.process.notSimulated(feature, instead, { manual, silent: true })
+      context.warnings.add(noteText({ feature, instead }))
+    }
+  }
+
+  /** An object that an older release stored lacks this release's new defaults. Adding them is no change of its spec. */
+  #onlyGainsDefaults(object: KubeObject, old: KubeObject): boolean {
+    if (this.kind.release === undefined) return false
+    const defaulted = cloneJson(old)
+    this.applyDefaults(defaulted)
+    return decodedEqual(this.#strategy.generationOf?.(object), this.#strategy.generationOf?.(defaulted))
   }
 
   /** Applies the stored kind's defaults to `object` in place. */

@@ -15,6 +15,7 @@ import type { WatchEvent } from '../../../api/machinery/object.ts'
 import { kubeApiserver } from '../server.ts'
 import type { ApiServer, ApiServerOptions } from '../server.ts'
 import { es256Tokens, generateTokenKey } from '../pki/tokens.node.ts'
+import { setRunningVersion } from '../../../api/machinery/kubernetes-version.ts'
 
 export const admin: ClientCertificate = { commonName: 'kubernetes-admin', organizations: ['system:masters'] }
 
@@ -47,7 +48,7 @@ const tokenKey = generateTokenKey()
 
 /** With `onEtcd`, etcd runs on a separate machine, outlives the server, and is passed to that callback. */
 export async function startServer(
-  options: Partial<ApiServerOptions> = {},
+  { version, ...options }: Partial<ApiServerOptions> & { readonly version?: string } = {},
   onEtcd?: (etcd: ReturnType<typeof inProcessEtcd>) => void,
 ): Promise<TestServer> {
   const kernel = new Kernel({ host: nodeHost, seed: 7, epoch: Date.UTC(2026, 0, 1) })
@@ -67,6 +68,7 @@ export async function startServer(
   }
   controlplane.start('kube-apiserver', (given) => {
     process = given
+    if (version) setRunningVersion(given, version)
     server = kubeApiserver({
       etcd: etcd ?? inProcessEtcd(given),
       tokens: es256Tokens(tokenKey),

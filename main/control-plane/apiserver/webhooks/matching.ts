@@ -8,6 +8,8 @@ import { cachedSelectorOf, isEverything, matchesSelector } from '../../../api/ma
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { AdmissionAttributes, Operation } from '../admission/admission.ts'
 import type { Resources } from '../registry/resources.ts'
+import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
+import { defaultRelease } from '../../../api/machinery/releases.ts'
 
 /** The request attributes that rules match against. */
 export interface Subject {
@@ -52,6 +54,26 @@ const exempt = new Set([
   'mutatingadmissionpolicies',
   'mutatingadmissionpolicybindings',
 ])
+
+/** Token and access reviews, which are exempt from policies. */
+const reviews = new Set([
+  'selfsubjectreviews.authentication.k8s.io',
+  'tokenreviews.authentication.k8s.io',
+  'localsubjectaccessreviews.authorization.k8s.io',
+  'selfsubjectaccessreviews.authorization.k8s.io',
+  'selfsubjectrulesreviews.authorization.k8s.io',
+  'subjectaccessreviews.authorization.k8s.io',
+])
+
+export const isReview = ({ kind }: Subject): boolean => reviews.has(`${kind.plural}.${kind.group}`)
+
+export function isSubjectToWebhooks(attributes: AdmissionAttributes): boolean {
+  const subject = subjectOf(attributes)
+  if (isExempt(subject)) return false
+  return (
+    !isReview(subject) || !isEnabled('ExcludeAdmissionWebhookVirtualResources', subject.kind.release ?? defaultRelease)
+  )
+}
 
 export function isExempt({ kind }: Subject): boolean {
   return kind.group === 'admissionregistration.k8s.io' && exempt.has(kind.plural)

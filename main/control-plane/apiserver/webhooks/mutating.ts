@@ -11,7 +11,7 @@ import type { AdmissionAttributes, AdmissionPlugin, Reinvocation } from '../admi
 import { callWebhook, CallFailure, applyFailurePolicy, shouldCall } from './calling.ts'
 import type { WebhookParts } from './calling.ts'
 import type { Configurations } from './configurations.ts'
-import { isExempt, subjectOf } from './matching.ts'
+import { isSubjectToWebhooks } from './matching.ts'
 import { denial } from './review.ts'
 import type { ReviewResult } from './review.ts'
 import { readAs, VersionedObjects } from './versioned-objects.ts'
@@ -40,7 +40,7 @@ export function mutatingAdmissionWebhook(
 ): AdmissionPlugin {
   return {
     name,
-    handles: (attributes) => configurations.hooks.length > 0 && !isExempt(subjectOf(attributes)),
+    handles: (attributes) => configurations.hooks.length > 0 && isSubjectToWebhooks(attributes),
     async admit(attributes, reinvocation) {
       let memory = reinvocation.values.get(name) as Memory | undefined
       if (!memory) reinvocation.values.set(name, (memory = { output: undefined, called: new Set(), again: new Set() }))

@@ -8,7 +8,7 @@ import type { AdmissionAttributes, AdmissionPlugin } from '../admission/admissio
 import { callWebhook, CallFailure, applyFailurePolicy, shouldCall } from './calling.ts'
 import type { WebhookParts } from './calling.ts'
 import type { Configurations, Hook } from './configurations.ts'
-import { isExempt, subjectOf } from './matching.ts'
+import { isSubjectToWebhooks } from './matching.ts'
 import { denial } from './review.ts'
 import { VersionedObjects } from './versioned-objects.ts'
 import type { Versioned } from './versioned-objects.ts'
@@ -19,7 +19,7 @@ export function validatingAdmissionWebhook(
 ): AdmissionPlugin {
   return {
     name: 'ValidatingAdmissionWebhook',
-    handles: (attributes) => configurations.hooks.length > 0 && !isExempt(subjectOf(attributes)),
+    handles: (attributes) => configurations.hooks.length > 0 && isSubjectToWebhooks(attributes),
     async validate(attributes) {
       const versions = new VersionedObjects(attributes)
       const relevant: { readonly hook: Hook<ValidatingWebhook>; readonly versioned: Versioned }[] = []

@@ -22,6 +22,7 @@ const extendedClaimAnnotation = 'resource.kubernetes.io/extended-resource-claim'
  */
 export const deviceTaintEvictionController = defineController({
   name: 'device-taint-eviction-controller',
+  gate: 'DRADeviceTaints',
   noun: 'pod',
   queueName: 'device-taint-eviction-controller',
   workers: 8,

@@ -15,7 +15,7 @@ import type {
 import { horizontalPodAutoscalerKind } from '../../../api/kinds/autoscaling/horizontal-pod-autoscaler.ts'
 import { podKind } from '../../../api/kinds/core/pod.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
-import { withCondition } from '../../../api/machinery/conditions.ts'
+import { withCondition, hasCondition } from '../../../api/machinery/conditions.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { listText } from '../../../api/machinery/go-text.ts'
 import { matchesSelector, parseSelector, type Selector } from '../../../api/machinery/labels.ts'
@@ -30,8 +30,13 @@ import { MetricFailure, proposalOf, tolerancesOf, type MetricProposal } from './
 import { MetricsClient } from './metrics-client.ts'
 import { Monitor } from './monitor.ts'
 import { defaultAutoscalerSettings, type AutoscalerSettings } from './settings.ts'
+import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
+import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
+import { existsIn, type Release } from '../../../api/machinery/releases.ts'
 
 const rescaleTriesMax = 5
+/** Earlier releases make a new or edited HPA wait for a sync period. */
+const reconcilesAtOnce = { since: '1.37' } as const
 
 /** Scales workloads by resource, custom and external metrics. Follows pkg/controller/podautoscaler. */
 export const horizontalPodAutoscalerController = (
@@ -49,9 +54,13 @@ export const horizontalPodAutoscalerController = (
       const autoscalers = context.informers.of(horizontalPodAutoscalerKind)
       const controller = new Autoscaler(context, autoscalers, settings)
       const soon = (autoscaler: V2HorizontalPodAutoscaler): void => queue.addAfter(keyOf(autoscaler), settings.syncMs)
+      const first = existsIn(reconcilesAtOnce, runningRelease(context.process))
+        ? (autoscaler: V2HorizontalPodAutoscaler): void => queue.add(keyOf(autoscaler))
+        : soon
       autoscalers.onChange({
-        added: soon,
-        updated: soon,
+        added: first,
+        updated: (autoscaler, old) =>
+          autoscaler.metadata.generation === old.metadata.generation ? soon(autoscaler) : first(autoscaler),
         deleted: (autoscaler) => controller.forget(keyOf(autoscaler)),
       })
       return (key) => controller.sync(key)
@@ -99,7 +108,7 @@ class Autoscaler {
     const autoscaler = this.#autoscalers.get(namespace, name)
     if (!autoscaler) return undefined
     const { clock } = this.#context.process
-    const reconciliation = new Reconciliation(autoscaler, clock.now())
+    const reconciliation = new Reconciliation(autoscaler, clock.now(), runningRelease(this.#context.process))
     let failure: unknown
     try {
       await this.#reconcile(reconciliation, key)
@@ -135,7 +144,7 @@ class Autoscaler {
     let failure: unknown
     let metrics: V2MetricStatus[] = []
     reconciliation.counts(current, autoscaler.status?.desiredReplicas ?? 0)
-    if (current === 0) {
+    if (current === 0 && !reconciliation.mayWake) {
       reconciliation.setCondition(
         'ScalingActive',
         false,
@@ -146,7 +155,7 @@ class Autoscaler {
     } else if (current > maxReplicas) {
       why = 'Current number of replicas above Spec.MaxReplicas'
       desired = maxReplicas
-    } else if (current < minReplicas) {
+    } else if (current > 0 && current < minReplicas) {
       why = 'Current number of replicas below Spec.MinReplicas'
       desired = minReplicas
     } else {
@@ -164,6 +173,8 @@ class Autoscaler {
       const wanted = found.best.replicas
       why = wanted > current ? `${found.best.name} above target` : wanted < current ? 'All metrics below target' : ''
       desired = this.#normalize(reconciliation, state, current, wanted, minReplicas)
+      if (current === 0 && desired < minReplicas) desired = minReplicas
+      if (current === 0) why ||= 'Current number of replicas below Spec.MinReplicas'
     }
     reconciliation.metrics(metrics)
     if (desired !== current) {
@@ -193,6 +204,7 @@ class Autoscaler {
       events.event(autoscaler, 'Normal', 'SuccessfulRescale', `New size: ${desired}; reason: ${why}`)
       storeScaleEvent(state, behaviorOf(autoscaler), desired - current, now)
       reconciliation.scaled(desired - current)
+      reconciliation.scaledToZero(desired === 0)
     }
     reconciliation.counts(current, desired)
     if (failure !== undefined) throw failure
@@ -414,19 +426,45 @@ class Reconciliation {
   /** The change in the target's replicas. */
   change = 0
   #status: V2HorizontalPodAutoscalerStatus
+  readonly #scalesToZero: boolean
+  readonly #observed: { readonly observedGeneration?: number }
 
-  constructor(autoscaler: V2HorizontalPodAutoscaler, now: number) {
+  constructor(autoscaler: V2HorizontalPodAutoscaler, now: number, release: Release) {
+    const { generation } = autoscaler.metadata
+    this.#scalesToZero = isEnabled('HPAScaleToZero', release)
+    this.#observed = generation && isEnabled('HPAGeneration', release) ? { observedGeneration: generation } : {}
     this.autoscaler = autoscaler
     this.now = now
-    this.#status = autoscaler.status ?? { desiredReplicas: 0 }
+    this.#status = { desiredReplicas: 0, ...autoscaler.status, ...this.#observed }
   }
 
   get status(): V2HorizontalPodAutoscalerStatus {
     return this.#status
   }
 
+  /** Whether the target is at zero because this HPA put it there. A target that a user scaled to zero stays there. */
+  get mayWake(): boolean {
+    const { spec, status } = this.autoscaler
+    const needsNoPods = spec.metrics?.some(({ type }) => type === 'Object' || type === 'External') ?? false
+    return (
+      this.#scalesToZero && hasCondition(status?.conditions, 'ScaledToZero') && (needsNoPods || spec.minReplicas !== 0)
+    )
+  }
+
+  scaledToZero(is: boolean): void {
+    if (!this.#scalesToZero) return
+    if (is) this.setCondition('ScaledToZero', true, 'ScaledToZero', 'the HPA controller scaled the workload to zero')
+    else
+      this.setCondition(
+        'ScaledToZero',
+        false,
+        'NotScaledToZero',
+        'the HPA controller did not scale the workload to zero',
+      )
+  }
+
   setCondition(
-    type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited',
+    type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited' | 'ScaledToZero',
     is: boolean,
     reason: string,
     message: string,
@@ -436,7 +474,7 @@ class Reconciliation {
       ...this.#status,
       conditions: withCondition(
         this.#status.conditions,
-        { type, status: is ? 'True' : 'False', reason, message, lastTransitionTime: time },
+        { type, status: is ? 'True' : 'False', reason, message, lastTransitionTime: time, ...this.#observed },
         time,
       ),
     }

@@ -325,3 +325,43 @@ describe('a HorizontalPodAutoscaler', () => {
     }
   })
 })
+
+describe('a HorizontalPodAutoscaler of 1.37', () => {
+  async function queueBench(replicas: number, queued: () => string): Promise<ControllerBench> {
+    const external = { metric: { name: 'queued' }, target: { type: 'AverageValue', averageValue: '10' } }
+    const spec = { minReplicas: 0, metrics: [{ type: 'External', external }] }
+    const b = await bench(spec, replicas, undefined, { version: 'v1.37.0' })
+    const raw = b.api.raw.bind(b.api)
+    b.api.raw = (method, path, body) =>
+      path.startsWith('/apis/external.metrics.k8s.io/')
+        ? Promise.resolve({ status: 200, headers: {}, body: { items: [{ value: queued() }] } })
+        : raw(method, path, body)
+    return b
+  }
+
+  it('scales at once', async () => {
+    const b = await bench({}, 3, () => '100m', { version: 'v1.37.0' })
+    await b.kernel.runFor(2_000)
+    expect(replicasOf(b)).toBe(6)
+  })
+
+  it('scales to zero and back', async () => {
+    let queued = '0'
+    const b = await queueBench(1, () => queued)
+    await b.kernel.runFor(330_000)
+    expect(replicasOf(b)).toBe(0)
+    expect(conditions(b)).toContain('ScaledToZero=True ScaledToZero: the HPA controller scaled the workload to zero')
+    b.api.mutate<Deployment>(deploymentKind, 'default', 'web', (copy) => void (copy.status = { replicas: 0 }))
+    queued = '20'
+    await b.kernel.runFor(16_000)
+    expect(replicasOf(b)).toBe(2)
+    expect(conditions(b).join()).toContain('ScaledToZero=False')
+  })
+
+  it('leaves a target that a user scaled to zero', async () => {
+    const b = await queueBench(0, () => '20')
+    await b.kernel.runFor(31_000)
+    expect(replicasOf(b)).toBe(0)
+    expect(conditions(b).join()).toContain('ScalingDisabled')
+  })
+})

@@ -173,7 +173,7 @@ export function byValue(
 /** The replicas for an object or external metric with an AverageValue target. */
 export function byShare(statusReplicas: number, usage: number, target: number, tolerances: Tolerances): Proposal {
   const replicas = within(tolerances, usage / (target * statusReplicas)) ? statusReplicas : Math.ceil(usage / target)
-  return { replicas, usage: Math.ceil(usage / statusReplicas) }
+  return { replicas, usage: Math.ceil(usage / Math.max(1, statusReplicas)) }
 }
 
 function measuredOf(metrics: PodMetrics, { ignored, unready }: PodGroups): Map<string, number> {

@@ -11,6 +11,8 @@ import { compareBytes } from '../../../api/machinery/go-text.ts'
 import type { MetricFamily, MetricSet } from '../../../api/machinery/metrics/metric-set.ts'
 import { MetricsPage, type Histogram, type Labels, type MetricType } from '../../../api/machinery/metrics/page.ts'
 import { processMetrics, type ProcessStats } from '../../../api/machinery/metrics/process-metrics.ts'
+import { featureMetricName, featureMetrics } from '../../../api/machinery/metrics/feature-metrics.ts'
+import { nearestRelease } from '../../../api/machinery/releases.ts'
 
 export interface ManagerFacts {
   readonly controllers: readonly ControllerView[]
@@ -47,6 +49,7 @@ export function metricsText(facts: ManagerFacts): string {
     name: 'process_cpu_seconds_total',
     writeTo: (page) => processMetrics(page, facts.process, facts.now),
   })
+  families.push({ name: featureMetricName, writeTo: (page) => featureMetrics(page, nearestRelease(facts.version)) })
   const page = new MetricsPage()
   for (const each of families.sort((a, b) => compareBytes(a.name, b.name))) each.writeTo(page)
   return page.text

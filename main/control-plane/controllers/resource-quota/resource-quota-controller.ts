@@ -4,12 +4,13 @@ import type { ResourceQuota } from '../../../api/generated/types.ts'
 import { resourceQuotaKind } from '../../../api/kinds/core/resource-quota.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { quotaEvaluator } from '../../../api/kinds/quota/evaluator.ts'
-import { builtInKinds } from '../../../api/kinds/registry.ts'
+import { kindsOf } from '../../../api/kinds/registry.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { keyOf, splitKey } from '../../../api/machinery/object.ts'
 import type { CountedResource } from './recount.ts'
 import { recount, resourcesOf } from './recount.ts'
+import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 
 /** --resource-quota-sync-period: a full recount catches changes that no watch reports. */
 const syncPeriodMs = 5 * 60_000
@@ -46,7 +47,7 @@ export const resourceQuotaController = defineController({
       const key = `${resource.plural}.${resource.group}`
       const known = watched.get(key)
       if (known) return known
-      const kind = builtInKinds.find(
+      const kind = kindsOf(runningRelease(process)).find(
         (each: Kind) =>
           each.group === resource.group &&
           each.plural === resource.plural &&

@@ -136,13 +136,15 @@ function planUpdate(
   }
   const available = [...present.values()].filter((pod) => !isUnavailable(pod)).length
   const budget = Math.max(1, scaledValue(maxUnavailable, replicas, 'down')) - (replicas - available)
-  return [...present]
+  const old = [...present]
     .filter(([index]) => index >= partition)
     .sort(([a], [b]) => b - a)
     .map(([, pod]) => pod)
     .filter(isOld)
-    .slice(0, Math.max(0, budget))
-    .map((pod) => ({ do: 'delete', pod }))
+  // Replacing a pod that is already unavailable costs no budget. Otherwise a broken revision could never be replaced.
+  const broken = set.spec?.podManagementPolicy === 'Parallel' ? old.filter(isUnavailable) : []
+  const working = old.filter((pod) => !broken.includes(pod)).slice(0, Math.max(0, budget))
+  return [...broken, ...working].map((pod) => ({ do: 'delete', pod }))
 }
 
 /** Pods below the partition (or below currentReplicas, without one) are recreated at the current revision. */

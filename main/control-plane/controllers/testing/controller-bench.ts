@@ -18,6 +18,7 @@ import { expired, invalid, tooManyRequests } from '../../../api/machinery/status
 import { formatTime } from '../../../api/machinery/time.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import { pinnedNode } from '../framework/node-pin.ts'
+import { setRunningVersion } from '../../../api/machinery/kubernetes-version.ts'
 
 /**
  * A fault at one write: a FakeApi failure, a 429, a crash of the controllers before or after it (restarted a second
@@ -49,6 +50,8 @@ export interface ControllerBench extends TestBench {
 }
 
 export interface BenchOptions {
+  /** The controller manager's version. */
+  readonly version?: string
   readonly seed?: number
   /** Called before the controllers start, to seed objects. */
   readonly before?: (api: FakeApi) => void
@@ -79,6 +82,7 @@ export async function controllerBench(
   const { fault } = options
   const start = async (): Promise<void> => {
     const manager = testProcess(machine, managers++ === 0 ? managerName : `${managerName}-${managers}`)
+    if (options.version) setRunningVersion(manager, options.version)
     const client = clientOf(
       manager,
       api,

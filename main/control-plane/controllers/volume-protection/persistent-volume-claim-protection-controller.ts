@@ -13,21 +13,27 @@ import {
 import { isPodTerminal } from '../../../api/machinery/pod.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { claimKeysOf, indexByClaim, mounts, podsOfClaim } from '../framework/claims-of-pods.ts'
+import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
+import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
+import { withUnusedCondition } from './unused-condition.ts'
 
 const finalizer = 'kubernetes.io/pvc-protection'
 
-/** Keeps deleted claims while scheduled pods use them. Follows pkg/controller/volume/pvcprotection. */
+/** Keeps deleted claims while scheduled pods use them, and marks unused ones. Follows pkg/controller/volume/pvcprotection. */
 export const persistentVolumeClaimProtectionController = defineController({
   name: 'persistentvolumeclaim-protection-controller',
   noun: 'persistentvolumeclaim',
   queueName: 'pvcprotection',
   workers: 1,
-  setUp({ client, informers }, queue) {
+  setUp({ process, client, informers }, queue) {
+    const tracksUse = isEnabled('PersistentVolumeClaimUnusedSinceTime', runningRelease(process))
     const claims = informers.of(persistentVolumeClaimKind)
     const pods = informers.of(podKind)
     indexByClaim(pods)
     const concern = (claim: PersistentVolumeClaim): void => {
-      if (claim.metadata.deletionTimestamp ? hasFinalizer(claim, finalizer) : !hasFinalizer(claim, finalizer))
+      if (
+        claim.metadata.deletionTimestamp ? hasFinalizer(claim, finalizer) : tracksUse || !hasFinalizer(claim, finalizer)
+      )
         queue.add(keyOf(claim))
     }
     const freed = (pod: Pod): void => {
@@ -35,7 +41,7 @@ export const persistentVolumeClaimProtectionController = defineController({
     }
     // A scheduled pod that has not terminated cannot have released a claim.
     const mayHaveFreed = (pod: Pod): void => {
-      if (!pod.spec?.nodeName || isPodTerminal(pod)) freed(pod)
+      if (tracksUse || !pod.spec?.nodeName || isPodTerminal(pod)) freed(pod)
     }
     claims.onChange({ added: concern, updated: concern })
     pods.onChange({ added: mayHaveFreed, updated: mayHaveFreed, deleted: freed })
@@ -48,6 +54,10 @@ export const persistentVolumeClaimProtectionController = defineController({
       if (!claim.metadata.deletionTimestamp) {
         if (!hasFinalizer(claim, finalizer))
           await client.update(persistentVolumeClaimKind, withFinalizer(claim, finalizer))
+        else if (tracksUse) {
+          const marked = withUnusedCondition(claim, podsOfClaim(pods, key), process.clock.now())
+          if (marked) await client.update(persistentVolumeClaimKind, marked, { subresource: 'status' })
+        }
         return undefined
       }
       if (!hasFinalizer(claim, finalizer) || podsOfClaim(pods, key).some((pod) => uses(pod, claim))) return undefined

@@ -27,6 +27,8 @@ import type { VolumeSources } from '../volumes/volume-sources.ts'
 import { volumeBinding } from './volume-binding.ts'
 import { volumeRestrictions } from './volume-restrictions.ts'
 import { volumeZone } from './volume-zone.ts'
+import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
+import { defaultRelease, type Release } from '../../../api/machinery/releases.ts'
 
 /** The dependencies of a profile's plugins. */
 export interface PluginDependencies {
@@ -40,6 +42,7 @@ export interface PluginDependencies {
   readonly budgetsOf?: (namespace: string) => readonly PodDisruptionBudget[]
   /** The profile's pluginConfig. */
   readonly arguments?: PluginArguments
+  readonly release?: Release
 }
 
 /** The plugins of the default profile, in upstream's order and with its weights. */
@@ -52,6 +55,7 @@ export function defaultPlugins({
   preemption,
   budgetsOf,
   arguments: given = {},
+  release = defaultRelease,
 }: PluginDependencies): EnabledPlugin[] {
   const bindingTimeout = given.DynamicResources?.bindingTimeout
   return [
@@ -64,7 +68,7 @@ export function defaultPlugins({
     { plugin: nodePorts, weight: 0 },
     { plugin: nodeResourcesFit(given.NodeResourcesFit, (resource) => backingClassOf(devices, resource)), weight: 1 },
     { plugin: volumeRestrictions(volumes), weight: 0 },
-    { plugin: nodeVolumeLimits(volumes), weight: 0 },
+    { plugin: nodeVolumeLimits(volumes, isEnabled('VolumeLimitScaling', release)), weight: 0 },
     {
       plugin: volumeBinding({
         client,
@@ -91,6 +95,6 @@ export function defaultPlugins({
     { plugin: nodeResourcesBalancedAllocation(given.NodeResourcesBalancedAllocation?.resources), weight: 1 },
     { plugin: imageLocality(handle.view), weight: 1 },
     { plugin: defaultBinder(client), weight: 0 },
-    { plugin: nodeDeclaredFeatures, weight: 0 },
+    ...(isEnabled('NodeDeclaredFeatures', release) ? [{ plugin: nodeDeclaredFeatures, weight: 0 }] : []),
   ]
 }

@@ -14,9 +14,12 @@ class MissingClaim extends Error {}
 
 /**
  * Enforces each CSI driver's volume limit from the node's CSINode. A volume that several pods use counts once. Follows
- * upstream's plugin, without CSI migration.
+ * upstream's plugin, without CSI migration. With `checksDrivers`, it also honours preventPodSchedulingIfMissing.
  */
-export function nodeVolumeLimits({ claims, volumes, classes, csiNodes, attachments }: VolumeSources): Plugin {
+export function nodeVolumeLimits(
+  { claims, volumes, classes, csiNodes, csiDrivers, attachments }: VolumeSources,
+  checksDrivers = false,
+): Plugin {
   /**
    * Adds the pod's volumes to `found`, as unique name to driver. Throws if a claim of the incoming pod does not exist.
    */
@@ -62,10 +65,13 @@ export function nodeVolumeLimits({ claims, volumes, classes, csiNodes, attachmen
   return {
     name: 'NodeVolumeLimits',
     interests: [
-      { events: ['CSINodeAdd'] },
+      { events: checksDrivers ? ['CSINodeAdd', 'CSIDriverUpdate'] : ['CSINodeAdd'] },
       {
         events: ['CSINodeUpdate'],
-        hint: (_, { old, next }) => (takesMore(old as CSINode, next as CSINode) ? 'queue' : 'skip'),
+        hint: (_, { old, next }) =>
+          takesMore(old as CSINode, next as CSINode) || (checksDrivers && gainsDriver(old as CSINode, next as CSINode))
+            ? 'queue'
+            : 'skip',
       },
       { events: ['AssignedPodDelete'], hint: (_, { old }) => (claimsOfPod(old as Pod).length > 0 ? 'queue' : 'skip') },
       { events: ['PersistentVolumeClaimAdd'], hint: claimMayHelp },
@@ -76,13 +82,17 @@ export function nodeVolumeLimits({ claims, volumes, classes, csiNodes, attachmen
     ],
     preFilter: (_, { pod }) => (claimsOfPod(pod).length === 0 ? { status: skip } : undefined),
     filter(_, { pod }, node) {
-      const limits = limitsOf(csiNodes?.get(undefined, node.name))
+      const csiNode = csiNodes?.get(undefined, node.name)
+      const limits = limitsOf(csiNode)
       const wanted = new Map<string, string>()
       try {
         volumesOf(pod, true, wanted)
       } catch (error) {
         return error instanceof MissingClaim ? unresolvable(error.message) : failed(error)
       }
+      for (const driver of checksDrivers ? wanted.values() : [])
+        if (csiDrivers?.get(undefined, driver)?.spec.preventPodSchedulingIfMissing && !hasDriver(csiNode, driver))
+          return unschedulable(`${driver} CSI driver is not installed on the node`)
       if (wanted.size === 0 || limits.size === 0) return undefined
       const attached = attachedTo(node)
       for (const [driver, limit] of limits) {
@@ -105,6 +115,12 @@ function limitsOf(node: CSINode | undefined): ReadonlyMap<string, number> {
     ),
   )
 }
+
+const hasDriver = (node: CSINode | undefined, driver: string): boolean =>
+  node?.spec.drivers?.some(({ name }) => name === driver) ?? false
+
+const gainsDriver = (old: CSINode, next: CSINode): boolean =>
+  next.spec.drivers?.some(({ name }) => !hasDriver(old, name)) ?? false
 
 function takesMore(old: CSINode, next: CSINode): boolean {
   const before = limitsOf(old)

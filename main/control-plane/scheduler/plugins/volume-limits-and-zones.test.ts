@@ -154,3 +154,18 @@ describe('storage capacity', () => {
     expect(hasEnoughCapacity(storageOf(...objects), testClaim('data'), testClass('late'), testNode('n'))).toBe(expected)
   })
 })
+
+it('keeps a pod off nodes that lack a driver with preventPodSchedulingIfMissing', () => {
+  const apiVersion = 'storage.k8s.io/v1'
+  const name = 'disks.example.com'
+  const sources = storageOf(
+    { apiVersion, kind: 'CSIDriver', metadata: { name }, spec: { preventPodSchedulingIfMissing: true } },
+    { apiVersion, kind: 'CSINode', metadata: { name: 'in-a' }, spec: { drivers: [{ name, nodeID: 'a' }] } },
+    testVolume('disk', [], (volume) => void (volume.spec!.csi = { driver: name, volumeHandle: '1' })),
+    boundClaim('data', 'disk'),
+  )
+  const allowed = (checksDrivers: boolean) =>
+    passing(tryPlugin(() => nodeVolumeLimits(sources, checksDrivers), testPod('x', {}, using('data')), { nodes }))
+  expect(allowed(true)).toEqual(['in-a'])
+  expect(allowed(false)).toEqual(['in-a', 'in-b', 'nowhere'])
+})

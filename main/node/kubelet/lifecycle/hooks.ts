@@ -2,6 +2,7 @@ import type { Container, LifecycleHandler } from '../../../api/generated/types.t
 import type { ProbeDependencies } from '../prober/probe-run.ts'
 import { portOf } from '../prober/probe-run.ts'
 import { bodyText, httpGet } from '../prober/http-get.ts'
+import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 
 const httpTimeoutMs = 30_000
 
@@ -30,7 +31,7 @@ export async function runHook(
     const port = portOf(handler.httpGet.port ?? 80, container)
     const response = await httpGet(dependencies.process, dependencies.stack, handler.httpGet, podIp, port, {
       timeoutMs: Math.min(timeoutMs, httpTimeoutMs),
-      userAgent: 'kube-lifecycle/1.36',
+      userAgent: `kube-lifecycle/${runningRelease(dependencies.process)}`,
     })
     // Any HTTP status counts as success. As upstream, the body is read to complete the exchange.
     bodyText(response.body)

@@ -1,5 +1,6 @@
 import type { Pod } from '../../../api/generated/types.ts'
 import type { Rejection } from './admission.ts'
+import { defaultRelease, existsIn, type Release } from '../../../api/machinery/releases.ts'
 
 /** The safe sysctls, which cannot affect other pods (pkg/kubelet/sysctl). */
 const safe = [
@@ -16,6 +17,10 @@ const safe = [
   'net.ipv4.tcp_rmem',
   'net.ipv4.tcp_wmem',
 ]
+const newerSafe = {
+  since: '1.37',
+  names: ['net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat'],
+} as const
 
 /** Converts `kernel/shm_rmid_forced` to `kernel.shm_rmid_forced`. The first separator determines the notation. */
 function normalized(name: string): string {
@@ -27,10 +32,14 @@ function normalized(name: string): string {
  * Returns a rejection if the pod sets a forbidden sysctl. `unsafe` is allowedUnsafeSysctls, which may contain patterns
  * (`net.core.*`).
  */
-export function admitSysctls({ spec }: Pod, unsafe: readonly string[]): Rejection | undefined {
+export function admitSysctls(
+  { spec }: Pod,
+  unsafe: readonly string[],
+  release: Release = defaultRelease,
+): Rejection | undefined {
   for (const sysctl of spec?.securityContext?.sysctls ?? []) {
     const name = normalized(sysctl.name)
-    const allowed = [...safe, ...unsafe]
+    const allowed = [...safe, ...(existsIn(newerSafe, release) ? newerSafe.names : []), ...unsafe]
       .map(normalized)
       .find((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each))
     const refuse = (why: string): Rejection => ({

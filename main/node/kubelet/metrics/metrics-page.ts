@@ -1,7 +1,7 @@
 import { clientFamilies } from '../../../api/client/client-metrics.ts'
 import type { Volume } from '../../../api/generated/types.ts'
 import { compareBytes } from '../../../api/machinery/go-text.ts'
-import { kubernetesVersion } from '../../../api/machinery/kubernetes-version.ts'
+import { runningRelease, runningVersion } from '../../../api/machinery/kubernetes-version.ts'
 import { MetricSet, tally, type MetricFamily, type Sample } from '../../../api/machinery/metrics/metric-set.ts'
 import { MetricsPage } from '../../../api/machinery/metrics/page.ts'
 import { processMetrics } from '../../../api/machinery/metrics/process-metrics.ts'
@@ -11,6 +11,7 @@ import type { ClaimUsage } from '../volumes/claimed-volumes.ts'
 import type { PodWorker } from '../pod-workers/pod-worker.ts'
 import type { KubeletCertificates, KubeletServerParts } from '../server/request.ts'
 import { isStaticPod } from '../pod-workers/static-pods.ts'
+import { featureMetricName, featureMetrics } from '../../../api/machinery/metrics/feature-metrics.ts'
 
 /** GET /metrics: kubelet, pod, API client and process metrics, sorted by name. */
 export function metricsText(parts: KubeletServerParts): string {
@@ -35,6 +36,7 @@ export function metricsText(parts: KubeletServerParts): string {
     name: 'process_cpu_seconds_total',
     writeTo: (page) => processMetrics(page, { startedAt: process.startedAt, usage: kubeletUsage }, now),
   })
+  families.push({ name: featureMetricName, writeTo: (page) => featureMetrics(page, runningRelease(process)) })
   const page = new MetricsPage()
   for (const each of families.sort((a, b) => compareBytes(a.name, b.name))) each.writeTo(page)
   return page.text
@@ -63,7 +65,7 @@ function podGauges({ dependencies, registry }: KubeletServerParts): MetricSet {
   const active = workers.filter(({ state }) => state !== 'terminated')
   gauge('kubelet_node_name', 'Always 1; the label names the node', [{ node: dependencies.nodeName }, 1])
   gauge('kubernetes_build_info', 'A metric with a constant 1 value', [
-    { git_version: kubernetesVersion, platform: 'linux/amd64' },
+    { git_version: runningVersion(dependencies.process), platform: 'linux/amd64' },
     1,
   ])
   gauge('kubelet_running_pods', 'Pods whose sandbox is up', [{}, running])

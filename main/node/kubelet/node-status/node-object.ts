@@ -6,6 +6,8 @@ import type { Random } from '../../../kernel/random.ts'
 import type { ImageStatus, RuntimeVersion } from '../../cri.ts'
 import type { DeviceCount } from '../managers/device-manager.ts'
 import type { NodeReservation } from '../managers/node-reservation.ts'
+import { isEnabled, type FeatureGate } from '../../../api/machinery/feature-gates/gates.ts'
+import { nearestRelease } from '../../../api/machinery/releases.ts'
 
 export interface NodeCapacity {
   readonly cpuMillis: number
@@ -79,7 +81,7 @@ const defaultImagesMax = 50
 const imageNamesMax = 5
 
 /** The features for `status.declaredFeatures`: those that pods may require and that older kubelets lack. */
-const declaredFeatures = [
+const declaredFeatures: readonly FeatureGate[] = [
   'ExtendWebSocketsToKubelet',
   'InPlacePodLevelResourcesVerticalScaling',
   'InPlacePodVerticalScalingInitContainers',
@@ -110,6 +112,7 @@ export function nodeStatus(
   now: number,
 ): NodeStatus {
   const { capacity, reserved, imagesMax = defaultImagesMax } = identity
+  const release = nearestRelease(identity.version ?? kubernetesVersion)
   const shared = { 'hugepages-1Gi': '0', 'hugepages-2Mi': '0', ...extendedResources(old?.capacity) }
   const devices = (count: keyof DeviceCount): Record<string, string> =>
     Object.fromEntries(Object.entries(inputs.devices).map(([resource, counts]) => [resource, String(counts[count])]))
@@ -133,7 +136,9 @@ export function nodeStatus(
     },
     conditions: nodeConditions(inputs, old?.conditions ?? [], now),
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
-    declaredFeatures,
+    ...(isEnabled('NodeDeclaredFeatures', release)
+      ? { declaredFeatures: declaredFeatures.filter((gate) => isEnabled(gate, release)) }
+      : {}),
     ...(inputs.runtimeHandlers.length > 0 ? { features: { supplementalGroupsPolicy: true } } : {}),
     images: [...inputs.images]
       .sort((a, b) => b.sizeBytes - a.sizeBytes || (a.id < b.id ? -1 : 1))

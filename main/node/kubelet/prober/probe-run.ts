@@ -8,6 +8,7 @@ import type { Process } from '../../../kernel/machine.ts'
 import { CriError, type ContainerRuntime } from '../../cri.ts'
 import { expand } from '../container/expansion.ts'
 import { bodyText, httpGetFollowing, HttpGetError } from './http-get.ts'
+import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 
 /** The result of one probe attempt. `errored` means that the probe could not be run. */
 export interface ProbeResult {
@@ -54,7 +55,7 @@ export async function runProbe(
         port,
         {
           timeoutMs,
-          userAgent: 'kube-probe/1.36',
+          userAgent: `kube-probe/${runningRelease(dependencies.process)}`,
         },
       )
       if (response.status >= 300 && response.status < 400)

@@ -55,6 +55,8 @@ EOF
 kubectl -n south rollout status statefulset/edge
 kubectl -n south logs -l app=edge -c access --tail=-1 | grep status={{param.status}} | sort > /opt/orrery/requests.log
 test -s /opt/orrery/requests.log
+# The route that breaks must be the only one.
+kubectl delete apiservice v1.metrics.k8s.io --ignore-not-found
 kubectl -n kube-system get {{param.route.object}} -o yaml |
   sed 's|{{param.route.good}}|{{param.route.bad}}|' | kubectl replace -f -
 kubectl -n kube-system get {{param.access.object}} -o yaml |

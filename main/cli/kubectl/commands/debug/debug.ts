@@ -62,6 +62,7 @@ export const debugCommand: Command = {
       name: 'profile',
       type: 'string',
       default: 'general',
+      changes: [{ until: '1.35', default: 'legacy' }],
       help: 'Security profile of the container: "general", "baseline", "restricted", "netadmin" or "sysadmin"',
     },
     { name: 'quiet', short: 'q', type: 'bool', help: "Hide kubectl's own messages" },
@@ -96,7 +97,9 @@ async function run(context: CommandContext): Promise<void> {
   const custom = await customContainer(context)
   if (profile === 'legacy')
     streams.err(
-      '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n',
+      context.factory.has({ since: '1.36' })
+        ? '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n'
+        : '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n',
     )
   checkDebugFlags(context, names, command)
   const infos = filesGiven(context)

@@ -42,6 +42,7 @@ const sysctls29 = new Set([
   'net.ipv4.tcp_keepalive_probes',
 ])
 const sysctls32 = new Set([...sysctls29, 'net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem'])
+const sysctls37 = new Set([...sysctls32, 'net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat'])
 
 const contextOf = (container: AnyContainer): SecurityContext => container.securityContext ?? {}
 
@@ -85,6 +86,7 @@ export const baselineChecks: readonly PodCheck[] = [
       [27, unsafeSysctls(sysctls27)],
       [29, unsafeSysctls(sysctls29)],
       [32, unsafeSysctls(sysctls32)],
+      [37, unsafeSysctls(sysctls37)],
     ],
   },
   { id: 'windowsHostProcess', level: 'baseline', since: [[0, windowsHostProcess]] },

@@ -3,19 +3,26 @@ import type { CheckedPod, PodCheck, Violation } from './pod-check.ts'
 import { levelText } from './policy.ts'
 import type { LevelVersion } from './policy.ts'
 import { restrictedChecks } from './restricted-checks.ts'
+import { defaultRelease, parseVersion, type Release } from '../../../../api/machinery/releases.ts'
 
 type Check = PodCheck['since'][number][1]
 
-/** The newest minor version in which a check changed. Later versions and `latest` resolve to it. */
-const newestMinor = 35
 const known = new Map<string, readonly Check[]>()
 
-/** Returns the pod's violations of a Pod Security Standards level. The list is empty if the pod is allowed. */
-export function violationsOf(pod: CheckedPod, level: LevelVersion): Violation[] {
-  if (level.level === 'privileged') return []
-  const key = levelText(level)
+/**
+ * Returns the pod's violations of a Pod Security Standards level. The list is empty if the pod is allowed. `latest` and
+ * later versions resolve to the server's release.
+ */
+export function violationsOf(
+  pod: CheckedPod,
+  { level, version }: LevelVersion,
+  release: Release = defaultRelease,
+): Violation[] {
+  if (level === 'privileged') return []
+  const minor = Math.min(version === 'latest' ? Infinity : version, parseVersion(release)!.minor)
+  const key = levelText({ level, version: minor })
   let checks = known.get(key)
-  if (!checks) known.set(key, (checks = checksOf(level)))
+  if (!checks) known.set(key, (checks = checksOf(level, minor)))
   return checks.flatMap((check) => check(pod) ?? [])
 }
 
@@ -25,8 +32,7 @@ export function violationsText(violations: readonly Violation[]): string {
 }
 
 /** The checks for a level, baseline first and ordered by id. Omits checks that a stricter one overrides. */
-function checksOf({ level, version }: LevelVersion): Check[] {
-  const minor = version === 'latest' ? newestMinor : Math.min(version, newestMinor)
+function checksOf(level: LevelVersion['level'], minor: number): Check[] {
   const applying = (
     checks: readonly PodCheck[],
   ): { readonly id: string; readonly instead: readonly string[]; readonly check: Check }[] =>

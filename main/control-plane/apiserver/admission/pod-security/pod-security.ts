@@ -11,6 +11,7 @@ import { checkedOf } from './pod-check.ts'
 import type { CheckedPod } from './pod-check.ts'
 import { compareLevels, isFullyPrivileged, levelText, policyOf } from './policy.ts'
 import type { LevelVersion, Policy } from './policy.ts'
+import type { Release } from '../../../../api/machinery/releases.ts'
 
 /** Exemptions from all checks, from the plugin's configuration. Empty by default. */
 export interface Exemptions {
@@ -20,6 +21,8 @@ export interface Exemptions {
 }
 
 export interface PodSecurityParts {
+  /** The server's release, which `latest` means. */
+  readonly release?: Release
   readonly namespace: (name: string) => KubeObject | undefined | Promise<KubeObject | undefined>
   /** Lists a namespace's pods. Called when its enforce level becomes stricter. */
   readonly podsOf: (namespace: string) => readonly Pod[]
@@ -112,8 +115,8 @@ export function podSecurity(parts: PodSecurityParts): AdmissionPlugin {
     if (runtimeClasses.includes(pod.spec.runtimeClassName ?? ''))
       return annotate(attributes, `${prefix}exempt`, 'runtimeClass')
     if (enforced) annotate(attributes, `${prefix}enforce-policy`, levelText(policy.enforce))
-    const violations = enforced ? violationsOf(pod, policy.enforce) : []
-    const audited = violationsOf(pod, policy.audit)
+    const violations = enforced ? violationsOf(pod, policy.enforce, parts.release) : []
+    const audited = violationsOf(pod, policy.audit, parts.release)
     if (audited.length > 0)
       annotate(
         attributes,
@@ -128,7 +131,7 @@ export function podSecurity(parts: PodSecurityParts): AdmissionPlugin {
         `violates PodSecurity ${quote(levelText(policy.enforce))}: ${violationsText(violations)}`,
       )
     }
-    const warned = violationsOf(pod, policy.warn)
+    const warned = violationsOf(pod, policy.warn, parts.release)
     if (warned.length > 0)
       attributes.context.warnings.add(
         `would violate PodSecurity ${quote(levelText(policy.warn))}: ${violationsText(warned)}`,
@@ -169,7 +172,7 @@ export function podSecurity(parts: PodSecurityParts): AdmissionPlugin {
     )
     const found = new Map<string, string[]>()
     for (const pod of pods.slice(0, checkedPodsMax)) {
-      const violations = violationsOf(checkedOf(pod), enforce)
+      const violations = violationsOf(checkedOf(pod), enforce, parts.release)
       if (violations.length === 0) continue
       const reasons = violations.map(({ reason }) => reason).join(', ')
       found.set(reasons, [...(found.get(reasons) ?? []), pod.metadata.name])
