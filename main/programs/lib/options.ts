@@ -1,8 +1,8 @@
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { hint, isBusybox, showHelp } from './distribution.ts'
+import { hint, showHelp } from './distribution.ts'
 import { scanArguments, type ScanSettings } from './option-scan.ts'
 import type { OptionTable } from './option-table.ts'
-import { printError, nameOf } from './text-input.ts'
+import { printError } from './text-input.ts'
 
 export interface ParsedOptions {
   readonly flags: ReadonlySet<string>
@@ -62,13 +62,6 @@ export async function readOptions(
   return { flags, values, all, given, operands }
 }
 
-/** BusyBox applets that accept no long options in the simulated build. */
-const shortOnly = new Set(
-  'base64 cut du head id md5sum rm sha1sum sha256sum sha512sum sort stat tail tee timeout tr uniq uname wc xargs'.split(
-    ' ',
-  ),
-)
-
 /**
  * Parses options as getopt_long does. `letters` is a getopt string such as "ab:c"; `d?` takes a value only after `=`,
  * and `I%` only if it is attached. `long` maps names to letters. With `stop`, the first operand ends the options
@@ -103,12 +96,9 @@ async function readLetters(
     if (word.startsWith('--')) {
       const equals = word.indexOf('=')
       const name = equals < 0 ? word.slice(2) : word.slice(2, equals)
-      const busybox = isBusybox(context)
+
       if (name === 'help' && long.help === undefined) return showHelp(context, optionList(letters, long))
-      const letter =
-        busybox && shortOnly.has(nameOf(context))
-          ? undefined
-          : (long[name] ?? long[Object.keys(long).find((each) => each.startsWith(name)) ?? ''])
+      const letter = long[name] ?? long[Object.keys(long).find((each) => each.startsWith(name)) ?? '']
       if (letter === undefined) {
         return reject(context, `unrecognized option '${word}'`)
       }

@@ -3,8 +3,7 @@
  * gate.
  */
 import { internetAddress, isInternetAddress, nameKind } from '../../api/machinery/internet.ts'
-import type { DownloadRefusal, DownloadResult } from '../../kernel/downloads.ts'
-import { refusalLine } from '../../kernel/downloads.ts'
+import { refusalLine, type DownloadRefusal, type DownloadResult } from '../../kernel/downloads.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { WebAddress, WebFailure, WebOptions, WebRequest, WebResult } from './http-client.ts'
 

@@ -64,6 +64,7 @@ export const ipOptions: OptionTable = {
   exitCode: 255,
   syntax: 'words',
   error: (_, name) => `Option "${name}" is unknown, try "ip -help".\n`,
+  busybox: { simulated: '-4 -o,-oneline', notSimulated: '-6 -0 -f,-family=', syntax: 'words' },
 }
 
 export const ipcalcOptions: OptionTable = {
@@ -75,8 +76,8 @@ export const ipcalcOptions: OptionTable = {
 /** OpenBSD's netcat, with the -c and -e of the traditional one. */
 export const ncOptions: OptionTable = {
   simulated: '-c= -d -e= -k -l -p= -q= -s= -u -U -v -w= -z',
-  noEffect: '-4 -n -N',
-  notSimulated: '-6 -b -C -D -F -I= -i= -M= -m= -O= -P= -r -S -T= -t -V= -W= -X= -x= -Z',
+  noEffect: '-4 -n -N -t',
+  notSimulated: '-6 -b -C -D -F -I= -i= -M= -m= -O= -P= -r -S -T= -V= -W= -X= -x= -Z',
   help: '-h,--help',
   busybox: { simulated: '-e= -k -l -p= -s= -u -v -w= -z', noEffect: '-n', notSimulated: '-b -i= -o=' },
 }
@@ -99,6 +100,12 @@ export const nslookupOptions: OptionTable = {
     -nofail -version`,
   syntax: 'words',
   error: (_, name) => `*** Invalid option: ${name.slice(1)}\n`,
+  busybox: {
+    simulated: '-type,-querytype= -timeout,-t= -retry=',
+    notSimulated: '-port= -debug',
+    syntax: 'words',
+    error: (_, name) => `nslookup: invalid option '${name}'\n`,
+  },
 }
 
 /** ping and ping6. */

@@ -1,10 +1,9 @@
 import type { PrivateKey, PublicKey } from '../../../api/machinery/x509/keys.ts'
-import type { OptionTable } from '../../lib/option-table.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { readAll } from '../../lib/text-input.ts'
-import { matchOption } from '../../lib/option-table.ts'
+import { matchOption, type OptionTable } from '../../lib/option-table.ts'
 import { readOptions } from '../../lib/options.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
