@@ -84,6 +84,17 @@ async function started(): Promise<{ server: TestServer; received: HttpRequest[] 
 }
 
 describe('proxy subresources', () => {
+  it('decode, clean and encode the path, but not the query', async () => {
+    const { server } = await started()
+    for (const [given, forwarded] of [
+      ['stats%2Fsummary?a=%2F', '/stats/summary?a=%2F'],
+      ['%2Fa%2f%2Fb%2F', '/a/b/'],
+      ['a%2F..%2F..%2Fb', '/b'],
+      ['%41%20%3f%25%c3%a9!', '/A%20%3F%25%C3%A9%21'],
+    ])
+      expect(text(await server.call('GET', `${pods}/web/proxy/${given}`))).toBe(`GET ${forwarded}`)
+  })
+
   it('forward methods, paths, queries and headers', async () => {
     const { server, received } = await started()
     for (const method of ['GET', 'PUT', 'POST', 'PATCH', 'OPTIONS'])

@@ -14,6 +14,7 @@ import type { ApiRequest } from '../handlers/request.ts'
 import { bodyBytes } from '../negotiation/request-body.ts'
 import type { Parts } from '../dependencies.ts'
 import { rewriteAddress, rewriteLinks } from './html-links.ts'
+import { backendPath } from './proxy-path.ts'
 import { relay } from './relay.ts'
 
 /** A proxy target, parsed from `[scheme:]name[:port]`. */
@@ -139,9 +140,10 @@ function proxy(kind: string, reach: Reach): (request: ApiRequest) => Promise<voi
     }
     const upgrade = upgradeOf(given)
     const body = bodyBytes(given) ?? given.body
+    const forwarded = backendPath(path.rest)
     const passed: HttpRequest = {
       method: given.method,
-      path: `${path.rest || '/'}${path.query}`,
+      path: `${forwarded}${path.query}`,
       headers: {
         ...passedHeaders(given.headers),
         ...(upgrade === undefined ? {} : { connection: 'Upgrade', upgrade }),
@@ -151,7 +153,7 @@ function proxy(kind: string, reach: Reach): (request: ApiRequest) => Promise<voi
           : exchange.source.address,
         ...(given.headers['host'] === undefined ? {} : { 'x-forwarded-host': given.headers['host'] }),
         'x-forwarded-proto': 'https',
-        'x-forwarded-uri': `${prefix}${path.rest || '/'}`,
+        'x-forwarded-uri': `${prefix}${forwarded}`,
       },
       ...(body === undefined || (body instanceof Uint8Array && body.length === 0) ? {} : { body }),
     }
