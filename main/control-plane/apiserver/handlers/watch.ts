@@ -140,18 +140,6 @@ class Sink implements WatchSink {
 
   #transformed(event: WatchEvent): WatchEvent {
     if (event.type === 'ERROR') return event
-    if (event.type === 'BOOKMARK' && this.#form.transform?.as === 'Table') {
-      return {
-        type: event.type,
-        object: {
-          kind: 'Table',
-          apiVersion: `meta.k8s.io/${this.#form.transform.version}`,
-          metadata: event.object.metadata,
-          columnDefinitions: null,
-          rows: [],
-        } as unknown as KubeObject,
-      }
-    }
     const object = transformed(
       this.#request,
       this.#form,

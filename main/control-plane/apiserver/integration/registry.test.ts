@@ -317,6 +317,22 @@ describe('responses', () => {
     expect(stream.events.map(({ type }) => type)).toEqual(['ADDED', 'BOOKMARK', 'BOOKMARK'])
   })
 
+  it('end a streaming list as a Table with one annotated row', async () => {
+    const { watch, run } = await startServer()
+    const query = 'watch=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true'
+    const stream = await watch(`/apis/batch/v1/cronjobs?${query}&includeObject=None`, {
+      accept: 'application/json;as=Table;v=v1;g=meta.k8s.io',
+    })
+    await run(10)
+    expect(stream.events.at(-1)).toMatchObject({
+      type: 'BOOKMARK',
+      object: {
+        kind: 'Table',
+        rows: [{ object: { metadata: { annotations: { 'k8s.io/initial-events-end': 'true' } } } }],
+      },
+    })
+  })
+
   it('report Expired after compaction', async () => {
     let etcd!: ReturnType<typeof inProcessEtcd>
     const other = await startWithEtcd((made) => (etcd = made))

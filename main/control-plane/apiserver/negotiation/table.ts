@@ -58,13 +58,20 @@ export function tableFor(
   now: number,
   headers = true,
 ): Table {
-  const rows = itemsOf(kind, object).map((item) => rowFor(kind, item, include, now))
+  const rows = isBookmark(object)
+    ? [bookmarkRow(kind, object as KubeObject, include)]
+    : itemsOf(kind, object).map((item) => rowFor(kind, item, include, now))
   const { resourceVersion, continue: next, remainingItemCount } = object.metadata as KubeList['metadata']
   const metadata: KubeList['metadata'] = {}
   if (resourceVersion) metadata.resourceVersion = resourceVersion
   if (next) metadata.continue = next
   if (remainingItemCount !== undefined) metadata.remainingItemCount = remainingItemCount
   return tableOf(metadata, headers ? columnDefinitionsOf(kind) : null, rows)
+}
+
+/** A watch's bookmark is an object with a resourceVersion and no name. */
+function isBookmark(object: KubeObject | KubeList): boolean {
+  return !isList(object) && !(object as KubeObject).metadata.name && object.metadata.resourceVersion !== undefined
 }
 
 function itemsOf(kind: Kind, object: KubeObject | KubeList): readonly KubeObject[] {
@@ -77,4 +84,16 @@ function rowFor(kind: Kind, object: KubeObject, include: IncludeObject, now: num
   const conditions = kind.rowConditions?.(object)
   const row: TableRow = conditions && conditions.length > 0 ? { cells, conditions } : { cells }
   return { ...row, object: rowObject(object, include, kind.bareMetadata) }
+}
+
+/** A bookmark lacks the fields that columns read, so its cells are empty. */
+function bookmarkRow(kind: Kind, object: KubeObject, include: IncludeObject): TableRow {
+  // Only the metadata tells that the initial events have ended, so it is always sent.
+  const isEnd = object.metadata.annotations?.['k8s.io/initial-events-end'] === 'true'
+  return {
+    cells: columnsOf(kind).map(({ type }) =>
+      type === 'integer' || type === 'number' ? 0 : type === 'boolean' ? false : '',
+    ),
+    object: rowObject(object, isEnd && include === 'None' ? 'Metadata' : include),
+  }
 }

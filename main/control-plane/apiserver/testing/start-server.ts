@@ -39,6 +39,7 @@ export interface TestServer {
   ): Promise<HttpResponse & { json: any }>
   watch(
     path: string,
+    headers?: Record<string, string>,
   ): Promise<{ readonly events: WatchEvent[]; readonly ended: () => boolean; readonly status: number; cancel(): void }>
   settle<T>(promise: Promise<T>): Promise<T>
   run(ms: number): Promise<void>
@@ -112,10 +113,10 @@ export async function startServer(
       const json = (bytes instanceof Uint8Array ? textOrJson(new TextDecoder().decode(bytes)) : bytes) as never
       return { ...response, json }
     },
-    async watch(path) {
+    async watch(path, headers = {}) {
       const events: WatchEvent<KubeObject>[] = []
       let ended = false
-      const stream = await kernel.settle(http(admin).stream({ method: 'GET', path, headers: {} }))
+      const stream = await kernel.settle(http(admin).stream({ method: 'GET', path, headers }))
       stream.onData((data) => events.push(...(data as WatchEvent[])))
       stream.onEnd(() => {
         ended = true
