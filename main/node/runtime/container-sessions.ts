@@ -117,10 +117,13 @@ export class ContainerSessions {
         else container.stdin?.push(bytes)
       },
       end: () => {
-        if (takesInput && container.config.stdinOnce) {
-          if (container.terminal) container.terminal.endInput()
-          else closeContainerStdin(container)
-        }
+        if (!takesInput) return
+        // As in containerd, the end of input detaches the client, unless it also ends the container's input.
+        if (!container.config.stdinOnce || options.tty) {
+          container.attached?.delete(listener)
+          session.ended(0)
+        } else if (container.terminal) container.terminal.endInput()
+        else closeContainerStdin(container)
       },
       resize: (columns, rows) => container.terminal?.resize(columns, rows),
       hangUp: () => {

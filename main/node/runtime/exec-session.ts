@@ -64,9 +64,10 @@ export class ExecSession implements StreamSession {
     })
   }
 
-  /** Reports the exit, after any output that was already written. */
+  /** Reports the end of the session once, after any output that was already written. */
   ended(exitCode: number): void {
     this.#clock.after(0, () => {
+      if (this.#exitCode !== undefined) return
       this.#exitCode = exitCode
       this.#onExit?.(exitCode)
     })

@@ -65,6 +65,26 @@ test("attach streams a container's output, and sends input to an interactive one
   expect(node.log(logPath)).toContain('42\r\n')
 })
 
+test.each([
+  [true, 'one\nclosed\n', 'exited'],
+  [false, 'one\n', 'running'],
+])('the end of input ends an attach session, with stdinOnce %s', async (stdinOnce, output, state) => {
+  const node = new NodeUnderTest()
+  const { containerId } = await node.run('busybox', {
+    command: ['sh', '-c', 'cat; echo closed'],
+    stdin: true,
+    stdinOnce,
+  })
+  const session = await node.settle(node.client.attach(containerId, { stdin: true, tty: false }))
+  const seen = recorded(session)
+  session.writeStdin(bytes('one\n'))
+  await node.kernel.runFor(50)
+  session.closeStdin()
+  await node.kernel.runFor(500)
+  expect(seen).toMatchObject({ out: output, exit: 0 })
+  expect((await node.settle(node.client.containerStatus(containerId))).state).toBe(state)
+})
+
 test('logs can be followed, keep unterminated lines and both streams, and are bounded', async () => {
   const node = new NodeUnderTest()
   const followed: string[] = []
