@@ -105,6 +105,8 @@ export interface ContainerConfig {
     /** 0 = no limit. */
     readonly cpuLimitMillis: number
     readonly memoryLimitBytes: number
+    /** Not enforced. It tells the kubelet whether a resize has reached the container. */
+    readonly memoryRequestBytes?: number
     /** The container's cpuset: `0-3,6`. Unset means all CPUs on create, and unchanged on update. */
     readonly cpus?: string
   }

@@ -4,7 +4,7 @@ import { cpuMillis, quantityValue } from '../../../api/machinery/quantity.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import type { Clock } from '../../../kernel/clock.ts'
 import { newestContainer, type PodRuntime } from '../pleg/pod-runtime.ts'
-import { actualResources, resizable, runtimeResources, sameResources } from './pod-resize.ts'
+import { actualResources, isCgroupOutdated, resizable, runtimeResources, sameResources } from './pod-resize.ts'
 
 type Resources = NonNullable<Container['resources']>
 
@@ -161,8 +161,9 @@ export class PodAllocation {
   }
 }
 
-/** Whether a running container's resources still differ from the allocation. */
+/** Whether the resources of the pod or of a running container still differ from the allocation. */
 function isResizing(allocated: Pod, runtime: PodRuntime): boolean {
+  if (allocated.spec?.resources && isCgroupOutdated(allocated, runtime)) return true
   return resizable(allocated).some((container) => {
     const status = newestContainer(runtime, container.name)
     return (

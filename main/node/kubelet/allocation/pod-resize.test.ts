@@ -79,6 +79,25 @@ describe('resizing a pod in place', () => {
     await b.run(3_000)
     expect(shown(b, 'web')).toMatchObject({ limits: { cpu: '2', memory: '2Gi' }, restartCount: 1 })
     expect(b.events('web')).toContain('Normal Killing Container main resize requires restart')
+    resize(b, 'web', { ...amounts('2', '2Gi'), requests: { cpu: '2', memory: '1Gi' } })
+    await b.run(30_000)
+    expect(shown(b, 'web')).toMatchObject({ allocatedResources: { memory: '1Gi' }, restartCount: 2 })
+  })
+
+  test('reports the old pod-level limit while the new one is below current usage', async () => {
+    const b = await bench()
+    const containers = ['a', 'b'].map((name) => ({ name, image: 'app:1' }))
+    b.pod('web', { resources: amounts('1', '1Gi'), containers })
+    await b.run(3_000)
+    // Each container alone would fit.
+    b.runtime.used.set('web', { memoryBytes: 300 * 1024 ** 2 })
+    b.api.mutate<Pod>(podKind, 'default', 'web', (pod) => void (pod.spec!.resources = amounts('1', '512Mi')))
+    await b.run(1_000)
+    expect(resizeConditions(b, 'web')).toEqual([expect.stringMatching(/Error .*: attempting to set pod memory limit/)])
+    expect(b.get('web')!.status!.resources).toEqual(amounts('1', '1Gi'))
+    b.runtime.used.set('web', { memoryBytes: 1000 })
+    await b.run(20_000)
+    expect([resizeConditions(b, 'web'), b.get('web')!.status!.resources]).toEqual([[], amounts('1', '512Mi')])
   })
 
   test('is deferred until the node has capacity', async () => {
@@ -115,8 +134,9 @@ describe('resizing a pod in place', () => {
     b.runtime.used.set('web', { memoryBytes: 1.5 * 1024 ** 3 })
     resize(b, 'web', amounts('1', '1Gi'))
     await b.run(1_000)
+    const tooLow = `memory limit (${1024 ** 3}) below current usage (${1.5 * 1024 ** 3})`
     expect(resizeConditions(b, 'web')).toEqual([
-      `PodResizeInProgress Error cannot decrease memory limits: attempting to set container "main" memory limit (${1024 ** 3}) below current usage (${1.5 * 1024 ** 3})`,
+      `PodResizeInProgress Error cannot decrease memory limits: [attempting to set pod ${tooLow}, attempting to set container "main" ${tooLow}]`,
     ])
     b.process.crash()
     b.startKubelet()

@@ -2,6 +2,8 @@ import type { Container, Node, Pod } from '../../../api/generated/types.ts'
 import { cpuMillis, quantityValue } from '../../../api/machinery/quantity.ts'
 import type { ContainerResources, ContainerStatus } from '../../cri.ts'
 import { admitPod } from '../lifecycle/admission.ts'
+import { podResources } from '../managers/pod-cgroup.ts'
+import { activeSandbox, type PodRuntime } from '../pleg/pod-runtime.ts'
 
 /** A container's CRI resources. Pod-level limits apply where the container has none. */
 export function runtimeResources(pod: Pod, container: Container): ContainerResources {
@@ -12,6 +14,7 @@ export function runtimeResources(pod: Pod, container: Container): ContainerResou
     cpuRequestMillis: requests?.['cpu'] !== undefined ? cpuMillis(requests['cpu']) : cpuMillis(limits?.['cpu']),
     cpuLimitMillis,
     memoryLimitBytes: quantityValue(limits?.['memory'] ?? podLimits?.['memory']),
+    memoryRequestBytes: quantityValue(requests?.['memory']),
   }
 }
 
@@ -21,11 +24,17 @@ export function actualResources(status: ContainerStatus): ContainerResources {
 }
 
 export function sameResources(a: ContainerResources, b: ContainerResources): boolean {
-  return (
-    a.cpuRequestMillis === b.cpuRequestMillis &&
-    a.cpuLimitMillis === b.cpuLimitMillis &&
-    a.memoryLimitBytes === b.memoryLimitBytes
-  )
+  return a.cpuRequestMillis === b.cpuRequestMillis && a.cpuLimitMillis === b.cpuLimitMillis && sameMemory(a, b)
+}
+
+function sameMemory(a: ContainerResources, b: ContainerResources): boolean {
+  return a.memoryLimitBytes === b.memoryLimitBytes && (a.memoryRequestBytes ?? 0) === (b.memoryRequestBytes ?? 0)
+}
+
+/** Whether the pod's cgroup still differs from the pod's resources. */
+export function isCgroupOutdated(pod: Pod, runtime: PodRuntime): boolean {
+  const actual = activeSandbox(runtime)?.config.resources
+  return actual !== undefined && !sameResources(actual, podResources(pod))
 }
 
 /** Whether the container's resize policy requires a restart for this change. */
@@ -33,7 +42,7 @@ export function resizeRestarts(container: Container, actual: ContainerResources,
   return (container.resizePolicy ?? []).some(({ resourceName, restartPolicy }) => {
     if (restartPolicy !== 'RestartContainer') return false
     return resourceName === 'memory'
-      ? actual.memoryLimitBytes !== wanted.memoryLimitBytes
+      ? !sameMemory(actual, wanted)
       : actual.cpuLimitMillis !== wanted.cpuLimitMillis || actual.cpuRequestMillis !== wanted.cpuRequestMillis
   })
 }

@@ -1,7 +1,15 @@
 import type { Container, Pod } from '../../../api/generated/types.ts'
 import type { ContainerToKill, PodActions } from '../kuberuntime/pod-actions.ts'
-import { actualResources, resizable, resizeRestarts, runtimeResources, sameResources } from './pod-resize.ts'
-import { newestContainer, type PodRuntime } from '../pleg/pod-runtime.ts'
+import {
+  actualResources,
+  isCgroupOutdated,
+  resizable,
+  resizeRestarts,
+  runtimeResources,
+  sameResources,
+} from './pod-resize.ts'
+import { podResources } from '../managers/pod-cgroup.ts'
+import { activeSandbox, newestContainer, type PodRuntime } from '../pleg/pod-runtime.ts'
 import type { PodDependencies } from '../pod-workers/pod-dependencies.ts'
 
 export interface ResizeActions {
@@ -35,25 +43,56 @@ export function resizeActions(pod: Pod, runtime: PodRuntime, actions: PodActions
   return { update, kill }
 }
 
-/** Applies the allocated resources to a running container. Refuses to lower the memory limit below current usage. */
-export async function resizeContainer(
+/**
+ * Applies the allocated resources to the pod's cgroup and to running containers. Changes nothing, and throws, if a
+ * memory limit would fall below current usage.
+ */
+export async function applyResize(
   pod: Pod,
-  container: Container,
-  id: string,
+  updates: ResizeActions['update'],
   runtime: PodRuntime,
   dependencies: PodDependencies,
 ): Promise<void> {
-  const wanted = runtimeResources(pod, container)
-  const used = dependencies.runtime.footprint().containers.find((each) => each.id === id)?.memoryBytes ?? 0
-  const before = newestContainer(runtime, container.name)!
-  if (
-    wanted.memoryLimitBytes > 0 &&
-    wanted.memoryLimitBytes !== actualResources(before).memoryLimitBytes &&
-    used >= wanted.memoryLimitBytes
-  ) {
-    throw new Error(
-      `cannot decrease memory limits: attempting to set container ${JSON.stringify(container.name)} memory limit (${wanted.memoryLimitBytes}) below current usage (${used})`,
-    )
+  const sandbox = activeSandbox(runtime)
+  const updatesCgroup = isCgroupOutdated(pod, runtime)
+  if (!sandbox || (!updatesCgroup && updates.length === 0)) return
+  const problems = memoryProblems(pod, updates, runtime, dependencies)
+  if (problems.length > 0)
+    throw new Error(`cannot decrease memory limits: ${problems.length > 1 ? `[${problems.join(', ')}]` : problems[0]}`)
+  try {
+    if (updatesCgroup) await dependencies.runtime.updatePodSandboxResources(sandbox.id, podResources(pod))
+    for (const { container, id } of updates)
+      await dependencies.runtime.updateContainerResources(id, runtimeResources(pod, container))
+  } finally {
+    dependencies.cache.invalidate(runtime.uid, sandbox.id)
   }
-  await dependencies.runtime.updateContainerResources(id, wanted)
+}
+
+function memoryProblems(
+  pod: Pod,
+  updates: ResizeActions['update'],
+  runtime: PodRuntime,
+  dependencies: PodDependencies,
+): string[] {
+  const running = dependencies.runtime.footprint().containers.filter(({ podUid }) => podUid === runtime.uid)
+  const problem = (what: string, before: number, limit: number, used: number): string[] =>
+    limit > 0 && (before === 0 || limit < before) && used >= limit
+      ? [`attempting to set ${what} memory limit (${limit}) below current usage (${used})`]
+      : []
+  return [
+    ...problem(
+      'pod',
+      activeSandbox(runtime)?.config.resources?.memoryLimitBytes ?? 0,
+      podResources(pod).memoryLimitBytes,
+      running.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0),
+    ),
+    ...updates.flatMap(({ container, id }) =>
+      problem(
+        `container ${JSON.stringify(container.name)}`,
+        actualResources(newestContainer(runtime, container.name)!).memoryLimitBytes,
+        runtimeResources(pod, container).memoryLimitBytes,
+        running.find((each) => each.id === id)?.memoryBytes ?? 0,
+      ),
+    ),
+  ]
 }

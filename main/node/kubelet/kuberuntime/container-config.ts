@@ -1,8 +1,7 @@
 import type { Container, EphemeralContainer, Pod } from '../../../api/generated/types.ts'
-import { podQosClass } from '../../../api/kinds/core/pod-qos.ts'
-import { quantityValue } from '../../../api/machinery/quantity.ts'
 import { containerPortsAnnotation, type ContainerConfig, type Mount } from '../../cri.ts'
 import { expandedCommand, type EnvironmentVariable } from '../container/environment.ts'
+import { oomScoreAdjustment } from './oom-score.ts'
 import { containerHashAnnotation } from './pod-actions.ts'
 import { runtimeResources } from '../allocation/pod-resize.ts'
 import { containerHash, containerLogPath } from './sandbox-config.ts'
@@ -110,16 +109,4 @@ export function hasSeccompFilter({ spec }: Pod, { securityContext }: Container, 
 function supplementalGroups({ spec }: Pod): number[] {
   const { supplementalGroups: groups = [], fsGroup } = spec?.securityContext ?? {}
   return fsGroup === undefined ? groups : [...new Set([...groups, fsGroup])]
-}
-
-/** The container's oom_score_adj, by upstream's QoS policy. */
-function oomScoreAdjustment(pod: Pod, container: Container, memoryCapacityBytes: number): number {
-  if ((pod.spec?.priority ?? 0) >= 2_000_000_000) return -997
-  const qos = podQosClass(pod.spec!)
-  if (qos === 'Guaranteed') return -997
-  if (qos === 'BestEffort') return 1000
-  const requested = quantityValue(container.resources?.requests?.['memory'])
-  const score = 1000 - Math.floor((1000 * requested) / memoryCapacityBytes)
-  if (score < 1000 + -997) return 1000 + -997
-  return score === 1000 ? 999 : score
 }

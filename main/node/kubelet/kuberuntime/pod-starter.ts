@@ -6,9 +6,7 @@ import { rpcText } from '../images/image-puller.ts'
 import { computePodActions } from './pod-actions.ts'
 import { Cancelled, type Cancellation } from '../pod-workers/cancellation.ts'
 import { graceOf, killContainer, killPod, podGraceSeconds, probeGraceSeconds } from './pod-killer.ts'
-import { podResources } from '../managers/pod-cgroup.ts'
-import { sameResources } from '../allocation/pod-resize.ts'
-import { resizeActions, resizeContainer } from '../allocation/pod-resizer.ts'
+import { applyResize, resizeActions } from '../allocation/pod-resizer.ts'
 import { containersToReset } from '../container/restart-all-containers.ts'
 import type { PodRuntime } from '../pleg/pod-runtime.ts'
 import type { PodDependencies } from '../pod-workers/pod-dependencies.ts'
@@ -188,24 +186,11 @@ export async function syncPod(
   for (const container of actions.initContainersToStart) {
     if (!(await start(container)) && !isRestartableInit(container)) return done()
   }
-  const granted = podResources(pod)
-  const given = runtime.sandboxes.find(({ id }) => id === sandboxId)?.config.resources
-  if (given && !sameResources(given, granted)) {
-    await dependencies.runtime.updatePodSandboxResources(sandboxId!, granted).catch((cause: unknown) => {
+  if (!actions.killPod && !actions.createSandbox)
+    await applyResize(pod, resize.update, runtime, dependencies).catch((cause: unknown) => {
       resizeError = cause instanceof Error ? cause.message : String(cause)
       fail(cause)
     })
-    dependencies.cache.invalidate(pod.metadata.uid!, sandboxId!)
-  }
-  for (const { container, id } of resize.update) {
-    try {
-      await resizeContainer(pod, container, id, runtime, dependencies)
-      dependencies.cache.invalidate(pod.metadata.uid!, sandboxId!)
-    } catch (cause) {
-      resizeError = cause instanceof Error ? cause.message : String(cause)
-      fail(cause)
-    }
-  }
   for (const container of actions.containersToStart) await start(container)
   return done()
 }

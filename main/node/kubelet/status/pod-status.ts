@@ -11,6 +11,7 @@ import { phaseOf } from './pod-phase.ts'
 import { isCleared, restartsAll } from '../container/restart-all-containers.ts'
 import type { PodRuntime } from '../pleg/pod-runtime.ts'
 import { isRestartableInit } from '../container/restart-policy.ts'
+import { isCgroupOutdated } from '../allocation/pod-resize.ts'
 import { isStaticPod } from '../pod-workers/static-pods.ts'
 
 /** The inputs for a pod's status, other than the pod and its runtime state. */
@@ -126,6 +127,11 @@ export function generatePodStatus(pod: Pod, runtime: PodRuntime, facts: StatusFa
     ...(ephemeral.length > 0 ? { ephemeralContainerStatuses: ephemeral } : {}),
     qosClass: podQosClass(spec),
     ...podLevelStatus(pod, phase),
+    // Resized resources are reported only after they have been applied.
+    ...(phase === 'Running' &&
+      previous.resources &&
+      pod.metadata.generation !== 1 &&
+      isCgroupOutdated(pod, runtime) && { resources: previous.resources }),
   }
 }
 
