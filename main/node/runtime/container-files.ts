@@ -305,6 +305,10 @@ function hostNetworkHosts(sandbox: PodSandboxConfig, files: FileSystem): string 
 }
 
 function hostsFile(sandbox: PodSandboxConfig, ips: readonly string[]): string {
+  const { hostname, hostDomain } = sandbox
+  // With setHostnameAsFQDN, the host name includes the domain.
+  const short = hostDomain ? hostname.replace(`.${hostDomain}`, '') : hostname
+  const names = hostDomain ? `${short}.${hostDomain}\t${short}` : short
   const lines = [
     '# Kubernetes-managed hosts file.',
     '127.0.0.1\tlocalhost',
@@ -313,9 +317,7 @@ function hostsFile(sandbox: PodSandboxConfig, ips: readonly string[]): string {
     'fe00::0\tip6-mcastprefix',
     'fe00::1\tip6-allnodes',
     'fe00::2\tip6-allrouters',
-    ...ips.map(
-      (ip) => `${ip}\t${sandbox.hostDomain ? `${sandbox.hostname}.${sandbox.hostDomain}\t` : ''}${sandbox.hostname}`,
-    ),
+    ...ips.map((ip) => `${ip}\t${names}`),
   ]
   return `${lines.join('\n')}\n${aliasLines(sandbox)}`
 }

@@ -26,10 +26,7 @@ export function sandboxConfig(
     uid: metadata.uid!,
     namespace: metadata.namespace ?? '',
     attempt,
-    hostname: spec.hostNetwork ? nodeName : hostnameOf(pod),
-    ...(spec.subdomain && !spec.hostNetwork
-      ? { hostDomain: `${spec.subdomain}.${metadata.namespace}.svc.${dns.clusterDomain}` }
-      : {}),
+    ...(spec.hostNetwork ? { hostname: nodeName } : hostNames(pod, dns.clusterDomain)),
     hostNetwork: spec.hostNetwork ?? false,
     logDirectory: podLogDirectory(pod),
     dns: dnsConfigOf(pod, dns, onOmitted),
@@ -67,10 +64,22 @@ export function containerLogPath(pod: Pod, container: string, attempt: number): 
   return `${podLogDirectory(pod)}/${container}/${attempt}.log`
 }
 
-/** The hostname from the pod's spec, or else its name, truncated to 63 characters. */
-function hostnameOf(pod: Pod): string {
-  const name = pod.spec?.hostnameOverride ?? pod.spec?.hostname ?? pod.metadata.name
-  return name.length > 63 ? name.slice(0, 63).replace(/[-.]+$/, '') : name
+/** The kernel's limit on a host name. */
+const nodeNameLengthMax = 64
+
+/** The pod's host name and domain. Throws upstream's error if setHostnameAsFQDN gives too long a name. */
+function hostNames({ spec, metadata }: Pod, clusterDomain: string): Pick<PodSandboxConfig, 'hostname' | 'hostDomain'> {
+  const name = spec?.hostnameOverride ?? spec?.hostname ?? metadata.name
+  const hostname = name.length > 63 ? name.slice(0, 63).replace(/[-.]+$/, '') : name
+  if (!spec?.subdomain || spec.hostnameOverride !== undefined) return { hostname }
+  const hostDomain = `${spec.subdomain}.${metadata.namespace}.svc.${clusterDomain}`
+  if (!spec.setHostnameAsFQDN) return { hostname, hostDomain }
+  const full = `${hostname}.${hostDomain}`
+  if (full.length > nodeNameLengthMax)
+    throw new Error(
+      `failed to construct FQDN from pod hostname and cluster domain, FQDN ${full} is too long (${nodeNameLengthMax} characters is the max, ${full.length} characters requested)`,
+    )
+  return { hostname: full, hostDomain }
 }
 
 /** The resolver configuration of a pod (upstream's dns configurer). */
