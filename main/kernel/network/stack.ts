@@ -47,6 +47,7 @@ export class NetworkStack {
     protocol: Protocol = 'tcp',
     address = '*',
   ): () => void {
+    if (address === '0.0.0.0' || address === '::') address = '*'
     const key = `${protocol}:${address}:${port}`
     if (this.#listeners.has(key))
       throw new Error(`listen ${protocol} ${address === '*' ? '' : address}:${port}: bind: address already in use`)
