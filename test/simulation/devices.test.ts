@@ -11,6 +11,7 @@ import { resourceSliceKind } from '../../main/api/kinds/resource/resource-slice.
 import type { KubeObject } from '../../main/api/machinery/object.ts'
 import type { Machine } from '../../main/kernel/machine.ts'
 import { runtimeState } from '../../main/node/runtime/state.ts'
+import { adminShell } from './admin-shell.ts'
 import { bootedLab } from './simulated-lab.ts'
 
 const manifest = readFileSync(join(import.meta.dirname, '../../resources/manifests/dra-gpu.yaml'), 'utf8')
@@ -110,6 +111,9 @@ test('a DRA driver publishes devices, which pods get through claims and extended
   expect(runtimeState(lab.cluster.machines.get('worker-1') as Machine).files.list('/var/run/cdi')).toEqual([
     'k8s.gpu.example.com-gpu_common.yaml',
   ])
+  expect(await adminShell(() => lab).ok('cat /var/log/pods/*kubeletplugin*/*/0.log', 'worker-1')).toMatch(
+    /"Returning newly prepared devices for claim"[^]*"UnprepareResourceClaims is called" numClaims=1/,
+  )
   await lab.until(
     async () => (await client.list(resourceClaimKind)).items.length === 0,
     120_000,

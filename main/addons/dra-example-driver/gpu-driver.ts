@@ -1,5 +1,6 @@
 import type { DeviceAllocationConfiguration, ResourceClaim } from '../../api/generated/types.ts'
 import { RpcError, type RpcService } from '../../api/contracts/csi.ts'
+import type { Process } from '../../kernel/machine.ts'
 import type { DraMethods, DriverClaim, PreparedDevice } from '../../node/dra.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import { DeviceFiles } from './device-files.ts'
@@ -9,6 +10,7 @@ export interface GpuDriverOptions {
   readonly driver: string
   readonly nodeName: string
   readonly files: FileSystem
+  readonly journal: Process['journal']
   /** The directory in which the container runtime looks for CDI spec files. */
   readonly cdiRoot: string
   readonly isHere: (device: string) => boolean
@@ -16,7 +18,15 @@ export interface GpuDriverOptions {
 }
 
 /** The kubelet plugin of the example DRA driver. It prepares GPUs for claims by writing CDI spec files. */
-export function gpuDriver({ driver, nodeName, files, cdiRoot, isHere, readClaim }: GpuDriverOptions): RpcService {
+export function gpuDriver({
+  driver,
+  nodeName,
+  files,
+  journal,
+  cdiRoot,
+  isHere,
+  readClaim,
+}: GpuDriverOptions): RpcService {
   const specs = new DeviceFiles(files, cdiRoot, `k8s.${driver}/gpu`)
   specs.write('common', [
     { name: 'common', env: [`KUBERNETES_NODE_NAME=${nodeName}`, `DRA_RESOURCE_DRIVER_NAME=${driver}`] },
@@ -51,25 +61,24 @@ export function gpuDriver({ driver, nodeName, files, cdiRoot, isHere, readClaim 
     readonly [Method in keyof DraMethods]: (request: DraMethods[Method][0]) => Promise<DraMethods[Method][1]>
   } = {
     async NodePrepareResources({ claims }) {
-      const answers = await Promise.all(
-        claims.map(async (claim) => {
-          const current = await readClaim(claim)
-          try {
-            return [claim.uid, { devices: prepare(current), error: '' }] as const
-          } catch (error) {
-            return [
-              claim.uid,
-              {
-                devices: [],
-                error: `error preparing devices for claim ${claim.uid}: prepare failed: ${(error as Error).message}`,
-              },
-            ] as const
-          }
-        }),
-      )
+      const current = await Promise.all(claims.map(readClaim))
+      journal.info('PrepareResourceClaims is called', { numClaims: claims.length })
+      const answers = claims.map(({ uid, namespace, name }, index) => {
+        journal.info('Preparing claim', { uid, namespace, name })
+        try {
+          const devices = prepare(current[index]!)
+          journal.info('Returning newly prepared devices for claim', { uid, devices: JSON.stringify(devices) })
+          return [uid, { devices, error: '' }] as const
+        } catch (error) {
+          const err = `prepare failed: ${(error as Error).message}`
+          journal.error('Error preparing devices for claim', { err, uid })
+          return [uid, { devices: [], error: `error preparing devices for claim ${uid}: ${err}` }] as const
+        }
+      })
       return { claims: Object.fromEntries(answers) }
     },
     NodeUnprepareResources({ claims }) {
+      journal.info('UnprepareResourceClaims is called', { numClaims: claims.length })
       for (const { uid } of claims) specs.remove(uid)
       return Promise.resolve({ claims: Object.fromEntries(claims.map(({ uid }) => [uid, { error: '' }])) })
     },

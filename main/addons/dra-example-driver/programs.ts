@@ -65,13 +65,13 @@ function plugin(node: AddonNode, process: Process, context: ProcessContext): Com
       driver,
       nodeName,
       files: context.files,
+      journal: process.journal,
       cdiRoot: setting('CDI_ROOT', '/etc/cdi'),
       isHere: (device) => names.has(device),
       readClaim: async ({ namespace, name, uid: claimUid }) => {
         const claim = await client.get(resourceClaimKind, name, namespace)
         if (!claim.status?.allocation) throw new Error(`claim ${namespace}/${name} not allocated`)
         if (claim.metadata.uid !== claimUid) throw new Error(`claim ${namespace}/${name} got replaced`)
-        process.journal.info('Preparing claim', { uid: claimUid, namespace, name })
         return claim
       },
     }),
