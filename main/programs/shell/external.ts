@@ -56,8 +56,8 @@ export async function runCommand(
     const text = error.reason === 'not-executable' ? plainScript(shell, command) : undefined
     if (text === undefined) {
       const message = execMessage(state.flavour, error, command)
-      const note = error.reason === 'not-executable' ? 'orrery: native binaries do not run in a lab\n' : ''
-      await files[2]?.write(encodeBytes(`${shell.position.prefix(state)}${message}\n${note}`))
+      await files[2]?.write(encodeBytes(`${shell.position.prefix(state)}${message}\n`))
+      if (error.reason === 'not-executable') context.notSimulated('running a native binary', 'the command fails')
       state.status = error.reason === 'not-found' ? 127 : 126
       return
     }

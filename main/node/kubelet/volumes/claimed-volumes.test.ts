@@ -270,3 +270,13 @@ describe('PersistentVolumeClaim volumes', () => {
     expect(b.events('web').some((event) => event.startsWith(`Warning FailedMount ${message}`))).toBe(true)
   })
 })
+
+it.each(['a claim', 'the pod'])('says that an NFS volume in %s is not simulated', async (where) => {
+  const b = bench()
+  const nfs = { server: 'files', path: '/' }
+  seed(b, { nfs })
+  b.pod('web', where === 'the pod' ? { ...podSpec, volumes: [{ name: 'data', nfs }] } : podSpec)
+  await b.run(3_000)
+  expect(b.events('web').at(-1)).toMatch(/FailedMount .* orrery: the nfs volume type is not simulated/)
+  expect(b.kernel.notes.list().entries).toMatchObject([{ feature: 'the nfs volume type', places: ['pod default/web'] }])
+})

@@ -8,6 +8,7 @@ import { podsDirectory, type MachineFiles } from '../../machine-files.ts'
 import type { MountedVolume } from '../container/container-mounts.ts'
 import type { CsiVolumes } from './csi-volumes.ts'
 import { checkHostPath } from './host-path.ts'
+import { refuseMissingPlugin } from './missing-plugins.ts'
 import { MountFailed, VolumeNotProcessed } from './volume-errors.ts'
 import { applyFsGroup } from './volume-ownership.ts'
 
@@ -203,6 +204,7 @@ export class ClaimedVolumes {
     } catch (error) {
       throw new MountFailed(`MountVolume.SetUp failed for volume "${name}" : ${textOf(error)}`)
     }
+    refuseMissingPlugin(spec)
     if (!spec.local)
       throw new MountFailed(
         `MountVolume.NewMounter initialization failed for volume "${name}" : no volume plugin matched`,

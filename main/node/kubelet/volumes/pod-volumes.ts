@@ -1,5 +1,6 @@
 import type { Container, Pod, Volume } from '../../../api/generated/types.ts'
 import type { Process } from '../../../kernel/machine.ts'
+import { NotSimulatedError, noteText } from '../../../kernel/not-simulated.ts'
 import type { Mount } from '../../cri.ts'
 import { podsDirectory, type MachineFiles } from '../../machine-files.ts'
 import type { Cancellation } from '../pod-workers/cancellation.ts'
@@ -10,6 +11,7 @@ import type { EnvironmentVariable } from '../container/environment.ts'
 import { checkHostPath } from './host-path.ts'
 import { projectFiles, writeStamp } from './projected-directory.ts'
 import { memoryVolumeBytes } from './memory-volume.ts'
+import { refuseMissingPlugin } from './missing-plugins.ts'
 import { MountFailed, VolumeNotAttached, VolumeNotProcessed, VolumesTimedOut } from './volume-errors.ts'
 import { volumeFiles, type VolumeSources } from './volume-files.ts'
 import { applyFsGroup } from './volume-ownership.ts'
@@ -111,7 +113,7 @@ export class PodVolumes {
       const before = this.#retry.get(volume.name)
       const delayMs = before ? Math.min(before.delayMs * 2, maxRetryMs) : firstRetryMs
       this.#retry.set(volume.name, { delayMs, at: clock.now() + delayMs })
-      this.#reportFailure(volume, error)
+      this.#reportFailure(pod, volume, error)
     }
     return undefined
   }
@@ -122,12 +124,21 @@ export class PodVolumes {
       else await this.#dependencies.claimedVolumes.renew(pod, volume)
     } catch (error) {
       // The mounted volume keeps its old contents.
-      this.#reportFailure(volume, error)
+      this.#reportFailure(pod, volume, error)
     }
   }
 
-  #reportFailure(volume: Volume, error: unknown): void {
-    const message = error instanceof Error ? error.message : String(error)
+  #reportFailure({ metadata }: Pod, volume: Volume, error: unknown): void {
+    let message = error instanceof Error ? error.message : String(error)
+    if (error instanceof NotSimulatedError) {
+      const place = `pod ${metadata.namespace}/${metadata.name}`
+      this.#dependencies.process.notSimulated(error.feature, error.instead, {
+        manual: error.manual,
+        place,
+        silent: true,
+      })
+      message = noteText(error)
+    }
     this.#onFailure(
       error instanceof MountFailed ? message : `MountVolume.SetUp failed for volume "${volume.name}" : ${message}`,
     )
@@ -151,6 +162,7 @@ export class PodVolumes {
     }
     const plugin = projectedPlugin(volume)
     if (!plugin) {
+      refuseMissingPlugin(volume)
       const claimed = await claimedVolumes.setUp(pod, volume)
       if (!claimed)
         throw new Error(`failed to get Plugin from volumeSpec for volume "${name}" err=no volume plugin matched`)
