@@ -84,7 +84,8 @@ export async function execute(
   }
 }
 
-function ownerOf(host: Host, path: string, type: NamespaceType): Membership | undefined {
+/** The pod and container that own a namespace file of the node. Undefined if there is no such file. */
+export function ownerOf(host: Host, path: string, type: NamespaceType): Membership | undefined {
   const [, pid, linkType, name = ''] = /^\/proc\/(\d+)\/ns\/(\w+)$|^(?:\/var)?\/run\/netns\/(.+)/.exec(path) ?? []
   if (linkType === type && host.processes.entries().some((entry) => entry.pid === Number(pid)))
     return membershipOf(host, Number(pid))
@@ -92,7 +93,7 @@ function ownerOf(host: Host, path: string, type: NamespaceType): Membership | un
   return sandbox && { sandbox }
 }
 
-function namespace(
+export function namespace(
   host: Host,
   context: ProcessContext,
   { sandbox, container }: Membership,

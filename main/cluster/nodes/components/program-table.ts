@@ -1,5 +1,4 @@
 import { chroot } from '../../../node-commands/system/chroot.ts'
-import { nsenter } from '../../../node-commands/system/nsenter.ts'
 import type { ProgramLookup } from '../../../node/runtime/processes/program.ts'
 import { standardPrograms } from '../../../programs/standard-programs.ts'
 import { etcdPrograms } from './etcd.ts'
@@ -30,7 +29,12 @@ function otherPrograms(node: NodeContext): ProgramLookup {
   )
   const addons = addonProgramsOf(node)
   const programs = new Map([
-    ['nsenter', nsenter(node.host)],
+    [
+      'nsenter',
+      lazyProgram(node.machine.kernel, async () =>
+        (await import('../../../node-commands/system/nsenter.ts')).nsenter(node.host),
+      ),
+    ],
     ['kubectl', machineKubectl(node.host)],
     ['git', lazyProgram(node.machine.kernel, async () => (await import('../../../node-commands/git/git.ts')).git)],
     [
