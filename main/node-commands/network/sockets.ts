@@ -25,6 +25,7 @@ const components: Readonly<Record<number, string>> = {
   10248: 'kubelet',
   10249: 'kube-proxy',
   10250: 'kubelet',
+  10255: 'kubelet',
   10256: 'kube-proxy',
   10257: 'kube-controller',
   10259: 'kube-scheduler',

@@ -20,6 +20,7 @@ import { BackOff } from './container/back-off.ts'
 import { ClaimedVolumes } from './volumes/claimed-volumes.ts'
 import { kubeletClients, type KubeletClients } from './clients.ts'
 import type { KubeletRateLimits } from './config/rate-limits.ts'
+import { defaultServerAccess, type ServerAccess } from './config/server-access.ts'
 import { CsiNodeObject } from './volumes/csi-node.ts'
 import { CsiPlugins } from './volumes/csi-plugins.ts'
 import { CsiVolumes } from './volumes/csi-volumes.ts'
@@ -45,7 +46,7 @@ import { PodRuntimeCache } from './pleg/pod-runtime.ts'
 import type { PodDependencies } from './pod-workers/pod-dependencies.ts'
 import { Prober } from './prober/prober.ts'
 import { QuietStart } from './events/quiet-start.ts'
-import { WebhookAuth } from './server/auth.ts'
+import { KubeletAuth } from './server/auth.ts'
 import type { NodeLogs } from './server/node-logs.ts'
 import type { KubeletCertificates } from './server/request.ts'
 import { serveKubelet } from './server/server.ts'
@@ -82,6 +83,7 @@ export interface KubeletOptions {
   readonly serving?: () => ServerCertificate | undefined
   /** The client CA bundle for the kubelet API, as PEM. */
   readonly clientAuthority?: string
+  readonly serverAccess?: ServerAccess
   /** For system:node:<name> in the group system:nodes. Ignored if `transport` is set. */
   readonly certificate?: ClientCertificate
   /** The runtime, or a factory for a client of the runtime's socket. */
@@ -316,6 +318,7 @@ export class Kubelet implements Program {
     this.#expose()
     process.journal.info('Kubelet version', { kubeletVersion: runningVersion(process) })
     if (!this.#quietStart) events.node('Normal', 'Starting', 'Starting kubelet.')
+    const { serverAccess = defaultServerAccess } = options
     serveKubelet(process, {
       ...(options.nodeLogs ? { nodeLogs: options.nodeLogs } : {}),
       ...(options.configuration ? { configuration: options.configuration } : {}),
@@ -326,7 +329,8 @@ export class Kubelet implements Program {
       requests,
       server: hostPort(options.server),
       tls: kubeletTls(process, options),
-      access: new WebhookAuth(process, client, options.nodeName),
+      readOnlyPort: serverAccess.readOnlyPort,
+      access: new KubeletAuth(process, client, options.nodeName, serverAccess),
     })
     void this.#start()
   }

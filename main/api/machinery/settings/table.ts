@@ -99,11 +99,11 @@ const table = {
       shutdownGracePeriodByPodPriority shutdownGracePeriodCriticalPods systemReserved tlsCertFile tlsPrivateKeyFile
       topologyManagerPolicy topologyManagerScope shutdownGracePeriod --fail-swap-on failSwapOn --event-burst --event-qps
       --kube-api-burst --kube-api-qps --registry-burst --registry-qps eventBurst eventRecordQPS kubeAPIBurst kubeAPIQPS
-      registryBurst registryPullQPS`,
+      registryBurst registryPullQPS --anonymous-auth --authentication-token-webhook --authorization-mode
+      --read-only-port authentication.anonymous.enabled authentication.webhook.enabled authorization.mode readOnlyPort`,
     fixed: `--cloud-provider=<lab> --container-runtime-endpoint=<lab> --hostname-override=<lab> --node-ip=<lab>
-      --pod-manifest-path=/etc/kubernetes/manifests authentication.anonymous.enabled=false
-      authentication.webhook.enabled=true authorization.mode=Webhook cgroupDriver=systemd containerRuntimeEndpoint=<lab>
-      healthzBindAddress=127.0.0.1 healthzPort=10248 logging.*=0 port=10250 readOnlyPort=0 rotateCertificates=true
+      --pod-manifest-path=/etc/kubernetes/manifests cgroupDriver=systemd containerRuntimeEndpoint=<lab>
+      healthzBindAddress=127.0.0.1 healthzPort=10248 logging.*=0 port=10250 rotateCertificates=true
       staticPodPath=/etc/kubernetes/manifests`,
   },
   'kube-proxy': {

@@ -1,6 +1,7 @@
 import type { Program as Component, Machine, Process } from '../../../kernel/machine.ts'
 import { uninitializedTaint } from '../../../control-plane/cloud/node/cloud-node-controller.ts'
 import { kubelet } from '../../../node/kubelet/kubelet.ts'
+import { apiPort, healthPort } from '../../../node/kubelet/server/server.ts'
 import { RuntimeClient } from '../../../node/runtime/runtime-client.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import type { NodePodNetwork } from '../../../node/network/pod-network.ts'
@@ -57,6 +58,8 @@ export function startKubelet(process: Process, node: KubeletNode): Component {
   }
   const problem = nodeProblem(node, settings)
   if (problem) return refuseToStart(process, { command: `failed to run Kubelet: ${problem}` })
+  const listen = readOnlyPortProblem(node, settings)
+  if (listen) return refuseToStart(process, { listen })
   const { resolvConf } = settings.configuration
   if (typeof resolvConf === 'string' && resolvConf !== '' && !files.exists(resolvConf))
     process.journal.error('Could not open resolv conf file', { err: `open ${resolvConf}: no such file or directory` })
@@ -93,6 +96,7 @@ export function startKubelet(process: Process, node: KubeletNode): Component {
     ...(identity ? { transport: identity.transport, certificates: identity.certificates } : {}),
     certificate: { commonName: `system:node:${spec.name}`, organizations: ['system:nodes'] },
     clientAuthority: settings.clientAuthority,
+    serverAccess: settings.serverAccess,
     ...(options.keyPairs ? { serving: () => settings.serving ?? servingCertificate(node, settings) } : {}),
     runtime: options.safe ? new SafeRuntimeClient(process) : new RuntimeClient(process),
     files: runtimeState(node.machine).files,
@@ -133,6 +137,14 @@ function nodeProblem({ machine }: KubeletNode, { configuration }: KubeletSetting
   return undefined
 }
 
+function readOnlyPortProblem({ machine }: KubeletNode, { serverAccess }: KubeletSettings): string | undefined {
+  const listening = machine.stack.listening().flatMap(({ protocol, port }) => (protocol === 'tcp' ? [port] : []))
+  const { readOnlyPort } = serverAccess
+  return readOnlyPort !== 0 && [apiPort, healthPort, ...listening].includes(readOnlyPort)
+    ? `listen tcp 0.0.0.0:${readOnlyPort}: bind: address already in use`
+    : undefined
+}
+
 /** The node's default name server. It represents the internet, which pods cannot reach. */
 const defaultGateway = '192.168.64.1'
 
@@ -162,13 +174,17 @@ function servingCertificate(
 const refusalMs = 120
 
 /** A kubelet that logs why it cannot start, and exits. */
-function refuseToStart(process: Process, { command, containerManager, executable }: KubeletStartFailure): Component {
+function refuseToStart(
+  process: Process,
+  { command, containerManager, listen, executable }: KubeletStartFailure,
+): Component {
   process.clock.after(refusalMs, () => {
     if (executable !== undefined) {
       process.journal.error(`kubelet.service: Unable to locate executable '${executable}': No such file or directory`)
       process.journal.error(`kubelet.service: Failed at step EXEC spawning ${executable}: No such file or directory`)
     } else if (containerManager !== undefined)
       process.journal.error('Failed to start ContainerManager', { err: containerManager })
+    else if (listen !== undefined) process.journal.error('Failed to listen and serve', { err: listen })
     else process.journal.error('command failed', { err: command })
     exitUnit(process, executable !== undefined ? 203 : 1)
   })

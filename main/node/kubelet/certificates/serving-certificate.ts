@@ -14,7 +14,7 @@ export interface ServingOptions {
   readonly clientAuthority?: string
 }
 
-/** TLS settings for the kubelet API. Client certificates are optional. */
+/** TLS settings for the kubelet API. Client certificates are optional, and not requested without a client CA. */
 export function kubeletTls(
   process: Process,
   { nodeName, nodeIps, serving, clientAuthority = '' }: ServingOptions,
@@ -28,6 +28,6 @@ export function kubeletTls(
   return {
     ...own,
     ...(serving ? { certificateFor: serving } : {}),
-    identify: (chain) => clientIdentity(chain, clientAuthority, process.clock.now()),
+    ...(clientAuthority !== '' && { identify: (chain) => clientIdentity(chain, clientAuthority, process.clock.now()) }),
   }
 }

@@ -8,7 +8,7 @@ const kubeletFlags = flagTable({
   bool: `anonymous-auth authentication-token-webhook fail-swap-on protect-kernel-defaults register-node
     rotate-certificates seccomp-default serialize-image-pulls`,
   int: `eviction-max-pod-grace-period image-gc-high-threshold image-gc-low-threshold max-pods pod-max-pids
-    pods-per-core v
+    pods-per-core read-only-port v
     ${Object.keys(rateLimitFields).join(' ')}`,
   duration: 'eviction-pressure-transition-period',
   text: `address allowed-unsafe-sysctls authorization-mode bootstrap-kubeconfig cert-dir cgroup-driver client-ca-file
@@ -16,7 +16,7 @@ const kubeletFlags = flagTable({
     eviction-hard eviction-minimum-reclaim eviction-soft eviction-soft-grace-period feature-gates healthz-port
     hostname-override image-service-endpoint kube-reserved kubeconfig memory-manager-policy node-ip node-labels
     node-status-update-frequency pod-cidr pod-infra-container-image pod-manifest-path port provider-id
-    read-only-port register-with-taints reserved-cpus reserved-memory resolv-conf root-dir runtime-cgroups
+    register-with-taints reserved-cpus reserved-memory resolv-conf root-dir runtime-cgroups
     system-reserved tls-cert-file tls-private-key-file topology-manager-policy topology-manager-scope vmodule
     volume-plugin-dir`,
 })

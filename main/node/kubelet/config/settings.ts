@@ -1,4 +1,5 @@
 import type { Taint } from '../../../api/generated/types.ts'
+import { parseBool } from '../../../api/machinery/go-strconv.ts'
 import { FileError } from '../../file-error.ts'
 import type { ConfigFiles } from './files.ts'
 import { readKubeletFlags } from './flags.ts'
@@ -15,6 +16,14 @@ import { readKubeletAccess, type KubeletAccess } from './credentials.ts'
 import { managerProblems, readLimits } from './managers.ts'
 import { rateLimitFields, rateLimitProblems } from './rate-limits.ts'
 import { readReservations, reservedCpusProblems } from './reservations.ts'
+import {
+  accessDecodeProblem,
+  legacyAccessFields,
+  overlayAccessFlags,
+  readOnlyPortProblems,
+  readServerAccess,
+  type ServerAccess,
+} from './server-access.ts'
 import { certificatesFolder, kubeletDropInPath } from './paths.ts'
 import { readOwnFields, readOwnYaml } from './yaml-cache.ts'
 import { flagSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
@@ -28,6 +37,7 @@ export interface KubeletSettings {
   readonly given: readonly Setting[]
   /** PEM of the client CA file. */
   readonly clientAuthority: string
+  readonly serverAccess: ServerAccess
   /** From tlsCertFile and tlsPrivateKeyFile. */
   readonly serving: ServerCertificate | undefined
   /** `--cert-dir` */
@@ -53,6 +63,8 @@ export interface KubeletStartFailure {
   readonly command?: string
   /** The error of a container manager that failed to start. */
   readonly containerManager?: string
+  /** The error of a port that cannot be opened. */
+  readonly listen?: string
   readonly executable?: string
 }
 
@@ -123,7 +135,7 @@ export function readKubeletSettings(
   const values = readKubeletFlags(flags)
   if (typeof values === 'string') return { command: values }
   const configPath = values.get('config')
-  let config: Record<string, unknown> = {}
+  let config: Record<string, unknown> = { ...legacyAccessFields }
   if (configPath !== undefined) {
     const read = readConfiguration(files, configPath)
     if (typeof read === 'string') return { command: read }
@@ -132,10 +144,12 @@ export function readKubeletSettings(
   const given = [...flagSettings(flags), ...(configPath === undefined ? [] : readOwnFields(textOf(files, configPath)!))]
   const flagProblem = overlayFlags(config, values)
   if (flagProblem !== undefined) return { command: `failed to parse kubelet flag: ${flagProblem}` }
+  overlayAccessFlags(config, values)
   const maxPods = config.maxPods as number | undefined
   const problems = [
     ...imageCollectionProblems(config),
     ...rateLimitProblems(config),
+    ...readOnlyPortProblems(config),
     ...managerProblems(config),
     ...reservedCpusProblems(config),
     ...(maxPods !== undefined && maxPods < 0
@@ -173,6 +187,8 @@ export function readKubeletSettings(
     now,
   )
   if (typeof access === 'string') return { command: `failed to run Kubelet: ${access}` }
+  const serverAccess = readServerAccess(config, values)
+  if (typeof serverAccess === 'string') return { command: `failed to run Kubelet: ${serverAccess}` }
   const nodeProtection = readNodeProtection(config)
   if (typeof nodeProtection === 'string') return { command: `failed to run Kubelet: ${nodeProtection}` }
   const reservations = readReservations(config)
@@ -181,6 +197,7 @@ export function readKubeletSettings(
     access,
     given,
     clientAuthority: clientCa && files.readText(clientCa),
+    serverAccess,
     serving,
     certificates,
     serverTlsBootstrap: config.serverTLSBootstrap === true,
@@ -249,7 +266,7 @@ function readConfiguration(files: ConfigFiles, path: string): Record<string, unk
       `failed to decode: json: cannot unmarshal ${given} into Go struct field KubeletConfiguration.${name} of type ${type}`,
     )
   }
-  const problem = nodeProtectionDecodeProblem(config)
+  const problem = nodeProtectionDecodeProblem(config) ?? accessDecodeProblem(config)
   return problem === undefined ? config : failed(`failed to decode: ${problem}`)
 }
 
@@ -275,6 +292,7 @@ const fieldFlags: Readonly<Record<string, readonly [field: string, kind: '<' | '
   'seccomp-default': ['seccompDefault', 'bool'],
   'pods-per-core': ['podsPerCore', 'number'],
   'pod-max-pids': ['podPidsLimit', 'number'],
+  'read-only-port': ['readOnlyPort', 'number'],
   'max-pods': ['maxPods', 'number'],
   'image-gc-high-threshold': ['imageGCHighThresholdPercent', 'number'],
   'image-gc-low-threshold': ['imageGCLowThresholdPercent', 'number'],
@@ -287,7 +305,7 @@ function overlayFlags(config: Record<string, unknown>, values: ReadonlyMap<strin
     const text = values.get(flag)
     if (text === undefined) continue
     const invalid = (why: string): string => `invalid argument ${JSON.stringify(text)} for "--${flag}" flag: ${why}`
-    if (kind === 'bool') config[field] = text === 'true'
+    if (kind === 'bool') config[field] = parseBool(text)
     else if (kind === 'number') config[field] = Number(text)
     else if (kind === 'text') config[field] = text
     else {

@@ -4,6 +4,7 @@ import { tokenReviewKind } from '../../../api/kinds/authentication/reviews.ts'
 import { subjectAccessReviewKind } from '../../../api/kinds/authorization/reviews.ts'
 import type { HttpRequest } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
+import type { ServerAccess } from '../config/server-access.ts'
 
 /** The authenticated user of a kubelet API request. */
 export interface Client {
@@ -24,30 +25,34 @@ const allowedMs = 5 * 60_000
 const deniedMs = 30_000
 const cacheEntriesMax = 1_000
 const authenticated = 'system:authenticated'
+const anonymous: Client = { name: 'system:anonymous', groups: ['system:unauthenticated'] }
 
 /**
- * Webhook authentication and authorization: sends TokenReviews and SubjectAccessReviews to the API server, and caches
- * the results. Anonymous requests are rejected.
+ * Authenticates and authorizes requests to the kubelet. The webhook modes send TokenReviews and SubjectAccessReviews to
+ * the API server, and cache the results.
  */
-export class WebhookAuth {
+export class KubeletAuth {
   readonly #process: Process
   readonly #client: ApiClient
   readonly #nodeName: string
+  readonly #access: ServerAccess
   readonly #tokens = new Map<string, CacheEntry<Client | undefined>>()
   readonly #decisions = new Map<string, CacheEntry<boolean>>()
 
-  constructor(process: Process, client: ApiClient, nodeName: string) {
+  constructor(process: Process, client: ApiClient, nodeName: string, access: ServerAccess) {
     this.#process = process
     this.#client = client
     this.#nodeName = nodeName
+    this.#access = access
   }
 
-  /** Authenticates by client certificate or bearer token. Undefined if neither is valid. */
+  /** Authenticates by client certificate or bearer token. A request with invalid credentials is never anonymous. */
   async authenticate({ certificate, headers }: HttpRequest): Promise<Client | undefined> {
     if (certificate && certificate.commonName !== '' && !('problem' in certificate))
       return { name: certificate.commonName, groups: [...certificate.organizations, authenticated] }
     const [scheme, token] = (headers['authorization'] ?? '').trim().split(' ')
-    if (scheme?.toLowerCase() !== 'bearer' || !token) return undefined
+    if (!this.#access.tokens || scheme?.toLowerCase() !== 'bearer' || !token)
+      return this.#access.anonymous && !(certificate && 'problem' in certificate) ? anonymous : undefined
     const known = this.#recall(this.#tokens, token)
     if (known) return known.value
     const client = await this.#reviewToken(token)
@@ -57,6 +62,7 @@ export class WebhookAuth {
 
   /** Whether the user may perform `verb` on this node's `nodes/<subresource>`. Throws if the review request fails. */
   async authorize(client: Client, verb: string, subresource: string): Promise<boolean> {
+    if (this.#access.authorization === 'AlwaysAllow') return true
     const key = JSON.stringify([client, verb, subresource])
     const known = this.#recall(this.#decisions, key)
     if (known) return known.value

@@ -6,7 +6,7 @@ import type { NodeAgent } from '../node-status/node-agent.ts'
 import type { PodRegistry } from '../pod-workers/pod-registry.ts'
 import type { PodDependencies } from '../pod-workers/pod-dependencies.ts'
 import type { PodWorker } from '../pod-workers/pod-worker.ts'
-import type { WebhookAuth } from './auth.ts'
+import type { KubeletAuth } from './auth.ts'
 import type { NodeLogs } from './node-logs.ts'
 
 /** The kubelet's certificate managers. */
@@ -28,7 +28,9 @@ export interface KubeletServerParts {
   readonly certificates?: KubeletCertificates
   readonly configuration?: () => object
   readonly tls: TlsServer
-  readonly access: Pick<WebhookAuth, 'authenticate' | 'authorize'>
+  /** 0 disables it. */
+  readonly readOnlyPort: number
+  readonly access: Pick<KubeletAuth, 'authenticate' | 'authorize'>
 }
 
 /** The argument of a route handler. */

@@ -16,14 +16,14 @@ interface Route {
   readonly serve: (request: KubeletRequest) => void
 }
 
-/**
- * Serves the kubelet API on :10250 and /healthz on 127.0.0.1:10248. Authentication and authorization are delegated to
- * the API server.
- */
+export const apiPort = 10_250
+export const healthPort = 10_248
+
+/** Serves the kubelet API, /healthz on the loopback address, and the read-only port if it is enabled. */
 export function serveKubelet(process: Process, parts: KubeletServerParts): void {
   serveWeb(
     process.stack,
-    10_248,
+    healthPort,
     (exchange) =>
       exchange.respond(
         textResponse(
@@ -33,7 +33,10 @@ export function serveKubelet(process: Process, parts: KubeletServerParts): void 
       ),
     { scope: process.scope, address: '127.0.0.1' },
   )
-  serveWeb(process.stack, 10_250, (exchange) => dispatch(exchange, parts), { scope: process.scope, tls: parts.tls })
+  serveWeb(process.stack, apiPort, (exchange) => dispatch(exchange, parts), { scope: process.scope, tls: parts.tls })
+  if (parts.readOnlyPort === 0) return
+  process.journal.info('Starting to listen read-only', { address: '0.0.0.0', port: parts.readOnlyPort })
+  serveWeb(process.stack, parts.readOnlyPort, (exchange) => serveReadOnly(exchange, parts), { scope: process.scope })
 }
 
 const routes: Readonly<Record<string, Route>> = {
@@ -54,6 +57,17 @@ const routes: Readonly<Record<string, Route>> = {
   portForward: { methods: ['GET', 'POST'], serve: servePortForward },
   run: { methods: ['POST'], serve: serveRun },
 }
+
+const readOnlyRoutes: ReadonlySet<string> = new Set(['healthz', 'pods', 'stats', 'metrics'])
+const debugRoutes: ReadonlySet<string> = new Set([
+  'run',
+  'exec',
+  'attach',
+  'portForward',
+  'containerLogs',
+  'runningpods',
+  'logs',
+])
 
 const longRunning: ReadonlySet<string> = new Set(['exec', 'attach', 'portForward', 'containerLogs', 'run'])
 
@@ -102,19 +116,14 @@ function dispatch(exchange: ServerExchange, parts: KubeletServerParts): void {
 /** Authenticates and authorizes a request, then calls its route. */
 async function authorizeAndRoute(exchange: ServerExchange, parts: KubeletServerParts): Promise<void> {
   const { request } = exchange
-  const url = new URL(request.path, 'https://kubelet')
-  const [name = '', ...segments] = url.pathname
-    .split('/')
-    .slice(1)
-    .filter((segment) => segment !== '')
-    .map(unescaped)
+  const target = targetOf(request.path)
   const client = await parts.access.authenticate(request).catch((error: unknown) => {
     parts.dependencies.process.journal.error('Unable to authenticate the request due to an error', { err: error })
     return undefined
   })
   if (!client) return exchange.respond(textResponse(401, 'Unauthorized'))
   const verb = verbs[request.method] ?? ''
-  const subresources = subresourcesOf(name)
+  const subresources = subresourcesOf(target.name)
   if (!(await isAllowed(parts, client, verb, subresources)))
     return exchange.respond(
       textResponse(
@@ -122,12 +131,38 @@ async function authorizeAndRoute(exchange: ServerExchange, parts: KubeletServerP
         `Forbidden (user=${client.name}, verb=${verb}, resource=nodes, subresource(s)=[${subresources.join(' ')}])\n`,
       ),
     )
+  callRoute(exchange, target, parts)
+}
+
+function serveReadOnly(exchange: ServerExchange, parts: KubeletServerParts): void {
+  const target = targetOf(exchange.request.path)
+  if (readOnlyRoutes.has(target.name)) callRoute(exchange, target, parts)
+  else if (debugRoutes.has(target.name)) exchange.respond(textResponse(405, 'Debug endpoints are disabled.\n'))
+  else exchange.respond(textResponse(404, '404 page not found\n'))
+}
+
+interface Target extends Pick<KubeletRequest, 'segments' | 'query'> {
+  /** The first path segment. */
+  readonly name: string
+}
+
+function targetOf(path: string): Target {
+  const [pathname = '', query = ''] = path.split(/\?(.*)/s)
+  const [name = '', ...segments] = new URL(`https://kubelet/${pathname}`).pathname
+    .split('/')
+    .filter((segment) => segment !== '')
+    .map(unescaped)
+  return { name, segments, query: new URLSearchParams(query) }
+}
+
+function callRoute(exchange: ServerExchange, { name, segments, query }: Target, parts: KubeletServerParts): void {
+  const { request } = exchange
   const route = Object.hasOwn(routes, name) ? routes[name]! : undefined
   if (!route) return exchange.respond(textResponse(404, '404 page not found\n'))
   if (!route.methods.includes(request.method)) return exchange.respond(textResponse(405, '405: Method Not Allowed'))
   parts.dependencies.metrics.requested(request.method, name, longRunning.has(name))
   if (longRunning.has(name)) parts.dependencies.process.endSpan(parts.dependencies.process.span(`serve /${name}`))
-  route.serve({ exchange, segments, query: url.searchParams, parts })
+  route.serve({ exchange, segments, query, parts })
 }
 
 async function isAllowed(
