@@ -54,7 +54,13 @@ const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slic
 <template>
   <button
     class="component"
-    :class="{ chosen, hub: name === 'kube-apiserver', small: height < 48, down: problem }"
+    :class="{
+      chosen,
+      hub: name === 'kube-apiserver',
+      small: height < 48,
+      down: problem,
+      mixed: version && versions.isMixed,
+    }"
     data-map-item
     tabindex="-1"
     :aria-label="`${title} on ${machine}, ${problem ?? `${rate} messages a second`}`"
@@ -160,6 +166,26 @@ const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slic
   flex: 0 1 30px;
   min-height: 0;
   margin-top: auto;
+}
+/* Without room for both, the version replaces the rate only while versions differ. The tall card has a line for it. */
+@container (max-width: 270px) {
+  .component:not(.hub).mixed .rate,
+  .component:not(.hub, .mixed) .version {
+    display: none;
+  }
+  .hub .top {
+    flex-wrap: wrap;
+    row-gap: 2px;
+  }
+  .hub .version {
+    flex-basis: 100%;
+    order: 1;
+  }
+}
+@container (max-width: 165px) {
+  .component:not(.hub) .version :deep(.number) {
+    display: none;
+  }
 }
 @container (max-width: 185px) {
   .title {

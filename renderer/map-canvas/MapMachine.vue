@@ -142,7 +142,7 @@ const podLabel = (pod: ApiObject): string =>
       >
         <StateMark :mark="health.mark" :size="11" />
         <span class="fact name clip">{{ box.name }}</span>
-        <VersionTag v-if="kubelet" :of="kubelet" />
+        <VersionTag v-if="kubelet && (versions.isMixed || box.rect.width > 300)" :of="kubelet" />
         <span v-if="fault" class="fault">{{ off ? 'off' : 'partitioned' }}</span>
         <LoadRate v-if="nodeLoad" :counts="nodeLoad" />
         <span v-else-if="!fault && box.rect.width > (box.controlPlane ? 540 : 300)" class="third fact clip address">{{

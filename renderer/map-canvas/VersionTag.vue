@@ -10,7 +10,7 @@ defineProps<{ of: ComponentVersion }>()
   <span class="version fact" :class="of.skew" :title="`${of.component} ${of.version} ${of.reason ?? ''}`.trim()">
     <TriangleAlert v-if="of.skew === 'unsupported'" :size="11" role="img" aria-label="Unsupported skew" />
     <ArrowDown v-else-if="of.skew" :size="11" role="img" aria-label="Behind" />
-    {{ of.version }}
+    <span class="number">{{ of.version }}</span>
   </span>
 </template>
 

@@ -29,6 +29,7 @@ export const useVersions = defineStore('versions', () => {
         compareVersions,
       ),
     ),
+    isMixed: computed(() => all.value.some(({ skew }) => skew !== undefined)),
     isUnsupported: computed(() => all.value.some(({ skew }) => skew === 'unsupported')),
   }
 })

@@ -161,3 +161,15 @@ test.each(['--nodes 0', '--cloud', '--spec ha --cloud'])('shows whole titles at 
     await other.stop()
   }
 })
+
+test('a kubelet that is newer than the API server is marked, and explained in the list of versions', async () => {
+  await type(
+    "ssh worker-3 'sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; " +
+      "apt-get install -y --allow-change-held-packages kubelet; systemctl restart kubelet'",
+  )
+  await button('Version skew').click()
+  await page.getByRole('region', { name: 'Versions' }).getByText('must not be newer than the API server').waitFor()
+  expect(await page.locator('.map .version.unsupported').allInnerTexts()).toEqual(['v1.37.0'])
+  expect(await cutTitles(page)).toEqual([])
+  await expectAccessible(page)
+})
