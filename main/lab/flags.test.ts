@@ -96,3 +96,20 @@ test('warns only when cluster flags differ from the stored lab', async () => {
   expect(unappliedFlagsWarning(cloud, structuredClone(cloud.spec))).toBeUndefined()
   expect(unappliedFlagsWarning(plain, cloud.spec)).toBeUndefined()
 })
+
+describe('--kubernetes-version', () => {
+  test("overrides a spec file's, and warns when a stored lab has another", async () => {
+    const argv = ['--spec', file('kubernetesVersion: 1.35'), '--kubernetes-version', '1.37']
+    const flags = (await parseServeFlags(argv)) as ServeFlags
+    expect(flags.spec.kubernetesVersion).toBe('v1.37.0')
+    expect(unappliedFlagsWarning(flags, { ...flags.spec, kubernetesVersion: undefined })).toContain(
+      '--kubernetes-version',
+    )
+  })
+
+  test('names the releases when it is given another', async () => {
+    await expect(parseServeFlags(['--kubernetes-version', '1.38'])).rejects.toEqual(
+      new UsageError('--kubernetes-version must be 1.35, 1.36 or 1.37, not "1.38"'),
+    )
+  })
+})
