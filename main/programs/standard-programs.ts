@@ -1,4 +1,8 @@
-import { addAccount, removeAccount } from './coreutils/system/account-tools.ts'
+import { addgroup, adduser, delgroup, deluser } from './coreutils/accounts/adduser.ts'
+import { groupadd, groupdel, useradd, userdel, usermod } from './coreutils/accounts/shadow-tools.ts'
+import { gosu, nologin, su } from './coreutils/accounts/switch-user.ts'
+import { mysqlEntrypoint } from './databases/mysql/mysql-entrypoint.ts'
+import { postgresEntrypoint } from './databases/postgres/postgres-entrypoint.ts'
 import { agnhost } from './kubernetes/agnhost/agnhost.ts'
 import { effectiveUser } from './kubernetes/agnhost/facts.ts'
 import { apk } from './coreutils/system/apk.ts'
@@ -246,6 +250,8 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['pwd', simple.pwd],
   ['memcached', memcached],
   ['mongo-entrypoint', mongoEntrypoint],
+  ['mysql-entrypoint', mysqlEntrypoint],
+  ['postgres-entrypoint', postgresEntrypoint],
   ['mongod', mongod],
   ['mongosh', mongosh],
   ['pip', pip],
@@ -282,7 +288,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['stat', stat],
   ['stress', stress],
   ['stty', identity.stty],
-  ['su', simple.su],
+  ['su', su],
   ['sync', inert.sync],
   ['sysctl', sysctl],
   ['tac', tac],
@@ -371,15 +377,15 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['who', logins],
   ['zcat', gzip],
   ['[[', test],
-  ['addgroup', addAccount],
-  ['adduser', addAccount],
-  ['delgroup', removeAccount],
-  ['deluser', removeAccount],
+  ['addgroup', addgroup],
+  ['adduser', adduser],
+  ['delgroup', delgroup],
+  ['deluser', deluser],
   ['dnsdomainname', hostname],
   ['fallocate', fallocate],
   ['fsync', inert.sync],
-  ['groupadd', addAccount],
-  ['groupdel', removeAccount],
+  ['groupadd', groupadd],
+  ['groupdel', groupdel],
   ['hd', dumps.hexdump],
   ['logread', inert.logread],
   ['mesg', inert.mesg],
@@ -388,8 +394,11 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['pwdx', pwdx],
   ['traceroute6', net.traceroute],
   ['tree', tree],
-  ['useradd', addAccount],
-  ['userdel', removeAccount],
+  ['useradd', useradd],
+  ['userdel', userdel],
+  ['usermod', usermod],
+  ['gosu', gosu],
+  ['nologin', nologin],
   ['stdbuf', launch.stdbuf],
   ['mawk', awk],
   ['nawk', awk],

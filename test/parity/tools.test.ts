@@ -24,7 +24,9 @@ for (const [system, image] of [
     const recorded = JSON.parse(readFileSync(new URL(`${system}.json`, here), 'utf8')) as Record<string, Result>
     const accepted = new Set(readFileSync(new URL(`${system}-differs.txt`, here), 'utf8').split(/(?<!\\)\n/))
     const node = new NodeUnderTest()
-    const { containerId } = await node.run(image, { command: ['tail', '-f', '/dev/null'] })
+    const { containerId } = await node.run(image, { command: ['tail', '-f', '/dev/null'], strictGroups: true })
+    // BusyBox was recorded on Debian, where root is not in wheel and GID 65534 is nogroup.
+    await node.exec(containerId, 'sed', '-i', 's/^wheel:.*/wheel:x:10:/; s/^nobody:/nogroup:/', '/etc/group')
     const different: { line: string; wanted: Result; seen: Result }[] = []
     for (const line of commandLines()) {
       const wanted = recorded[line]

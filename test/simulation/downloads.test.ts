@@ -96,6 +96,12 @@ describe('downloads in a lab', () => {
     expect([await run(`curl -s ${flags} http://example.com`), sent]).toEqual([expect.stringContaining(reason), []])
   })
 
+  test('a refusal for a reserved name gives its reason', async () => {
+    expect(await run('curl -sS https://charts.example')).toMatch(
+      /^curl: \(6\).*\norrery: charts.example is a reserved name/,
+    )
+  })
+
   test('a mistyped Service raises no prompt and no note, and a public name is explained', async () => {
     const prompts: unknown[] = []
     const close = gate.consent.listen((state) => prompts.push(...state.prompts))

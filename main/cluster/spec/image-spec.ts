@@ -1,5 +1,6 @@
 import { inherited } from '../../node/runtime/images/inherit.ts'
-import type { CatalogueData, RepositoryDeclaration } from '../../node/runtime/images/catalogue.ts'
+import type { CatalogueData } from '../../node/runtime/images/catalogue.ts'
+import type { RepositoryDeclaration } from '../../node/runtime/images/declaration.ts'
 import { withDependencies } from '../../node/runtime/images/packages.ts'
 import { parseReference, repositoryOf } from '../../node/runtime/images/reference.ts'
 import { SpecError } from './spec-error.ts'

@@ -58,6 +58,7 @@ export class ContainerLauncher {
       hostname: sandbox.config.hostname,
       place: placeOf(container, sandbox),
       noteOutput: container.noteOutput,
+      image: config.image,
       limits: this.limits(container.resources ?? config.resources),
       rights: config,
       pids: this.#sharedPids(container, sandbox),
@@ -70,7 +71,7 @@ export class ContainerLauncher {
         : this.#options.programs,
       expectedPorts: expectedPorts(container),
       ...(placeholder && (image.placeholder || container.ranPlaceholder)
-        ? { otherwise: { program: placeholder, settings: { image: config.image } } }
+        ? { otherwise: { program: placeholder, settings: undefined } }
         : {}),
       resolver: this.#options.resolver,
       files: (namespace) =>
@@ -185,7 +186,7 @@ export class ContainerLauncher {
     try {
       if (container.ranPlaceholder)
         processes
-          .create(undefined, argv, { ...execOptions, files, settings: { image: config.image } })
+          .create(undefined, argv, { ...execOptions, files })
           .run(placeholderFor(container, this.#options.placeholder))
       else processes.launch(argv, { ...execOptions, files })
       if (container.terminal) container.terminal.foreground = processes.mainPid

@@ -93,6 +93,13 @@ export class ContainerSessions {
       (line) => session.output(...asOutput(line, options.tty)),
       started.terminal,
     )
+    const { image, config } = this.#container(containerId)
+    if (image.genericFiles && /(?:^|\/)(?:ba|da)?sh$/.test(command[0] ?? ''))
+      started.process.notSimulated(
+        `the file system of ${config.image}`,
+        "Debian's stands in for it, and the real image may have no shell",
+        { manual: 'images.md#placeholders' },
+      )
     if (!options.stdin) closeStdin()
     void started.process.wait().then((code) => session.ended(code))
     return session

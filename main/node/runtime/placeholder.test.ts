@@ -63,7 +63,8 @@ test.each([
   for (const listen of ['onStdout', 'onStderr'] as const)
     session[listen]((bytes) => (output += new TextDecoder().decode(bytes)))
   expect(await node.settle(new Promise((resolve) => session.onExit(resolve)))).toBe(126)
-  expect(output).toMatch(/^orrery: the program \S+ is not simulated: it is a placeholder and cannot run\n$/)
+  expect(output).toMatch(/^orrery: the program \S+ is not simulated: it is a placeholder and cannot run\n$/m)
+  expect(output.includes('the real image may have no shell')).toBe(command[0] === 'sh')
 })
 
 test('a one-off command without ports exits at once, and a server keeps running', async () => {
@@ -101,12 +102,14 @@ test.each([
     )
 })
 
-test('a course image responds with its version and hostname, without declared ports', async () => {
+test('a course image responds with its name and hostname, without declared ports', async () => {
   const node = new NodeUnderTest()
   const { containerId } = await node.run('luksa/kubia:v2')
   await node.kernel.runFor(100)
   const host = (await node.exec(containerId, 'hostname')).out
-  expect((await node.exec(containerId, 'curl', '-s', 'localhost:8080')).out).toBe(`Placeholder, version 2, on ${host}`)
+  expect((await node.exec(containerId, 'curl', '-s', 'localhost:8080')).out).toBe(
+    `Placeholder for luksa/kubia:v2 on ${host}`,
+  )
 })
 
 test.each([

@@ -5,7 +5,7 @@ import { busyboxBanner } from '../lib/distribution.ts'
 import { readOptions } from '../lib/options.ts'
 import { pwdOptions } from './system/options.ts'
 
-/** Small programs such as true, false, pause, pwd and su. */
+/** Small programs such as true, false, pause and pwd. */
 
 export const trueProgram: Program = () => 0
 export const falseProgram: Program = () => 1
@@ -40,11 +40,6 @@ export const pwd: Program = async (context) => {
   const isLogical = ([...flags].at(-1) ?? 'P') === 'L' || !context.files.exists(context.cwd)
   await context.stdout.write(`${isLogical ? context.cwd : context.files.realPath(context.cwd)}\n`)
   return 0
-}
-
-export const su: Program = async (context) => {
-  const words = context.argv.slice(1).filter((word) => word !== '-' && word !== '-l' && word !== 'root')
-  return startOrReport(context, ['sh', ...words])
 }
 
 /**

@@ -1,3 +1,4 @@
+import { findUser } from '../../node/runtime/files/accounts.ts'
 import { listenBytes, type ByteStream } from '../network/byte-stream.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { bindAll, portNumber } from '../network/bind.ts'
@@ -18,6 +19,15 @@ export const memcached: Program = async (context) => {
   if (context.argv.some((word) => word === '-V' || word === '--version')) {
     await context.stdout.write(`memcached ${version}\n`)
     return 0
+  }
+  if (context.userId === 0) {
+    const name = optionValues(context.argv, 'u', 'user').at(-1)
+    const user = name === undefined ? undefined : findUser(context.files, name)
+    if (!user || !context.setUser(user)) {
+      const problem = user ? `failed to assume identity of user ${name}` : `can't find the user ${name} to switch to`
+      await context.stderr.write(`${name === undefined ? "must add '-u root' to start as root" : problem}\n`)
+      return name === undefined ? 64 : user ? 71 : 67
+    }
   }
   const portText = optionValues(context.argv, 'p', 'port').at(-1) ?? '11211'
   const port = portNumber(portText)

@@ -68,7 +68,12 @@ export async function fetchInternet(
     unsupported(address, request, options) ?? (await download(context, address, request, options, isPublic))
   if (!result.ok) {
     const isUnknown = !isPublic && ['no-consent', 'unsupported', 'private-address'].includes(result.reason)
-    return isUnknown ? undefined : { ok: false, failure: failureOf(result, host, endpoint), refusal: result }
+    const failure = failureOf(result, host, endpoint)
+    if (!isUnknown) return { ok: false, failure, refusal: result }
+    // Lessons use reserved names for Ingress hosts, over HTTP, where a failed lookup needs no explanation.
+    if (kind !== 'private' || scheme !== 'https') return undefined
+    const message = `${host} is a reserved name, which exists only in private networks; to reach a server of yours by it, start Orrery with --mirror`
+    return { ok: false, failure, refusal: { ...result, message } }
   }
   const { status, headers, body } = result
   if (body.length > 0) options.onData?.(body)

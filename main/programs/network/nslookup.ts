@@ -1,6 +1,6 @@
 import { parseIp } from '../../api/machinery/ip.ts'
 import { reverseName } from '../../api/machinery/reverse-name.ts'
-import type { ToolSettings } from '../../node/runtime/images/catalogue.ts'
+import type { ToolSettings } from '../../node/runtime/images/image-tree.ts'
 import { aliasIn, ask, askServer, askWithTries, candidates, isAddress, lookUp, readResolvConf } from './name-lookup.ts'
 import type { DnsRecord, ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { nameOf } from '../lib/text-input.ts'

@@ -8,8 +8,8 @@ import { flagValue, pathAndQuery } from './sample-apps.ts'
 
 /**
  * One route of a demo app. In its strings, `${NAME}` and `${NAME:-default}` expand to an environment variable or one of
- * `hostname`, `namespace`, `podIP`, `prefix` (the host name up to its first dash), `port`, `client`, `method`, `path`
- * and `random`.
+ * `hostname`, `image`, `namespace`, `podIP`, `prefix` (the host name up to its first dash), `port`, `client`, `method`,
+ * `path` and `random`.
  */
 export interface DemoRoute {
   readonly body?: string
@@ -82,6 +82,7 @@ class DemoApp {
     const namespace = ifReadable(() => files.readText('/var/run/secrets/kubernetes.io/serviceaccount/namespace'))
     this.#facts = new Map([
       ['hostname', hostname],
+      ['image', context.image],
       ['prefix', hostname.split('-')[0]!],
       ['namespace', namespace ?? ''],
       ['podIP', stack.address],

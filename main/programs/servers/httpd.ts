@@ -48,7 +48,7 @@ export const httpd: Program = async (context) => {
     }
   }
   context.useMemory(3 * mebibyte)
-  context.startIdle({ title: ['httpd', '-DFOREGROUND'], memoryBytes: 2 * mebibyte }, 3)
+  context.startIdle({ title: ['httpd', '-DFOREGROUND'], memoryBytes: 2 * mebibyte, user: 'www-data' }, 3)
   const log = (text: string): Promise<void> => context.stderr.write(`[${errorTime(context)}] ${text}\n`)
   await log(
     `[mpm_event:notice] [pid 1:tid 1] AH00489: Apache/${version} (Unix) configured -- resuming normal operations`,

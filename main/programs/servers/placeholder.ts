@@ -6,11 +6,6 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import { goKeyPair } from '../network/tls/key-pair.ts'
 import { placeholderNote } from '../../node/runtime/images/placeholder-note.ts'
 
-interface PlaceholderSettings {
-  /** The image reference as written in the pod spec. */
-  readonly image: string
-}
-
 /** Matches commands that look like one-off tasks, not long-running services. Their containers are expected to exit. */
 const steps =
   /(?:^|[\s/_-])(?:init|initialize|migrate|migration|bootstrap|certgen|genkey|keygen|create|patch|check|copy|install|setup|provision|upgrade|wait|cleanup|build-config|initial-password)(?:$|[\s_.-])/
@@ -32,31 +27,45 @@ export function refuseCommand(context: ProcessContext): number {
  * hooks succeed, so that charts install. Each run shows a note.
  */
 export const placeholder: Program = async (context) => {
-  const { image } = context.settings as PlaceholderSettings
   if (context.fromExecSession) return refuseCommand(context)
   const ports = context.expectedPorts
   const command = context.argv.join(' ')
-  const note = (text: string): void => {
-    const { feature, instead, manual } = placeholderNote(image, `it runs as a placeholder, ${text}`)
-    context.notSimulated(feature, instead, { manual })
-  }
   if (!context.isMain || (ports.length === 0 && steps.test(command))) {
-    note(`so ${context.argv[0]} did nothing`)
+    note(context, `so ${context.argv[0]} did nothing`)
     return 0
   }
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
   context.useMemory(24 * 1_048_576)
   context.load(2)
-  const answering = ports.filter((port) => answerOn(context, port))
-  note(answering.length === 0 ? 'which only waits' : `which responds on port ${answering.join(', ')}`)
+  notePlaceholder(
+    context,
+    ports.filter((port) => answerOn(context, port)),
+  )
   await stopping
   return 0
 }
 
-/** Serves placeholder responses on a port over HTTP and HTTPS. Returns false if the port is already in use. */
-export function answerOn(context: ProcessContext, port: number): boolean {
+function note(context: ProcessContext, text: string): void {
+  const { feature, instead, manual } = placeholderNote(context.image, `it runs as a placeholder, ${text}`)
+  context.notSimulated(feature, instead, { manual })
+}
+
+export function notePlaceholder(context: ProcessContext, ports: readonly number[]): void {
+  note(context, ports.length === 0 ? 'which only waits' : `which responds on port ${ports.join(', ')}`)
+}
+
+/**
+ * Serves placeholder responses on a port over HTTP and HTTPS, except where `own` has one for the path. Returns false if
+ * the port is already in use.
+ */
+export function answerOn(
+  context: ProcessContext,
+  port: number,
+  own?: (path: string) => HttpResponse | undefined,
+): boolean {
+  const respond = (request: HttpRequest): HttpResponse => own?.(pathOf(request)) ?? answer(context, request)
   try {
-    context.serveHttp(port, (exchange) => exchange.respond(answer(context, exchange.request)), undefined, {
+    context.serveHttp(port, (exchange) => exchange.respond(respond(exchange.request)), undefined, {
       takesPlain: true,
       certificateFor: certificateOf(context),
     })
@@ -118,15 +127,15 @@ function answer(context: ProcessContext, request: HttpRequest): HttpResponse {
       headers: { 'content-type': 'application/json' },
       body: new TextEncoder().encode(JSON.stringify(review)),
     }
-  return textResponse(200, textFor(context, request.path))
+  // Prometheus reads the page as a comment.
+  return textResponse(200, `${pathOf(request) === '/metrics' ? '# ' : ''}${placeholderPage(context)}`)
 }
 
-/** Returns the response body. It names the image and pod, so that rollouts and traffic splits are visible. */
-function textFor({ settings, hostname }: ProcessContext, path: string): string {
-  if (path.startsWith('/metrics')) return ''
-  if (/health|ready|live|ping/.test(path)) return 'ok\n'
-  const { image } = (settings ?? {}) as Partial<PlaceholderSettings>
-  return `Placeholder${image ? ` for ${image}` : ''} on ${hostname}\n`
+const pathOf = ({ path }: HttpRequest): string => path.split('?')[0]!
+
+/** Names the image and pod, so that rollouts and traffic splits are visible. */
+export function placeholderPage({ image, hostname }: ProcessContext): string {
+  return `Placeholder for ${image} on ${hostname}\n`
 }
 
 /** Builds an "allowed" response if the body is an AdmissionReview request. Otherwise returns undefined. */

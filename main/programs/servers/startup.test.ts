@@ -111,21 +111,21 @@ const servers: Readonly<Record<string, Server>> = {
   },
   PostgreSQL: {
     image: 'postgres:16',
-    start: 'POSTGRES_PASSWORD=x PGDATA=DATA exec postgres -c listen_addresses=HOST -p PORT',
+    start: 'POSTGRES_PASSWORD=x PGDATA=DATA exec docker-entrypoint.sh postgres -c listen_addresses=HOST -p PORT',
     ready: 'database system is ready to accept connections',
     unavailable: `could not bind IPv4 address "192.0.2.1": ${unassignable}`,
     badPort: '70000 is outside the valid range for parameter "port" (1 .. 65535)',
-    data: ['PG_VERSION', 'could not change permissions of directory "/volume": Read-only file system'],
+    data: ['PG_VERSION', "chown: changing ownership of '/volume': Read-only file system"],
   },
   MySQL: {
     image: 'mysql:8',
     start:
       'mkdir -p /etc/mysql/conf.d; printf "[mysqld]\\nbind_address = HOST\\n" >/etc/mysql/conf.d/own.cnf; ' +
-      'MYSQL_ROOT_PASSWORD=x exec mysqld --port PORT --datadir=DATA',
+      'MYSQL_ROOT_PASSWORD=x exec docker-entrypoint.sh --port PORT --datadir=DATA',
     ready: 'ready for connections',
     unavailable: `Can't start server: Bind on TCP/IP port: ${unassignable}`,
     badPort: "Error while setting value '70000' to 'port'",
-    data: ['mysql', '(OS errno 30 - Read-only file system)'],
+    data: ['mysql', "chown: changing ownership of '/volume': Read-only file system"],
   },
   MongoDB: {
     image: 'mongo',
@@ -174,6 +174,7 @@ describe.each(Object.entries(servers))('%s', (_, { image, start, ready, unavaila
         .replace(/\bDATA\b/, '/volume')
     const node = new NodeUnderTest()
     const mounts = [{ ...node.mountOf('/volume', {}), readOnly }]
+    node.files.change('/srv/volume', { mode: 0o777 })
     const command = typeof start === 'string' ? script(fill(start)) : { args: start.map(fill) }
     return started(image, { ...command, mounts }, node)
   }
@@ -208,11 +209,31 @@ const mysql = 'export MYSQL_ROOT_PASSWORD=x; cd /var/lib/mysql'
 const occupied = '--initialize specified but the data directory has files in it'
 
 test.each([
-  ['postgres:16', `${postgres}; mkdir lost+found; exec postgres`, 'failed', 'It contains a lost+found directory'],
-  ['postgres:16', `${postgres}; touch notes; exec postgres`, 'failed', 'exists but is not empty'],
-  ['postgres:16', `${postgres}; mkdir lost+found; PGDATA=$PWD/sub exec postgres`, 'running', 'init process complete'],
-  ['postgres:16', `${postgres}; timeout 3 postgres; exec postgres`, 'running', 'Skipping initialization'],
-  ['postgres:16', `${postgres}; touch /own; exec postgres -c config_file=/own`, 'running', 'address "127.0.0.1"'],
+  [
+    'postgres:16',
+    `${postgres}; mkdir lost+found; exec docker-entrypoint.sh postgres`,
+    'failed',
+    'It contains a lost+found directory',
+  ],
+  ['postgres:16', `${postgres}; touch notes; exec docker-entrypoint.sh postgres`, 'failed', 'exists but is not empty'],
+  [
+    'postgres:16',
+    `${postgres}; mkdir lost+found; PGDATA=$PWD/sub exec docker-entrypoint.sh postgres`,
+    'running',
+    'init process complete',
+  ],
+  [
+    'postgres:16',
+    `${postgres}; timeout 3 docker-entrypoint.sh postgres; exec docker-entrypoint.sh postgres`,
+    'running',
+    'Skipping initialization',
+  ],
+  [
+    'postgres:16',
+    `${postgres}; touch /own; exec docker-entrypoint.sh postgres -c config_file=/own`,
+    'running',
+    'address "127.0.0.1"',
+  ],
   ['mysql:5.7', `${mysql}; mkdir lost+found; exec mysqld`, 'failed', occupied],
   ['mysql:5.7', `${mysql}; mkdir lost+found; exec mysqld --ignore-db-dir=lost+found`, 'running', 'ready for'],
   ['mysql:8', `${mysql}; mkdir lost+found; exec mysqld`, 'running', 'ready for'],
@@ -246,7 +267,7 @@ test('PostgreSQL as another user refuses a volume that it does not own, and take
     const node = new NodeUnderTest()
     const mounts = [{ ...node.mountOf('/volume', {}), readOnly: false }]
     node.files.change('/srv/volume', { mode: 0o777 })
-    const start = script(`POSTGRES_PASSWORD=x PGDATA=${path} exec postgres`)
+    const start = script(`POSTGRES_PASSWORD=x PGDATA=${path} exec docker-entrypoint.sh postgres`)
     return started('postgres:16', { ...start, mounts, user: '999' }, node)
   }
   expect((await run('/volume')).log).toContain('directory "/volume": Operation not permitted')

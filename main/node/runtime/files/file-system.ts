@@ -40,6 +40,13 @@ export interface MountPoint {
   readonly medium?: Medium
 }
 
+export interface Credentials {
+  readonly uid: number
+  readonly gid: number
+  /** Supplementary groups. */
+  readonly groups: readonly number[]
+}
+
 interface Place {
   readonly directory: DirectoryInode
   readonly name: string
@@ -452,6 +459,24 @@ export class FileSystem {
       type: found.type,
       ...(found.medium ? { medium: found.medium } : {}),
     })
+  }
+
+  /** The same files, for another user. */
+  as(user: Credentials): FileSystem {
+    const view = new FileSystem({
+      ...user,
+      // Both views must see each other's changes, so they share a root of their own.
+      root: this.mounts.has('/') ? this.#root : this.ownRoot(),
+      quota: this.quota,
+      mounts: this.mounts,
+      now: this.now,
+      capabilities: this.capabilities,
+      readOnly: this.readOnly,
+      type: this.#type,
+      ...(this.#medium ? { medium: this.#medium } : {}),
+    })
+    view.onChange = this.onChange
+    return view
   }
 
   /** Changes a file's mode, owner or mtime. */

@@ -8,6 +8,7 @@ import type { ProcessEntry } from '../processes/program.ts'
 import { capabilityStatus } from '../security/capabilities.ts'
 import { mayInspect } from './process-root.ts'
 
+const pageBytes = 4_096
 const kernelVersion = '6.1.0-40-amd64'
 
 /** A container's /proc: its processes, and the commonly read system files. */
@@ -63,8 +64,9 @@ export function processFiles(processes: PidNamespace, mounts: () => MountTable):
 }
 
 function processDirectory(process: ContainerProcess, processes: PidNamespace, viewer: FileSystem): Inode {
-  const { files } = processes
+  const { files } = process
   const name = (process.argv[0] ?? '').split('/').at(-1)!.slice(0, 15)
+  const executable = (): string => process.which(process.argv[0] ?? '') ?? process.argv[0] ?? ''
   const entries: Record<string, () => Inode> = {
     cmdline: () =>
       new FileInode(
@@ -80,7 +82,7 @@ function processDirectory(process: ContainerProcess, processes: PidNamespace, vi
     status: () =>
       new FileInode(
         () =>
-          `Name:\t${name}\nUmask:\t0022\nState:\t${process.stoppedBy ? 'T (stopped)' : 'S (sleeping)'}\nTgid:\t${process.pid}\nPid:\t${process.pid}\nPPid:\t${process.parentPid}\nUid:\t${process.userId}\t${process.userId}\t${process.userId}\t${process.userId}\nGid:\t${process.groupId}\t${process.groupId}\t${process.groupId}\t${process.groupId}\nGroups:\t${process.groupId} \nVmRSS:\t${Math.round(process.memoryBytes / 1024)} kB\nThreads:\t1\n${capabilityStatus(files.capabilities, files.uid)}NoNewPrivs:\t${process.noNewPrivileges ? 1 : 0}\nSeccomp:\t${processes.rights.seccomp ? 2 : 0}\nSeccomp_filters:\t${processes.rights.seccomp ? 1 : 0}\nCpus_allowed_list:\t${allowedCpus(processes.limits)}\nMems_allowed_list:\t0\n`,
+          `Name:\t${name}\nUmask:\t0022\nState:\t${process.stoppedBy ? 'T (stopped)' : 'S (sleeping)'}\nTgid:\t${process.pid}\nPid:\t${process.pid}\nPPid:\t${process.parentPid}\nUid:\t${process.userId}\t${process.userId}\t${process.userId}\t${process.userId}\nGid:\t${process.groupId}\t${process.groupId}\t${process.groupId}\t${process.groupId}\nGroups:\t${[...new Set([process.groupId, ...files.groups])].sort((a, b) => a - b).join(' ')} \nVmRSS:\t${Math.round(process.memoryBytes / 1024)} kB\nThreads:\t1\n${capabilityStatus(files.capabilities, files.uid)}NoNewPrivs:\t${process.noNewPrivileges ? 1 : 0}\nSeccomp:\t${processes.rights.seccomp ? 2 : 0}\nSeccomp_filters:\t${processes.rights.seccomp ? 1 : 0}\nCpus_allowed_list:\t${allowedCpus(processes.limits)}\nMems_allowed_list:\t0\n`,
         { mode: 0o444 },
       ),
     stat: () =>
@@ -88,7 +90,7 @@ function processDirectory(process: ContainerProcess, processes: PidNamespace, vi
         mode: 0o444,
       }),
     cwd: () => new LinkInode(process.cwd),
-    exe: () => new LinkInode(process.which(process.argv[0] ?? '') ?? process.argv[0] ?? ''),
+    exe: () => new LinkInode(executable()),
     root: () => new LinkInode('/'),
     mounts: () => new FileInode(() => mountLines(files.mounts, files.readOnly), { mode: 0o444 }),
     uid_map: () => new FileInode('         0          0 4294967295\n', { mode: 0o444 }),
@@ -104,11 +106,36 @@ function processDirectory(process: ContainerProcess, processes: PidNamespace, vi
           ),
         { mode: 0o444 },
       ),
+    maps: () => {
+      if (!mayInspect(viewer, files)) throw new FileError('EACCES', `/proc/${process.pid}/maps`)
+      return new FileInode(() => memoryMap(executable(), process.memoryBytes), { mode: 0o444 })
+    },
+    statm: () =>
+      new FileInode(
+        () => {
+          const pages = Math.ceil(process.memoryBytes / pageBytes)
+          return `${Math.ceil(pages * 2.5)} ${pages} 0 1 0 ${pages} 0\n`
+        },
+        { mode: 0o444 },
+      ),
     cgroup: () => new FileInode('0::/\n', { mode: 0o444 }),
   }
   return new DynamicDirectory(
-    () => Object.keys(entries).filter((entry) => entry !== 'environ' || mayInspect(viewer, files)),
+    () =>
+      Object.keys(entries).filter((entry) => (entry !== 'environ' && entry !== 'maps') || mayInspect(viewer, files)),
     (entry) => entries[entry]?.(),
+  )
+}
+
+/** The executable, a heap as large as the process's memory, and the stack. Simulated programs load no libraries. */
+function memoryMap(executable: string, heapBytes: number): string {
+  const base = 0x55d0_0000_0000
+  const row = (start: number, bytes: number, rights: string, name: string): string =>
+    `${`${start.toString(16)}-${(start + bytes).toString(16)} ${rights} 00000000 00:00 0`.padEnd(73)}${name}\n`
+  return (
+    row(base, pageBytes, 'r-xp', executable) +
+    row(base + 0x100_0000, Math.ceil(heapBytes / pageBytes) * pageBytes, 'rw-p', '[heap]') +
+    row(0x7ffc_0000_0000, 33 * pageBytes, 'rw-p', '[stack]')
   )
 }
 

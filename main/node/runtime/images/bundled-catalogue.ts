@@ -11,7 +11,8 @@ import tests from '../../../../resources/images/tests.json' with { type: 'json' 
 import tools from '../../../../resources/images/tools.json' with { type: 'json' }
 import web from '../../../../resources/images/web.json' with { type: 'json' }
 import { kubernetesVersion } from '../../../api/machinery/kubernetes-version.ts'
-import { ImageCatalogue, type CatalogueData, type RepositoryDeclaration } from './catalogue.ts'
+import { ImageCatalogue, type CatalogueData } from './catalogue.ts'
+import type { RepositoryDeclaration } from './declaration.ts'
 import { inherited, type WrittenRepository } from './inherit.ts'
 
 /** The built-in images, from resources/images. */
@@ -51,5 +52,6 @@ function placeholderRepository(name: string): RepositoryDeclaration {
     entrypoint: ['/entrypoint'],
     user: '65532',
     placeholder: true,
+    genericFiles: bitnami === undefined,
   }
 }

@@ -1,68 +1,12 @@
-import { DirectoryInode, FileInode, LinkInode } from '../files/inode.ts'
+import type { DirectoryInode } from '../files/inode.ts'
 import { Random } from '../../../kernel/random.ts'
+import type { BaseDeclaration, DeclaredLayer, RepositoryDeclaration } from './declaration.ts'
+import { imageTree, systemOf } from './image-tree.ts'
 import { assembleImage, layerOf, type ImageLayer, type ImageManifest } from './image.ts'
 import type { LayerEntry } from './layers.ts'
 import { executablesOf, withDependencies } from './packages.ts'
 import { repositoryOf, type ImageReference } from './reference.ts'
-
-/** A base image: programs and files that many images share. The schema of `resources/images/bases.json`. */
-export interface BaseDeclaration {
-  readonly sizeMiB: number
-  /** Another base that this one builds on. */
-  readonly extends?: string
-  /** Program names by directory. Each is installed under its own name. */
-  readonly tools?: Readonly<Record<string, readonly string[]>>
-  /** Path → program. */
-  readonly programs?: Readonly<Record<string, string | ProgramDeclaration>>
-  readonly files?: Readonly<Record<string, string>>
-  readonly links?: Readonly<Record<string, string>>
-  readonly directories?: readonly string[]
-  /** World-writable directories. */
-  readonly openDirectories?: readonly string[]
-}
-
-export interface ProgramDeclaration {
-  readonly program: string
-  readonly settings?: unknown
-}
-
-/**
- * A repository: the schema of the entries in `resources/images/*.json`. `${version}` in a string expands to the tag's
- * version.
- */
-export interface RepositoryDeclaration extends Omit<BaseDeclaration, 'extends'> {
-  /** With its registry: `docker.io/library/nginx`. */
-  readonly name: string
-  readonly base: string
-  /** The full version behind tags such as `latest` and `1.25`. */
-  readonly versions?: Readonly<Record<string, string>>
-  /** An anchored pattern for the other tags that exist. If unset, only those in `versions` do. */
-  readonly tags?: string
-  readonly entrypoint?: readonly string[]
-  readonly cmd?: readonly string[]
-  readonly env?: Readonly<Record<string, string>>
-  readonly workingDir?: string
-  readonly user?: string
-  readonly ports?: readonly number[]
-  readonly volumes?: readonly string[]
-  readonly stopSignal?: string
-  /** Its programs are not simulated, and run as placeholders. Every tag exists unless `tags` is set. */
-  readonly placeholder?: boolean
-  /** Tags that are preloaded on every node, like kubeadm's images. */
-  readonly preloaded?: readonly string[]
-  /** Required to pull it. If unset, the repository is public. */
-  readonly credentials?: { readonly username: string; readonly password: string }
-  /** Installed Debian packages. */
-  readonly packages?: readonly string[]
-  /** For an image from a spec file: the layers that it adds to the built-in repository `from`. */
-  readonly layers?: { readonly from: string; readonly declared: readonly DeclaredLayer[] }
-  /** Overrides for tags that match a pattern. The first match wins. */
-  readonly variants?: readonly ({ readonly match: string } & Partial<
-    Omit<RepositoryDeclaration, 'name' | 'versions' | 'tags' | 'variants'>
-  >)[]
-}
-
-export type DeclaredLayer = Pick<RepositoryDeclaration, 'files' | 'packages'>
+import { releaseInTag, releaseOf } from './systems.ts'
 
 export interface CatalogueData {
   readonly bases: Readonly<Record<string, BaseDeclaration>>
@@ -124,7 +68,7 @@ export class ImageCatalogue {
 
   /** The directories that every container needs, and nothing else. */
   emptyRoot(): DirectoryInode {
-    return this.#build({ name: 'scratch', base: 'scratch', sizeMiB: 0 }, (text) => text)
+    return imageTree(this.#bases, { name: 'scratch', base: 'scratch', sizeMiB: 0 }, undefined, (text) => text)
   }
 
   /** The image that a reference names, or undefined when the repository has no such tag or digest. */
@@ -171,7 +115,12 @@ export class ImageCatalogue {
       files: { ...repository.files, ...variant?.files },
     }
     const from = repository.layers?.from ?? repository.name
-    const content = `${from}@${version}${variant?.match ?? ''}`
+    const upstream = repository.layers ? '' : version
+    const system = systemOf(this.#bases, built.base)
+    const usual = releaseOf(system, built, upstream)
+    const release = releaseInTag(system, tag) ?? usual
+    const suffix = release?.version === usual?.version ? '' : ` ${release?.version}`
+    const content = `${from}@${version}${variant?.match ?? ''}${suffix}`
     const baseLayers = this.#baseLayers(built.base)
     const own = built.sizeMiB * mebibyte
     const layers: ImageLayer[] = [
@@ -179,8 +128,13 @@ export class ImageCatalogue {
       { digest: digestOf(`layer ${content}`), sizeBytes: Math.round(own * 0.97) },
       { digest: digestOf(`layer ${from}`), sizeBytes: Math.round(own * 0.03) },
     ]
-    const fill = (text: string): string => text.replaceAll('${version}', version)
-    const env = { PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...built.env }
+    const fill = (text: string): string =>
+      text
+        .replaceAll('${version}', version)
+        .replaceAll('${upstream}', upstream)
+        .replaceAll('${release}', release?.codename ?? release?.version ?? '')
+    const path = `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin${built.path ? `:${built.path}` : ''}`
+    const env = { PATH: path, ...built.env }
     const base: ImageManifest = {
       repository: repository.name,
       tag,
@@ -199,11 +153,12 @@ export class ImageCatalogue {
         ports: built.ports ?? [],
       },
       placeholder: built.placeholder ?? false,
+      ...(built.genericFiles && { genericFiles: true }),
       root: () => {
         let roots = rootsOf.get(repository)
         if (!roots) rootsOf.set(repository, (roots = new Map()))
         let root = roots.get(content)
-        if (!root) roots.set(content, (root = this.#build(built, fill)))
+        if (!root) roots.set(content, (root = imageTree(this.#bases, built, release, fill)))
         return root
       },
     }
@@ -222,92 +177,6 @@ export class ImageCatalogue {
       ? below
       : [...below, { digest: digestOf(`base ${name}`), sizeBytes: Math.round(base.sizeMiB * mebibyte) }]
   }
-
-  #build(repository: RepositoryDeclaration, fill: (text: string) => string): DirectoryInode {
-    const root = new DirectoryInode()
-    for (const path of [
-      'bin',
-      'dev',
-      'etc',
-      'home',
-      'proc',
-      'root',
-      'sbin',
-      'sys',
-      'usr/bin',
-      'usr/sbin',
-      'usr/local/bin',
-      'usr/lib',
-      'var/log',
-      'var/lib',
-      'run',
-      'mnt',
-      'opt',
-    ]) {
-      root.plant(path, new DirectoryInode())
-    }
-    const temporary = (): DirectoryInode => new DirectoryInode(new Map(), { mode: 0o1777 })
-    root.plant('tmp', temporary())
-    root.plant('var/tmp', temporary())
-    // Tools get their image's name and version, because some behave differently by version.
-    const about: ToolSettings = { image: repository.layers?.from ?? repository.name, version: fill('${version}') }
-    this.#plantBase(root, repository.base, fill, about)
-    const installed = withDependencies(repository.packages ?? [])
-    if (!('unknown' in installed)) for (const [path, file] of installed.flatMap(executablesOf)) root.plant(path, file)
-    plant(root, repository, fill, about)
-    return root.share()
-  }
-
-  #plantBase(root: DirectoryInode, name: string, fill: (text: string) => string, about: ToolSettings): void {
-    const base = this.#bases[name]!
-    if (base.extends !== undefined) this.#plantBase(root, base.extends, fill, about)
-    plant(root, base, fill, about)
-  }
-}
-
-/** The settings passed to a base image's tools. */
-export interface ToolSettings {
-  readonly image: string
-  readonly version: string
-}
-
-function plant(
-  root: DirectoryInode,
-  declaration: BaseDeclaration | RepositoryDeclaration,
-  fill: (text: string) => string,
-  about: ToolSettings,
-): void {
-  for (const path of declaration.directories ?? []) root.plant(path, new DirectoryInode())
-  for (const path of declaration.openDirectories ?? []) root.plant(path, new DirectoryInode(new Map(), { mode: 0o777 }))
-  const tools = Object.entries(declaration.tools ?? {})
-  const ofTool = tools.some(([, names]) => names.includes('busybox')) ? { ...about, applet: true } : about
-  for (const [directory, names] of tools) {
-    for (const name of names) {
-      // BusyBox is one multi-call binary, so it needs the list of its applets.
-      const settings =
-        name === 'busybox'
-          ? {
-              ...about,
-              applets: tools
-                .flatMap(([, all]) => all)
-                .filter((each) => each !== 'busybox')
-                .sort(),
-            }
-          : ofTool
-      root.plant(
-        `${directory}/${name}`,
-        new FileInode('', { program: name === 'httpd' ? 'small-httpd' : name, settings }),
-      )
-    }
-  }
-  for (const [path, declared] of Object.entries(declaration.programs ?? {})) {
-    const program = typeof declared === 'string' ? { program: declared } : declared
-    root.plant(path, new FileInode('', { program: program.program, settings: fillSettings(program.settings, fill) }))
-  }
-  for (const [path, content] of Object.entries(declaration.files ?? {})) {
-    root.plant(path, new FileInode(fill(content), { mode: content.startsWith('#!') ? 0o755 : 0o644 }))
-  }
-  for (const [path, target] of Object.entries(declaration.links ?? {})) root.plant(path, new LinkInode(target))
 }
 
 function declaredEntries({ files = {}, packages = [] }: DeclaredLayer, fill: (text: string) => string): LayerEntry[] {
@@ -327,13 +196,6 @@ function declaredEntries({ files = {}, packages = [] }: DeclaredLayer, fill: (te
       mode: text.startsWith('#!') ? 0o755 : 0o644,
     })),
   ]
-}
-
-function fillSettings(settings: unknown, fill: (text: string) => string): unknown {
-  if (typeof settings === 'string') return fill(settings)
-  if (Array.isArray(settings)) return settings.map((each) => fillSettings(each, fill))
-  if (typeof settings !== 'object' || settings === null) return settings
-  return Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, fillSettings(value, fill)]))
 }
 
 function versionOf(repository: RepositoryDeclaration, tag: string): string | undefined {

@@ -35,6 +35,8 @@ export interface ImageManifest {
   readonly placeholder: boolean
   /** The reason, as a clause for the user. Unset if Orrery knows the image but does not simulate its programs. */
   readonly placeholderReason?: string
+  /** Its files are those of a generic base, which may have a shell where the real image has none. */
+  readonly genericFiles?: boolean
   /** Built for real machines, so its programs may need features that are not simulated. */
   readonly foreign?: boolean
   /** The catalogue image under its layers, or `scratch`. Absent in the catalogue's own images. */

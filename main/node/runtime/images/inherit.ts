@@ -1,4 +1,4 @@
-import type { RepositoryDeclaration } from './catalogue.ts'
+import type { RepositoryDeclaration } from './declaration.ts'
 
 /** A repository as written in the JSON files. With `like`, it inherits from another and overrides some fields. */
 export type WrittenRepository =

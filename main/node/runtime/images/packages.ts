@@ -1,6 +1,6 @@
 import data from '../../../../resources/images/packages.json' with { type: 'json' }
 import { FileInode } from '../files/inode.ts'
-import type { ProgramDeclaration } from './catalogue.ts'
+import type { ProgramDeclaration } from './declaration.ts'
 
 /** A Debian package. For most, only the programs that it installs are simulated. */
 export interface DebianPackage {

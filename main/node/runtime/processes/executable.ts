@@ -76,6 +76,16 @@ function appletOf(argv: readonly string[], settings: unknown): readonly [string,
   return name !== undefined && name !== 'busybox' && applets.includes(name) ? [name, rest] : ['busybox', argv]
 }
 
+/** Makes a program say so if it stands in for the version that its image's tag names. */
+function withVersionNote(program: Program, settings: unknown): Program {
+  const { requested, simulated } = (settings ?? {}) as { readonly requested?: unknown; readonly simulated?: unknown }
+  if (typeof requested !== 'string' || typeof simulated !== 'string') return program
+  return (context) => {
+    context.notSimulated(requested, `a simulation of ${simulated} runs in its place`, { manual: 'images.md#versions' })
+    return program(context)
+  }
+}
+
 /** Loads an executable: a simulated program, or a script with its interpreter. Throws ExecError. */
 export function loadExecutable(
   files: FileSystem,
@@ -92,7 +102,8 @@ export function loadExecutable(
   if (executable.inode.program !== undefined) {
     const program = programs.get(executable.inode.program)
     if (!program) throw new ExecError('not-executable', argv[0] ?? executable.path)
-    return { program, argv, settings: executable.inode.settings }
+    const { settings } = executable.inode
+    return { program: withVersionNote(program, settings), argv, settings }
   }
   const head = new TextDecoder().decode(executable.inode.bytes().subarray(0, 256))
   const line = /^#!\s*(\S+)(?:[ \t]+([^\n]*))?/.exec(head)

@@ -2,6 +2,7 @@ import type { Kernel } from '../../../kernel/kernel.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Random } from '../../../kernel/random.ts'
 import type { ContainerConfig } from '../../cri.ts'
+import { findUser } from '../files/accounts.ts'
 import type { FileSystem } from '../files/file-system.ts'
 import {
   ExecError,
@@ -33,6 +34,8 @@ export interface PidNamespaceOptions {
   /** Names the container or node in "not simulated" notes. */
   readonly place: string
   readonly noteOutput: NoteOutput
+  /** The container's image, as the pod spec names it. */
+  readonly image?: string
   readonly limits: ContainerLimits
   /** The container's security settings. */
   readonly rights?: Pick<ContainerConfig, 'privileged' | 'noNewPrivileges' | 'oomScoreAdj' | 'seccomp'>
@@ -59,6 +62,10 @@ export interface PidNamespaceOptions {
   /** Called when the main process exits, which kills all others. */
   readonly onEnd: (code: number, signal: number, outOfMemory: boolean) => void
 }
+
+/** What an image without a shell lacks too, so that no placeholder runs in its place. */
+const systemTools = /^(?:(?:\/usr)?\/bin\/)?(?:sh|ash|bash|dash|busybox|cat|curl|env|id|ls|ps|sleep|tar|wget|whoami)$/
+const hasShell = (files: FileSystem): boolean => files.exists('/bin/sh')
 
 const ordinary = { oomScoreAdj: 0 } as const
 /** A container can have this many processes even when fork bombs have filled the lab. */
@@ -139,6 +146,9 @@ export class PidNamespace {
   get hostname(): string {
     return this.#options.hostname
   }
+  get image(): string {
+    return this.#options.image ?? ''
+  }
   get place(): string {
     return this.#options.place
   }
@@ -212,6 +222,7 @@ export class PidNamespace {
       const program = programs === this.programs ? this.#options.whenMissing?.(argv[0] ?? '') : undefined
       const otherwise = program ? { program, settings: undefined } : this.#options.otherwise
       if (!otherwise || !(error instanceof ExecError) || error.reason !== 'not-found') throw error
+      if (!program && systemTools.test(argv[0] ?? '') && !hasShell(files)) throw error
       return { ...otherwise, argv }
     }
   }
@@ -272,7 +283,7 @@ export class PidNamespace {
     return {
       pid,
       group: group.parentPid,
-      userId: this.files.uid,
+      userId: this.#workerUid(group.parentPid, group.worker),
       ended: false,
       wait: () => new Promise(() => {}),
       kill: () => {},
@@ -293,11 +304,12 @@ export class PidNamespace {
 
   /** Only this container's processes, sorted by PID. */
   own(): ProcessEntry[] {
-    const user = this.#userName()
+    const names = new Map<number, string>()
+    const nameOf = (uid: number): string => names.get(uid) ?? names.set(uid, this.#userName(uid)).get(uid)!
     const entries: ProcessEntry[] = [...this.#processes.values()].map((process) => ({
       pid: process.pid,
       parentPid: process.parentPid,
-      user,
+      user: nameOf(process.userId),
       command: process.title ?? process.argv,
       startedAt: process.startedAt,
       cpuMs: process.cpuMs,
@@ -305,6 +317,7 @@ export class PidNamespace {
       ...(process.stoppedBy ? { stopped: true } : {}),
     }))
     for (const { parentPid, worker, firstPid, count, startedAt } of this.#idle ?? []) {
+      const user = nameOf(this.#workerUid(parentPid, worker))
       for (let pid = firstPid; pid < firstPid + count; pid++)
         entries.push({
           pid,
@@ -414,17 +427,12 @@ export class PidNamespace {
     )
   }
 
-  #userName(): string {
-    const uid = this.files.uid
-    if (uid === 0) return 'root'
-    try {
-      const line = this.files
-        .readText('/etc/passwd')
-        .split('\n')
-        .find((each) => each.split(':')[2] === String(uid))
-      return line?.split(':')[0] ?? String(uid)
-    } catch {
-      return String(uid)
-    }
+  #workerUid(parentPid: number, { user }: IdleWorker): number {
+    const uid = this.#processes.get(parentPid)?.userId ?? this.files.uid
+    return (uid === 0 && user !== undefined ? findUser(this.files, user)?.uid : undefined) ?? uid
+  }
+
+  #userName(uid: number): string {
+    return uid === 0 ? 'root' : (findUser(this.files, String(uid))?.name ?? String(uid))
   }
 }

@@ -6,7 +6,8 @@ import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import { noteText, NotSimulatedError, type NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import { Scope } from '../../../kernel/scope.ts'
-import type { FileSystem } from '../files/file-system.ts'
+import type { Credentials, FileSystem } from '../files/file-system.ts'
+import { missingKernelFile } from '../files/missing-kernel-files.ts'
 import { absolutePath } from '../files/path.ts'
 import { serveWeb } from '../../../kernel/web-server.ts'
 import type {
@@ -84,7 +85,7 @@ export class ContainerProcess implements ProcessContext {
   #heapBytes = 0
   #pausedUntil = 0
   readonly #namespace: PidNamespace
-  /** Its root after a chroot, by itself or an ancestor. */
+  /** Its files after a chroot or a change of user, by itself or an ancestor. */
   #root: FileSystem | undefined
   joined: JoinedNamespaces | undefined
   /** Ports that it has listened on. */
@@ -219,6 +220,9 @@ export class ContainerProcess implements ProcessContext {
   get hostname(): string {
     return this.joined?.hostname ?? this.#namespace.hostname
   }
+  get image(): string {
+    return this.#namespace.image
+  }
   get limits(): ContainerLimits {
     return this.#namespace.limits
   }
@@ -273,7 +277,12 @@ export class ContainerProcess implements ProcessContext {
     // Charge for the lookup that follows, whose cost grows with the path's depth.
     this.charge(0, 0.004 + (this.cwd.length + path.length) / 2_000)
     // All processes share one file system view, so /proc/self is resolved here.
-    return absolutePath(this.cwd, normalizeBytes(path)).replace(/^\/proc\/self(?=\/|$)/, `/proc/${this.pid}`)
+    const absolute = absolutePath(this.cwd, normalizeBytes(path))
+    if (!absolute.startsWith('/proc/')) return absolute
+    const own = absolute.replace(/^\/proc\/self(?=\/|$)/, `/proc/${this.pid}`)
+    const missing = missingKernelFile(this.files, own)
+    if (missing) this.notSimulated(`the file ${missing}`, 'it does not exist', { manual: 'images.md#kernel-files' })
+    return own
   }
 
   sleep(delayMs: number): Promise<void> {
@@ -535,6 +544,12 @@ export class ContainerProcess implements ProcessContext {
   changeRoot(directory: string): void {
     this.#root = this.files.rootedAt(this.path(directory))
     this.cwd = '/'
+  }
+
+  setUser(user: Credentials): boolean {
+    if (!this.files.can('SETUID') || !this.files.can('SETGID')) return false
+    this.#root = this.files.as(user)
+    return true
   }
 
   join(namespaces: JoinedNamespaces): void {

@@ -5,7 +5,7 @@ import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import type { Scope } from '../../../kernel/scope.ts'
-import type { FileSystem } from '../files/file-system.ts'
+import type { Credentials, FileSystem } from '../files/file-system.ts'
 import type { OpenFile } from './open-file.ts'
 import type { Signal, SignalAction } from './signals.ts'
 import type { Terminal } from './terminal.ts'
@@ -88,6 +88,8 @@ export interface ChildProcess {
 export interface IdleWorker {
   readonly title: readonly string[]
   readonly memoryBytes: number
+  /** The account that it runs as, if its parent is root and the account exists. */
+  readonly user?: string
 }
 
 /** One row of `ps`. */
@@ -150,6 +152,8 @@ export interface ProcessContext extends ChildProcess {
   /** Closes when the process exits. */
   readonly scope: Scope
   readonly hostname: string
+  /** The container's image, as the pod spec names it. Empty on a node. */
+  readonly image: string
   /**
    * The ports that the pod declares for this container. Only for programs that simulate just their external behaviour.
    */
@@ -228,6 +232,8 @@ export interface ProcessContext extends ChildProcess {
   replace(argv: readonly string[], env?: ReadonlyMap<string, string>): Promise<never>
   /** chroot for this process and its future children. Throws FileError. */
   changeRoot(directory: string): void
+  /** Changes the user of this process and its future children. False if it lacks SETUID or SETGID. */
+  setUser(user: Credentials): boolean
   join(namespaces: JoinedNamespaces): void
   /** All processes that this one can see, by pid. */
   processes(): ProcessEntry[]

@@ -1,5 +1,6 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { startOrReport } from '../../coreutils/processes/launch-tools.ts'
+import { dropRoot } from '../drop-root.ts'
 import { readOptions } from './mongod.ts'
 
 const scripts = '/docker-entrypoint-initdb.d'
@@ -14,6 +15,8 @@ const asksMax = 100
 export const mongoEntrypoint: Program = async (context) => {
   const words = context.argv.slice(1)
   const command = words.length === 0 || words[0]!.startsWith('-') ? ['mongod', ...words] : words
+  if (command[0]!.startsWith('mongo'))
+    await dropRoot(context, 'mongodb', command[0] === 'mongod' ? ['/data/configdb', '/data/db'] : [])
   if (command[0] !== 'mongod') return startOrReport(context, command)
   const secret = (name: string): string | undefined => {
     const path = context.env.get(`${name}_FILE`)

@@ -39,7 +39,8 @@ export class Data {
     const { files } = this.#context
     if (files.exists(this.#folder)) {
       for (const name of files.list(this.#folder))
-        if (files.exists(this.#file(name))) connection.attach(name, files.read(this.#file(name)))
+        if (files.find(`${this.#folder}/${name}`)?.kind === 'directory' && files.exists(this.#file(name)))
+          connection.attach(name, files.read(this.#file(name)))
     }
     return connection
   }

@@ -7,7 +7,8 @@ import { serveConnection, type Server } from './conversation.ts'
 import { Data } from './data.ts'
 import { errorPacket, PacketError, PacketStream } from './packets.ts'
 import { bindAll, portNumber } from '../../network/bind.ts'
-import { announceSocket, dataDirectoryRefusal, defaultPort, readServerOptions } from './startup.ts'
+import { entrypointNote } from './mysql-entrypoint.ts'
+import { announceSocket, dataDirectoryRefusal, defaultPort, leaveRoot, readServerOptions } from './startup.ts'
 
 interface MysqldSettings {
   readonly version: string
@@ -32,6 +33,11 @@ export const mysqld: Program = async (context) => {
   const options = readServerOptions(context)
   const folder = context.path(options.get('datadir') || '/var/lib/mysql')
   const isMaria = settings.product?.includes('maria') ?? false
+  const rootRefusal = leaveRoot(context, options.get('user'), isMaria)
+  if (rootRefusal) {
+    await context.stderr.write(`${rootRefusal}\n`)
+    return 1
+  }
   const isNew = !context.files.exists(`${folder}/mysql/tables.ibd`)
   const initial = isNew ? initialFrom(context) : undefined
   if (isNew && !initial) {
@@ -48,7 +54,7 @@ export const mysqld: Program = async (context) => {
   if (port === undefined) return abort(`[MY-000077] [Server] Error while setting value '${portText}' to 'port'.`)
   const refusal = dataDirectoryRefusal(context, folder, { version, isMaria, options })
   if (refusal) return abort(refusal)
-  if (isNew) await note(context, 'Initializing database files')
+  if (isNew) await entrypointNote(context, 'Initializing database files')
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
   context.useMemory(380 * 1_048_576)
   context.load(800)
@@ -157,7 +163,7 @@ export const mysqld: Program = async (context) => {
     for (const stop of stops) stop()
     if (failed !== 0) return failed
   }
-  if (isNew) await note(context, `${isMaria ? 'MariaDB' : 'MySQL'} init process done. Ready for start up.`)
+  if (isNew) await entrypointNote(context, `${isMaria ? 'MariaDB' : 'MySQL'} init process done. Ready for start up.`)
   const isLocalOnly = /^(?:|1|on|true)$/i.test(options.get('skip-networking') ?? 'off')
   const failure = bindAll(context, isLocalOnly ? [] : (options.get('bind-address') ?? '*').split(','), port, listen)
   if (failure?.code === 'ENOTFOUND') return abort("[MY-010255] [Server] Can't start server: cannot resolve hostname!")
@@ -193,11 +199,6 @@ function log(context: ProcessContext, text: string): Promise<void> {
 }
 
 /** Writes a log line in the format of the image's entrypoint script. */
-function note(context: ProcessContext, text: string): Promise<void> {
-  const time = new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')
-  return context.stdout.write(`${time}+00:00 [Note] [Entrypoint]: ${text}\n`)
-}
-
 interface Initial {
   readonly root: string
   readonly user: string | undefined
@@ -230,7 +231,7 @@ async function runScripts(context: ProcessContext, password: string, database: s
     const path = `${scripts}/${name}`
     const client = `mysql -uroot ${password === '' ? '' : '-p"$MYSQL_PWD"'} ${database ?? ''} < ${path}`
     const command = name.endsWith('.sql') ? ['bash', '-c', client] : name.endsWith('.sh') ? ['bash', path] : undefined
-    await note(context, `/usr/local/bin/docker-entrypoint.sh: ${command ? 'running' : 'ignoring'} ${path}`)
+    await entrypointNote(context, `/usr/local/bin/docker-entrypoint.sh: ${command ? 'running' : 'ignoring'} ${path}`)
     if (!command) continue
     try {
       const code = await context.spawn(command, { env: new Map([...context.env, ['MYSQL_PWD', password]]) }).wait()
@@ -246,5 +247,13 @@ async function runScripts(context: ProcessContext, password: string, database: s
 function missingPassword(context: ProcessContext, settings: MysqldSettings): string {
   const time = new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')
   const note = (level: string, text: string): string => `${time}+00:00 [${level}] [Entrypoint]: ${text}\n`
-  return `${note('Note', `Entrypoint script for MySQL Server ${settings.version} started.`)}${note('ERROR', 'Database is uninitialized and password option is not specified')}    You need to specify one of the following as an environment variable:\n    - MYSQL_ROOT_PASSWORD\n    - MYSQL_ALLOW_EMPTY_PASSWORD\n    - MYSQL_RANDOM_ROOT_PASSWORD\n`
+  const isMaria = settings.product?.includes('maria')
+  const variables = isMaria
+    ? ['MARIADB_ROOT_PASSWORD', 'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD', 'MARIADB_RANDOM_ROOT_PASSWORD']
+    : ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD']
+  return (
+    note('Note', `Entrypoint script for ${isMaria ? 'MariaDB' : 'MySQL'} Server ${settings.version} started.`) +
+    note('ERROR', 'Database is uninitialized and password option is not specified') +
+    `    You need to specify one of the following as an environment variable:\n${variables.map((name) => `    - ${name}\n`).join('')}`
+  )
 }

@@ -1,3 +1,4 @@
+import { findUser } from '../../../node/runtime/files/accounts.ts'
 import { ifReadable } from '../../../node/runtime/files/config-file.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
@@ -5,7 +6,7 @@ import { prepareDataDirectory } from '../data-directory.ts'
 const optionFiles = ['/etc/my.cnf', '/etc/mysql/my.cnf']
 const optionFolders = ['/etc/mysql/mariadb.conf.d', '/etc/mysql/conf.d', '/etc/mysql/mysql.conf.d']
 const serverGroup = /^(?:mysqld|server|mariadbd?)$/
-const shortOptions: Readonly<Record<string, string>> = { P: 'port', h: 'datadir' }
+const shortOptions: Readonly<Record<string, string>> = { P: 'port', h: 'datadir', u: 'user' }
 
 export const defaultPort = 3306
 const socketPath = '/var/run/mysqld/mysqld.sock'
@@ -15,7 +16,7 @@ export function readServerOptions(context: ProcessContext): Map<string, string> 
   const { files, argv } = context
   const given = new Map<string, string>()
   for (let at = 1; at < argv.length; at++) {
-    const [, long, short, attached] = /^(?:--([\w-]+)=?|-([Ph]))(.*)$/s.exec(argv[at]!) ?? []
+    const [, long, short, attached] = /^(?:--([\w-]+)=?|-([Phu]))(.*)$/s.exec(argv[at]!) ?? []
     const name = long?.replaceAll('_', '-') ?? shortOptions[short ?? '']
     if (name) given.set(name, attached || (/^[^-]/.test(argv[at + 1] ?? '') ? argv[++at]! : ''))
   }
@@ -37,6 +38,19 @@ export function readServerOptions(context: ProcessContext): Map<string, string> 
     }
   }
   return new Map([...options, ...given])
+}
+
+/** A server that starts as root switches to the user in its options. Returns the error if it refuses to run. */
+export function leaveRoot(context: ProcessContext, name: string | undefined, isMaria: boolean): string | undefined {
+  // Bitnami's scripts switch to another user themselves.
+  if (context.userId !== 0 || name === 'root' || context.env.has('BITNAMI_APP_NAME')) return undefined
+  if (!name)
+    return isMaria
+      ? `${context.argv[0]}: Please consult the Knowledge Base to find out how to run mysqld as root!`
+      : '[ERROR] [MY-010123] [Server] Fatal error: Please read "Security" section of the manual to find out how to run mysqld as root!'
+  const user = findUser(context.files, name)
+  if (!user) return `[ERROR] Fatal error: Can't change to run as user '${name}' ;  Please check that the user exists!`
+  return context.setUser(user) ? undefined : '[ERROR] setgid: Operation not permitted'
 }
 
 /** Prepares the data directory. Returns the error line to log if the server cannot use it. */

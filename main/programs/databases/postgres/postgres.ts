@@ -28,8 +28,19 @@ export const postgres: Program = async (context) => {
     await context.stdout.write(`postgres (PostgreSQL) ${(context.settings as { readonly version: string }).version}\n`)
     return 0
   }
+  // Bitnami's scripts switch to another user themselves.
+  if (context.userId === 0 && !context.env.has('BITNAMI_APP_NAME')) {
+    await context.stderr.write(rootRefusal)
+    return 1
+  }
   return new PostgresServer(context).run()
 }
+
+const rootRefusal = `"root" execution of the PostgreSQL server is not permitted.
+The server must be started under an unprivileged user ID to prevent
+possible system security compromise.  See the documentation for
+more information on how to properly start the server.
+`
 
 /** The superuser and database of a new database cluster, as configured through the image's environment variables. */
 interface Initial {

@@ -18,6 +18,7 @@ import { metricsText } from './metrics.ts'
 import { textResponse, type HttpHandler } from '../../../kernel/http.ts'
 import { bindAddress, bindAll, BindError, isWildcard, portNumber } from '../../network/bind.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
+import { dropRoot } from '../drop-root.ts'
 
 const mebibyte = 1_048_576
 /** The broker's memory usage when it holds no messages. */
@@ -55,6 +56,8 @@ function startRefusal(context: ProcessContext, configuration: Configuration): st
 /** The rabbitmq image's entrypoint script. */
 export const rabbitmqEntrypoint: Program = async (context) => {
   const words = context.argv.slice(1)
+  if (words[0]?.startsWith('rabbitmq'))
+    await dropRoot(context, 'rabbitmq', words[0] === 'rabbitmq-server' ? ['/var/lib/rabbitmq'] : [])
   for (const name of [
     'RABBITMQ_DEFAULT_PASS_FILE',
     'RABBITMQ_DEFAULT_USER_FILE',

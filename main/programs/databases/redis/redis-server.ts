@@ -1,3 +1,4 @@
+import { dropRoot } from '../drop-root.ts'
 import { DialError } from '../../../kernel/network/connection.ts'
 import { dialBytes, listenBytes, type ByteStream } from '../../network/byte-stream.ts'
 import { lookUp } from '../../network/name-lookup.ts'
@@ -43,11 +44,17 @@ export const redisServer: Program = async (context) => {
 
 /** The redis image's entrypoint. It runs redis-server if the first argument is an option or a .conf file. */
 export const redisEntrypoint: Program = async (context) => {
+  const { product = 'redis', version = '' } = (context.settings ?? {}) as Readonly<Record<string, string | undefined>>
   const words = context.argv.slice(1)
-  return startOrReport(
-    context,
-    words[0]?.startsWith('-') || words[0]?.endsWith('.conf') ? ['redis-server', ...words] : words,
-  )
+  const server = `${product}-server`
+  const command = words[0]?.startsWith('-') || words[0]?.endsWith('.conf') ? [server, ...words] : words
+  // Since Redis 8, the script stays root if it cannot switch, and does not stop at files that it cannot take over.
+  const tolerant = product === 'redis' && !/^[3-7](?:\.|$)/.test(version)
+  const { env, files } = context
+  const staysRoot = tolerant && (env.get('SKIP_DROP_PRIVS') || !files.can('SETUID') || !files.can('SETGID'))
+  const directories = tolerant && env.get('SKIP_FIX_PERMS') ? [] : [context.cwd]
+  if (command[0] === server && !staysRoot) await dropRoot(context, product, directories, { tolerant })
+  return startOrReport(context, command)
 }
 
 /** The guestbook example's follower images, which run Redis as a replica of the leader Service named by the image. */

@@ -18,16 +18,20 @@ function throttledMs(cpuLimitMillis: number): number {
 export const nginxEntrypoint: Program = async (context) => {
   const command = context.argv.slice(1)
   const first = command[0]
-  if (first === 'nginx' || first === 'nginx-debug') {
+  const { version = '' } = (context.settings ?? {}) as { readonly version?: string }
+  // Images before 1.18 have no entry script.
+  if ((first === 'nginx' || first === 'nginx-debug') && !/^1\.(?:\d|1[0-7])(?:\.|$)/.test(version)) {
     const delayMs = throttledMs(context.limits.cpuLimitMillis)
     if (delayMs > 0) await context.sleep(delayMs)
     const script = '/docker-entrypoint.sh:'
-    const writable = context.files.uid === 0 && !context.files.isReadOnly('/etc/nginx/conf.d/default.conf')
+    const { files } = context
+    const conf = files.find('/etc/nginx/conf.d/default.conf')
+    const writable = conf && files.permits(conf, 2) && !files.isReadOnly('/etc/nginx/conf.d/default.conf')
     const lines = [
       `${script} /docker-entrypoint.d/ is not empty, will attempt to perform configuration`,
       `${script} Looking for shell scripts in /docker-entrypoint.d/`,
       `${script} Launching /docker-entrypoint.d/10-listen-on-ipv6-by-default.sh`,
-      ...(context.files.exists('/etc/nginx/conf.d/default.conf')
+      ...(conf
         ? writable
           ? [
               '10-listen-on-ipv6-by-default.sh: info: Getting the checksum of /etc/nginx/conf.d/default.conf',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { bundledCatalogue } from '../bundled-catalogue.ts'
 import { parseReference } from '../reference.ts'
-import { recogniseBase } from './base-recognition.ts'
+import { mayHideSystem, recogniseBase } from './base-recognition.ts'
 import { readConfig } from './oci-documents.ts'
 
 /** Steps that start with + have a layer. */
@@ -104,4 +104,17 @@ test("an application's own CMD does not make its layers part of the base", () =>
 
 test('a history that does not match the layers is not trusted', () => {
   expect(baseOf([], [...alpine, ...own], 1)).toBeUndefined()
+})
+
+test.each([
+  [['-COPY /out/server /server # buildkit'], false],
+  [['bazel build ...', '-COPY server /app # buildkit'], false],
+  [['bazel build ...', '-ko build'], false],
+  [['-COPY rootfs/ / # buildkit', 'COPY server /server # buildkit'], true],
+  [['-/bin/sh -c #(nop) ADD file:0a1b in / '], true],
+  [['-', 'COPY server /server # buildkit'], true],
+])('the layers that were left out (-) of %j may hold a shell: %s', (steps, expected) => {
+  const history = steps.map((step) => ({ createdBy: step.replace(/^-/, ''), hasLayer: true }))
+  const layers = steps.map((step) => ({ digest: '', sizeBytes: 1, ...(!step.startsWith('-') && { entries: [] }) }))
+  expect(mayHideSystem({ history } as never, layers)).toBe(expected)
 })

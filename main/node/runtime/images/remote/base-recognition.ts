@@ -1,3 +1,4 @@
+import type { ImageLayer } from '../image.ts'
 import { parseReference, repositoryOf } from '../reference.ts'
 import type { HistoryStep, OciConfig } from './oci-documents.ts'
 
@@ -90,6 +91,24 @@ export function recogniseBase(
   const tags = [...(system.tag ? [system.tag] : []), 'latest']
   return { repository: `docker.io/library/${system.name}`, tags, layers: layersThrough(system.end) }
 }
+
+/**
+ * Whether a layer that was left out may hold a shell. It does not if its step copies to a path other than the root, as
+ * `COPY server /server` does on a scratch or distroless base.
+ */
+export function mayHideSystem({ history }: OciConfig, layers: readonly ImageLayer[]): boolean {
+  const steps = history.filter((step) => step.hasLayer).map(textOf)
+  const isDescribed = steps.length === layers.length
+  return layers.some(({ entries }, index) => {
+    if (entries) return false
+    // Builders such as ko and Bazel write no Dockerfile steps, but a system is always the first layer.
+    const step = isDescribed ? steps[index]! : ''
+    if (!/^(?:COPY|ADD) /.test(step)) return index === 0 || (isDescribed && history.some(isRunStep))
+    return index === 0 && /\s[/.]\/?\s*(?:# buildkit)?\s*$/.test(step)
+  })
+}
+
+const isRunStep = ({ createdBy }: HistoryStep): boolean => /^(?:RUN |\/bin\/sh -c (?!#\(nop\)))/.test(createdBy)
 
 /** nginx:alpine adds a layer of modules to nginx:alpine-slim, and the perl and otel variants add one more. */
 function endOfNginxModules(history: readonly HistoryStep[], command: number): number {

@@ -20,6 +20,8 @@ export interface PulledParts {
   readonly layers: readonly ImageLayer[]
   /** Why layers above the base were left out, if any were. */
   readonly omitted: string | undefined
+  /** Whether one of those may hold an operating system. */
+  readonly omittedSystem?: boolean
 }
 
 /** Programs that the official base has and the built-in one lacks. */
@@ -37,8 +39,7 @@ export function foreignImage(catalogue: ImageCatalogue, reference: ImageReferenc
   const { config, layers, omitted } = parts
   const name = canonicalReference(reference)
   const recognised = parts.base?.tags.map((tag) => find(catalogue, `${parts.base?.repository}:${tag}`)).find(Boolean)
-  // The skipped layers may have contained the operating system.
-  const base = recognised ?? (omitted === undefined ? undefined : find(catalogue, 'debian'))
+  const base = recognised ?? (parts.omittedSystem ? find(catalogue, 'debian') : undefined)
   const exact = parts.base?.exact === true
   if (exact && !recognised && parts.base?.repository !== 'docker.io/library/scratch')
     throw new LayerError(`this lab lacks the base image ${parts.base?.repository}:${parts.base?.tags[0]}`)
@@ -53,7 +54,8 @@ export function foreignImage(catalogue: ImageCatalogue, reference: ImageReferenc
     [lacking, ...layers.map(({ entries = [] }) => entries)].map((entries) => entries.map(simulate).map(restoreProgram)),
   )
   const isNative = (entry: LayerEntry): boolean => entry.type === 'program' && entry.program === nativeProgram
-  if (base && !exact && userOf(config.user, root).uid < 0) root = applyLayers(root, [accountEntries(config.user, root)])
+  if ((base || omitted !== undefined) && !exact && userOf(config.user, root).uid < 0)
+    root = applyLayers(root, [accountEntries(config.user, root)])
   return {
     repository: repositoryOf(reference),
     tag: reference.tag ?? '',
@@ -68,6 +70,7 @@ export function foreignImage(catalogue: ImageCatalogue, reference: ImageReferenc
     builtInBase: base ? `${base.repository}:${base.tag}` : 'scratch',
     placeholder: omitted !== undefined || (exact && base?.placeholder === true),
     ...(omitted === undefined ? {} : { placeholderReason: omitted }),
+    ...(base && (!recognised || base.genericFiles) && { genericFiles: true }),
     root: () => root,
   }
 }
@@ -95,6 +98,7 @@ export function placeholderImage(catalogue: ImageCatalogue, reference: ImageRefe
     digest: reference.digest ?? image.digest,
     placeholder: true,
     placeholderReason: 'it was not downloaded',
+    genericFiles: true,
   }
 }
 

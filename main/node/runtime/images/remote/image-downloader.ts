@@ -3,7 +3,7 @@ import type { ImageCatalogue } from '../catalogue.ts'
 import { sha256Digest, type ImageLayer, type ImageManifest } from '../image.ts'
 import { LayerError } from '../layers.ts'
 import { canonicalReference, repositoryOf, type ImageReference } from '../reference.ts'
-import { recogniseBase } from './base-recognition.ts'
+import { mayHideSystem, recogniseBase } from './base-recognition.ts'
 import { FailedPulls } from './failed-pulls.ts'
 import { foreignImage } from './foreign-image.ts'
 import type { LayerLimits, LayerReader, ReadLayer } from './layer-reader.ts'
@@ -200,7 +200,8 @@ export class ImageDownloader {
       }
     }
     try {
-      const parts = { digest, id, config: document.config, base, layers, omitted }
+      const omittedSystem = omitted !== undefined && (base !== undefined || mayHideSystem(document, layers))
+      const parts = { digest, id, config: document.config, base, layers, omitted, omittedSystem }
       const image = foreignImage(this.#options.catalogue, reference, parts)
       this.#heldBytes += used.downloaded + used.unpacked
       return image

@@ -1,0 +1,37 @@
+/** Reads /etc/passwd and /etc/group. */
+import { ifReadable } from './config-file.ts'
+import type { Credentials, FileSystem } from './file-system.ts'
+
+export interface Account extends Credentials {
+  readonly name: string
+  readonly home: string
+  readonly shell: string
+}
+
+/** The fields of each line. A missing file has no lines. */
+export function accountRows(files: FileSystem, path: string): string[][] {
+  return (ifReadable(() => files.readExact(path)) ?? '')
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => line.split(':'))
+}
+
+/** The first row with this name, or else with this ID. */
+export function findRow(rows: readonly string[][], key: string): string[] | undefined {
+  return rows.find((row) => row[0] === key) ?? rows.find((row) => row[2] === key)
+}
+
+export function membersOf(group: readonly string[]): string[] {
+  return (group[3] ?? '').split(',').filter((name) => name !== '')
+}
+
+/** Finds a user by name or UID. */
+export function findUser(files: FileSystem, key: string): Account | undefined {
+  const row = findRow(accountRows(files, '/etc/passwd'), key)
+  if (!row) return undefined
+  const [name = '', , uid, gid, , home, shell] = row
+  const groups = accountRows(files, '/etc/group')
+    .filter((group) => membersOf(group).includes(name))
+    .map((group) => Number(group[2]))
+  return { name, uid: Number(uid), gid: Number(gid), groups, home: home || '/', shell: shell || '/bin/sh' }
+}

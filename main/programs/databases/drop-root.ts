@@ -1,0 +1,52 @@
+import { findUser } from '../../node/runtime/files/accounts.ts'
+import { changeOwners } from '../../node/runtime/files/change-owners.ts'
+import { ifReadable } from '../../node/runtime/files/config-file.ts'
+import { ProgramExit, type ProcessContext } from '../../node/runtime/processes/program.ts'
+import { switchTo } from '../coreutils/accounts/switch-user.ts'
+
+const failuresShown = 20
+
+/**
+ * What the official images' entry scripts do as root: give the data directories to the server's user, and switch to
+ * it. Exits if that fails. With `tolerant`, a directory that cannot be changed is left as it is.
+ */
+export async function dropRoot(
+  context: ProcessContext,
+  name: string,
+  directories: readonly string[],
+  { tolerant = false } = {},
+): Promise<void> {
+  const user = context.userId === 0 ? findUser(context.files, name) : undefined
+  if (!user) return
+  const failures = directories.flatMap((directory) => changeOwners(context.files, directory, user.uid))
+  const failure =
+    failures.length > 0 && !tolerant
+      ? failures
+          .slice(0, failuresShown)
+          .map(({ path, message }) => `chown: changing ownership of '${path}': ${message}\n`)
+          .join('')
+      : switchTo(context, name)
+  if (failure === undefined) return
+  await context.stderr.write(failure)
+  throw new ProgramExit(1)
+}
+
+/**
+ * Call as root. The returned function gives the environment for after the switch, in which a `NAME_FILE` variable
+ * whose file only root can read has become `NAME`.
+ */
+export function readSecretFiles(context: ProcessContext, names: RegExp): () => ReadonlyMap<string, string> {
+  const read = (path: string): string | undefined => ifReadable(() => context.files.readText(context.path(path)))
+  const secrets = [...context.env]
+    .filter(([name]) => name.endsWith('_FILE') && names.test(name))
+    .map(([name, path]) => ({ name, path, text: read(path) }))
+  return () => {
+    const env = new Map(context.env)
+    for (const { name, path, text } of secrets) {
+      if (text === undefined || read(path) !== undefined) continue
+      env.delete(name)
+      env.set(name.slice(0, -'_FILE'.length), text.trimEnd())
+    }
+    return env
+  }
+}

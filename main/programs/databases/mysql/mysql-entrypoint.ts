@@ -1,0 +1,27 @@
+import { ifReadable } from '../../../node/runtime/files/config-file.ts'
+import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
+import { startOrReport } from '../../coreutils/processes/launch-tools.ts'
+import { dropRoot, readSecretFiles } from '../drop-root.ts'
+import { readServerOptions } from './startup.ts'
+
+/** A log line of the entry script. */
+export function entrypointNote(context: ProcessContext, text: string): Promise<void> {
+  const time = new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')
+  return context.stdout.write(`${time}+00:00 [Note] [Entrypoint]: ${text}\n`)
+}
+
+/** The entrypoint of the mysql and mariadb images. The server itself initializes the database. */
+export const mysqlEntrypoint: Program = async (context) => {
+  const { server } = context.settings as { readonly server: string }
+  const words = context.argv.slice(1)
+  const command = words.length === 0 || words[0]!.startsWith('-') ? [server, ...words] : words
+  const startsServer =
+    /^(?:mysqld|mariadbd)$/.test(command[0]!) && !command.some((word) => /^(?:-V|--version)$/.test(word))
+  if (!startsServer || context.userId !== 0) return startOrReport(context, command)
+  const folder = context.path(readServerOptions(context).get('datadir') || '/var/lib/mysql')
+  const environment = readSecretFiles(context, /^(?:MYSQL|MARIADB)_/)
+  ifReadable(() => context.files.makeDirectory(folder, { parents: true }))
+  await entrypointNote(context, "Switching to dedicated user 'mysql'")
+  await dropRoot(context, 'mysql', [folder, '/run/mysqld'], { tolerant: server === 'mariadbd' })
+  return startOrReport(context, command, environment())
+}
