@@ -1,4 +1,5 @@
 import { sha512 } from '../../api/machinery/sha512.ts'
+import { formatDuration, parseDuration } from '../../api/machinery/time.ts'
 import type { ContainerProcess } from '../../node/network/daemon-host.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import { CorefileError, parseCorefile, SetupError } from './corefile.ts'
@@ -87,9 +88,24 @@ export async function runCoreDns(
     })
   }
   checkFile()
-  if ((await Promise.race([looped, context.untilSignal('TERM', 'INT')])) === 'loop') return 1
-  await context.stdout.write('[INFO] SIGTERM: Shutting down servers then terminating\n')
+  const cause = await Promise.race([looped, context.untilSignal('TERM', 'INT')])
+  if (cause === 'loop') return 1
+  print(`[INFO] ${cause === 'TERM' ? 'SIGTERM: Shutting down servers then terminating' : 'SIGINT: Shutting down'}`)
+  const lameduckMs = lameduckOf(text)
+  if (lameduckMs > 0) {
+    print(`[INFO] plugin/health: Going into lameduck mode for ${formatDuration(lameduckMs)}`)
+    server.closeReadiness()
+    await context.clock.sleep(lameduckMs)
+  }
   return 0
+}
+
+/** How long the health plugin keeps the server answering after it is told to stop. */
+function lameduckOf(corefile: string): number {
+  const health = parseCorefile(corefile)
+    .flatMap(({ directives }) => directives)
+    .find(({ name }) => name === 'health')
+  return parseDuration(health?.block.find(([name]) => name === 'lameduck')?.[1] ?? '0s') ?? 0
 }
 
 function follows(corefile: string): boolean {

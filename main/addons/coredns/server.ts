@@ -44,6 +44,7 @@ export class DnsServer {
   #blocks: readonly ActiveBlock[] = []
   #records: ReturnType<ChainParts['records']> | undefined
   #scope: DaemonHost['scope'] | undefined
+  #readyScope: DaemonHost['scope'] | undefined
 
   constructor(host: DaemonHost, options: DnsServerOptions) {
     this.#host = host
@@ -96,6 +97,11 @@ export class DnsServer {
       if ((await answer({ name, type: 'HINFO' })).status !== 'SERVFAIL') return
       await clock.sleep(1_000)
     }
+  }
+
+  /** The ready plugin shuts down before the health plugin's lameduck period. */
+  closeReadiness(): void {
+    this.#readyScope?.close()
   }
 
   /** Whether the kubernetes plugin's informers have synced. True if the plugin is not used. */
@@ -179,13 +185,15 @@ export class DnsServer {
     const page = (name: string, usual: string, path: string, respond: () => HttpResponse): void => {
       const directive = blocks.flatMap(({ directives }) => directives).find((each) => each.name === name)
       if (!directive) return
+      const scope = this.#scope!.child()
+      if (name === 'ready') this.#readyScope = scope
       const port = Number((directive.args[0] ?? usual).split(':').at(-1))
       serveWeb(
         this.#host.stack,
         port,
         (exchange) =>
           exchange.respond(exchange.request.path === path ? respond() : textResponse(404, '404 page not found\n')),
-        { scope: this.#scope! },
+        { scope },
       )
     }
     page('health', ':8080', '/health', () => textResponse(200, 'OK'))

@@ -140,9 +140,9 @@ const table = {
   },
   coredns: {
     simulated: `--conf cache cache/disable errors forward forward/except forward/max_concurrent forward/next
-      forward/policy health hosts hosts/fallthrough hosts/ttl kubernetes kubernetes/fallthrough log log/class loop
+      forward/policy health health/lameduck hosts hosts/fallthrough hosts/ttl kubernetes kubernetes/fallthrough log log/class loop
       prometheus ready rewrite rewrite/* template template/*`,
-    fixed: `health/lameduck=5s kubernetes/pods=insecure|disabled kubernetes/ttl=30 loadbalance=|round_robin reload=|30s`,
+    fixed: `kubernetes/pods=insecure|disabled kubernetes/ttl=30 loadbalance=|round_robin reload=|30s`,
   },
   pod: {
     simulated: `securityContext.allowPrivilegeEscalation securityContext.fsGroup securityContext.fsGroupChangePolicy
