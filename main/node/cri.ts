@@ -151,12 +151,20 @@ export interface ContainerStatus {
   readonly user?: { readonly uid: number; readonly gid: number; readonly supplementalGroups: readonly number[] }
 }
 
+export interface CpuThrottling {
+  /** CFS periods in which the container ran under a CPU limit. */
+  readonly periods: number
+  readonly throttledPeriods: number
+  readonly throttledMs: number
+}
+
 export interface ContainerUsage {
   readonly id: string
   readonly cpuNanoCores: number
   /** Cumulative. */
   readonly cpuNanoSeconds: number
   readonly memoryWorkingSetBytes: number
+  readonly throttling?: CpuThrottling
 }
 
 /** One container's resource usage. */

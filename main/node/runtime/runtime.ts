@@ -427,6 +427,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
         cpuNanoCores: nanoCores,
         cpuNanoSeconds: Math.round(cpuMs * 1e6),
         memoryWorkingSetBytes: container.processes.memoryBytes,
+        throttling: container.processes.throttling,
       })
     }
     return result

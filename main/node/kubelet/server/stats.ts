@@ -1,5 +1,5 @@
 import { formatTime } from '../../../api/machinery/time.ts'
-import type { ContainerUsage } from '../../cri.ts'
+import type { ContainerUsage, CpuThrottling } from '../../cri.ts'
 import { systemCpuMillis, systemMemoryBytes } from '../../machine-usage.ts'
 import { observe } from '../eviction/thresholds.ts'
 import { actualResources } from '../allocation/pod-resize.ts'
@@ -114,6 +114,7 @@ export async function cadvisorMetricsText({ dependencies, registry }: KubeletSer
   const limits: Sample[] = []
   const quotas: Sample[] = []
   const periods: Sample[] = []
+  const limited: [labels: string, CpuThrottling][] = []
   const footprint = new Map(dependencies.runtime.footprint().containers.map((each) => [each.id, each]))
   for (const worker of registry.workers()) {
     const { name, namespace } = worker.pod.metadata
@@ -130,6 +131,7 @@ export async function cadvisorMetricsText({ dependencies, registry }: KubeletSer
       limits.push([labels(), memoryLimitBytes, time])
       periods.push([labels(), cpuPeriod, time])
       if (cpuLimitMillis > 0) quotas.push([labels(), (cpuLimitMillis * cpuPeriod) / 1000, time])
+      if (cpuLimitMillis > 0 && used.throttling) limited.push([labels(), used.throttling])
       const held = footprint.get(container.id)
       if (!held) continue
       files.push([labels('device="/dev/vda1",'), held.writtenBytes, time])
@@ -139,7 +141,20 @@ export async function cadvisorMetricsText({ dependencies, registry }: KubeletSer
   const whole = nodeUsage([...usage.values()], time - dependencies.process.startedAt)
   cpu.push(['{container="",cpu="total",id="/",image="",name="",namespace="",pod=""}', whole.cpuNanoSeconds / 1e9, time])
   memory.push(['{container="",id="/",image="",name="",namespace="",pod=""}', whole.memoryWorkingSetBytes, time])
+  const cfs = (name: string, help: string, value: (counts: CpuThrottling) => number) =>
+    metric(
+      `container_cpu_cfs_${name}_total`,
+      'counter',
+      help,
+      limited.map(([labels, counts]) => [labels, value(counts), time]),
+    )
+  const throttling = [
+    cfs('periods', 'Periods in which the container ran under its CPU limit', ({ periods }) => periods),
+    cfs('throttled_periods', 'Periods in which it used up its quota', ({ throttledPeriods }) => throttledPeriods),
+    cfs('throttled_seconds', 'Seconds that it waited for quota', ({ throttledMs }) => throttledMs / 1000),
+  ]
   return lines(
+    ...(limited.length > 0 ? throttling : []),
     metric('container_cpu_usage_seconds_total', 'counter', 'CPU seconds used', cpu),
     metric('container_fs_usage_bytes', 'gauge', 'Disk bytes that the container uses', files),
     metric('container_last_seen', 'gauge', 'When the container was last observed', seen),

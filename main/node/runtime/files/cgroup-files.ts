@@ -29,6 +29,21 @@ export function allowedCpus({ cpus, machineCpus }: ContainerLimits): string {
   return cpus?.list ?? (machineCpus > 1 ? `0-${machineCpus - 1}` : '0')
 }
 
+function cpuStat({ cpuMs, throttling }: PidNamespace): string {
+  return Object.entries({
+    usage_usec: cpuMs * 1000,
+    user_usec: cpuMs * 700,
+    system_usec: cpuMs * 300,
+    nr_periods: throttling.periods,
+    nr_throttled: throttling.throttledPeriods,
+    throttled_usec: throttling.throttledMs * 1000,
+    nr_bursts: 0,
+    burst_usec: 0,
+  })
+    .map(([name, value]) => `${name} ${Math.round(value)}`)
+    .join('\n')
+}
+
 /** /sys/fs/cgroup of a container: its own group, as cgroup v2 shows it. */
 export function cgroupFiles(processes: PidNamespace): DirectoryInode {
   const limit = (value: number): string => (value > 0 ? String(value) : 'max')
@@ -42,8 +57,7 @@ export function cgroupFiles(processes: PidNamespace): DirectoryInode {
         .join('\n'),
     'cgroup.type': () => 'domain',
     'cpu.max': () => `${limit(cpuQuotaUs(processes.limits.cpuLimitMillis))} ${periodUs}`,
-    'cpu.stat': () =>
-      `usage_usec ${Math.round(processes.cpuMs * 1000)}\nuser_usec ${Math.round(processes.cpuMs * 700)}\nsystem_usec ${Math.round(processes.cpuMs * 300)}`,
+    'cpu.stat': () => cpuStat(processes),
     'cpu.weight': () => String(cpuWeight(processes.limits.cpuRequestMillis)),
     'cpuset.cpus': () => processes.limits.cpus?.list ?? '',
     'cpuset.cpus.effective': () => allowedCpus(processes.limits),

@@ -20,6 +20,8 @@ import type { NoteOutput } from './note-output.ts'
 import type { OpenFile } from './open-file.ts'
 import { ContainerProcess, type Environment } from './process.ts'
 import { signalNumbers, type Signal } from './signals.ts'
+import type { CpuThrottling } from '../../cri.ts'
+import { ThrottleCounter } from './cpu-throttling.ts'
 import { CpuAccount } from './budget/cpu.ts'
 import { FileQuota } from './budget/file-budget.ts'
 import { labBudget, type LabBudget } from './budget/lab-budget.ts'
@@ -101,6 +103,7 @@ export class PidNamespace {
   #countedBytes = 0
   /** The virtual time at which all CPU work charged so far completes. */
   #busyUntil = 0
+  readonly #throttle = new ThrottleCounter()
 
   constructor(options: PidNamespaceOptions) {
     this.#options = options
@@ -182,8 +185,20 @@ export class PidNamespace {
     const now = this.kernel.now()
     // A program that is throttled to protect the host sees a slower CPU, so its metrics still show it busy.
     const usedMs = Math.max(cpuMs, this.budget.cpu.settle(this.cpu, now) * Math.min(1, cpus))
-    this.#busyUntil = Math.max(now, this.#busyUntil) + usedMs / cpus
+    const start = Math.max(now, this.#busyUntil)
+    this.#busyUntil = start + usedMs / cpus
+    if (cpuLimitMillis > 0)
+      this.#throttle.addWork(start, this.#busyUntil, cpus < usable ? this.#busyUntil - now - usedMs : 0)
     return { usedMs, pauseMs: Math.max(usedMs, this.#busyUntil - now, this.cpu.throttledUntil - now) }
+  }
+
+  /** Changes the constant load that the processes ask for, before the limit applies. */
+  addDemand(millicores: number): void {
+    if (millicores !== 0) this.#throttle.addDemand(millicores, this.limits.cpuLimitMillis, this.kernel.now())
+  }
+
+  get throttling(): CpuThrottling {
+    return this.#throttle.read(this.limits.cpuLimitMillis, this.kernel.now())
   }
 
   /** Starts a process without a parent in the namespace: the main process, or an exec. Throws ExecError. */

@@ -93,6 +93,7 @@ export class ContainerProcess implements ProcessContext {
   #cpuMs = 0
   #debtMs = 0
   #loadMillis = 0
+  #demandMillis = 0
   #loadSince = 0
   #generation = 0
   #env: Environment
@@ -337,11 +338,10 @@ export class ContainerProcess implements ProcessContext {
     this.#cpuMs = this.cpuMs
     this.#loadSince = this.#namespace.kernel.now()
     const { cpuLimitMillis, machineCpus, cpus } = this.limits
-    this.#loadMillis = Math.min(
-      millicores,
-      cpuLimitMillis > 0 ? cpuLimitMillis : Infinity,
-      (cpus?.count ?? machineCpus) * 1000,
-    )
+    const demand = Math.min(millicores, (cpus?.count ?? machineCpus) * 1000)
+    this.#namespace.addDemand(demand - this.#demandMillis)
+    this.#demandMillis = demand
+    this.#loadMillis = Math.min(demand, cpuLimitMillis > 0 ? cpuLimitMillis : Infinity)
   }
 
   /** Cumulative CPU time. */
@@ -676,8 +676,7 @@ export class ContainerProcess implements ProcessContext {
     if (this.ended) return
     this.charge(0)
     this.#namespace.budget.setHeap(this, 0)
-    this.#cpuMs = this.cpuMs
-    this.#loadMillis = 0
+    this.load(0)
     this.ended = true
     this.exitCode = code
     this.endSignal = signal
