@@ -38,6 +38,26 @@ const texts: Readonly<Record<FileErrorCode, string>> = {
   ENAMETOOLONG: 'File name too long',
 }
 
+const numbers: Readonly<Record<FileErrorCode, number>> = {
+  EPERM: 1,
+  ENOENT: 2,
+  EIO: 5,
+  ENOMEM: 12,
+  EACCES: 13,
+  EBUSY: 16,
+  EEXIST: 17,
+  EXDEV: 18,
+  ENOTDIR: 20,
+  EISDIR: 21,
+  EINVAL: 22,
+  EFBIG: 27,
+  ENOSPC: 28,
+  EROFS: 30,
+  ENAMETOOLONG: 36,
+  ENOTEMPTY: 39,
+  ELOOP: 40,
+}
+
 export function isFileErrorCode(code: string): code is FileErrorCode {
   return Object.hasOwn(texts, code)
 }
@@ -53,6 +73,11 @@ export class FileError extends Error {
     this.code = code
     this.path = path
     this.reason = reason
+  }
+
+  /** Linux's number for the error. */
+  get errno(): number {
+    return numbers[this.code]
   }
 }
 

@@ -3,10 +3,10 @@ import { spawn } from 'node:child_process'
 import { createPrivateKey, randomUUID } from 'node:crypto'
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { request } from 'node:https'
-import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createPki, issueClientCertificate, kubeconfigText } from '../../main/control-plane/apiserver/pki/pki.node.ts'
+import { freePorts } from './free-port.ts'
 import { until } from './until.ts'
 
 export interface RealControlPlaneOptions {
@@ -38,14 +38,6 @@ export interface RealControlPlane {
 }
 
 const startTimeoutMs = 120_000
-
-async function freePorts(count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer())
-  for (const server of servers) await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  const ports = servers.map((server) => (server.address() as AddressInfo).port)
-  for (const server of servers) await new Promise((resolve) => server.close(resolve))
-  return ports
-}
 
 interface Daemon {
   readonly pid: number | undefined

@@ -16,7 +16,7 @@ interface Server {
 
 const unassignable = 'Cannot assign requested address'
 const goUnassignable = 'listen tcp 192.0.2.1:7000: bind: cannot assign requested address'
-const nginxConfiguration = 'events {} http { server { listen HOST:PORT; } }'
+const nginxConfiguration = 'error_log stderr notice; events {} http { server { listen HOST:PORT; } }'
 const servers: Readonly<Record<string, Server>> = {
   nginx: {
     image: 'nginx',

@@ -7,7 +7,7 @@ import { MysqlClient } from '../databases/mysql/client.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import { prepareDataDirectory } from '../databases/data-directory.ts'
 import { bindAll, portNumber, splitHostPort } from '../network/bind.ts'
-import { apacheBindFailure } from './httpd.ts'
+import { apacheBindFailure } from './httpd/httpd.ts'
 
 interface WordPressSettings {
   readonly port: number

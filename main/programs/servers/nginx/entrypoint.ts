@@ -1,4 +1,5 @@
-import type { Program } from '../../../node/runtime/processes/program.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 
 /** Approximate CPU time that the real image uses between container start and nginx listening. */
 const startCpuMs = 80
@@ -45,11 +46,35 @@ export const nginxEntrypoint: Program = async (context) => {
       `${script} Launching /docker-entrypoint.d/20-envsubst-on-templates.sh`,
       ...substituteTemplates(context),
       `${script} Launching /docker-entrypoint.d/30-tune-worker-processes.sh`,
-      `${script} Configuration complete; ready for start up`,
     ]
     await context.stdout.write(sharedBytes(`${lines.join('\n')}\n`))
+    const failure = await runAddedScripts(context)
+    if (failure !== 0) return failure
+    await context.stdout.write(sharedBytes(`${script} Configuration complete; ready for start up\n`))
   }
   return context.replace(command)
+}
+
+/** Runs the user's scripts in /docker-entrypoint.d, after the image's own. Returns the first failing exit code. */
+async function runAddedScripts(context: ProcessContext): Promise<number> {
+  const folder = '/docker-entrypoint.d'
+  const { files } = context
+  for (const name of files.find(folder)?.kind === 'directory' ? files.list(folder) : []) {
+    const path = `${folder}/${name}`
+    const inode = files.find(path)
+    if (inode?.kind !== 'file') continue
+    const say = (text: string): Promise<void> => context.stdout.write(`/docker-entrypoint.sh: ${text}\n`)
+    if (!/\.(?:env)?sh$/.test(name)) await say(`Ignoring ${path}`)
+    else if (!files.permits(inode, 1)) await say(`Ignoring ${path}, not executable`)
+    else if (name.endsWith('.envsh'))
+      throw new NotSimulatedError("an .envsh file in nginx's image", 'the container fails')
+    else {
+      await say(`Launching ${path}`)
+      const code = await context.spawn(['/bin/sh', '-c', '"$1"', '/docker-entrypoint.sh', path]).wait()
+      if (code !== 0) return code
+    }
+  }
+  return 0
 }
 
 const known = new Map<string, Uint8Array>()
@@ -65,7 +90,7 @@ function sharedBytes(text: string): Uint8Array {
 }
 
 /** Substitutes environment variables into `/etc/nginx/templates/*.template`, as the image does with envsubst. */
-function substituteTemplates(context: Parameters<Program>[0]): string[] {
+function substituteTemplates(context: ProcessContext): string[] {
   const directory = '/etc/nginx/templates'
   const { files, env } = context
   if (files.find(directory)?.kind !== 'directory') return []

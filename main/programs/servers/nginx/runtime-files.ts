@@ -3,7 +3,6 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { Site } from './site.ts'
 
 const workerUid = 101
-const errno: Readonly<Record<string, number>> = { EPERM: 1, ENOENT: 2, ENOTDIR: 20, EISDIR: 21, ENOSPC: 28, EROFS: 30 }
 
 /** Creates nginx's temporary directory and PID file. On failure, returns the system call error as nginx logs it. */
 export function createRuntimeFiles(context: ProcessContext, { bodyFolder, pidFile }: Site): string | undefined {
@@ -25,6 +24,6 @@ export function createRuntimeFiles(context: ProcessContext, { bodyFolder, pidFil
     return undefined
   } catch (error) {
     if (!(error instanceof FileError)) throw error
-    return `${call} failed (${errno[error.code] ?? 13}: ${error.message})`
+    return `${call} failed (${error.errno}: ${error.message})`
   }
 }

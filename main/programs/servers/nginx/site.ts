@@ -1,12 +1,13 @@
-import { allOf, ConfigError, lastOf, type Directive } from './config.ts'
-import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
+import { allOf, ConfigError, configError, lastOf, type Blocks, type Directive } from './config.ts'
+import { refusal } from './support.ts'
+import { patternOf } from './values.ts'
 
 /** An nginx configuration, processed for serving requests. */
 export interface Site {
   readonly servers: readonly VirtualServer[]
-  readonly upstreams: ReadonlyMap<string, readonly string[]>
-  /** The resolved IP addresses of each upstream host name, filled in when the configuration is loaded. */
-  readonly addresses: Map<string, readonly string[]>
+  /** `map` directives, by the variable that they define. */
+  readonly maps: ReadonlyMap<string, Directive>
+  readonly main: readonly Directive[]
   readonly http: readonly Directive[]
   readonly workerProcesses: number | 'auto'
   readonly pidFile: string
@@ -23,6 +24,8 @@ export interface VirtualServer {
     readonly http2: boolean
   }[]
   readonly names: readonly string[]
+  /** The names that are regular expressions. */
+  readonly patterns: readonly RegExp[]
   readonly block: readonly Directive[]
   readonly locations: readonly Location[]
 }
@@ -35,107 +38,122 @@ export interface Location {
   readonly path: string
   readonly pattern: RegExp | undefined
   readonly block: readonly Directive[]
+  /** Its block, and those that it inherits from. */
+  readonly blocks: Blocks
+  readonly parent: Location | undefined
   readonly nested: readonly Location[]
 }
 
-/** Builds a Site from parsed directives. Throws ConfigError. */
-export function readSite(directives: readonly Directive[], file: string): Site {
-  if (!lastOf(directives, 'events')) throw new ConfigError(`no "events" section in configuration`)
-  const http = lastOf(directives, 'http')?.block ?? []
-  const upstreams = new Map<string, readonly string[]>()
-  for (const upstream of allOf(http, 'upstream')) {
-    const servers = allOf(upstream.block, 'server').map((server) => server.words[0] ?? '')
-    if (servers.length === 0)
-      throw new ConfigError(`no servers are inside upstream in ${upstream.file}:${upstream.line}`)
-    upstreams.set(upstream.words[0] ?? '', servers)
-  }
-  const workers = lastOf(directives, 'worker_processes')?.words[0]
+/** Builds a Site from parsed directives. Throws ConfigError or NotSimulatedError. */
+export function readSite(main: readonly Directive[]): Site {
+  const http = lastOf(main, 'http')?.block ?? []
+  const workers = lastOf(main, 'worker_processes')?.words[0]
+  const defaults = new Set<string>()
+  const servers = allOf(http, 'server').map((server) => readServer(server, http, defaults))
+  if (!lastOf(main, 'events')) throw new ConfigError(`no "events" section in configuration`)
   return {
-    servers: allOf(http, 'server').map((server) => readServer(server, file)),
-    upstreams,
-    addresses: new Map(),
+    servers,
+    maps: new Map(allOf(http, 'map').map((map) => [map.words[1]!.slice(1).toLowerCase(), map])),
+    main,
     http,
     workerProcesses: workers === undefined ? 1 : workers === 'auto' ? 'auto' : Number(workers),
-    pidFile: lastOf(directives, 'pid')?.words[0] ?? '/run/nginx.pid',
+    pidFile: lastOf(main, 'pid')?.words[0] ?? '/run/nginx.pid',
     bodyFolder: lastOf(http, 'client_body_temp_path')?.words[0] ?? '/var/cache/nginx/client_temp',
   }
 }
 
-function readServer(server: Directive, file: string): VirtualServer {
-  const block = server.block ?? []
-  const listens = allOf(block, 'listen')
-  const ports = (listens.length > 0 ? listens : [{ ...server, words: ['80'] }]).flatMap((listen) => {
-    const word = listen.words[0] ?? '80'
-    if (word.startsWith('unix:')) return []
-    const match =
-      /^(?:(\[[^\]]*\]|[^:]+):)?(\d+)$/.exec(word) ??
-      (/^\d+$/.test(word) ? [word, undefined, word] : /^[\w.*-]+$/.test(word) ? [word, word, '80'] : undefined)
-    if (!match) throw new ConfigError(`invalid parameter "${word}" in ${listen.file}:${listen.line}`)
-    // Skip IPv6 addresses: `[::]` would bind the same port twice, and one listener serves both address families.
-    if (match[1]?.startsWith('[')) return match[1] === '[::]' ? [] : []
-    const port = Number(match[2])
-    if (port < 1 || port > 65_535)
-      throw new ConfigError(`invalid port in "${word}" of the "listen" directive in ${listen.file}:${listen.line}`)
-    const address = match[1] === undefined || match[1] === '*' || match[1] === '0.0.0.0' ? '*' : match[1]
-    return [
-      {
-        port,
-        address,
-        isDefault: listen.words.includes('default_server'),
-        ssl: listen.words.includes('ssl'),
-        http2: listen.words.includes('http2'),
-      },
-    ]
-  })
+const listenParameter =
+  /^(?:default|default_server|ssl|http2|bind|deferred|reuseport|(?:backlog|rcvbuf|sndbuf|fastopen|so_keepalive|ipv6only)=.+)$/
+
+function readListen(listen: Directive): VirtualServer['ports'][number] {
+  const [word = '', ...parameters] = listen.words
+  const [, host = '*', given = '80'] =
+    /^(?:(\[[^\]]*\]|[^:]+):)?(\d+)$/.exec(word) ?? /^(.*?)(?::([^\]]*))?$/.exec(word)!
+  const port = Number(given)
+  if (!(port >= 1 && port <= 65_535)) throw configError(`invalid port in "${word}" of the "listen" directive`, listen)
+  const invalid = parameters.find((each) => !listenParameter.test(each))
+  if (invalid !== undefined) throw configError(`invalid parameter "${invalid}"`, listen)
   return {
-    ports,
-    names: allOf(block, 'server_name').flatMap((each) => each.words),
-    block,
-    locations: readLocations(block, file),
+    port,
+    address: host === '0.0.0.0' || (host === '[::]' && parameters.includes('ipv6only=off')) ? '*' : host,
+    isDefault: parameters.includes('default_server') || parameters.includes('default'),
+    ssl: parameters.includes('ssl'),
+    http2: parameters.includes('http2'),
   }
 }
 
-function readLocations(block: readonly Directive[], file: string): Location[] {
-  return allOf(block, 'location').map((location) => {
-    const [first = '', second] = location.words
-    let match: Location['match'] = ''
-    let path = first
-    if (second !== undefined) {
-      if (first !== '=' && first !== '^~' && first !== '~' && first !== '~*')
-        throw new ConfigError(`invalid location modifier "${first}" in ${location.file}:${location.line}`)
-      match = first
-      path = second
-    } else if (first.startsWith('@')) match = '@'
-    let pattern: RegExp | undefined
-    if (match === '~' || match === '~*') {
-      try {
-        pattern = new MeteredRegExp(path.replace(/\(\?P</g, '(?<'), match === '~*' ? 'i' : '')
-      } catch {
-        throw new ConfigError(`pcre2_compile() failed: error in pattern "${path}" in ${location.file}:${location.line}`)
-      }
-    }
-    const inner = location.block ?? []
-    return { match, path, pattern, block: inner, nested: readLocations(inner, file) }
+function readServer(server: Directive, http: readonly Directive[], defaults: Set<string>): VirtualServer {
+  const block = server.block ?? []
+  const given = allOf(block, 'listen')
+  const listens = given.length > 0 ? given : [{ ...server, words: ['80'] }]
+  const ports = listens.map(readListen)
+  for (const [index, { address, port, isDefault }] of ports.entries()) {
+    const shown = `${address === '*' ? '0.0.0.0' : address}:${port}`
+    if (isDefault && defaults.has(shown)) throw configError(`a duplicate default server for ${shown}`, listens[index]!)
+    if (isDefault) defaults.add(shown)
+    // A wildcard listener serves both address families, so IPv6 is simulated only beside one.
+    if (address.startsWith('[') && !ports.some((other) => other.port === port && !other.address.startsWith('[')))
+      throw refusal('"listen" on an IPv6 address alone', listens[index]!)
+  }
+  const naming = allOf(block, 'server_name')
+  return {
+    ports: ports.filter(({ address }) => !address.startsWith('[')),
+    names: naming.flatMap(({ words }) => words.map((name) => name.toLowerCase())),
+    patterns: naming.flatMap((each) =>
+      each.words.filter((name) => name.startsWith('~')).map((name) => patternOf(each, name.slice(1), true)),
+    ),
+    block,
+    locations: readLocations([block, http], undefined),
+  }
+}
+
+function readLocations(outer: Blocks, parent: Location | undefined): Location[] {
+  const seen = new Set<string>()
+  return allOf(outer[0], 'location').map((directive) => {
+    const [first = '', second] = directive.words
+    const modifier = second === undefined ? (/^(?:=|~\*?|@)/.exec(first)?.[0] ?? '') : first
+    if (second !== undefined && !/^(?:=|\^~|~\*?)$/.test(first))
+      throw configError(`invalid location modifier "${first}"`, directive)
+    const match = modifier as Location['match']
+    const path = second ?? (match === '@' ? first : first.slice(match.length))
+    const pattern = match.startsWith('~') ? patternOf(directive, path, match === '~*') : undefined
+    const key = `${match === '='} ${path}`
+    if (!pattern && seen.has(key)) throw configError(`duplicate location "${path}"`, directive)
+    if (!pattern) seen.add(key)
+    const block = directive.block ?? []
+    const nested: Location[] = []
+    const location = { match, path, pattern, block, blocks: [block, ...outer], parent, nested }
+    nested.push(...readLocations(location.blocks, location))
+    return location
   })
 }
 
-/** Selects the server block whose `server_name` matches the host on this port, or else the port's default server. */
-export function pickServer(site: Site, port: number, host: string): VirtualServer | undefined {
-  const bare = host.replace(/:\d+$/, '').toLowerCase()
+/**
+ * Selects a port's server block by `server_name`: the exact name, the longest wildcard, the first regular expression,
+ * or else the default server.
+ */
+export function pickServer(
+  site: Site,
+  port: number,
+  host: string,
+  matches = (pattern: RegExp, name: string): boolean => pattern.test(name),
+): VirtualServer | undefined {
   const onPort = site.servers.filter((server) => server.ports.some((each) => each.port === port))
+  if (onPort.length === 1 && onPort[0]!.patterns.length === 0) return onPort[0]
+  const bare = host.replace(/\.?(?::\d+)?$/, '').toLowerCase()
+  const labels = bare.split('.').slice(0, 128)
+  const names = [
+    bare,
+    `.${bare}`,
+    ...labels.slice(1).flatMap((_, at) => ['*.', '.'].map((star) => star + labels.slice(at + 1).join('.'))),
+    ...labels.slice(1).map((_, at) => `${labels.slice(0, -at - 1).join('.')}.*`),
+  ]
   return (
-    onPort.find((server) => server.names.includes(bare)) ??
-    onPort.find((server) => server.names.some((name) => matchesName(name, bare))) ??
+    names.map((name) => onPort.find((server) => server.names.includes(name))).find(Boolean) ??
+    onPort.find((server) => server.patterns.some((pattern) => matches(pattern, bare))) ??
     onPort.find((server) => server.ports.some((each) => each.port === port && each.isDefault)) ??
     onPort[0]
   )
-}
-
-function matchesName(name: string, host: string): boolean {
-  if (name.startsWith('*.')) return host.endsWith(name.slice(1))
-  if (name.endsWith('.*')) return host.startsWith(name.slice(0, -1))
-  if (name.startsWith('~')) return new MeteredRegExp(name.slice(1)).test(host)
-  return false
 }
 
 /**
@@ -145,26 +163,16 @@ function matchesName(name: string, host: string): boolean {
 export function pickLocation(
   locations: readonly Location[],
   path: string,
-): { readonly location: Location; readonly captures: readonly string[] } | undefined {
+  matches: (pattern: RegExp) => boolean,
+): Location | undefined {
   let longest: Location | undefined
   for (const location of locations) {
-    if (location.match === '=' && location.path === path) return { location, captures: [] }
-    if (
-      (location.match === '' || location.match === '^~') &&
-      path.startsWith(location.path) &&
-      (!longest || location.path.length > longest.path.length)
-    )
-      longest = location
+    if (location.match === '=' && location.path === path) return location
+    const isPrefix = (location.match === '' || location.match === '^~') && path.startsWith(location.path)
+    if (isPrefix && location.path.length > (longest?.path.length ?? -1)) longest = location
   }
-  if (longest?.nested.length) {
-    const inner = pickLocation(longest.nested, path)
-    if (inner) return inner
-  }
-  if (longest?.match !== '^~') {
-    for (const location of locations) {
-      const found = location.pattern?.exec(path)
-      if (found) return { location, captures: [...found] }
-    }
-  }
-  return longest && { location: longest, captures: [] }
+  const inner = longest && pickLocation(longest.nested, path, matches)
+  if (inner?.pattern || inner?.match === '=' || longest?.match === '^~') return inner ?? longest
+  const regex = locations.find(({ pattern }) => pattern && matches(pattern))
+  return regex ? (pickLocation(regex.nested, path, matches) ?? regex) : (inner ?? longest)
 }

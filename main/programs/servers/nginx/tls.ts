@@ -10,6 +10,7 @@ import { directoryName, joinPath } from '../../../node/runtime/files/path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { ConfigError, lastOf } from './config.ts'
 import { pickServer, type Site, type VirtualServer } from './site.ts'
+import { manual } from './support.ts'
 
 const missingFile = (path: string): string =>
   `BIO_new_file() failed (SSL: error:80000002:system library::No such file or directory:calling fopen(${path}, r) error:10000080:BIO routines::no such file)`
@@ -24,9 +25,12 @@ export class SiteTls {
   constructor(context: ProcessContext, site: Site, file: string) {
     this.#context = context
     this.#site = site
-    for (const server of site.servers)
-      if (server.ports.some(({ ssl }) => ssl))
-        this.#certificates.set(server, certificateOf(context, site, server, file))
+    for (const server of site.servers.filter(({ ports }) => ports.some(({ ssl }) => ssl))) {
+      this.#certificates.set(server, certificateOf(context, site, server, file))
+      const protocols = lastOf(server.block, 'ssl_protocols') ?? lastOf(site.http, 'ssl_protocols')
+      if (protocols && !protocols.words.includes('TLSv1.3'))
+        context.notSimulated('TLS before version 1.3', 'nginx uses 1.3 in spite of ssl_protocols', { manual })
+    }
   }
 
   /** Returns a port's TLS settings, or undefined if the port does not use TLS. */

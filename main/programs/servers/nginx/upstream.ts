@@ -1,67 +1,189 @@
 import { HttpClient, HttpTimeout, type HttpRequest, type HttpResponse } from '../../../kernel/http.ts'
-import type { Endpoint } from '../../../kernel/network/connection.ts'
 import type { TlsClient } from '../../../kernel/tls.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { lookUp } from '../../network/name-lookup.ts'
-import { lastOf, type Directive } from './config.ts'
+import { askServer, isAddress, lookUp } from '../../network/name-lookup.ts'
+import { allOf, configError, lastOf, setting, type Blocks, type Directive } from './config.ts'
+import { timeMs } from './values.ts'
 
-const defaultTimeoutMs = 60_000
-const unitMs: Readonly<Record<string, number>> = { ms: 1, '': 1e3, s: 1e3, m: 6e4, h: 36e5, d: 864e5, w: 6048e5 }
+const resolverTimeoutMs = 30_000
 
 /** A failed upstream request. The message is the text for nginx's error log. */
 export class UpstreamError extends Error {
   readonly status: 502 | 504
+  /** Whether the upstream may have received the request. */
+  readonly sent: boolean
 
-  constructor(status: 502 | 504, message: string) {
+  constructor(status: 502 | 504, message: string, sent: boolean) {
     super(message)
     this.status = status
+    this.sent = sent
   }
 }
 
-/** Resolves a host name to its IP addresses. Returns an empty list if the lookup fails. */
-export async function addressesOf(context: ProcessContext, name: string): Promise<readonly string[]> {
-  const found = await lookUp(context, name)
-  return found.found ? found.addresses : []
+export interface Peer {
+  readonly address: string
+  readonly port: number
+  readonly weight: number
+  readonly backup: boolean
+  readonly failsMax: number
+  readonly failTimeoutMs: number
+  currentWeight: number
+  active: number
+  fails: number
+  failedAt: number
 }
 
-/** Proxies a request over a new connection, so that a Service load-balances every request. Throws UpstreamError. */
+function peerOf(address: string, port: number, parameters: readonly string[] = []): Peer {
+  const value = (name: string): string | undefined => parameters.find((each) => each.startsWith(name))?.split('=')[1]
+  return {
+    address,
+    port,
+    weight: Number(value('weight=') ?? 1),
+    backup: parameters.includes('backup'),
+    failsMax: Number(value('max_fails=') ?? 1),
+    failTimeoutMs: timeMs(value('fail_timeout=') ?? '10')!,
+    currentWeight: 0,
+    active: 0,
+    fails: 0,
+    failedAt: 0,
+  }
+}
+
+/** The servers of an upstream, chosen by smooth weighted round robin. */
+export class PeerGroup {
+  readonly block: readonly Directive[]
+  readonly #peers: readonly Peer[]
+  readonly #now: () => number
+
+  constructor(context: ProcessContext, peers: readonly Peer[], block: readonly Directive[] = []) {
+    this.block = block
+    this.#peers = peers
+    this.#now = () => context.clock.now()
+  }
+
+  get size(): number {
+    return this.#peers.length
+  }
+
+  /** Call `finish` when the request to the peer ends. */
+  pick(tried: ReadonlySet<Peer>): Peer | undefined {
+    const isOut = ({ fails, failsMax, failedAt, failTimeoutMs }: Peer): boolean =>
+      this.size > 1 && failsMax > 0 && fails >= failsMax && this.#now() - failedAt <= failTimeoutMs
+    let live = this.#peers.filter((peer) => !tried.has(peer) && !isOut(peer))
+    if (live.some(({ backup }) => !backup)) live = live.filter(({ backup }) => !backup)
+    if (lastOf(this.block, 'least_conn')) {
+      const least = Math.min(...live.map(({ active, weight }) => active / weight))
+      live = live.filter(({ active, weight }) => active / weight === least)
+    }
+    let best: Peer | undefined
+    for (const peer of live) {
+      peer.currentWeight += peer.weight
+      if (!best || peer.currentWeight > best.currentWeight) best = peer
+    }
+    if (!best) return undefined
+    best.currentWeight -= live.reduce((sum, { weight }) => sum + weight, 0)
+    best.active++
+    return best
+  }
+
+  finish(peer: Peer, failed: boolean): void {
+    peer.active--
+    if (failed) Object.assign(peer, { fails: peer.fails + 1, failedAt: this.#now() })
+    else if (this.#now() - peer.failedAt > peer.failTimeoutMs) peer.fails = 0
+  }
+}
+
+/** A configuration's upstreams. Names without variables are resolved once, when it is loaded. */
+export class PeerGroups {
+  readonly #context: ProcessContext
+  readonly #groups = new Map<string, PeerGroup>()
+
+  constructor(context: ProcessContext) {
+    this.#context = context
+  }
+
+  /** Throws ConfigError. */
+  async addUpstream({ words, block = [] }: Directive): Promise<void> {
+    const peers: Peer[] = []
+    for (const server of allOf(block, 'server')) {
+      const [target = '', ...parameters] = server.words
+      const [host = '', port = 80] = target.split(':')
+      const addresses = await this.#resolve(host, target, server)
+      if (!parameters.includes('down')) peers.push(...addresses.map((each) => peerOf(each, Number(port), parameters)))
+    }
+    this.#groups.set(words[0]!.toLowerCase(), new PeerGroup(this.#context, peers, block))
+  }
+
+  /** Throws ConfigError. */
+  async addHost(host: string, port: number, directive: Directive): Promise<void> {
+    if (this.#known(host, port)) return
+    const peers = (await this.#resolve(host, host, directive)).map((address) => peerOf(address, port))
+    this.#groups.set(`${host.toLowerCase()}:${port}`, new PeerGroup(this.#context, peers))
+  }
+
+  #known(host: string, port: number): PeerGroup | undefined {
+    return this.#groups.get(host.toLowerCase()) ?? this.#groups.get(`${host.toLowerCase()}:${port}`)
+  }
+
+  async #resolve(host: string, shown: string, directive: Directive): Promise<readonly string[]> {
+    const result = await lookUp(this.#context, host)
+    if (!result.found) throw configError(`host not found in upstream "${shown}"`, directive)
+    return result.addresses
+  }
+
+  /** Returns the error log's text on failure. Unlike the C library, nginx's `resolver` has no search list. */
+  async find(host: string, port: number, resolver: Directive | undefined): Promise<PeerGroup | string> {
+    const context = this.#context
+    const known = this.#known(host, port) ?? (isAddress(host) && new PeerGroup(context, [peerOf(host, port)]))
+    if (known) return known
+    if (!resolver) return `no resolver defined to resolve ${host}`
+    const server = await lookUp(context, resolver.words[0]!.replace(/:53$/, ''))
+    const name = host.replace(/\.$/, '')
+    const reply = server.found && (await askServer(context, server.addresses[0]!, name, 'A', resolverTimeoutMs))
+    const peers = reply ? reply.answers.filter(({ type }) => type === 'A').map(({ data }) => peerOf(data, port)) : []
+    const first = context.random.below(peers.length || 1)
+    if (peers.length > 0) return new PeerGroup(context, [...peers.slice(first), ...peers.slice(0, first)])
+    const reason = !reply
+      ? '110: Operation timed out'
+      : reply.status === 'SERVFAIL'
+        ? '2: Server failure'
+        : '3: Host not found'
+    return `${host} could not be resolved (${reason})`
+  }
+}
+
+/** Proxies a request over a new connection, so that a Service load-balances every request. */
 export async function requestUpstream(
   context: ProcessContext,
-  server: Endpoint,
+  { address, port }: Peer,
   security: TlsClient | 'plain',
   request: HttpRequest,
-  blocks: readonly (readonly Directive[])[],
-): Promise<HttpResponse> {
+  blocks: Blocks,
+): Promise<HttpResponse | UpstreamError> {
   const { stack, clock } = context
   const scope = context.scope.child()
-  const client = new HttpClient({ stack, clock, scope, kernel: stack.network.kernel }, server, undefined, security)
-  let stage = 'connecting to upstream'
+  const host = { stack, clock, scope, kernel: stack.network.kernel }
+  const client = new HttpClient(host, { address, port }, undefined, security)
+  const timeoutOf = (name: string): number => timeMs(setting(blocks, name) ?? '60')!
+  let sent = false
   try {
     await new Promise((resolve, reject) => {
-      const timer = clock.after(timeoutOf(blocks, 'proxy_connect_timeout'), () => reject(new HttpTimeout(request)))
+      const timer = clock.after(timeoutOf('proxy_connect_timeout'), () => reject(new HttpTimeout(request)))
       scope.onClose(() => timer.cancel())
       client.connect().then(() => resolve(timer.cancel()), reject)
     })
-    stage = 'reading response header from upstream'
-    return await client.request(request, { kind: 'traffic', timeoutMs: timeoutOf(blocks, 'proxy_read_timeout') })
+    sent = true
+    return await client.request(request, { kind: 'traffic', timeoutMs: timeoutOf('proxy_read_timeout') })
   } catch (error) {
     const { message } = error as Error
+    const stage = sent ? 'reading response header from upstream' : 'connecting to upstream'
     if (/timeout|canceled/.test(message))
-      throw new UpstreamError(504, `upstream timed out (110: Connection timed out) while ${stage}`)
-    const reason = stage.startsWith('reading')
+      return new UpstreamError(504, `upstream timed out (110: Connection timed out) while ${stage}`, sent)
+    const reason = sent
       ? 'upstream prematurely closed connection'
       : `connect() failed (${/refused/.test(message) ? '111: Connection refused' : '113: No route to host'})`
-    throw new UpstreamError(502, `${reason} while ${stage}`)
+    return new UpstreamError(502, `${reason} while ${stage}`, sent)
   } finally {
     scope.close()
   }
-}
-
-/**
- * Returns a timeout directive in milliseconds, from the innermost block that sets it. Accepts `5`, `500ms`, `1m30s`.
- */
-function timeoutOf(blocks: readonly (readonly Directive[])[], name: string): number {
-  const text = blocks.map((block) => lastOf(block, name)).find(Boolean)?.words[0] ?? ''
-  const parts = [...text.matchAll(/(\d+)(ms|[smhdw]?)/g)]
-  return parts.reduce((sum, [, count, unit]) => sum + Number(count) * unitMs[unit!]!, 0) || defaultTimeoutMs
 }
