@@ -3,11 +3,11 @@ import { NodeUnderTest } from '../../../node/runtime/testing/node-under-test.ts'
 
 const node = new NodeUnderTest()
 let container: string
+let ip: string
 const sh = (script: string) => node.exec(container, 'sh', '-c', script)
-const status = (path: string) => `curl -so /dev/null -w '%{http_code} ' localhost${path}`
 
 beforeAll(async () => {
-  container = (await node.run('httpd', { command: ['sleep', 'infinity'] })).containerId
+  ;({ containerId: container, ip } = await node.run('httpd', { command: ['sleep', 'infinity'] }))
 })
 
 test.each([
@@ -27,9 +27,18 @@ test('a misspelling is an invalid command, unless its section is skipped', async
 })
 
 test('apachectl starts, reloads and stops it; a new DocumentRoot needs its own <Directory>', async () => {
-  const { out } = await sh(`ctl() { apachectl $1 >/dev/null 2>&1; sleep 1; }; ctl start; ${status('/')}
-    mkdir /www; echo hi > /www/a; echo 'DocumentRoot /www' >> conf/httpd.conf; ctl graceful; ${status('/a')}
-    printf '<Directory /www>\\nRequire all granted\\n</Directory>\\n' >> conf/httpd.conf; ctl graceful
-    ${status('/a')}; ${status('/')}; ${status('/.htpasswd')}; ctl stop; ${status('/')}`)
-  expect(out).toBe('200 403 200 403 403 000 ')
+  const client = await node.run('curlimages/curl', { command: ['sleep', 'infinity'] })
+  const status = async (path: string) =>
+    (await node.exec(client.containerId, 'curl', '-so', '/dev/null', '-w', '%{http_code}', ip + path)).out
+  const control = (action: string, line = '') =>
+    sh(`printf '${line}\\n' >> conf/httpd.conf; apachectl ${action} >/dev/null 2>&1; sleep 1`)
+  await control('start')
+  expect(await status('/')).toBe('200')
+  await sh('mkdir /www; echo hi > /www/a')
+  await control('graceful', 'DocumentRoot /www')
+  expect(await status('/a')).toBe('403')
+  await control('graceful', '<Directory /www>\\nRequire all granted\\n</Directory>')
+  expect([await status('/a'), await status('/'), await status('/.htpasswd')]).toEqual(['200', '403', '403'])
+  await control('stop')
+  expect(await status('/')).toBe('000')
 })
