@@ -1,6 +1,7 @@
 import { linter, type Diagnostic } from '@codemirror/lint'
-import { parseAllDocuments } from 'yaml'
-import { checkYamlDepth } from '../../main/api/machinery/codec/yaml-depth.ts'
+import { YamlSyntaxError } from '../../main/api/machinery/codec/yaml-cursor.ts'
+import { parseYamlTree } from '../../main/api/machinery/codec/yaml-tree.ts'
+import { yamlDocuments } from '../../main/api/machinery/codec/yaml.ts'
 
 /** Longer documents are checked only at review, so that typing stays responsive. */
 const charactersMax = 100_000
@@ -8,18 +9,23 @@ const charactersMax = 100_000
 /** Underlines the first syntax error of each document. */
 export const syntaxErrors = linter(({ state: { doc } }): Diagnostic[] => {
   if (doc.length > charactersMax) return []
-  const text = doc.toString()
-  try {
-    checkYamlDepth(text)
-  } catch (error) {
-    return [{ from: 0, to: 0, severity: 'error', message: (error as Error).message }]
+  const diagnostics: Diagnostic[] = []
+  const report = (error: unknown, start: number): void => {
+    const isSyntax = error instanceof YamlSyntaxError
+    const from = Math.min(start + (isSyntax ? error.offset : 0), doc.length)
+    const message = isSyntax ? error.problem : (error as Error).message
+    diagnostics.push({ from, to: doc.lineAt(from).to, severity: 'error', message })
   }
-  return [...parseAllDocuments(text, { prettyErrors: false })]
-    .flatMap(({ errors }) => errors.slice(0, 1))
-    .map(({ pos, message }) => ({
-      from: Math.min(pos[0], doc.length),
-      to: Math.min(pos[1], doc.length),
-      severity: 'error',
-      message,
-    }))
+  try {
+    for (const { text, offset } of yamlDocuments(doc.toString())) {
+      try {
+        parseYamlTree(text)
+      } catch (error) {
+        report(error, offset)
+      }
+    }
+  } catch (error) {
+    report(error, 0)
+  }
+  return diagnostics
 })

@@ -9,7 +9,7 @@ export async function overridden({ flags }: CommandContext, object: KubeObject):
   const text = flags.text('overrides')
   if (!text) return object
   const type = flags.text('override-type')
-  const patch = (await import('../../api/machinery/codec/yaml.ts')).parseYaml(text)
+  const patch = (await import('../../api/machinery/codec/yaml.ts')).parseYaml(text, 'last wins')
   if (type === 'json') return (await import('../../api/machinery/json-patch.ts')).applyJsonPatch(object, patch)
   if (type === 'merge')
     return (await import('../../api/machinery/merge-patch.ts')).applyMergePatch(object, patch) as KubeObject

@@ -21,12 +21,19 @@ export function resolvePlain(text: string): string | number | boolean | null {
   if (constant !== undefined) return constant
   const first = text.charCodeAt(0)
   const numeric = (first >= 48 && first <= 57) || first === 43 || first === 45
-  if (first === 46) return float.test(text) ? Number(text) : text
+  if (first === 46) return floatOf(text.replace(/(?<=\d)_(?=\d)/g, '')) ?? text
   if (!numeric) return text
   const plain = text.replaceAll('_', '')
-  if (integer.test(plain)) return integerOf(plain)
-  return float.test(plain) && !base60.test(text) ? Number(plain) : text
+  const whole = integer.test(plain) ? integerOf(plain) : Infinity
+  return Math.abs(whole) <= 2 ** 64 ? whole : (floatOf(plain) ?? text)
 }
+
+/** A number that is out of range, such as the commit hash 12e4567, stays a string. */
+function floatOf(text: string): number | undefined {
+  return float.test(text) && Number.isFinite(Number(text)) ? Number(text) : undefined
+}
+
+export const isTimestamp = (text: string): boolean => timestamp.test(text)
 
 /** Whether the string can be written unquoted. Like go-yaml, this also quotes base 60 numbers and timestamps. */
 export function isPlainString(text: string): boolean {

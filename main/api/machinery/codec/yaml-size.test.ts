@@ -24,5 +24,5 @@ test.each(['TEXT', '{? TEXT : 1}'])('aliases of a long string count by its lengt
 })
 
 test('splits a file with a long run of blank lines', () => {
-  expect(splitYamlDocuments(`a: 1\n---\n  # note${'\n'.repeat(500_000)}---\n b: 2`)).toEqual(['a: 1\n', '\n b: 2'])
+  expect(splitYamlDocuments(`a: 1\n---\n  # note${'\n'.repeat(500_000)}---\n b: 2`)).toEqual(['a: 1\n', ' b: 2'])
 })

@@ -24,6 +24,7 @@ describe('parse', () => {
     ['a: b: c\n', 'error converting YAML to JSON: yaml: mapping values are not allowed in this context'],
     ['a:\n\t- b\n', 'error converting YAML to JSON: yaml: line 2: found character that cannot start any token'],
     ['a: b\n\tc: d\n', 'error converting YAML to JSON: yaml: line 2: found a tab character that violates indentation'],
+    ['a: *x', "error converting YAML to JSON: yaml: unknown anchor 'x' referenced"],
   ])('rejects %j', (text, message) => {
     expect(() => parseYaml(text)).toThrow(message)
   })
@@ -41,9 +42,8 @@ describe('parse', () => {
           (i) => `a${i}: &a${i} [${Array.from({ length: 10 }, () => `*a${i - 1}`).join(', ')}]`,
         ),
       ].join('\n'),
-      'yaml: document contains excessive aliasing',
+      'error converting YAML to JSON: yaml: document contains excessive aliasing',
     ],
-    ['an unknown anchor', 'a: *x', "yaml: unknown anchor 'x' referenced"],
   ])('rejects %s', (_name, text, message) => {
     expect(() => parseYaml(text)).toThrow(new DecodeError(message))
   })
@@ -56,6 +56,12 @@ describe('parse', () => {
       c: `${'x-'.repeat(300)}y`,
       d: { length: 400 },
     })
+  })
+
+  it('counts lines from the start of each document, and refuses text after a separator', () => {
+    expect(() => parseYamlDocuments('---\na: 1\nb: c: d\n')).toThrow('line 3: mapping values')
+    expect(() => parseYamlDocuments('a: 1\n---\na: 1\nb: c: d\n')).toThrow('line 2: mapping values')
+    expect(() => parseYamlDocuments('a: 1\n--- b: 2\n')).toThrow('invalid Yaml document separator: b: 2')
   })
 
   it('splits documents', () => {

@@ -1,5 +1,4 @@
-import { parse } from 'yaml'
-import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
+import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
@@ -50,12 +49,12 @@ export function loadConfigs(
     .map((path) => {
       try {
         const text = fileLines(files.read(path), path)
-        if (environment.pace) checkYamlSize(text)
-        // As upstream, a repeated key's last value wins. The parser's check also takes quadratic time.
-        return { path, config: checked(parse(text, { uniqueKeys: false, logLevel: 'error' }) ?? {}) }
+        return { path, config: checked(parseYaml(text, 'last wins', environment.pace !== undefined) ?? {}) }
       } catch (error) {
         if (error instanceof CliError) throw error
-        throw new CliError(`error loading config file "${path}": ${(error as Error).message.split('\n')[0]}`)
+        throw new CliError(
+          `error loading config file "${path}": ${(error as Error).message.replace('error converting YAML to JSON: ', '')}`,
+        )
       }
     })
 }

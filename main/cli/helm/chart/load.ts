@@ -23,7 +23,7 @@ export function readValuesFile(bytes: Uint8Array, name: string): Values {
   // The documents are parsed in one step, so they share the limit of one.
   if (documents.length > 1) checkYamlSize(text, 'the file')
   try {
-    return documents.map(parseValues).reduce(overlay, {})
+    return documents.map((each) => parseValues(each.endsWith('\n') ? each : `${each}\n`)).reduce(overlay, {})
   } catch (error) {
     throw new Error((error as Error).message + pasteHint(text), { cause: error })
   }

@@ -76,7 +76,7 @@ export const patchCommand: Command = {
     await visitInfos(context, context.args, options, async (info) => {
       const before = info.source ? info.object : await fetchTarget(context, info, subresource)
       let after = here
-        ? await patchLocally(before, kind as PatchKind, parseYaml(body))
+        ? await patchLocally(before, kind as PatchKind, parseYaml(body, 'last wins'))
         : await patchObject(context, info, kind as PatchKind, body, settings).catch((error: unknown) => {
             if (!(error instanceof StatusError) || error.reason !== 'UnsupportedMediaType') throw error
             const { group, version, kind: type } = info.resource

@@ -1,5 +1,5 @@
 import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
-import { parseYaml, splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
+import { parseYaml, yamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import type { Pace } from '../../streams.ts'
 
 /** Yields the values in a stream of JSON objects or YAML documents. Throws DecodeError on reaching an invalid one. */
@@ -28,10 +28,11 @@ export async function* documentsOf(text: string, pace?: Pace): AsyncGenerator<un
     count++
     at = end
   }
-  for (const document of splitYamlDocuments(text.slice(at))) {
+  for (const { text: document } of yamlDocuments(text.slice(at))) {
     let value: unknown
     try {
-      value = parseYaml(document, 'last wins', pace !== undefined)
+      // Upstream reads by lines, and ends the last one.
+      value = parseYaml(document.endsWith('\n') ? document : `${document}\n`, 'last wins', pace !== undefined)
     } catch (error) {
       throw jsonError ?? error
     }

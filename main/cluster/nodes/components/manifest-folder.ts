@@ -146,7 +146,7 @@ class ManifestDirectory extends DirectoryInode {
 }
 
 function readPod(text: string): Pod {
-  const value = parseYaml(text) as Partial<Pod> | null
+  const value = parseYaml(text, 'last wins') as Partial<Pod> | null
   if (
     typeof value !== 'object' ||
     value === null ||

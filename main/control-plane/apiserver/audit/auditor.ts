@@ -293,7 +293,7 @@ function readBody(bytes: Uint8Array, type: string): unknown {
   try {
     if (type === 'application/vnd.kubernetes.protobuf') return readProtobuf(bytes)
     return type === 'application/yaml' || type === 'application/apply-patch+yaml'
-      ? parseYaml(new TextDecoder().decode(bytes))
+      ? parseYaml(new TextDecoder().decode(bytes), 'last wins')
       : parseJsonBytes(bytes)
   } catch (error) {
     if (error instanceof DecodeError) return undefined

@@ -48,7 +48,7 @@ const apiVersions = ['audit.k8s.io/v1']
 export function parsePolicy(text: string): Policy {
   let value: unknown
   try {
-    value = parseYaml(text)
+    value = parseYaml(text, 'last wins')
   } catch (error) {
     if (error instanceof DecodeError) throw new Error(`failed decoding: ${error.message}`)
     throw error

@@ -76,7 +76,7 @@ function configOf(path: string, readText: (path: string) => string): unknown {
     // client-go stats the file before opening it.
     throw new Error((error as Error).message.replace(/^open /, 'stat '), { cause: error })
   }
-  const config = parseYaml(text)
+  const config = parseYaml(text, 'last wins')
   if (isObject(config) && config['kind'] && config['kind'] !== 'Config')
     throw new Error(
       `error loading config file ${quote(path)}: no kind ${quote(String(config['kind']))} is registered for version ${quote(String(config['apiVersion']))} in scheme "k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50"`,

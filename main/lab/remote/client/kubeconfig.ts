@@ -2,9 +2,10 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import * as v from 'valibot'
-import { parse, YAMLParseError } from 'yaml'
 import type { ContextList, ContextSummary } from '../../../../preload/contract/remote.ts'
 import { pasteHint } from '../../../api/machinery/codec/paste-hint.ts'
+import { YamlSyntaxError } from '../../../api/machinery/codec/yaml-cursor.ts'
+import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { decodeTextStrictly, EncodingError } from '../../../kernel/text-file.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 
@@ -153,13 +154,15 @@ function readYaml(path: string): unknown {
     const stats = statSync(path)
     if (!stats.isFile()) throw new LabUsageError(`${path} is not a regular file`)
     if (stats.size > fileMiBMax * 2 ** 20) throw new LabUsageError(`${path} is larger than ${fileMiBMax} MiB`)
-    text = decodeTextStrictly(readFileSync(path), { lenientComments: true })
-    return parse(text.replace(/\r\n?/g, '\n').replace(/\n---\s*$/, ''), { merge: true, logLevel: 'error' })
+    text = decodeTextStrictly(readFileSync(path), { lenientComments: true }).replace(/\r\n?/g, '\n')
+    return parseYaml(text, 'last wins', false)
   } catch (error) {
     if (error instanceof LabUsageError) throw error
     if (error instanceof EncodingError) throw new LabUsageError(`cannot read ${path}: ${error.message}`)
-    if (error instanceof YAMLParseError)
-      throw new LabUsageError(`${path} has invalid YAML at line ${error.linePos?.[0].line}${pasteHint(text)}`)
+    if (error instanceof YamlSyntaxError)
+      throw new LabUsageError(
+        `${path} has invalid YAML at line ${text.slice(0, error.offset).split('\n').length}${pasteHint(text)}`,
+      )
     const { code = 'invalid YAML' } = error as NodeJS.ErrnoException
     throw new LabUsageError(code === 'ENOENT' ? `${path} does not exist` : `cannot read ${path}: ${code}`)
   }

@@ -272,7 +272,7 @@ async function customContainer({ flags, factory }: CommandContext): Promise<Json
   }
   let partial: unknown
   try {
-    partial = parseYaml(text)
+    partial = parseYaml(text, 'last wins')
   } catch (error) {
     throw new CliError(`${path} does not contain a valid container spec: ${(error as Error).message}`)
   }
