@@ -7,7 +7,7 @@ export interface Step {
   readonly editor?: string
   /** Only the lines that match are compared. */
   readonly only?: RegExp
-  /** Not compared: it only waits or prepares. */
+  /** Waits or prepares. Its output is not compared, but it must succeed. */
   readonly quiet?: boolean
   /** Runs without the `-n` that the harness adds. */
   readonly bare?: boolean
@@ -27,7 +27,7 @@ export interface ParityCase {
   readonly files?: Readonly<Record<string, string>>
 }
 
-/** A step that is not compared. */
+/** A set-up step. If it fails, so does the case. */
 export function quietly(run: string): Step {
   return { run, quiet: true }
 }

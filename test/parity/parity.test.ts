@@ -126,6 +126,8 @@ async function compareStep(step: Step, sides: readonly Side[]): Promise<string |
     typeof run === 'string' ? run === step.run : run.test(step.run),
   )
   const parts = (['out', 'err', 'code'] as const).filter((part) => real[part] !== ours[part])
+  for (const [tool, { code, err }] of Object.entries(step.quiet ? { real, ours } : {}))
+    if (code !== 0) throw new Error(`set-up failed: kubectl ${step.run} (${tool}) exited with ${code}\n${err}`)
   if (step.quiet || accepted || parts.length === 0) return undefined
   return `$ kubectl ${step.run}\n${parts.map((part) => `--- real ${part}\n${real[part]}\n+++ ours ${part}\n${ours[part]}`).join('\n')}`
 }

@@ -33,6 +33,8 @@ export function runReal({ argv, kubeconfig, folder, input, editor = 'true' }: In
     child.stderr.on('data', (chunk: Buffer) => (err += chunk.toString()))
     child.once('error', reject)
     child.once('close', (code) => resolve({ out, err, code: code ?? -1 }))
+    // kubectl may exit without reading its input.
+    child.stdin.on('error', () => {})
     child.stdin.end(input ?? '')
   })
 }

@@ -26,7 +26,10 @@ export function podRequests(pod: Pod, options: PodResourceOptions = {}): Resourc
 
 /** The pod's limits by resource; overhead counts only where there is a limit. */
 export function podLimits(pod: Pod, options: PodResourceOptions = {}): ResourceList {
-  let total = aggregate(pod, (container) => container.resources?.limits)
+  const statuses = options.useStatus ? statusesByName(pod) : undefined
+  let total = aggregate(pod, ({ name, resources }) =>
+    statuses ? maxResourceLists(resources?.limits, statuses.get(name)?.resources?.limits) : resources?.limits,
+  )
   if (!options.withoutPodLevel) total = withPodLevel(total, pod.spec?.resources?.limits)
   if (options.withoutOverhead || !pod.spec?.overhead) return total
   const overhead: ResourceList = {}
@@ -61,16 +64,14 @@ function withPodLevel(total: ResourceList, podLevel: Readonly<ResourceList> | un
 }
 
 function statusesByName(pod: Pod): Map<string, ContainerStatus> {
-  return new Map(
-    [...(pod.status?.containerStatuses ?? []), ...(pod.status?.initContainerStatuses ?? [])].map((status) => [
-      status.name,
-      status,
-    ]),
-  )
+  const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {}
+  const statuses = new Map([...containerStatuses, ...initContainerStatuses].map((status) => [status.name, status]))
+  for (const container of pod.spec?.initContainers ?? []) if (!isSidecar(container)) statuses.delete(container.name)
+  return statuses
 }
 
 function requestsOf(container: Container, status: ContainerStatus | undefined): Readonly<ResourceList> | undefined {
   const requests = container.resources?.requests
-  if (!status) return requests
+  if (!status?.resources) return requests
   return maxResourceLists(maxResourceLists(requests, status.allocatedResources), status.resources?.requests)
 }

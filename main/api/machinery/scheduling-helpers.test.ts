@@ -104,7 +104,15 @@ describe('pod resources', () => {
   it('include allocated resources from the status', () => {
     const status = {
       containerStatuses: [
-        { name: 'a', allocatedResources: { cpu: '800m' }, image: '', imageID: '', ready: true, restartCount: 0 },
+        {
+          name: 'a',
+          allocatedResources: { cpu: '800m' },
+          resources: {},
+          image: '',
+          imageID: '',
+          ready: true,
+          restartCount: 0,
+        },
       ],
     }
     expect(podRequests(pod({ containers: [container('a', '500m')] }, status), { useStatus: true })).toEqual({

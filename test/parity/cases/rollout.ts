@@ -32,7 +32,7 @@ export const rolloutCases: readonly ParityCase[] = [
       'rollout status deployment/none',
       'rollout restart',
       // Waits out the one second within which a second restart is refused.
-      quietly('wait --for=condition=Never deployment/nginx-deployment --timeout=2s'),
+      'wait --for=condition=Never deployment/nginx-deployment --timeout=2s',
       'rollout restart deployment',
       'rollout status configmap/kube-root-ca.crt',
       'rollout restart configmap/kube-root-ca.crt',

@@ -10,10 +10,11 @@ import {
   objectIdentifierText,
 } from '../../machinery/x509/der.ts'
 import type { DerElement } from '../../machinery/x509/der.ts'
-import { parseName, partOf } from '../../machinery/x509/name.ts'
+import { parseName, partOf, type DistinguishedName } from '../../machinery/x509/name.ts'
 import { base64Bytes, pemBlocks } from '../../machinery/x509/pem.ts'
 
 export interface CertificateRequest extends AlternativeNames {
+  readonly subject: DistinguishedName
   readonly commonName: string
   readonly organizations: readonly string[]
   /** Whether the subject has attributes other than common name and organizations. */
@@ -54,9 +55,12 @@ export function parseRequestDer(der: Uint8Array): CertificateRequest {
   }
 }
 
-function subjectOf(element: DerElement): Pick<CertificateRequest, 'commonName' | 'organizations' | 'hasOtherNames'> {
+function subjectOf(
+  element: DerElement,
+): Pick<CertificateRequest, 'subject' | 'commonName' | 'organizations' | 'hasOtherNames'> {
   const name = parseName(element)
   return {
+    subject: name,
     commonName: partOf(name, 'CN'),
     organizations: name.filter(({ type }) => type === 'O').map(({ value }) => value),
     hasOtherNames: name.some(({ type }) => type !== 'CN' && type !== 'O'),

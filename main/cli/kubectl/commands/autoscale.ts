@@ -82,7 +82,10 @@ export const autoscaleCommand: Command = {
         const object = {
           apiVersion: 'autoscaling/v2',
           kind: 'HorizontalPodAutoscaler',
-          metadata: { name: flags.text('name') || info.name, namespace: info.namespace },
+          metadata: {
+            name: flags.text('name') || info.name,
+            ...(factory.namespaceIsExplicit() && { namespace: info.namespace }),
+          },
           spec: {
             scaleTargetRef: { kind: info.resource.kind, name: info.name, apiVersion: info.object.apiVersion },
             ...(min > 0 ? { minReplicas: min } : {}),

@@ -92,14 +92,19 @@ export function plainTable({ factory, environment }: CommandContext, objects: re
   } as unknown as Table
 }
 
-export function tablePrinter({ flags }: CommandContext, resource: ApiResource, showKind: boolean): TablePrinter {
+export function tablePrinter(
+  { flags }: CommandContext,
+  resource: ApiResource,
+  showKind: boolean,
+  namespaced = resource.namespaced,
+): TablePrinter {
   const kind = resource.kind.toLowerCase()
   return new TablePrinter({
     wide: flags.text('output') === 'wide',
     noHeaders: flags.bool('no-headers'),
     showLabels: flags.bool('show-labels'),
     labelColumns: flags.list('label-columns'),
-    withNamespace: flags.bool('all-namespaces') && resource.namespaced,
+    withNamespace: flags.bool('all-namespaces') && namespaced,
     ...(showKind ? { namePrefix: resource.group === '' ? `${kind}/` : `${kind}.${resource.group}/` } : {}),
   })
 }

@@ -220,7 +220,10 @@ async function printTables(
   })
   const showKind = flags.bool('show-kind') || new Set(tables.map(({ resource }) => resource)).size > 1
   let printed = false
+  // As upstream, once a type has a NAMESPACE column, the types after it have one too.
+  let hasNamespaces = false
   for (const { resource, table } of tables) {
+    hasNamespaces ||= resource.namespaced
     let { rows } = table
     if (flags.text('sort-by')) {
       const { sortRows } = await import('../printing/sort-by.ts')
@@ -234,7 +237,7 @@ async function printTables(
     }
     if (rows.length === 0) continue
     if (printed && !flags.bool('no-headers')) streams.out('\n')
-    streams.out(tablePrinter(context, resource, showKind).print({ ...table, rows }))
+    streams.out(tablePrinter(context, resource, showKind, hasNamespaces).print({ ...table, rows }))
     printed = true
   }
   if (printed || errors.length > 0 || flags.bool('ignore-not-found')) return

@@ -14,7 +14,7 @@ export function describeClaimTemplates(
   out.write(0, 'Volume Claims:\n')
   for (const template of templates) {
     const { metadata, spec } = template
-    out.write(1, `Name:\t${metadata.name}\n`)
+    out.write(1, `Name:\t${metadata.name ?? ''}\n`)
     out.write(1, `StorageClass:\t${storageClassOf(template)}\n`)
     describeLabels(out, 'Labels', metadata.labels, '  ')
     describeLabels(out, 'Annotations', metadata.annotations, '  ')

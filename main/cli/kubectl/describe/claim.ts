@@ -1,6 +1,6 @@
 import type { PersistentVolumeClaim } from '../../../api/generated/types.ts'
 import { canonicalQuantity } from '../../../api/machinery/quantity.ts'
-import type { Description } from './description.ts'
+import { nested, type Description } from './description.ts'
 import { describeAnnotations, describeLabels } from './labels.ts'
 
 /**
@@ -18,27 +18,9 @@ export function describeClaim(
   out.write(level, `StorageClass:\t${storageClassOf(claim)}\n`)
   head?.()
   out.write(level, `Volume:\t${spec?.volumeName ?? ''}\n`)
-  // Upstream's nested writer indents every write, and titles and values are separate writes.
-  if (level === 0) {
-    describeLabels(out, 'Labels', metadata.labels)
-    describeAnnotations(out, 'Annotations', metadata.annotations)
-    if (head) out.write(level, `Finalizers:\t[${(metadata.finalizers ?? []).join(' ')}]\n`)
-  } else {
-    const indent = '  '.repeat(level)
-    for (const [title, values, separator] of [
-      ['Labels', metadata.labels, '='],
-      ['Annotations', metadata.annotations, ': '],
-    ] as const) {
-      const keys = Object.keys(values ?? {}).sort()
-      if (keys.length === 0) out.write(level, `${title}:\t${indent}<none>\n`)
-      keys.forEach((key, index) =>
-        out.write(
-          level,
-          `${index === 0 ? `${title}:\t` : `${separator === '=' ? indent : ''}\t`}${indent}${key}${separator}${values![key]}\n`,
-        ),
-      )
-    }
-  }
+  describeLabels(nested(out, level), 'Labels', metadata.labels)
+  describeAnnotations(nested(out, level), 'Annotations', metadata.annotations)
+  if (head) out.write(level, `Finalizers:\t[${(metadata.finalizers ?? []).join(' ')}]\n`)
   const bound = Boolean(spec?.volumeName)
   out.write(level, `Capacity:\t${bound ? canonicalQuantity(status?.capacity?.['storage'] ?? '0') : ''}\n`)
   out.write(level, `Access Modes:\t${bound ? accessModesText(status?.accessModes) : ''}\n`)

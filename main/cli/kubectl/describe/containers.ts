@@ -3,7 +3,6 @@ import type {
   ContainerState,
   ContainerStatus,
   EnvVar,
-  Pod,
   Probe,
   ResourceRequirements,
 } from '../../../api/generated/types.ts'
@@ -197,29 +196,4 @@ function describeMounts(out: Description, { volumeMounts = [], volumeDevices = [
   out.write(2, `Devices:${volumeMounts.length === 0 ? '\t<none>' : ''}\n`)
   for (const device of [...volumeDevices].sort((a, b) => compareBytes(a.devicePath, b.devicePath)))
     out.write(3, `${device.devicePath} from ${device.name}\n`)
-}
-
-/** Returns a resolver for the downward API fields of the pod. */
-export function fieldValueOf(pod: Pod): FieldValue {
-  return (path) => {
-    const subscript = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path)
-    if (subscript) return pod.metadata[subscript[1] as 'labels' | 'annotations']?.[subscript[2]!] ?? ''
-    const values: Readonly<Record<string, () => string | undefined>> = {
-      'metadata.name': () => pod.metadata.name,
-      'metadata.namespace': () => pod.metadata.namespace,
-      'metadata.uid': () => pod.metadata.uid,
-      'metadata.labels': () => mapLines(pod.metadata.labels),
-      'metadata.annotations': () => mapLines(pod.metadata.annotations),
-      // Upstream's client-side resolver does not support `spec` or `status` fields.
-      'spec.nodeName': () => '',
-    }
-    return values[path]?.() ?? ''
-  }
-}
-
-function mapLines(map: Readonly<Record<string, string>> | undefined): string {
-  return Object.keys(map ?? {})
-    .sort(compareBytes)
-    .map((key) => `${key}=${quote(map![key]!)}`)
-    .join('\n')
 }

@@ -1,3 +1,4 @@
+import { escapeTerminal } from '../printing/plain-text.ts'
 import { TabLines } from './tab-lines.ts'
 
 /**
@@ -10,12 +11,12 @@ export class Description {
 
   /** The text may contain tabs and newlines. Only its first line is indented. */
   write(level: number, text: string): void {
-    this.#text += '  '.repeat(level) + escapeControls(text)
+    this.#text += '  '.repeat(level) + escapeTerminal(text)
   }
 
   /** Writes the text and a newline, without indentation. */
   line(text: string): void {
-    this.#text += `${escapeControls(text)}\n`
+    this.#text += `${escapeTerminal(text)}\n`
   }
 
   /** Aligns the text so far, and starts new column widths. */
@@ -30,9 +31,11 @@ export class Description {
   }
 }
 
-/** Escapes ESC and CR, so that object data cannot control the user's terminal. */
-function escapeControls(text: string): string {
-  return text.replaceAll('\u001b', '^[').replaceAll('\r', '\\r')
+export type Writer = Pick<Description, 'write' | 'line'>
+
+/** Like upstream's nested writer, indents every write, even one in the middle of a line. */
+export function nested(out: Writer, depth: number): Writer {
+  return { write: (level, text) => out.write(depth + level, text), line: (text) => out.write(depth, `${text}\n`) }
 }
 
 /** Formats a time like Go's RFC1123Z, in the local time zone: `Mon, 02 Jan 2006 15:04:05 +0000`. */

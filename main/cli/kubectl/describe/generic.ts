@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { compareBytes } from '../../../api/machinery/go-text.ts'
+import { plainText } from '../printing/plain-text.ts'
 import { Description } from './description.ts'
 import type { DescribeContext } from './describer.ts'
 import { describeEvents, eventsOf } from './events.ts'
@@ -52,18 +53,6 @@ function describeFields(
 
 function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
-/** Formats a JSON value like Go's %v. */
-function plainText(value: unknown): string {
-  if (value === null || value === undefined) return '<nil>'
-  if (Array.isArray(value)) return `[${value.map(plainText).join(' ')}]`
-  if (isMap(value))
-    return `map[${Object.keys(value)
-      .sort(compareBytes)
-      .map((key) => `${key}:${plainText(value[key])}`)
-      .join(' ')}]`
-  return String(value)
 }
 
 const acronyms = ['API', 'URL', 'UID', 'GUID']

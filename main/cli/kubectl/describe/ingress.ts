@@ -66,8 +66,8 @@ async function backendText(
       'GET',
       `/api/v1/namespaces/${namespace}/services/${service.name}`,
     )
-    const port = (found.spec?.ports ?? []).findLast(({ name, port: number }) =>
-      service.port?.number ? service.port.number === number : service.port?.name && service.port.name === name,
+    const port = (found.spec?.ports ?? []).findLast(
+      ({ name, port: number }) => service.port?.number === number || (service.port?.name && service.port.name === name),
     )
     return `${text} (${endpointsText(slices, port?.name ?? '')})`
   } catch (error) {

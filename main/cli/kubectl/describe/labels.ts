@@ -1,22 +1,25 @@
 import type { PodSpec, Node } from '../../../api/generated/types.ts'
 import { compareBytes } from '../../../api/machinery/go-text.ts'
-import type { Description } from './description.ts'
+import type { Description, Writer } from './description.ts'
 
 type TextMap = Readonly<Record<string, string>> | undefined
 
 /** Writes sorted labels, one `key=value` per line, or `<none>`. */
-export function describeLabels(out: Description, title: string, labels: TextMap, indent = ''): void {
+export function describeLabels(out: Writer, title: string, labels: TextMap, indent = ''): void {
   out.write(0, `${indent}${title}:\t`)
   const keys = Object.keys(labels ?? {}).sort(compareBytes)
   if (keys.length === 0) return out.line('<none>')
-  keys.forEach((key, index) => out.write(0, `${index === 0 ? '' : `${indent}\t`}${key}=${labels![key]}\n`))
+  keys.forEach((key, index) => {
+    for (const part of index === 0 ? [] : [indent, '\t']) out.write(0, part)
+    out.line(`${key}=${labels![key]}`)
+  })
 }
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 const lineLengthMax = 140
 
 /** Writes the annotations, except last-applied-configuration. Long or multi-line values go below their key. */
-export function describeAnnotations(out: Description, title: string, annotations: TextMap): void {
+export function describeAnnotations(out: Writer, title: string, annotations: TextMap): void {
   out.write(0, `${title}:\t`)
   const keys = Object.keys(annotations ?? {})
     .filter((key) => key !== lastApplied)

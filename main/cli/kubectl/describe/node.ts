@@ -2,10 +2,13 @@ import type { CoreEvent, Lease, Node, Pod, ResourceSlice } from '../../../api/ge
 import { compareBytes } from '../../../api/machinery/go-text.ts'
 import { podLimits, podRequests } from '../../../api/machinery/pod-resources.ts'
 import {
-  addResourceLists,
+  addQuantities,
   bytesOf,
   canonicalQuantity,
   cpuMillis,
+  formatQuantity,
+  mustParseQuantity,
+  type Quantity,
   type ResourceList,
 } from '../../../api/machinery/quantity.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
@@ -167,23 +170,18 @@ function describeLoad(out: Description, { status }: Node, pods: readonly Pod[], 
   out.write(0, `Non-terminated Pods:\t(${pods.length} in total)\n`)
   out.write(1, 'Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge\n')
   out.write(1, '---------\t----\t\t------------\t----------\t---------------\t-------------\t---\n')
-  let requests: ResourceList = {}
-  let limits: ResourceList = {}
   for (const pod of pods) {
-    const [request, limit] = [podRequests(pod, { useStatus: true }), podLimits(pod)]
-    const cells = [
-      share('cpu', request, allocatable),
-      share('cpu', limit, allocatable),
-      share('memory', request, allocatable),
-      share('memory', limit, allocatable),
-    ]
+    const [request, limit] = [podRequests(pod, { useStatus: true }), podLimits(pod, { useStatus: true })]
+    const cells = ['cpu', 'memory'].flatMap((name) =>
+      [request, limit].map((amounts) => share(name, amounts, allocatable, dividedByZero)),
+    )
     out.write(
       1,
       `${pod.metadata.namespace ?? ''}\t${pod.metadata.name}\t\t${cells.join('\t')}\t${ageOf(pod.metadata.creationTimestamp, now)}\n`,
     )
-    requests = addResourceLists(requests, podRequests(pod))
-    limits = addResourceLists(limits, podLimits(pod))
   }
+  const requests = totals(pods, 'requests')
+  const limits = totals(pods, 'limits')
   out.write(0, 'Allocated resources:\n  (Total limits may be over 100 percent, i.e., overcommitted.)\n')
   out.write(1, 'Resource\tRequests\tLimits\n')
   out.write(1, '--------\t--------\t------\n')
@@ -198,10 +196,31 @@ function describeLoad(out: Description, { status }: Node, pods: readonly Pod[], 
   }
 }
 
+/** What upstream prints for a pod's share of a node that has reported no capacity. */
+const dividedByZero = '-9223372036854775808'
+
+/** A sum has the format of its first term, even if a partial sum such as 64Mi + 500M prints without a suffix. */
+function totals(pods: readonly Pod[], side: 'requests' | 'limits'): ResourceList {
+  const sums = new Map<string, Quantity>()
+  for (const pod of pods)
+    for (const [name, text] of Object.entries(side === 'requests' ? podRequests(pod) : podLimits(pod))) {
+      const { resources, containers = [] } = pod.spec ?? {}
+      const first = [resources, ...containers.map((each) => each.resources)].find((each) => each?.[side]?.[name])
+      const { format } = mustParseQuantity((/^\d+$/.test(text) && first?.[side]?.[name]) || text)
+      sums.set(name, addQuantities(sums.get(name) ?? mustParseQuantity('0'), { ...mustParseQuantity(text), format }))
+    }
+  return Object.fromEntries([...sums].map(([name, sum]) => [name, formatQuantity(sum)]))
+}
+
 /** Formats an amount with its percentage of the node's allocatable, such as `100m (5%)`. */
-function share(name: string, amounts: Readonly<ResourceList>, allocatable: Readonly<ResourceList>): string {
+function share(
+  name: string,
+  amounts: Readonly<ResourceList>,
+  allocatable: Readonly<ResourceList>,
+  ofNothing = '0',
+): string {
   const amount = amounts[name] ?? '0'
   const [part, whole] =
     name === 'cpu' ? [cpuMillis(amount), cpuMillis(allocatable[name])] : [bytesOf(amount), bytesOf(allocatable[name])]
-  return `${canonicalQuantity(amount)} (${whole === 0 ? 0 : Math.trunc((part / whole) * 100)}%)`
+  return `${canonicalQuantity(amount)} (${whole === 0 ? ofNothing : Math.trunc((part / whole) * 100)}%)`
 }

@@ -22,6 +22,12 @@ export function describePodTemplate(out: Description, template: PodTemplateSpec 
   if (spec?.priorityClassName) out.write(1, `Priority Class Name:\t${spec.priorityClassName}\n`)
   describeLabels(out, '  Node-Selectors', spec?.nodeSelector)
   describeTolerations(out, '  Tolerations', spec?.tolerations)
+  describeSchedulingGroup(out, spec, '  ')
+}
+
+export function describeSchedulingGroup(out: Description, spec: PodSpec | undefined, indent = ''): void {
+  if (spec?.schedulingGroup)
+    out.line(`${indent}SchedulingGroup:\n  PodGroupName:\t${spec.schedulingGroup.podGroupName ?? ''}`)
 }
 
 export function describeSpreadConstraints(

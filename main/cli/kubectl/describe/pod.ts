@@ -2,12 +2,12 @@ import type { Container, Pod } from '../../../api/generated/types.ts'
 import { podQosClass } from '../../../api/kinds/core/pod-qos.ts'
 import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
 import { ageOf } from '../../../api/machinery/time.ts'
-import { describeContainers, describeResources, fieldValueOf } from './containers.ts'
+import { describeContainers, describeResources } from './containers.ts'
 import { Description, timeText } from './description.ts'
 import type { DescribeContext } from './describer.ts'
 import { describeEvents, searchEvents } from './events.ts'
 import { describeAnnotations, describeLabels, describeTolerations } from './labels.ts'
-import { describeSpreadConstraints } from './pod-template.ts'
+import { describeSchedulingGroup, describeSpreadConstraints } from './pod-template.ts'
 import { describeVolumes } from './volumes.ts'
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror'
@@ -26,6 +26,7 @@ export async function describePod(pod: Pod, describing: DescribeContext): Promis
   describeLabels(out, 'Node-Selectors', spec?.nodeSelector)
   describeTolerations(out, 'Tolerations', spec?.tolerations)
   describeSpreadConstraints(out, spec?.topologySpreadConstraints)
+  describeSchedulingGroup(out, spec)
   describeEvents(out, events, describing.now)
   return out.toString()
 }
@@ -71,7 +72,9 @@ export function describeController(out: Description, object: KubeObject): void {
 
 function describePodContainers(out: Description, pod: Pod): void {
   const { spec, status } = pod
-  const fieldValue = fieldValueOf(pod)
+  // Upstream checks the path as a field selector, which allows only these two.
+  const fieldValue = (path: string): string =>
+    path === 'metadata.name' ? pod.metadata.name : path === 'metadata.namespace' ? (pod.metadata.namespace ?? '') : ''
   if (spec?.resources) {
     out.write(0, 'Resources:\n')
     describeResources(out, spec.resources, 1)

@@ -24,6 +24,18 @@ const loaders: Readonly<Record<string, Loader>> = {
   '/PersistentVolume': of(() => import('./storage.ts').then((module) => module.describePersistentVolume)),
   '/PersistentVolumeClaim': of(() => import('./storage.ts').then((module) => module.describePersistentVolumeClaim)),
   'storage.k8s.io/StorageClass': of(() => import('./storage.ts').then((module) => module.describeStorageClass)),
+  'autoscaling/HorizontalPodAutoscaler': of(() =>
+    import('./autoscaler.ts').then((module) => module.describeAutoscaler),
+  ),
+  'certificates.k8s.io/CertificateSigningRequest': of(() =>
+    import('./signing-request.ts').then((module) => module.describeSigningRequest),
+  ),
+  'networking.k8s.io/ServiceCIDR': of(() =>
+    import('./service-addresses.ts').then((module) => module.describeServiceCidr),
+  ),
+  'networking.k8s.io/IPAddress': of(() => import('./service-addresses.ts').then((module) => module.describeIpAddress)),
+  'storage.k8s.io/CSINode': of(() => import('./csi.ts').then((module) => module.describeCsiNode)),
+  'storage.k8s.io/VolumeAttributesClass': of(() => import('./csi.ts').then((module) => module.describeAttributesClass)),
   'batch/Job': of(() => import('./batch.ts').then((module) => module.describeJob)),
   'batch/CronJob': of(() => import('./batch.ts').then((module) => module.describeCronJob)),
   'networking.k8s.io/Ingress': of(() => import('./ingress.ts').then((module) => module.describeIngress)),

@@ -309,6 +309,15 @@ const persistentSources: Readonly<Record<string, SourceText>> = {
       readOnly,
     ],
   },
+  scaleIO: {
+    type: volumeSources['scaleIO']!.type,
+    lines: volumeSources['scaleIO']!.lines.toSpliced(
+      -2,
+      0,
+      ['SecretName:', (source) => (source['secretRef'] as SecretReference | undefined)?.name ?? ''],
+      ['SecretNamespace:', (source) => (source['secretRef'] as SecretReference | undefined)?.namespace ?? ''],
+    ),
+  },
   local: {
     type: 'LocalVolume (a persistent volume backed by local storage on a node)',
     lines: [['Path:', text('path')]],
@@ -334,6 +343,8 @@ export function describePersistentSource(out: Description, { spec }: PersistentV
   const source = (spec ?? {}) as unknown as Readonly<Record<string, Source>>
   const kind = Object.keys(sources).find((candidate) => source[candidate])
   if (!kind) return out.write(1, '<unknown>\n')
-  describeSourceLines(out, sources[kind]!, source[kind]!)
+  const { secretRef: reference } = source[kind]!
+  // A PersistentVolume's secret reference always has a namespace field.
+  describeSourceLines(out, sources[kind]!, { ...source[kind], secretRef: reference && { namespace: '', ...reference } })
   if (kind === 'csi') describeAttributes(out, 'VolumeAttributes', spec?.csi?.volumeAttributes)
 }

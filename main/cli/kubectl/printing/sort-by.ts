@@ -4,7 +4,7 @@ import { parseQuantity, compareQuantities } from '../../../api/machinery/quantit
 import { CliError } from '../../common/cli-error.ts'
 import { findAll, relaxedPath } from './json-path.ts'
 
-/** Implements --sort-by: a stable sort by one JSONPath. Objects without the field come first. */
+/** Implements --sort-by: a stable sort by one JSONPath. As upstream, objects without the field come first, in reverse. */
 export function sortObjects(objects: readonly KubeObject[], path: string): KubeObject[] {
   return sortBy(objects, path, (object) => object)
 }
@@ -18,7 +18,10 @@ function sortBy<T>(items: readonly T[], path: string, objectOf: (item: T) => unk
   const keyed = items.map((item) => ({ item, key: findAll(template, objectOf(item), true)[0] }))
   if (items.length > 0 && keyed.every(({ key }) => key === undefined))
     throw new CliError(`couldn't find any field with path "${path}" in the list of objects`)
-  return keyed.sort((a, b) => compare(a.key, b.key)).map(({ item }) => item)
+  const missing = keyed.filter(({ key }) => key === undefined).reverse()
+  return [...missing, ...keyed.filter(({ key }) => key !== undefined)]
+    .sort((a, b) => compare(a.key, b.key))
+    .map(({ item }) => item)
 }
 
 function compare(a: unknown, b: unknown): number {
