@@ -21,6 +21,8 @@ export interface Streams {
   readonly inputIsTerminal: boolean
   /** Calls the handler on SIGINT. Returns a function that restores the default behaviour. */
   onInterrupt(handler: () => void): () => void
+  /** Calls the handler on SIGTERM. Present on a simulated node. */
+  onTerminate?(handler: () => void): void
 }
 
 export type Pace = (characters: number) => Promise<void> | undefined

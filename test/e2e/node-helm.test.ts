@@ -119,9 +119,7 @@ test('hooks, CRDs, a failed upgrade and objects that the release does not own', 
   expect((await onNode('helm install other ./app')).stderr).toContain(
     'Box "kept" in namespace "default" exists and cannot be imported',
   )
-  expect((await onNode('helm install app ./app --verify')).stderr).toContain(
-    'unknown flag: --verify (or not simulated)',
-  )
+  expect((await onNode('helm install app ./app --verify')).stderr).toContain('helm install --verify is not simulated')
   expect((await onNode('helm repo add x https://other.example.com')).stderr).toContain(
     '--allow-downloads https://other.example.com',
   )

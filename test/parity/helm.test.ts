@@ -65,6 +65,29 @@ test('functions give the same results', async () => {
   expect((await agree(folder, 'template', 'c', '--set', 'i=7,z=007,list={a,1,true}')).code).toBe(0)
 })
 
+const functionNames =
+  `abbrev abbrevboth add add1 add1f addf adler32sum ago all any append atoi b32dec b32enc b64dec b64enc
+base bcrypt biggest buildCustomCert camelcase cat ceil chunk clean coalesce compact concat contains date dateInZone dateModify
+date_in_zone date_modify decryptAES deepCopy deepEqual default derivePassword dict dig dir div divf duration durationRound empty
+encryptAES ext fail first float64 floor fromJson fromJsonArray fromToml fromYaml fromYamlArray genCA genCAWithKey genPrivateKey
+genSelfSignedCert genSelfSignedCertWithKey genSignedCert genSignedCertWithKey get getHostByName has hasKey hasPrefix hasSuffix
+hello htmlDate htmlDateInZone htpasswd include indent initial initials int int64 isAbs join kebabcase keys kindIs kindOf last list
+lookup lower max maxf merge mergeOverwrite min minf mod mul mulf mustAppend mustChunk mustCompact mustDateModify mustDeepCopy
+mustFirst mustFromJson mustHas mustInitial mustLast mustMerge mustMergeOverwrite mustPrepend mustPush mustRegexFind
+mustRegexFindAll mustRegexMatch mustRegexReplaceAll mustRegexReplaceAllLiteral mustRegexSplit mustRest mustReverse mustSlice
+mustToDate mustToJson mustToPrettyJson mustToRawJson mustToToml mustToYaml mustUniq mustWithout must_date_modify nindent nospace
+now omit osBase osClean osDir osExt osIsAbs pick pluck plural prepend push quote randAlpha randAlphaNum randAscii randBytes randInt
+randNumeric regexFind regexFindAll regexMatch regexQuoteMeta regexReplaceAll regexReplaceAllLiteral regexSplit repeat replace
+required rest reverse round semver semverCompare seq set sha1sum sha256sum sha512sum shuffle slice snakecase sortAlpha split
+splitList splitn squote sub subf substr swapcase ternary title toDate toDecimal toJson toPrettyJson toRawJson toString toStrings
+toToml toYaml toYamlPretty tpl trim trimAll trimPrefix trimSuffix trimall trunc tuple typeIs typeIsLike typeOf uniq unixEpoch unset
+until untilStep untitle upper urlJoin urlParse uuidv4 values without wrap wrapWith`.split(/\s+/)
+
+test('every function of Sprig and Helm is defined', async () => {
+  const template = `{{ if false }}${functionNames.map((name) => `{{ ${name} }}`).join('')}{{ end }}a: b`
+  expect((await agree(chart({ 'templates/a.yaml': template }), 'template', 'c')).code).toBe(0)
+})
+
 test('subcharts get their values, globals, aliases, conditions, tags and imports', async () => {
   const dump = 'kind: ConfigMap\nname: {{ .Chart.Name }}\nvalues: {{ toJson .Values }}\n'
   const folder = chart({
@@ -116,6 +139,16 @@ test.each([
   '{{ upper 1 }}',
   '{{ include "nosuch" . }}',
   'a: b: c',
+  '{{ define "x" }}{{ index . 1 }}{{ end }}{{ include "x" list }}',
+  '{{ env "HOME" }}',
+  '{{ randInt 1 1 }}',
+  '{{ urlParse "http://a:b/" }}',
+  '{{ urlParse "1.2.3.4:80" }}',
+  '{{ urlParse "http://a/%zz" }}',
+  '{{ urlParse "http://a b" }}',
+  '{{ buildCustomCert "?" "" }}',
+  '{{ buildCustomCert "YQ==" "YQ==" }}',
+  '{{ buildCustomCert ((genCA "a" 1).Cert | b64enc) "YQ==" }}',
 ])('fails on %j with the same message', async (template) => {
   expect((await agree(chart({ 'templates/a.yaml': template }), 'template', 'c')).code).toBe(1)
 })
@@ -135,7 +168,7 @@ test.each([
   ['a huge string', '{{ repeat 999999999 "a" }}', 'limits a value to 32 MiB'],
   ['a doubling string', '{{ $a := "a" }}{{ range 99 }}{{ $a = print $a $a }}{{ end }}', /limit|string length/],
   ['a map that contains itself', '{{ $a := dict }}{{ set $a "a" $a | toYaml }}', 'contains itself'],
-  ['an unsupported function', '{{ encryptAES "a" "b" }}', 'error calling encryptAES: this function is not simulated'],
+  ['an unsupported function', '{{ encryptAES "a" "b" }}', 'orrery: the Helm function encryptAES is not simulated'],
 ])('%s is refused', async (_name, template, message) => {
   const outcome = await runOurHelm(chart({ 'templates/a.yaml': template }), ['template', 'c'])
   expect(outcome).toMatchObject({ code: 1, out: '' })

@@ -29,13 +29,7 @@ function frameOf(text: string): Frame {
   }
 }
 
-/** Commands whose help structure differs, and why. */
-const accepted: Readonly<Record<string, string>> = {
-  '': 'kuberc, a preference file of the real tool, is not read by ours',
-  proxy: 'ours serves the API only: no files, no Unix socket',
-  'top node': 'swap is not simulated',
-  'top pod': 'swap is not simulated',
-}
+/** Refused as a whole, so it has no help page. */
 const absent = new Set(['kuberc'])
 
 it('help texts have the same structure as the real ones', async () => {
@@ -47,7 +41,7 @@ it('help texts have the same structure as the real ones', async () => {
     const [real, ours] = (
       await Promise.all([runReal({ argv, ...environment }), runOurs({ argv, ...environment })])
     ).map(({ out }) => frameOf(out)) as [Frame, Frame]
-    if (!(path.join(' ') in accepted) && JSON.stringify(real) !== JSON.stringify(ours))
+    if (JSON.stringify(real) !== JSON.stringify(ours))
       differences.push(`${path.join(' ')}\n- ${JSON.stringify(real)}\n+ ${JSON.stringify(ours)}`)
     if (path.length < 3) for (const name of real.commands) if (!absent.has(name)) queue.push([...path, name])
   }

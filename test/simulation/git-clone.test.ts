@@ -94,8 +94,8 @@ test.each([
   ['kubectl apply -k github.com/course/renamed/app', 'configmap/c created\n'],
   ['kubectl kustomize https://github.com/course/renamed//app', /pod.yaml: \|\n +new\n/],
   [`kubectl kustomize '${url}/app?ref=none'`, /Remote branch none not found.*\nerror: failed to run 'git clone/],
-  [`kubectl kustomize ${url}//../..`, /^error: .* is not supported; write https/],
-  [`echo 'resources: ["${url}/app"]' > kustomization.yaml; kubectl kustomize`, /remote resource .* is not supported/],
+  [`kubectl kustomize ${url}//../..`, /remote kustomization is not simulated: write https/],
+  [`echo 'resources: ["${url}/app"]' > kustomization.yaml; kubectl kustomize`, /remote resource .* is not simulated/],
   ['git push; echo $?', /^1\norrery: "git push" is not simulated/],
 ])('%s', async (command, expected) => {
   const output = await run(command)

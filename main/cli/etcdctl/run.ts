@@ -2,6 +2,7 @@ import { readFlags } from './flags.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import type { Flag } from '../../api/machinery/flags/flag.ts'
 import { notSimulated, type Environment, type Streams } from '../streams.ts'
+import { checkSimulated, refused, withoutEffect } from '../common/unsimulated-flags.ts'
 import { CliError, exitCodes } from './cli-error.ts'
 import { errorText, flag, type Command, type Context } from './command.ts'
 import {
@@ -41,14 +42,15 @@ const globalFlags: readonly Flag[] = [
     help: 'Output format: fields, json, simple or table',
   },
   flag.bool('hex', 'Print keys and values in hexadecimal'),
-  flag.bool('debug', "Turn on the client's debug log"),
-  flag.duration('command-timeout', 'Time limit for a request, not counting the connection', '5s'),
-  flag.duration('dial-timeout', 'Time limit for connecting', '2s'),
+  flag.duration('command-timeout', 'Time limit for a request', '5s'),
+  flag.duration('dial-timeout', 'Has no effect here: --command-timeout includes the connection', '2s'),
   flag.text('cacert', 'CA certificate file to verify the server with'),
   flag.text('cert', 'Client certificate file to authenticate with'),
   flag.text('key', 'Private key file of the client certificate'),
   flag.bool('insecure-skip-tls-verify', "Do not verify the server's certificate (unsafe)"),
-  flag.bool('insecure-transport', 'Connect without TLS', true),
+  flag.bool('insecure-transport', 'Has no effect here: the endpoint decides about TLS', true),
+  ...refused('debug d|discovery-srv= discovery-srv-name= max-recv-bytes= max-request-bytes= password= user='),
+  ...withoutEffect('insecure-discovery keepalive-time= keepalive-timeout='),
   { name: 'help', short: 'h', type: 'bool', default: 'false', help: 'Show this help' },
 ]
 
@@ -74,6 +76,9 @@ const commands: Readonly<Record<string, Command | Readonly<Record<string, Comman
   watch,
 }
 
+const refusedCommands = 'auth check completion downgrade elect lock make-mirror role user'.split(' ')
+const manual = 'etcd.md'
+
 const groupSummaries: Readonly<Record<string, string>> = {
   alarm: 'List and clear alarms',
   endpoint: 'Check the health and status of endpoints',
@@ -96,6 +101,7 @@ export async function runEtcdctl(
   try {
     const { command, words, path } = choose(argv)
     if (path === 'version') {
+      readFlags(words, globalFlags, {})
       streams.out(
         `etcdctl version: ${etcdctlVersion}\nAPI version: ${etcdctlVersion.split('.').slice(0, 2).join('.')}\n`,
       )
@@ -110,6 +116,7 @@ export async function runEtcdctl(
       streams.out(helpOf(command))
       return 0
     }
+    checkSimulated(`etcdctl ${path}`, flags, manual)
     const printer = printerFor(flags, streams)
     connection = connect(flags)
     await command.run({ flags, args, streams, environment, connection, printer, saveFile })
@@ -149,7 +156,8 @@ function choose(argv: readonly string[]): {
   if (first === undefined || first === 'help')
     return { command: undefined, words: rest.filter((word) => word.startsWith('-')), path: '' }
   if (first === 'version') return { command: undefined, words: rest, path: 'version' }
-  const found = commands[first]
+  if (refusedCommands.includes(first)) throw new NotSimulatedError(`etcdctl ${first}`, 'the command fails', { manual })
+  const found = Object.hasOwn(commands, first) ? commands[first] : undefined
   if (!found) throw new CliError(`unknown command ${JSON.stringify(first)} for "etcdctl"`)
   if ('run' in found) return { command: found as Command, words: rest, path: first }
   const second = take()
@@ -171,6 +179,8 @@ function printerFor(flags: FlagValues, streams: Streams): Printer {
       return fieldsPrinter(streams, hex)
     case 'table':
       return tablePrinter(streams)
+    case 'protobuf':
+      throw new NotSimulatedError('etcdctl -w protobuf', 'the command fails', { manual })
     default:
       throw new CliError('unsupported output format')
   }
@@ -212,7 +222,7 @@ export function optionsText(specs: readonly Flag[]): string {
   return [...specs]
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map(
-      ({ name, short, type, default: value, help }) =>
+      ({ name, short, type, default: value = type === 'bool' ? 'false' : '', help }) =>
         `\t${`${short ? `-${short}, ` : '    '}--${name}${type === 'bool' ? `[=${value}]` : `=${type === 'string' ? JSON.stringify(value) : value}`}`.padEnd(46)}\t${help}\n`,
     )
     .join('')

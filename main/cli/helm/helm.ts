@@ -17,6 +17,8 @@ export class Helm {
   readonly machine: HelmMachine
   readonly cluster: Cluster
   readonly storage: ReleaseStorage
+  /** Set by SIGINT or SIGTERM during an install or upgrade. */
+  isCancelled = false
   readonly #factory: Factory
 
   constructor(parts: Pick<Helm, 'flags' | 'args' | 'streams' | 'environment' | 'machine'>, factory: Factory) {
@@ -40,12 +42,12 @@ export class Helm {
     }
   }
 
-  /** Returns Helm's configuration or cache directory. */
-  home(kind: 'CONFIG' | 'CACHE'): string {
+  /** Returns Helm's configuration, cache or data directory. */
+  home(kind: 'CONFIG' | 'CACHE' | 'DATA'): string {
     const { variables, homeFolder } = this.environment
     return (
       variables[`HELM_${kind}_HOME`] ||
-      `${variables[`XDG_${kind}_HOME`] || `${homeFolder}/.${kind.toLowerCase()}`}/helm`
+      `${variables[`XDG_${kind}_HOME`] || `${homeFolder}/.${kind === 'DATA' ? 'local/share' : kind.toLowerCase()}`}/helm`
     )
   }
 
@@ -67,6 +69,9 @@ export interface HelmCommand {
   readonly args?: readonly [number, number]
   readonly flags?: readonly Flag[]
   readonly subcommands?: readonly HelmCommand[]
+  readonly hidden?: boolean
+  /** The real Helm has this command, but it is not simulated. */
+  readonly isRefused?: boolean
   readonly run?: (helm: Helm) => void | Promise<void>
 }
 

@@ -1,112 +1,18 @@
-import { FlagError } from '../../api/machinery/flags/parse.ts'
-import { parseCommandFlags, type CommandFlags } from '../common/flags.ts'
-import { FlagValues } from '../../api/machinery/flags/values.ts'
-import type { Flag } from '../../api/machinery/flags/flag.ts'
+import type { FlagValues } from '../../api/machinery/flags/values.ts'
+import { printCompletion } from '../common/completion/protocol.ts'
 import { Factory, type Connector } from '../common/connection/factory.ts'
-import { globalFlags as kubectlFlags } from '../common/global-flags.ts'
-import type { Environment, Streams } from '../streams.ts'
-import { helmVersion } from './chart/built-in-objects.ts'
-import { createCommand, packageCommand, pullCommand, showCommand } from './commands/charts.ts'
-import { dependencyCommand } from './commands/dependency.ts'
-import { getCommand, historyCommand, listCommand, statusCommand } from './commands/inspect.ts'
-import { errorText, installCommand, upgradeCommand } from './commands/install.ts'
-import { rollbackCommand, testCommand, uninstallCommand } from './commands/lifecycle.ts'
-import { lintCommand } from './commands/lint.ts'
-import { repoCommand, searchCommand } from './commands/repo.ts'
-import { templateCommand } from './commands/template.ts'
-import { bool, Helm, text, type HelmCommand } from './helm.ts'
+import { parseCommandFlags } from '../common/flags.ts'
+import { suggestions } from '../common/suggestions.ts'
+import { checkSimulated, refusalIn } from '../common/unsimulated-flags.ts'
+import { notSimulated, type Environment, type Streams } from '../streams.ts'
+import { findCommand, nameOf, rootCommand, type FoundCommand } from './command-tree.ts'
+import { errorText } from './commands/install.ts'
+import { complete } from './complete.ts'
+import { applyEnvironment, globalFlags, kubectlValues } from './global-flags.ts'
+import { Helm } from './helm.ts'
+import { helpText, usageOf } from './help.ts'
 import type { HelmMachine } from './machine.ts'
-
-/** Helm's connection flags, each with the environment variable for its default and the equivalent kubectl flag. */
-const connection = [
-  {
-    flag: text('namespace', 'namespace of the release', { short: 'n' }),
-    variable: 'HELM_NAMESPACE',
-    as: 'namespace',
-  },
-  { flag: text('kubeconfig', 'path to the kubeconfig file'), variable: '', as: 'kubeconfig' },
-  { flag: text('kube-context', 'kubeconfig context to use'), variable: 'HELM_KUBECONTEXT', as: 'context' },
-  { flag: text('kube-as-user', 'user to impersonate'), variable: 'HELM_KUBEASUSER', as: 'as' },
-  { flag: text('kube-token', 'bearer token to authenticate with'), variable: 'HELM_KUBETOKEN', as: 'token' },
-  { flag: text('kube-apiserver', 'address of the API server'), variable: 'HELM_KUBEAPISERVER', as: 'server' },
-]
-const globalFlags: readonly Flag[] = [
-  bool('debug', 'print values and manifests too'),
-  ...connection.map(({ flag }) => flag),
-]
-const notSimulated = ['completion', 'env', 'hub', 'plugin', 'push', 'registry', 'verify']
-
-const versionCommand: HelmCommand = {
-  use: 'version',
-  short: 'show the helm version',
-  flags: [bool('short', 'print only the version number')],
-  run(helm) {
-    const fields = Object.entries(helmVersion).map(([key, value]) => `${key}:"${value}"`)
-    helm.print(helm.flags.bool('short') ? `${helmVersion.Version}+orrery` : `version.BuildInfo{${fields.join(', ')}}`)
-  },
-}
-
-const rootCommand: HelmCommand = {
-  use: 'helm',
-  short: 'The Kubernetes package manager',
-  subcommands: [
-    ...[createCommand, dependencyCommand, getCommand, historyCommand, installCommand, lintCommand, listCommand],
-    ...[packageCommand, pullCommand, repoCommand, rollbackCommand, searchCommand, showCommand, statusCommand],
-    ...[templateCommand, testCommand, uninstallCommand, upgradeCommand, versionCommand],
-  ],
-}
-
-const nameOf = ({ use }: HelmCommand): string => use.split(' ')[0]!
-
-function findCommand(argv: readonly string[]): { command: HelmCommand; path: string; rest: string[] } {
-  const takesValue = (word: string): boolean =>
-    connection.some(({ flag }) => word === `--${flag.name}` || word === `-${flag.short}`)
-  const found = { command: rootCommand, path: 'helm', rest: [...argv] }
-  for (let at = 0; found.command.subcommands && at < found.rest.length;) {
-    const word = found.rest[at]!
-    if (word.startsWith('-')) {
-      at += takesValue(word) ? 2 : 1
-      continue
-    }
-    const next = found.command.subcommands.find((each) => nameOf(each) === word || each.aliases?.includes(word))
-    if (!next)
-      throw new Error(
-        notSimulated.includes(word)
-          ? `${found.path} ${word} is not simulated`
-          : `unknown command "${word}" for "${found.path}"`,
-      )
-    found.command = next
-    found.path += ` ${nameOf(next)}`
-    found.rest.splice(at, 1)
-  }
-  return found
-}
-
-const usageOf = ({ use, subcommands }: HelmCommand, path: string): string =>
-  subcommands ? `${path} [command]` : `${path}${use.slice(nameOf({ use, short: '' }).length)} [flags]`
-
-function helpText(command: HelmCommand, path: string): string {
-  const section = (title: string, rows: readonly (readonly [string, string])[]): string => {
-    const width = Math.max(0, ...rows.map(([name]) => name.length))
-    return rows.length === 0
-      ? ''
-      : `\n${title}:\n${rows.map(([name, help]) => `  ${name.padEnd(width)}   ${help}\n`).join('')}`
-  }
-  const flagRows = (flags: readonly Flag[] = []): [string, string][] =>
-    flags
-      .filter(({ hidden }) => !hidden)
-      .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-      .map(({ name, short, help }) => [`${short ? `-${short},` : '   '} --${name}`, help])
-  return [
-    `${command.short}\n\nUsage:\n  ${usageOf(command, path)}\n`,
-    section(
-      'Available Commands',
-      (command.subcommands ?? []).map((each) => [nameOf(each), each.short]),
-    ),
-    section('Flags', flagRows(command.flags)),
-    section('Global Flags', flagRows(globalFlags)),
-  ].join('')
-}
+import { manual, refusal } from './unsimulated.ts'
 
 export interface HelmHost {
   readonly streams: Streams
@@ -117,47 +23,56 @@ export interface HelmHost {
 
 /** Runs one helm command line and returns its exit code. */
 export async function runHelm(argv: readonly string[], host: HelmHost): Promise<number> {
-  const { streams, environment } = host
+  const { streams } = host
+  const [first, ...rest] = argv
   try {
-    const { command, path, rest } = findCommand(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv)
-    const { values: flags, args, help } = parseCommandLine(command, rest)
-    if (help || !command.run) return (streams.out(helpText(command, path)), 0)
-    checkArgumentCount(command, path, args.length)
-    for (const { flag } of flags.typed)
-      if (flag.deprecated) streams.err(`Flag --${flag.name} has been deprecated, ${flag.deprecated}\n`)
-    const forKubectl = new FlagValues(kubectlFlags)
-    for (const { flag, variable, as } of connection) {
-      const value = flags.text(flag.name) || environment.variables[variable]
-      if (value)
-        forKubectl.set(
-          kubectlFlags.find(({ name }) => name === as)!,
-          value,
-        )
-    }
-    const factory = new Factory(forKubectl, streams, environment, host.connector, path)
-    await command.run(new Helm({ ...host, flags, args }, factory))
+    if (first === '__complete' || first === '__completeNoDesc') {
+      const completion = await complete(rest, (...parts) => helmFor(host, ...parts))
+      printCompletion(streams, completion, first === '__complete')
+    } else await run(findCommand(first === 'help' ? [...rest, '--help'] : argv), host)
     return 0
   } catch (error) {
-    streams.err(`Error: ${errorText(error)}\n`)
+    const refused = refusalIn(error)
+    if (refused) notSimulated(streams, refused.feature, refused.instead, refused)
+    else streams.err(`Error: ${errorText(error)}\n`)
     return 1
   }
 }
 
-function parseCommandLine(command: HelmCommand, words: readonly string[]): CommandFlags {
-  try {
-    return parseCommandFlags([...(command.flags ?? []), ...globalFlags], words)
-  } catch (error) {
-    if (!(error instanceof FlagError) || error.unknownFlag === undefined) throw error
-    throw new Error(`${error.message} (or not simulated)`, { cause: error })
-  }
+async function run(found: FoundCommand, host: HelmHost): Promise<void> {
+  const { streams } = host
+  const { command, path, rest } = found
+  if (command.isRefused) throw refusal(path)
+  if (command === rootCommand) checkNoCommand(rest)
+  const { values, args, help } = parseCommandFlags([...found.flags, ...globalFlags], rest, { underscores: false })
+  if (help || !command.run) return streams.out(helpText(found))
+  checkSimulated(path, values, manual)
+  checkArgumentCount(found, args.length)
+  for (const { flag } of values.typed)
+    if (flag.deprecated) streams.err(`Flag --${flag.name} has been deprecated, ${flag.deprecated}\n`)
+  await command.run(helmFor(host, found, values, args))
 }
 
-function checkArgumentCount(command: HelmCommand, path: string, count: number): void {
-  const [least, most] = command.args ?? [0, 0]
+function helmFor(host: HelmHost, found: FoundCommand, flags: FlagValues, args: readonly string[]): Helm {
+  const { streams, environment, connector } = host
+  applyEnvironment([...found.flags, ...globalFlags], flags, environment)
+  const factory = new Factory(kubectlValues(flags), streams, environment, connector, found.path)
+  return new Helm({ ...host, flags, args }, factory)
+}
+
+function checkNoCommand(words: readonly string[]): void {
+  const [word] = parseCommandFlags(globalFlags, words, { underscores: false, interspersed: false }).args
+  if (word === undefined) return
+  const names = rootCommand.subcommands!.map((each) => ({ name: nameOf(each), hidden: each.hidden }))
+  throw new Error(`unknown command "${word}" for "helm"${suggestions(names, word)}\nRun 'helm --help' for usage.`)
+}
+
+function checkArgumentCount(found: FoundCommand, count: number): void {
+  const [least, most] = found.command.args ?? [0, 0]
   if (count >= least && count <= most) return
   const limit = count < least ? least : most
   const amount = `${least === most ? '' : count < least ? 'at least ' : 'at most '}${limit} argument${limit === 1 ? '' : 's'}`
   throw new Error(
-    `"${path}" ${most === 0 ? 'accepts no arguments' : `requires ${amount}`}\n\nUsage:  ${usageOf(command, path)}`,
+    `"${found.path}" ${most === 0 ? 'accepts no arguments' : `requires ${amount}`}\n\nUsage:  ${usageOf(found)}`,
   )
 }

@@ -1,5 +1,5 @@
 import { parseYaml } from '../../api/machinery/codec/yaml.ts'
-import { formatYaml } from '../../api/machinery/codec/yaml-format.ts'
+import { formatIndentedYaml, formatYaml } from '../../api/machinery/codec/yaml-format.ts'
 import { absent, isMap, sortedKeys, stringOf } from '../../api/machinery/go-template/values.ts'
 import { escapeHtml } from '../../api/machinery/go-text.ts'
 
@@ -42,6 +42,10 @@ export const asJson = (value: unknown): unknown =>
 
 export const toYaml = (value: unknown): string => formatYaml(asJson(value) ?? null)
 
+/** Unlike `toYaml`, this does not go through JSON, so floats stay floats. */
+export const toPrettyYaml = (value: unknown): string =>
+  formatIndentedYaml(mapDeep(value, (leaf) => (leaf === absent ? null : (stringOf(leaf) ?? leaf))))
+
 /** Serializes like Go's encoding/json, with keys in byte order. JSON.stringify would put numeric keys first. */
 export function toJson(value: unknown, { indent = '', raw = false } = {}): string {
   const text = (item: unknown, margin: string): string => {
@@ -56,7 +60,7 @@ export function toJson(value: unknown, { indent = '', raw = false } = {}): strin
     return isMap(item) ? `{${body}}` : `[${body}]`
   }
   const json = text(asJson(value), '')
-  return raw ? json : escapeHtml(json)
+  return raw ? json.replace(/[\u2028\u2029]/g, escapeHtml) : escapeHtml(json)
 }
 
 export function parseValues(text: string): Values {

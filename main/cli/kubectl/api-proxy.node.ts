@@ -33,7 +33,7 @@ export function serveApiProxy(options: ApiProxyOptions): Promise<ApiProxy> {
 async function pass(request: IncomingMessage, response: ServerResponse, options: ApiProxyOptions): Promise<void> {
   const path = request.url ?? '/'
   const { apiPrefix, transport } = options
-  const rejection = proxyRejection(request.headers.host ?? '', path, options)
+  const rejection = proxyRejection(request.method ?? 'GET', request.headers.host ?? '', path, options)
   if (rejection) {
     response.writeHead(rejection.status, { 'content-type': 'text/plain; charset=utf-8' })
     response.end(`${rejection.text}\n`)

@@ -10,6 +10,7 @@ export interface ApiProxyOptions {
   /** Patterns for the allowed values of the Host header. */
   readonly acceptHosts: readonly RegExp[]
   readonly rejectPaths: readonly RegExp[]
+  readonly rejectMethods?: readonly RegExp[]
   readonly transport: HttpTransport
 }
 
@@ -22,13 +23,15 @@ export interface ApiProxy {
 
 /** Returns the error response for a request that the proxy rejects, or undefined to forward it. */
 export function proxyRejection(
+  method: string,
   hostHeader: string,
   target: string,
-  { acceptHosts, rejectPaths, apiPrefix }: ApiProxyOptions,
+  { acceptHosts, rejectPaths, rejectMethods = [], apiPrefix }: ApiProxyOptions,
 ): { readonly status: number; readonly text: string } | undefined {
   const host = hostHeader.replace(/:\d+$/, '')
   const path = decodedPath(target)
-  if (!acceptHosts.some((pattern) => pattern.test(host)) || rejectPaths.some((pattern) => pattern.test(path))) {
+  const matches = (patterns: readonly RegExp[], text: string): boolean => patterns.some((each) => each.test(text))
+  if (!matches(acceptHosts, host) || matches(rejectPaths, path) || matches(rejectMethods, method)) {
     return { status: 403, text: 'Forbidden' }
   }
   return target.startsWith(apiPrefix) ? undefined : { status: 404, text: '404 page not found' }

@@ -11,7 +11,8 @@ import { ConnectionError } from '../common/connection/connection-error.ts'
 import { declaredGlobalFlags as globalFlags, ignoredFlags, requestTimeoutMs } from '../common/global-flags.ts'
 import { helpText } from './help.ts'
 import { statusErrorText } from './status-error-text.ts'
-import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { suggestions } from '../common/suggestions.ts'
+import { checkSimulated, refusalIn } from '../common/unsimulated-flags.ts'
 import { existsIn } from '../../api/machinery/releases.ts'
 import { flagsIn } from './release-flags.ts'
 
@@ -62,6 +63,7 @@ export async function runKubectl(
       streams.out(helpText(command, path))
       return 0
     }
+    checkSimulated(path, parsed.values, 'differences.md#built-in-kubectl')
     const missing = parsed.values.missing()
     if (missing.length > 0)
       throw new CliError(`required flag(s) ${missing.map((name) => `"${name}"`).join(', ')} not set`)
@@ -143,7 +145,8 @@ function find(root: Command, argv: readonly string[]): { command: Command; path:
     }
     const next = command.subcommands?.find((candidate) => candidate.name === word || candidate.aliases?.includes(word))
     if (!next) {
-      if (command === root) throw new CliError(`unknown command "${word}" for "${path}"${suggestions(root, word)}`)
+      if (command === root)
+        throw new CliError(`unknown command "${word}" for "${path}"${suggestions(root.subcommands ?? [], word)}`)
       break
     }
     command = next
@@ -154,39 +157,18 @@ function find(root: Command, argv: readonly string[]): { command: Command; path:
   return { command, path, rest }
 }
 
-function suggestions(root: Command, word: string): string {
-  const close = (root.subcommands ?? [])
-    .filter(
-      (command) =>
-        !command.hidden &&
-        (distance(command.name, word.toLowerCase()) <= 2 ||
-          command.name.startsWith(word.toLowerCase()) ||
-          command.suggestFor?.includes(word)),
-    )
-    .map((command) => command.name)
-  return close.length > 0 ? `\n\nDid you mean this?\n${close.map((name) => `\t${name}\n`).join('')}` : ''
-}
-
-/** Levenshtein distance. */
-function distance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, index) => index)
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i]
-    for (let j = 1; j <= b.length; j++)
-      next[j] = Math.min(row[j]! + 1, next[j - 1]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1))
-    row = next
-  }
-  return row[b.length]!
-}
-
 function report(error: unknown, streams: Streams): number {
   const line = (text: string): void => streams.err(text.endsWith('\n') ? text : `${text}\n`)
-  if (error instanceof NotSimulatedError) {
-    notSimulated(streams, error.feature, error.instead, error)
-    return error.exitCode
+  const refusal = refusalIn(error)
+  if (refusal) {
+    notSimulated(streams, refusal.feature, refusal.instead, refusal)
+    return refusal.exitCode
   }
   if (error instanceof ManyErrors) {
-    for (const one of error.errors) line(errorText(one))
+    for (const one of error.errors) {
+      if (refusalIn(one)) report(one, streams)
+      else line(errorText(one))
+    }
     return 1
   }
   if (error instanceof CliError) {

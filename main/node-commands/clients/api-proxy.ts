@@ -20,22 +20,27 @@ export async function serveApiProxy(
   options: ApiProxyOptions,
 ): Promise<ApiProxy> {
   if (options.unixSocket !== undefined)
-    throw new NotSimulatedError('kubectl proxy --unix-socket on a node', 'use --port')
+    throw new NotSimulatedError('kubectl proxy --unix-socket on a node', 'use --port', {
+      manual: 'differences.md#built-in-kubectl',
+    })
   const at = freeEndpoint(context, options.address, options.port)
   const handle = (exchange: ServerExchange): void => {
-    forward(exchange, options).catch((error: Error) => respondText(exchange, 502, error.message))
+    forward(context, exchange, options).catch((error: Error) => respondText(exchange, 502, error.message))
   }
   const close = context.serveHttp(at.port, handle, at.address)
   return { port: at.port, close, notice: await hostLink(context, publish, at, { path: options.apiPrefix }) }
 }
 
-async function forward(exchange: ServerExchange, options: ApiProxyOptions): Promise<void> {
+async function forward(context: ProcessContext, exchange: ServerExchange, options: ApiProxyOptions): Promise<void> {
   const { request } = exchange
-  const refusal = proxyRejection(request.headers.host ?? '', request.path, options)
+  const refusal = proxyRejection(request.method, request.headers.host ?? '', request.path, options)
   if (refusal) return respondText(exchange, refusal.status, refusal.text)
   const path = request.path.slice(options.apiPrefix.length - 1)
   if (sessionPath.test(decodedPath(path))) {
-    return respondText(exchange, 501, 'exec, attach and port-forward through kubectl proxy are not simulated')
+    context.notSimulated('exec, attach or port-forward through kubectl proxy', 'the response is 501', {
+      manual: 'differences.md#built-in-kubectl',
+    })
+    return respondText(exchange, 501, 'Not Implemented')
   }
   const cancelled = new Promise<void>((resolve) => exchange.onCancel(resolve))
   const { method, body } = request

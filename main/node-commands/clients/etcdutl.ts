@@ -1,4 +1,5 @@
 import { readFlags, urlsOf } from '../../cli/etcdctl/flags.ts'
+import { parseFlags } from '../../api/machinery/flags/parse.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import type { Flag } from '../../api/machinery/flags/flag.ts'
 import { badArguments, CliError, exitCodes } from '../../cli/etcdctl/cli-error.ts'
@@ -6,6 +7,7 @@ import { errorText, flag } from '../../cli/etcdctl/command.ts'
 import { humanBytes } from '../../cli/etcdctl/printing/printer.ts'
 import { tableText } from '../../cli/etcdctl/printing/rows.ts'
 import { etcdctlVersion, optionsText } from '../../cli/etcdctl/run.ts'
+import { checkSimulated, refused, withoutEffect } from '../../cli/common/unsimulated-flags.ts'
 import { decodeBackup, restoredFiles, storeOf } from '../../control-plane/etcd/backup.ts'
 import { initialMembers } from '../../control-plane/etcd/bootstrap.ts'
 import { FileError } from '../../node/file-error.ts'
@@ -25,6 +27,8 @@ const restoreFlags: readonly Flag[] = [
   flag.bool('skip-hash-check', "do not verify the file's SHA-256"),
   flag.integer('bump-revision', 'add this much to the revision'),
   flag.bool('mark-compacted', 'compact at the bumped revision, so that watchers list again'),
+  ...refused('wal-dir='),
+  ...withoutEffect('initial-memory-map-size='),
 ]
 const bumpMax = 1e15
 
@@ -53,14 +57,16 @@ export const etcdutl: Program = async (context) => {
 }
 
 async function run(context: ProcessContext): Promise<string> {
+  const [first = ''] = parseFlags(globalFlags, context.argv.slice(1), { allowUnknown: true }).args
+  if (['completion', 'defrag', 'hashkv', 'migrate'].includes(first))
+    throw new NotSimulatedError(`etcdutl ${first}`, 'the command fails', { manual: 'etcd.md' })
   const { flags, args } = readFlags(context.argv.slice(1), [...globalFlags, ...restoreFlags], {})
   const [group = 'help', command, ...files] = args
   if (flags.bool('help') || group === 'help' || (group === 'snapshot' && command === undefined)) return usage()
   if (group === 'version') return `etcdutl version: ${etcdctlVersion}\nAPI version: 3.6\n`
-  if (['defrag', 'hashkv', 'migrate'].includes(group))
-    throw new NotSimulatedError(`etcdutl ${group}`, 'the command fails', { manual: 'etcd.md' })
   if (group !== 'snapshot' || (command !== 'status' && command !== 'restore'))
     throw new CliError(`unknown command ${JSON.stringify(args.slice(0, 2).join(' '))} for "etcdutl"`)
+  if (command === 'restore') checkSimulated('etcdutl snapshot restore', flags, 'etcd.md')
   if (files.length !== 1) throw badArguments(`snapshot ${command} requires exactly one argument`)
   const bytes = context.files.read(context.path(files[0]!))
   if (command === 'status') return status(bytes, flags)
@@ -87,6 +93,8 @@ function status(bytes: Uint8Array, flags: FlagValues): string {
       return Object.entries({ Hash: hash, Revision: revision, Keys: keyCount, Size: bytes.length, Version: version })
         .map(([name, value]) => `"${name}" : ${value}\n`)
         .join('')
+    case 'protobuf':
+      throw new NotSimulatedError('etcdutl -w protobuf', 'the command fails', { manual: 'etcd.md' })
     default:
       throw new CliError('unsupported output format')
   }

@@ -57,6 +57,7 @@ export function contextStreams(context: ProcessContext): {
           }
         : {}),
       inputIsTerminal: context.descriptors[0]?.terminal !== undefined,
+      onTerminate: (handler) => context.onSignal('TERM', handler),
       onInterrupt(handler) {
         context.onSignal('INT', handler)
         return () => context.onSignal('INT', 'default')

@@ -234,11 +234,12 @@ const history: Builtin = async (shell, words) => {
   return 0
 }
 
-/** Supports only the form in kubectl's completion setup: `complete -o default -F __start_kubectl NAME`. */
+/** Supports only the form in the completion setup of kubectl and Helm: `complete -o default -F __start_kubectl NAME`. */
 const complete: Builtin = async (shell, words) => {
   const [handler = '', ...names] = words.slice(words.indexOf('-F') + 1)
-  if (!handler.includes('kubectl')) return builtinError(shell, words, 'only -F __start_kubectl NAME is simulated', 2)
-  for (const name of names) shell.state.completedAsKubectl.add(name)
+  const program = /kubectl|helm/.exec(handler)?.[0]
+  if (!program) return builtinError(shell, words, 'only -F __start_kubectl NAME is simulated', 2)
+  for (const name of names) shell.state.completers.set(name, program)
   return 0
 }
 

@@ -57,7 +57,8 @@ async function candidates(shell: Interpreter, { words, word, redirected }: Parti
   const [command, ...args] = innermostCommand(shell, words)
   if (command === undefined) return word.includes('/') ? paths(shell, word) : commands(shell)
   const name = baseName(command)
-  if (state.completedAsKubectl.has(name)) return kubectlCandidates(shell, args, word)
+  const program = state.completers.get(name)
+  if (program) return cobraCandidates(shell, program, args, word)
   if (name === 'cd') return paths(shell, word).filter(({ partial }) => partial)
   if (name === 'ssh') return hosts(shell, word).map((text) => ({ text }))
   const remotes = name === 'scp' ? hosts(shell, word).map((host) => ({ text: `${host}:`, partial: true })) : []
@@ -111,8 +112,13 @@ function hosts({ context }: Interpreter, word: string): string[] {
     .map((name) => user + name)
 }
 
-async function kubectlCandidates(shell: Interpreter, args: readonly string[], word: string): Promise<Candidate[]> {
-  const lines = (await outputOf(shell, ['kubectl', '__completeNoDesc', ...args, word])).split('\n').filter(Boolean)
+async function cobraCandidates(
+  shell: Interpreter,
+  program: string,
+  args: readonly string[],
+  word: string,
+): Promise<Candidate[]> {
+  const lines = (await outputOf(shell, [program, '__completeNoDesc', ...args, word])).split('\n').filter(Boolean)
   const directive = Number(/^:(\d+)$/.exec(lines.pop() ?? '')?.[1] ?? directives.error)
   if (directive & directives.error) return []
   if (directive & directives.extensions) {

@@ -63,8 +63,8 @@ function noOptions(): ShellOptions {
 export class ShellState {
   /** Lines typed at the prompt. */
   readonly history: string[]
-  /** Command names that use kubectl's Tab completion. */
-  readonly completedAsKubectl: Set<string>
+  /** Command names that complete on Tab, each with the program that lists its candidates. */
+  readonly completers: Map<string, string>
   readonly flavour: ShellFlavour
   readonly variables: Map<string, Variable>
   readonly functions: Map<string, ShellFunction>
@@ -100,7 +100,9 @@ export class ShellState {
 
   constructor(flavour: ShellFlavour, name: string, positional: string[], pid: number, inherited?: ShellState) {
     this.history = [...(inherited?.history ?? [])]
-    this.completedAsKubectl = new Set(inherited?.completedAsKubectl ?? ['kubectl', 'k'])
+    this.completers = new Map(
+      inherited?.completers ?? Object.entries({ kubectl: 'kubectl', k: 'kubectl', helm: 'helm' }),
+    )
     this.flavour = flavour
     this.name = name
     this.positional = positional

@@ -2,22 +2,38 @@
  * Formats JSON values as YAML exactly like go-yaml 2 in Kubernetes: key order, quoting, folding at 80 columns, literal
  * blocks, and unindented lists.
  */
+import { floatText } from '../go-template/values.ts'
 import { isObject } from '../json-value.ts'
 import { isPlainString } from './yaml-scalar.ts'
 
 /** The result ends in a newline. Undefined fields are omitted. */
 export function formatYaml(value: unknown): string {
-  const emitter = new Emitter()
+  return format(value, 2)
+}
+
+/** Formats like go-yaml 3: lists are indented, lines are not folded, and only a bigint is an integer. */
+export function formatIndentedYaml(value: unknown): string {
+  return format(value, 3)
+}
+
+function format(value: unknown, goYaml: 2 | 3): string {
+  const emitter = new Emitter(goYaml)
   emitter.root(value)
   return emitter.text()
 }
 
-const widthMax = 80
 const indentStep = 2
 
 class Emitter {
   readonly #parts: string[] = []
+  readonly #goYaml: 2 | 3
+  readonly #widthMax: number
   #column = 0
+
+  constructor(goYaml: 2 | 3) {
+    this.#goYaml = goYaml
+    this.#widthMax = goYaml === 2 ? 80 : Infinity
+  }
 
   text(): string {
     return this.#parts.join('')
@@ -57,7 +73,7 @@ class Emitter {
         this.#map(value, indent + indentStep, false)
       } else if (Array.isArray(value) && value.length > 0) {
         this.#line(0)
-        this.#list(value, indent, false)
+        this.#list(value, this.#goYaml === 2 ? indent : indent + indentStep, false)
       } else {
         this.#put(' ')
         this.#scalar(value, indent + indentStep, false)
@@ -99,7 +115,10 @@ class Emitter {
     if (typeof value === 'string') this.#string(value, indent, isKey)
     else if (Array.isArray(value)) this.#put('[]')
     else if (isObject(value)) this.#put('{}')
-    else this.#put(typeof value === 'number' ? numberText(value) : String(value ?? null))
+    else
+      this.#put(
+        typeof value === 'number' ? (this.#goYaml === 2 ? numberText(value) : floatText(value)) : String(value ?? null),
+      )
   }
 
   #string(text: string, indent: number, isKey: boolean): void {
@@ -114,14 +133,14 @@ class Emitter {
   }
 
   #plain(text: string, indent: number, isKey: boolean): void {
-    if (isKey || this.#column + text.length <= widthMax) return this.#put(text)
+    if (isKey || this.#column + text.length <= this.#widthMax) return this.#put(text)
     this.#folded(text, indent, (at) => text[at + 1] !== ' ')
   }
 
   #single(text: string, indent: number, isKey: boolean): void {
     this.#put("'")
     const escaped = text.replaceAll("'", "''")
-    if (isKey || this.#column + escaped.length <= widthMax) this.#put(escaped)
+    if (isKey || this.#column + escaped.length <= this.#widthMax) this.#put(escaped)
     else this.#folded(escaped, indent, (at) => at > 0 && at < escaped.length - 1 && escaped[at + 1] !== ' ')
     this.#put("'")
   }
@@ -135,7 +154,7 @@ class Emitter {
         spaces = false
         continue
       }
-      if (!spaces && this.#column + (at - from) > widthMax && mayBreak(at)) {
+      if (!spaces && this.#column + (at - from) > this.#widthMax && mayBreak(at)) {
         this.#put(text.slice(from, at))
         this.#line(indent)
         from = at + 1
@@ -151,7 +170,7 @@ class Emitter {
     let spaces = false
     characters.forEach((character, at) => {
       if (character === ' ') {
-        if (!isKey && !spaces && this.#column > widthMax && at > 0 && at < characters.length - 1) {
+        if (!isKey && !spaces && this.#column > this.#widthMax && at > 0 && at < characters.length - 1) {
           this.#line(indent)
           if (characters[at + 1] === ' ') this.#put('\\')
         } else this.#put(' ')

@@ -1,4 +1,5 @@
 import type { FlagValues } from '../../../api/machinery/flags/values.ts'
+import { checkSimulated, refused } from '../../common/unsimulated-flags.ts'
 import { badArguments, CliError, exitCodes } from '../cli-error.ts'
 import { flag, keyOf, prefixEnd, type Command } from '../command.ts'
 import type { RangeResponse } from '../printing/printer.ts'
@@ -19,6 +20,7 @@ export const get: Command = {
     flag.bool('keys-only', 'Print keys without their values'),
     flag.bool('count-only', 'Print only the number of keys'),
     flag.bool('print-value-only', 'Leave keys out of simple output'),
+    ...refused('min-create-rev= max-create-rev= min-mod-rev= max-mod-rev='),
   ],
   async run({ flags, args, connection, printer }) {
     const request = getRequest(flags, args)
@@ -35,6 +37,7 @@ export const get: Command = {
 
 /** Builds a Range request from the flags and arguments. Transactions use it too. */
 export function getRequest(flags: FlagValues, args: readonly string[]): Record<string, unknown> {
+  checkSimulated('etcdctl get', flags, 'etcd.md')
   if (args.length === 0 || args.length > 2)
     throw badArguments('get command needs one argument as key and an optional argument as range_end')
   const [prefix, fromKey] = [flags.bool('prefix'), flags.bool('from-key')]

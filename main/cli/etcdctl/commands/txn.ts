@@ -23,7 +23,7 @@ const results: Readonly<Record<string, number>> = { '=': 0, '>': 1, '<': 2, '!='
 export const txn: Command = {
   use: 'txn [options]',
   summary: 'Run comparisons and requests atomically',
-  flags: [flag.bool('interactive', 'Prompt for each part of the transaction')],
+  flags: [{ ...flag.bool('interactive', 'Prompt for each part of the transaction'), short: 'i' }],
   async run({ flags, args, connection, printer, streams }) {
     if (args.length !== 0) throw badArguments('txn command does not accept argument')
     const lines = new TextDecoder().decode(await streams.readInput()).split('\n')

@@ -1,3 +1,4 @@
+import { refused } from '../../common/unsimulated-flags.ts'
 import { badArguments, CliError } from '../cli-error.ts'
 import { flag, keyOf, type Command } from '../command.ts'
 import type { WatchResponse } from '../printing/printer.ts'
@@ -10,6 +11,7 @@ export const watch: Command = {
     flag.bool('prefix', 'Watch every key that starts with the argument'),
     flag.integer('rev', 'Start at this revision'),
     flag.bool('prev-kv', 'Print the previous key and value with each event'),
+    ...refused('i|interactive'),
     flag.bool('progress-notify', 'Request periodic progress notifications'),
   ],
   run({ flags, args, connection, printer, streams }) {

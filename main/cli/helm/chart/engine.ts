@@ -3,6 +3,7 @@ import { isMap } from '../../../api/machinery/go-template/values.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { RandomSource } from '../../../api/machinery/x509/numbers.ts'
 import { decodeBytes } from '../../../kernel/byte-text.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { fileText } from '../../common/file-text.ts'
 import { collectionFunctions } from '../functions/collections.ts'
 import { cryptoFunctions } from '../functions/crypto.ts'
@@ -11,6 +12,8 @@ import { checkSize, fn, withMethods, type Functions } from '../functions/define.
 import { encodingFunctions } from '../functions/encodings.ts'
 import { numberFunctions } from '../functions/numbers.ts'
 import { baseName, stringFunctions } from '../functions/strings.ts'
+import { urlFunctions } from '../functions/urls.ts'
+import { refusal } from '../unsimulated.ts'
 import type { Values } from '../values.ts'
 import { capabilitiesObject, chartObject, filesObject, type Capabilities } from './built-in-objects.ts'
 import type { Chart } from './chart.ts'
@@ -21,7 +24,7 @@ const stepsPerAction = 5
 const depthMax = 100
 const outputMiBMax = 64
 /** Helm functions that are not implemented. A chart still renders unless it calls one. */
-const notSimulated = 'abbrevboth decryptAES derivePassword durationRound encryptAES hello'.split(' ')
+const notSimulated = 'abbrevboth decryptAES derivePassword encryptAES'.split(' ')
 
 export interface RenderOptions {
   /** The `.Release` template object. */
@@ -30,6 +33,8 @@ export interface RenderOptions {
   readonly random: RandomSource
   readonly now: number
   readonly lookup?: (apiVersion: string, kind: string, namespace: string, name: string) => Values
+  /** Reports a function whose result differs from the real one's. */
+  readonly note: (feature: string, instead: string) => void
   /** For `helm lint`: `required` and `fail` do not fail. */
   readonly lenient?: boolean
   /** Counts the rendering steps, even when rendering fails. */
@@ -96,6 +101,8 @@ class Engine {
   /** `tpl` swaps in a copy, so that the templates it defines do not outlive the call. */
   #templates: GoTemplates
   #depth = 0
+  /** Kept here, because the template engine passes on only the message of an error. */
+  #refusal: NotSimulatedError | undefined
 
   constructor(options: RenderOptions) {
     this.#options = options
@@ -104,14 +111,15 @@ class Engine {
       ...collectionFunctions(),
       ...numberFunctions(),
       ...encodingFunctions(),
+      ...urlFunctions(),
       ...dateFunctions(options.now),
-      ...cryptoFunctions(options.random, options.now, (steps) => this.#spend(steps)),
+      ...cryptoFunctions(options, (steps) => this.#spend(steps)),
       ...this.#ownFunctions(),
     }
     const functions = Object.fromEntries(
       Object.entries(all).map(([name, each]) => [
         name,
-        { ...each, call: (...values: readonly unknown[]) => this.#metered(name, values, each.call(...values)) },
+        { ...each, call: (...values: readonly unknown[]) => this.#metered(name, values, this.#call(each, values)) },
       ]),
     )
     this.#templates = new GoTemplates({ functions, missingKey: 'zero', onStep: () => this.#spend(1) })
@@ -132,13 +140,22 @@ class Engine {
     try {
       return this.#execute(name, scope).replaceAll('<no value>', '')
     } catch (error) {
-      throw new Error(explain(name, (error as Error).message), { cause: error })
+      throw this.#refusal ?? new Error(explain(name, (error as Error).message), { cause: error })
     }
   }
 
   #spend(steps: number): void {
     if ((this.#options.meter.steps += steps) > stepsMax)
       throw new Error(`rendering takes more than ${stepsMax} steps, which is Orrery's limit`)
+  }
+
+  #call({ call }: Functions[string], values: readonly unknown[]): unknown {
+    try {
+      return call(...values)
+    } catch (error) {
+      if (error instanceof NotSimulatedError) this.#refusal = error
+      throw error
+    }
   }
 
   #metered(name: string, [first]: readonly unknown[], result: unknown): unknown {
@@ -180,16 +197,18 @@ class Engine {
       if (lenient) return ''
       throw new Error(failure.start + message + failure.end)
     }
-    const absent = fn('a*', () => {
-      throw new Error('this function is not simulated')
-    })
+    const absent = (name: string): Functions[string] =>
+      fn('a*', () => {
+        throw refusal(`the Helm function ${name}`)
+      })
     return {
-      ...Object.fromEntries(notSimulated.map((name) => [name, absent])),
+      ...Object.fromEntries(notSimulated.map((name) => [name, absent(name)])),
       include: fn('sa', (name, data) => this.#execute(name, data)),
       tpl: fn('sa', (text, data) => this.#tpl(text, data)),
       required: fn('sa', (message, value) => (value === null || value === '' ? fail(message) : value)),
       fail: fn('s', fail),
       lookup: fn('ssss', (...words) => lookup?.(...words) ?? {}),
+      hello: fn('', () => 'Hello!'),
       getHostByName: fn('s', () => ''),
     }
   }
@@ -204,6 +223,8 @@ function explain(name: string, message: string): string {
     return `execution error at (${frames[0]!.split(': ')[0]}): ${text}`
   }
   if (frames.length === 0) return `execution error in (${name}): ${message}`
+  // Helm reformats the message only if every error in the chain comes from the template engine.
+  if (frames.length <= 8 && /: error calling \w+: (?!template: no)/.test(frames.at(-1)!)) return message
   const lines = frames.map((frame) =>
     frame.replace(/: (executing ".*?" at <.*?>:) /s, '\n  $1\n    ').replace(' template: no', '\ntemplate: no'),
   )

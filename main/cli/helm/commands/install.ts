@@ -63,19 +63,19 @@ export const renderFlags: readonly Flag[] = [
   bool('create-namespace', 'create the namespace if it is missing'),
 ]
 
-const installFlags: readonly Flag[] = [
-  ...renderFlags,
+/** `helm template` takes these too, and ignores all but --no-hooks and --dry-run, as the real one does. */
+export const releaseFlags: readonly Flag[] = [
   ...deployFlags,
-  outputFlag,
   bool('rollback-on-failure', 'on failure, roll back the upgrade or uninstall the new release; implies --wait'),
   { ...bool('atomic', ''), hidden: true, deprecated: 'use --rollback-on-failure instead' },
-  text('description', 'a description for the revision'),
-  text('server-side', 'use server-side apply: true, false or auto', {
-    bare: 'true',
-    default: 'auto',
-    ...oneOf('true', 'false', 'auto'),
-  }),
   bool('take-ownership', 'adopt existing resources into the release'),
+]
+
+const installFlags: readonly Flag[] = [
+  ...renderFlags,
+  ...releaseFlags,
+  outputFlag,
+  text('description', 'a description for the revision'),
   bool('hide-notes', 'do not print the notes'),
   bool('hide-secret', 'with --dry-run, do not print Secrets'),
   bool('render-subchart-notes', "print the subcharts' notes too"),
@@ -199,12 +199,26 @@ async function installCrds(helm: Helm, chart: Chart): Promise<void> {
   if (definitions.length > 0) cluster.resetDiscovery()
 }
 
+/** From here on, SIGINT and SIGTERM fail the release instead of ending the process. No other command catches them. */
+function cancelOnSignal(helm: Helm, name: string): void {
+  let isFirst = true
+  const cancel = (): void => {
+    if (!isFirst) return
+    isFirst = false
+    helm.isCancelled = true
+    helm.print(`Release ${name} has been cancelled.`)
+  }
+  helm.streams.onInterrupt(cancel)
+  helm.streams.onTerminate?.(cancel)
+}
+
 async function install(helm: Helm, name: string, reference: string, replaces: boolean): Promise<void> {
   const { flags, cluster, storage, namespace } = helm
   const dryRun = dryRunOf(helm)
   checkReleaseName(name)
   const values = await givenValues(helm)
   const chart = await installableChart(helm, reference, values)
+  cancelOnSignal(helm, name)
   const last = dryRun ? undefined : (await storage.history(name)).at(-1)
   if (last && !(replaces && ['uninstalled', 'failed'].includes(last.info.status)))
     throw new Error('release name check failed: cannot reuse a name that is still in use')
@@ -248,6 +262,7 @@ async function upgrade(helm: Helm, name: string, reference: string, history: rea
   if (!resets && (reuses || flags.bool('reset-then-reuse-values') || Object.keys(values).length === 0))
     values = fillMap(values, current.config ?? {}, false)
   let chart = await installableChart(helm, reference, values)
+  cancelOnSignal(helm, name)
   // With --reuse-values, the previous chart's defaults are reused too.
   if (reuses) chart = { ...chart, values: computeValues(chartOf(current), current.config ?? {}) }
   const release = await newRelease(helm, { name, chart, values, last, isUpgrade: true })
@@ -287,7 +302,12 @@ export const installCommand: HelmCommand = {
   use: 'install [NAME] [CHART]',
   short: 'install a chart',
   args: [1, 2],
-  flags: [...installFlags, generateNameFlag, bool('replace', 'reuse the name of a deleted or failed release')],
+  flags: [
+    ...installFlags,
+    generateNameFlag,
+    { ...bool('server-side', 'use server-side apply'), default: 'true' },
+    bool('replace', 'reuse the name of a deleted or failed release'),
+  ],
   run: (helm) =>
     (async () => install(helm, ...nameAndChart(helm), helm.flags.bool('replace')))().catch(failedAs('INSTALLATION')),
 }
@@ -298,6 +318,10 @@ export const upgradeCommand: HelmCommand = {
   args: [2, 2],
   flags: [
     ...installFlags,
+    text('server-side', 'use server-side apply: true, false, or auto to do as the last revision did', {
+      default: 'auto',
+      ...oneOf('true', 'false', 'auto'),
+    }),
     historyMaxFlag,
     cleanUpFlag,
     bool('install', 'install the release if it does not exist', 'i'),

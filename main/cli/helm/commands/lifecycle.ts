@@ -37,6 +37,7 @@ export const uninstallCommand: HelmCommand = {
   flags: [
     ...[timeoutFlag, noHooksFlag, waitFlag],
     bool('dry-run', 'preview without changing the cluster'),
+    text('description', 'a description for the revision, with --keep-history'),
     bool('keep-history', 'keep the release history, marked as uninstalled'),
     bool('ignore-not-found', 'succeed if there is no such release'),
     text('cascade', 'how to delete dependents: background, foreground or orphan', {
@@ -51,7 +52,12 @@ export const uninstallCommand: HelmCommand = {
       const history = await helm.storage.history(name)
       if (history.length === 0 && !flags.bool('ignore-not-found'))
         throw new Error(`uninstall: Release not loaded: ${name}: release: not found`)
-      const options = { ...deployOptions(helm), keepHistory: flags.bool('keep-history'), propagation }
+      const options = {
+        ...deployOptions(helm),
+        keepHistory: flags.bool('keep-history'),
+        propagation,
+        description: flags.text('description'),
+      }
       const kept = history.length === 0 || flags.bool('dry-run') ? [] : await uninstall(helm, history, options)
       if (kept.length > 0)
         helm.print(

@@ -1,4 +1,5 @@
 import type { Chart } from '../chart/chart.ts'
+import { refusalIn } from '../../common/unsimulated-flags.ts'
 import { loadChart } from '../chart/load.ts'
 import { withEnabledSubcharts } from '../chart/subcharts.ts'
 import { bool, type Helm, type HelmCommand } from '../helm.ts'
@@ -74,6 +75,7 @@ async function findingsOf(helm: Helm, path: string, values: Values): Promise<str
       findings.push(...objectFindings(file, parseManifest(file, content)))
     }
   } catch (error) {
+    if (refusalIn(error)) throw error
     findings.push(`[ERROR] ${place}: ${(error as Error).message}`)
   }
   return findings

@@ -7,6 +7,7 @@ import { builtInUrl } from '../repository/built-in.ts'
 import { wantedVersion } from '../repository/locate.ts'
 import { cachedIndex, indexPath, refreshIndex, repositories, saveRepositories } from '../repository/repositories.ts'
 import { compareVersions, parseConstraint, parseVersion } from '../semver.ts'
+import { refusedCommand } from '../unsimulated.ts'
 import { toYaml } from '../values.ts'
 
 const hint = `\norrery: the built-in repository works offline: helm repo add orrery ${builtInUrl}`
@@ -53,7 +54,9 @@ function list(helm: Helm): void {
   const known = repositories(helm).map(({ name, url }) => ({ name, url }))
   if (known.length === 0 && helm.flags.text('output') === 'table')
     return helm.streams.err(`no repositories to show${hint}\n`)
-  printAs(helm, known, () => table([['NAME', 'URL'], ...known.map(Object.values)]))
+  printAs(helm, known, () =>
+    table([...(helm.flags.bool('no-headers') ? [] : [['NAME', 'URL']]), ...known.map(Object.values)]),
+  )
 }
 
 function remove(helm: Helm): void {
@@ -107,7 +110,13 @@ export const repoCommand: HelmCommand = {
       flags: [text('url', "the repository's URL")],
       run: index,
     },
-    { use: 'list', aliases: ['ls'], short: 'list chart repositories', flags: [outputFlag], run: list },
+    {
+      use: 'list',
+      aliases: ['ls'],
+      short: 'list chart repositories',
+      flags: [outputFlag, bool('no-headers', 'omit the header row')],
+      run: list,
+    },
     {
       use: 'remove [REPO1 [REPO2 ...]]',
       aliases: ['rm'],
@@ -181,6 +190,7 @@ export const searchCommand: HelmCommand = {
   use: 'search',
   short: 'search for charts',
   subcommands: [
+    refusedCommand('hub'),
     {
       use: 'repo [keyword]',
       short: 'search the added repositories by keyword',

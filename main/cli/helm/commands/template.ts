@@ -8,15 +8,7 @@ import { InvalidYaml, splitManifests, withSource } from '../release/manifests.ts
 import { render } from '../release/render.ts'
 import { checkReleaseName } from '../release/storage.ts'
 import { parseVersion } from '../semver.ts'
-import {
-  dryRunFlag,
-  dryRunOf,
-  generateNameFlag,
-  installableChart,
-  nameAndChart,
-  noHooksFlag,
-  renderFlags,
-} from './install.ts'
+import { dryRunOf, generateNameFlag, installableChart, nameAndChart, releaseFlags, renderFlags } from './install.ts'
 import { givenValues } from './value-flags.ts'
 
 type Document = { readonly path: string; readonly content: string }
@@ -61,7 +53,7 @@ async function run(helm: Helm): Promise<void> {
     if (flags.bool('debug') && error instanceof InvalidYaml) helm.print(error.output.trim())
     throw flags.bool('debug') || message.startsWith("values don't")
       ? error
-      : new Error(`${message}\n\nUse --debug flag to render out invalid YAML`)
+      : new Error(`${message}\n\nUse --debug flag to render out invalid YAML`, { cause: error })
   })
   const crds = flags.bool('include-crds') ? crdsOf(chart) : []
   const own = [...crds, ...rendered.manifests]
@@ -90,7 +82,12 @@ export const templateCommand: HelmCommand = {
   args: [1, 2],
   flags: [
     ...renderFlags,
-    ...[generateNameFlag, noHooksFlag, dryRunFlag, kubeVersionFlag],
+    ...[...releaseFlags, generateNameFlag, kubeVersionFlag],
+    ...['hide-notes', 'render-subchart-notes'].map((name) => ({
+      ...bool(name, ''),
+      hidden: true,
+      deprecated: "this flag has no effect for 'helm template' and will be removed in Helm 5",
+    })),
     { name: 'show-only', short: 's', type: 'array', help: 'show only the output of these templates' },
     { name: 'api-versions', short: 'a', type: 'list', help: 'API versions to add to .Capabilities.APIVersions' },
     text('output-dir', 'write the files into this directory'),

@@ -55,7 +55,7 @@ function steps(start: number, stop: number, step: number): bigint[] {
 function sequence(...bounds: number[]): string {
   const [start, end] = bounds.length === 1 ? [1, bounds[0]!] : [bounds[0] ?? 0, bounds.at(-1) ?? 0]
   const direction = end < start ? -1 : 1
-  return bounds.length === 0
+  return bounds.length === 0 || bounds.length > 3
     ? ''
     : steps(start, end + direction, bounds.length === 3 ? bounds[1]! : direction).join(' ')
 }

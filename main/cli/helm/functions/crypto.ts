@@ -1,5 +1,5 @@
 import { sha1 } from '@noble/hashes/legacy.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { encodeBase64 as bcryptBase64, hashSync } from 'bcryptjs'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { sha256 } from '../../../api/machinery/sha256.ts'
@@ -9,8 +9,9 @@ import { p256 } from '../../../api/machinery/x509/ecdsa.ts'
 import { extendedUse, extension, issueCertificate, signerOf } from '../../../api/machinery/x509/issue.ts'
 import { generateKey, parsePrivateKey, publicKeyInfo, traditionalKeyPem } from '../../../api/machinery/x509/keys.ts'
 import type { RandomSource } from '../../../api/machinery/x509/numbers.ts'
-import { base64Bytes } from '../../../api/machinery/x509/pem.ts'
+import { base64Bytes, pemBlocks, pemText } from '../../../api/machinery/x509/pem.ts'
 import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
+import { refusal } from '../unsimulated.ts'
 import type { Values } from '../values.ts'
 import { checkSize, fn, textOf, type Functions } from './define.ts'
 import { textsOf } from './strings.ts'
@@ -29,8 +30,17 @@ interface CertificateRequest {
   readonly key?: string
 }
 
+interface Surroundings {
+  readonly random: RandomSource
+  readonly now: number
+  readonly note: (feature: string, instead: string) => void
+}
+
+/** The PKCS #8 encoding of an Ed25519 key, up to its seed (RFC 8410). */
+const ed25519Prefix = hexToBytes('302e020100300506032b657004220420')
+
 /** `spend` charges template steps for expensive operations. */
-export function cryptoFunctions(random: RandomSource, now: number, spend: (steps: number) => void): Functions {
+export function cryptoFunctions({ random, now, note }: Surroundings, spend: (steps: number) => void): Functions {
   const bytes = (length: number): Uint8Array => (
     checkSize(0, length),
     Uint8Array.from({ length }, () => random.uint32())
@@ -43,7 +53,13 @@ export function cryptoFunctions(random: RandomSource, now: number, spend: (steps
         Array.from({ length }, () => alphabet[random.uint32() % alphabet.length]).join('')
       ),
     )
-  const readKey = (pem: unknown) => parsePrivateKey(textOf(pem)) ?? invalid('private key')
+  const readKey = (pem: unknown) => {
+    const [block] = pemBlocks(textOf(pem))
+    if (!block) throw new Error('error parsing private key: no PEM data in input')
+    if (ed25519Prefix.every((byte, at) => block.bytes[at] === byte))
+      throw refusal('an Ed25519 key in a Helm certificate')
+    return parsePrivateKey(textOf(pem)) ?? invalid('private key')
+  }
   const bcrypt = (password: string): string => {
     spend(200_000)
     return hashSync(password, `$2a$10$${bcryptBase64(bytes(16), 16)}`)
@@ -59,6 +75,8 @@ export function cryptoFunctions(random: RandomSource, now: number, spend: (steps
     key: given,
   }: CertificateRequest) => {
     spend(20_000)
+    if (given === undefined)
+      note('an RSA key from the Helm functions genCA, genSelfSignedCert and genSignedCert', 'the key is ECDSA')
     const key = given === undefined ? generateKey(random, { curve: p256 }) : readKey(given)
     const names = { dnsNames: textsOf(hosts ?? null), ipAddresses: textsOf(addresses ?? null) }
     const usage =
@@ -82,7 +100,8 @@ export function cryptoFunctions(random: RandomSource, now: number, spend: (steps
     const signer = signerOf(authority ? readKey(authority['Key']) : key)
     return { Cert: issueCertificate(facts, signer, issuer), Key: traditionalKeyPem(key) }
   }
-  const decoded = (text: string, what: string): string => decodeBytes(base64Bytes(text) ?? invalid(what))
+  const decoded = (text: string, what: string): string =>
+    decodeBytes(base64Bytes(text.replace(/[\r\n]/g, '')) ?? fail(`unable to decode base64 ${what}`))
   return {
     adler32sum: fn('s', (text) => {
       let [low, high] = [1, 0]
@@ -90,16 +109,21 @@ export function cryptoFunctions(random: RandomSource, now: number, spend: (steps
       return String(high * 65_536 + low)
     }),
     bcrypt: fn('s', bcrypt),
-    buildCustomCert: fn('ss', (cert, key) => ({
-      Cert: decoded(cert, 'certificate'),
-      Key: decoded(key, 'private key'),
-    })),
+    buildCustomCert: fn('ss', (cert, key) => {
+      const pair = { Cert: decoded(cert, 'certificate'), Key: decoded(key, 'private key') }
+      if (pemBlocks(pair.Cert).length === 0) fail('unable to decode certificate')
+      if (certificatesOf(pair.Cert).length === 0) invalid('certificate')
+      readKey(pair.Key)
+      return pair
+    }),
     genCA: fn('si', (name, days) => certificate({ name, days, isAuthority: true })),
     genCAWithKey: fn('sis', (name, days, key) => certificate({ name, days, key, isAuthority: true })),
     genPrivateKey: fn('s', (type) => {
-      if (!['', 'rsa', 'ecdsa'].includes(type)) throw new Error(`keys of type ${type} are not simulated`)
+      if (type === 'dsa') throw refusal('the Helm function genPrivateKey "dsa"')
+      if (type === 'ed25519') return pemText('PRIVATE KEY', Uint8Array.of(...ed25519Prefix, ...bytes(32)))
+      if (!['', 'rsa', 'ecdsa'].includes(type)) return `Unknown type ${type}`
       spend(type === 'ecdsa' ? 20_000 : 500_000)
-      return traditionalKeyPem(generateKey(random, type === 'ecdsa' ? { curve: p256 } : { rsaBits: 2_048 }))
+      return traditionalKeyPem(generateKey(random, type === 'ecdsa' ? { curve: p256 } : { rsaBits: 4_096 }))
     }),
     genSelfSignedCert: fn('saai', (name, addresses, hosts, days) => certificate({ name, addresses, hosts, days })),
     genSelfSignedCertWithKey: fn('saais', (name, addresses, hosts, days, key) =>
@@ -118,7 +142,9 @@ export function cryptoFunctions(random: RandomSource, now: number, spend: (steps
     randAlphaNum: pick(letters + digits),
     randAscii: pick(ascii),
     randBytes: fn('i', (length) => encodeBase64(bytes(length))),
-    randInt: fn('ii', (min, max) => BigInt(min + (random.uint32() % (max - min)))),
+    randInt: fn('ii', (min, max) =>
+      max > min ? BigInt(min + (random.uint32() % (max - min))) : fail('invalid argument to Intn'),
+    ),
     randNumeric: pick(digits),
     sha1sum: fn('s', (text) => bytesToHex(sha1(encodeBytes(text)))),
     sha256sum: fn('s', (text) => sha256(encodeBytes(text))),
@@ -133,6 +159,8 @@ export function cryptoFunctions(random: RandomSource, now: number, spend: (steps
   }
 }
 
-function invalid(what: string): never {
-  throw new Error(`error parsing ${what}`)
+function fail(message: string): never {
+  throw new Error(message)
 }
+
+const invalid = (what: string): never => fail(`error parsing ${what}`)

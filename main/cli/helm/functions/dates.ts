@@ -1,7 +1,9 @@
+import { quote } from '../../../api/machinery/go-text.ts'
 import { durationError, parseDuration } from '../../../api/machinery/time.ts'
 import { isMap } from '../../../api/machinery/go-template/values.ts'
 import { formatTime, layouts } from '../time.ts'
-import { fn, withMethods, withMust, type Functions } from './define.ts'
+import { refusal } from '../unsimulated.ts'
+import { fn, withMethods, type Functions } from './define.ts'
 import { integerOf } from './numbers.ts'
 
 function timeObject(timeMs: number): object {
@@ -22,6 +24,28 @@ function durationText(seconds: number): string {
   return `${seconds < 0 ? '-' : ''}${larger}${size % 60}s`
 }
 
+const unitSeconds = { y: 365 * 86_400, mo: 30 * 86_400, d: 86_400, h: 3_600, m: 60, s: 1 }
+
+function roundedDuration(durationMs: number): string {
+  const seconds = Math.abs(durationMs) / 1_000
+  const [unit, size] = Object.entries(unitSeconds).find(([, each]) => seconds > each) ?? []
+  return size ? `${Math.floor(seconds / size)}${unit}` : '0s'
+}
+
+const toDate = (must: boolean) =>
+  fn('ss', (layout, text) => {
+    if (!/^2006-01-02(T15:04:05(Z|Z07:00))?$/.test(layout))
+      throw refusal(`the Helm function toDate with the layout ${layout}`)
+    const form = layout.includes('T')
+      ? /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[-+]\d\d:\d\d)$/
+      : /^\d{4}-\d\d-\d\d$/
+    const day = text.slice(0, 10)
+    const isValid =
+      form.test(text) && !Number.isNaN(Date.parse(text)) && formatTime(Date.parse(day), '2006-01-02') === day
+    if (!isValid && must) throw new Error(`parsing time ${quote(text)} as ${quote(layout)}: cannot parse`)
+    return timeObject(Date.parse(isValid ? text : '0001-01-01'))
+  })
+
 export function dateFunctions(now: number): Functions {
   const timeOf = (value: unknown): number =>
     typeof value === 'bigint'
@@ -30,7 +54,7 @@ export function dateFunctions(now: number): Functions {
         ? Number(value['UnixMilli'])
         : now
   const inZone = (layout: string, time: unknown, zone: string): string => {
-    if (!['UTC', 'Local', ''].includes(zone)) throw new Error(`the time zone ${zone} is not simulated`)
+    if (!['UTC', 'Local', ''].includes(zone)) throw refusal(`the time zone ${zone} in a Helm template`)
     return formatTime(timeOf(time), layout)
   }
   const dateModify = fn('sa', (duration, time) => timeObject(timeOf(time) + (parseDuration(duration) ?? 0)))
@@ -42,6 +66,9 @@ export function dateFunctions(now: number): Functions {
     dateModify,
     date_modify: dateModify,
     duration: fn('a', (seconds) => durationText(typeof seconds === 'number' ? 0 : Number(integerOf(seconds)))),
+    durationRound: fn('a', (value) =>
+      roundedDuration(typeof value === 'string' ? (parseDuration(value) ?? 0) : isMap(value) ? now - timeOf(value) : 0),
+    ),
     htmlDate: fn('a', (time) => inZone('2006-01-02', time, '')),
     htmlDateInZone: fn('as', (time, zone) => inZone('2006-01-02', time, zone)),
     mustDateModify: fn('sa', (duration, time) => {
@@ -50,12 +77,9 @@ export function dateFunctions(now: number): Functions {
       return timeObject(timeOf(time) + durationMs)
     }),
     now: fn('', () => timeObject(now)),
-    toDate: fn('ss', (layout, text) => {
-      if (!/^2006-01-02(T15:04:05(Z|Z07:00))?$/.test(layout))
-        throw new Error(`parsing the layout ${layout} is not simulated`)
-      return timeObject(Date.parse(text) || Date.parse('0001-01-01'))
-    }),
+    toDate: toDate(false),
+    mustToDate: toDate(true),
     unixEpoch: fn('a', (time) => String(Math.floor(timeOf(time) / 1_000))),
   }
-  return withMust(functions, 'toDate')
+  return { ...functions, must_date_modify: functions['mustDateModify']! }
 }

@@ -1,21 +1,24 @@
 import { parse as parseToml } from 'smol-toml'
-import { stringify as prettyYaml } from 'yaml'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
+import { parseJson } from '../../../api/machinery/codec/json.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { isMap, sortedKeys } from '../../../api/machinery/go-template/values.ts'
 import { base64Bytes } from '../../../api/machinery/x509/pem.ts'
 import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
-import { asJson, deepCopy, parseValues, toJson, toYaml, type Values } from '../values.ts'
+import { deepCopy, parseValues, toJson, toPrettyYaml, toYaml, type Values } from '../values.ts'
 import { fn, textOf, withMust, type Functions } from './define.ts'
 
 const base32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
 
 /** The `from*` decoding functions return a parse error in their result instead of throwing. */
-function orError(read: () => unknown, asList: boolean): unknown {
+function orError(read: () => unknown, asList: boolean, prefix = ''): unknown {
   try {
     const value = read() ?? (asList ? [] : {})
     if (asList ? Array.isArray(value) : isMap(value)) return value
-    throw new Error(`json: cannot unmarshal into Go value of type ${asList ? '[]' : 'map[string]'}interface {}`)
+    const type = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value
+    throw new Error(
+      `${prefix}json: cannot unmarshal ${type} into Go value of type ${asList ? '[]' : 'map[string]'}interface {}`,
+    )
   } catch (error) {
     return asList ? [(error as Error).message] : { Error: (error as Error).message }
   }
@@ -53,21 +56,25 @@ function toToml(map: Values, path: readonly string[] = []): string {
   return text
 }
 
-function parseUrl(text: string): Values {
-  const [, scheme = '', userinfo = '', host, path = '', query = '', fragment = ''] =
-    /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/is.exec(text)!
-  const isOpaque = scheme !== '' && host === undefined && !path.startsWith('/')
-  const hostname = (host ?? '').replace(/:\d*$/, '').replace(/^\[(.*)\]$/, '$1')
-  const place = { path: isOpaque ? '' : decodeURIComponent(path), opaque: isOpaque ? path : '' }
-  return { scheme: scheme.toLowerCase(), userinfo, host: host ?? '', hostname, ...place, query, fragment }
+/** The offset that Go reports for malformed base64. */
+function base64Problem(text: string): number {
+  const end = text.search(/[^A-Za-z\d+/\r\n]|$/)
+  const filled = text.slice(0, end).replace(/[\r\n]/g, '').length % 4
+  if (end === text.length) return end - filled
+  if (text[end] !== '=' || filled < 2) return end
+  return filled === 3 || end + 1 === text.length ? end + 1 : text[end + 1] === '=' ? end + 2 : end
 }
 
-function joinUrl(parts: Values): string {
-  const part = (key: string, before = '', after = ''): string => (parts[key] ? before + textOf(parts[key]) + after : '')
-  const authority = part('userinfo', '', '@') + part('host')
-  const path = encodeURI(part('path')).replace(/^(?=[^/])/, authority && '/')
-  const rest = part('opaque') || (authority || (parts['scheme'] && path) ? '//' : '') + authority + path
-  return part('scheme', '', ':') + rest + part('query', '?') + part('fragment', '#')
+/** The offset that Go reports for malformed base32, or -1. */
+function base32Problem(text: string): number {
+  const end = text.search(/[^A-Z2-7]|$/)
+  const filled = end % 8
+  if (end === text.length) return filled === 0 ? -1 : end - filled
+  if (text[end] !== '=' || filled < 2 || text.length - end > 8) return end
+  const padding = text.slice(end, end + 8 - filled)
+  if (padding.length < 8 - filled) return text.length
+  if (/[^=]/.test(padding)) return end + padding.search(/[^=]/) - 1
+  return filled === 3 || filled === 6 ? end : -1
 }
 
 const groups = (bits: string, size: number): string[] => bits.match(new RegExp(`.{1,${size}}`, 'g')) ?? []
@@ -77,39 +84,35 @@ export function encodingFunctions(): Functions {
     b64enc: fn('s', (text) => encodeBase64(encodeBytes(text))),
     b64dec: fn('s', (text) => {
       const bytes = base64Bytes(text.replace(/[\r\n]/g, ''))
-      return bytes ? decodeBytes(bytes) : `illegal base64 data at input byte ${Math.max(0, text.search(/[^\w+/=]|_/))}`
+      return bytes ? decodeBytes(bytes) : `illegal base64 data at input byte ${base64Problem(text)}`
     }),
     b32enc: fn('s', (text) => {
       const bits = Array.from(encodeBytes(text), (byte) => byte.toString(2).padStart(8, '0')).join('')
       const letters = groups(bits, 5).map((group) => base32[parseInt(group.padEnd(5, '0'), 2)])
       return letters.join('').padEnd(Math.ceil(letters.length / 8) * 8, '=')
     }),
-    b32dec: fn('s', (text) => {
-      const wrong = text.search(/[^A-Z2-7=]/)
+    b32dec: fn('s', (lines) => {
+      const text = lines.replace(/[\r\n]/g, '')
+      const wrong = base32Problem(text)
       if (wrong >= 0) return `illegal base32 data at input byte ${wrong}`
-      const bits = Array.from(text.replaceAll('=', ''), (letter) => base32.indexOf(letter).toString(2).padStart(5, '0'))
+      const bits = Array.from(text.split('=')[0]!, (letter) => base32.indexOf(letter).toString(2).padStart(5, '0'))
       const bytes = groups(bits.join(''), 8).filter((group) => group.length === 8)
       return decodeBytes(Uint8Array.from(bytes, (group) => parseInt(group, 2)))
     }),
-    fromJson: fn('s', (text) => orError(() => JSON.parse(text), false)),
-    fromJsonArray: fn('s', (text) => orError(() => JSON.parse(text), true)),
+    fromJson: fn('s', (text) => orError(() => parseJson(text), false)),
+    fromJsonArray: fn('s', (text) => orError(() => parseJson(text), true)),
     fromToml: fn('s', (text) => orError(() => deepCopy(parseToml(text, { integersAsBigInt: true })), false)),
     fromYaml: fn('s', (text) => orError(() => parseValues(text), false)),
-    fromYamlArray: fn('s', (text) => orError(() => parseYaml(text, 'last wins'), true)),
-    mustFromJson: fn('s', (text) => JSON.parse(text)),
+    fromYamlArray: fn('s', (text) =>
+      orError(() => parseYaml(text, 'last wins'), true, 'error unmarshaling JSON: while decoding JSON: '),
+    ),
+    mustFromJson: fn('s', (text) => parseJson(text)),
     toJson: fn('a', (value) => toJson(value)),
     toPrettyJson: fn('a', (value) => toJson(value, { indent: '  ' })),
     toRawJson: fn('a', (value) => toJson(value, { raw: true })),
     toToml: fn('m', (map) => toToml(deepCopy(map))),
     toYaml: fn('a', (value) => toYaml(value).replace(/\n$/, '')),
-    toYamlPretty: fn('a', (value) =>
-      prettyYaml(asJson(value), { version: '1.1', lineWidth: 0, sortMapEntries: true, directives: false }).replace(
-        /\n$/,
-        '',
-      ),
-    ),
-    urlJoin: fn('m', joinUrl),
-    urlParse: fn('s', parseUrl),
+    toYamlPretty: fn('a', (value) => toPrettyYaml(value).replace(/\n$/, '')),
   }
   return withMust(functions, 'toJson toPrettyJson toRawJson toToml toYaml')
 }

@@ -1,3 +1,4 @@
+import { parseIntegerLiteral } from '../../../api/machinery/go-strconv.ts'
 import { compareVersions, parseConstraint, parseVersion, versionText, type Version } from '../semver.ts'
 import { fn, withMethods, type Functions } from './define.ts'
 
@@ -5,23 +6,26 @@ import { fn, withMethods, type Functions } from './define.ts'
 export function integerOf(value: unknown): bigint {
   if (typeof value === 'bigint' || typeof value === 'boolean') return BigInt(value)
   if (typeof value === 'number') return Number.isFinite(value) ? BigInt(Math.trunc(value)) : 0n
-  const [, sign, digits] =
-    /^([-+]?)(0[xX][\da-fA-F]{1,16}|0[0-7]{0,22}|[1-9]\d{0,18})(?:\.0*)?$/.exec(
-      typeof value === 'string' ? value : '',
-    ) ?? []
-  return digits === undefined ? 0n : (sign === '-' ? -1n : 1n) * BigInt(digits.replace(/^0(?=\d)/, '0o'))
+  const whole =
+    typeof value === 'string' && value.length < 100 ? parseIntegerLiteral(value.replace(/\.0*$/, '')) : undefined
+  return whole !== undefined && BigInt.asIntN(64, whole) === whole ? whole : 0n
 }
 
-const floatOf = (value: unknown): number => (typeof value === 'object' ? 0 : Number(value) || 0)
+const floatOf = (value: unknown): number =>
+  typeof value === 'object' || (typeof value === 'string' && /\s|^0[box]/i.test(value)) ? 0 : Number(value) || 0
 /** Sprig computes these in decimal, so 0.1 + 0.2 is 0.3. */
 const decimal = (value: number): number => Number(value.toPrecision(15))
+
+/** A quotient that does not end is cut at 16 decimal places. */
+const quotient = (value: number): number =>
+  Math.abs(decimal(value) - value) <= Math.abs(value) * Number.EPSILON ? decimal(value) : Number(value.toFixed(16))
 
 const integers = (combine: (a: bigint, b: bigint) => bigint) =>
   fn('aa*', (first, ...rest) =>
     rest.map(integerOf).reduce((a, b) => BigInt.asIntN(64, combine(a, b)), integerOf(first)),
   )
-const floats = (combine: (a: number, b: number) => number) =>
-  fn('aa*', (first, ...rest) => rest.map(floatOf).reduce((a, b) => decimal(combine(a, b)), floatOf(first)))
+const floats = (combine: (a: number, b: number) => number, round = decimal) =>
+  fn('aa*', (first, ...rest) => rest.map(floatOf).reduce((a, b) => round(combine(a, b)), floatOf(first)))
 
 function divisor<T extends bigint | number>(value: T): T {
   if (Number(value) === 0) throw new Error('runtime error: integer divide by zero')
@@ -53,7 +57,7 @@ function versionObject(text: string): object {
 export function numberFunctions(): Functions {
   const max = integers((a, b) => (a > b ? a : b))
   return {
-    add: integers((a, b) => a + b),
+    add: fn('a*', (...values) => values.map(integerOf).reduce((a, b) => BigInt.asIntN(64, a + b), 0n)),
     add1: fn('a', (value) => integerOf(value) + 1n),
     add1f: fn('a', (value) => decimal(floatOf(value) + 1)),
     addf: floats((a, b) => a + b),
@@ -61,7 +65,7 @@ export function numberFunctions(): Functions {
     biggest: max,
     ceil: fn('a', (value) => Math.ceil(floatOf(value))),
     div: integers((a, b) => a / divisor(b)),
-    divf: floats((a, b) => a / divisor(b)),
+    divf: floats((a, b) => a / divisor(b), quotient),
     float64: fn('a', floatOf),
     floor: fn('a', (value) => Math.floor(floatOf(value))),
     int: fn('a', integerOf),

@@ -1,11 +1,27 @@
 import { RE2JS } from 're2js'
 import { quote } from '../../../api/machinery/go-text.ts'
+import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
 import { checkSize, fn, textOf, withMust, type Functions } from './define.ts'
 
 const present = (values: readonly unknown[]): string[] => values.filter((value) => value !== null).map(textOf)
 export const textsOf = (value: unknown): string[] => present(Array.isArray(value) ? value : [value])
 const numbered = (parts: readonly string[]): object => Object.fromEntries(parts.map((part, at) => [`_${at}`, part]))
 const title = (text: string): string => text.replace(/(?<![\p{L}\p{N}_])\p{Ll}/gu, (letter) => letter.toUpperCase())
+
+/** Go indexes strings by byte. */
+const byteSlice = (text: string, start: number, end?: number): string =>
+  decodeBytes(encodeBytes(text).subarray(start, end))
+
+/** Drops one separator between words. A word that starts with several capitals keeps only the first. */
+const camelCase = (text: string): string =>
+  text.replace(
+    /([\s_-]*)(?:(\p{Lu})(\p{Lu}*)|([^\s_-]))([^\s_-]*)|[\s_-]+/gu,
+    (whole, ...parts: (string | undefined)[]) => {
+      const [gap, capital, capitals = '', letter = '', rest = '', offset] = parts
+      if (gap === undefined) return whole
+      return (offset ? gap.slice(0, -1) : gap) + (capital ?? letter.toUpperCase()) + capitals.toLowerCase() + rest
+    },
+  )
 
 function indent(width: number, text: string): string {
   const lines = text.split('\n')
@@ -126,7 +142,15 @@ function regexFunctions(): Functions {
       return [...cuts, { start: text.length }].map(({ start }, at) => text.slice(cuts[at - 1]?.end ?? 0, start))
     }),
   }
-  return withMust(functions, Object.keys(functions).join(' '))
+  const regexMatch = fn('ss', (pattern, text) => {
+    try {
+      return compile(pattern).matcher(text).find()
+    } catch {
+      // Only mustRegexMatch reports an invalid pattern.
+      return false
+    }
+  })
+  return { ...withMust(functions, Object.keys(functions).join(' ')), regexMatch }
 }
 
 export function stringFunctions(): Functions {
@@ -142,10 +166,10 @@ export function stringFunctions(): Functions {
     ...paths,
     ...Object.fromEntries(Object.entries(paths).map(([name, each]) => [`os${title(name)}`, each])),
     regexQuoteMeta: fn('s', (text) => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')),
-    abbrev: fn('is', (width, text) => (width < 4 || text.length <= width ? text : `${text.slice(0, width - 3)}...`)),
-    camelcase: fn('s', (text) =>
-      title(text).replace(/(?<=[^\s_-])[\s_-]([^\s_-])/g, (_, next: string) => next.toUpperCase()),
+    abbrev: fn('is', (width, text) =>
+      width < 4 || encodeBytes(text).length <= width ? text : `${byteSlice(text, 0, width - 3)}...`,
     ),
+    camelcase: fn('s', camelCase),
     cat: fn('a*', (...values) => present(values).join(' ')),
     contains: fn('ss', (part, text) => text.includes(part)),
     hasPrefix: fn('ss', (part, text) => text.startsWith(part)),
@@ -171,7 +195,7 @@ export function stringFunctions(): Functions {
         .map((text) => `'${text}'`)
         .join(' '),
     ),
-    substr: fn('iis', (start, end, text) => text.slice(Math.max(0, start), end < 0 ? undefined : end)),
+    substr: fn('iis', (start, end, text) => byteSlice(text, Math.max(0, start), end < 0 ? undefined : end)),
     swapcase: fn('s', (text) =>
       text.replace(/\p{L}/gu, (it) => (it === it.toLowerCase() ? it.toUpperCase() : it.toLowerCase())),
     ),
@@ -183,7 +207,7 @@ export function stringFunctions(): Functions {
     trimall: fn('ss', trimAll),
     trimPrefix: fn('ss', (part, text) => (text.startsWith(part) ? text.slice(part.length) : text)),
     trimSuffix: fn('ss', (part, text) => (text.endsWith(part) ? text.slice(0, text.length - part.length) : text)),
-    trunc: fn('is', (count, text) => (count < 0 ? text.slice(count) : text.slice(0, count))),
+    trunc: fn('is', (count, text) => (count < 0 ? byteSlice(text, count) : byteSlice(text, 0, count))),
     untitle: fn('s', (text) => text.replace(/(?<!\S)\S/gu, (letter) => letter.toLowerCase())),
     upper: fn('s', (text) => text.toUpperCase()),
     wrap: fn('is', (width, text) => wrap(width, '\n', text, false)),

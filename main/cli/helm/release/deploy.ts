@@ -3,7 +3,7 @@ import { overlay, own, valueAt, type Values } from '../values.ts'
 import type { ApplyOptions, Resource } from './cluster.ts'
 import { runHooks } from './hooks.ts'
 import type { Release } from './release.ts'
-import { gone, ready, waitFor } from './wait.ts'
+import { cancellation, gone, ready, waitFor } from './wait.ts'
 
 /** Moves the cluster from one release revision to another. */
 
@@ -87,6 +87,7 @@ async function deploy(
   await hooks('pre')
   try {
     for (const resource of target) {
+      if (helm.isCancelled) throw cancellation()
       const previous = before.get(resource.key)
       await cluster.apply(resource, previous?.object, { ...options, serverSide: release.apply_method === 'ssa' })
       if (!previous) created.push(resource)
@@ -118,7 +119,10 @@ export async function deployRevision(
   await storage.create(release)
   try {
     await deploy(helm, planned, event, options)
-  } catch (error) {
+  } catch (cause) {
+    const error = helm.isCancelled ? cancellation() : cause
+    // The rollback that may follow runs to its end.
+    helm.isCancelled = false
     Object.assign(release.info, {
       status: 'failed',
       description: `${texts.failed} "${release.name}" failed: ${(error as Error).message}`,
@@ -164,7 +168,11 @@ export async function rollBack(
 export async function uninstall(
   helm: Helm,
   history: readonly Release[],
-  options: Pick<DeployOptions, 'timeoutMs' | 'hooks' | 'wait'> & { keepHistory?: boolean; propagation?: string },
+  options: Pick<DeployOptions, 'timeoutMs' | 'hooks' | 'wait'> & {
+    keepHistory?: boolean
+    propagation?: string
+    description?: string
+  },
 ): Promise<Resource[]> {
   const { cluster, storage } = helm
   const release = history.at(-1)!
@@ -183,7 +191,10 @@ export async function uninstall(
     for (const resource of toDelete) await cluster.delete(resource, options.propagation)
     if (options.wait) await waitFor(helm, toDelete, gone, options.timeoutMs)
     if (options.hooks) await runHooks(helm, release, 'post-delete', options)
-    Object.assign(release.info, { status: 'uninstalled', description: 'Uninstallation complete' })
+    Object.assign(release.info, {
+      status: 'uninstalled',
+      description: options.description || 'Uninstallation complete',
+    })
   } else if (options.keepHistory) throw new Error(`the release named "${release.name}" is already deleted`)
   if (options.keepHistory) await storage.update(release)
   else for (const each of history) await storage.remove(each)

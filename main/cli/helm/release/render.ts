@@ -1,3 +1,4 @@
+import { notSimulated } from '../../streams.ts'
 import type { Capabilities } from '../chart/built-in-objects.ts'
 import type { Chart } from '../chart/chart.ts'
 import { computeValues } from '../chart/coalesce.ts'
@@ -5,6 +6,7 @@ import { renderTemplates } from '../chart/engine.ts'
 import { checkSchemas } from '../chart/schema.ts'
 import type { Helm } from '../helm.ts'
 import { satisfies } from '../semver.ts'
+import { manual } from '../unsimulated.ts'
 import type { Values } from '../values.ts'
 import { checkEncoding } from './encoding.ts'
 import { InvalidYaml, parseManifest, sortManifests, withSource, type Manifest } from './manifests.ts'
@@ -72,6 +74,7 @@ export async function render(helm: Helm, request: RenderRequest): Promise<Render
 async function renderWithLookups(helm: Helm, request: RenderRequest): Promise<Map<string, string>> {
   const { chart, values, isUpgrade, capabilities, lenient } = request
   const results = new Map<string, Values>()
+  const notes = new Map<string, string>()
   for (let round = 1; round <= lookupRoundsMax; round++) {
     const lookups = new Map<string, [string, string, string, string]>()
     const lookup = (...query: [string, string, string, string]): Values => {
@@ -88,7 +91,16 @@ async function renderWithLookups(helm: Helm, request: RenderRequest): Promise<Ma
       Service: 'Helm',
     }
     const meter = { steps: 0 }
-    const options = { release, capabilities, random: helm.machine.random, now: helm.environment.now(), lenient, meter }
+    const note = (feature: string, instead: string): void => void notes.set(feature, instead)
+    const options = {
+      note,
+      release,
+      capabilities,
+      random: helm.machine.random,
+      now: helm.environment.now(),
+      lenient,
+      meter,
+    }
     let outcome: Map<string, string> | Error
     try {
       outcome = renderTemplates(chart, computeValues(chart, values), { ...options, ...(request.online && { lookup }) })
@@ -104,6 +116,7 @@ async function renderWithLookups(helm: Helm, request: RenderRequest): Promise<Ma
     }
     if (foundAny) continue
     if (outcome instanceof Error) throw outcome
+    for (const [feature, instead] of notes) notSimulated(helm.streams, feature, instead, { manual })
     return outcome
   }
   throw new Error(`the templates' lookup calls depend on each other more than ${lookupRoundsMax} levels deep`)

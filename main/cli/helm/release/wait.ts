@@ -76,6 +76,8 @@ export const ready =
     }
   }
 
+export const cancellation = (): Error => new Error('context canceled')
+
 export async function waitFor(
   helm: Helm,
   resources: readonly Resource[],
@@ -84,25 +86,19 @@ export async function waitFor(
 ): Promise<void> {
   const { environment, cluster } = helm
   const deadline = environment.now() + timeoutMs
-  let interrupted = false
-  const stopListening = helm.streams.onInterrupt(() => (interrupted = true))
-  try {
-    for (let pending = resources; ; await environment.sleep(pollMs)) {
-      const reasons = new Map<Resource, string>()
-      for (const resource of pending) {
-        const reason = progress(await cluster.get(resource), resource)
-        if (reason !== '') reasons.set(resource, reason)
-      }
-      pending = [...reasons.keys()]
-      if (pending.length === 0) return
-      if (interrupted) throw new Error('context canceled')
-      if (environment.now() < deadline) continue
-      const lines = [...reasons].map(
-        ([resource, reason]) => `resource ${describe(resource)} not ready. status: InProgress, message: ${reason}`,
-      )
-      throw new Error([...lines, 'context deadline exceeded'].join('\n'))
+  for (let pending = resources; ; await environment.sleep(pollMs)) {
+    const reasons = new Map<Resource, string>()
+    for (const resource of pending) {
+      const reason = progress(await cluster.get(resource), resource)
+      if (reason !== '') reasons.set(resource, reason)
     }
-  } finally {
-    stopListening()
+    pending = [...reasons.keys()]
+    if (pending.length === 0) return
+    if (helm.isCancelled) throw cancellation()
+    if (environment.now() < deadline) continue
+    const lines = [...reasons].map(
+      ([resource, reason]) => `resource ${describe(resource)} not ready. status: InProgress, message: ${reason}`,
+    )
+    throw new Error([...lines, 'context deadline exceeded'].join('\n'))
   }
 }

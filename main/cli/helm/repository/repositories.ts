@@ -10,8 +10,11 @@ export interface Repository {
   readonly url: string
 }
 
-const listPath = (helm: Helm): string => `${helm.home('CONFIG')}/repositories.yaml`
-export const indexPath = (helm: Helm, name: string): string => `${helm.home('CACHE')}/repository/${name}-index.yaml`
+export const listPath = (helm: Helm): string =>
+  helm.flags.text('repository-config') || `${helm.home('CONFIG')}/repositories.yaml`
+export const cachePath = (helm: Helm): string =>
+  helm.flags.text('repository-cache') || `${helm.home('CACHE')}/repository`
+export const indexPath = (helm: Helm, name: string): string => `${cachePath(helm)}/${name}-index.yaml`
 
 export function repositories(helm: Helm): Repository[] {
   const path = listPath(helm)

@@ -1,4 +1,5 @@
-import { CliError, usageError } from '../../common/cli-error.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { usageError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 
 /** `kubectl completion` prints a shell script that calls `kubectl __complete` on each Tab. */
@@ -11,10 +12,13 @@ export const completionCommand: Command = {
     const { args, streams } = context
     if (args.length === 0) throw usageError(context.path, 'Shell not specified.')
     if (args.length > 1) throw usageError(context.path, 'Too many arguments. Expected only the shell type.')
-    const { bashScript, fishScript, zshScript } = await import('../completion/scripts.ts')
-    const script = { bash: bashScript, zsh: zshScript, fish: fishScript }[args[0]!]
-    if (args[0] === 'powershell') throw new CliError('completion for powershell is not built into this kubectl')
+    const { completionScripts } = await import('../../common/completion/scripts.ts')
+    const [, script] = Object.entries(completionScripts).find(([shell]) => shell === args[0]) ?? []
+    if (args[0] === 'powershell')
+      throw new NotSimulatedError('kubectl completion powershell', 'the command fails', {
+        manual: 'differences.md#built-in-kubectl',
+      })
     if (!script) throw usageError(context.path, `Unsupported shell type ${JSON.stringify(args[0])}.`)
-    streams.out(script)
+    streams.out(script('kubectl'))
   },
 }

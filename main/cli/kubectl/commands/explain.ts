@@ -1,3 +1,4 @@
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { CliError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 import { requestJson } from '../resources/requests.ts'
@@ -62,7 +63,11 @@ export const explainCommand: Command = {
       )
     if (args.length > 1) throw new CliError('We accept only this format: explain RESOURCE')
     const output = flags.text('output')
-    if (output !== 'plaintext' && output !== 'plaintext-openapiv2') throw new CliError(`unrecognized format: ${output}`)
+    if (output === 'plaintext-openapiv2')
+      throw new NotSimulatedError('kubectl explain -o plaintext-openapiv2', 'use plaintext', {
+        manual: 'differences.md#built-in-kubectl',
+      })
+    if (output !== 'plaintext') throw new CliError(`unrecognized format: ${output}`)
     const [type, ...path] = args[0]!.split('.') as [string, ...string[]]
     const resource = await factory
       .mapper()

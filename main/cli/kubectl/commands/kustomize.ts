@@ -1,3 +1,4 @@
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { pathsOf } from '../../host-paths.ts'
 import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
@@ -70,9 +71,14 @@ export async function kustomizeText(
   const local = paths.resolve(environment.workingFolder, folder)
   if (!isRemote(folder) || connector.kindOfPath(local)) return build(local)
   const remote = parseRemote(folder)
-  if (!remote) throw new CliError(`${folder} is not supported; write https://HOST/OWNER/REPO/DIR?ref=TAG`)
+  if (!remote)
+    throw new NotSimulatedError('this form of remote kustomization', 'write https://HOST/OWNER/REPO/DIR?ref=TAG', {
+      manual: 'differences.md#built-in-kubectl',
+    })
   if (!connector.machine.clone)
-    throw new CliError('this kubectl builds a remote kustomization only on a node; clone the repository first')
+    throw new NotSimulatedError('a remote kustomization outside a node', 'clone the repository first', {
+      manual: 'differences.md#built-in-kubectl',
+    })
   const clone = await connector.machine.clone(remote.url, remote.ref)
   try {
     return await build(paths.resolve(clone.path, `./${remote.directory}`))

@@ -1,10 +1,12 @@
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { CliError } from '../../common/cli-error.ts'
+import { refused } from '../../common/unsimulated-flags.ts'
 import type { Command } from '../command.ts'
 
-/** `kubectl proxy` serves the API on a local port. Static files (--www) are not implemented. */
+/** `kubectl proxy` serves the API on a local port. */
 export const proxyCommand: Command = {
   name: 'proxy',
-  use: 'proxy [--port=PORT] [--api-prefix=prefix] [options]',
+  use: 'proxy [--port=PORT] [--www=static-dir] [--www-prefix=prefix] [--api-prefix=prefix] [options]',
   short: 'Serve the API on a local port with your credentials',
   long: 'Runs a local HTTP proxy that forwards requests to the API server with your credentials.',
   flags: [
@@ -40,6 +42,10 @@ export const proxyCommand: Command = {
       default: '^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach',
       help: 'Reject paths matching this regular expression; overrides --accept-paths',
     },
+    { name: 'reject-methods', type: 'string', default: '^$', help: 'Reject methods matching this regular expression' },
+    { name: 'keepalive', type: 'duration', help: 'Has no effect here' },
+    { name: 'www-prefix', short: 'P', type: 'string', default: '/static/', help: 'Has no effect here' },
+    ...refused('append-server-path w|www='),
     { name: 'unix-socket', short: 'u', type: 'string', help: 'Listen on this Unix socket' },
   ],
   async run({ flags, factory, streams }) {
@@ -64,6 +70,7 @@ export const proxyCommand: Command = {
       apiPrefix: `/${flags.text('api-prefix').replace(/^\/|\/$/g, '')}/`.replace('//', '/'),
       ...(unixSocket === undefined ? {} : { unixSocket }),
       acceptHosts: open ? [/^/] : patterns('accept-hosts'),
+      rejectMethods: open ? [] : patterns('reject-methods'),
       rejectPaths: open
         ? []
         : [
@@ -74,6 +81,7 @@ export const proxyCommand: Command = {
           ],
       transport: factory.transport(),
     }).catch((error: NodeJS.ErrnoException) => {
+      if (error instanceof NotSimulatedError) throw error
       if (unixSocket !== undefined)
         throw new CliError(
           error.code === 'EADDRINUSE' ? `listen unix ${unixSocket}: bind: address already in use` : error.message,

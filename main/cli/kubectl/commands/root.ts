@@ -20,6 +20,7 @@ import { authCommand } from './auth.ts'
 import { certificateCommand } from './certificate.ts'
 import { cpCommand } from './cp.ts'
 import { debugCommand } from './debug/debug.ts'
+import { kubercCommand } from './kuberc.ts'
 import { kustomizeCommand } from './kustomize.ts'
 import { completionCommand } from './completion.ts'
 import { completeCommand } from '../completion/complete.ts'
@@ -71,6 +72,7 @@ export const rootCommand: Command = {
     completeCommand('__complete', () => rootCommand, true),
     completeCommand('__completeNoDesc', () => rootCommand, false),
     completionCommand,
+    kubercCommand,
     kustomizeCommand,
     debugCommand,
     cpCommand,

@@ -2,6 +2,7 @@ import type { Node, Pod } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { floatOf, parseQuantity } from '../../../api/machinery/quantity.ts'
 import { CliError, usageError } from '../../common/cli-error.ts'
+import { refused } from '../../common/unsimulated-flags.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { TabWriter } from '../../common/tab-writer.ts'
 import { aggregated } from '../../common/connection/mapper.ts'
@@ -39,6 +40,7 @@ function topOf(
         type: 'string',
         help: 'Match by label, as in app=web, tier!=db or env in (dev,qa)',
       },
+      ...refused('show-swap'),
       { name: 'sort-by', type: 'string', help: "Sort by 'cpu' or 'memory', largest first" },
       {
         name: 'use-protocol-buffers',

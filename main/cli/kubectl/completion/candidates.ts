@@ -1,16 +1,8 @@
 import type { CommandContext } from '../command.ts'
+import { directives, type Completion } from '../../common/completion/protocol.ts'
 import { typeName } from '../../common/connection/mapper.ts'
 import { requestJson } from '../resources/requests.ts'
 import { objectPath } from '../resources/objects.ts'
-
-/** cobra's ShellCompDirective bit flags, which control how the shell treats the candidates. */
-export const directives = { default: 0, error: 1, noSpace: 2, noFiles: 4, fileEndings: 8 } as const
-
-export interface Completion {
-  /** Each candidate may be followed by a tab and a description. */
-  readonly candidates: readonly string[]
-  readonly directive: number
-}
 
 type Completer = (context: CommandContext, word: string) => Promise<Completion>
 

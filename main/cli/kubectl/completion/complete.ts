@@ -1,18 +1,17 @@
 import { parseCommandFlags } from '../../common/flags.ts'
-import type { FlagValues } from '../../../api/machinery/flags/values.ts'
-import type { Flag } from '../../../api/machinery/flags/flag.ts'
+import {
+  afterFlag,
+  directives,
+  flagNames,
+  printCompletion,
+  valueFlag,
+  type Completion,
+} from '../../common/completion/protocol.ts'
 import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { globalFlags } from '../../common/global-flags.ts'
 import { Factory } from '../../common/connection/factory.ts'
-import { completeArgument, completeFlag, directives, type Completion } from './candidates.ts'
-
-const directiveNames: Readonly<Record<number, string>> = {
-  [directives.error]: 'ShellCompDirectiveError',
-  [directives.noSpace]: 'ShellCompDirectiveNoSpace',
-  [directives.noFiles]: 'ShellCompDirectiveNoFileComp',
-  [directives.fileEndings]: 'ShellCompDirectiveFilterFileExt',
-}
+import { completeArgument, completeFlag } from './candidates.ts'
 
 /**
  * `kubectl __complete WORDS… PART`, which shells call. It prints the completions of PART and a directive, following
@@ -28,13 +27,7 @@ export function completeCommand(name: string, root: () => Command, described: bo
     async run(context) {
       const { args, streams } = context
       if (args.length === 0) throw new CliError('requires at least 1 arg(s), only received 0')
-      const { candidates, directive } = await choices(root(), context, args.slice(0, -1), args.at(-1)!)
-      for (const candidate of candidates) streams.out(`${described ? candidate : candidate.split('\t')[0]!}\n`)
-      const names = Object.entries(directiveNames)
-        .filter(([bit]) => (directive & Number(bit)) !== 0)
-        .map(([, text]) => text)
-      streams.out(`:${directive}\n`)
-      streams.err(`Completion ended with directive: ${names.join(', ') || 'ShellCompDirectiveDefault'}\n`)
+      printCompletion(streams, await choices(root(), context, args.slice(0, -1), args.at(-1)!), described)
     },
   }
 }
@@ -82,7 +75,7 @@ async function choices(
   }
   if (valued) return completeFlag(valued.flag.name, valued.flag.help, inner, valued.part)
   if (word.startsWith('-') && !dashed)
-    return { candidates: flagNames(command, own, parsed.values, word), directive: directives.noFiles }
+    return { candidates: flagNames(command.name, globalFlags, own, parsed.values, word), directive: directives.noFiles }
   const visible =
     parsed.args.length > 0 || own.some(({ name }) => parsed.values.changed(name)) ? [] : subcommandsOf(root, command)
   if (visible.length > 0)
@@ -128,51 +121,4 @@ function commandOf(root: Command, words: readonly string[]): { command: Command;
     rest.splice(index, 1)
   }
   return { command, path: path.join(' '), rest }
-}
-
-/** Returns the flag if the last argument is a flag that takes a value. */
-function afterFlag(flags: readonly Flag[], words: readonly string[]): Flag | undefined {
-  const last = words.at(-1) ?? ''
-  if (!last.startsWith('-') || last.includes('=')) return undefined
-  const flag = last.startsWith('--')
-    ? flags.find(({ name }) => `--${name}` === last)
-    : flags.find(({ short }) => short !== undefined && last.endsWith(short))
-  return flag && flag.type !== 'bool' && flag.bare === undefined ? flag : undefined
-}
-
-/** Returns the flag whose value is being completed, as `--flag=PART` or `--flag PART`. */
-function valueFlag(
-  flags: readonly Flag[],
-  rest: readonly string[],
-  word: string,
-): { flag: Flag; part: string; separate: boolean } | undefined {
-  const before = afterFlag(flags, rest)
-  if (before) return { flag: before, part: word, separate: true }
-  const match = /^--([\w-]+)=(.*)$/s.exec(word)
-  const flag = match && flags.find(({ name }) => name === match[1])
-  return flag && match ? { flag, part: match[2]!, separate: false } : undefined
-}
-
-/** Completes flag names, global flags first. Flags that were already given are omitted unless they are repeatable. */
-function flagNames(command: Command, own: readonly Flag[], values: FlagValues, word: string): string[] {
-  const help: Flag = { name: 'help', short: 'h', type: 'bool', help: `help for ${command.name}` }
-  const named = (a: Flag, b: Flag): number => (a.name < b.name ? -1 : 1)
-  const all = [
-    ...globalFlags.filter((flag) => !own.some(({ name }) => name === flag.name)).sort(named),
-    ...[...own, help].sort(named),
-  ]
-  const open = all.filter(
-    (flag) =>
-      !flag.hidden &&
-      (flag.type === 'list' ||
-        flag.type === 'array' ||
-        flag.type === 'pairs' ||
-        flag.name === 'help' ||
-        !values.changed(flag.name)),
-  )
-  return open.flatMap((flag) =>
-    [`--${flag.name}`, ...(flag.short ? [`-${flag.short}`] : [])]
-      .filter((name) => name.startsWith(word))
-      .map((name) => `${name}\t${flag.help}`),
-  )
 }

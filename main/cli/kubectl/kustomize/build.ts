@@ -4,6 +4,7 @@ import { splitYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
 import type { Pace } from '../../streams.ts'
 import type { HostPaths } from '../../host-paths.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { CliError } from '../../common/cli-error.ts'
 import { hashSuffix } from '../commands/create/hash-suffix.ts'
 import { printYaml } from '../printing/go-yaml.ts'
@@ -155,8 +156,10 @@ class Builder {
       return
     }
     if (kind === undefined && isRemote(path))
-      throw new CliError(
-        `the remote resource ${path} is not supported by this kubectl; download it and refer to the local copy`,
+      throw new NotSimulatedError(
+        `the remote resource ${path} in a kustomization`,
+        'download it and refer to the local copy',
+        { manual: 'differences.md#built-in-kubectl' },
       )
     const missing = `evalsymlink failure on '${place}' : lstat ${place}: no such file or directory`
     if (kind === undefined)

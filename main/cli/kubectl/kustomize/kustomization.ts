@@ -1,12 +1,12 @@
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import { readYaml } from './read-yaml.ts'
-import { isObject } from '../../../api/machinery/json-value.ts'
+import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
 import { CliError } from '../../common/cli-error.ts'
+import { checkedFields } from './fields.ts'
 import type { Generator, GeneratorOptions } from './generators.ts'
 import type { ImageChange } from './images.ts'
 import type { Patch } from './patches.ts'
 import type { Var } from './vars.ts'
-import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 /** The supported fields of a kustomization file. */
 export interface Kustomization {
@@ -35,45 +35,6 @@ export interface Kustomization {
   readonly sortOptions?: { readonly order?: string }
 }
 
-const known = new Set([
-  'apiVersion',
-  'kind',
-  'metadata',
-  'resources',
-  'bases',
-  'components',
-  'namespace',
-  'namePrefix',
-  'nameSuffix',
-  'commonLabels',
-  'labels',
-  'commonAnnotations',
-  'images',
-  'replicas',
-  'patches',
-  'patchesStrategicMerge',
-  'patchesJson6902',
-  'configMapGenerator',
-  'secretGenerator',
-  'generatorOptions',
-  'sortOptions',
-  'vars',
-  'buildMetadata',
-])
-const unsupported = new Set([
-  'replacements',
-  'generators',
-  'transformers',
-  'validators',
-  'crds',
-  'openapi',
-  'helmCharts',
-  'helmGlobals',
-  'helmChartInflationGenerator',
-  'configurations',
-  'inventory',
-])
-
 const deprecated: Readonly<Record<string, string>> = {
   commonLabels: 'labels',
   bases: 'resources',
@@ -92,17 +53,7 @@ export function parseKustomization(text: string, warn: (line: string) => void): 
     throw new CliError(`invalid Kustomization: ${error.message.replace('error converting YAML to JSON: ', '')}`)
   }
   if (!isObject(parsed)) throw new CliError('kustomization.yaml is empty')
-  // Go's JSON decoder matches field names case-insensitively.
-  const fieldOf = (key: string): string =>
-    [...known, ...unsupported].find((field) => field.toLowerCase() === key.toLowerCase()) ?? key
-  const value = Object.fromEntries(Object.entries(parsed).map(([key, each]) => [fieldOf(key), each]))
-  for (const field of Object.keys(value)) {
-    if (unsupported.has(field))
-      throw new NotSimulatedError(`the kustomization field ${field}`, 'the build fails; use the real kubectl', {
-        manual: 'differences.md#built-in-kubectl',
-      })
-    if (!known.has(field)) throw new CliError(`invalid Kustomization: json: unknown field ${JSON.stringify(field)}`)
-  }
+  const value = checkedFields(parsed) as JsonObject
   for (const [field, instead] of Object.entries(deprecated).sort(([a], [b]) => (a < b ? -1 : 1))) {
     if (value[field] !== undefined)
       warn(

@@ -7,7 +7,7 @@ import { groupVersionOf, identitiesOf, kindOf, typeText, type Resource } from '.
 export interface Var {
   readonly name?: string
   readonly objref?: Readonly<Partial<Record<'apiVersion' | 'kind' | 'name' | 'namespace', string>>>
-  readonly fieldref?: { readonly fieldPath?: string; readonly fieldpath?: string }
+  readonly fieldref?: { readonly fieldPath?: string }
 }
 
 interface Source {
@@ -41,7 +41,7 @@ export class Vars {
         )
         return isNamed && kindOf(each.object) === objref.kind && group === wanted.group && version === wanted.version
       })
-      const path = fieldref?.fieldPath ?? fieldref?.fieldpath ?? 'metadata.name'
+      const path = fieldref?.fieldPath ?? 'metadata.name'
       this.#sources.set(name, { resource, path, text: `{${name} ${typeText({ ...objref })} {${path}}}` })
     }
   }

@@ -1,16 +1,18 @@
 /**
- * Shell completion scripts. Each calls `kubectl __complete` and follows the directive on the last line of its output: 2
+ * Shell completion scripts. Each calls `PROGRAM __complete` and follows the directive on the last line of its output: 2
  * = no trailing space, 4 = no file completion, 8 = only files with the given extensions.
  */
 
-export const bashScript = `# bash completion for kubectl. Load it with: source <(kubectl completion bash)
+const bash = (
+  program: string,
+): string => `# bash completion for ${program}. Load it with: source <(${program} completion bash)
 
-__kubectl_complete() {
+__start_${program}() {
   local line="\${COMP_LINE:0:COMP_POINT}" words word answer directive
   read -r -a words <<<"$line"
   case "$line" in *[[:space:]]) words+=("") ;; esac
   word="\${words[\${#words[@]}-1]}"
-  answer="$(kubectl __complete "\${words[@]:1}" 2>/dev/null)" || return
+  answer="$(${program} __complete "\${words[@]:1}" 2>/dev/null)" || return
   directive="\${answer##*:}"
   answer="\${answer%:*}"
   COMPREPLY=()
@@ -39,16 +41,16 @@ __kubectl_complete() {
   return 0
 }
 
-complete -o nosort -F __kubectl_complete kubectl 2>/dev/null || complete -F __kubectl_complete kubectl
+complete -o nosort -F __start_${program} ${program} 2>/dev/null || complete -F __start_${program} ${program}
 `
 
-export const zshScript = `#compdef kubectl
-# zsh completion for kubectl. Load it with: source <(kubectl completion zsh)
+const zsh = (program: string): string => `#compdef ${program}
+# zsh completion for ${program}. Load it with: source <(${program} completion zsh)
 
-_kubectl() {
+_${program}() {
   local answer directive line
   local -a lines candidates
-  answer="$(kubectl __complete "\${(@)words[2,CURRENT]}" 2>/dev/null)" || return
+  answer="$(${program} __complete "\${(@)words[2,CURRENT]}" 2>/dev/null)" || return
   directive="\${answer##*:}"
   lines=("\${(@f)\${answer%:*}}")
   if (( directive & 8 )); then
@@ -64,17 +66,19 @@ _kubectl() {
     (( directive & 4 )) || _files
     return
   fi
-  if (( directive & 2 )); then _describe -V 'kubectl' candidates -S ''; else _describe -V 'kubectl' candidates; fi
+  if (( directive & 2 )); then _describe -V '${program}' candidates -S ''; else _describe -V '${program}' candidates; fi
 }
 
-compdef _kubectl kubectl
+compdef _${program} ${program}
 `
 
-export const fishScript = `# fish completion for kubectl. Load it with: kubectl completion fish | source
+const fish = (
+  program: string,
+): string => `# fish completion for ${program}. Load it with: ${program} completion fish | source
 
-function __kubectl_complete
+function __${program}_complete
   set -l words (commandline -opc) (commandline -ct)
-  set -l answer (kubectl __complete $words[2..-1] 2>/dev/null)
+  set -l answer (${program} __complete $words[2..-1] 2>/dev/null)
   set -l directive (string replace ':' '' -- $answer[-1])
   set -l candidates $answer[1..-2]
   if test (math "bitand($directive, 8)") -ne 0
@@ -86,6 +90,8 @@ function __kubectl_complete
   end
 end
 
-complete -c kubectl -e
-complete -k -c kubectl -f -a '(__kubectl_complete)'
+complete -c ${program} -e
+complete -k -c ${program} -f -a '(__${program}_complete)'
 `
+
+export const completionScripts = { bash, fish, zsh }
