@@ -21,6 +21,10 @@ export function checkEncoding(
   throw new Error(`error rendering ${path}: ${source} is not valid UTF-8; save the file as UTF-8, or use b64enc`)
 }
 
+/** Restores the bytes that `toJson`, `toYaml` and `quote` escaped, in a form that YAML rejects. */
+export const unescapeSurrogates = (text: string): string =>
+  text.replace(/\\u(d[89a-f][\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
+
 function rawString(value: unknown): string | undefined {
   if (typeof value === 'string') return hasRawBytes(value) ? value : undefined
   if (typeof value !== 'object' || value === null) return undefined

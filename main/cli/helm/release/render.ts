@@ -8,7 +8,7 @@ import type { Helm } from '../helm.ts'
 import { satisfies } from '../semver.ts'
 import { manual } from '../unsimulated.ts'
 import type { Values } from '../values.ts'
-import { checkEncoding } from './encoding.ts'
+import { checkEncoding, unescapeSurrogates } from './encoding.ts'
 import { InvalidYaml, parseManifest, sortManifests, withSource, type Manifest } from './manifests.ts'
 import type { Hook } from './release.ts'
 
@@ -50,8 +50,16 @@ export async function render(helm: Helm, request: RenderRequest): Promise<Render
     outputs.delete(path)
   }
   const parse = async (path: string, content: string): Promise<unknown> => {
-    const object = parseManifest(path, content)
-    checkEncoding({ path, content, object }, chart, helm.flags.list('set-file'))
+    const setFiles = helm.flags.list('set-file')
+    let object: unknown
+    try {
+      object = parseManifest(path, content)
+    } catch (error) {
+      if ((error as Error).message.includes('invalid Unicode character escape'))
+        checkEncoding({ path, content: unescapeSurrogates(content), object }, chart, setFiles)
+      throw error
+    }
+    checkEncoding({ path, content, object }, chart, setFiles)
     await helm.environment.pace?.(content.length)
     return object
   }

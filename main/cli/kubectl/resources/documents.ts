@@ -1,4 +1,5 @@
 import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
+import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
 import { parseYaml, yamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import type { Pace } from '../../streams.ts'
 
@@ -31,8 +32,9 @@ export async function* documentsOf(text: string, pace?: Pace): AsyncGenerator<un
   for (const { text: document } of yamlDocuments(text.slice(at))) {
     let value: unknown
     try {
+      if (pace) checkYamlSize(document)
       // Upstream reads by lines, and ends the last one.
-      value = parseYaml(document.endsWith('\n') ? document : `${document}\n`, 'last wins', pace !== undefined)
+      value = parseYaml(document.endsWith('\n') ? document : `${document}\n`, 'last wins', false)
     } catch (error) {
       throw jsonError ?? error
     }
