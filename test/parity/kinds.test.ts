@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createPatch } from 'diff'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { builtInKinds } from '../../main/api/kinds/registry.ts'
+import { declaredKinds } from '../../main/api/kinds/registry.ts'
 import { startSampleServer } from './kinds/sample-server.ts'
 import { runOurs, runReal, wordsOf } from './tools.ts'
 
 /** Both kubectls print samples of every kind that can be listed. The samples never change, so nothing is masked. */
-const kinds = builtInKinds.filter(({ verbs }) => verbs.includes('list'))
+const kinds = declaredKinds.filter(({ verbs }) => verbs.includes('list'))
 const types = kinds.map(({ plural, version, group }) => `${plural}.${version}.${group}`)
 const folder = mkdtempSync(join(tmpdir(), 'orrery-kinds-'))
 const kubeconfig = join(folder, 'config')

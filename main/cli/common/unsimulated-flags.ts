@@ -2,9 +2,6 @@ import type { Flag } from '../../api/machinery/flags/flag.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
-const refusedHelp = 'Not simulated'
-const refusedFlags = new WeakSet<object>()
-
 /** `names` is a list such as `verify l|labels=`: `l` is a short name, and `=` marks a flag that takes a value. */
 function flagsOf(names: string, help: string): Flag[] {
   return [...names.matchAll(/(?:(\w)\|)?([\w-]+)(=?)/g)].map(([, short, name = '', takesValue]) => ({
@@ -15,22 +12,17 @@ function flagsOf(names: string, help: string): Flag[] {
   }))
 }
 
-/** Declares a flag of the real tool that `checkSimulated` refuses. */
-export function refusedFlag(flag: Omit<Flag, 'help'>): Flag {
-  const declared = { ...flag, help: refusedHelp }
-  refusedFlags.add(declared)
-  return declared
-}
-
-export const refused = (names: string): Flag[] => flagsOf(names, refusedHelp).map(refusedFlag)
+/** Declares flags of the real tool that `checkSimulated` refuses. */
+export const refused = (names: string): Flag[] =>
+  flagsOf(names, 'Not simulated').map((flag) => ({ ...flag, isRefused: true }))
 
 /** Declares flags of the real tool that would change nothing in a lab. */
 export const withoutEffect = (names: string): Flag[] => flagsOf(names, 'Has no effect here')
 
-/** Throws NotSimulatedError for a refused flag, unless it is turned off or has its default value. */
+/** Throws NotSimulatedError for a refused flag, unless it is turned off or empty. */
 export function checkSimulated(command: string, values: FlagValues, manual: string): void {
   for (const { flag, value } of values.typed)
-    if (refusedFlags.has(flag) && value !== (flag.default ?? (flag.type === 'bool' ? 'false' : '')))
+    if ('isRefused' in flag && value !== (flag.type === 'bool' ? 'false' : ''))
       throw new NotSimulatedError(`${command} --${flag.name}`, 'the command fails', { manual })
 }
 

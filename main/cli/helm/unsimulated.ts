@@ -46,7 +46,7 @@ const tables: Readonly<Record<string, readonly [string, string?]>> = {
   upgrade: [deploying, dependent],
 }
 
-const hidden = (flags: readonly Flag[]): Flag[] => flags.map((flag) => Object.assign(flag, { hidden: true }))
+const hidden = (flags: readonly Flag[]): Flag[] => flags.map((flag) => ({ ...flag, hidden: true }))
 
 /** `path` starts with `helm `. */
 export function unsimulatedFlags(path: string): Flag[] {
