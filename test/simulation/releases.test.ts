@@ -154,3 +154,11 @@ it.each([
   },
   120_000,
 )
+
+it("checks the kubelet's gates, also in quotes", async () => {
+  const restart = (gates: string) =>
+    onFirst(`echo 'KUBELET_EXTRA_ARGS=--feature-gates="${gates}"' > /etc/default/kubelet
+      systemctl restart kubelet; sleep 3; journalctl -u kubelet`)
+  expect(await restart('NodeSwap=true')).not.toContain('feature gate')
+  expect(await restart('NodeSwap=false')).toContain('cannot set feature gate NodeSwap to false')
+})

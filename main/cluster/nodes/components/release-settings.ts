@@ -4,7 +4,7 @@ import { existsIn, nearestRelease, releaseOf, type Release } from '../../../api/
 import type { Setting } from '../../../api/machinery/settings/settings.ts'
 import type { Process } from '../../../kernel/machine.ts'
 
-/** Throws the component's error for a flag or feature gate that its release lacks. Gates at their defaults are left out. */
+/** Throws the component's error for a flag or gate that its release lacks. Leaves out gates at their defaults. */
 export function settingsOfRelease(settings: readonly Setting[], release: Release, flags?: FlagTable): Setting[] {
   const unknown = settings.find(({ name }) => !existsIn(flags?.get(name.slice(2)) ?? {}, release))
   if (unknown) throw new Error(`unknown flag: ${unknown.name}`)

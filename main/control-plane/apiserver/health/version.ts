@@ -1,5 +1,6 @@
 import { kubernetesVersion } from '../../../api/machinery/kubernetes-version.ts'
 import { nearestRelease, parseVersion, type Release } from '../../../api/machinery/releases.ts'
+import type { VersionInfo } from '../../../api/generated/types.ts'
 
 const builds: Readonly<Record<Release, { readonly buildDate: string; readonly goVersion: string }>> = {
   '1.35': { buildDate: '2026-05-14T00:00:00Z', goVersion: 'go1.25.11' },
@@ -8,7 +9,7 @@ const builds: Readonly<Record<Release, { readonly buildDate: string; readonly go
 }
 
 /** The body of `/version` for a binary of this version. */
-export function versionInfoOf(gitVersion: string) {
+export function versionInfoOf(gitVersion: string): Required<VersionInfo> {
   const release = nearestRelease(gitVersion)
   const { minor } = parseVersion(gitVersion) ?? parseVersion(release)!
   return {
@@ -24,7 +25,7 @@ export function versionInfoOf(gitVersion: string) {
     ...builds[release],
     compiler: 'gc',
     platform: 'linux/amd64',
-  } as const
+  }
 }
 
 export const versionInfo = versionInfoOf(kubernetesVersion)

@@ -19,7 +19,7 @@ import { withUnusedCondition } from './unused-condition.ts'
 
 const finalizer = 'kubernetes.io/pvc-protection'
 
-/** Keeps deleted claims while scheduled pods use them, and marks unused ones. Follows pkg/controller/volume/pvcprotection. */
+/** Keeps deleted claims while pods use them, and marks unused ones. Follows pkg/controller/volume/pvcprotection. */
 export const persistentVolumeClaimProtectionController = defineController({
   name: 'persistentvolumeclaim-protection-controller',
   noun: 'persistentvolumeclaim',

@@ -21,12 +21,13 @@ const kubeletFlags = flagTable({
     volume-plugin-dir`,
 })
 
+/** systemd removes these quotes before the kubelet sees them. */
+export const unquoted = (word: string): string => word.replace(/^(--[\w-]+=)?(["'])(.*)\2$/, '$1$3')
+
 /** The last value of each flag in the words of the kubelet's unit, or the kubelet's error. */
 export function readKubeletFlags(words: readonly string[]): ReadonlyMap<string, string> | string {
-  // systemd removes these quotes before the kubelet sees them.
-  const unquoted = words.map((word) => word.replace(/^(--[\w-]+=)?(["'])(.*)\2$/, '$1$3'))
   try {
-    const { values, args } = parseFlags([...kubeletFlags.values()], unquoted, { underscores: true })
+    const { values, args } = parseFlags([...kubeletFlags.values()], words.map(unquoted), { underscores: true })
     // `--fail-swap-on false` must not pass as true. Other stray words may be parts of a quoted value.
     const stray = args.find((word) => parseBool(word) !== undefined)
     if (stray !== undefined) return `unknown command ${stray}`

@@ -2,7 +2,7 @@ import type { Taint } from '../../../api/generated/types.ts'
 import { parseBool } from '../../../api/machinery/go-strconv.ts'
 import { FileError } from '../../file-error.ts'
 import type { ConfigFiles } from './files.ts'
-import { readKubeletFlags } from './flags.ts'
+import { readKubeletFlags, unquoted } from './flags.ts'
 import type { KubeletLimits } from '../kubelet.ts'
 import type { NodeReservation } from '../managers/node-reservation.ts'
 import {
@@ -141,7 +141,10 @@ export function readKubeletSettings(
     if (typeof read === 'string') return { command: read }
     config = read
   }
-  const given = [...flagSettings(flags), ...(configPath === undefined ? [] : readOwnFields(textOf(files, configPath)!))]
+  const given = [
+    ...flagSettings(flags.map(unquoted)),
+    ...(configPath === undefined ? [] : readOwnFields(textOf(files, configPath)!)),
+  ]
   const flagProblem = overlayFlags(config, values)
   if (flagProblem !== undefined) return { command: `failed to parse kubelet flag: ${flagProblem}` }
   overlayAccessFlags(config, values)
