@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite'
 
 const largePrograms =
-  /^import \{([^}]+)\} from ('\.\/(?:(?:databases|editors|kubernetes|languages|network|servers)\/.+|coreutils\/files\/tree\.ts)')$/gm
+  /^import \{([^}]+)\} from ('\.\/(?:(?:databases|editors|kubernetes|languages|network|packages|servers)\/.+|coreutils\/files\/tree\.ts)')$/gm
 const anyImport = /^import \{([^}]+)\} from ('.+')$/gm
 /** An add-on's imports from its own folder, except for its data. */
 const addonPrograms = /^import \{([^}]+)\} from ('\.\/(?!(?:manifest|catalogue)\.ts').+')$/gm

@@ -5,8 +5,11 @@ import { mysqlEntrypoint } from './databases/mysql/mysql-entrypoint.ts'
 import { postgresEntrypoint } from './databases/postgres/postgres-entrypoint.ts'
 import { agnhost } from './kubernetes/agnhost/agnhost.ts'
 import { effectiveUser } from './kubernetes/agnhost/facts.ts'
-import { apk } from './coreutils/system/apk.ts'
-import { apt } from './coreutils/system/apt.ts'
+import { apk } from './packages/apk.ts'
+import { apt } from './packages/apt.ts'
+import { dpkg } from './packages/dpkg.ts'
+import { colordiff } from './coreutils/text/colordiff.ts'
+import { unsimulatedProgram } from '../node/runtime/images/missing-commands.ts'
 import { argocd } from './kubernetes/argocd.ts'
 import { awk } from './languages/awk/awk.ts'
 import { bc } from './languages/calculator/bc.ts'
@@ -82,7 +85,7 @@ import { pgIsReady, psql } from './databases/postgres/psql.ts'
 import { processesByName } from './coreutils/processes/process-search.ts'
 import { ps, top } from './coreutils/processes/ps.ts'
 import * as inert from './coreutils/system/inert-tools.ts'
-import { pip } from './languages/python/pip.ts'
+import { pip } from './packages/pip.ts'
 import { python } from './languages/python/python.ts'
 import * as amqp from './databases/rabbitmq/amqp-tools.ts'
 import { rabbitmqctl, rabbitmqPlugins } from './databases/rabbitmq/node-tools.ts'
@@ -133,7 +136,10 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['amqp-get', amqp.amqpGet],
   ['amqp-publish', amqp.amqpPublish],
   ['apt', apt],
+  ['apt-cache', apt],
   ['apt-get', apt],
+  ['colordiff', colordiff],
+  ['not-simulated', unsimulatedProgram],
   ['arch', identity.arch],
   ['arp', net.arp],
   ['ash', shell],
@@ -162,7 +168,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['dig', dig],
   ['dirname', file.dirname],
   ['dmesg', inert.dmesg],
-  ['dpkg', simple.dpkg],
+  ['dpkg', dpkg],
   ['du', du],
   ['echo', echo],
   ['echoserver', servers.echoServer],

@@ -1,6 +1,17 @@
 import type { Program } from '../../node/runtime/processes/program.ts'
+import { debianCommands, unsimulatedProgram } from '../../node/runtime/images/missing-commands.ts'
 
 const onComputer = 'run it in a "This computer" tab, where it uses this lab'
+
+/** Commands that a Debian server has, or that kubeadm's installation adds, besides those of a Debian image. */
+const serverCommands = `adduser addgroup arch base32 blkid bridge bzip2 busctl chgrp chroot cksum containerd-shim-runc-v2
+  cpio crontab depmod dhclient ebtables ethtool expand factor fdisk file flock fuser getopt groupadd groupdel halt
+  hostnamectl insmod ionice ip6tables ip6tables-restore ip6tables-save iptables-legacy iptables-nft iptables-restore
+  ipvsadm-restore ipvsadm-save join last link localectl logger loginctl logname logrotate lsb_release lspci modinfo
+  mountpoint networkctl nl nstat numfmt pmap pwdx resolvectl rmmod run-parts setsid sftp sha384sum shred ssh-add
+  ssh-agent ssh-copy-id ssh-keyscan sshd stdbuf systemd-analyze systemd-cat systemd-cgls systemd-cgtop
+  systemd-detect-virt systemd-run taskset tc timedatectl tsort unexpand unxz update-ca-certificates update-grub useradd
+  userdel users visudo vmstat w who xz xzcat zcat`
 
 /** Suggested alternatives for tools that tutorials use but nodes do not have. */
 const advice: Readonly<Record<string, string>> = {
@@ -16,8 +27,8 @@ const advice: Readonly<Record<string, string>> = {
   kubens: 'use kubectl config set-context --current --namespace NAME',
   kustomize: 'use kubectl kustomize DIRECTORY or kubectl apply -k DIRECTORY',
   'gcloud aws az doctl': 'this lab does not use a cloud account; skip the step and use kubectl',
-  'istioctl linkerd kubeseal flux argocd velero skaffold tilt krew terraform cilium calicoctl trivy kube-bench':
-    onComputer,
+  'istioctl linkerd kubeseal flux argocd velero skaffold tilt krew terraform cilium calicoctl trivy': onComputer,
+  'kube-bench': 'read the flags in /etc/kubernetes/manifests and /var/lib/kubelet/config.yaml',
   'tcpdump tshark wireshark': 'use packet-trace to follow a packet, or conntrack -L',
   'emacs code gedit nvim pico': 'use vim or nano',
   'htop btop': 'use top, or kubectl top',
@@ -39,12 +50,19 @@ export function adviceFor(tool: string): string | undefined {
   return Object.entries(advice).find(([names]) => names.split(' ').includes(tool))?.[1]
 }
 
+/** Tools that a real node lacks too, where the advice is about the machine and not about a limit of the simulation. */
+const foreignTools =
+  /^(?:minikube|kind|k3[ds]|microk8s|k0s|kops|eksctl|vagrant|multipass|brew|yum|dnf|apk|zypper|pacman|rpm|choco|winget|scoop|python|[gs]etenforce|open|xdg-open)$/
+
 /** Runs in place of a missing command. It has no file, so `command -v` still reports it as missing. */
-export function missingTool(tool: string): Program | undefined {
+export function missingTool(command: string): Program | undefined {
+  const tool = command.replace(/^(?:\/usr)?\/s?bin\//, '')
   const instead = adviceFor(tool)
-  if (instead === undefined) return undefined
+  if (instead === undefined)
+    return `${debianCommands} ${serverCommands}`.split(/\s+/).includes(tool) ? unsimulatedProgram : undefined
   return async (context) => {
-    await context.stderr.write(`${tool}: command not found; ${instead}\n`)
+    if (foreignTools.test(tool)) await context.stderr.write(`${tool}: command not found; ${instead}\n`)
+    else context.notSimulated(`the command ${tool}`, instead, { manual: 'differences.md#node-tools' })
     return 127
   }
 }

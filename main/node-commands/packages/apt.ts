@@ -4,58 +4,47 @@ import { prompt } from '../../programs/lib/prompt.ts'
 import { adviceFor } from '../host/missing-tools.ts'
 import { providers } from './base-packages.ts'
 import { availableVersions, updateIndex } from './apt-repository.ts'
-import { isHeld, matches, matching, packagesIn, savePackages, statusPath, type Package } from './package-commands.ts'
-import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { isHeld, matches, matching, packagesIn, savePackages, statusPath } from './package-commands.ts'
+import { installExtra, isExtra } from './extra-packages.ts'
+import { readAptCommand, refused } from '../../programs/packages/apt-options.ts'
+import { missingPackage, noteOtherVersion } from '../../programs/packages/notes.ts'
+import type { Package } from '../../programs/packages/dpkg.ts'
 
 class AptError extends Error {}
 
-const optionAliases: Readonly<Record<string, string>> = {
-  '--yes': '-y',
-  '--assume-yes': '-y',
-  '--simulate': '-s',
-  '--dry-run': '-s',
-  '--quiet': '-q',
-  '--all-versions': '-a',
-}
-const knownOptions = `-a -q -s -y --allow-change-held-packages --allow-downgrades --installed --no-install-recommends
-  --only-upgrade --upgradable`.split(/\s+/)
+const commands = `update install upgrade dist-upgrade full-upgrade autoremove clean autoclean list madison policy
+  show`.split(/\s+/)
 
 const help = `Usage: apt-get [options] update|upgrade|install [PACKAGE[=VERSION]...]
        apt list|show|policy|madison [PACKAGE...]
-A node has only the packages that "apt list" shows. kubeadm, kubelet and kubectl come in several versions.
+kubeadm, kubelet and kubectl come in several versions.
 
-Options: ${knownOptions
-  .join(' ')
-  .replace(/(.{1,70})(?: |$)/g, '$1\n         ')
-  .trimEnd()}
+Options: -a -q -s -y --allow-change-held-packages --allow-downgrades --installed --only-upgrade --upgradable
 `
 
 /** apt, apt-get and apt-cache on a node. */
 export const apt: Program = async (context) => {
-  const words = context.argv.slice(1).filter((_, at) => context.argv[at] !== '-o')
-  const [command = '', ...names] = words.filter((word) => !word.startsWith('-'))
-  const options = words
-    .filter((word) => word.startsWith('-'))
-    .flatMap((word) => (word.startsWith('--') ? (optionAliases[word] ?? word) : [...word.slice(1)].map((c) => `-${c}`)))
-  if (words.length === 0 || options.includes('--help') || options.includes('-h')) {
+  const { command, names, options } = await readAptCommand(context, commands)
+  if (command === '' || options.includes('-h')) {
     await context.stdout.write(help)
-    return words.length === 0 ? 1 : 0
+    return options.includes('-h') ? 0 : 1
   }
+  if (options.includes('--reinstall')) throw refused('apt-get --reinstall on a node')
   try {
-    const unknown = options.find((option) => !knownOptions.includes(option))
-    if (unknown)
-      context.notSimulated(`apt ${unknown}`, 'the option is ignored', { manual: 'differences.md#node-tools' })
     if (command === 'update') return await updateIndex(context)
     if (command === 'install') return await install(context, command, names, options)
     if (/^(dist-|full-)?upgrade$/.test(command)) return await install(context, 'upgrade', names, options)
     if (command === 'clean' || command === 'autoclean') return 0
-    if (!['list', 'madison', 'policy', 'show'].includes(command))
-      throw new AptError(
-        `Invalid operation ${command}: update, install, upgrade, list, show, madison and policy are simulated`,
-      )
+    if (command === 'autoremove') {
+      if (names.length > 0) throw refused('removing a package from a node')
+      return await install(context, command, [], options)
+    }
     const packages = matching(packagesIn(context.files), names)
     for (const name of names)
-      if (matching(packages, [name]).length === 0) await context.stderr.write(`N: Unable to locate package ${name}\n`)
+      if (matching(packages, [name]).length === 0)
+        context.notSimulated(`the index entry of the package ${name}`, 'only installed packages are listed', {
+          manual: 'differences.md#packages',
+        })
     for (const line of packages.flatMap((each) => describe(context, command, each, options)))
       await context.stdout.write(`${line}\n`)
     return 0
@@ -99,7 +88,7 @@ function describe(context: ProcessContext, command: string, installed: Package, 
 
 function insteadOf(name: string): string {
   const advice = adviceFor(name.replace(/^python3-|[.-](io|ce)$/, ''))
-  return advice ?? 'a node has only the packages that "apt list" shows'
+  return advice ?? 'a node has the packages that "apt list" shows, and a few clients'
 }
 
 async function install(
@@ -114,6 +103,7 @@ async function install(
   const outdated = packages.filter((each) => versionsOf(context, each)[0] !== each.version)
   const implied = command === 'upgrade' ? outdated.filter((each) => !isHeld(each)).map(({ name }) => name) : []
   const targets = new Map<Package, string>()
+  const extras: string[] = []
   for (const request of [...implied, ...requests]) {
     const [name = '', pattern = '*'] = request.split('=')
     const found = packages.find((each) => each.name === (providers.get(name) ?? name))
@@ -121,15 +111,18 @@ async function install(
       await print('etcdctl is already installed in /usr/local/bin.')
       continue
     }
-    if (!found) {
-      await context.stderr.write(`E: Unable to locate package ${name}\n`)
-      throw new NotSimulatedError(`the package ${name}`, insteadOf(name), {
-        manual: 'differences.md#node-tools',
-        exitCode: 100,
-      })
+    if (!found && isExtra(name)) {
+      if (!options.includes('--only-upgrade')) extras.push(request)
+      continue
     }
+    if (name === 'python') throw new AptError(`Package '${name}' has no installation candidate`)
+    if (!found) throw missingPackage(name, insteadOf(name), 100)
     if (found.name !== name) await print(`Note, selecting '${found.name}' instead of '${name}'`)
     const version = versionsOf(context, found).find((each) => matches(pattern, each))
+    if (!version && !/^kube(?:adm|ctl|let)$/.test(name)) {
+      noteOtherVersion(context, request, found.version)
+      continue
+    }
     if (!version) throw new AptError(`Version '${pattern}' for '${name}' was not found`)
     if (version !== found.version) targets.set(found, version)
     else {
@@ -151,9 +144,9 @@ async function install(
     if (list.length > 0) await print(`The following ${heading}:\n  ${list.map(({ name }) => name).join(' ')}`)
   const downgrades = downgraded.length > 0 ? `${downgraded.length} downgraded, ` : ''
   await print(
-    `${upgraded.length} upgraded, 0 newly installed, ${downgrades}0 to remove and ${kept.length} not upgraded.`,
+    `${upgraded.length} upgraded, ${extras.length} newly installed, ${downgrades}0 to remove and ${kept.length} not upgraded.`,
   )
-  if (changed.length === 0 || options.includes('-s')) return 0
+  if (changed.length + extras.length === 0 || options.includes('-s')) return 0
   if (options.includes('-y')) {
     if (downgraded.length > 0 && !options.includes('--allow-downgrades'))
       throw new AptError('Packages were downgraded and -y was used without --allow-downgrades.')
@@ -166,6 +159,7 @@ async function install(
     }
   }
   for (const [old, version] of targets) await unpack(context, old, version)
+  for (const request of extras) await installExtra(context, request)
   return 0
 }
 

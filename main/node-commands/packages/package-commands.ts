@@ -1,20 +1,14 @@
 import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import type { RuntimeIdentity } from '../../node/runtime/identity.ts'
-import type { Program, ProcessContext } from '../../node/runtime/processes/program.ts'
+import type { Program } from '../../node/runtime/processes/program.ts'
 import { basePackages } from './base-packages.ts'
+import { readAptCommand, refused } from '../../programs/packages/apt-options.ts'
+import { queryPackages, statusText, type Package } from '../../programs/packages/dpkg.ts'
 
 /** dpkg's database of installed packages. */
 export const statusPath = '/var/lib/dpkg/status'
 const suffix = '-1.1'
-
-export interface Package {
-  readonly name: string
-  /** `install ok installed`, or `hold ok installed` for a held package. */
-  readonly status: string
-  readonly version: string
-  readonly description: string
-}
 
 /**
  * The initial dpkg status file of a Kubernetes node. The Kubernetes packages are held, as kubeadm's documentation
@@ -62,11 +56,8 @@ export function packageStatus(runtime: RuntimeIdentity, version: string = kubern
       description: 'Binaries required to provision kubernetes container networking',
     },
   ]
-  return packages.map(textOf).join('\n')
+  return packages.map(statusText).join('\n')
 }
-
-const textOf = ({ name, status, version, description }: Package): string =>
-  `Package: ${name}\nStatus: ${status}\nPriority: optional\nSection: admin\nArchitecture: amd64\nVersion: ${version}\nDescription: ${description}\n`
 
 /** Lists the installed packages. Base packages are added here because the initial status file omits them. */
 export function packagesIn(files: FileSystem): Package[] {
@@ -95,7 +86,7 @@ function recordedPackages(files: FileSystem): Package[] {
 }
 
 export function savePackages(files: FileSystem, packages: readonly Package[]): void {
-  files.write(statusPath, packages.map(textOf).join('\n'))
+  files.write(statusPath, packages.map(statusText).join('\n'))
 }
 
 /** The Kubernetes release of a node's package, such as `v1.36.2`. */
@@ -123,47 +114,15 @@ export function matches(pattern: string, text: string): boolean {
 export const matching = (packages: readonly Package[], patterns: readonly string[]): Package[] =>
   packages.filter(({ name }) => patterns.length === 0 || patterns.some((pattern) => matches(pattern, name)))
 
-/** dpkg -l, -s and --print-architecture. Other options are rejected. */
-export const dpkg: Program = async (context) => {
-  const [option, ...names] = context.argv.slice(1)
-  const packages = packagesIn(context.files)
-  if (option === '--print-architecture') {
-    await context.stdout.write('amd64\n')
-    return 0
-  }
-  if (option === '-s' || option === '--status') {
-    const found = matching(packages, names)
-    for (const name of names)
-      if (!found.some((each) => each.name === name))
-        await context.stderr.write(`dpkg-query: package '${name}' is not installed and no information is available\n`)
-    await context.stdout.write(found.map(textOf).join('\n'))
-    return found.length === names.length ? 0 : 1
-  }
-  if (option !== '-l' && option !== '--list') {
-    await context.stderr.write(`dpkg: error: only -l and -s are simulated; change packages with apt-get\n`)
-    return 2
-  }
-  const found = matching(packages, names)
-  if (found.length === 0) {
-    await context.stderr.write(`dpkg-query: no packages found matching ${names.join(' ')}\n`)
-    return 1
-  }
-  const rows = found.map(
-    ({ name, status, version, description }) =>
-      [name, version, 'amd64', description, status.startsWith('hold') ? 'hi' : 'ii'] as const,
-  )
-  const widths = [0, 1, 2, 3].map((column) => Math.max(12, ...rows.map((row) => row[column]!.length)))
-  const line = (mark: string, cells: readonly string[]): string =>
-    `${mark} ${cells.map((cell, column) => (column === 3 ? cell : cell.padEnd(widths[column]!))).join(' ')}\n`
-  await context.stdout.write(
-    `Desired=Unknown/Install/Remove/Purge/Hold\n| Status=Not/Inst/Conf-files/Unpacked/halF-conf/Half-inst/trig-aWait/Trig-pend\n|/ Err?=(none)/Reinst-required (Status,Err: uppercase=bad)\n${line('||/', ['Name', 'Version', 'Architecture', 'Description']).replace('||/ ', '||/ ')}+++-${widths.map((width) => '='.repeat(width)).join('-')}\n${rows.map(([name, version, architecture, description, mark]) => line(`${mark} `, [name, version, architecture, description])).join('')}`,
-  )
-  return 0
-}
+export const dpkg: Program = (context) => queryPackages(context, packagesIn(context.files))
 
 /** apt-mark hold, unhold and showhold. */
 export const aptMark: Program = async (context) => {
-  const [command, ...names] = context.argv.slice(1)
+  const { command, names, options } = await readAptCommand(context, ['hold', 'unhold', 'showhold'])
+  if (command === '' || options.includes('-h')) {
+    await context.stdout.write('Usage: apt-mark hold|unhold|showhold [PACKAGE...]\n')
+    return options.includes('-h') ? 0 : 1
+  }
   const packages = packagesIn(context.files)
   if (command === 'showhold') {
     await context.stdout.write(
@@ -174,12 +133,8 @@ export const aptMark: Program = async (context) => {
     )
     return 0
   }
-  if (command !== 'hold' && command !== 'unhold') {
-    await context.stderr.write(`E: Invalid operation ${command ?? ''}\n`)
-    return 100
-  }
   const unknown = names.find((name) => !packages.some((each) => each.name === name))
-  if (unknown !== undefined) return unlocated(context, unknown)
+  if (unknown !== undefined) throw refused(`apt-mark ${command} of the uninstalled package ${unknown}`)
   const holds = command === 'hold'
   for (const each of packages.filter(({ name }) => names.includes(name))) {
     await context.stdout.write(
@@ -196,9 +151,4 @@ export const aptMark: Program = async (context) => {
     packages.map((each) => (names.includes(each.name) ? { ...each, status } : each)),
   )
   return 0
-}
-
-async function unlocated(context: ProcessContext, name: string): Promise<number> {
-  await context.stderr.write(`E: Unable to locate package ${name}\n`)
-  return 100
 }

@@ -17,6 +17,7 @@ chmod: change file permissions
 chown: change file owners
 clear reset: clear the terminal:
 cmp: compare two files byte by byte
+colordiff: compare files, in colour: [DIFF OPTIONS] FILE FILE
 column: arrange text in columns
 comm: compare two sorted files
 conntrack: show tracked connections: -L|-C
@@ -86,6 +87,7 @@ mknod: make device files
 mkswap: prepare a swap file
 mktemp: make a temporary file or directory
 modprobe: load a kernel module: MODULE
+mongosh: MongoDB shell: [URL] [--eval SCRIPT]
 mount: mount a file system, or list mounts
 mv: move or rename files
 nano: text editor: [FILE]

@@ -20,6 +20,7 @@ import { initContainer, InitError } from './container-init.ts'
 import { PodPidTable, type PidTable } from './processes/pid-table.ts'
 import { placeholderNote } from './images/placeholder-note.ts'
 import { noteText } from '../../kernel/not-simulated.ts'
+import { missingCommand } from './images/missing-commands.ts'
 
 const terminationMessageBytesMax = 4096
 
@@ -72,7 +73,8 @@ export class ContainerLauncher {
       expectedPorts: expectedPorts(container),
       ...(placeholder && (image.placeholder || container.ranPlaceholder)
         ? { otherwise: { program: placeholder, settings: undefined } }
-        : {}),
+        : // A pulled image that lacks its command continues as a placeholder.
+          { whenMissing: (command, files) => (image.foreign ? undefined : missingCommand(image, command, files)) }),
       resolver: this.#options.resolver,
       files: (namespace) =>
         containerFiles({

@@ -87,11 +87,6 @@ export const busybox: Program = async (context) => {
   return 0
 }
 
-export const dpkg: Program = async (context) => {
-  await context.stderr.write('dpkg: error: need an action option\n')
-  return 2
-}
-
 /** Prints a greeting and exits. */
 export const helloWorld: Program = async (context) => {
   await context.stdout.write(

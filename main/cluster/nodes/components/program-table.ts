@@ -44,6 +44,14 @@ function otherPrograms(node: NodeContext): ProgramLookup {
         async () => (await import('../../../programs/servers/registry/registry.ts')).registry,
       ),
     ],
+    [
+      'helm',
+      lazyProgram(node.machine.kernel, async () =>
+        (await import('../../../node-commands/clients/helm.ts')).machineHelm(node.host),
+      ),
+    ],
+    ['gpg', lazyProgram(node.machine.kernel, async () => (await import('../../../node-commands/system/gpg.ts')).gpg)],
+    ['yq', lazyProgram(node.machine.kernel, async () => (await import('../../../programs/languages/yq/yq.ts')).yq)],
     ['jq', jq()],
     ['chroot', chroot(node.host)],
     ...components.map((entry) => asComponentBinary(node, entry)),

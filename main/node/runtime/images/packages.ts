@@ -8,6 +8,8 @@ export interface DebianPackage {
   /** The download size. */
   readonly sizeKiB: number
   readonly needs?: readonly string[]
+  /** For a package that is not Debian's own: a part of its repository's URL. */
+  readonly repository?: string
   /** Path → program. */
   readonly programs?: Readonly<Record<string, string | ProgramDeclaration>>
 }

@@ -2,6 +2,7 @@ import type { FileSystem } from '../files/file-system.ts'
 import type { DirectoryInode, FileInode } from '../files/inode.ts'
 import { absolutePath, joinPath } from '../files/path.ts'
 import { ExecError, type Program, type ProgramLookup } from './program.ts'
+import { downloadedTool } from './downloaded-tool.ts'
 
 export interface FoundExecutable {
   readonly path: string
@@ -105,6 +106,8 @@ export function loadExecutable(
     const { settings } = executable.inode
     return { program: withVersionNote(program, settings), argv, settings }
   }
+  const tool = downloadedTool(executable.inode, executable.path, programs)
+  if (tool) return { program: tool, argv, settings: undefined }
   const head = new TextDecoder().decode(executable.inode.bytes().subarray(0, 256))
   const line = /^#!\s*(\S+)(?:[ \t]+([^\n]*))?/.exec(head)
   if (!line || depth > 4) throw new ExecError('not-executable', argv[0] ?? executable.path)

@@ -56,7 +56,7 @@ export interface PidNamespaceOptions {
   /** The fallback for any command that is not found. */
   readonly otherwise?: { readonly program: Program; readonly settings: unknown }
   /** The fallback for specific commands that are not installed. */
-  readonly whenMissing?: (command: string) => Program | undefined
+  readonly whenMissing?: (command: string, files: FileSystem) => Program | undefined
   /** The ports that the container is expected to listen on. */
   readonly expectedPorts?: readonly number[]
   /** Other visible processes. A node shell sees all of the node's. */
@@ -234,7 +234,7 @@ export class PidNamespace {
     try {
       return loadExecutable(files, findExecutable(files, argv[0] ?? '', path, cwd), argv, programs)
     } catch (error) {
-      const program = programs === this.programs ? this.#options.whenMissing?.(argv[0] ?? '') : undefined
+      const program = programs === this.programs ? this.#options.whenMissing?.(argv[0] ?? '', files) : undefined
       const otherwise = program ? { program, settings: undefined } : this.#options.otherwise
       if (!otherwise || !(error instanceof ExecError) || error.reason !== 'not-found') throw error
       if (!program && systemTools.test(argv[0] ?? '') && !hasShell(files)) throw error

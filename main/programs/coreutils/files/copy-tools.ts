@@ -10,6 +10,7 @@ import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError, nameOf } from '../../lib/text-input.ts'
 import { checkValue } from '../../lib/option-scan.ts'
 import { cpOptions, installOptions, linkOptions, lnOptions, mvOptions } from './options.ts'
+import { installedCopy } from '../../../node/runtime/processes/downloaded-tool.ts'
 
 /** Programs that copy, move and link files: cp, mv, ln, install and link. */
 
@@ -54,7 +55,8 @@ async function copyTree(
   else if (how.hard) files.hardLink(source, target, true)
   else if (inode.kind === 'link') files.symbolicLink(inode.target, target, true)
   else if (inode.kind === 'file') {
-    if (inode.program !== undefined) files.place(target, inode.copy())
+    const copied = installedCopy(context, inode, target)
+    if (copied.program !== undefined) files.place(target, copied.copy())
     else {
       const fresh = !files.exists(target)
       const { held, zeros } = inode.parts

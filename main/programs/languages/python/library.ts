@@ -19,7 +19,7 @@ import { execute } from './execute.ts'
 import { jsonActs, mathActs, patternActs } from './data-modules.ts'
 import type { Machine } from './machine.ts'
 import { parsePython } from './parser.ts'
-import { installedSubset, sitePackages } from './pip.ts'
+import { builtInPackages, locationOf, packageDirectories } from './site-packages.ts'
 import { hostModule } from './system-modules.ts'
 import { PythonSyntaxError } from './tokens.ts'
 import { type Dict, Module, Native, Scope, Tuple, type Steps, type Value } from './values.ts'
@@ -138,9 +138,15 @@ export function libraryLoader(context: ProcessContext, beside: string): Machine[
     const fileAt = (stem: string): string | undefined =>
       [`${stem}.py`, `${stem}/__init__.py`].find((each) => context.files.find(each)?.kind === 'file')
     const own = fileAt(path)
-    const subset = own === undefined ? installedSubset(context, name) : undefined
-    if (subset !== undefined) return yield* loaded(machine, name, `${sitePackages}/${name}/__init__.py`, subset)
-    const file = own ?? fileAt(`${sitePackages}/${name.replaceAll('.', '/')}`)
+    // A pulled image has the real package, which the built-in one replaces.
+    const subset = own === undefined ? builtInPackages.get(name) : undefined
+    const location = subset && locationOf(context, name)
+    if (subset && location) return yield* loaded(machine, name, `${location}/${name}/__init__.py`, subset.source)
+    const file =
+      own ??
+      packageDirectories(context)
+        .map((site) => fileAt(`${site}/${name.replaceAll('.', '/')}`))
+        .find(Boolean)
     if (file !== undefined) return yield* loaded(machine, name, file, context.files.readText(file))
     return context.files.find(path)?.kind === 'directory'
       ? yield* loaded(machine, name, `${path}/__init__.py`, '')
