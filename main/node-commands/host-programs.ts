@@ -17,7 +17,7 @@ import { sshKeygen } from './ssh/ssh-keygen.ts'
 import { packetTrace } from './network/packet-trace.ts'
 import { ipvsadm, nft } from './network/proxy-commands.ts'
 import { journalctl, service, systemctl } from './system/service-commands.ts'
-import { lscpu, lsmod, modprobe, versionOf } from './system/kernel-commands.ts'
+import { dmesg, lscpu, lsmod, modprobe } from './system/kernel-commands.ts'
 import { jq } from '../programs/languages/jq/jq.ts'
 import { ssh } from './ssh/ssh.ts'
 import { scp } from './ssh/scp.ts'
@@ -26,8 +26,9 @@ import { aptMark, dpkg, installedVersion } from './packages/package-commands.ts'
 import { powerCommand, shutdown } from './system/power-commands.ts'
 import { apt } from './packages/apt.ts'
 import { apparmorParser, apparmorStatus } from './system/apparmor-commands.ts'
-import { containerd } from './containerd/containerd.ts'
+import { containerd, runc } from './containerd/containerd.ts'
 import { mkswap, swapoff, swapon } from './system/swap-commands.ts'
+import { arp, ifconfig, route } from './network/net-tools.ts'
 
 /** The commands that only nodes have. All other commands are shared with container images. */
 export function hostPrograms(host: Host): readonly (readonly [string, Program])[] {
@@ -36,14 +37,17 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['apparmor_parser', apparmorParser(host)],
     ['apt', apt],
     ['apt-mark', aptMark],
+    ['arp', arp],
     ['cni', networkPlugin],
-    ['containerd', containerd(host.state.identity.version)],
+    ['containerd', containerd(host)],
     ['column', column],
     ['crictl', crictl(host)],
     ['df', df(host)],
+    ['dmesg', dmesg],
     ['dpkg', dpkg],
     ['free', free(host)],
     ['gpg', gpg],
+    ['ifconfig', ifconfig(host)],
     ['ip', ip(host)],
     ['iptables', iptables(host)],
     ['conntrack', conntrack(host)],
@@ -66,7 +70,8 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['packet-trace', packetTrace(host)],
     ['poweroff', powerCommand(host, 'poweroff')],
     ['reboot', powerCommand(host, 'reboot')],
-    ['runc', versionOf('runc version 1.3.4\nspec: 1.2.1\ngo: go1.25.3\nlibseccomp: 2.5.4')],
+    ['route', route(host)],
+    ['runc', runc],
     ['scp', scp(host)],
     ['service', service],
     ['shutdown', shutdown(host)],
@@ -85,11 +90,9 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
 }
 
 function hostOnly(name: string): Program {
-  return async (context) => {
-    await context.stderr.write(`${name} does not run on a simulated node.\n`)
-    await context.stderr.write(
-      `Open a "This computer" tab: the ${name} installed on your computer uses this lab there.\n`,
-    )
+  return (context) => {
+    const instead = `open a "This computer" tab, where the ${name} installed on your computer uses this lab`
+    context.notSimulated(`the command ${name}`, instead, { manual: 'differences.md#node-tools' })
     return 127
   }
 }
@@ -108,6 +111,6 @@ const kubeletVersion: Program = async (context) => {
     await context.stdout.write(`Kubernetes ${installedVersion(context.files, 'kubelet')}\n`)
     return 0
   }
-  await context.stderr.write('kubelet: systemd runs the kubelet: systemctl start kubelet\n')
+  context.notSimulated('running the kubelet by hand', 'only --version works; use systemctl start kubelet', { manual: 'differences.md#node-tools' })
   return 1
 }

@@ -36,3 +36,97 @@ describe('installing tools', () => {
     expect(await fails(name)).toMatch(new RegExp(`^orrery: the command ${name} is not simulated: (?!.*This computer)`))
   })
 })
+
+test('an invented flag succeeds only where it does with the real command', async () => {
+  const output = await ok(`cd /tmp; for path in /usr/bin/* /usr/sbin/* /usr/local/bin/*; do
+    if timeout 20 $path --invented-flag </dev/null &>/dev/null; then echo \${path##*/}; fi; done`)
+  // These take it as an operand or ignore it.
+  expect(output.split('\n').filter((name) => !name.startsWith('orrery:'))).toEqual(['echo', 'expr', 'test', 'true'])
+})
+
+test.each([
+  ['systemctl --user status', 'systemctl --user'],
+  ['systemctl isolate a', 'systemctl isolate'],
+  ['systemctl restart ssh', 'the unit ssh.service'],
+  ['touch /etc/systemd/system/own.service; systemctl start own', 'the unit own.service'],
+  ['journalctl --rotate', 'journalctl --rotate'],
+  ['ip rule', 'ip rule'],
+  ['ip -j a', 'ip -j'],
+  ['ip route show table local', 'ip route table local'],
+  ['iptables -t nat -A OUTPUT -p tcp --dport 1 -j DROP', 'iptables -A'],
+  ['iptables-save -t mangle', 'iptables-save -t mangle'],
+  ['ipvsadm -Ln --stats', 'ipvsadm --stats'],
+  ['nft flush ruleset', 'nft flush'],
+  ['conntrack -F', 'conntrack -F'],
+  ['route add default gw 1.2.3.4', 'route add'],
+  ['ifconfig eth0 down', 'ifconfig with settings for an interface'],
+  ['modprobe -r overlay', 'modprobe -r'],
+  ['modprobe zfs', 'the kernel module zfs'],
+  ['ss -x', 'ss -x'],
+  ['ssh -o ProxyCommand=a worker-1 true', 'the ssh setting ProxyCommand'],
+  ['sudo -u nobody id', 'sudo as nobody'],
+  ['git status', 'git status'],
+  ['git clone --bare a', 'git clone --bare'],
+  ['crictl images --pinned', 'crictl images --pinned'],
+  ['ctr images export a b', 'ctr images export'],
+  ['ctr run a b', 'ctr run'],
+  ['docker run --privileged alpine', 'docker run --privileged'],
+  ['docker image prune', 'docker image prune'],
+  ['podman run --pod a alpine', 'podman run --pod'],
+  ["printf 'FROM alpine\\nRUN --mount=type=cache,target=/a true' | docker build -", 'RUN --mount'],
+  ["python3 -c 'import sqlite3'", 'the Python module sqlite3'],
+  ["python3 -c 'import os; os.fork()'", "Python's os.fork"],
+  ["python3 -c 'match 1:\n  case 1: pass'", "Python's match statement"],
+  ['python3 -m venv a', 'python -m venv'],
+  ["perl -pe 's/a/b/'", 'perl -p'],
+  ['perl -e \'print "$x"\'', 'the Perl statement "print "$x""'],
+  ['docker run --rm node:22-slim node -e "require(\'zlib\')"', 'the Node module zlib'],
+  ['docker run --rm node:22-slim node -e "fs.watch(1)"', "Node's fs.watch"],
+  ['docker run --rm node:22-slim node --watch a', 'node --watch'],
+])('`%s` is refused with a note', async (script, feature) => {
+  expect(await fails(`{ ${script}; } &>/dev/null`)).toContain(`orrery: ${feature} is not simulated: `)
+})
+
+test.each([
+  ['systemctl invented', 'Unknown command verb'],
+  ['systemctl start invented', 'not found'],
+  ['ip invented', 'Object "invented" is unknown'],
+  ['ip link invented', 'Command "invented" is unknown'],
+  ['iptables -t invented -L', 'does not exist'],
+  ['git invented', 'is not a git command'],
+  ['ctr images invented', 'No help topic'],
+  ['docker invented', 'unknown command: docker invented'],
+  ['docker run --pod a alpine', 'unknown flag: --pod'],
+  ['ssh -p 2222 worker-1 true', 'port 2222: Connection refused'],
+  ["python3 -c 'import invented'", 'ModuleNotFoundError'],
+  ["python3 -c '[].upper()'", 'AttributeError'],
+])("`%s` gets the real tool's error", async (script, error) => {
+  const output = await fails(script)
+  expect(output).toContain(error)
+  expect(output).not.toContain('simulated')
+})
+
+test.each([
+  ['iptables -w 5 -t nat -L PREROUTING --line-numbers', /\nnum {2}target[^]*\n1 {4}KUBE-SERVICES .* anywhere/],
+  ['route -n', /\n0\.0\.0\.0 +192\S+ +0\.0\.0\.0 +UG [^]*\n10\.244\S+ +192\S+ +255\.255\.255\.0 +UG /],
+  ['ifconfig eth0 | grep -c "inet $(hostname -I | cut -d" " -f1) "', /^1$/],
+  ['df -x tmpfs -x devtmpfs | wc -l', /^2$/],
+  ['journalctl -b -0 -qn 1 -u kubelet | wc -l', /^1$/],
+  ['systemctl daemon-reload', /^$/],
+  ['ssh worker-1 -o StrictHostKeyChecking=no hostname -s', /^worker-1$/],
+  [`perl -le 'print "a;b"; print q; ' 2>&1 | grep -c a.b || true`, /\n0$/],
+  [`perl -le 'print "a;b"; print '"'c;'"`, /^a;b\nc;$/],
+  [`python3 -uc 'import sys; print(sys.argv)' -x -c`, /^\['-c', '-x', '-c'\]$/],
+])('`%s` works', async (script, text) => expect(await ok(script)).toMatch(text))
+
+test('systemctl notes the directives that it ignores', async () => {
+  const folder = '/etc/systemd/system/kubelet.service.d'
+  const script = `mkdir -p ${folder}; printf '[Service]\\nLimitNOFILE=9\\nUser=a\\n' >${folder}/a.conf
+    systemctl daemon-reload; rm -r ${folder}`
+  expect(await ok(script, 'worker-1')).toBe(`orrery: User= in ${folder}/a.conf is not simulated: it is ignored`)
+})
+
+test("a note from RUN reaches the user, and stays out of the build's output", async () => {
+  const script = `printf 'FROM alpine\\nRUN apk add tcpdump' | podman build - &>/tmp/log; grep -c simulated /tmp/log || true`
+  expect(await ok(script)).toMatch(/^orrery: the package tcpdump is not simulated: .*\n0$/)
+})

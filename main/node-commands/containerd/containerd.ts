@@ -1,17 +1,29 @@
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import { containerdConfig } from '../../node/runtime/containerd-config.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
-import { printError } from '../../programs/lib/text-input.ts'
-import { versionOf } from '../system/kernel-commands.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import type { Host } from '../host/host.ts'
+import { containerdOptions, runcOptions } from './options.ts'
 
-export function containerd(version: string): Program {
+const manual = 'differences.md#node-tools'
+
+export function containerd({ state }: Host): Program {
   return async (context) => {
-    if (context.argv[1] !== 'config')
-      return versionOf(`containerd github.com/containerd/containerd/v2 ${version}`)(context)
-    if (context.argv[2] !== 'default') {
-      await printError(context, 'only "config default" is simulated')
-      return 1
-    }
-    await context.stdout.write(containerdConfig(false))
+    const { flags, operands } = await readOptions(context, containerdOptions)
+    const command = operands.join(' ')
+    if (flags.has('v')) await context.stdout.write(`containerd github.com/containerd/containerd/v2 ${state.identity.version}\n`)
+    else if (command === 'config default') await context.stdout.write(containerdConfig(false))
+    else
+      throw new NotSimulatedError(
+        command === '' ? 'running containerd by hand' : `containerd ${command}`,
+        'systemd starts it; only --version and "config default" work',
+        { manual },
+      )
     return 0
   }
+}
+
+export const runc: Program = async (context) => {
+  const [command = 'without a command'] = (await readOptions(context, runcOptions, { stop: true })).operands
+  throw new NotSimulatedError(`runc ${command}`, 'only --version works; use crictl', { manual })
 }

@@ -5,6 +5,7 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { RuntimeClient } from '../../node/runtime/runtime-client.ts'
 import type { Host } from '../host/host.ts'
 import { renderTemplate } from './template.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 export interface Words {
   readonly flags: ReadonlyMap<string, string>
@@ -28,6 +29,8 @@ export interface Command {
   /** Flags that take a value. A flag's aliases are separated by `|`. */
   readonly values?: string
   readonly booleans?: string
+  /** The real command's other flags, which are refused with a note. */
+  readonly notSimulated?: string
   readonly operands?: number
   /** Absent for a command that does not use the runtime. */
   readonly run?: (crictl: Crictl) => Promise<number>
@@ -72,8 +75,8 @@ export function readWords(command: Command, words: readonly string[]): Words {
     const equals = word.indexOf('=')
     const names = word.startsWith('--')
       ? [word.slice(2, equals < 0 ? undefined : equals)]
-      : find(command.values, word.slice(1)) !== undefined
-        ? [word.slice(1)]
+      : find(`${command.values} ${command.booleans} ${command.notSimulated}`, word.slice(1, equals < 0 ? undefined : equals)) !== undefined
+        ? [word.slice(1, equals < 0 ? undefined : equals)]
         : [...word.slice(1, equals < 0 ? undefined : equals)]
     for (const name of names) {
       const valued = find(command.values, name)
@@ -85,6 +88,10 @@ export function readWords(command: Command, words: readonly string[]): Words {
         continue
       }
       const known = find(`${command.booleans} help|h`, name)
+      if (find(command.notSimulated, name) !== undefined) {
+        const prefix = command.names[0] === 'crictl' ? '' : `${command.names[0]} `
+        throw new NotSimulatedError(`crictl ${prefix}${name.length > 1 ? '--' : '-'}${name}`, 'the command fails', { manual: 'differences.md#node-tools' })
+      }
       if (known === undefined) throw new Fatal(`flag provided but not defined: -${name}`)
       if (equals < 0 || word.slice(equals + 1) !== 'false') flags.set(known, 'true')
     }

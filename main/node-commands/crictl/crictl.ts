@@ -11,7 +11,7 @@ import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 const notSimulated: Readonly<Record<string, string>> = {
   'run runp create start': 'the kubelet removes containers that it did not create; use kubectl run',
   'attach port-forward': 'use kubectl',
-  'statsp metricsp': 'use crictl stats or kubectl top',
+  'statsp metricsp metricdescs': 'use crictl stats or kubectl top',
   'update checkpoint events completion runtime-config update-runtime-config': 'see crictl help',
 }
 
@@ -109,6 +109,7 @@ const globalOptions: Command = {
   usage: 'command [command options]  client for CRI',
   values: 'config|c runtime-endpoint|r image-endpoint|i timeout|t',
   booleans: 'debug|D version|v',
+    notSimulated: 'max-retries enable-tracing tracing-sampling-rate-per-million tracing-endpoint profile-cpu profile-mem',
 }
 const formats = 'output|o template'
 const podFilters = 'name namespace state|s label id last|n'
@@ -126,6 +127,7 @@ const commands: readonly Command[] = [
     usage: 'CONTAINER-ID COMMAND [ARG...]  Run a command in a container',
     values: 'timeout',
     booleans: 'interactive|i tty|t sync|s quiet|q',
+    notSimulated: 'transport|r name pod|p image state label latest|l last|n ignore-errors|e parallel|x tls-sni tls-ca tls-cert tls-key',
     operands: 1,
     run: exec,
   },
@@ -135,6 +137,7 @@ const commands: readonly Command[] = [
     usage: '[REPOSITORY[:TAG]]  List images',
     values: 'output|o',
     booleans: 'quiet|q digests no-trunc verbose|v',
+    notSimulated: 'filter|f pinned',
     run: images,
   },
   { names: ['info'], usage: '  Show the state of the runtime', values: formats, booleans: 'quiet|q', run: info },
@@ -148,6 +151,7 @@ const commands: readonly Command[] = [
   {
     names: ['inspecti'],
     usage: 'IMAGE...  Show the status of images',
+    notSimulated: 'name filter|f',
     values: formats,
     booleans: 'quiet|q',
     operands: 1,
@@ -165,6 +169,7 @@ const commands: readonly Command[] = [
     usage: 'CONTAINER-ID  Print the log of a container',
     values: 'tail since limit-bytes',
     booleans: 'follow|f timestamps|t previous|p',
+    notSimulated: 'reopen|r stream|s',
     operands: 1,
     run: logs,
   },
@@ -182,8 +187,9 @@ const commands: readonly Command[] = [
     booleans: `all|a resolve-image-path|r ${listFlags}`,
     run: ps,
   },
-  { names: ['pull'], usage: 'IMAGE  Pull an image', values: 'creds auth', operands: 1, run: pull },
-  { names: ['rm'], usage: 'CONTAINER-ID...  Remove containers', booleans: 'all|a force|f keep-logs|k', run: rm },
+  { names: ['pull'], usage: 'IMAGE  Pull an image', values: 'creds auth',
+    notSimulated: 'username|u pull-timeout|pt cancel-timeout|T pod-config annotation|a', operands: 1, run: pull },
+  { names: ['rm'], usage: 'CONTAINER-ID...  Remove containers', booleans: 'all|a force|f', notSimulated: 'keep-logs|k', run: rm },
   { names: ['rmi'], usage: 'IMAGE...  Remove images', booleans: 'all|a prune|q', run: rmi },
   { names: ['rmp'], usage: 'POD-ID...  Remove pods', booleans: 'all|a force|f', run: rmp },
   {
@@ -191,6 +197,7 @@ const commands: readonly Command[] = [
     usage: '[CONTAINER-ID]  Show the resource usage of containers',
     values: 'output|o id pod|p label',
     booleans: 'all|a watch|w',
+    notSimulated: 'seconds|s',
     run: stats,
   },
   { names: ['stop'], usage: 'CONTAINER-ID...  Stop containers', values: 'timeout|t', booleans: 'all|a', run: stop },

@@ -1,4 +1,4 @@
-import { DockerError } from './errors/docker-error.ts'
+import { DockerError, notSimulated } from './errors/docker-error.ts'
 import { parseArguments } from './flags/parse-arguments.ts'
 import { CriError } from '../../node/cri.ts'
 import { FileError } from '../../node/file-error.ts'
@@ -15,6 +15,7 @@ import { login, logout, pull, push } from './commands/registry.ts'
 import { run } from './commands/run.ts'
 import type { Command, Engine } from './engine/invocation.ts'
 import { CliError } from '../../cli/common/cli-error.ts'
+import { isRealCommand } from './flags/real-interface.ts'
 
 const commands: ReadonlyMap<string, Command> = new Map(
   Object.entries({
@@ -64,6 +65,7 @@ export async function runEngineCommand(engine: Engine, host: Host, context: Proc
     if (engine.servesKubelet && daemonCommands.includes(name))
       return await kubeletDocker(host, context, [name, ...words])
     if (['--version', '-v', 'version'].includes(name)) {
+      parseArguments({ engine: engine.name, command: 'version' }, words, '')
       const docker = `Docker version ${runtimeIdentities['cri-dockerd'].version}, build fbf3ed2\n`
       await print(engine.name === 'docker' ? docker : 'podman version 5.4.2\n')
       return 0
@@ -74,17 +76,22 @@ export async function runEngineCommand(engine: Engine, host: Host, context: Proc
       return 0
     }
     const command = commands.get(name)
-    if (!command)
+    if (name.startsWith('-')) parseArguments({ engine: engine.name, command: '' }, given, '', true)
+    if (!command) {
+      const [parent, child] = alias ? [`${engine.name} ${first}`, second] : [engine.name, name]
+      if (isRealCommand(parent, child)) throw notSimulated(`${parent} ${child}`, `see ${engine.name} --help`)
       throw new DockerError(
-        `${engine.name}: unknown command, or not simulated: ${engine.name} ${alias ? `${first} ${second}` : name}\n\n` +
-          `Run '${engine.name} --help' for more information`,
+        `${engine.name}: unknown command: ${parent} ${child}\n\nRun '${engine.name} --help' for more information`,
       )
+    }
     const usage = `Usage:  ${engine.name} ${name} [OPTIONS] ${command.usage}`.trimEnd()
-    const { flags, operands } = parseArguments(words, `${command.flags} help`, command.commandFollows)
+    const { flags, operands } = parseArguments({ engine: engine.name, command: name }, words, `${command.flags} help`, command.commandFollows)
     if (flags.has('help')) {
       await print(`${usage}\n\n${command.summary}\n${optionsText(command)}`)
       return 0
     }
+    for (const each of ['tls-verify', ...(name === 'save' ? ['format', 'quiet'] : [])])
+      if (engine.name === 'docker' && flags.has(each)) throw new DockerError(`unknown flag: --${each}`, 125)
     if (operands.length < command.operands[0] || operands.length > command.operands[1])
       throw new DockerError(`${engine.name}: wrong number of arguments for '${engine.name} ${name}'\n\n${usage}`)
     if (engine.servesKubelet && host.facts.systemd.status('docker').state !== 'active') {

@@ -1,5 +1,4 @@
 import { DockerError } from './errors/docker-error.ts'
-import { parseArguments } from './flags/parse-arguments.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import { ImageCatalogue, type CatalogueData } from '../../node/runtime/images/catalogue.ts'
 import { ImageStore } from '../../node/runtime/images/image-store.ts'
@@ -69,11 +68,10 @@ export async function containerTools(options: ContainerToolsOptions): Promise<Co
   const importImages = async (
     context: ProcessContext,
     namespace: string,
-    words: readonly string[],
+    operands: readonly string[],
   ): Promise<number> => {
     try {
       if (!/^\w[\w.-]{0,75}$/.test(namespace)) throw new DockerError(`invalid namespace "${namespace}"`)
-      const { operands } = parseArguments(words, 'all-platforms digests local')
       if (operands.length !== 1) throw new DockerError('please provide a file to import')
       const images = imagesOf(storeName(namespace))
       for (const { names, image } of await loadArchive({ context, host: host() }, images, operands[0]!))

@@ -11,29 +11,37 @@ import {
 } from '../../programs/network/http-client.ts'
 import { readCloneOptions, usage } from './clone-options.ts'
 import type { CloneEntry, CloneResponse } from './clone-session.node.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import { gitOptions, otherCommands } from './commands.ts'
 
 const refsPath = '/info/refs?service=git-upload-pack'
+
+const manual = 'downloads.md'
 
 class Fatal extends Error {}
 
 /** `git clone` of a public repository over HTTP(S): the files of one commit, without history. */
 export const git: Program = async (context) => {
-  const [command = 'help'] = context.argv.slice(1)
-  if (command === '--version' || command === 'version') {
-    await context.stdout.write('git version 2.39.5 (Orrery simulates only "git clone")\n')
+  const { flags, all, operands } = await readOptions(context, gitOptions, { stop: true })
+  const [command = 'help', ...words] = operands
+  if (command === 'version' || command === 'help' || flags.has('h')) {
+    await context.stdout.write(command === 'version' ? `${gitOptions.version![1]}\n` : usage)
     return 0
   }
-  if (['help', '--help', '-h'].includes(command)) {
-    await context.stdout.write(usage)
-    return 0
-  }
+  if (otherCommands.includes(command))
+    throw new NotSimulatedError(`git ${command}`, 'only "git clone" works; for another branch or tag, use its --branch', { manual })
   if (command !== 'clone') {
-    const remedy = 'for another branch or tag, use "git clone --branch NAME URL"'
-    await context.stderr.write(`orrery: "git ${command}" is not simulated, only "git clone"; ${remedy}\n`)
+    await context.stderr.write(`git: '${command}' is not a git command. See 'git --help'.\n`)
     return 1
   }
   try {
-    return await clone(context)
+    for (const directory of all.get('C') ?? []) {
+      if (context.files.find(context.path(directory))?.kind !== 'directory')
+        throw new Fatal(`cannot change to '${directory}': No such file or directory`)
+      context.cwd = context.path(directory)
+    }
+    return await clone(context, [...(all.get('c') ?? []).flatMap((setting) => ['-c', setting]), ...words])
   } catch (error) {
     if (!(error instanceof Fatal || error instanceof FileError)) throw error
     await context.stderr.write(`fatal: ${error.message.trimEnd()}\n`)
@@ -41,13 +49,13 @@ export const git: Program = async (context) => {
   }
 }
 
-async function clone(context: ProcessContext): Promise<number> {
-  const options = await readCloneOptions(context)
+async function clone(context: ProcessContext, words: readonly string[]): Promise<number> {
+  const options = await readCloneOptions(context, words)
   if (typeof options === 'number') return options
   const url = options.url.replace(/\/+$/, '')
   const address = /^https?:\/\/[^@/]+\//.test(`${url}/`) ? parseWebAddress(url) : undefined
   if (!address)
-    throw new Fatal('cannot clone that address\norrery: only public repositories can be cloned, by their https:// URL')
+    throw new NotSimulatedError('git clone over ssh, from a path or with credentials', "use a public repository's https:// URL", { manual, exitCode: 128 })
   const directory = options.directory ?? url.slice(url.lastIndexOf('/') + 1).replace(/\.git$/, '')
   const { files } = context
   const root = context.path(directory)
@@ -58,13 +66,12 @@ async function clone(context: ProcessContext): Promise<number> {
   const entries = await download(context, url, address, options.branch)
   if (options.submodules && entries.some(({ path, content }) => path === '.gitmodules' && content.length > 0)) {
     const remedy = 'clone without it, and then each repository in .gitmodules'
-    await context.stderr.write(`orrery: "git clone --recurse-submodules" is not simulated; ${remedy}\n`)
-    return 1
+    throw new NotSimulatedError('git clone --recurse-submodules', remedy, { manual })
   }
   const isTopLevelFile = ({ path, kind }: CloneEntry): boolean => kind !== 'directory' && !path.includes('/')
   await checkOut(context, root, options.sparse ? entries.filter(isTopLevelFile) : entries)
   if (entries.length === 0) await say('warning: You appear to have cloned an empty repository.\n')
-  await say('orrery: cloned the files of one commit, without history or a .git directory\n')
+  context.notSimulated("a clone's history", 'it has the files of one commit, and no .git directory', { manual })
   return 0
 }
 
@@ -120,7 +127,7 @@ function responseOf(result: WebResult, url: string): CloneResponse {
   const stopped = redirectFailure(result.response)
   if (stopped) throw new Fatal(`${prefix} ${stopped}`)
   if (status === 404) throw new Fatal(`repository '${url}/' not found`)
-  const note = status === 401 ? '\norrery: the repository is private or does not exist; a lab sends no credentials' : ''
+  const note = status === 401 ? '\nhint: the repository is private or does not exist; a lab sends no credentials' : ''
   throw new Fatal(`${prefix} The requested URL returned error: ${status}${note}`)
 }
 

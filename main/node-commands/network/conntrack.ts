@@ -1,6 +1,9 @@
 import type { Endpoint, OpenConnection } from '../../kernel/network/connection.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
+import { refusal } from '../../programs/lib/option-scan.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import { conntrackOptions } from './options.ts'
 
 /** The first columns of an entry: protocol name and number, timeout in seconds, and state. */
 const entryPrefixes = {
@@ -34,29 +37,24 @@ function pair(from: Endpoint, to: Endpoint): string {
  */
 export function conntrack(host: Host): Program {
   return async (context) => {
-    const words = context.argv.slice(1)
-    const after = (...flags: readonly string[]): string | undefined =>
-      words[words.findIndex((word) => flags.includes(word)) + 1 || -1]
-    if (!words.some((word) => ['-L', '--dump', '-C', '--count'].includes(word))) {
+    const { flags, values, operands } = await readOptions(context, conntrackOptions)
+    if (operands.some((table) => table !== 'conntrack')) throw refusal(context, `table ${operands[0]}`, 2)
+    if (!flags.has('L') && !flags.has('C')) {
       await context.stderr.write(
         "conntrack v1.4.7 (conntrack-tools): You need to supply the `-L' or `-C' option\nTry `conntrack -h' or 'conntrack --help' for more information.\n",
       )
       return 2
     }
-    const [protocol, source, destination, port] = [
-      after('-p', '--proto'),
-      after('-s', '--src', '--orig-src'),
-      after('-d', '--dst', '--orig-dst'),
-      after('--dport', '--orig-port-dst'),
-    ]
+    const [protocol, source, destination, port, sourcePort] = ['p', 's', 'd', 'dport', 'sport'].map((key) => values.get(key))
     const shown = connectionsOf(host).filter(
       (each) =>
         (protocol ?? each.protocol) === each.protocol &&
         (source ?? each.source.address) === each.source.address &&
         (destination ?? each.dialed.address) === each.dialed.address &&
+        Number(sourcePort ?? each.source.port) === each.source.port &&
         Number(port ?? each.dialed.port) === each.dialed.port,
     )
-    if (words.includes('-C') || words.includes('--count')) {
+    if (flags.has('C')) {
       await context.stdout.write(`${shown.length}\n`)
       return 0
     }

@@ -1,10 +1,11 @@
-import { fnv32a } from '../../api/machinery/hash.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
 import { membershipOf, namedNetworks, networkName } from '../host/namespaces.ts'
 import { execute } from '../system/node-nsenter.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { hardwareAddress, inSubnet, linksOf, loopback, octets, routesOf, type Link } from './links.ts'
+import { ipCommands, ipObjects, ipOptionNames } from './options.ts'
 
 const help = `Usage: ip [-br] [-o] [-4] OBJECT [COMMAND]
 Show network settings. Changing them is not simulated.
@@ -20,52 +21,14 @@ Show network settings. Changing them is not simulated.
   ip netns pids NAME              the processes in a namespace
 `
 
+const simulatedOptions = ['-oneline', '-netns', '-color', '-help', '-4', '-brief', '-details', '-stats', '-Numeric']
+
 class IpError extends Error {
   readonly code: number
   constructor(message: string, code = 1) {
     super(message)
     this.code = code
   }
-}
-
-interface Link {
-  readonly index: number
-  readonly name: string
-  /** The predictable interface name, which `ip` shows as `altname` on a virtual machine. */
-  readonly altName?: string
-  /** The index, namespace and address of a veth's peer. */
-  readonly peer?: { readonly index: number; readonly namespace: string; readonly address: string }
-  readonly hardware: string
-  readonly address: string
-  readonly bits: number
-}
-
-const octets = (address: string): string[] =>
-  address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'))
-const hardwareAddress = (address: string): string => `52:54:00:${octets(address).slice(1).join(':')}`
-const inSubnet = (address: string, last: number): string => address.replace(/\.\d+$/, `.${last}`)
-const loopback: Link = { index: 1, name: 'lo', hardware: '00:00:00:00:00:00', address: '127.0.0.1', bits: 8 }
-
-function linksOf(host: Host, stack: NetworkStack): Link[] {
-  const { machine, interfaces, gateways } = host.facts
-  const { address } = stack
-  const veths = (interfaces?.() ?? []).map(({ sandboxId, addresses: [podAddress = ''] }, at): Link => {
-    const name = networkName(host, sandboxId)
-    return {
-      index: at + 3,
-      name: `veth${fnv32a(sandboxId).toString(16).padStart(8, '0')}`,
-      peer: { index: 2, namespace: name ? `link-netns ${name}` : `link-netnsid ${at}`, address: podAddress },
-      hardware: hardwareAddress(podAddress),
-      address: gateways?.()[0] ?? machine.stack.address,
-      bits: 32,
-    }
-  })
-  const eth0 = { index: 2, name: 'eth0', address, bits: 24 }
-  if (stack === machine.stack)
-    return [loopback, { ...eth0, altName: 'enp1s0', hardware: hardwareAddress(address) }, ...veths]
-  const index = veths.find(({ peer }) => peer?.address === address)?.index ?? 0
-  const peer = { index, namespace: 'link-netnsid 0', address: inSubnet(address, 1) }
-  return [loopback, { ...eth0, hardware: `0a:58:${octets(address).join(':')}`, peer }]
 }
 
 function linkText(link: Link, withAddress: boolean, brief: boolean): string {
@@ -95,21 +58,6 @@ const addressLines = ({ name, address, bits }: Link): string[] => [
     `scope ${name === 'lo' ? 'host' : 'global'} ${name}`,
   '       valid_lft forever preferred_lft forever',
 ]
-
-function routesOf(host: Host, stack: NetworkStack): string[] {
-  const { address } = stack
-  const others = stack === host.facts.machine.stack ? (host.facts.podRoutes?.() ?? []) : []
-  return [
-    `default via ${inSubnet(address, 1)} dev eth0`,
-    ...others
-      .filter(({ destination }) => !destination.includes(':'))
-      .map(({ destination, via }) => `${destination} via ${via} dev eth0`),
-    ...linksOf(host, stack).flatMap(({ name, peer, bits }) =>
-      bits === 32 ? `${peer!.address} dev ${name} scope host` : [],
-    ),
-    `${inSubnet(address, 0)}/24 dev eth0 proto kernel scope link src ${address}`,
-  ]
-}
 
 function routeTo(routes: readonly string[], stack: NetworkStack, destination = ''): string {
   if (!/^\d{1,3}(\.\d{1,3}){0,3}$/.test(destination))
@@ -146,7 +94,7 @@ async function netns(
     const own = [...namedNetworks(host).values()].find(({ stack }) => stack === context.stack)
     return `${networkName(host, (rest[0] ? membershipOf(host, Number(rest[0])).sandbox : own)?.id) ?? ''}\n`
   }
-  if (!'pids'.startsWith(command) && !'exec'.startsWith(command)) throw unsupported('netns', command)
+  if (!'pids'.startsWith(command) && !'exec'.startsWith(command)) throw otherCommand('netns', command)
   if (rest[0] === undefined) throw new IpError('No netns name specified', 255)
   const stack = podStack(host, rest[0])
   if ('pids'.startsWith(command))
@@ -161,10 +109,15 @@ async function netns(
 }
 
 const unsupported = (object: string, words: string): Error =>
-  new NotSimulatedError(`ip ${object} ${words}`, "the node's network can only be shown; see ip help", {
+  new NotSimulatedError(`ip ${object} ${words}`.trimEnd(), "the node's network can only be shown; see ip help", {
     manual: 'differences.md#node-tools',
     exitCode: 2,
   })
+
+const otherCommand = (object: string, command: string): Error =>
+  ipCommands[object]!.split(' ').some((name) => name.startsWith(command))
+    ? unsupported(object, command)
+    : new IpError(`Command "${command}" is unknown, try "ip ${object} help".`, 255)
 
 async function run(host: Host, context: ProcessContext): Promise<string> {
   const words = context.argv.slice(1)
@@ -172,37 +125,40 @@ async function run(host: Host, context: ProcessContext): Promise<string> {
   let { stack } = context
   while (words[0]?.startsWith('-')) {
     const word = words.shift()!.replace(/^--/, '-')
-    const option = ['-oneline', '-netns', '-color', '-help', '-4', '-brief', '-details', '-stats'].find((name) =>
-      name.startsWith(word.split('=')[0]!),
-    )
-    if (!option)
+    const option = ipOptionNames.find((name) => name.startsWith(word.split('=')[0]!))
+    if (!option) throw new IpError(`Option "${word}" is unknown, try "ip -help".`, 255)
+    if (option === '-Version') return 'ip utility, iproute2-6.1.0\n'
+    if (!simulatedOptions.includes(option))
       throw new NotSimulatedError(`ip ${word}`, 'see ip help', { manual: 'differences.md#node-tools', exitCode: 255 })
     if (option === '-netns') stack = podStack(host, words.shift())
-    if (option === '-details' || option === '-stats')
+    if (['-details', '-stats', '-color'].includes(option))
       context.notSimulated(`ip ${option}`, 'the option is ignored', { manual: 'differences.md#node-tools' })
     options.add(option)
   }
   const [given, ...rest] = words
   if (options.has('-help') || given === 'help' || rest[0] === 'help') return help
   if (given === undefined) throw new IpError(help.trimEnd(), 255)
-  const object = ['address', 'route', 'neighbour', 'neighbor', 'link', 'netns'].find((name) => name.startsWith(given))
+  const object = ipObjects.find((name) => name.startsWith(given))?.replace('neighbour', 'neighbor')
   if (!object) throw new IpError(`Object "${given}" is unknown, try "ip help".`)
+  if (!Object.hasOwn(ipCommands, object)) throw unsupported(object, '')
   if (object === 'netns') return netns(host, context, rest)
   if (object === 'route' && rest[0] && 'get'.startsWith(rest[0])) return routeTo(routesOf(host, stack), stack, rest[1])
-  if (rest[0] && !['show', 'list', 'lst'].some((verb) => verb.startsWith(rest[0]!))) throw unsupported(object, rest[0])
+  if (rest[0] && !['show', 'list', 'lst'].some((verb) => verb.startsWith(rest[0]!))) throw otherCommand(object, rest[0])
   const filter =
     rest
       .slice(1)
       .join(' ')
       .replace(/\b(dev|up|table (main|all)|scope global)\b/g, '')
       .match(/\S+/g) ?? []
+  const isPlain = (word: string): boolean => object === 'route' && !/^(?:table|match|root|exact|type|vrf|cache|to|from)$/.test(word)
+  if (['route', 'neighbor'].includes(object) && !filter.every(isPlain)) throw unsupported(object, filter.join(' '))
   if (object === 'route')
     return routesOf(host, stack)
       .filter((line) => filter.every((word) => line.split(' ').includes(word)))
       .map((line) => `${line} \n`)
       .join('')
   const gateway = inSubnet(stack.address, 1)
-  if (object.startsWith('neigh')) return `${gateway} dev eth0 lladdr ${hardwareAddress(gateway)} REACHABLE \n`
+  if (object === 'neighbor') return `${gateway} dev eth0 lladdr ${hardwareAddress(gateway)} REACHABLE \n`
   if (filter.length > 1 && filter[0] !== 'type') throw unsupported(object, filter.join(' '))
   const links = linksOf(host, stack).filter(({ name, altName, peer }) =>
     filter[0] === 'type' ? peer && filter[1] === 'veth' : [name, altName].includes(filter[0] ?? name),

@@ -2,6 +2,10 @@ import { iptablesTables } from '../../node/proxy/iptables-text.ts'
 import { rulesOf } from '../../node/proxy/node-rules.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
+import { fail } from '../../programs/lib/distribution.ts'
+import { refusal } from '../../programs/lib/option-scan.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import { iptablesOptions, iptablesSaveOptions } from './options.ts'
 
 /** Returns kube-proxy's iptables rules. The tables are empty in other proxy modes and in a pod's network namespace. */
 function tables(host: Host, { stack }: ProcessContext): ReturnType<typeof iptablesTables> {
@@ -17,11 +21,18 @@ function tables(host: Host, { stack }: ProcessContext): ReturnType<typeof iptabl
   )
 }
 
+async function tableOf(context: ProcessContext, name: string): Promise<'filter' | 'nat'> {
+  if (name === 'filter' || name === 'nat') return name
+  if (['mangle', 'raw', 'security'].includes(name)) throw refusal(context, `-t ${name}`, 2)
+  return fail(context, `table '${name}' does not exist`, undefined, 3)
+}
+
 /** `iptables-save [-t TABLE]`: prints the node's rules. */
 export function iptablesSave(host: Host): Program {
   return async (context) => {
-    const at = context.argv.indexOf('-t')
-    const table = at < 0 ? undefined : context.argv[at + 1]
+    const { values, operands } = await readOptions(context, iptablesSaveOptions)
+    if (operands.length > 0) return fail(context, 'Unknown arguments found on commandline')
+    const table = values.has('t') ? await tableOf(context, values.get('t')!) : undefined
     const time = new Date(context.clock.now()).toUTCString()
     for (const name of ['filter', 'nat'] as const) {
       if (table === undefined || table === name)
@@ -36,17 +47,16 @@ export function iptablesSave(host: Host): Program {
 /** `iptables -t nat -L|-S [CHAIN]`. Not modelled: changing rules, other tables. */
 export function iptables(host: Host): Program {
   return async (context) => {
-    const words = context.argv.slice(1)
-    const table = words.includes('-t') ? words[words.indexOf('-t') + 1] : 'filter'
-    const letters = words.filter((word) => /^-[a-zA-Z]+$/.test(word) && word !== '-t').join('')
-    const chain = words.find((word, index) => !word.startsWith('-') && words[index - 1] !== '-t')
-    if (/[AIDRFXNPZ]/.test(letters)) {
-      await context.stderr.write(
-        `iptables v1.8.9 (nf_tables):  RULE_APPEND failed (Operation not supported): kube-proxy manages the rules\n`,
-      )
-      return 4
-    }
-    const text = tables(host, context)[table === 'nat' ? 'nat' : 'filter']
+    const { flags, values, operands } = await readOptions(context, iptablesOptions)
+    // A number is the time that -w waits, or that of one rule.
+    const names = operands.filter((word) => context.argv[context.argv.indexOf(word) - 1] !== '-w' || !/^\d+$/.test(word))
+    const [chain, number] = names
+    if (!flags.has('L') && !flags.has('S')) return fail(context, 'no command specified', undefined, 2)
+    if (number !== undefined) throw refusal(context, 'with a rule number', 2)
+    if (flags.has('v'))
+      context.notSimulated('iptables -v', 'counters and interfaces are left out', { manual: 'differences.md#node-tools' })
+    const text = tables(host, context)[await tableOf(context, values.get('t') ?? 'filter')]
+    const numbered = (number: string | number): string => (flags.has('line-numbers') ? `${number}`.padEnd(5) : '')
     const lines = text.split('\n')
     const chains = lines
       .filter((line) => line.startsWith(':'))
@@ -57,7 +67,7 @@ export function iptables(host: Host): Program {
       await context.stderr.write(`iptables: No chain/target/match by that name.\n`)
       return 1
     }
-    if (letters.includes('S')) {
+    if (flags.has('S')) {
       await context.stdout.write(
         [
           ...shown.map(({ name, policy }) => (policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`)),
@@ -70,12 +80,12 @@ export function iptables(host: Host): Program {
     }
     const blocks = shown.map(({ name, policy }) => {
       const references = rules.filter((rule) => rule.includes(` -j ${name}`)).length
-      const head = `Chain ${name} (${policy === '-' ? `${references} reference${references === 1 ? '' : 's'}` : `policy ${policy}`})\ntarget     prot opt source               destination         \n`
+      const head = `Chain ${name} (${policy === '-' ? `${references} reference${references === 1 ? '' : 's'}` : `policy ${policy}`})\n${numbered('num')}target     prot opt source               destination         \n`
       return (
         head +
         rules
           .filter((rule) => rule.split(' ')[1] === name)
-          .map((rule) => `${row(rule)}\n`)
+          .map((rule, at) => `${numbered(at + 1)}${row(rule, flags.has('n'))}\n`)
           .join('')
       )
     })
@@ -84,13 +94,13 @@ export function iptables(host: Host): Program {
   }
 }
 
-function row(rule: string): string {
+function row(rule: string, numeric: boolean): string {
   const value = (pattern: RegExp): string | undefined => pattern.exec(rule)?.[1]
   const target = value(/ -j (\S+)/) ?? ''
   const protocol = value(/ -p (\S+)/) ?? 'all'
   const address = (letter: string): string => {
     const match = new RegExp(`(! )?-${letter} (\\S+)`).exec(rule)
-    return match ? `${match[1] ? '!' : ''}${match[2]!.replace(/\/32$/, '')}` : '0.0.0.0/0'
+    return match ? `${match[1] ? '!' : ''}${match[2]!.replace(/\/32$/, '')}` : numeric ? '0.0.0.0/0' : 'anywhere'
   }
   const comment = value(/--comment "([^"]*)"/)
   const port = value(/--dport (\d+)/)

@@ -2,6 +2,8 @@ import type { Protocol } from '../../kernel/network/connection.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { followPacket, type PacketStep } from './packet-path.ts'
 import type { Host } from '../host/host.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import { packetTraceOptions } from './options.ts'
 
 const usage =
   'Usage: packet-trace [-u] [--from NAMESPACE/POD] HOST PORT\nFollows a connection that the node, or a pod on it, might open: name lookup, rules, endpoint, policies, reply.\n'
@@ -12,16 +14,12 @@ const usage =
  */
 export function packetTrace(host: Host): Program {
   return async (context) => {
-    const end = context.argv.includes('--') ? context.argv.indexOf('--') : context.argv.length
-    const words = context.argv.slice(1, end)
-    const protocol: Protocol = words.includes('-u') ? 'udp' : 'tcp'
-    const at = words.indexOf('--from')
-    const pod = at < 0 ? undefined : words[at + 1]
-    const [name, portText] = words
-      .filter((word, index) => !word.startsWith('-') && (at < 0 || index !== at + 1))
-      .concat(context.argv.slice(end + 1))
+    const { flags, values, operands } = await readOptions(context, packetTraceOptions)
+    const protocol: Protocol = flags.has('u') ? 'udp' : 'tcp'
+    const pod = values.get('from')
+    const [name, portText] = operands
     const port = Number(portText)
-    if (name === undefined || !Number.isInteger(port) || port < 1 || port > 65_535 || (at >= 0 && pod === undefined)) {
+    if (name === undefined || !Number.isInteger(port) || port < 1 || port > 65_535) {
       await context.stderr.write(usage)
       return 2
     }

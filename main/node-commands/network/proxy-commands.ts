@@ -3,6 +3,10 @@ import { nftTable, nftText } from '../../node/proxy/nft-text.ts'
 import { rulesOf } from '../../node/proxy/node-rules.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
+import { fail } from '../../programs/lib/distribution.ts'
+import { refusal } from '../../programs/lib/option-scan.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import { ipvsadmOptions, nftOptions } from './options.ts'
 
 /**
  * `ipvsadm -L|-l [-n]`: lists the virtual servers of kube-proxy's ipvs mode. Changes, statistics and name resolution
@@ -10,14 +14,8 @@ import type { Host } from '../host/host.ts'
  */
 export function ipvsadm(host: Host): Program {
   return async (context) => {
-    const letters = context.argv
-      .slice(1)
-      .filter((word) => word.startsWith('-'))
-      .join('')
-    if (letters !== '' && !/[lLS]|--list|--save/.test(letters)) {
-      await context.stderr.write('ipvsadm: unexpected argument: kube-proxy manages the virtual servers\n')
-      return 2
-    }
+    const [operand] = (await readOptions(context, ipvsadmOptions)).operands
+    if (operand !== undefined) return fail(context, `unexpected argument ${operand}`, undefined, 2)
     const { stack } = host.facts.machine
     const rules = rulesOf(stack)
     await context.stdout.write(
@@ -33,10 +31,13 @@ export function ipvsadm(host: Host): Program {
  */
 export function nft(host: Host): Program {
   return async (context) => {
-    const words = context.argv.slice(1).filter((word) => !word.startsWith('-'))
+    const words = (await readOptions(context, nftOptions, { stop: true })).operands.flatMap((each) => each.match(/\S+/g) ?? [])
     const rules = rulesOf(host.facts.machine.stack)
     const views = rules.mode === 'nftables' ? rules.views() : []
     const what = words.join(' ')
+    if (/^(?:add|create|delete|flush|insert|replace|rename|reset|get|monitor|describe|export|import)$/.test(words[0] ?? ''))
+      throw refusal(context, words[0]!)
+    if (words[0] === 'list' && !/^list (?:ruleset$|tables$|table )/.test(what)) throw refusal(context, words.slice(0, 3).join(' '))
     if (words[0] !== 'list') {
       await context.stderr.write(
         `Error: syntax error, unexpected ${words[0] === undefined ? 'end of file' : 'string'}, expecting list\n`,

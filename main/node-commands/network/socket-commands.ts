@@ -7,6 +7,7 @@ import { alignedRows } from '../system/aligned-rows.ts'
 import type { Host } from '../host/host.ts'
 import { socketsOf, type Socket } from './sockets.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { nodeSsOptions, nodeNetstatOptions, nodeLsofOptions } from './options.ts'
 
 const selectionHelp = `  -l   listening sockets
   -a   listening and connected sockets
@@ -36,19 +37,6 @@ List the processes that listen, and the connections that they accepted. Open fil
   -P                 print ports as numbers
   -n                 print addresses as numbers
 `
-const longOptions = {
-  listening: 'l',
-  all: 'a',
-  tcp: 't',
-  udp: 'u',
-  numeric: 'n',
-  processes: 'p',
-  programs: 'p',
-  'no-header': 'H',
-  route: 'r',
-  summary: 's',
-  help: 'h',
-}
 const services = new Map(Object.entries({ ssh: 22, domain: 53, http: 80, https: 443, 'http-alt': 8080 }))
 
 const endpointText = (endpoint: Endpoint | undefined): string =>
@@ -90,8 +78,7 @@ function summary(sockets: readonly Socket[]): string {
 
 export function ss(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'latupnHs46wheoimr', longOptions)
-    if (!options) return 255
+    const options = await readOptions(context, nodeSsOptions)
     if (options.flags.has('h')) return printed(context, ssHelp)
     if (options.flags.has('s')) return printed(context, summary(socketsOf(host, context.stack)))
     warnOfDetails(context, options.flags, 'eoimr')
@@ -128,8 +115,7 @@ export function ss(host: Host): Program {
 
 export function netstat(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'latupnr46Wheov', longOptions)
-    if (!options) return 1
+    const options = await readOptions(context, nodeNetstatOptions)
     const { flags } = options
     if (flags.has('h')) return printed(context, netstatHelp)
     warnOfDetails(context, flags, 'eov')
@@ -177,11 +163,10 @@ function internetFilter(text: string): ((socket: Socket) => boolean) | undefined
 
 export function lsof(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'i%s:p:c:tPnawh', { help: 'h' })
-    if (!options) return 1
+    const options = await readOptions(context, nodeLsofOptions)
     const { flags, values, operands } = options
     if (flags.has('h')) return printed(context, lsofHelp)
-    if (!flags.has('i')) return fail(context, 'only sockets are simulated: use lsof -i')
+    if (!flags.has('i')) throw new NotSimulatedError('lsof without -i', 'only sockets can be listed', { manual: 'differences.md#node-tools' })
     const wanted = [...(options.all.get('i') ?? []), ...operands]
     const filters = wanted.map(internetFilter)
     if (filters.includes(undefined))

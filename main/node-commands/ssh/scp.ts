@@ -5,6 +5,8 @@ import { readOptions } from '../../programs/lib/options.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { printError } from '../../programs/lib/text-input.ts'
 import type { Host } from '../host/host.ts'
+import { scpOptions } from './options.ts'
+import { checkLogin } from './login-settings.ts'
 
 interface Location {
   readonly files: FileSystem
@@ -17,8 +19,7 @@ class CopyError extends Error {}
 /** Copies files between nodes. As with ssh, every login is root's and needs no key. */
 export function scp(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'rpqBCO3i:o:P:')
-    if (!options) return 1
+    const options = await readOptions(context, scpOptions)
     const { operands, flags, values } = options
     if (operands.length < 2) {
       await context.stderr.write('usage: scp [-pqr] [[user@]host:]source ... [[user@]host:]target\n')
@@ -27,6 +28,7 @@ export function scp(host: Host): Program {
     const sources: Location[] = []
     let target!: Location
     for (const [index, operand] of operands.entries()) {
+      checkLogin(context, options.all.get('o'), /^([^/:@]+)@[^/:]+:/.exec(operand)?.[1])
       const location = locate(context, host, operand, values.get('P') ?? '22')
       if (typeof location === 'string') {
         await context.stderr.write(`${location}\nscp: Connection closed\n`)

@@ -7,6 +7,7 @@ import { prompt } from '../../programs/lib/prompt.ts'
 import { openInput, readText } from '../../programs/lib/text-input.ts'
 import * as format from './key-format.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { sshKeygenOptions } from './options.ts'
 
 const help = `usage: ssh-keygen [-q] [-t rsa|ecdsa|ed25519] [-b BITS] [-C COMMENT] [-f FILE] [-m PEM|PKCS8] [-N '']
        ssh-keygen -y [-f FILE]        print the public key of a private key
@@ -18,12 +19,11 @@ The keys come from the lab's seed: use them for practice only.
 class KeygenError extends Error {}
 
 export const sshKeygen: Program = async (context) => {
-  const options = await readOptions(context, 'qoylvht:b:C:f:m:N:P:a:R:F:', { help: 'h' })
-  if (!options) return 1
+  const options = await readOptions(context, sshKeygenOptions)
   const { flags, operands } = options
-  if (flags.has('h') || operands.length > 0) {
-    await (flags.has('h') ? context.stdout.write(help) : context.stderr.write(`Too many arguments.\n${help}`))
-    return flags.has('h') ? 0 : 1
+  if (flags.has('help') || operands.length > 0) {
+    await (flags.has('help') ? context.stdout.write(help) : context.stderr.write(`Too many arguments.\n${help}`))
+    return flags.has('help') ? 0 : 1
   }
   try {
     if (flags.has('R') || flags.has('F'))
@@ -84,7 +84,7 @@ function keyMaker(context: ProcessContext, type: string, size: string | undefine
   if (type !== 'rsa') throw new KeygenError(`unknown key type ${type}`)
   const rsaBits = Number(size ?? 3_072)
   if (!(rsaBits >= 1_024 && rsaBits <= 4_096 && rsaBits % 16 === 0))
-    throw new KeygenError('Invalid RSA key length: multiples of 16 from 1024 to 4096 bits are simulated')
+    throw rsaBits > 1_024 ? new NotSimulatedError(`an RSA key of ${rsaBits} bits`, 'use a multiple of 16 up to 4096', { exitCode: 255 }) : new KeygenError('Invalid RSA key length: minimum is 1024 bits')
   return async () => {
     await context.work(60 * (rsaBits / 2_048) ** 4)
     return generateKey(random, { rsaBits })

@@ -2,66 +2,57 @@ import { nullFile } from '../../node/runtime/processes/open-file.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { runSession } from '../host/enter-machine.ts'
 import type { Host } from '../host/host.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import { checkLogin } from './login-settings.ts'
+import { sshOptions } from './options.ts'
 
 /** ssh between nodes. Keys, configuration and forwarding are not simulated. */
 export function ssh(host: Host): Program {
   return async (context) => {
-    const request = readSshWords(context.argv.slice(1))
-    if (!request) {
+    // Options may also follow the host.
+    const before = await readOptions(context, sshOptions, { stop: true })
+    const [target, ...words] = before.operands
+    const after = await readOptions(context, sshOptions, { stop: true, words })
+    const flags = new Set([...before.flags, ...after.flags])
+    const values = new Map([...after.values, ...before.values])
+    if (flags.has('V')) {
+      await context.stderr.write('OpenSSH_9.2p1 Debian-2+deb12u7, OpenSSL 3.0.17 1 Jul 2025\n')
+      return 0
+    }
+    if (target === undefined) {
       await context.stderr.write('usage: ssh [-t] [user@]host [command [argument ...]]\n')
       return 255
     }
-    if (request.options.some((option) => /^-[fNnqTtv]*[DJLRW]/.test(option))) {
+    if ([...'DJLRW'].some((letter) => flags.has(letter))) {
       context.notSimulated('ssh forwarding', 'use kubectl port-forward', { manual: 'differences.md#node-tools' })
       return 255
     }
-    if (request.options.includes('-n')) {
+    const [, user = values.get('l'), machine = ''] = /^(?:(.*)@)?(.*)$/s.exec(target)!
+    checkLogin(context, [before, after].flatMap(({ all }) => all.get('o') ?? []), user)
+    if (flags.has('n')) {
       context.descriptors[0]?.release()
       context.descriptors[0] = nullFile
     }
+    const port = values.get('p') ?? '22'
+    const found =
+      host.facts.resolveSshTarget?.(machine) ?? `ssh: Could not resolve hostname ${machine}: Name or service not known`
     const other =
-      host.facts.resolveSshTarget?.(request.machine) ??
-      `ssh: Could not resolve hostname ${request.machine}: Name or service not known`
+      typeof found === 'string' || port === '22' ? found : `ssh: connect to host ${machine} port ${port}: Connection refused`
     if (typeof other === 'string') {
       await context.stderr.write(`${other}\n`)
       return 255
     }
-    const terminal = request.command === undefined || request.tty ? context.descriptors[0]?.terminal : undefined
+    const command = after.operands.length === 0 ? undefined : after.operands.join(' ')
+    const wantsTerminal = !flags.has('T') && (command === undefined || flags.has('t'))
+    const terminal = wantsTerminal ? context.descriptors[0]?.terminal : undefined
     const { code, lost } = await runSession(
       context,
       other,
-      { ...(request.command === undefined ? {} : { command: request.command }), from: context.stack.address },
+      { ...(command === undefined ? {} : { command }), from: context.stack.address },
       terminal,
     )
-    const closed = `Connection to ${request.machine} closed`
+    const closed = `Connection to ${machine} closed`
     await context.stderr.write(`${lost ? `${closed} by remote host.\n` : ''}${terminal ? `${closed}.\n` : ''}`)
     return code
-  }
-}
-
-/** Parses `[options] [user@]host [command …]`. Returns undefined if there is no host. */
-export function readSshWords(words: readonly string[]):
-  | {
-      readonly machine: string
-      readonly command: string | undefined
-      readonly tty: boolean
-      readonly options: readonly string[]
-    }
-  | undefined {
-  let at = 0
-  let tty = false
-  for (; words[at]?.startsWith('-'); at++) {
-    const word = words[at]!
-    if (/^-t+$/.test(word)) tty = true
-    else if (/^-[fNnqTv]*[bcDEeFIiJLlmOopQRSWw]$/.test(word)) at++
-  }
-  const target = words[at]
-  if (target === undefined) return undefined
-  const rest = words.slice(at + 1)
-  return {
-    machine: target.replace(/^.*@/, ''),
-    command: rest.length === 0 ? undefined : rest.join(' '),
-    tty,
-    options: words.slice(0, at),
   }
 }

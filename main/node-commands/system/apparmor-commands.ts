@@ -5,12 +5,12 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import { declaredProfiles } from '../../node/runtime/security/apparmor.ts'
 import { readOptions } from '../../programs/lib/options.ts'
 import type { Host } from '../host/host.ts'
+import { apparmorParserOptions, apparmorStatusOptions } from './options.ts'
 
 /** `apparmor_parser`: loads and removes profiles by name. */
 export function apparmorParser({ state }: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'arRCqvW', { add: 'a', replace: 'r', remove: 'R', quiet: 'q' })
-    if (!options) return 1
+    const options = await readOptions(context, apparmorParserOptions)
     const { flags, operands } = options
     const loaded = state.kernel.appArmorProfiles
     for (const file of operands.length > 0 ? operands : ['-']) {
@@ -44,7 +44,7 @@ async function readInput(context: ProcessContext): Promise<string> {
 
 export function apparmorStatus({ state }: Host): Program {
   return async (context) => {
-    if (!(await readOptions(context, ''))) return 1
+    await readOptions(context, apparmorStatusOptions)
     const profiles = [...state.kernel.appArmorProfiles]
     await context.stdout.write(`apparmor module is loaded.\n${profiles.length} profiles are loaded.\n`)
     for (const mode of ['enforce', 'complain']) {

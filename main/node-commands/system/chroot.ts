@@ -2,6 +2,8 @@ import { FileError } from '../../node/file-error.ts'
 import { ExecError, type Program } from '../../node/runtime/processes/program.ts'
 import { enterMachine } from '../host/enter-machine.ts'
 import type { Host } from '../host/host.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import { chrootOptions } from './options.ts'
 
 /**
  * `chroot DIRECTORY [COMMAND…]` in a container. If the directory is the node's root, as `kubectl debug node/…` mounts
@@ -9,10 +11,7 @@ import type { Host } from '../host/host.ts'
  */
 export function chroot(host: () => Host): Program {
   return async (context) => {
-    const words = context.argv.slice(1)
-    while (words[0]?.startsWith('--') && words[0] !== '--') words.shift()
-    if (words[0] === '--') words.shift()
-    const [directory, ...command] = words
+    const [directory, ...command] = (await readOptions(context, chrootOptions, { stop: true })).operands
     const fail = async (code: number, text: string): Promise<number> => {
       await context.stderr.write(`chroot: ${text}\n`)
       return code

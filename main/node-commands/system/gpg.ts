@@ -5,6 +5,8 @@ import { fail } from '../../programs/lib/distribution.ts'
 import { readOptions } from '../../programs/lib/options.ts'
 import { prompt } from '../../programs/lib/prompt.ts'
 import { openInput, readAll } from '../../programs/lib/text-input.ts'
+import { refusal } from '../../programs/lib/option-scan.ts'
+import { gpgOptions } from './gpg-options.ts'
 
 const help = `Usage: gpg --dearmor [--batch] [--yes] [-o OUTPUT] [FILE]
 Convert an ASCII-armored key to the binary form that apt reads. Nothing else is simulated.
@@ -12,21 +14,12 @@ Convert an ASCII-armored key to the binary form that apt reads. Nothing else is 
 
 /** `gpg --dearmor`, the only use of gpg in kubeadm's installation steps. */
 export const gpg: Program = async (context) => {
-  if (context.argv.includes('--help')) {
+  const options = await readOptions(context, gpgOptions)
+  if (options.flags.has('h')) {
     await context.stdout.write(help)
     return 0
   }
-  if (!context.argv.some((word) => /^--dearmou?r$/.test(word)))
-    return fail(context, 'only --dearmor is simulated', undefined, 2)
-  const options = await readOptions(context, 'o:123', {
-    output: 'o',
-    dearmor: '1',
-    dearmour: '1',
-    batch: '2',
-    'no-tty': '2',
-    yes: '3',
-  })
-  if (!options) return 2
+  if (!options.flags.has('dearmor')) throw refusal(context, 'without --dearmor', 2)
   const [path = '-'] = options.operands
   const armored = decodeText(await readAll(openInput(context, path), 'text'))
     .split(/\r\n?|\n/)
@@ -37,8 +30,8 @@ export const gpg: Program = async (context) => {
   const bytes = begin < 0 || end < 0 ? undefined : base64Bytes(body.join(''))
   if (!bytes?.length) return fail(context, 'no valid OpenPGP data found.', undefined, 2)
   const output = options.values.get('o') ?? (path === '-' ? path : `${path}.gpg`)
-  if (output !== '-' && context.files.find(context.path(output))?.kind === 'file' && !options.flags.has('3')) {
-    if (options.flags.has('2') || !(await mayOverwrite(context, output)))
+  if (output !== '-' && context.files.find(context.path(output))?.kind === 'file' && !options.flags.has('yes')) {
+    if (options.flags.has('batch') || !(await mayOverwrite(context, output)))
       return fail(context, 'dearmoring failed: File exists', undefined, 2)
   }
   if (output === '-') await context.stdout.write(bytes)

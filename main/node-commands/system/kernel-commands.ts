@@ -1,5 +1,9 @@
-import type { Program } from '../../node/runtime/processes/program.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import { dmesgOptions, lscpuOptions, modprobeOptions } from './options.ts'
+
+const manual = 'differences.md#node-tools'
 
 const modules: readonly (readonly [name: string, bytes: number, users: string])[] = [
   ['xt_conntrack', 16_384, ''],
@@ -17,25 +21,50 @@ const modules: readonly (readonly [name: string, bytes: number, users: string])[
 
 /** `lsmod`: lists the node's loaded kernel modules. */
 export const lsmod: Program = async (context) => {
+  if (context.argv.length > 1) {
+    await context.stderr.write('Usage: lsmod\n')
+    return 1
+  }
   await context.stdout.write(
     `Module                  Size  Used by\n${modules.map(([name, bytes, users]) => `${name.padEnd(19)} ${String(bytes).padStart(8)}  ${users === '' ? 0 : users.split(',').length}${users === '' ? '' : ` ${users}`}\n`).join('')}`,
   )
   return 0
 }
 
-/** `modprobe`: succeeds for modules that are already loaded. No other modules exist. */
+/** Modules that Kubernetes' and its add-ons' guides load, and that need no more than the simulated network has. */
+const networkModules = /^(?:ip_vs_\w+|ip6?_tables|ip6?table_\w+|nf_\w+|nft_\w+|xt_\w+|ip_set\w*)$/
+
+/** `modprobe`: succeeds for modules that are already loaded. */
 export const modprobe: Program = async (context) => {
-  const unknown = context.argv
-    .slice(1)
-    .filter((word) => !word.startsWith('-'))
-    .find((name) => !modules.some(([each]) => each === name.replaceAll('-', '_')))
-  if (unknown === undefined) return 0
-  await context.stderr.write(`modprobe: FATAL: Module ${unknown} not found in directory /lib/modules/6.1.0-40-amd64\n`)
-  return 1
+  const { flags, operands } = await readOptions(context, modprobeOptions)
+  if (operands.length === 0) {
+    await context.stderr.write('modprobe: ERROR: missing parameters. See -h.\n')
+    return 1
+  }
+  // Without -a, the operands after the first are the module's parameters.
+  for (const name of (flags.has('a') ? operands : operands.slice(0, 1)).map((each) => each.replaceAll('-', '_'))) {
+    if (modules.some(([each]) => each === name)) continue
+    const isUnneeded = networkModules.test(name)
+    const instead = isUnneeded ? 'it is not loaded, and the network works without it' : 'only those of lsmod exist'
+    context.notSimulated(`the kernel module ${name}`, instead, { manual })
+    if (!isUnneeded) return 1
+  }
+  return 0
+}
+
+export function noteEmptyKernelLog(context: ProcessContext): void {
+  context.notSimulated('the kernel log', 'it is empty; kubectl describe shows OOM kills', { manual })
+}
+
+export const dmesg: Program = async (context) => {
+  const { flags } = await readOptions(context, dmesgOptions)
+  noteEmptyKernelLog(context)
+  return flags.has('w') ? new Promise<number>(() => {}) : 0
 }
 
 export function lscpu(host: Host): Program {
   return async (context) => {
+    await readOptions(context, lscpuOptions)
     const { cpus } = host.facts
     const rows: readonly (readonly [string, string | number])[] = [
       ['Architecture', 'x86_64'],
@@ -56,17 +85,5 @@ export function lscpu(host: Host): Program {
       rows.map(([name, value]) => `${`${name}:`.padEnd(25)}${value}`.trimEnd()).join('\n') + '\n',
     )
     return 0
-  }
-}
-
-/** A binary that only systemd or the runtime runs. Run by hand, it supports only --version. */
-export function versionOf(text: string): Program {
-  return async (context) => {
-    if (context.argv.slice(1).some((word) => word === '--version' || word === '-v' || word === 'version')) {
-      await context.stdout.write(`${text}\n`)
-      return 0
-    }
-    await context.stderr.write(`${context.argv[0]}: started by systemd and the runtime; only --version is simulated\n`)
-    return 1
   }
 }

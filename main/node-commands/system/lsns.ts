@@ -11,6 +11,7 @@ import {
   type Membership,
   type NamespaceType,
 } from '../host/namespaces.ts'
+import { lsnsOptions } from './options.ts'
 
 const help = `Usage: lsns [options] [NAMESPACE]
 List Linux namespaces, or the processes in one.
@@ -24,17 +25,6 @@ List Linux namespaces, or the processes in one.
   -l, --list          print a list (the default)
   -u, --notruncate    do not shorten commands (the default)
 `
-const longOptions = {
-  type: 't',
-  task: 'p',
-  output: 'o',
-  noheadings: 'n',
-  raw: 'r',
-  json: 'J',
-  list: 'l',
-  notruncate: 'u',
-  help: 'h',
-}
 const columnNames = 'NS TYPE PATH NPROCS PID PPID USER NETNSID NSFS COMMAND'.split(' ')
 const numeric = ['NS', 'NPROCS', 'PID', 'PPID', 'NETNSID']
 
@@ -47,8 +37,7 @@ interface Namespace {
 
 export function lsns(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 't:p:o:nrJluh', longOptions)
-    if (!options) return 1
+    const options = await readOptions(context, lsnsOptions)
     const { flags, values, operands } = options
     if (flags.has('h')) {
       await context.stdout.write(help)

@@ -2,14 +2,14 @@ import { humanSize, readOptions } from '../../programs/lib/options.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
 import { bootTime, loadAverage, memoryOf } from '../host/machine-stats.ts'
+import { nodeDfOptions, nodeFreeOptions, nodeUptimeOptions } from './options.ts'
 
 const gibibyte = 1024 ** 3
 
 /** `df` of GNU coreutils. */
 export function df(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'hkmTiaPBx:t:', { 'human-readable': 'h', 'print-type': 'T' })
-    if (!options) return 1
+    const options = await readOptions(context, nodeDfOptions)
     const { memoryBytes, storageBytes } = host.facts
     const rows = [
       ['udev', 'devtmpfs', memoryBytes * 0.48, 0, '/dev'],
@@ -29,6 +29,8 @@ export function df(host: Host): Program {
               .sort((a, b) => b[4].length - a[4].length)
               .find((row) => path === row[4] || path.startsWith(row[4] === '/' ? '/' : `${row[4]}/`))!,
           )
+    const isWanted = (type: string): boolean =>
+      (options.all.get('t')?.includes(type) ?? true) && !options.all.get('x')?.includes(type)
     const human = options.flags.has('h')
     const unit = options.flags.has('m') ? 1_048_576 : 1_024
     const size = (bytes: number): string => (human ? humanSize(bytes) : String(Math.ceil(bytes / unit)))
@@ -43,7 +45,7 @@ export function df(host: Host): Program {
         'Use%',
         'Mounted on',
       ],
-      ...chosen.map(([device, type, total, used, path]) => [
+      ...chosen.filter(([, type]) => isWanted(type)).map(([device, type, total, used, path]) => [
         device,
         ...(types ? [type] : []),
         size(total),
@@ -72,8 +74,7 @@ export function df(host: Host): Program {
 /** `free` of procps. */
 export function free(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'bkmghtw', { human: 'h', mebi: 'm', gibi: 'g' })
-    if (!options) return 1
+    const options = await readOptions(context, nodeFreeOptions)
     const { total, used, cached } = memoryOf(host)
     const unit = options.flags.has('g')
       ? gibibyte
@@ -94,6 +95,8 @@ export function free(host: Host): Program {
     await context.stdout.write(
       `${' '.repeat(7)}${['total', 'used', 'free', 'shared', 'buff/cache', 'available'].map((name) => name.padStart(name === 'total' ? 13 : 12)).join('')}\nMem:    ${[total, used, total - used - cached, shared, cached, total - used].map(show).join('')}\nSwap:   ${[swapBytes, 0, swapBytes].map(show).join('')}\n`,
     )
+    if (options.flags.has('t'))
+      await context.stdout.write(`Total:  ${[total + swapBytes, used, total - used - cached + swapBytes].map(show).join('')}\n`)
     return 0
   }
 }
@@ -101,6 +104,10 @@ export function free(host: Host): Program {
 /** `uptime` of procps. */
 export function uptime(host: Host): Program {
   return async (context) => {
+    if ((await readOptions(context, nodeUptimeOptions)).flags.has('s')) {
+      await context.stdout.write(`${new Date(bootTime(host)).toISOString().slice(0, 19).replace('T', ' ')}\n`)
+      return 0
+    }
     const now = context.clock.now()
     const minutes = Math.floor((now - bootTime(host)) / 60_000)
     const days = Math.floor(minutes / 1_440)

@@ -6,6 +6,7 @@ import { readOptions } from '../../programs/lib/options.ts'
 import { captureOutput } from '../../programs/shell/capture.ts'
 import { adviceFor } from '../host/missing-tools.ts'
 import { manualIndex } from './manual-index.ts'
+import { manOptions } from './options.ts'
 
 const help = `Usage: man [SECTION] COMMAND...
 Show what a command supports on this node. For a subcommand: man kubectl-create-secret
@@ -26,8 +27,7 @@ const installed = ({ files }: ProcessContext, name: string): string | undefined 
     })
 
 export const man: Program = async (context) => {
-  const options = await readOptions(context, 'kfh', { apropos: 'k', whatis: 'f', help: 'h' })
-  if (!options) return 1
+  const options = await readOptions(context, manOptions)
   const { flags } = options
   const words = options.operands.filter((word, at, all) => at > 0 || all.length === 1 || !/^\d$/.test(word))
   if (flags.has('h')) {

@@ -9,6 +9,7 @@ import { fail } from '../../programs/lib/distribution.ts'
 import { readOptions } from '../../programs/lib/options.ts'
 import type { Host } from '../host/host.ts'
 import { membershipOf, namedNetworks, type Membership, type NamespaceType } from '../host/namespaces.ts'
+import { nsenterOptions } from './options.ts'
 
 const help = `Usage: nsenter [options] [PROGRAM [ARGUMENT...]]
 Run a program in the namespaces of another process.
@@ -23,24 +24,11 @@ Run a program in the namespaces of another process.
   -C, --cgroup[=FILE]  its cgroup namespace, which holds nothing here
 `
 const types: Readonly<Record<string, NamespaceType>> = { n: 'net', m: 'mnt', u: 'uts', p: 'pid', i: 'ipc', C: 'cgroup' }
-const longOptions = {
-  target: 't',
-  all: 'a',
-  net: 'n',
-  mount: 'm',
-  uts: 'u',
-  pid: 'p',
-  ipc: 'i',
-  cgroup: 'C',
-  'no-fork': 'F',
-  help: 'h',
-}
 
 /** nsenter on a node. */
 export function nodeNsenter(host: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 't:an%m%u%p%i%C%Fh', longOptions, true)
-    if (!options) return 1
+    const options = await readOptions(context, nsenterOptions, { stop: true })
     const { flags, values, operands } = options
     if (flags.has('h')) {
       await context.stdout.write(help)

@@ -1,9 +1,11 @@
 import type { JoinedNamespaces, ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { fail } from '../../programs/lib/distribution.ts'
+import { scanArguments } from '../../programs/lib/option-scan.ts'
 import { enterMachine } from '../host/enter-machine.ts'
 import type { Host } from '../host/host.ts'
 import { membershipOf, type NamespaceType } from '../host/namespaces.ts'
 import { execute, namespace, ownerOf } from './node-nsenter.ts'
+import { nsenterOptions } from './options.ts'
 
 const fileOption = /^(?:--(mount|net|uts|pid|ipc|cgroup)=|-([mnupiC])=?)(\/.*)$/
 const types: Readonly<Record<string, NamespaceType>> = {
@@ -22,6 +24,7 @@ const types: Readonly<Record<string, NamespaceType>> = {
  */
 export function nsenter(host: () => Host): Program {
   return async (context) => {
+    await scanArguments(context, nsenterOptions, { stop: true })
     const words = context.argv.slice(1)
     const separator = words.indexOf('--')
     const first =

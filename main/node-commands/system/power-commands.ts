@@ -2,17 +2,14 @@ import { formatTime } from '../../api/machinery/time.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { readOptions } from '../../programs/lib/options.ts'
 import type { Host } from '../host/host.ts'
+import { refusal } from '../../programs/lib/option-scan.ts'
+import { powerOptions, shutdownOptions } from './options.ts'
 
 export type PowerAction = 'poweroff' | 'reboot'
 
 const offMs = 200
 const bootMs = 20_000
 const leaveMs = 1_000
-
-/** `-f` or `--force` skips the graceful shutdown. */
-export function hasForceFlag(argv: readonly string[]): boolean {
-  return argv.some((word) => word === '--force' || /^-[a-z]*f/.test(word))
-}
 
 /**
  * Powers off or reboots the machine, which ends all sessions. Without `force`, the kubelet's graceful node shutdown
@@ -32,8 +29,7 @@ export async function shutDownMachine(
 /** `reboot` and `poweroff`. */
 export function powerCommand(host: Host, action: PowerAction): Program {
   return async (context) => {
-    const options = await readOptions(context, 'fn', { force: 'f', 'no-sync': 'n' })
-    return options ? shutDownMachine(host, context, action, options.flags.has('f')) : 1
+    return shutDownMachine(host, context, action, (await readOptions(context, powerOptions)).flags.has('f'))
   }
 }
 
@@ -44,26 +40,15 @@ export function powerCommand(host: Host, action: PowerAction): Program {
 export function shutdown(host: Host): Program {
   let planned: { cancel(): void } | undefined
   return async (context) => {
-    const words = context.argv.slice(1)
-    const options = words.filter((word) => word.startsWith('-'))
-    const unknown = options.find(
-      (word) => !['-h', '-P', '-r', '-c', '--poweroff', '--reboot', '--no-wall'].includes(word),
-    )
-    if (unknown !== undefined) {
-      await context.stderr.write(
-        unknown.startsWith('--')
-          ? `shutdown: unrecognized option '${unknown}'\n`
-          : `shutdown: invalid option -- '${unknown.slice(1)}'\n`,
-      )
-      return 1
-    }
-    if (options.includes('-c')) {
+    const { flags, operands } = await readOptions(context, shutdownOptions)
+    if (flags.has('c')) {
       planned?.cancel()
       planned = undefined
       return 0
     }
-    const action: PowerAction = options.includes('-r') || options.includes('--reboot') ? 'reboot' : 'poweroff'
-    const when = words.find((word) => !word.startsWith('-')) ?? '+1'
+    const action: PowerAction = flags.has('r') ? 'reboot' : 'poweroff'
+    const when = operands[0] ?? '+1'
+    if (/^\d\d?:\d\d$/.test(when)) throw refusal(context, 'at a time of day')
     const minutes = when === 'now' ? 0 : /^\+?\d+$/.test(when) ? Number(when) : undefined
     if (minutes === undefined) {
       await context.stderr.write(`Failed to parse time specification: ${when}\n`)

@@ -1,19 +1,30 @@
 import { journalctl as runJournalctl } from '../../node/systemd/journalctl.ts'
-import { systemctl as runSystemctl } from '../../node/systemd/systemctl.ts'
+import { systemctl as runSystemctl, unitVerbs } from '../../node/systemd/systemctl.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
-import { shutDownMachine, hasForceFlag } from './power-commands.ts'
+import { shutDownMachine } from './power-commands.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import { checkedWords } from '../../programs/lib/option-scan.ts'
+import { namesUnit } from '../../node/systemd/options.ts'
+import { noteEmptyKernelLog } from './kernel-commands.ts'
+import { noteIgnoredDirectives, requireSimulatedUnit } from './unit-checks.ts'
+import { journalctlOptions, systemctlOptions } from './options.ts'
 
 /** `systemctl` on the machine's own services, and on the machine as a whole (poweroff, reboot). */
 export function systemctl(host: Host): Program {
   return async (context) => {
     const { machine, systemd } = host.facts
-    const verb = context.argv.slice(1).find((word) => !word.startsWith('-'))
-    if ((verb === 'poweroff' || verb === 'reboot') && !context.argv.some((word) => /^(-h|--help)$/.test(word)))
-      return shutDownMachine(host, context, verb, hasForceFlag(context.argv))
-    const result = await runSystemctl(machine, systemd, context.argv.slice(1), host.filesFor(context), (...note) =>
-      context.notSimulated(...note),
-    )
+    const words = await checkedWords(context, systemctlOptions)
+    const { flags, operands } = await readOptions(context, systemctlOptions)
+    const [verb = '', ...patterns] = flags.has('h') || flags.has('version') ? [] : operands
+    if (verb === 'poweroff' || verb === 'reboot') return shutDownMachine(host, context, verb, flags.has('f'))
+    const files = host.filesFor(context)
+    if (unitVerbs.includes(verb)) for (const pattern of patterns) requireSimulatedUnit(files, systemd, pattern)
+    if (verb === 'daemon-reload' || verb.endsWith('start'))
+      for (const name of systemd.names())
+        if (verb === 'daemon-reload' || patterns.some((pattern) => namesUnit(pattern, name)))
+          noteIgnoredDirectives(context, files, systemd.status(name).declaration)
+    const result = await runSystemctl(machine, systemd, words, files, (...note) => context.notSimulated(...note))
     await context.stdout.write(result.stdout)
     await context.stderr.write(result.stderr)
     return result.exitCode
@@ -32,7 +43,15 @@ export const service: Program = async (context) => {
 export function journalctl(host: Host): Program {
   return async (context) => {
     const { machine, systemd } = host.facts
-    const { stdout, stderr, exitCode, follow } = runJournalctl(machine, systemd, context.argv.slice(1))
+    // The offset of `-b -1` would be read as an option.
+    const given = context.argv.slice(1)
+    const isOffset = (at: number): boolean => /^-\d+$/.test(given[at] ?? '') && /^(?:-[a-z]*b|--boot)$/.test(given[at - 1] ?? '')
+    const joined = given.flatMap((word, at) =>
+      isOffset(at) ? [] : isOffset(at + 1) ? `${word}${word === '--boot' ? '=' : ''}${given[at + 1]}` : word,
+    )
+    const words = await checkedWords(context, journalctlOptions, { words: joined })
+    if (words.includes('-k')) noteEmptyKernelLog(context)
+    const { stdout, stderr, exitCode, follow } = runJournalctl(machine, systemd, words)
     const waiting: string[] = []
     let wake: (() => void) | undefined
     const stop = follow?.((text) => {

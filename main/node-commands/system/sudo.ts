@@ -1,29 +1,15 @@
 import { readOptions } from '../../programs/lib/options.ts'
 import { ExecError, type ProcessContext, type Program } from '../../node/runtime/processes/program.ts'
-import { printError } from '../../programs/lib/text-input.ts'
+import { nameOf, printError } from '../../programs/lib/text-input.ts'
+import { sudoOptions, suOptions } from './options.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const usage =
   'usage: sudo -h | -K | -k | -l | -v\nusage: sudo [-EHnS] [-u root] [VAR=value] [-i | -s] [command [arg ...]]\n'
-const longOptions = {
-  login: 'i',
-  shell: 's',
-  user: 'u',
-  group: 'g',
-  list: 'l',
-  validate: 'v',
-  help: 'h',
-  stdin: 'S',
-  prompt: 'p',
-  'preserve-env': 'E',
-  'set-home': 'H',
-  'non-interactive': 'n',
-  'reset-timestamp': 'k',
-}
 
 /** Every login is root, so sudo runs the command directly and asks for no password. */
 export const sudo: Program = async (context) => {
-  const options = await readOptions(context, 'isu:g:lvhSp:E?HnkKABNP', longOptions, true)
-  if (!options) return 1
+  const options = await readOptions(context, sudoOptions, { stop: true })
   const { flags, values } = options
   for (const name of [values.get('u'), values.get('g')]) {
     if (name !== undefined && name !== 'root' && name !== '#0') return refuseUser(context, name)
@@ -51,8 +37,7 @@ export const sudo: Program = async (context) => {
 }
 
 export const su: Program = async (context) => {
-  const options = await readOptions(context, 'lmpc:s:', { login: 'l', command: 'c', shell: 's' })
-  if (!options) return 1
+  const options = await readOptions(context, suOptions)
   const { flags, values, operands } = options
   const [user = 'root', ...rest] = operands.filter((operand) => operand !== '-')
   if (user !== 'root') return refuseUser(context, user)
@@ -61,9 +46,8 @@ export const su: Program = async (context) => {
   return execute(context, [values.get('s') ?? 'bash', ...command, ...rest], context.env)
 }
 
-async function refuseUser(context: ProcessContext, name: string): Promise<number> {
-  await printError(context, `cannot run as ${name}: only root is simulated on nodes`)
-  return 1
+function refuseUser(context: ProcessContext, name: string): never {
+  throw new NotSimulatedError(`${nameOf(context)} as ${name}`, 'nodes have only root', { manual: 'differences.md#node-tools' })
 }
 
 async function execute(context: ProcessContext, argv: readonly string[], env: ProcessContext['env']): Promise<number> {

@@ -4,11 +4,12 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import { readOptions } from '../../programs/lib/options.ts'
 import { printError } from '../../programs/lib/text-input.ts'
 import type { Host } from '../host/host.ts'
+import { mkswapOptions, swaponOptions, swapoffOptions } from './options.ts'
+import { refusal } from '../../programs/lib/option-scan.ts'
 
 export function mkswap({ state }: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'f', { force: 'f' })
-    if (!options) return 1
+    const options = await readOptions(context, mkswapOptions)
     if (options.operands.length !== 1) return usage(context, 'FILE')
     const path = context.path(options.operands[0]!)
     if (state.kernel.swaps.has(path)) throw new FileError('EBUSY', path)
@@ -18,15 +19,15 @@ export function mkswap({ state }: Host): Program {
     // Replace the file instead of writing in place, which would keep all of its zeros in memory.
     state.files.write(path, swapSignature.padStart(pageBytes, '\0'))
     file.allocate(size)
-    await context.stdout.write(`Setting up swapspace version 1, size = ${size - pageBytes} bytes\n`)
+    if (!options.flags.has('q')) await context.stdout.write(`Setting up swapspace version 1, size = ${size - pageBytes} bytes\n`)
     return 0
   }
 }
 
 export function swapon({ state }: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'asv', { all: 'a', show: 's', summary: 's', verbose: 'v' })
-    if (!options) return 1
+    const options = await readOptions(context, swaponOptions)
+    if (options.values.has('show')) throw refusal(context, '--show with columns')
     const { kernel } = state
     const paths = options.operands.map((operand) => context.path(operand))
     if (options.flags.has('a')) paths.push(...kernel.swapsInFstab().filter((path) => !kernel.swaps.has(path)))
@@ -38,8 +39,7 @@ export function swapon({ state }: Host): Program {
 
 export function swapoff({ state }: Host): Program {
   return async (context) => {
-    const options = await readOptions(context, 'av', { all: 'a', verbose: 'v' })
-    if (!options) return 1
+    const options = await readOptions(context, swapoffOptions)
     for (const path of options.operands)
       if (!state.kernel.swaps.delete(context.path(path))) throw new FileError('EINVAL', path, 'not in use as swap')
     if (options.flags.has('a')) state.kernel.swaps.clear()

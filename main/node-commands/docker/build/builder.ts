@@ -28,6 +28,7 @@ import { commandOf, configChange, withLabels } from './config-steps.ts'
 import { copyEntries, filesOf, missingDirectories } from './copy-step.ts'
 import type { Progress } from './progress.ts'
 import { runStep } from './run-step.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 /** The state of the image after a build step. */
 interface Snapshot {
@@ -271,6 +272,7 @@ async function at<T>({ line }: Instruction, work: () => Promise<T> | T): Promise
   try {
     return await work()
   } catch (error) {
+    if (error instanceof NotSimulatedError) throw new DockerfileError(line, error)
     const expected = error instanceof DockerError || error instanceof LayerError || error instanceof FileError
     throw expected ? new DockerfileError(line, error.message) : error
   }

@@ -1,5 +1,5 @@
 import { hasTarMagic } from '../../../kernel/tar/header.ts'
-import { DockerError } from '../errors/docker-error.ts'
+import { DockerError, notSimulated } from '../errors/docker-error.ts'
 import type { Instruction } from './dockerfile.ts'
 import { pathMatcher } from './dockerignore.ts'
 import type { Expansion } from './expansion.ts'
@@ -38,6 +38,7 @@ export async function copyEntries(step: CopyStep): Promise<LayerEntry[]> {
     throw new DockerError(`with more than one source, the destination must be a directory and end with a /`)
   const owner = flags.has('chown') ? ownerOf(expansion.word(flags.get('chown')!), step.target) : undefined
   const mode = flags.has('chmod') ? expansion.word(flags.get('chmod')!) : undefined
+  if (/^[ugoa]*[-+=]/.test(mode ?? '')) throw notSimulated('a symbolic --chmod', 'use an octal mode')
   if (mode !== undefined && !/^[0-7]{3,4}$/.test(mode)) throw new DockerError(`--chmod=${mode} is not an octal mode`)
   const entries: LayerEntry[] = []
   const add = (entry: LayerEntry): number =>
@@ -86,7 +87,7 @@ function sourcesOf(word: string, { instruction, expansion, source }: CopyStep): 
   }
   const pattern = expansion.word(word)
   if (/^(?:https?:\/\/|git@)/.test(pattern))
-    throw new DockerError(`${instruction.keyword} from a URL is not simulated; download it with curl, and use COPY`)
+    throw notSimulated(`${instruction.keyword} from a URL`, 'download it with curl, and use COPY')
   const files = filesOf(source)
   const whole = absolutePath('/', pattern)
   let paths = ['']
@@ -106,7 +107,7 @@ function sourcesOf(word: string, { instruction, expansion, source }: CopyStep): 
 }
 
 function tarOf(bytes: Uint8Array, name: string): Uint8Array | undefined {
-  if (/\.(?:tar\.(?:xz|bz2|zst)|txz|tbz2?)$/.test(name)) throw new DockerError(`${name}: only gzip is simulated`)
+  if (/\.(?:tar\.(?:xz|bz2|zst)|txz|tbz2?)$/.test(name)) throw notSimulated(`unpacking ${name}`, 'compress it with gzip')
   const plain = isGzip(bytes) ? gunzip(bytes, imageLimits.bytes) : bytes
   if (!plain) throw new DockerError(`${name} is damaged, or has more than ${limitsText}`)
   return hasTarMagic(plain) ? plain : undefined

@@ -1,4 +1,6 @@
 import { DockerfileParser, type Instruction as Parsed } from 'dockerfile-ast'
+import type { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { notSimulated } from '../errors/docker-error.ts'
 
 export interface Heredoc {
   readonly name: string
@@ -37,9 +39,12 @@ export interface Dockerfile {
 
 export class DockerfileError extends Error {
   readonly line: number
-  constructor(line: number, message: string) {
-    super(message)
+  /** Set if the step needs something that is not simulated. */
+  readonly note: NotSimulatedError | undefined
+  constructor(line: number, cause: string | NotSimulatedError) {
+    super(typeof cause === 'string' ? cause : `${cause.feature} is not available`)
     this.line = line
+    this.note = typeof cause === 'string' ? undefined : cause
   }
 }
 
@@ -55,6 +60,12 @@ const supportedFlags: ReadonlyMap<string, readonly string[]> = new Map([
   ['COPY', ['from', 'chown', 'chmod', 'link']],
   ['ADD', ['chown', 'chmod', 'link']],
   ['HEALTHCHECK', ['interval', 'timeout', 'start-period', 'start-interval', 'retries']],
+])
+
+const otherFlags: ReadonlyMap<string, readonly string[]> = new Map([
+  ['RUN', ['mount', 'network', 'security', 'device']],
+  ['COPY', ['parents', 'exclude']],
+  ['ADD', ['checksum', 'keep-git-dir', 'exclude', 'unpack']],
 ])
 
 /** Throws DockerfileError. */
@@ -96,7 +107,7 @@ function instructionOf(parsed: Parsed, lines: readonly string[], escape: string)
   const keyword = parsed.getKeyword()
   const { start, end } = parsed.getRange()
   const line = start.line + 1
-  if (keyword === 'ONBUILD') throw new DockerfileError(line, 'ONBUILD is not simulated')
+  if (keyword === 'ONBUILD') throw new DockerfileError(line, notSimulated('ONBUILD', 'the build fails'))
   const allowed = supportedFlags.get(keyword)
   if (!allowed) throw new DockerfileError(line, `unknown instruction: ${parsed.getInstruction().slice(0, 80)}`)
   // Rebuild the arguments from the source, because the parser drops unknown flags and spaces around line continuations.
@@ -113,8 +124,9 @@ function instructionOf(parsed: Parsed, lines: readonly string[], escape: string)
   const shown = `${keyword} ${text}`.replace(/\s+/g, ' ')
   const flags = new Map<string, string>()
   for (let flag; (flag = /^--([\w-]+)(?:=(\S*))?\s*/.exec(text)); text = text.slice(flag[0].length)) {
-    if (!allowed.includes(flag[1]!))
-      throw new DockerfileError(line, `unknown flag, or not simulated: ${keyword} --${flag[1]}`)
+    if (otherFlags.get(keyword)?.includes(flag[1]!))
+      throw new DockerfileError(line, notSimulated(`${keyword} --${flag[1]}`, 'the build fails'))
+    if (!allowed.includes(flag[1]!)) throw new DockerfileError(line, `unknown flag: --${flag[1]}`)
     flags.set(flag[1]!, flag[2] ?? 'true')
   }
   if (text === '') throw new DockerfileError(line, `${keyword} requires at least one argument`)

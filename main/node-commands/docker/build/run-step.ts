@@ -28,21 +28,24 @@ export async function runStep(
   const failure = (exitCode: number, detail = ''): DockerError => {
     const missing = [...`${tail}\n${detail}`.matchAll(missingCommand)].map((match) => match[1]!)
     const tool = missing.find((name) => buildTools.has(name))
-    const reason = tool
-      ? `this step cannot be simulated: it needs ${tool}, and Orrery has no compilers or build tools`
-      : exitCode === 127 && missing.length > 0
-        ? `the simulated image has no ${missing.at(-1)}; if the real one has it, this step cannot be simulated`
-        : detail
+    const name = tool ?? (exitCode === 127 ? missing.at(-1) : undefined)
+    if (name !== undefined)
+      context.notSimulated(
+        `the command ${name}`,
+        tool ? 'builds have no compilers or build tools' : 'the simulated image lacks it; the real one may too',
+        { manual: 'building-images.md#build-limits' },
+      )
     const shown = JSON.stringify(command.join(' ').slice(0, 300))
     return new DockerError(
-      `process ${shown} did not complete successfully: exit code: ${exitCode}${reason && `\norrery: ${reason}`}`,
+      `process ${shown} did not complete successfully: exit code: ${exitCode}${detail && `: ${detail}`}`,
     )
   }
   context.scope.onClose(() => containers.remove(local))
   try {
     await containers.connect(local)
     container.attached = new Set([
-      (_, bytes) => {
+      (_, bytes, note) => {
+        if (note !== undefined) return context.relayNote(note)
         const text = decoder.decode(bytes, { stream: true })
         tail = (tail + text).slice(-tailLength)
         onOutput(text)

@@ -1,4 +1,4 @@
-import { DockerError } from '../errors/docker-error.ts'
+import { DockerError, notSimulated } from '../errors/docker-error.ts'
 import { dockerfileBytesMax, DockerfileError, parseDockerfile } from '../build/dockerfile.ts'
 import { DirectoryInode } from '../../../node/runtime/files/inode.ts'
 import { Builder } from '../build/builder.ts'
@@ -19,8 +19,9 @@ export const build: Command = {
     const { engine, context, flag, values, operands, print } = invocation
     const [given = engine.name === 'podman' ? '.' : undefined] = operands
     if (given === undefined) throw new DockerError("docker: 'docker build' requires 1 argument: the context, such as .")
-    if (/^(?:\w+:\/\/|git@)/.test(given)) throw new DockerError('a URL as the build context is not simulated')
+    if (/^(?:\w+:\/\/|git@)/.test(given)) throw notSimulated('a URL as the build context', 'clone or download it first')
     requirePlatform(flag('platform'))
+    if (!['auto', 'plain', 'tty'].includes(flag('progress') ?? 'auto')) throw notSimulated(`--progress ${flag('progress')}`)
     const names = values('tag').map((name) => newTag(engine, name))
     if (flag('push') && names.length === 0) throw new DockerError('ERROR: tag is needed when pushing to registry')
     const directory = context.path(given)
@@ -49,6 +50,7 @@ export const build: Command = {
     } catch (error) {
       if (!(error instanceof DockerfileError)) throw error
       progress.failed(error.message)
+      if (error.note) context.notSimulated(error.note.feature, error.note.instead, error.note)
       const place = `${path === '-' ? 'Dockerfile' : path.replace(/^\.\//, '')}:${error.line}`
       const text = source.split(/\r\n?|\n/)[error.line - 1]?.slice(0, 200) ?? ''
       throw new DockerError(`${place}\n>>> ${text}\nERROR: failed to build: ${error.message}`)

@@ -1,4 +1,4 @@
-import { DockerError } from '../errors/docker-error.ts'
+import { DockerError, notSimulated } from '../errors/docker-error.ts'
 import { pathMatcher } from '../build/dockerignore.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { writeWhole } from '../../../node/runtime/files/write-whole.ts'
@@ -163,7 +163,7 @@ export const save: Command = {
   async run({ engine, context, operands, flag }) {
     // The saved archive is valid as both docker-archive and oci-archive, so --format is only validated.
     if (!/^(?:docker|oci)-archive$/.test(flag('format') ?? 'oci-archive'))
-      throw new DockerError(`--format ${flag('format')} is not simulated; use docker-archive or oci-archive`)
+      throw notSimulated(`${engine.name} save --format ${flag('format')}`, 'use docker-archive or oci-archive')
     const saved = new Map<string, NamedImage>()
     for (const { image, tag: name } of operands.map((each) => requireImage(engine, each))) {
       const names = new Set([...(saved.get(image.id)?.names ?? []), ...(name === undefined ? [] : [name])])

@@ -1,6 +1,6 @@
 import { GoTemplate } from '../../../api/machinery/go-template/execute.ts'
 import type { TemplateFunction } from '../../../api/machinery/go-template/functions.ts'
-import { DockerError } from '../errors/docker-error.ts'
+import { DockerError, notSimulated } from '../errors/docker-error.ts'
 import { dockerTable } from '../pod-containers/format.ts'
 import type { Invocation } from '../engine/invocation.ts'
 
@@ -43,6 +43,9 @@ export function printTable(
   return print(format.startsWith('table ') ? dockerTable(ordered, format) : lines)
 }
 
+const realFilters = `ancestor before dangling exited expose health id is-task isolation label name network publish
+  reference since status until volume`.split(/\s+/)
+
 /**
  * Builds a predicate from the `--filter` flags. Values of the same key are alternatives. Throws DockerError for an
  * unknown key.
@@ -53,7 +56,8 @@ export function filterOf<T>(
 ): (item: T) => boolean {
   const filters = values('filter').map((filter) => {
     const [key = '', value = ''] = filter.split(/=(.*)/s)
-    if (!Object.hasOwn(tests, key)) throw new DockerError(`invalid filter, or not simulated: '${key}'`)
+    if (!Object.hasOwn(tests, key))
+      throw realFilters.includes(key) ? notSimulated(`the filter ${key}`) : new DockerError(`invalid filter '${key}'`)
     return { key, passes: (item: T) => tests[key]!(item, value) }
   })
   return (item) =>

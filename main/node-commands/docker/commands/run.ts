@@ -1,4 +1,4 @@
-import { DockerError } from '../errors/docker-error.ts'
+import { DockerError, notSimulated } from '../errors/docker-error.ts'
 import type { Mount } from '../../../node/cri.ts'
 import { ExecSession } from '../../../node/runtime/exec-session.ts'
 import type { ImageManifest } from '../../../node/runtime/images/image.ts'
@@ -150,6 +150,7 @@ function portsOf({ engine, flag, values }: Invocation, image: ImageManifest): Po
     const [, hostIp = '', outer, inner, protocol = 'tcp'] =
       /^(?:(?:(\d+(?:\.\d+){3}):)?(\d*):)?(\d+)(?:\/(tcp|udp))?$/.exec(text) ?? []
     const [hostPort, containerPort] = [Number(outer) || free++, Number(inner)]
+    if (/\d-\d|\/sctp$|^\[/.test(text)) throw notSimulated(`--publish ${text}`, 'publish single TCP or UDP ports', 125)
     if (!(containerPort > 0 && containerPort < 65_536 && hostPort < 65_536))
       throw new DockerError(`invalid --publish ${text}: use [IP:][HOST_PORT:]CONTAINER_PORT[/udp]`, 125)
     return { hostIp, hostPort, containerPort, protocol: protocol.toUpperCase() }
@@ -158,12 +159,13 @@ function portsOf({ engine, flag, values }: Invocation, image: ImageManifest): Po
 
 function mountOf({ engine, host, context }: Invocation, volume: string): Mount {
   const [, source, containerPath, options = ''] = /^([^:]+):(\/[^:]*)(?::((?:(?:r[ow]|[zZ]),?)+))?$/.exec(volume) ?? []
+  if (/^\/[^:]*$/.test(volume)) throw notSimulated('an anonymous volume', 'give the volume a name', 125)
   if (source === undefined || containerPath === undefined)
     throw new DockerError(`invalid --volume ${volume}: use PATH_OR_NAME:/CONTAINER_PATH[:ro]`, 125)
   const hostPath = /^\w[\w.-]*$/.test(source) ? `/var/lib/${engine.name}/volumes/${source}/_data` : context.path(source)
   const { files } = host.state
   if (`${hostPath}/`.startsWith('/root/workspace/') && host.facts.workspace)
-    throw new DockerError(`--volume ${volume}: containers cannot mount the workspace; copy the files elsewhere`, 125)
+    throw notSimulated('mounting the workspace in a container', 'copy the files elsewhere', 125)
   if (!files.exists(hostPath)) files.makeDirectory(hostPath, { parents: true })
   return { hostPath, containerPath, readOnly: options.includes('ro') }
 }

@@ -1,3 +1,5 @@
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+
 /** An error whose message the command prints unchanged. */
 export class DockerError extends Error {
   readonly exitCode: number
@@ -5,4 +7,8 @@ export class DockerError extends Error {
     super(message)
     this.exitCode = exitCode
   }
+}
+
+export function notSimulated(feature: string, instead = 'the command fails', exitCode = 1): NotSimulatedError {
+  return new NotSimulatedError(feature, instead, { manual: 'building-images.md#build-limits', exitCode })
 }

@@ -1,6 +1,7 @@
 import type { FlagDeclaration } from '../../../api/machinery/flags/flag.ts'
 import { FlagError, parseFlags } from '../../../api/machinery/flags/parse.ts'
-import { DockerError } from '../errors/docker-error.ts'
+import { DockerError, notSimulated } from '../errors/docker-error.ts'
+import { isRealFlag } from './real-interface.ts'
 
 export interface ParsedArguments {
   /** All values of each flag, keyed by the flag's first name. A boolean flag that is false is absent. */
@@ -21,17 +22,23 @@ function declarationsOf(declared: string): FlagDeclaration[] {
   })
 }
 
+export interface FlagOwner {
+  readonly engine: string
+  /** Empty for the flags before the command. */
+  readonly command: string
+}
+
 /** Parses flags and operands. With `commandFollows`, flags end at the first operand. Throws DockerError. */
-export function parseArguments(words: readonly string[], declared: string, commandFollows = false): ParsedArguments {
+export function parseArguments({ engine, command }: FlagOwner, words: readonly string[], declared: string, commandFollows = false): ParsedArguments {
   try {
     const { values, args } = parseFlags(declarationsOf(declared), words, { interspersed: !commandFollows })
     const on = values.typed.filter(({ flag }) => flag.type !== 'bool' || values.bool(flag.name))
     return { flags: new Map(on.map(({ flag }) => [flag.name, values.list(flag.name)])), operands: args }
   } catch (error) {
     if (!(error instanceof FlagError)) throw error
-    throw new DockerError(
-      error.unknownFlag ? `unknown flag, or not simulated: ${error.unknownFlag}` : error.message,
-      125,
-    )
+    const flag = error.unknownFlag
+    if (flag !== undefined && isRealFlag(engine, command, flag))
+      throw notSimulated([engine, command, flag].filter(Boolean).join(' '), 'the command fails', 125)
+    throw new DockerError(error.message, 125)
   }
 }

@@ -7,6 +7,7 @@ import { attachTo, printLog } from '../../crictl/container-io.ts'
 import { decimalSize } from '../../crictl/format.ts'
 import { dockerContainers, dockerTable, type DockerContainer } from './format.ts'
 import type { Host } from '../../host/host.ts'
+import { notSimulated } from '../errors/docker-error.ts'
 
 interface Docker {
   readonly host: Host
@@ -62,7 +63,7 @@ export async function kubeletDocker(host: Host, context: ProcessContext, words: 
 }
 
 function read(command: Command, words: readonly string[]): Pick<Docker, 'flags' | 'operands'> {
-  const { flags, operands } = parseArguments(words, command.flags, command.names[0] === 'exec')
+  const { flags, operands } = parseArguments({ engine: 'docker', command: command.names[0]! }, words, command.flags, command.names[0] === 'exec')
   return { flags: new Map([...flags].map(([name, values]) => [name, values.at(-1)!])), operands }
 }
 
@@ -267,7 +268,7 @@ const commands: readonly Command[] = [
         : docker.operands[0] === 'info'
           ? info(docker)
           : Promise.reject(
-              new Refusal(
+              ['prune', 'events'].includes(docker.operands[0]!) ? notSimulated(`docker system ${docker.operands[0]}`) : new Refusal(
                 `docker: unknown command: docker system ${docker.operands[0]}\n\nRun 'docker system --help' for more information`,
               ),
             ),

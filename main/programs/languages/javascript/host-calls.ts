@@ -4,6 +4,7 @@ import { FileError } from '../../../node/file-error.ts'
 import { md5, sha1 } from '../../lib/digest.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { HostCalls } from './engine.ts'
+import { noteMissingModule } from './limits.ts'
 
 const release = '6.1.0-40-amd64'
 
@@ -31,6 +32,7 @@ export function plainCalls(
       }
     }
   return {
+    missing: (id: string) => noteMissingModule(context, id),
     now: () => context.clock.now(),
     startedAt: () => context.containerStartedAt,
     random: () => context.random.float(),

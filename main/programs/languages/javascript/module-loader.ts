@@ -1,13 +1,15 @@
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { noteMissingModule } from './limits.ts'
 
 /**
  * Loads the source of ES module imports, wrapping CommonJS files and Node's built-in modules. `exported` lists the
  * exports of each built-in module.
  */
 export function moduleLoader(
-  { files }: ProcessContext,
+  context: ProcessContext,
   exported: () => Readonly<Record<string, readonly string[]>>,
 ): (name: string) => string {
+  const { files } = context
   return (name) => {
     const own = name.replace(/^node:/, '')
     const names = exported()[own]
@@ -19,7 +21,10 @@ export function moduleLoader(
     const found = [name, `${name}.js`, `${name}.mjs`, `${name}/index.js`].find(
       (each) => files.find(`/${each.replace(/^\//, '')}`)?.kind === 'file',
     )
-    if (found === undefined) throw new Error(`Cannot find package '${name}'`)
+    if (found === undefined) {
+      noteMissingModule(context, name)
+      throw new Error(`Cannot find package '${name}'`)
+    }
     const source = files.readText(`/${found.replace(/^\//, '')}`)
     if (found.endsWith('.json')) return `export default ${source}`
     return found.endsWith('.cjs') || (/\bmodule\.exports\b/.test(source) && !/^\s*export\s/m.test(source))

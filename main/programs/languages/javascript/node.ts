@@ -6,6 +6,11 @@ import { endlessMessage, loadEngine, Sandbox, type HostCalls, type Turn } from '
 import { plainCalls } from './host-calls.ts'
 import { moduleLoader } from './module-loader.ts'
 import { webCalls } from './web-calls.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { matchOption } from '../../lib/option-table.ts'
+import { readOptions, type ParsedOptions } from '../../lib/options.ts'
+import { nodeFlagFamilies, nodeOptions } from '../interpreter-options.ts'
+import { noteUncaught } from './limits.ts'
 
 const defaultVersion = '24.11.1'
 const startMs = 38
@@ -18,19 +23,35 @@ const memoryBytes = 42 * 1_048_576
  */
 export const node: Program = async (context) => {
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? defaultVersion
-  const words = context.argv.slice(1)
-  const at = words.findIndex((word) => /^-(?:e|p|pe|-eval|-print)$/.test(word) || !word.startsWith('-'))
-  const options = at < 0 ? words : words.slice(0, at)
-  if (options.some((word) => word === '--version' || word === '-v')) {
+  const { flags, values, operands } = await readCommandLine(context)
+  if (flags.has('max-old-space-size') || flags.has('max-semi-space-size'))
+    context.notSimulated("the size of Node's heap", 'the option is ignored', { manual: 'differences.md#embedded-engines' })
+  const mode = ['p', 'e'].find((key) => flags.has(key))
+  const words = mode ? [`-${mode}`, values.get(mode)!, ...operands] : operands[0] === '-' ? [] : operands
+  if (flags.has('v')) {
     await context.stdout.write(`v${version}\n`)
     return 0
   }
   context.useMemory(memoryBytes)
   const engine = await loadEngine(context, startMs)
   return new Promise<number>((resolve) => {
-    const script = new Script(context, version, at < 0 ? [] : words.slice(at), resolve)
+    const script = new Script(context, version, words, resolve)
     script.begin((calls, load) => new Sandbox(engine, calls, load))
   })
+}
+
+function readCommandLine(context: ProcessContext): Promise<ParsedOptions> {
+  const given = context.argv.slice(1)
+  const operand = given.findIndex((word) => !word.startsWith('-'))
+  const words = given.flatMap((word, at) => {
+    if (operand >= 0 && at >= operand) return word
+    if (word === '-pe') return '-p'
+    if (word === '-e' && given[at - 1] === '-p') return []
+    const name = word.split('=')[0]!.replaceAll('_', '-')
+    if (nodeFlagFamilies.test(name) && matchOption(nodeOptions, name).length === 0) throw refusal(context, name, 9)
+    return name + word.slice(name.length)
+  })
+  return readOptions(context, nodeOptions, { stop: true, words })
 }
 
 /** One run of node: schedules the sandbox's turns as an event loop, and exits when no operations are pending. */
@@ -147,7 +168,14 @@ class Script {
       this.#exitCode = -1
       return
     }
-    if (turn.type === 'thrown') return this.#fail(this.#traceback(turn))
+    if (turn.type === 'thrown') {
+      const report = this.#traceback(turn)
+      noteUncaught(this.#context, report, () => {
+        const exported = this.#sandbox.enter('exported')
+        return exported.type === 'done' ? (exported.value as Record<string, string[]>) : {}
+      })
+      return this.#fail(report)
+    }
     if (shows && typeof turn.value === 'string' && turn.value !== '')
       this.#context.stdout.write(`${turn.value}\n`).catch(() => {})
     this.#context.charge(this.#sandbox.takeCpuMs())

@@ -19,6 +19,7 @@ import {
   type Value,
 } from './values.ts'
 import { concatenate } from '../../lib/metered-values.ts'
+import { noteMissingModule } from './limits.ts'
 
 /** How a block exited: `break`, `continue`, a return value, or undefined if it ran to its end. */
 export type Outcome = undefined | 'break' | 'continue' | { readonly value: Value }
@@ -318,6 +319,7 @@ function* load(machine: Machine, name: string): Steps<Module> {
   const dot = name.lastIndexOf('.')
   const parent = dot < 0 ? undefined : yield* load(machine, name.slice(0, dot))
   const loaded = machine.modules.get(name) ?? (yield* machine.load(machine, name))
+  if (!loaded) noteMissingModule(machine.context, name)
   if (!loaded)
     throw new Raised(
       exceptionOf(

@@ -1,23 +1,24 @@
 import { joinPath } from '../../../node/runtime/files/path.ts'
 import { contentTypeOf, httpDate, logDate } from '../../network/http-text.ts'
-import { flagValue } from '../../servers/sample-apps.ts'
+import { readOptions } from '../../lib/options.ts'
+import { httpServerOptions } from '../interpreter-options.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import { bindAll, portNumber } from '../../network/bind.ts'
 
 const encoder = new TextEncoder()
-const takesValue = /^(?:-[bdp]|--bind|--directory|--protocol)$/
 
 /** `python -m http.server`: serves a directory, with a listing where there is no index file. */
 export async function httpServer(context: ProcessContext, words: readonly string[], version: string): Promise<number> {
-  const operand = words.find((word, at) => !word.startsWith('-') && !takesValue.test(words[at - 1] ?? '')) ?? '8000'
+  const { values, operands } = await readOptions(context, httpServerOptions, { words, command: 'http.server' })
+  const [operand = '8000'] = operands
   const port = portNumber(operand)
   if (port === undefined) {
     await context.stderr.write(`server.py: error: argument port: invalid int value: '${operand}'\n`)
     return 2
   }
-  const host = flagValue(words, 'bind') ?? flagValue(words, 'b') ?? '0.0.0.0'
-  const given = flagValue(words, 'directory') ?? flagValue(words, 'd')
+  const host = values.get('b') ?? '0.0.0.0'
+  const given = values.get('d')
   const directory = given === undefined ? context.cwd : context.path(given)
   const { files } = context
   const handler: HttpHandler = (exchange) => {

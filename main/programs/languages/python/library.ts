@@ -23,6 +23,7 @@ import { builtInPackages, locationOf, packageDirectories } from './site-packages
 import { hostModule } from './system-modules.ts'
 import { PythonSyntaxError } from './tokens.ts'
 import { type Dict, Module, Native, Scope, Tuple, type Steps, type Value } from './values.ts'
+import { noteSyntax } from './limits.ts'
 
 const folder = '/usr/local/lib/python3.13'
 
@@ -170,6 +171,7 @@ function* loaded(machine: Machine, name: string, file: string, source: string): 
     yield* machine.framed(scope, '<module>', execute(machine, parsePython(source), scope))
   } catch (error) {
     machine.modules.delete(name)
+    if (error instanceof PythonSyntaxError) noteSyntax(machine.context, source.split('\n')[error.line - 1]?.trim() ?? '')
     if (error instanceof PythonSyntaxError)
       raise(error.kind, `${error.message} (${file.slice(file.lastIndexOf('/') + 1)}, line ${error.line})`)
     throw error

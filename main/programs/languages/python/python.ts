@@ -13,8 +13,14 @@ import type { Statement } from './syntax.ts'
 import { repr, str } from './text.ts'
 import { PythonSyntaxError } from './tokens.ts'
 import { Module, Raised, Scope, type Steps, type Value } from './values.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { readOptions, type ParsedOptions } from '../../lib/options.ts'
+import { pythonOptions } from '../interpreter-options.ts'
+import { isStandardModule, noteSyntax, noteUncaught } from './limits.ts'
+import { builtInPackages, locationOf } from './site-packages.ts'
 
 const defaultVersion = '3.13.9'
+const manual = 'differences.md#what-programs-lack'
 const startMs = 15
 const memoryBytes = 9 * 1_048_576
 
@@ -25,27 +31,29 @@ const memoryBytes = 9 * 1_048_576
  */
 export const python: Program = async (context) => {
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? defaultVersion
-  const words = context.argv.slice(1)
-  let at = 0
-  while (/^-[uBbEIOsSqxi]+$/.test(words[at] ?? '') || words[at] === '-W' || words[at] === '-X')
-    at += /^-[WX]$/.test(words[at]!) ? 2 : 1
-  const [first, ...rest] = words.slice(at)
-  if (first === '--version' || first === '-V') {
+  const { flags, values, operands } = await readCommandLine(context)
+  const code = values.get('c') ?? values.get('m')
+  const [first, ...rest] = code === undefined ? operands : [flags.has('c') ? '-c' : '-m', code, ...operands]
+  if (flags.has('V')) {
     await context.stdout.write(`Python ${version}\n`)
     return 0
   }
   context.useMemory(memoryBytes)
   await context.work(startMs, 1)
-  const unbuffered =
-    words.slice(0, at).some((word) => word.includes('u')) || Boolean(context.env.get('PYTHONUNBUFFERED'))
+  const readsEnvironment = !flags.has('E') && !flags.has('I')
+  const unbuffered = flags.has('u') || (readsEnvironment && Boolean(context.env.get('PYTHONUNBUFFERED')))
+  if (flags.has('O')) context.notSimulated('python -O', 'assertions still run', { manual })
+  if (version.startsWith('2.') && rest[0] !== 'SimpleHTTPServer')
+    context.notSimulated('Python 2', 'the code runs as Python 3', { manual })
   const run = (argv: readonly string[], file: string, source: string): Promise<number> =>
     new Run(context, { version, argv, unbuffered, file }).script(source)
   if (first === '-c') return run(['-c', ...rest.slice(1)], '<string>', rest[0] ?? '')
   if (first === '-m') {
     if (rest[0] === 'http.server' || rest[0] === 'SimpleHTTPServer') return httpServer(context, rest.slice(1), version)
-    if (rest[0] === 'pip') return context.spawn(['pip', ...rest.slice(1)]).wait()
+    if (rest[0] === 'pip' && context.which('pip')) return context.spawn(['pip', ...rest.slice(1)]).wait()
     const path = context.path(`${(rest[0] ?? '').replaceAll('.', '/')}.py`)
     if (context.files.exists(path)) return run([path, ...rest.slice(1)], path, context.files.readText(path))
+    if (isStandardModule(rest[0]!) || (builtInPackages.has(rest[0]!) && locationOf(context, rest[0]!))) throw new NotSimulatedError(`python -m ${rest[0]}`, 'the command fails', { manual })
     await context.stderr.write(`/usr/local/bin/python3: No module named ${rest[0] ?? ''}\n`)
     return 1
   }
@@ -64,6 +72,15 @@ export const python: Program = async (context) => {
   if (context.descriptors[0]?.terminal && first !== '-')
     return new Run(context, { version, argv: [''], unbuffered, file: '<python-input-0>' }).prompt()
   return run([first ?? '', ...rest], '<stdin>', await readText(context.stdin))
+}
+
+/** The arguments after the value of -c or -m belong to the program. */
+async function readCommandLine(context: ProcessContext): Promise<ParsedOptions> {
+  const words = context.argv.slice(1)
+  const at = words.findIndex((word) => /^-[a-bd-ln-zA-V]*[cm]/.test(word))
+  const end = at < 0 ? words.length : at + (/^-[a-bd-ln-zA-V]*[cm]$/.test(words[at]!) ? 2 : 1)
+  const options = await readOptions(context, pythonOptions, { stop: true, words: words.slice(0, end) })
+  return { ...options, operands: [...options.operands, ...words.slice(end)] }
 }
 
 class Run {
@@ -135,6 +152,7 @@ class Run {
     } catch (error) {
       if (!(error instanceof PythonSyntaxError)) throw error
       const line = source.split('\n')[error.line - 1]?.trim()
+      noteSyntax(this.#context, line ?? '')
       await this.#context.stderr.write(
         `  File "${this.#scope.module.file}", line ${error.line}\n${line ? `    ${line}\n` : ''}${error.kind}: ${error.message}\n`,
       )
@@ -152,7 +170,9 @@ class Run {
       const kind = error.value.class.name
       await this.#machine.drive(this.#flush(this.#machine), this.#machine.main)
       if (kind !== 'SystemExit') {
-        await this.#context.stderr.write(await this.#machine.drive(traceback(this.#machine, error)))
+        const text = await this.#machine.drive(traceback(this.#machine, error))
+        await this.#context.stderr.write(text)
+        noteUncaught(this.#context, text.trimEnd().split('\n').at(-1)!)
         return kind === 'KeyboardInterrupt' ? 130 : 1
       }
       const [code = null] = (error.value.attributes.get('args') as { readonly items: readonly Value[] }).items

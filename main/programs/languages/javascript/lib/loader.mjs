@@ -24,7 +24,7 @@
       const own = modules[id.replace(/^node:/, '')]
       if (own) return own
       const file = resolve(id, from)
-      if (!file) throw missing(id, from)
+      if (!file) { host('missing', id); throw missing(id, from) }
       return load(file)
     }
     return Object.assign(require, { resolve: (id) => resolve(id, from) ?? id, cache: {}, main: cache.values().next().value })

@@ -1,0 +1,68 @@
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { refusal } from '../../programs/lib/option-scan.ts'
+import { readOptions } from '../../programs/lib/options.ts'
+import type { Host } from '../host/host.ts'
+import { hardwareAddress, inSubnet, linksOf, routesOf, type Link } from './links.ts'
+import { nodeArpOptions, nodeIfconfigOptions, nodeRouteOptions } from './options.ts'
+
+const netmask = (bits: number): string =>
+  [0, 8, 16, 24].map((start) => 256 - 2 ** (8 - Math.min(8, Math.max(0, bits - start)))).join('.')
+
+async function print(context: ProcessContext, lines: readonly string[]): Promise<number> {
+  await context.stdout.write(lines.map((line) => `${line}\n`).join(''))
+  return 0
+}
+
+function interfaceText({ name, address, bits, hardware }: Link): string {
+  const inet = `        inet ${address}  netmask ${netmask(bits)}`
+  return name === 'lo'
+    ? `lo: flags=73<UP,LOOPBACK,RUNNING>  mtu 65536\n${inet}\n        loop  txqueuelen 1000  (Local Loopback)\n`
+    : `${name}: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500\n` +
+        `${inet}  broadcast ${bits === 24 ? inSubnet(address, 255) : '0.0.0.0'}\n` +
+        `        ether ${hardware}  txqueuelen 1000  (Ethernet)\n`
+}
+
+/** Shows the interfaces of `ip address`, without traffic counters. */
+export function ifconfig(host: Host): Program {
+  return async (context) => {
+    const [name, change] = (await readOptions(context, nodeIfconfigOptions, { stop: true })).operands
+    if (change !== undefined) throw refusal(context, 'with settings for an interface')
+    const links = linksOf(host, context.stack).filter((link) => link.name === (name ?? link.name))
+    if (links.length > 0) return print(context, links.sort((a, b) => (a.name < b.name ? -1 : 1)).map(interfaceText))
+    await context.stderr.write(`${name}: error fetching interface information: Device not found\n`)
+    return 1
+  }
+}
+
+/** Shows the routes of `ip route`. */
+export function route(host: Host): Program {
+  return async (context) => {
+    const { flags, operands } = await readOptions(context, nodeRouteOptions, { stop: true })
+    if (/^(?:add|del|delete|flush)$/.test(operands[0] ?? '')) throw refusal(context, operands[0]!)
+    if (operands.length > 0) {
+      await context.stderr.write('Usage: route [-n]\n')
+      return 3
+    }
+    const rows = routesOf(host, context.stack).map((line) => {
+      const [network = '', bits = network === 'default' ? '0' : '32'] = line.split(' ')[0]!.split('/')
+      const via = /via (\S+)/.exec(line)?.[1]
+      const columns = [network === 'default' && flags.has('n') ? '0.0.0.0' : network, via ?? '0.0.0.0', netmask(Number(bits))]
+      const marks = `U${via ? 'G' : ''}${bits === '32' ? 'H' : ''}`
+      return `${columns.map((each) => each.padEnd(16)).join('')}${marks.padEnd(6)}0      0        0 ${/dev (\S+)/.exec(line)![1]}`
+    })
+    const header = 'Destination     Gateway         Genmask         Flags Metric Ref    Use Iface'
+    return print(context, ['Kernel IP routing table', header, ...rows])
+  }
+}
+
+/** Shows the entry of `ip neighbour`. */
+export const arp: Program = async (context) => {
+  const { flags, operands } = await readOptions(context, nodeArpOptions)
+  if (operands.length > 0) throw refusal(context, 'with a host', 255)
+  const gateway = inSubnet(context.stack.address, 1)
+  if (flags.has('a')) return print(context, [`? (${gateway}) at ${hardwareAddress(gateway)} [ether] on eth0`])
+  return print(context, [
+    'Address                  HWtype  HWaddress           Flags Mask            Iface',
+    `${gateway.padEnd(25)}ether   ${hardwareAddress(gateway)}   C                     eth0`,
+  ])
+}

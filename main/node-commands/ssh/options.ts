@@ -1,0 +1,30 @@
+import type { OptionTable } from '../../programs/lib/option-table.ts'
+
+const error: OptionTable['error'] = (problem, name, command) =>
+  `${problem === 'missing-value' ? 'option requires an argument' : 'unknown option'} -- ${name[1]}\n` +
+  `usage: ${command} [options] ...\n`
+
+export const sshOptions: OptionTable = {
+  simulated: '-t -T -n -l= -p= -o= -V -D= -J= -L= -R= -W=',
+  noEffect: '-4 -a -C -c= -i= -k -m= -q -x -y',
+  notSimulated: '-6 -A -B= -b= -E= -e= -F= -f -G -g -I= -K -M -N -O= -Q= -S= -s -v -w= -X -Y',
+  exitCode: 255,
+  exact: true,
+  error,
+}
+
+export const scpOptions: OptionTable = {
+  simulated: '-r -p -q -P= -o=',
+  noEffect: '-3 -4 -B -C -O -R -s -T -c= -i=',
+  notSimulated: '-6 -A -v -D= -F= -J= -l= -S= -X=',
+  exact: true,
+  error,
+}
+
+export const sshKeygenOptions: OptionTable = {
+  simulated: '-q -y -l -v -t= -b= -C= -f= -m= -N= -P= -R= -F= --help',
+  noEffect: '-o -a=',
+  notSimulated: '-A -B -c -D= -E= -e -g -H -h -I= -i -K -k -L -M= -n= -O= -p -Q -r= -s= -U -u -V= -w= -Y= -Z= -z=',
+  exact: true,
+  error,
+}
