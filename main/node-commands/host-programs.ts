@@ -111,6 +111,8 @@ const kubeletVersion: Program = async (context) => {
     await context.stdout.write(`Kubernetes ${installedVersion(context.files, 'kubelet')}\n`)
     return 0
   }
-  context.notSimulated('running the kubelet by hand', 'only --version works; use systemctl start kubelet', { manual: 'differences.md#node-tools' })
+  context.notSimulated('running the kubelet by hand', 'only --version works; use systemctl start kubelet', {
+    manual: 'differences.md#node-tools',
+  })
   return 1
 }

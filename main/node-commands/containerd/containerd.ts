@@ -11,7 +11,8 @@ export function containerd({ state }: Host): Program {
   return async (context) => {
     const { flags, operands } = await readOptions(context, containerdOptions)
     const command = operands.join(' ')
-    if (flags.has('v')) await context.stdout.write(`containerd github.com/containerd/containerd/v2 ${state.identity.version}\n`)
+    if (flags.has('v'))
+      await context.stdout.write(`containerd github.com/containerd/containerd/v2 ${state.identity.version}\n`)
     else if (command === 'config default') await context.stdout.write(containerdConfig(false))
     else
       throw new NotSimulatedError(

@@ -11,10 +11,13 @@ export interface NamespaceImages {
   importImages(context: ProcessContext, namespace: string, operands: readonly string[]): Promise<number>
 }
 
-const usage = 'USAGE:\n   ctr [-n NAMESPACE] containers|images|namespaces|tasks list [-q]\n   ctr [-n NAMESPACE] images import FILE\n'
+const usage =
+  'USAGE:\n   ctr [-n NAMESPACE] containers|images|namespaces|tasks list [-q]\n   ctr [-n NAMESPACE] images import FILE\n'
 
 const commandsOf = (object: string): string[] | undefined =>
-  Object.entries(ctrObjects).find(([names]) => names.split(' ').includes(object))?.[1].split(' ')
+  Object.entries(ctrObjects)
+    .find(([names]) => names.split(' ').includes(object))?.[1]
+    .split(' ')
 
 const refused = (feature: string, instead = 'ctr only lists and imports; use crictl'): Error =>
   new NotSimulatedError(feature, instead, { manual: 'differences.md#node-tools' })
@@ -40,9 +43,16 @@ export function ctr(host: Host, images: NamespaceImages): Program {
     if (!isImport && verb !== 'ls' && verb !== 'list')
       throw refused(`ctr ${object} ${verb}`, verb === 'export' ? 'use "docker save" or "podman save"' : undefined)
     const command = `ctr ${object} ${verb}`
-    const { flags, operands } = await readOptions(context, isImport ? ctrImportOptions : ctrListOptions, { words, command })
+    const { flags, operands } = await readOptions(context, isImport ? ctrImportOptions : ctrListOptions, {
+      words,
+      command,
+    })
     if (!isImport && operands.length > 0) throw refused(`${command} with a filter`)
-    if (!/^(?:\/var)?\/run\/containerd\/containerd\.sock$/.test(global.values.get('a') ?? '/run/containerd/containerd.sock'))
+    if (
+      !/^(?:\/var)?\/run\/containerd\/containerd\.sock$/.test(
+        global.values.get('a') ?? '/run/containerd/containerd.sock',
+      )
+    )
       throw refused('ctr with another socket')
     const quiet = flags.has('q')
     if (host.facts.systemd.status('containerd').state !== 'active') {

@@ -25,12 +25,14 @@ export const ctrImportOptions: OptionTable = {
 /** The names of each object, with all its commands. */
 export const ctrObjects: Readonly<Record<string, string>> = {
   'containers container c': 'create delete del remove rm info list ls label checkpoint restore',
-  'images image i': 'check export import inspect list ls mount unmount pull push prune delete del remove rm tag label convert usage',
+  'images image i':
+    'check export import inspect list ls mount unmount pull push prune delete del remove rm tag label convert usage',
   'namespaces namespace ns': 'create c list ls remove rm label',
   'tasks task t': 'attach checkpoint delete del remove rm exec list ls kill metrics metric pause ps resume start',
 }
 
-export const otherCtrCommands = `plugins plugin version content events event leases pprof run snapshots snapshot install oci
+export const otherCtrCommands =
+  `plugins plugin version content events event leases pprof run snapshots snapshot install oci
   shim sandboxes sandbox sb s info deprecations`.split(/\s+/)
 
 export const containerdOptions: OptionTable = {

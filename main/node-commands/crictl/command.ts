@@ -75,7 +75,10 @@ export function readWords(command: Command, words: readonly string[]): Words {
     const equals = word.indexOf('=')
     const names = word.startsWith('--')
       ? [word.slice(2, equals < 0 ? undefined : equals)]
-      : find(`${command.values} ${command.booleans} ${command.notSimulated}`, word.slice(1, equals < 0 ? undefined : equals)) !== undefined
+      : find(
+            `${command.values} ${command.booleans} ${command.notSimulated}`,
+            word.slice(1, equals < 0 ? undefined : equals),
+          ) !== undefined
         ? [word.slice(1, equals < 0 ? undefined : equals)]
         : [...word.slice(1, equals < 0 ? undefined : equals)]
     for (const name of names) {
@@ -90,7 +93,9 @@ export function readWords(command: Command, words: readonly string[]): Words {
       const known = find(`${command.booleans} help|h`, name)
       if (find(command.notSimulated, name) !== undefined) {
         const prefix = command.names[0] === 'crictl' ? '' : `${command.names[0]} `
-        throw new NotSimulatedError(`crictl ${prefix}${name.length > 1 ? '--' : '-'}${name}`, 'the command fails', { manual: 'differences.md#node-tools' })
+        throw new NotSimulatedError(`crictl ${prefix}${name.length > 1 ? '--' : '-'}${name}`, 'the command fails', {
+          manual: 'differences.md#node-tools',
+        })
       }
       if (known === undefined) throw new Fatal(`flag provided but not defined: -${name}`)
       if (equals < 0 || word.slice(equals + 1) !== 'false') flags.set(known, 'true')

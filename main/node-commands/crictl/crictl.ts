@@ -109,7 +109,7 @@ const globalOptions: Command = {
   usage: 'command [command options]  client for CRI',
   values: 'config|c runtime-endpoint|r image-endpoint|i timeout|t',
   booleans: 'debug|D version|v',
-    notSimulated: 'max-retries enable-tracing tracing-sampling-rate-per-million tracing-endpoint profile-cpu profile-mem',
+  notSimulated: 'max-retries enable-tracing tracing-sampling-rate-per-million tracing-endpoint profile-cpu profile-mem',
 }
 const formats = 'output|o template'
 const podFilters = 'name namespace state|s label id last|n'
@@ -127,7 +127,8 @@ const commands: readonly Command[] = [
     usage: 'CONTAINER-ID COMMAND [ARG...]  Run a command in a container',
     values: 'timeout',
     booleans: 'interactive|i tty|t sync|s quiet|q',
-    notSimulated: 'transport|r name pod|p image state label latest|l last|n ignore-errors|e parallel|x tls-sni tls-ca tls-cert tls-key',
+    notSimulated:
+      'transport|r name pod|p image state label latest|l last|n ignore-errors|e parallel|x tls-sni tls-ca tls-cert tls-key',
     operands: 1,
     run: exec,
   },
@@ -187,9 +188,21 @@ const commands: readonly Command[] = [
     booleans: `all|a resolve-image-path|r ${listFlags}`,
     run: ps,
   },
-  { names: ['pull'], usage: 'IMAGE  Pull an image', values: 'creds auth',
-    notSimulated: 'username|u pull-timeout|pt cancel-timeout|T pod-config annotation|a', operands: 1, run: pull },
-  { names: ['rm'], usage: 'CONTAINER-ID...  Remove containers', booleans: 'all|a force|f', notSimulated: 'keep-logs|k', run: rm },
+  {
+    names: ['pull'],
+    usage: 'IMAGE  Pull an image',
+    values: 'creds auth',
+    notSimulated: 'username|u pull-timeout|pt cancel-timeout|T pod-config annotation|a',
+    operands: 1,
+    run: pull,
+  },
+  {
+    names: ['rm'],
+    usage: 'CONTAINER-ID...  Remove containers',
+    booleans: 'all|a force|f',
+    notSimulated: 'keep-logs|k',
+    run: rm,
+  },
   { names: ['rmi'], usage: 'IMAGE...  Remove images', booleans: 'all|a prune|q', run: rmi },
   { names: ['rmp'], usage: 'POD-ID...  Remove pods', booleans: 'all|a force|f', run: rmp },
   {

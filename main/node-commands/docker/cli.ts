@@ -85,7 +85,12 @@ export async function runEngineCommand(engine: Engine, host: Host, context: Proc
       )
     }
     const usage = `Usage:  ${engine.name} ${name} [OPTIONS] ${command.usage}`.trimEnd()
-    const { flags, operands } = parseArguments({ engine: engine.name, command: name }, words, `${command.flags} help`, command.commandFollows)
+    const { flags, operands } = parseArguments(
+      { engine: engine.name, command: name },
+      words,
+      `${command.flags} help`,
+      command.commandFollows,
+    )
     if (flags.has('help')) {
       await print(`${usage}\n\n${command.summary}\n${optionsText(command)}`)
       return 0

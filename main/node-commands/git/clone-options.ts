@@ -37,7 +37,10 @@ const harmlessSetting =
 const filterSpec = /^(?:blob:none$|blob:limit=\d+[kmg]?$|tree:\d+$|object:type=\w|sparse:oid=.|combine:.)/i
 
 /** Reads the arguments of `git clone`. On an error, prints it and returns the exit code. */
-export async function readCloneOptions(context: ProcessContext, words: readonly string[]): Promise<CloneOptions | number> {
+export async function readCloneOptions(
+  context: ProcessContext,
+  words: readonly string[],
+): Promise<CloneOptions | number> {
   const fail = async (code: number, text: string): Promise<number> => {
     await context.stderr.write(text)
     return code

@@ -30,7 +30,11 @@ export const git: Program = async (context) => {
     return 0
   }
   if (otherCommands.includes(command))
-    throw new NotSimulatedError(`git ${command}`, 'only "git clone" works; for another branch or tag, use its --branch', { manual })
+    throw new NotSimulatedError(
+      `git ${command}`,
+      'only "git clone" works; for another branch or tag, use its --branch',
+      { manual },
+    )
   if (command !== 'clone') {
     await context.stderr.write(`git: '${command}' is not a git command. See 'git --help'.\n`)
     return 1
@@ -55,7 +59,11 @@ async function clone(context: ProcessContext, words: readonly string[]): Promise
   const url = options.url.replace(/\/+$/, '')
   const address = /^https?:\/\/[^@/]+\//.test(`${url}/`) ? parseWebAddress(url) : undefined
   if (!address)
-    throw new NotSimulatedError('git clone over ssh, from a path or with credentials', "use a public repository's https:// URL", { manual, exitCode: 128 })
+    throw new NotSimulatedError(
+      'git clone over ssh, from a path or with credentials',
+      "use a public repository's https:// URL",
+      { manual, exitCode: 128 },
+    )
   const directory = options.directory ?? url.slice(url.lastIndexOf('/') + 1).replace(/\.git$/, '')
   const { files } = context
   const root = context.path(directory)

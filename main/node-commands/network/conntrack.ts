@@ -45,7 +45,9 @@ export function conntrack(host: Host): Program {
       )
       return 2
     }
-    const [protocol, source, destination, port, sourcePort] = ['p', 's', 'd', 'dport', 'sport'].map((key) => values.get(key))
+    const [protocol, source, destination, port, sourcePort] = ['p', 's', 'd', 'dport', 'sport'].map((key) =>
+      values.get(key),
+    )
     const shown = connectionsOf(host).filter(
       (each) =>
         (protocol ?? each.protocol) === each.protocol &&

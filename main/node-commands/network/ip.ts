@@ -150,7 +150,8 @@ async function run(host: Host, context: ProcessContext): Promise<string> {
       .join(' ')
       .replace(/\b(dev|up|table (main|all)|scope global)\b/g, '')
       .match(/\S+/g) ?? []
-  const isPlain = (word: string): boolean => object === 'route' && !/^(?:table|match|root|exact|type|vrf|cache|to|from)$/.test(word)
+  const isPlain = (word: string): boolean =>
+    object === 'route' && !/^(?:table|match|root|exact|type|vrf|cache|to|from)$/.test(word)
   if (['route', 'neighbor'].includes(object) && !filter.every(isPlain)) throw unsupported(object, filter.join(' '))
   if (object === 'route')
     return routesOf(host, stack)

@@ -49,12 +49,16 @@ export function iptables(host: Host): Program {
   return async (context) => {
     const { flags, values, operands } = await readOptions(context, iptablesOptions)
     // A number is the time that -w waits, or that of one rule.
-    const names = operands.filter((word) => context.argv[context.argv.indexOf(word) - 1] !== '-w' || !/^\d+$/.test(word))
+    const names = operands.filter(
+      (word) => context.argv[context.argv.indexOf(word) - 1] !== '-w' || !/^\d+$/.test(word),
+    )
     const [chain, number] = names
     if (!flags.has('L') && !flags.has('S')) return fail(context, 'no command specified', undefined, 2)
     if (number !== undefined) throw refusal(context, 'with a rule number', 2)
     if (flags.has('v'))
-      context.notSimulated('iptables -v', 'counters and interfaces are left out', { manual: 'differences.md#node-tools' })
+      context.notSimulated('iptables -v', 'counters and interfaces are left out', {
+        manual: 'differences.md#node-tools',
+      })
     const text = tables(host, context)[await tableOf(context, values.get('t') ?? 'filter')]
     const numbered = (number: string | number): string => (flags.has('line-numbers') ? `${number}`.padEnd(5) : '')
     const lines = text.split('\n')

@@ -57,4 +57,3 @@ export function routesOf(host: Host, stack: NetworkStack): string[] {
     `${inSubnet(address, 0)}/24 dev eth0 proto kernel scope link src ${address}`,
   ]
 }
-

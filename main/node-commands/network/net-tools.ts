@@ -46,7 +46,11 @@ export function route(host: Host): Program {
     const rows = routesOf(host, context.stack).map((line) => {
       const [network = '', bits = network === 'default' ? '0' : '32'] = line.split(' ')[0]!.split('/')
       const via = /via (\S+)/.exec(line)?.[1]
-      const columns = [network === 'default' && flags.has('n') ? '0.0.0.0' : network, via ?? '0.0.0.0', netmask(Number(bits))]
+      const columns = [
+        network === 'default' && flags.has('n') ? '0.0.0.0' : network,
+        via ?? '0.0.0.0',
+        netmask(Number(bits)),
+      ]
       const marks = `U${via ? 'G' : ''}${bits === '32' ? 'H' : ''}`
       return `${columns.map((each) => each.padEnd(16)).join('')}${marks.padEnd(6)}0      0        0 ${/dev (\S+)/.exec(line)![1]}`
     })

@@ -92,7 +92,8 @@ export const nodeArpOptions: OptionTable = {
   ...netTools,
   simulated: '-a,--all -n,--numeric',
   noEffect: '-e',
-  notSimulated: '-s,--set -d,--delete -v,--verbose -i,--device= -D,--use-device -A,-p,--protocol= -f,--file -H,-t,--hw-type=',
+  notSimulated:
+    '-s,--set -d,--delete -v,--verbose -i,--device= -D,--use-device -A,-p,--protocol= -f,--file -H,-t,--hw-type=',
   help: '-h,--help',
   exitCode: 255,
 }
@@ -106,16 +107,23 @@ export const nodeRouteOptions: OptionTable = {
   exitCode: 3,
 }
 
-export const nodeIfconfigOptions: OptionTable = { ...netTools, noEffect: '-a -v', notSimulated: '-s', help: '-h,--help' }
+export const nodeIfconfigOptions: OptionTable = {
+  ...netTools,
+  noEffect: '-a -v',
+  notSimulated: '-s',
+  help: '-h,--help',
+}
 
 export const packetTraceOptions: OptionTable = { simulated: '-u --from= -h,--help', exitCode: 2 }
 
 /** ip takes any prefix of a name, and the first match in this order. */
-export const ipOptionNames = `-loops -family -4 -6 -0 -M -B -human -human-readable -iec -stats -statistics -details -resolve
+export const ipOptionNames =
+  `-loops -family -4 -6 -0 -M -B -human -human-readable -iec -stats -statistics -details -resolve
   -oneline -timestamp -tshort -Version -force -batch -brief -json -pretty -rcvbuf -color -help -netns -Numeric -all
   -echo`.split(/\s+/)
 
-export const ipObjects = `address addrlabel maddress route rule neighbor neighbour ntable ntbl link l2tp fou ila macsec tunnel
+export const ipObjects =
+  `address addrlabel maddress route rule neighbor neighbour ntable ntbl link l2tp fou ila macsec tunnel
   tunl tuntap tap token tcpmetrics tcp_metrics monitor xfrm mroute mrule netns netconf vrf sr nexthop mptcp ioam amt
   stats`.split(/\s+/)
 

@@ -31,13 +31,20 @@ export function ipvsadm(host: Host): Program {
  */
 export function nft(host: Host): Program {
   return async (context) => {
-    const words = (await readOptions(context, nftOptions, { stop: true })).operands.flatMap((each) => each.match(/\S+/g) ?? [])
+    const words = (await readOptions(context, nftOptions, { stop: true })).operands.flatMap(
+      (each) => each.match(/\S+/g) ?? [],
+    )
     const rules = rulesOf(host.facts.machine.stack)
     const views = rules.mode === 'nftables' ? rules.views() : []
     const what = words.join(' ')
-    if (/^(?:add|create|delete|flush|insert|replace|rename|reset|get|monitor|describe|export|import)$/.test(words[0] ?? ''))
+    if (
+      /^(?:add|create|delete|flush|insert|replace|rename|reset|get|monitor|describe|export|import)$/.test(
+        words[0] ?? '',
+      )
+    )
       throw refusal(context, words[0]!)
-    if (words[0] === 'list' && !/^list (?:ruleset$|tables$|table )/.test(what)) throw refusal(context, words.slice(0, 3).join(' '))
+    if (words[0] === 'list' && !/^list (?:ruleset$|tables$|table )/.test(what))
+      throw refusal(context, words.slice(0, 3).join(' '))
     if (words[0] !== 'list') {
       await context.stderr.write(
         `Error: syntax error, unexpected ${words[0] === undefined ? 'end of file' : 'string'}, expecting list\n`,

@@ -166,7 +166,10 @@ export function lsof(host: Host): Program {
     const options = await readOptions(context, nodeLsofOptions)
     const { flags, values, operands } = options
     if (flags.has('h')) return printed(context, lsofHelp)
-    if (!flags.has('i')) throw new NotSimulatedError('lsof without -i', 'only sockets can be listed', { manual: 'differences.md#node-tools' })
+    if (!flags.has('i'))
+      throw new NotSimulatedError('lsof without -i', 'only sockets can be listed', {
+        manual: 'differences.md#node-tools',
+      })
     const wanted = [...(options.all.get('i') ?? []), ...operands]
     const filters = wanted.map(internetFilter)
     if (filters.includes(undefined))

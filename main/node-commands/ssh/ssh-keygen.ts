@@ -84,7 +84,9 @@ function keyMaker(context: ProcessContext, type: string, size: string | undefine
   if (type !== 'rsa') throw new KeygenError(`unknown key type ${type}`)
   const rsaBits = Number(size ?? 3_072)
   if (!(rsaBits >= 1_024 && rsaBits <= 4_096 && rsaBits % 16 === 0))
-    throw rsaBits > 1_024 ? new NotSimulatedError(`an RSA key of ${rsaBits} bits`, 'use a multiple of 16 up to 4096', { exitCode: 255 }) : new KeygenError('Invalid RSA key length: minimum is 1024 bits')
+    throw rsaBits > 1_024
+      ? new NotSimulatedError(`an RSA key of ${rsaBits} bits`, 'use a multiple of 16 up to 4096', { exitCode: 255 })
+      : new KeygenError('Invalid RSA key length: minimum is 1024 bits')
   return async () => {
     await context.work(60 * (rsaBits / 2_048) ** 4)
     return generateKey(random, { rsaBits })

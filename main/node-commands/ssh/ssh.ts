@@ -28,7 +28,11 @@ export function ssh(host: Host): Program {
       return 255
     }
     const [, user = values.get('l'), machine = ''] = /^(?:(.*)@)?(.*)$/s.exec(target)!
-    checkLogin(context, [before, after].flatMap(({ all }) => all.get('o') ?? []), user)
+    checkLogin(
+      context,
+      [before, after].flatMap(({ all }) => all.get('o') ?? []),
+      user,
+    )
     if (flags.has('n')) {
       context.descriptors[0]?.release()
       context.descriptors[0] = nullFile
@@ -37,7 +41,9 @@ export function ssh(host: Host): Program {
     const found =
       host.facts.resolveSshTarget?.(machine) ?? `ssh: Could not resolve hostname ${machine}: Name or service not known`
     const other =
-      typeof found === 'string' || port === '22' ? found : `ssh: connect to host ${machine} port ${port}: Connection refused`
+      typeof found === 'string' || port === '22'
+        ? found
+        : `ssh: connect to host ${machine} port ${port}: Connection refused`
     if (typeof other === 'string') {
       await context.stderr.write(`${other}\n`)
       return 255

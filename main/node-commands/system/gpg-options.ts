@@ -3,7 +3,7 @@ import type { OptionTable } from '../../programs/lib/option-table.ts'
 export const gpgOptions: OptionTable = {
   simulated: '--dearmor,--dearmour -o,--output= --batch,--no-tty --yes -h,--help',
   noEffect: '-q,--quiet --no-default-keyring --no-options --no-greeting',
-  notSimulated: `-a -b -c -d -e -k -K -n -r -s -u -v -z -R
+  notSimulated: `-a -b -c -d -e -i -k -K -n -r -s -u -v -z -R
     --sign --clear-sign --clearsign --detach-sign --encrypt --encrypt-files --symmetric --store
     --decrypt --decrypt-files --verify --verify-files --list-keys --list-public-keys --list-signatures --list-sigs
     --check-signatures --check-sigs --fingerprint --list-secret-keys --generate-key --gen-key --quick-generate-key
@@ -69,5 +69,6 @@ export const gpgOptions: OptionTable = {
     --dump-options`,
   version: ['--version', 'gpg (GnuPG) 2.2.40'],
   exitCode: 2,
-  error: (problem, name) => `gpg: ${problem === 'missing-value' ? 'missing argument for' : 'invalid'} option "${name}"\n`,
+  error: (problem, name) =>
+    `gpg: ${problem === 'missing-value' ? 'missing argument for' : 'invalid'} option "${name}"\n`,
 }

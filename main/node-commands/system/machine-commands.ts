@@ -45,15 +45,17 @@ export function df(host: Host): Program {
         'Use%',
         'Mounted on',
       ],
-      ...chosen.filter(([, type]) => isWanted(type)).map(([device, type, total, used, path]) => [
-        device,
-        ...(types ? [type] : []),
-        size(total),
-        size(used),
-        size(total - used),
-        `${Math.ceil((used / total) * 100)}%`,
-        path,
-      ]),
+      ...chosen
+        .filter(([, type]) => isWanted(type))
+        .map(([device, type, total, used, path]) => [
+          device,
+          ...(types ? [type] : []),
+          size(total),
+          size(used),
+          size(total - used),
+          `${Math.ceil((used / total) * 100)}%`,
+          path,
+        ]),
     ]
     const left = types ? 2 : 1
     const widths = table[0]!.map((_, column) =>
@@ -96,7 +98,9 @@ export function free(host: Host): Program {
       `${' '.repeat(7)}${['total', 'used', 'free', 'shared', 'buff/cache', 'available'].map((name) => name.padStart(name === 'total' ? 13 : 12)).join('')}\nMem:    ${[total, used, total - used - cached, shared, cached, total - used].map(show).join('')}\nSwap:   ${[swapBytes, 0, swapBytes].map(show).join('')}\n`,
     )
     if (options.flags.has('t'))
-      await context.stdout.write(`Total:  ${[total + swapBytes, used, total - used - cached + swapBytes].map(show).join('')}\n`)
+      await context.stdout.write(
+        `Total:  ${[total + swapBytes, used, total - used - cached + swapBytes].map(show).join('')}\n`,
+      )
     return 0
   }
 }

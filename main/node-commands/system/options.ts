@@ -5,7 +5,8 @@ const utilLinux = { help: '-h,--help', version: ['-V,--version', '{} from util-l
 export const systemctlOptions: OptionTable = {
   simulated: `-h,--help --version -t,--type= --state= --failed -a,--all -p,--property= -P= --value -n,--lines= -o,--output=
     -s,--signal= --now --no-block -f,--force -q,--quiet --no-legend --plain`,
-  noEffect: '-l,--full --no-pager --system --no-ask-password --no-wall --no-reload -i,--ignore-inhibitors --check-inhibitors=',
+  noEffect:
+    '-l,--full --no-pager --system --no-ask-password --no-wall --no-reload -i,--ignore-inhibitors --check-inhibitors=',
   notSimulated: `--user -H,--host= -M,--machine= -r,--recursive --reverse --with-dependencies --job-mode=
     -T,--show-transaction --show-types --kill-whom= --what= --dry-run --wait --legend= --global --runtime
     --preset-mode= --root= --image= --firmware-setup --boot-loader-menu= --boot-loader-entry= --timestamp= --read-only
@@ -32,8 +33,11 @@ export const dmesgOptions: OptionTable = {
   notSimulated: `-D,--console-off -E,--console-on -F,--file= -J,--json -n,--console-level=`,
 }
 
-export const lscpuOptions: OptionTable = { ...utilLinux, notSimulated: `-a,--all -b,--online -B,--bytes -C[=],--caches[=] -c,--offline -J,--json -e[=],--extended[=]
-    -p[=],--parse[=] -s,--sysroot= -x,--hex -y,--physical --output-all` }
+export const lscpuOptions: OptionTable = {
+  ...utilLinux,
+  notSimulated: `-a,--all -b,--online -B,--bytes -C[=],--caches[=] -c,--offline -J,--json -e[=],--extended[=]
+    -p[=],--parse[=] -s,--sysroot= -x,--hex -y,--physical --output-all`,
+}
 
 export const modprobeOptions: OptionTable = {
   simulated: '-a,--all',
@@ -58,7 +62,8 @@ export const nsenterOptions: OptionTable = {
   simulated: `-t,--target= -a,--all -n[=],--net[=] -m[=],--mount[=] -u[=],--uts[=] -p[=],--pid[=] -i[=],--ipc[=]
     -C[=],--cgroup[=] -h,--help`,
   noEffect: '-F,--no-fork --preserve-credentials',
-  notSimulated: '-U[=],--user[=] -T[=],--time[=] -S,--setuid= -G,--setgid= -r[=],--root[=] -w[=],--wd[=] -W,--wdns= -Z,--follow-context',
+  notSimulated:
+    '-U[=],--user[=] -T[=],--time[=] -S,--setuid= -G,--setgid= -r[=],--root[=] -w[=],--wd[=] -W,--wdns= -Z,--follow-context',
 }
 
 export const chrootOptions: OptionTable = {
@@ -141,8 +146,11 @@ export const apparmorParserOptions: OptionTable = {
   version: ['-V,--version', 'AppArmor parser version 3.0.8'],
 }
 
-export const apparmorStatusOptions: OptionTable = { noEffect: '--verbose', notSimulated: `--enabled --profiled --enforced --complaining --kill --special-unconfined --process-mixed
-    --json --pretty-json` }
+export const apparmorStatusOptions: OptionTable = {
+  noEffect: '--verbose',
+  notSimulated: `--enabled --profiled --enforced --complaining --kill --special-unconfined --process-mixed
+    --json --pretty-json`,
+}
 
 export const nodeDfOptions: OptionTable = {
   simulated: '-h,--human-readable -m -T,--print-type -t,--type= -x,--exclude-type=',

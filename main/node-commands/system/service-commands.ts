@@ -45,7 +45,8 @@ export function journalctl(host: Host): Program {
     const { machine, systemd } = host.facts
     // The offset of `-b -1` would be read as an option.
     const given = context.argv.slice(1)
-    const isOffset = (at: number): boolean => /^-\d+$/.test(given[at] ?? '') && /^(?:-[a-z]*b|--boot)$/.test(given[at - 1] ?? '')
+    const isOffset = (at: number): boolean =>
+      /^-\d+$/.test(given[at] ?? '') && /^(?:-[a-z]*b|--boot)$/.test(given[at - 1] ?? '')
     const joined = given.flatMap((word, at) =>
       isOffset(at) ? [] : isOffset(at + 1) ? `${word}${word === '--boot' ? '=' : ''}${given[at + 1]}` : word,
     )

@@ -47,7 +47,9 @@ export const su: Program = async (context) => {
 }
 
 function refuseUser(context: ProcessContext, name: string): never {
-  throw new NotSimulatedError(`${nameOf(context)} as ${name}`, 'nodes have only root', { manual: 'differences.md#node-tools' })
+  throw new NotSimulatedError(`${nameOf(context)} as ${name}`, 'nodes have only root', {
+    manual: 'differences.md#node-tools',
+  })
 }
 
 async function execute(context: ProcessContext, argv: readonly string[], env: ProcessContext['env']): Promise<number> {

@@ -19,7 +19,8 @@ export function mkswap({ state }: Host): Program {
     // Replace the file instead of writing in place, which would keep all of its zeros in memory.
     state.files.write(path, swapSignature.padStart(pageBytes, '\0'))
     file.allocate(size)
-    if (!options.flags.has('q')) await context.stdout.write(`Setting up swapspace version 1, size = ${size - pageBytes} bytes\n`)
+    if (!options.flags.has('q'))
+      await context.stdout.write(`Setting up swapspace version 1, size = ${size - pageBytes} bytes\n`)
     return 0
   }
 }

@@ -9,7 +9,8 @@ const manual = 'differences.md#node-tools'
 const unitFolders = ['/etc/systemd/system', '/run/systemd/system', '/usr/lib/systemd/system']
 
 /** Units that a Debian server has. */
-const debianUnits = /^(?:(?:sshd?|cron|dbus|apparmor|networking|nftables|systemd-[\w-]+)\.service|[\w@.-]+\.(?:target|slice))$/
+const debianUnits =
+  /^(?:(?:sshd?|cron|dbus|apparmor|networking|nftables|systemd-[\w-]+)\.service|[\w@.-]+\.(?:target|slice))$/
 
 /** Descriptions, ordering, and limits of a process that the simulation does not run. */
 const withoutEffect =
@@ -20,14 +21,18 @@ export function requireSimulatedUnit(files: FileSystem, systemd: Systemd, patter
   if (pattern.includes('*') || systemd.names().some((name) => namesUnit(pattern, name))) return
   const unit = fullName(pattern)
   if (debianUnits.test(unit) || unitFolders.some((folder) => files.exists(`${folder}/${unit}`)))
-    throw new NotSimulatedError(`the unit ${unit}`, 'only the units that "systemctl list-unit-files" shows run', { manual })
+    throw new NotSimulatedError(`the unit ${unit}`, 'only the units that "systemctl list-unit-files" shows run', {
+      manual,
+    })
 }
 
 /** Whether a line of the package's own unit file says what the simulated service does. */
 function isAsShipped({ command, restartMs }: UnitDeclaration, line: string): boolean {
   const binary = command.split(' ')[0]
   return (
-    /^Restart=(?:always|on-failure)$|^ExecStartPre=-\/sbin\/modprobe overlay$|^EnvironmentFile=-\/etc\/default\/crio$/.test(line) ||
+    /^Restart=(?:always|on-failure)$|^ExecStartPre=-\/sbin\/modprobe overlay$|^EnvironmentFile=-\/etc\/default\/crio$/.test(
+      line,
+    ) ||
     [`RestartSec=${restartMs / 1_000}`, `ExecStart=${command}`, `ExecStart=${binary}`].includes(line) ||
     line.startsWith(`ExecStart=${binary} $CRIO_`)
   )

@@ -79,8 +79,15 @@ function query(machine: Machine, systemd: Systemd, given: Arguments): Pick<Journ
     })
   if (options.has('list-boots')) return lines(bootList(machine, systemd))
   const format = outputFormats.get(last('output') ?? 'short')
-  if (!format && /^(?:short-(?:precise|iso|iso-precise|full|monotonic|delta|unix)|verbose|export|json-\w+|with-unit)$/.test(last('output')!))
-    throw new NotSimulatedError(`journalctl --output=${last('output')}`, 'the command fails', { manual: 'differences.md#node-tools' })
+  if (
+    !format &&
+    /^(?:short-(?:precise|iso|iso-precise|full|monotonic|delta|unix)|verbose|export|json-\w+|with-unit)$/.test(
+      last('output')!,
+    )
+  )
+    throw new NotSimulatedError(`journalctl --output=${last('output')}`, 'the command fails', {
+      manual: 'differences.md#node-tools',
+    })
   if (!format) throw new CommandError(`Unknown output format '${last('output')}'.`)
   const print = (entry: Entry): string => format(entry, !options.has('no-hostname'))
   const pattern = patternOf(last('grep'))

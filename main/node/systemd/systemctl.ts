@@ -60,7 +60,8 @@ const notSimulated: Readonly<Record<string, string>> = {
   'list-sockets': 'the only units are services',
 }
 
-const otherVerbs = `list-automounts help try-reload-or-restart reload-or-try-restart force-reload condrestart isolate clean
+const otherVerbs =
+  `list-automounts help try-reload-or-restart reload-or-try-restart force-reload condrestart isolate clean
   freeze thaw set-property bind mount-image service-log-level service-log-target reenable preset preset-all link revert
   add-wants add-requires get-default set-default list-machines list-jobs cancel show-environment set-environment
   unset-environment import-environment log-level log-target service-watchdogs default rescue emergency halt kexec exit
@@ -113,7 +114,9 @@ async function run(invocation: Invocation): Promise<void> {
     output.exitCode = Number(units.some(({ state }) => state === 'failed'))
     if (!options.has('quiet')) output.stdout = output.exitCode ? 'degraded\n' : 'running\n'
   } else if (Object.hasOwn(notSimulated, verb) || otherVerbs.includes(verb))
-    throw new NotSimulatedError(`systemctl ${verb}`, notSimulated[verb] ?? 'the command fails', { manual: 'differences.md#node-tools' })
+    throw new NotSimulatedError(`systemctl ${verb}`, notSimulated[verb] ?? 'the command fails', {
+      manual: 'differences.md#node-tools',
+    })
   else if (unitVerbs.includes(verb)) {
     if (patterns.length === 0 && verb !== 'status') throw new CommandError('Too few arguments.')
     for (const pattern of patterns.length > 0 ? patterns : ['*']) {
@@ -126,7 +129,9 @@ async function run(invocation: Invocation): Promise<void> {
     if (verb === 'is-failed' && units.some(({ state }) => state === 'failed')) output.exitCode = 0
   } else if (verb === 'reset-failed') {
     if (units.some(({ state }) => state === 'failed'))
-      invocation.note('systemctl reset-failed', 'a unit stays failed until it starts', { manual: 'differences.md#node-tools' })
+      invocation.note('systemctl reset-failed', 'a unit stays failed until it starts', {
+        manual: 'differences.md#node-tools',
+      })
   } else if (verb !== 'daemon-reload' && verb !== 'daemon-reexec')
     throw new CommandError(`Unknown command verb '${verb}'.`)
 }
@@ -203,8 +208,12 @@ function list(invocation: Invocation, verb: string, units: readonly UnitStatus[]
   const states = [...listOf(invocation, 'state'), ...(options.has('failed') ? ['failed'] : [])]
   const isFiles = verb === 'list-unit-files'
   const otherType = listOf(invocation, 'type').find((type) => type !== 'service')
-  if (otherType !== undefined) invocation.note(`the unit type ${otherType}`, 'the only units are services', { manual: 'differences.md#node-tools' })
-  if (options.has('output')) invocation.note(`systemctl ${verb} --output`, 'the option is ignored', { manual: 'differences.md#node-tools' })
+  if (otherType !== undefined)
+    invocation.note(`the unit type ${otherType}`, 'the only units are services', {
+      manual: 'differences.md#node-tools',
+    })
+  if (options.has('output'))
+    invocation.note(`systemctl ${verb} --output`, 'the option is ignored', { manual: 'differences.md#node-tools' })
   const rows = (options.has('type') && !listOf(invocation, 'type').includes('service') ? [] : units)
     .map(({ declaration: { name, description }, state, subState, enabled }) =>
       isFiles

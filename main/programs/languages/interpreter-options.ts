@@ -29,7 +29,9 @@ export const perlOptions: OptionTable = {
   exitCode: 29,
   exact: true,
   error: (problem, name) =>
-    problem === 'missing-value' ? `No code specified for ${name}.\n` : `Unrecognized switch: ${name}  (-h will show valid options).\n`,
+    problem === 'missing-value'
+      ? `No code specified for ${name}.\n`
+      : `Unrecognized switch: ${name}  (-h will show valid options).\n`,
 }
 
 export const nodeOptions: OptionTable = {
@@ -72,4 +74,5 @@ export const nodeOptions: OptionTable = {
 }
 
 /** Families of flags that belong to V8, or that differ between Node's releases. */
-export const nodeFlagFamilies = /^--(?:no-)?(?:experimental|harmony|trace|max|min|stack|gc|optimize|expose|allow|permission|run)\b/
+export const nodeFlagFamilies =
+  /^--(?:no-)?(?:experimental|harmony|trace|max|min|stack|gc|optimize|expose|allow|permission|run)\b/

@@ -78,7 +78,10 @@ function constantOf(literal: string): string | undefined {
 
 function statementOf(context: ProcessContext, source: string, lineEnd: string): Statement {
   const name = /^[a-z]*/.exec(source)![0]
-  const argument = source.slice(name.length).trim().replace(/^\((.*)\)$/s, '$1')
+  const argument = source
+    .slice(name.length)
+    .trim()
+    .replace(/^\((.*)\)$/s, '$1')
   const text = constantOf(argument)
   const digits = name === 'print' ? /^bpi\((\d+)\)$/.exec(argument)?.[1] : undefined
   if (digits !== undefined) return () => printPi(context, Number(digits), lineEnd)
@@ -96,5 +99,5 @@ async function printPi(context: ProcessContext, digits: number, lineEnd: string)
   const totalMs = Math.max(20, (digits * digits) / 800)
   for (let spent = 0; spent < totalMs; spent += 100) await context.work(Math.min(100, totalMs - spent), 0)
   spend((digits * digits) / 1_000_000)
-  await context.stdout.write(decimalsOfPi(digits).trimEnd() + lineEnd)
+  await context.stdout.write(decimalsOfPi(digits) + lineEnd)
 }

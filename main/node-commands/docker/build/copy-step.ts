@@ -107,7 +107,8 @@ function sourcesOf(word: string, { instruction, expansion, source }: CopyStep): 
 }
 
 function tarOf(bytes: Uint8Array, name: string): Uint8Array | undefined {
-  if (/\.(?:tar\.(?:xz|bz2|zst)|txz|tbz2?)$/.test(name)) throw notSimulated(`unpacking ${name}`, 'compress it with gzip')
+  if (/\.(?:tar\.(?:xz|bz2|zst)|txz|tbz2?)$/.test(name))
+    throw notSimulated(`unpacking ${name}`, 'compress it with gzip')
   const plain = isGzip(bytes) ? gunzip(bytes, imageLimits.bytes) : bytes
   if (!plain) throw new DockerError(`${name} is damaged, or has more than ${limitsText}`)
   return hasTarMagic(plain) ? plain : undefined

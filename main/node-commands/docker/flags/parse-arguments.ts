@@ -29,7 +29,12 @@ export interface FlagOwner {
 }
 
 /** Parses flags and operands. With `commandFollows`, flags end at the first operand. Throws DockerError. */
-export function parseArguments({ engine, command }: FlagOwner, words: readonly string[], declared: string, commandFollows = false): ParsedArguments {
+export function parseArguments(
+  { engine, command }: FlagOwner,
+  words: readonly string[],
+  declared: string,
+  commandFollows = false,
+): ParsedArguments {
   try {
     const { values, args } = parseFlags(declarationsOf(declared), words, { interspersed: !commandFollows })
     const on = values.typed.filter(({ flag }) => flag.type !== 'bool' || values.bool(flag.name))

@@ -63,7 +63,12 @@ export async function kubeletDocker(host: Host, context: ProcessContext, words: 
 }
 
 function read(command: Command, words: readonly string[]): Pick<Docker, 'flags' | 'operands'> {
-  const { flags, operands } = parseArguments({ engine: 'docker', command: command.names[0]! }, words, command.flags, command.names[0] === 'exec')
+  const { flags, operands } = parseArguments(
+    { engine: 'docker', command: command.names[0]! },
+    words,
+    command.flags,
+    command.names[0] === 'exec',
+  )
   return { flags: new Map([...flags].map(([name, values]) => [name, values.at(-1)!])), operands }
 }
 
@@ -268,9 +273,11 @@ const commands: readonly Command[] = [
         : docker.operands[0] === 'info'
           ? info(docker)
           : Promise.reject(
-              ['prune', 'events'].includes(docker.operands[0]!) ? notSimulated(`docker system ${docker.operands[0]}`) : new Refusal(
-                `docker: unknown command: docker system ${docker.operands[0]}\n\nRun 'docker system --help' for more information`,
-              ),
+              ['prune', 'events'].includes(docker.operands[0]!)
+                ? notSimulated(`docker system ${docker.operands[0]}`)
+                : new Refusal(
+                    `docker: unknown command: docker system ${docker.operands[0]}\n\nRun 'docker system --help' for more information`,
+                  ),
             ),
   },
 ]

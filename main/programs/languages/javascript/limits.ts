@@ -3,11 +3,13 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
 const manual = 'differences.md#what-programs-lack'
 
-const builtInModules = `assert async_hooks buffer child_process cluster console constants crypto dgram diagnostics_channel dns
+const builtInModules =
+  `assert async_hooks buffer child_process cluster console constants crypto dgram diagnostics_channel dns
   domain events fs http http2 https inspector module net os path perf_hooks process punycode querystring readline repl
   stream string_decoder sys timers tls trace_events tty url util v8 vm wasi worker_threads zlib`.split(/\s+/)
 
-const globalNames = `AbortController AbortSignal Blob BroadcastChannel CustomEvent DOMException Event EventTarget File FormData
+const globalNames =
+  `AbortController AbortSignal Blob BroadcastChannel CustomEvent DOMException Event EventTarget File FormData
   Headers Intl MessageChannel ReadableStream Request Response TextDecoder TextEncoder TransformStream WebAssembly
   WebSocket WritableStream atob btoa crypto navigator queueMicrotask structuredClone`.split(/\s+/)
 
@@ -22,11 +24,14 @@ export function noteUncaught(
   report: string,
   exported: () => Readonly<Record<string, readonly string[]>>,
 ): void {
-  const note = (name: string): void => context.notSimulated(`Node's ${name}`, 'only part of the library exists', { manual })
+  const note = (name: string): void =>
+    context.notSimulated(`Node's ${name}`, 'only part of the library exists', { manual })
   const name = /ReferenceError: '?(\w+)'? is not defined/.exec(report)?.[1]
   if (name && globalNames.includes(name)) note(name)
   if (!/TypeError: .*not a (?:function|constructor)/.test(report)) return
   const modules = new Map(Object.entries(exported()))
-  for (const [, module = '', member = ''] of (report.split('\n')[1] ?? '').slice(0, 500).matchAll(/\b(\w+)(?:['"]\))?\.(\w+)\(/g))
+  for (const [, module = '', member = ''] of (report.split('\n')[1] ?? '')
+    .slice(0, 500)
+    .matchAll(/\b(\w+)(?:['"]\))?\.(\w+)\(/g))
     if (modules.get(module)?.includes(member) === false) note(`${module}.${member}`)
 }

@@ -25,7 +25,9 @@ export const node: Program = async (context) => {
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? defaultVersion
   const { flags, values, operands } = await readCommandLine(context)
   if (flags.has('max-old-space-size') || flags.has('max-semi-space-size'))
-    context.notSimulated("the size of Node's heap", 'the option is ignored', { manual: 'differences.md#embedded-engines' })
+    context.notSimulated("the size of Node's heap", 'the option is ignored', {
+      manual: 'differences.md#embedded-engines',
+    })
   const mode = ['p', 'e'].find((key) => flags.has(key))
   const words = mode ? [`-${mode}`, values.get(mode)!, ...operands] : operands[0] === '-' ? [] : operands
   if (flags.has('v')) {

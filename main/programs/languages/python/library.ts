@@ -171,7 +171,8 @@ function* loaded(machine: Machine, name: string, file: string, source: string): 
     yield* machine.framed(scope, '<module>', execute(machine, parsePython(source), scope))
   } catch (error) {
     machine.modules.delete(name)
-    if (error instanceof PythonSyntaxError) noteSyntax(machine.context, source.split('\n')[error.line - 1]?.trim() ?? '')
+    if (error instanceof PythonSyntaxError)
+      noteSyntax(machine.context, source.split('\n')[error.line - 1]?.trim() ?? '')
     if (error instanceof PythonSyntaxError)
       raise(error.kind, `${error.message} (${file.slice(file.lastIndexOf('/') + 1)}, line ${error.line})`)
     throw error

@@ -89,7 +89,6 @@ export function noteUncaught(context: ProcessContext, error: string): void {
   const name = /^NameError: name '(\w+)'/.exec(error)?.[1]
   if (owner && isBuiltIn(owner)) note(`${owner}.${member}`)
   if (source && isBuiltIn(source)) note(`${source}.${imported}`)
-  if (method && has(methodNames, `${type === 'frozenset' ? 'set' : type}.${method}`))
-    note(`${type}.${method}`)
+  if (method && has(methodNames, `${type === 'frozenset' ? 'set' : type}.${method}`)) note(`${type}.${method}`)
   if (name && has(builtinNames, name)) note(name)
 }

@@ -53,7 +53,8 @@ export const python: Program = async (context) => {
     if (rest[0] === 'pip' && context.which('pip')) return context.spawn(['pip', ...rest.slice(1)]).wait()
     const path = context.path(`${(rest[0] ?? '').replaceAll('.', '/')}.py`)
     if (context.files.exists(path)) return run([path, ...rest.slice(1)], path, context.files.readText(path))
-    if (isStandardModule(rest[0]!) || (builtInPackages.has(rest[0]!) && locationOf(context, rest[0]!))) throw new NotSimulatedError(`python -m ${rest[0]}`, 'the command fails', { manual })
+    if (isStandardModule(rest[0]!) || (builtInPackages.has(rest[0]!) && locationOf(context, rest[0]!)))
+      throw new NotSimulatedError(`python -m ${rest[0]}`, 'the command fails', { manual })
     await context.stderr.write(`/usr/local/bin/python3: No module named ${rest[0] ?? ''}\n`)
     return 1
   }
