@@ -17,7 +17,7 @@ import { sshKeygen } from './ssh/ssh-keygen.ts'
 import { packetTrace } from './network/packet-trace.ts'
 import { ipvsadm, nft } from './network/proxy-commands.ts'
 import { journalctl, service, systemctl } from './system/service-commands.ts'
-import { dmesg, lscpu, lsmod, modprobe } from './system/kernel-commands.ts'
+import { lscpu, lsmod, modprobe } from './system/kernel-commands.ts'
 import { jq } from '../programs/languages/jq/jq.ts'
 import { ssh } from './ssh/ssh.ts'
 import { scp } from './ssh/scp.ts'
@@ -43,7 +43,6 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['column', column],
     ['crictl', crictl(host)],
     ['df', df(host)],
-    ['dmesg', dmesg],
     ['dpkg', dpkg],
     ['free', free(host)],
     ['gpg', gpg],

@@ -14,7 +14,6 @@ import { differencesFromHelp, helpOf } from './option-help.ts'
 test.for([
   ['systemctl', system.systemctlOptions],
   ['journalctl', system.journalctlOptions],
-  ['dmesg', system.dmesgOptions],
   ['lscpu', system.lscpuOptions],
   ['lsns', system.lsnsOptions],
   ['nsenter', system.nsenterOptions, '-W.'],

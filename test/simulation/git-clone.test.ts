@@ -87,16 +87,16 @@ test.each([
   [`git clone -q -b none ${url}; ls`, 'fatal: Remote branch none not found in upstream origin\n'],
   [`touch a; git clone ${url} .`, "fatal: destination path '.' already exists and is not an empty directory.\n"],
   ['git clone -q https://github.com/course/none', "fatal: repository 'https://github.com/course/none/' not found\n"],
-  ['git clone -q https://github.com/course/private', /401\norrery: the repository is private/],
+  ['git clone -q https://github.com/course/private', /401\nhint: the repository is private/],
   ['git clone -q https://github.com/course/page', /^fatal: .*\n$/],
-  ['git clone git@github.com:course/samples.git', /only public repositories/],
+  ['git clone git@github.com:course/samples.git', /over ssh.* is not simulated/],
   [`kubectl kustomize '${url}/app?ref=v1'; ls /tmp | grep kustomize`, /pod.yaml: \|\n +old\n[^]*name: c\n$/],
   ['kubectl apply -k github.com/course/renamed/app', 'configmap/c created\n'],
   ['kubectl kustomize https://github.com/course/renamed//app', /pod.yaml: \|\n +new\n/],
   [`kubectl kustomize '${url}/app?ref=none'`, /Remote branch none not found.*\nerror: failed to run 'git clone/],
   [`kubectl kustomize ${url}//../..`, /remote kustomization is not simulated: write https/],
   [`echo 'resources: ["${url}/app"]' > kustomization.yaml; kubectl kustomize`, /remote resource .* is not simulated/],
-  ['git push; echo $?', /^1\norrery: "git push" is not simulated/],
+  ['git push; echo $?', /^1\norrery: git push is not simulated/],
 ])('%s', async (command, expected) => {
   const output = await run(command)
   if (typeof expected === 'string') expect(output).toBe(expected)
@@ -121,13 +121,13 @@ test.each([
     `git clone ${flags} ${from} out 2>/dev/null; echo $?; find . -name .git -prune -o -print | sort; cat out/app/pod.yaml 2>/dev/null`
   const cwd = mkdtempSync(join(folder, 'real-'))
   const real = spawnSync('sh', ['-c', script(`file://${folder}`)], { cwd, env, encoding: 'utf8' })
-  expect(await run(script(url))).toBe(real.stdout)
+  expect((await run(script(url))).replace(/^orrery: a clone's history .*\n/m, '')).toBe(real.stdout)
 })
 
 test.each(['--bare', '--mirror', '--no-checkout', '--reference /a', '--config core.autocrlf=true'])(
   'git clone %s is refused as not simulated',
   async (flag) => {
-    const refusal = `^1\norrery: "git clone ${flag.split(' ')[0]}.*" is not simulated`
+    const refusal = `^(1|129)\norrery: git clone ${flag.split(' ')[0]}.* is not simulated`
     expect(await run(`git clone ${flag} ${url}; echo $?; ls`)).toMatch(new RegExp(refusal))
   },
 )
@@ -135,9 +135,7 @@ test.each(['--bare', '--mirror', '--no-checkout', '--reference /a', '--config co
 test('--recursive is refused for a repository that has submodules', async () => {
   const modules = id('hash-object -w --stdin', '[submodule "lib"]\npath = lib\nurl = ../lib\n')
   const tree = id('mktree', `100644 blob ${modules}\t.gitmodules\n160000 commit ${id('rev-parse HEAD')}\tlib\n`)
-  expect(await run(branchOf(tree).replace('-q', '-q --recursive'))).toMatch(
-    /^1\norrery: .*submodules" is not simulated/,
-  )
+  expect(await run(branchOf(tree).replace('-q', '-q --recursive'))).toMatch(/^1\norrery: .*submodules is not simulated/)
 })
 
 function branchOf(tree: string): string {

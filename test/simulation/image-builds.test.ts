@@ -119,10 +119,7 @@ test.each([
   ['RUN true', 'RUN comes before FROM'],
   ['FROM alpine\nCOPPY a b', 'Dockerfile:2\n>>> COPPY a b\nERROR: failed to build: unknown instruction: COPPY'],
   ['FROM alpine\nCOPY ../app.tar /', '"/app.tar": not found'],
-  ['FROM alpine\nRUN --mount=type=cache true', 'not simulated: RUN --mount'],
   ['FROM alpine\nRUN exit 7', 'exit code: 7'],
-  ['FROM alpine\nRUN gcc main.c', 'cannot be simulated: it needs gcc'],
-  ['FROM node\nRUN npm ci', 'cannot be simulated: it needs npm'],
   ['FROM alpine\nENV A="b', 'looking for matching "'],
   ['FROM alpine AS a\nCOPY --from=a / /', 'circular dependency'],
   ['FROM nginx:nope', 'nginx:nope'],
@@ -132,8 +129,21 @@ test.each([
   expect(out).toMatch(/ERROR: failed to build[^]*exit 1\n$/)
 })
 
-test('reports an unsupported flag and a bad archive', async () => {
-  expect(await sh('docker run --gpus all app')).toBe('unknown flag, or not simulated: --gpus\n')
+test.each([
+  ['FROM alpine\nRUN --mount=type=cache true', 'RUN --mount'],
+  ['FROM alpine\nONBUILD RUN true', 'ONBUILD'],
+  ['FROM alpine\nADD https://example.net/a /', 'ADD from a URL'],
+  ['FROM alpine\nRUN gcc main.c', 'the command gcc'],
+  ['FROM node\nRUN npm ci', 'the command npm'],
+])('refuses the Dockerfile %j with a note', async (text, feature) => {
+  const script = `mkdir -p /srv/bad; cd /srv/bad; ${dockerfile(text)}docker build . 2>&1; echo "exit $?"`
+  const { out, err } = await runOnMachine(lab, script, 'controlplane')
+  expect(err).toContain(`orrery: ${feature} is not simulated: `)
+  expect(out).toMatch(/ERROR: failed to build[^]*exit 1\n$/)
+})
+
+test('reports an unknown flag and a bad archive', async () => {
+  expect(await sh('docker run --invented all app')).toBe('unknown flag: --invented\n')
   expect(await sh('docker load -i /etc/passwd')).toContain('image archive')
 })
 

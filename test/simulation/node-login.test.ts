@@ -58,7 +58,7 @@ describe('commands at the prompt', () => {
     ['source <(kubectl completion bash) && complete -o default -F __start_kubectl k; echo $?', /^0$/],
     ['source <(helm completion bash) && complete -o default -F __start_helm h; echo $?', /^0$/],
     ['(cd /tmp; sudo -i pwd; sudo -s pwd; sudo su - -c pwd; sudo A=b printenv A)', /^\/root\n\/tmp\n\/root\nb$/],
-    ['sudo -u nobody id', /^sudo: cannot run as nobody: only root/],
+    ['sudo -u nobody id', /^orrery: sudo as nobody is not simulated/],
     ['echo hostname | ssh worker-1', /^worker-1$/],
     ['seq 2 | while read n; do ssh -n worker-1 echo $n; done', /^1\n2$/],
     ['ssh -L 80:localhost:80 worker-1', /forwarding is not simulated/],

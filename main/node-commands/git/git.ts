@@ -79,7 +79,8 @@ async function clone(context: ProcessContext, words: readonly string[]): Promise
   const isTopLevelFile = ({ path, kind }: CloneEntry): boolean => kind !== 'directory' && !path.includes('/')
   await checkOut(context, root, options.sparse ? entries.filter(isTopLevelFile) : entries)
   if (entries.length === 0) await say('warning: You appear to have cloned an empty repository.\n')
-  context.notSimulated("a clone's history", 'it has the files of one commit, and no .git directory', { manual })
+  if (!options.quiet)
+    context.notSimulated("a clone's history", 'it has the files of one commit, and no .git directory', { manual })
   return 0
 }
 

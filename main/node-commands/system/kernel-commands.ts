@@ -1,7 +1,7 @@
-import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
 import { readOptions } from '../../programs/lib/options.ts'
-import { dmesgOptions, lscpuOptions, modprobeOptions } from './options.ts'
+import { lscpuOptions, modprobeOptions } from './options.ts'
 
 const manual = 'differences.md#node-tools'
 
@@ -50,16 +50,6 @@ export const modprobe: Program = async (context) => {
     if (!isUnneeded) return 1
   }
   return 0
-}
-
-export function noteEmptyKernelLog(context: ProcessContext): void {
-  context.notSimulated('the kernel log', 'it is empty; kubectl describe shows OOM kills', { manual })
-}
-
-export const dmesg: Program = async (context) => {
-  const { flags } = await readOptions(context, dmesgOptions)
-  noteEmptyKernelLog(context)
-  return flags.has('w') ? new Promise<number>(() => {}) : 0
 }
 
 export function lscpu(host: Host): Program {

@@ -24,15 +24,6 @@ export const journalctlOptions: OptionTable = {
     --rotate --header --list-catalog --dump-catalog --update-catalog --setup-keys`,
 }
 
-export const dmesgOptions: OptionTable = {
-  ...utilLinux,
-  simulated: '-w,--follow,-W,--follow-new',
-  noEffect: `-C,--clear -c,--read-clear -f,--facility= -H,--human -k,--kernel -L[=],--color[=] -l,--level= -P,--nopager
-    -p,--force-prefix -r,--raw --noescape -S,--syslog -s,--buffer-size= -u,--userspace -x,--decode -d,--show-delta
-    -e,--reltime -T,--ctime -t,--notime --time-format= --since= --until=`,
-  notSimulated: `-D,--console-off -E,--console-on -F,--file= -J,--json -n,--console-level=`,
-}
-
 export const lscpuOptions: OptionTable = {
   ...utilLinux,
   notSimulated: `-a,--all -b,--online -B,--bytes -C[=],--caches[=] -c,--offline -J,--json -e[=],--extended[=]

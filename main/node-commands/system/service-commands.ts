@@ -6,7 +6,6 @@ import { shutDownMachine } from './power-commands.ts'
 import { readOptions } from '../../programs/lib/options.ts'
 import { checkedWords } from '../../programs/lib/option-scan.ts'
 import { namesUnit } from '../../node/systemd/options.ts'
-import { noteEmptyKernelLog } from './kernel-commands.ts'
 import { noteIgnoredDirectives, requireSimulatedUnit } from './unit-checks.ts'
 import { journalctlOptions, systemctlOptions } from './options.ts'
 
@@ -51,7 +50,8 @@ export function journalctl(host: Host): Program {
       isOffset(at) ? [] : isOffset(at + 1) ? `${word}${word === '--boot' ? '=' : ''}${given[at + 1]}` : word,
     )
     const words = await checkedWords(context, journalctlOptions, { words: joined })
-    if (words.includes('-k')) noteEmptyKernelLog(context)
+    if (words.includes('-k'))
+      context.notSimulated("the kernel's log", 'it is empty', { manual: 'differences.md#node-tools' })
     const { stdout, stderr, exitCode, follow } = runJournalctl(machine, systemd, words)
     const waiting: string[] = []
     let wake: (() => void) | undefined
