@@ -65,6 +65,14 @@ test('each task has its own cluster, and keeps its work and its shell', async ()
   expect(await (await ExamTerminal.open(bridge)).run('echo "($WHERE)"')).toContain('(here)')
 })
 
+test("a note shows in the terminal, but the lab's list stays empty, since it could reveal the task's set-up", async () => {
+  expect(await (await ExamTerminal.open(bridge)).run('tar --multi-volume')).toContain('is not simulated')
+  const list = await new Promise((resolve) => {
+    const stop = bridge.listen('observe.notes', null, (notes) => (stop(), resolve(notes)))
+  })
+  expect(list).toEqual({ entries: [], dropped: 0 })
+})
+
 test('invalid requests, and anything that would leave or reveal the exam, are refused', async () => {
   await expect(bridge.call('exam.open', { number: 4 })).rejects.toThrow('from 1 to 3')
   await expect(bridge.call('exam.setNotes', { text: 'x'.repeat(100_001) })).rejects.toThrow('at most 100000')
