@@ -168,7 +168,7 @@ test("a node's commands reject an invented option, and call no real one unknown"
     expect(await run(inventedScript([...shared, 'find', 'openssl', 'yq']))).toBe('')
     if (!isDebian12) return
     const lines =
-      'curl wget tar grep sed ls sort cp mv rm du date diff head tail cut tr uniq wc xargs ps stat ln mkdir chmod chown base64 env timeout gzip'
+      'curl wget tar grep sed ls sort cp mv rm du df date diff head tail cut tr uniq wc xargs ps stat ln mkdir chmod chown base64 env timeout gzip'
         .split(' ')
         .flatMap((name) => {
           const help = name === 'curl' || name === 'ps' ? helpOf(name, '--help', 'all') : helpOf(name)
