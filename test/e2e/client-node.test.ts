@@ -44,7 +44,7 @@ describe('@kubernetes/client-node', () => {
           selector: { matchLabels: { app: 'web' } },
           template: {
             metadata: { labels: { app: 'web' } },
-            spec: { containers: [{ name: 'nginx', image: 'nginx:1.14' }] },
+            spec: { containers: [{ name: 'nginx', image: 'nginx:1.27' }] },
           },
         },
       },
