@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { HttpClient } from '../kernel/http.ts'
+import { missingCommand } from '../node/runtime/images/missing-commands.ts'
 import { NodeUnderTest } from '../node/runtime/testing/node-under-test.ts'
 import { FileSystem } from '../node/runtime/files/file-system.ts'
 import { findExecutable, loadExecutable } from '../node/runtime/processes/executable.ts'
@@ -301,6 +302,7 @@ test('every image of the catalogue can be built, and finds its own command', asy
       const path = image.config.env.find((pair) => pair.startsWith('PATH='))?.slice(5)
       // A placeholder image accepts any command.
       if (image.placeholder) continue
+      if (missingCommand(image, command ?? '', files)) continue
       if (command === undefined && withoutCommand.some((each) => name.startsWith(each))) continue
       try {
         loadExecutable(

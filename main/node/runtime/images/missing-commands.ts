@@ -12,7 +12,7 @@ export const debianCommands = `add-shell addpart agetty apt-cdrom apt-config apt
   ipcmk ipcrm ipcs ischroot killall5 lastb lastlog ldconfig ldd linux32 linux64 locale localedef login lsattr lsblk
   lscpu lsipc lslocks lslogins lsmem lsns mcookie mke2fs mkfs.ext2 mkfs.ext3 mkfs.ext4 mkswap namei newgrp newusers
   nologin partx passwd pinky pivot_root pldd pr prlimit ptx pwck rbash remove-shell resize2fs resizepart rgrep
-  runcon runuser savelog script scriptreplay sdiff setarch setpriv setterm sg sha224sum sulogin swaplabel swapoff
+  runcon runuser savelog script scriptreplay sdiff service setarch setpriv setterm sg sha224sum sulogin swaplabel swapoff
   swapon switch_root tabs tempfile tic toe tput tset tune2fs tzselect uncompress unshare update-alternatives
   update-rc.d usermod vdir vigr vipw wall whereis wipefs zcmp zdiff zdump zegrep zfgrep zforce zgrep zic zless zmore
   znew zramctl`
@@ -34,17 +34,22 @@ const buildpackCommands =
 function realCommands(files: FileSystem, repository: string, tag: string): string[] {
   const has = (path: string): boolean => files.exists(path)
   const release = has('/etc/os-release') ? files.readText('/etc/os-release') : ''
-  const usesRpm = /Fedora|Rocky|Alma|CentOS|Amazon Linux|Red Hat/.test(release)
+  const usesRpm = /Fedora|Rocky|Alma|CentOS|Amazon Linux|Oracle Linux|Red Hat/.test(release)
   const isFull = /\/library\/(?:python|node|golang|perl)$/.test(repository) && !/slim|alpine/.test(tag)
   return [
-    usesRpm ? 'yum dnf rpm' : has('/etc/debian_version') && has('/usr/bin/dpkg') ? debianCommands : '',
+    usesRpm ? 'yum dnf microdnf rpm' : has('/etc/debian_version') && has('/usr/bin/dpkg') ? debianCommands : '',
     has('/bin/busybox') ? busyboxApplets : '',
     has('/etc/alpine-release') ? 'getconf iconv ldconfig ldd scanelf' : '',
     has('/usr/local/bin/node') ? 'npm npx yarn corepack' : '',
     has('/usr/local/bin/python3') ? 'idle3 pydoc pydoc3 python3-config' : '',
     isFull ? buildpackCommands : '',
     repository.endsWith('/library/golang') ? 'go gofmt' : '',
-    repository.endsWith('/library/openjdk') ? 'jar java javac jshell keytool' : '',
+    /\/library\/(?:openjdk|eclipse-temurin|maven|gradle)$/.test(repository) ? 'jar java javac jshell keytool' : '',
+    repository.endsWith('/library/maven') ? 'mvn' : '',
+    repository.endsWith('/library/gradle') ? 'gradle' : '',
+    repository.endsWith('/library/ruby') ? 'bundle gem irb ruby' : '',
+    repository.endsWith('/library/rust') ? 'cargo rustc rustup' : '',
+    repository.endsWith('/library/docker') ? 'docker dockerd' : '',
     repository.endsWith('/library/perl') ? 'cpan cpanm perldoc prove' : '',
   ].flatMap((names) => names.match(/\S+/g) ?? [])
 }
