@@ -111,6 +111,7 @@ test.each([
   ['iptables -w 5 -t nat -L PREROUTING --line-numbers', /\nnum {2}target[^]*\n1 {4}KUBE-SERVICES .* anywhere/],
   ['route -n', /\n0\.0\.0\.0 +192\S+ +0\.0\.0\.0 +UG [^]*\n10\.244\S+ +192\S+ +255\.255\.255\.0 +UG /],
   ['ifconfig eth0 | grep -c "inet $(hostname -I | cut -d" " -f1) "', /^1$/],
+  ['ss -Haw | wc -l', /^0$/],
   ['df -x tmpfs -x devtmpfs | wc -l', /^2$/],
   ['journalctl -b -0 -qn 1 -u kubelet | wc -l', /^1$/],
   ['systemctl daemon-reload', /^$/],

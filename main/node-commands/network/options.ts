@@ -62,8 +62,8 @@ export const conntrackOptions: OptionTable = {
 
 export const nodeSsOptions: OptionTable = {
   simulated: `-l,--listening -a,--all -t,--tcp -u,--udp -p,--processes -H,--no-header -s,--summary -4,--ipv4 -6,--ipv6
-    -h,--help -e,--extended -o,--options -i,--info -m,--memory -r,--resolve`,
-  noEffect: '-n,--numeric -w,--raw -O,--oneline',
+    -h,--help -e,--extended -o,--options -i,--info -m,--memory -r,--resolve -w,--raw`,
+  noEffect: '-n,--numeric -O,--oneline',
   notSimulated: `-N,--net= -A,--query,--socket=
     -T,--threads --tipcinfo --tos --cgroup -b,--bpf -E,--events -Z,--context -z,--contexts
     -0,--packet -M,--mptcp -S,--sctp -d,--dccp -x,--unix --tipc --vsock --xdp -f,--family= -K,--kill --inet-sockopt

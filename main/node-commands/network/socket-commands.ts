@@ -88,7 +88,9 @@ export function ss(host: Host): Program {
       throw new NotSimulatedError(`the ss filter '${filter}'`, 'see ss --help', { manual: 'differences.md#node-tools' })
     const [, state, side, port] = parts
     const flags = new Set([...options.flags, ...(state ? 'a' : '')])
-    const rows = selected(host, context, flags)
+    // No program here opens a raw socket.
+    const isOnlyRaw = flags.has('w') && !flags.has('t') && !flags.has('u')
+    const rows = (isOnlyRaw ? [] : selected(host, context, flags))
       .filter(({ peer }) => !state || (state === 'listening') === !peer)
       .filter(({ local, peer }) => !side || (side.startsWith('s') ? local : peer)?.port === Number(port))
       .map(({ protocol, local, peer, owner, descriptor }) => [
