@@ -139,7 +139,7 @@ probes_server() {
 only_rights() {
   local rules
   rules=$(kubectl auth can-i --list --no-headers --as="$2" -n "$3" --request-timeout=3s) || return 1
-  awk '/^[^ ]/ && !/^selfsubject/ {
+  awk '/^[^ ]/ && !/^(selfsubject|clustertrustbundles)/ {
     resource = $1; sub(/.*\[/, ""); sub(/\].*/, "")
     for (i = 1; i <= NF; i++) print $i, resource
   }' <<< "$rules" | not grep -Evq -- "^($1)\$"
