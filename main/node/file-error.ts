@@ -14,6 +14,7 @@ export type FileErrorCode =
   | 'EXDEV'
   | 'ENOMEM'
   | 'EFBIG'
+  | 'EBADF'
   | 'EIO'
   | 'ENAMETOOLONG'
 
@@ -34,6 +35,7 @@ const texts: Readonly<Record<FileErrorCode, string>> = {
   EXDEV: 'Invalid cross-device link',
   ENOMEM: 'Cannot allocate memory',
   EFBIG: 'File too large',
+  EBADF: 'Bad file descriptor',
   EIO: 'Input/output error',
   ENAMETOOLONG: 'File name too long',
 }
@@ -42,6 +44,7 @@ const numbers: Readonly<Record<FileErrorCode, number>> = {
   EPERM: 1,
   ENOENT: 2,
   EIO: 5,
+  EBADF: 9,
   ENOMEM: 12,
   EACCES: 13,
   EBUSY: 16,

@@ -16,7 +16,7 @@ const contents: Readonly<Record<string, string>> = {
   'Get started': 'getting-started install',
   'Study and teach': 'lessons exams writing-lessons',
   'Watch and debug': 'window objects diagnosis time traffic',
-  'Run applications': 'terminal node-shell vim images building-images addons downloads',
+  'Run applications': 'terminal node-shell shell vim images building-images addons downloads',
   'Administer a cluster': 'administration component-configuration node-setup container-security etcd',
   'Manage and automate': 'labs spec-files checkpoints recovery cli testing real-clusters',
   'Look up': 'differences settings storage-format performance conformance',

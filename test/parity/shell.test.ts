@@ -5,21 +5,26 @@ import { NodeUnderTest } from '../../main/node/runtime/testing/node-under-test.t
 
 /**
  * Compares container shells with the real ones: each script must give the same output and exit code, and write to
- * stderr in both or neither. A script that starts with `#bash` runs only in bash.
+ * stderr in both or neither. A script that starts with `#bash` runs only in bash. One that starts with `#gnu`
+ * depends on Debian's tools, and does not run in ash.
  */
 
 const scripts = readFileSync(new URL('shell-scripts.txt', import.meta.url), 'utf8').split('\n----\n')
-const available = (name: string): boolean => spawnSync(name, ['-c', 'exit 0']).status === 0
+const shells = { bash: ['bash'], dash: ['dash'], ash: ['busybox', 'ash'] }
 
-for (const shell of ['bash', 'dash']) {
-  test.skipIf(!available(shell))(`${shell}: every script behaves as in the real shell`, async () => {
+for (const [shell, [command, ...args]] of Object.entries(shells)) {
+  const available = spawnSync(command, [...args, '-c', 'exit 0']).status === 0
+  test.skipIf(!available)(`${shell}: every script behaves as in the real shell`, async () => {
     const node = new NodeUnderTest()
-    const { containerId } = await node.run('debian', { command: ['sleep', '100000000'] })
+    const { containerId } = await node.run(shell === 'ash' ? 'alpine' : 'debian:12', {
+      command: ['sleep', '100000000'],
+    })
     const different: unknown[] = []
     for (const script of scripts) {
       if (script.startsWith('#bash\n') && shell !== 'bash') continue
+      if (script.startsWith('#gnu\n') && shell === 'ash') continue
       // Without `ignore`, stdin is a socket, so bash assumes a remote login and reads the user's .bashrc each time.
-      const real = spawnSync(shell, ['-c', script], {
+      const real = spawnSync(command, [...args, '-c', script], {
         encoding: 'utf8',
         cwd: '/',
         env: { PATH: process.env.PATH, HOME: '/root', LC_ALL: 'C' },

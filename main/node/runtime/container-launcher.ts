@@ -127,7 +127,7 @@ export class ContainerLauncher {
       const { processes, argv, ...execOptions } = this.#prepare(container, sandbox, stack)
       processes.load(argv, execOptions)
     } catch (error) {
-      if (lacksOwnCommand(container, error)) return
+      if (failsInExec(error) || lacksOwnCommand(container, error)) return
       throw error instanceof ExecError || error instanceof InitError
         ? new CriError('Unknown', this.#state.identity.failedStart(error).message)
         : error
@@ -141,8 +141,15 @@ export class ContainerLauncher {
     try {
       this.#start(container, sandbox, stack)
     } catch (error) {
-      if (!lacksOwnCommand(container, error)) throw error
-      this.#startPlaceholder(container, sandbox, stack, `the built-in base lacks ${error.command}`)
+      if (lacksOwnCommand(container, error))
+        this.#startPlaceholder(
+          container,
+          sandbox,
+          stack,
+          `the built-in base lacks ${error.interpreter ?? error.command}`,
+        )
+      else if (failsInExec(error)) this.#start(container, sandbox, stack, (error as ExecError).runtimeText)
+      else throw error
     }
   }
 
@@ -159,7 +166,8 @@ export class ContainerLauncher {
     container.noteOutput.show(noteText(note))
   }
 
-  #start(container: Container, sandbox: Sandbox, stack: NetworkStack): void {
+  /** With `failure`, the container only logs that text and exits. */
+  #start(container: Container, sandbox: Sandbox, stack: NetworkStack, failure?: string): void {
     const { config } = container
     const { processes, argv, ...execOptions } = this.#prepare(container, sandbox, stack)
     const output = new LogSink(container.log, 'stdout', container)
@@ -186,7 +194,12 @@ export class ContainerLauncher {
     container.state = 'running'
     container.startedAt ||= this.#process.kernel.now()
     try {
-      if (container.ranPlaceholder)
+      if (failure !== undefined)
+        processes.create(undefined, argv, { ...execOptions, files }).run(async ({ stderr }) => {
+          await stderr.write(`${failure}\n`)
+          return 255
+        })
+      else if (container.ranPlaceholder)
         processes
           .create(undefined, argv, { ...execOptions, files })
           .run(placeholderFor(container, this.#options.placeholder))
@@ -249,7 +262,12 @@ export class ContainerLauncher {
  */
 function lacksOwnCommand({ image, command }: Container, error: unknown): error is ExecError {
   const [own] = [...image.config.entrypoint, ...image.config.cmd]
-  return image.foreign === true && command[0] === own && error instanceof ExecError && error.reason === 'not-found'
+  return image.foreign === true && command[0] === own && error instanceof ExecError && error.mayExist
+}
+
+/** runc checks only the command's own file. A bad `#!` line shows at execve, when the container has already started. */
+function failsInExec(error: unknown): boolean {
+  return error instanceof ExecError && error.inScript
 }
 
 /** A container of `docker run` has its engine's name in parentheses as its namespace. */

@@ -1,239 +1,287 @@
-import { parse, type ArithmeticCommand, type ArithmeticExpression, type WordPart } from 'unbash'
-import { parseScript } from './parse.ts'
-import { ShellError, type ShellFlavour, type ShellState } from './state.ts'
-import { power } from '../lib/metered-values.ts'
+import { spend } from '../../node/runtime/processes/budget/operation.ts'
+import { ArithmeticError, UnboundError } from './shell-error.ts'
+import type { ShellState } from './state.ts'
 
-/** Shell arithmetic, $((…)) and ((…)), on 64-bit integers. */
-export interface ArithmeticHost {
-  readonly state: ShellState
-  /** Expands the parameters and command substitutions in a word of an expression. */
-  expandParts(parts: readonly WordPart[]): Promise<string>
-  runSubstitution(
-    script: Extract<ArithmeticExpression, { type: 'ArithmeticCommandExpansion' }>['script'],
-  ): Promise<string>
+/**
+ * Shell arithmetic on 64-bit integers. The shell expands an expression's text before it parses it, so the script
+ * parser's tree cannot be used.
+ */
+
+const depthMax = 600
+const plainNumber = /^-?(?:0|[1-9]\d{0,17})$/
+const tokenPattern = /\s*(\d[\w@#]*|[A-Za-z_]\w*|<<=|>>=|\*\*|\+\+|--|<<|>>|&&|\|\||[-+*/%&|^<>=!]=|\S|$)/y
+const assignmentOperator = /^(?:[-+*/%&|^]|<<|>>)?=$/
+const digits = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_'
+
+const precedence = new Map(
+  ['||', '&&', '|', '^', '&', '== !=', '< > <= >=', '<< >>', '+ -', '* / %', '**'].flatMap((level, index) =>
+    level.split(' ').map((operator) => [operator, index + 1] as const),
+  ),
+)
+
+const wrap = (value: bigint): bigint => BigInt.asIntN(64, value)
+const truth = (value: boolean): bigint => (value ? 1n : 0n)
+
+/** Evaluates expanded text as `$((…))` does. An empty string is 0. Throws ShellError. */
+export function evaluate(state: ShellState, text: string, depth = 0): bigint {
+  return plainNumber.test(text) ? BigInt(text) : new Evaluator(state, text, depth).run()
 }
 
-const depthMax = 64
-
-/** Evaluates a string as `$((…))` does. An empty string is 0. */
-export async function evaluateText(host: ArithmeticHost, text: string): Promise<number> {
-  const command = parseScript(`((${text}))`).commands[0]?.command
-  return command?.type === 'ArithmeticCommand' ? evaluate(host, command.expression) : 0
+/** A variable or an array element. */
+interface Target {
+  readonly name: string
+  readonly key: string | number | undefined
 }
 
-export async function evaluate(
-  host: ArithmeticHost,
-  expression: ArithmeticExpression | undefined,
-  depth = 0,
-): Promise<number> {
-  if (!expression) return 0
-  if (depth > depthMax) throw new ShellError('arithmetic syntax error: expression recursion level exceeded')
-  switch (expression.type) {
-    case 'ArithmeticWord':
-      return word(host, expression, depth)
-    case 'ArithmeticGroup':
-      return evaluate(host, expression.expression, depth)
-    case 'ArithmeticTernary':
-      return (await evaluate(host, expression.test, depth)) !== 0
-        ? evaluate(host, expression.consequent, depth)
-        : evaluate(host, expression.alternate, depth)
-    case 'ArithmeticCommandExpansion':
-      return textValue(host, await host.runSubstitution(expression.script), depth)
-    case 'ArithmeticUnary': {
-      const { operator } = expression
-      if (operator === '++' || operator === '--') {
-        const before = await evaluate(host, expression.operand, depth)
-        const after = before + (operator === '++' ? 1 : -1)
-        await assign(host, expression.operand, after, depth)
-        return expression.prefix ? after : before
-      }
-      const value = await evaluate(host, expression.operand, depth)
-      if (operator === '-') return -value
-      if (operator === '!') return value === 0 ? 1 : 0
-      if (operator === '~') return integer(~BigInt(value))
-      return value
+class Evaluator {
+  readonly #state: ShellState
+  readonly #text: string
+  #depth: number
+  #token = ''
+  #start = 0
+  #end = 0
+  /** Positive in an operand that `&&`, `||` or `?:` skips. */
+  #skipping = 0
+  /** Set if the last operand was a variable alone. */
+  #target: Target | undefined
+
+  constructor(state: ShellState, text: string, depth: number) {
+    this.#state = state
+    this.#text = text
+    this.#depth = depth
+  }
+
+  run(): bigint {
+    this.#next()
+    if (this.#token === '' && this.#state.flavour !== 'dash') return 0n
+    const value = this.#list()
+    if (this.#token === '') return value
+    const known = /^[\w(){}:=!~]/.test(this.#token)
+    return this.#fail(
+      known ? 'syntax error in expression' : 'syntax error: invalid arithmetic operator',
+      'expecting EOF',
+    )
+  }
+
+  #fail(bash: string, dash: string, ash = 'arithmetic syntax error'): never {
+    const text = this.#text
+    throw new ArithmeticError(
+      {
+        bash: `${text.trimStart()}: ${bash} (error token is "${text.slice(this.#start)}")`,
+        dash: `arithmetic expression: ${dash}: "${text}"`,
+        ash,
+      }[this.#state.flavour],
+    )
+  }
+
+  #next(): void {
+    spend(0.0002)
+    tokenPattern.lastIndex = this.#end
+    let token = tokenPattern.exec(this.#text)![1]!
+    const start = tokenPattern.lastIndex - token.length
+    // `++` and `--` are two signs unless they touch a variable.
+    if (token === '++' || token === '--' || token === '**') {
+      const touches = /^[A-Za-z_]/.test(this.#token) || /^\s*[A-Za-z_]/.test(this.#text.slice(start + 2))
+      if (this.#state.flavour === 'dash' || (token !== '**' && !touches)) token = token[0]!
     }
-    case 'ArithmeticBinary':
-      return binary(host, expression, depth)
+    this.#token = token
+    this.#end = start + token.length
+    if (token !== '') this.#start = start
   }
-}
 
-async function binary(
-  host: ArithmeticHost,
-  expression: Extract<ArithmeticExpression, { type: 'ArithmeticBinary' }>,
-  depth: number,
-): Promise<number> {
-  const { operator } = expression
-  if (operator === '&&')
-    return (await evaluate(host, expression.left, depth)) !== 0 && (await evaluate(host, expression.right, depth)) !== 0
-      ? 1
-      : 0
-  if (operator === '||')
-    return (await evaluate(host, expression.left, depth)) !== 0 || (await evaluate(host, expression.right, depth)) !== 0
-      ? 1
-      : 0
-  if (operator === ',') {
-    await evaluate(host, expression.left, depth)
-    return evaluate(host, expression.right, depth)
+  #take(token: string): boolean {
+    if (this.#token !== token) return false
+    this.#next()
+    return true
   }
-  if (/^(?:[+\-*/%&|^]|<<|>>|\*\*)?=$/.test(operator)) {
-    const right = await evaluate(host, expression.right, depth)
-    const value =
-      operator === '=' ? right : compute(operator.slice(0, -1), await evaluate(host, expression.left, depth), right)
-    await assign(host, expression.left, value, depth)
+
+  #list(): bigint {
+    let value = this.#assignment()
+    while (this.#state.flavour !== 'dash' && this.#take(',')) value = this.#assignment()
     return value
   }
-  return compute(
-    operator,
-    await evaluate(host, expression.left, depth),
-    await evaluate(host, expression.right, depth),
-    host.state.flavour,
-  )
-}
 
-function compute(operator: string, a: number, b: number, flavour: ShellFlavour = 'ash'): number {
-  switch (operator) {
-    case '+':
-      return safe(a + b, () => BigInt(a) + BigInt(b))
-    case '-':
-      return safe(a - b, () => BigInt(a) - BigInt(b))
-    case '*':
-      return safe(a * b, () => BigInt(a) * BigInt(b))
-    case '/':
-    case '%':
-      if (b === 0) throw new ShellError(divisionByZero[flavour](`${a}${operator}${b}`, b), 2, 1)
-      return operator === '/' ? Math.trunc(a / b) : a % b
-    case '**':
-      return integer(power(BigInt(a), BigInt(Math.max(0, b))))
-    case '<':
-      return a < b ? 1 : 0
-    case '>':
-      return a > b ? 1 : 0
-    case '<=':
-      return a <= b ? 1 : 0
-    case '>=':
-      return a >= b ? 1 : 0
-    case '==':
-      return a === b ? 1 : 0
-    case '!=':
-      return a !== b ? 1 : 0
-    case '&':
-      return integer(BigInt(a) & BigInt(b))
-    case '|':
-      return integer(BigInt(a) | BigInt(b))
-    case '^':
-      return integer(BigInt(a) ^ BigInt(b))
-    case '<<':
-      return integer(BigInt(a) << BigInt(b & 63))
-    case '>>':
-      return integer(BigInt(a) >> BigInt(b & 63))
-    default:
-      throw new ShellError(`arithmetic syntax error: ${operator}`, 2)
+  #assignment(): bigint {
+    const left = this.#conditional()
+    const operator = this.#token
+    if (!assignmentOperator.test(operator)) return left
+    const target = this.#target
+    if (!target) return this.#fail('attempted assignment to non-variable', 'expecting EOF')
+    this.#next()
+    const right = this.#nested(() => this.#assignment())
+    return this.#store(target, operator === '=' ? right : this.#compute(operator.slice(0, -1), left, right))
   }
-}
 
-const divisionByZero: Readonly<Record<ShellFlavour, (expression: string, divisor: number) => string>> = {
-  ash: () => 'divide by zero',
-  dash: (expression) => `arithmetic expression: division by zero: "${expression}"`,
-  bash: (expression, divisor) => `${expression}: division by 0 (error token is "${divisor}")`,
-}
+  #conditional(): bigint {
+    const test = this.#binary(1)
+    if (!this.#take('?')) return test
+    const consequent = this.#nested(() => this.#list(), test === 0n)
+    if (!this.#take(':')) this.#fail("`:' expected for conditional expression", "expecting ':'")
+    const alternate = this.#nested(() => this.#conditional(), test !== 0n)
+    return test === 0n ? alternate : consequent
+  }
 
-function safe(value: number, exact: () => bigint): number {
-  return Number.isSafeInteger(value) ? value : integer(exact())
-}
+  #nested(operand: () => bigint, skipped = false): bigint {
+    if (++this.#depth > depthMax)
+      this.#fail('expression recursion level exceeded', 'nesting too deep', 'expression recursion loop detected')
+    if (skipped) this.#skipping++
+    const value = operand()
+    if (skipped) this.#skipping--
+    this.#depth--
+    this.#target = undefined
+    return value
+  }
 
-function integer(value: bigint): number {
-  return Number(BigInt.asIntN(64, value))
-}
-
-async function word(
-  host: ArithmeticHost,
-  expression: Extract<ArithmeticExpression, { type: 'ArithmeticWord' }>,
-  depth: number,
-): Promise<number> {
-  const text = expression.parts ? await host.expandParts(expression.parts) : await plainText(host, expression.value)
-  return textValue(host, text, depth)
-}
-
-/** Expands `$` references in an operand that the parser returned as plain text. */
-async function plainText(host: ArithmeticHost, text: string): Promise<string> {
-  if (!text.includes('$')) return text
-  const command = parse(`: "${text.replace(/"/g, '')}"`).commands[0]?.command
-  const argument = command?.type === 'Command' ? command.args[0] : undefined
-  return argument?.type === 'Word' && argument.parts ? host.expandParts(argument.parts) : text
-}
-
-/** Evaluates an operand: a number, a variable (whose value is evaluated recursively) or an expression. */
-async function textValue(host: ArithmeticHost, given: string, depth: number): Promise<number> {
-  const text = given.trim()
-  if (text === '') return 0
-  const number = numberOf(text)
-  if (number !== undefined) return number
-  if (depth > depthMax) throw new ShellError('arithmetic syntax error: expression recursion level exceeded')
-  if (/^[A-Za-z_]\w*$/.test(text)) {
-    const value = host.state.get(text)
-    if (value === undefined) {
-      if (host.state.options.nounset)
-        throw new ShellError(host.state.flavour === 'bash' ? `${text}: unbound variable` : `${text}: parameter not set`)
-      return 0
+  #binary(lowest: number): bigint {
+    let left = this.#unary()
+    for (;;) {
+      const operator = this.#token
+      const level = precedence.get(operator) ?? 0
+      if (level < lowest) return left
+      this.#next()
+      const skipped = operator === '&&' ? left === 0n : operator === '||' && left !== 0n
+      const right = this.#nested(() => this.#binary(operator === '**' ? level : level + 1), skipped)
+      left = this.#compute(operator, left, right)
     }
-    return textValue(host, value, depth + 1)
   }
-  const element = /^([A-Za-z_]\w*)\[(.*)\]$/.exec(text)
-  if (element)
-    return textValue(
-      host,
-      elementValue(host.state, element[1]!, await subscript(host, element[1]!, element[2]!, depth)) ?? '',
-      depth + 1,
-    )
-  const command = parse(`((${text}))`).commands[0]?.command as ArithmeticCommand | undefined
-  if (command?.type !== 'ArithmeticCommand' || !command.expression || command.expression.type === 'ArithmeticWord') {
-    throw new ShellError(
-      host.state.flavour === 'bash'
-        ? `${text}: arithmetic syntax error in expression (error token is "${text}")`
-        : 'arithmetic syntax error',
-      host.state.flavour === 'bash' ? 1 : 2,
-    )
+
+  #unary(): bigint {
+    const token = this.#token
+    if (token === '++' || token === '--') {
+      this.#next()
+      const target = this.#variable()
+      return this.#store(target, wrap(this.#load(target) + (token === '++' ? 1n : -1n)))
+    }
+    if (token === '-' || token === '+' || token === '!' || token === '~') {
+      this.#next()
+      const value = this.#nested(() => this.#unary())
+      return token === '-' ? wrap(-value) : token === '!' ? truth(value === 0n) : token === '~' ? ~value : value
+    }
+    if (this.#take('(')) {
+      const value = this.#nested(() => this.#list())
+      if (!this.#take(')')) this.#fail("missing `)'", "expecting ')'")
+      return value
+    }
+    if (/^\d/.test(token)) {
+      const value = this.#number(token)
+      this.#target = undefined
+      this.#next()
+      return value
+    }
+    const target = this.#variable()
+    const value = this.#token === '=' ? 0n : this.#load(target)
+    this.#target = target
+    if (this.#take('++')) this.#store(target, wrap(value + 1n))
+    else if (this.#take('--')) this.#store(target, wrap(value - 1n))
+    return value
   }
-  return evaluate(host, command.expression, depth + 1)
-}
 
-async function subscript(host: ArithmeticHost, name: string, index: string, depth: number): Promise<string | number> {
-  if (host.state.variables.get(name)?.value instanceof Map) return index.replace(/^["']|["']$/g, '')
-  return textValue(host, index.includes('$') ? await plainText(host, index) : index, depth + 1)
-}
-
-export function elementValue(state: ShellState, name: string, index: string | number): string | undefined {
-  const value = state.variables.get(name)?.value
-  if (value === undefined) return undefined
-  if (typeof value === 'string') return index === 0 || index === '0' ? value : undefined
-  if (Array.isArray(value)) {
-    const at = Number(index)
-    return value[at < 0 ? value.length + at : at]
+  #variable(): Target {
+    const name = this.#token
+    if (!/^[A-Za-z_]/.test(name)) this.#fail('syntax error: operand expected', 'expecting primary')
+    let key: Target['key']
+    if (this.#text[this.#end] === '[' && this.#state.flavour === 'bash') {
+      const { variables } = this.#state
+      const subscript = this.#subscript()
+      if (this.#skipping > 0) key = 0
+      else if (variables.lookUp(name)?.value instanceof Map) key = variables.expandSubscript(subscript)
+      else key = Number(this.#nested(() => evaluate(this.#state, variables.expandSubscript(subscript), this.#depth)))
+    }
+    this.#next()
+    return { name, key }
   }
-  return value.get(String(index))
+
+  #subscript(): string {
+    const text = this.#text
+    const start = this.#end
+    for (let at = start, open = 0; at < text.length; at++) {
+      if (text[at] === '\\') at++
+      else if (text[at] === '[') open++
+      else if (text[at] === ']' && --open === 0) {
+        this.#end = at + 1
+        return text.slice(start + 1, at)
+      }
+    }
+    return this.#fail('bad array subscript', 'expecting EOF')
+  }
+
+  #load({ name, key }: Target): bigint {
+    if (this.#skipping > 0) return 0n
+    const state = this.#state
+    const text = key === undefined ? state.get(name) : state.variables.element(name, key)
+    if (text === undefined && state.flavour === 'bash' && state.options.has('nounset'))
+      if (key === undefined || !state.variables.lookUp(name)) throw new UnboundError(name, state.flavour)
+    if (!text?.trim()) return 0n
+    if (state.flavour === 'dash' && !/^\s*[-+]?(?:0[xX][\da-fA-F]+|0[0-7]*|[1-9]\d*)\s*$/.test(text))
+      throw new ArithmeticError(`Illegal number: ${text}`)
+    return this.#nested(() => evaluate(state, text, this.#depth))
+  }
+
+  #store({ name, key }: Target, value: bigint): bigint {
+    this.#target = undefined
+    if (this.#skipping > 0) return value
+    if (key === undefined) this.#state.set(name, String(value))
+    else this.#state.variables.setElement(name, key, String(value))
+    return value
+  }
+
+  #number(token: string): bigint {
+    if (plainNumber.test(token)) return BigInt(token)
+    const [, given, hex, octal, rest = ''] = /^(?:([1-9]\d*)#|(0[xX])|(0))?(.*)$/.exec(token)!
+    const base = given ? Number(given) : hex ? 16 : octal ? 8 : 10
+    if (given && (base < 2 || base > 64 || this.#state.flavour === 'dash'))
+      this.#fail('invalid arithmetic base', 'expecting EOF')
+    if (given && rest === '') this.#fail('invalid integer constant', 'expecting EOF')
+    let value = 0n
+    for (const character of base <= 36 ? rest.toLowerCase() : rest) {
+      const digit = digits.indexOf(character)
+      if (digit < 0 || digit >= base)
+        this.#fail(digit < 0 ? 'invalid number' : 'value too great for base', 'expecting EOF')
+      value = wrap(value * BigInt(base) + BigInt(digit))
+    }
+    return value
+  }
+
+  #compute(operator: string, a: bigint, b: bigint): bigint {
+    if (this.#skipping > 0) return 0n
+    switch (operator) {
+      case '+':
+        return wrap(a + b)
+      case '-':
+        return wrap(a - b)
+      case '*':
+        return wrap(a * b)
+      case '/':
+      case '%':
+        if (b === 0n) this.#fail('division by 0', 'division by zero', 'divide by zero')
+        return wrap(operator === '/' ? a / b : a % b)
+      case '**':
+        if (b < 0n) this.#fail('exponent less than 0', '', 'exponent less than 0')
+        return power(a, b)
+      case '<<':
+        return wrap(a << (b & 63n))
+      case '>>':
+        return a >> (b & 63n)
+      case '&':
+        return a & b
+      case '|':
+        return a | b
+      case '^':
+        return a ^ b
+      case '&&':
+        return truth(a !== 0n && b !== 0n)
+      case '||':
+        return truth(a !== 0n || b !== 0n)
+      case '!=':
+        return truth(a !== b)
+      default:
+        return truth(operator.includes(a < b ? '<' : a > b ? '>' : '='))
+    }
+  }
 }
 
-async function assign(host: ArithmeticHost, target: ArithmeticExpression, value: number, depth: number): Promise<void> {
-  if (target.type !== 'ArithmeticWord')
-    throw new ShellError('arithmetic syntax error: attempted assignment to non-variable', 2)
-  const element = /^([A-Za-z_]\w*)\[(.*)\]$/.exec(target.value)
-  if (element) host.state.setElement(element[1]!, await subscript(host, element[1]!, element[2]!, depth), String(value))
-  else if (/^[A-Za-z_]\w*$/.test(target.value)) host.state.set(target.value, String(value))
-  else throw new ShellError('arithmetic syntax error: attempted assignment to non-variable', 2)
-}
-
-function numberOf(text: string): number | undefined {
-  const match = /^([+-]?)(?:0[xX]([0-9a-fA-F]+)|(\d{1,2})#([0-9a-zA-Z]+)|0([0-7]+)|(\d+))$/.exec(text)
-  if (!match) return undefined
-  const [, sign, hex, base, digits, octal, decimal] = match
-  const value =
-    hex !== undefined
-      ? parseInt(hex, 16)
-      : digits !== undefined
-        ? parseInt(digits, Number(base))
-        : octal !== undefined
-          ? parseInt(octal, 8)
-          : Number(decimal)
-  return sign === '-' ? -value : Number.isSafeInteger(value) ? value : integer(BigInt(Math.trunc(value)))
+function power(base: bigint, exponent: bigint): bigint {
+  let result = 1n
+  for (; exponent > 0n; exponent >>= 1n, base = wrap(base * base)) if (exponent & 1n) result = wrap(result * base)
+  return result
 }

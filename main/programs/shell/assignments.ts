@@ -1,73 +1,113 @@
-import type { Assignment } from 'unbash'
-import { checkTextLength } from '../../node/runtime/processes/budget/limits.ts'
-import { concatenate } from '../lib/metered-values.ts'
-import { evaluateText } from './arithmetic.ts'
+import type { ArrayValue, Assignment } from 'unbash'
 import type { Interpreter } from './interpreter.ts'
-/** Performs one assignment. Throws ShellError. */
-export async function assign(shell: Interpreter, assignment: Assignment): Promise<void> {
-  const { state } = shell
-  const { value, name } = assignment
-  if (value.type === 'ArrayValue') {
-    const previous = state.variables.get(name)?.value
-    if (previous instanceof Map) {
-      const map = assignment.append ? previous : new Map<string, string>()
-      for (const element of value.elements) {
-        const match = /^\[(.+?)\]=([\s\S]*)$/.exec(await shell.expansion.text(element))
-        if (match) map.set(match[1]!.replace(/^["']|["']$/g, ''), match[2]!)
-      }
-      state.setArray(name, map)
-      return
-    }
-    const values: string[] = assignment.append ? [...state.elements(name)] : []
-    for (const element of value.elements) {
-      const indexed = /^\[(\d+)\]=/.exec(element.text)
-      if (indexed) values[Number(indexed[1])] = (await shell.expansion.text(element)).slice(indexed[0].length)
-      else for (const field of await shell.expansion.fields(element)) values.push(field)
-    }
-    state.setArray(name, values)
-    return
-  }
-  let text = await shell.expansion.text(value)
-  if (assignment.index) {
-    const isMap = state.variables.get(name)?.value instanceof Map
-    const index = isMap
-      ? await shell.expansion.text(assignment.index)
-      : await evaluateText(shell.expansion, await shell.expansion.text(assignment.index))
-    state.setElement(name, index, text)
-    return
-  }
-  if (state.variables.get(name)?.integer)
-    text = String(await evaluateText(shell.expansion, assignment.append ? `${state.get(name) ?? 0}+(${text})` : text))
-  else if (assignment.append) text = concatenate(state.get(name) ?? '', text)
-  checkTextLength(text.length)
-  state.set(name, text)
+import { parseScript } from './parse.ts'
+import { quoteIfNeeded } from './quoting.ts'
+import { ReadOnlyError, ShellError } from './shell-error.ts'
+import { trace } from './trace.ts'
+import { elementOf, isAll } from './variable.ts'
+
+/** An expanded element of `name=(…)`. */
+export interface ArrayItem {
+  readonly subscript?: string
+  readonly append?: boolean
+  readonly value: string
 }
 
-/**
- * Runs a command with its prefix assignments (`A=1 command`), which are undone afterwards unless `lasting` is set.
- * Throws ShellError.
- */
-export async function withAssignments(
-  shell: Interpreter,
-  assignments: readonly Assignment[],
-  lasting: boolean,
-  run: () => Promise<void>,
-): Promise<void> {
-  if (assignments.length === 0) return run()
-  const { state } = shell
-  const before = lasting ? [] : assignments.map(({ name }) => [name, state.variables.get(name)] as const)
-  for (const assignment of assignments) {
-    const known = state.variables.get(assignment.name)
-    if (!lasting && known) state.variables.set(assignment.name, { ...known, readOnly: false })
-    await assign(shell, assignment)
-    if (!lasting) state.export(assignment.name)
+/** Performs one assignment. Throws ShellError. */
+export async function assign(shell: Interpreter, assignment: Assignment): Promise<void> {
+  const { state, expansion } = shell
+  const { value, name, index, append = false } = assignment
+  if (value.type === 'ArrayValue') {
+    if (index) throw new ShellError(`${name}[${index.text}]: cannot assign list to array member`)
+    if (state.options.has('xtrace')) await trace(shell, assignment.text)
+    const associative = state.variables.lookUp(name)?.value instanceof Map
+    return assignArray(shell, name, await arrayItems(shell, value, associative), append)
   }
-  try {
-    await run()
-  } finally {
-    for (const [name, variable] of before) {
-      if (variable) state.variables.set(name, variable)
-      else state.variables.delete(name)
+  const text = await expansion.text(value, 'assignment')
+  if (state.options.has('xtrace')) await traceAssignment(shell, assignment, text)
+  if (!index) return state.variables.set(name, text, append)
+  if (index.text === '' || (isAll(index.text) && !(state.variables.lookUp(name)?.value instanceof Map)))
+    throw new ShellError(`${name}[${index.text}]: bad array subscript`)
+  state.variables.setElement(name, await expansion.key(name, index), text, append)
+}
+
+function traceAssignment(shell: Interpreter, { name, index, append }: Assignment, text: string): Promise<void> {
+  const value = shell.state.flavour === 'dash' || text === '' ? text : quoteIfNeeded(text)
+  return trace(shell, `${name}${index ? `[${index.text}]` : ''}${append ? '+' : ''}=${value}`)
+}
+
+export async function arrayItems(shell: Interpreter, array: ArrayValue, associative: boolean): Promise<ArrayItem[]> {
+  const { expansion } = shell
+  const items: ArrayItem[] = []
+  for (const element of array.elements) {
+    const keyed = element.text.startsWith('[') ? parseAssignment(`_${element.text}`) : undefined
+    const braced = !associative && element.parts?.some((part) => part.type === 'BraceExpansion')
+    if (keyed?.index && keyed.value.type === 'Word' && !braced) {
+      const subscript = await (associative ? expansion.text(keyed.index) : expansion.arithmeticText(keyed.index.text))
+      items.push({ subscript, append: keyed.append ?? false, value: await expansion.text(keyed.value, 'assignment') })
+    } else if (associative) items.push({ value: await expansion.text(element) })
+    else for (const value of await expansion.fields(element)) items.push({ value })
+  }
+  return items
+}
+
+/** Parses text that is exactly one assignment. */
+export function parseAssignment(text: string): Assignment | undefined {
+  const { commands, errors } = parseScript(text, 'bash').script
+  const command = errors?.length ? undefined : commands[0]?.command
+  const first = command?.type === 'Command' ? command.prefix[0] : undefined
+  return first?.type === 'Assignment' && first.end === text.length ? first : undefined
+}
+
+export function assignArray(shell: Interpreter, name: string, items: readonly ArrayItem[], append: boolean): void {
+  const { variables } = shell.state
+  const variable = variables.array(name)
+  const before = { ...variable }
+  if (!append) variable.value = variable.value instanceof Map ? new Map() : []
+  if (variable.value instanceof Map) {
+    if (items[0]?.subscript === undefined) {
+      for (let at = 0; at < items.length; at += 2)
+        variables.setElement(name, items[at]!.value, items[at + 1]?.value ?? '')
+      return
+    }
+    for (const { subscript, value, append: extends_ } of items) {
+      if (subscript === undefined) shell.warn(`${name}: ${value}: must use subscript when assigning associative array`)
+      else variables.setElement(name, subscript, (extends_ ? (elementOf(before, subscript) ?? '') : '') + value)
+    }
+    return
+  }
+  let next = variable.value.length
+  for (const item of items) {
+    if (item.subscript !== undefined) next = Number(variables.key(name, item.subscript))
+    if (next < -variable.value.length) {
+      shell.warn(`[${item.subscript}]=${item.value}: bad array subscript`)
+      next = variable.value.length
+      continue
+    }
+    if (next < 0) next += variable.value.length
+    variables.setElement(name, next++, item.value, item.append)
+  }
+}
+
+/** Performs the prefix assignments of `A=1 command` in the innermost scope. Throws ShellError. */
+export async function assignTemporarily(shell: Interpreter, assignments: readonly Assignment[]): Promise<void> {
+  const { state } = shell
+  for (const assignment of assignments) {
+    const { name, value, index, append = false } = assignment
+    if (index) {
+      await shell.printError(`\`${name}[${index.text}]': not a valid identifier`)
+      continue
+    }
+    const text =
+      value.type === 'Word'
+        ? await shell.expansion.text(value, 'assignment')
+        : assignment.text.slice(assignment.text.indexOf('=') + 1)
+    if (state.options.has('xtrace')) await traceAssignment(shell, assignment, text)
+    try {
+      state.variables.setTemporary(name, text, append)
+    } catch (error) {
+      if (!(error instanceof ReadOnlyError) || state.isPosix) throw error
+      await shell.printError(error.message)
     }
   }
 }

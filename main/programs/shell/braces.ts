@@ -1,4 +1,5 @@
 import { spendOnItems } from '../lib/metered-values.ts'
+import { refusal } from './shell-error.ts'
 
 /** Brace expansion of a word's source text: `a{b,c}` and `{1..5}`; quotes and `${…}` are left alone. */
 export function expandBraces(text: string): string[] {
@@ -74,6 +75,8 @@ function sequence(text: string): string[] | undefined {
     )
   }
   const letters = /^([A-Za-z])\.\.([A-Za-z])(?:\.\.(-?\d+))?$/.exec(text)
+  if (letters && letters[1]! < 'a' !== letters[2]! < 'a')
+    throw refusal('a brace range from one letter case to the other')
   if (letters)
     return range(
       letters[1]!.charCodeAt(0),

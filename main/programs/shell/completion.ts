@@ -2,7 +2,7 @@ import { FileError } from '../../node/file-error.ts'
 import { baseName } from '../../node/runtime/files/path.ts'
 import { nullFile } from '../../node/runtime/processes/open-file.ts'
 import { ExecError } from '../../node/runtime/processes/program.ts'
-import { builtins } from './builtins.ts'
+import { builtinInterfaces } from './builtin-interfaces.ts'
 import { captureOutput } from './capture.ts'
 import { escapeInside, partialCommand, type PartialCommand } from './completion-words.ts'
 import type { Interpreter } from './interpreter.ts'
@@ -52,7 +52,7 @@ export async function complete(shell: Interpreter, line: string): Promise<Comple
 
 async function candidates(shell: Interpreter, { words, word, redirected }: PartialCommand): Promise<Candidate[]> {
   const { state } = shell
-  if (/^\$\w*$/.test(word)) return [...state.variables.keys()].map((name) => ({ text: `$${name}` }))
+  if (/^\$\w*$/.test(word)) return state.variables.names().map((name) => ({ text: `$${name}` }))
   if (redirected) return paths(shell, word)
   const [command, ...args] = innermostCommand(shell, words)
   if (command === undefined) return word.includes('/') ? paths(shell, word) : commands(shell)
@@ -86,7 +86,12 @@ function expandVariables(state: Interpreter['state'], word: string): string {
 function commands({ context, state }: Interpreter): Candidate[] {
   const directories = (state.get('PATH') ?? '').split(':')
   const installed = directories.flatMap((directory) => tryFile(() => context.files.list(context.path(directory))) ?? [])
-  return [...installed, ...builtins.keys(), ...state.aliases.keys(), ...state.functions.keys()].map((text) => ({
+  return [
+    ...installed,
+    ...builtinInterfaces[state.flavour].keys(),
+    ...state.aliases.keys(),
+    ...state.functions.keys(),
+  ].map((text) => ({
     text,
   }))
 }

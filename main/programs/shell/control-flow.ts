@@ -30,3 +30,6 @@ export class ShellExit extends Error {
     this.status = status
   }
 }
+
+/** After an expansion error, bash continues with the next line of the script. */
+export class LineAbandoned extends Error {}

@@ -1,5 +1,5 @@
 import { FileError } from '../../node/file-error.ts'
-import { runCommand } from './external.ts'
+import { runExternal } from './external.ts'
 import type { Interpreter } from './interpreter.ts'
 
 /** Ctrl-X Ctrl-E: lets the user change a command line in $VISUAL or $EDITOR. Returns '' if the editor fails. */
@@ -10,7 +10,7 @@ export async function editCommandLine(shell: Interpreter, line: string): Promise
   try {
     context.files.write(path, `${line}\n`, { mode: 0o600 })
     shell.command = `${editor.join(' ')} ${path}`
-    await runCommand(shell, [...editor, path], state.environment(), context.descriptors)
+    await runExternal(shell, [...editor, path])
     if (state.status !== 0) return ''
     const edited = context.files.readExact(path).replace(/\n+$/, '')
     context.files.remove(path)

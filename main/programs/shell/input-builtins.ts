@@ -1,92 +1,22 @@
-import { announcedLength, decodeBytes } from '../../kernel/byte-text.ts'
+import { announcedLength, decodeBytes, normalizeBytes } from '../../kernel/byte-text.ts'
 import { checkItemCount } from '../../node/runtime/processes/budget/limits.ts'
-import { builtinError, type Builtin } from './builtin.ts'
+import { invalidName, type Arguments, type Builtin } from './builtin.ts'
 import type { Interpreter } from './interpreter.ts'
+import { BuiltinError, refusal } from './shell-error.ts'
+import { isName, parseReference } from './variable.ts'
 
 /** Builtins that read standard input. */
 
-export const read: Builtin = async (shell, words) => {
-  let raw = false
-  let prompt = ''
-  let timeoutMs: number | undefined
-  let delimiter = '\n'
-  let count: number | undefined
-  let silent = false
-  let array: string | undefined
-  let descriptor = 0
-  let at = 1
-  for (; at < words.length && words[at]!.startsWith('-') && words[at] !== '-'; at++) {
-    const word = words[at]!
-    if (word === '--') {
-      at++
-      break
-    }
-    for (let index = 1; index < word.length; index++) {
-      const letter = word[index]!
-      if (letter === 'r') raw = true
-      else if (letter === 's') silent = true
-      else if (letter === 'e') continue
-      else if ('ptdnNau'.includes(letter)) {
-        const value = word.length > index + 1 ? word.slice(index + 1) : (words[++at] ?? '')
-        if (letter === 'p') prompt = value
-        if (letter === 't') timeoutMs = Number(value) * 1000
-        if (letter === 'd') delimiter = value === '' ? '\0' : value
-        if (letter === 'n' || letter === 'N') count = Number(value)
-        if (letter === 'a') array = value
-        if (letter === 'u') descriptor = Number(value)
-        break
-      } else
-        return builtinError(
-          shell,
-          words,
-          shell.state.flavour === 'bash' ? `-${letter}: invalid option` : `Illegal option -${letter}`,
-          2,
-        )
-    }
-  }
-  const names = words.slice(at)
-  if (prompt !== '' && shell.context.descriptors[0]?.terminal) await shell.context.stderr.write(prompt)
-  const terminal = silent ? shell.context.terminal : undefined
-  if (terminal) terminal.echo = false
-  const input = new ByteInput(shell, descriptor)
-  const reading = count === undefined ? readLogicalLine(input, raw, delimiter) : readCharacters(input, count)
-  const timeout = timeoutMs === undefined ? undefined : shell.context.sleep(timeoutMs).then(() => 'timeout' as const)
-  const waiting = timeout ? Promise.race([reading, timeout]) : reading
-  let result = await shell.traps.interruptible(waiting)
-  try {
-    // bash resumes the read after running a trap.
-    while (result === undefined && shell.state.flavour === 'bash' && !shell.interrupted) {
-      await shell.traps.runPending()
-      result = await shell.traps.interruptible(waiting)
-    }
-  } finally {
-    input.abandon()
-    if (terminal) terminal.echo = true
-  }
-  if (result === 'timeout') return shell.state.flavour === 'bash' ? 142 : 1
-  if (result === undefined) return shell.interrupted ? 130 : 1
-  const line = result.text ?? ''
-  const separators = shell.state.get('IFS') ?? ' \t\n'
-  if (array !== undefined) shell.state.setArray(array, splitFields(line, separators))
-  else if (names.length === 0) shell.state.set('REPLY', line)
-  else assignFields(shell, names, line, separators)
-  return result.text === undefined || result.ended ? 1 : 0
-}
-
-interface Piece {
-  readonly text: string | undefined
-  /** End of input was reached before the delimiter. */
-  readonly ended: boolean
-}
-
 /** Reads one byte at a time, so that the remaining input is left for later commands. */
-class ByteInput {
-  readonly #context: Interpreter['context']
+class Input {
+  /** What has been read so far. A character that was escaped keeps its backslash. */
+  characters: string[] = []
+  readonly #shell: Interpreter
   readonly #descriptor: number
   #abandoned = false
 
-  constructor({ context }: Interpreter, descriptor: number) {
-    this.#context = context
+  constructor(shell: Interpreter, descriptor: number) {
+    this.#shell = shell
     this.#descriptor = descriptor
   }
 
@@ -95,95 +25,151 @@ class ByteInput {
     this.#abandoned = true
   }
 
-  async next(): Promise<number | undefined> {
-    return (await this.#context.read(this.#descriptor, 1, () => this.#abandoned))?.[0]
+  async #byte(): Promise<number | undefined> {
+    return (await this.#shell.context.read(this.#descriptor, 1, () => this.#abandoned))?.[0]
+  }
+
+  /** Reads up to a delimiter, or `count` characters. Returns false if the input ended first. */
+  async until(delimiter: string | undefined, raw = true, count = Infinity): Promise<boolean> {
+    const characters: string[] = (this.characters = [])
+    let escape = ''
+    let held: number | undefined
+    while (characters.length < count) {
+      const first = held ?? (await this.#byte())
+      held = undefined
+      if (first === undefined) return false
+      const bytes = [first]
+      const length = first < 0x80 || !this.#shell.state.isUtf8 ? 1 : announcedLength(first)
+      while (bytes.length < length && held === undefined) {
+        const next = await this.#byte()
+        if (next === undefined) break
+        if ((next & 0xc0) === 0x80) bytes.push(next)
+        else held = next
+      }
+      const character = first < 0x80 ? String.fromCharCode(first) : decodeBytes(Uint8Array.from(bytes))
+      if (!escape && character === delimiter) return true
+      if (!escape && !raw && character === '\\') escape = '\\'
+      else {
+        // Variables cannot hold NUL.
+        if (first !== 0 && !(escape && character === '\n')) checkItemCount(characters.push(escape + character))
+        escape = ''
+      }
+    }
+    return true
   }
 }
+
+const textOf = (characters: readonly string[]): string =>
+  normalizeBytes(characters.map((each) => (each.length > 1 && each.startsWith('\\') ? each.slice(1) : each)).join(''))
 
 /** Reads one line of standard input, without its newline. Returns undefined at end of input. */
 export async function readLine(shell: Interpreter): Promise<string | undefined> {
-  return (await readUntil(new ByteInput(shell, 0), '\n')).text
+  const input = new Input(shell, 0)
+  return (await input.until('\n')) || input.characters.length > 0 ? textOf(input.characters) : undefined
 }
 
-async function readLogicalLine(input: ByteInput, raw: boolean, delimiter: string): Promise<Piece> {
-  let text = ''
-  for (;;) {
-    const line = await readUntil(input, delimiter)
-    if (line.text === undefined) return { text: text === '' ? undefined : text, ended: true }
-    if (raw) return line
-    const continued = /(?:^|[^\\])(?:\\\\)*\\$/.test(line.text) && !line.ended
-    text += (continued ? line.text.slice(0, -1) : line.text).replace(/\\(.)/gs, '$1')
-    if (!continued) return { text, ended: line.ended }
-  }
+function numberOf(flags: Arguments['flags'], letter: string, what: string): number | undefined {
+  const text = flags.get(letter)
+  if (text !== undefined && !(letter === 't' ? /^(?:\d+\.?\d*|\.\d+)$/ : /^\s*\+?\d+\s*$/).test(text))
+    throw new BuiltinError(`${text}: invalid ${what}`)
+  return text === undefined ? undefined : Number(text)
 }
 
-async function readUntil(input: ByteInput, delimiter: string): Promise<Piece> {
-  const bytes: number[] = []
-  const end = delimiter.charCodeAt(0)
-  for (;;) {
-    const byte = await input.next()
-    if (byte === undefined && bytes.length === 0) return { text: undefined, ended: true }
-    if (byte === undefined || byte === end) return { text: decodeBytes(Uint8Array.from(bytes)), ended: byte !== end }
-    // Variables cannot hold NUL.
-    if (byte !== 0) checkItemCount(bytes.push(byte))
-  }
+function descriptorOf({ context }: Interpreter, flags: Arguments['flags']): number {
+  const descriptor = numberOf(flags, 'u', 'file descriptor specification') ?? 0
+  if (!context.descriptors[descriptor])
+    throw new BuiltinError(
+      `${flags.has('u') ? `${descriptor}: invalid file descriptor` : 'read error: 0'}: Bad file descriptor`,
+    )
+  return descriptor
 }
 
-async function readCharacters(input: ByteInput, count: number): Promise<Piece> {
-  const bytes: number[] = []
-  let missing = 0
-  for (let characters = 0; characters < count || missing > 0;) {
-    const byte = await input.next()
-    if (byte === undefined)
-      return { text: bytes.length > 0 ? decodeBytes(Uint8Array.from(bytes)) : undefined, ended: true }
-    if (byte === 10) break
-    checkItemCount(bytes.push(byte))
-    if (missing > 0 && (byte & 0xc0) === 0x80) missing--
-    else [characters, missing] = [characters + 1, announcedLength(byte) - 1]
-  }
-  return { text: decodeBytes(Uint8Array.from(bytes)), ended: false }
-}
+const delimiterOf = (flags: Arguments['flags']): string => (flags.get('d') ?? '\n')[0] ?? '\0'
 
-function splitFields(line: string, separators: string): string[] {
-  if (separators === '') return [line]
-  const blanks = [...separators].filter((char) => ' \t\n'.includes(char)).join('')
-  const inner = separators.replace(/[\\\]^-]/g, '\\$&')
-  const trimmed = blanks === '' ? line : line.replace(new RegExp(`^[${blanks}]+|[${blanks}]+$`, 'g'), '')
-  if (trimmed === '') return []
-  const others = [...separators].filter((char) => !' \t\n'.includes(char))
-  if (others.length === 0) return trimmed.split(new RegExp(`[${inner}]+`))
-  const other = others.join('').replace(/[\\\]^-]/g, '\\$&')
-  return trimmed.split(new RegExp(blanks === '' ? `[${other}]` : `[${blanks}]*[${other}][${blanks}]*|[${blanks}]+`))
-}
-
-function assignFields(shell: Interpreter, names: readonly string[], line: string, separators: string): void {
-  const blanks = [...separators].filter((char) => ' \t\n'.includes(char)).join('')
-  let rest = blanks === '' ? line : line.replace(new RegExp(`^[${blanks}]+`), '')
-  names.forEach((name, index) => {
-    if (index === names.length - 1) {
-      shell.state.set(name, blanks === '' ? rest : rest.replace(new RegExp(`[${blanks}]+$`), ''))
-      return
-    }
-    let end = 0
-    while (end < rest.length && !separators.includes(rest[end]!)) end++
-    shell.state.set(name, rest.slice(0, end))
-    rest = rest.slice(end)
-    if (blanks !== '') rest = rest.replace(new RegExp(`^[${blanks}]+`), '')
-    if (rest !== '' && separators.includes(rest[0]!) && !blanks.includes(rest[0]!)) rest = rest.slice(1)
-    if (blanks !== '') rest = rest.replace(new RegExp(`^[${blanks}]+`), '')
+export const read: Builtin = async (shell, _, { flags, operands }) => {
+  const { context, state, traps } = shell
+  const { variables, flavour } = state
+  if (operands.length === 0 && flavour === 'dash') throw new BuiltinError('arg count')
+  const array = flags.get('a')
+  if (array !== undefined && !isName(array)) throw invalidName(shell, array)
+  const targets = operands.map((name) => {
+    const reference = parseReference(name)
+    if (!reference) throw invalidName(shell, name)
+    return reference
   })
+  const seconds = numberOf(flags, 't', 'timeout specification')
+  const exact = numberOf(flags, 'N', 'number')
+  const count = exact ?? numberOf(flags, 'n', 'number')
+  const descriptor = descriptorOf(shell, flags)
+  if (seconds === 0) throw refusal('read -t 0')
+  const { terminal } = context.descriptors[descriptor]!
+  if (terminal && flags.has('p')) await context.stderr.write(flags.get('p')!)
+  const hides = terminal && flags.has('s')
+  if (hides) terminal.echo = false
+  const input = new Input(shell, descriptor)
+  const reading = input.until(exact === undefined ? delimiterOf(flags) : undefined, flags.has('r'), count)
+  const timeout = seconds === undefined ? undefined : context.sleep(seconds * 1000).then(() => 'timeout' as const)
+  const waiting = timeout ? Promise.race([reading, timeout]) : reading
+  let result = await traps.interruptible(waiting)
+  try {
+    // bash resumes the read after running a trap.
+    while (result === undefined && flavour === 'bash' && !shell.interrupted) {
+      await traps.runPending()
+      result = await traps.interruptible(waiting)
+    }
+  } finally {
+    input.abandon()
+    if (hides) terminal.echo = true
+  }
+  if (result === undefined) return shell.interrupted ? 130 : 1
+  if (result === 'timeout' && flavour !== 'bash') return 1
+  const separators = exact === undefined ? state.separators : ''
+  if (array !== undefined) variables.setArray(array, splitFields(input.characters, separators, Infinity))
+  else if (targets.length === 0) state.set('REPLY', textOf(input.characters))
+  else {
+    const fields = splitFields(input.characters, separators, targets.length)
+    targets.forEach((target, index) => variables.write(target, fields[index] ?? ''))
+  }
+  return result === 'timeout' ? 142 : result ? 0 : 1
 }
 
-export const mapfile: Builtin = async (shell, words) => {
-  const trim = words.includes('-t')
-  const name = words.slice(1).find((word) => !word.startsWith('-')) ?? 'MAPFILE'
-  const lines: string[] = []
-  for (;;) {
-    const line = await readUntil(new ByteInput(shell, 0), '\n')
-    if (line.text === undefined) break
-    lines.push(line.text + (trim || line.ended ? '' : '\n'))
-    if (line.ended) break
+/** Splits a line into at most `count` fields. The last one takes the rest. */
+function splitFields(characters: readonly string[], separators: string, count: number): string[] {
+  const set = new Set(separators)
+  const isBlank = (index: number): boolean => set.has(characters[index]!) && ' \t\n'.includes(characters[index]!)
+  const fields: string[] = []
+  let [at, end] = [0, characters.length]
+  while (isBlank(at)) at++
+  while (end > at && isBlank(end - 1)) end--
+  while (at < end) {
+    const start = at
+    while (at < end && !set.has(characters[at]!)) at++
+    const stop = at
+    while (isBlank(at)) at++
+    if (set.has(characters[at]!)) at++
+    while (isBlank(at)) at++
+    const takesRest = fields.length === count - 1 && at < end
+    fields.push(textOf(characters.slice(start, takesRest ? end : stop)))
+    if (takesRest) break
   }
-  shell.state.setArray(name, lines)
+  return fields
+}
+
+export const mapfile: Builtin = async (shell, _, { flags, operands: [name = 'MAPFILE'] }) => {
+  const { variables } = shell.state
+  if (!isName(name)) throw invalidName(shell, name)
+  const count = numberOf(flags, 'n', 'line count') || Infinity
+  const skipped = numberOf(flags, 's', 'line count') ?? 0
+  const origin = numberOf(flags, 'O', 'array origin')
+  const delimiter = delimiterOf(flags)
+  const input = new Input(shell, descriptorOf(shell, flags))
+  if (origin === undefined) variables.setArray(name, [])
+  for (let index = -skipped, more = true; more && index < count; index++) {
+    more = await input.until(delimiter)
+    if (index < 0 || (!more && input.characters.length === 0)) continue
+    const line = textOf(input.characters) + (more && !flags.has('t') && delimiter !== '\0' ? delimiter : '')
+    variables.setElement(name, (origin ?? 0) + index, line)
+    shell.heap.allocate(line.length + 32)
+  }
   return 0
 }

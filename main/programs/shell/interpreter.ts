@@ -1,39 +1,35 @@
 import type {
-  Assignment,
   Command,
   CommandNode,
   CompoundList,
-  ParsedScript,
+  Function as FunctionNode,
   Pipeline,
   PipelineNode,
-  Redirection,
   Statement,
 } from 'unbash'
-import { decodeBytes } from '../../kernel/byte-text.ts'
-import { FileError } from '../../node/file-error.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import { HeapMeter } from '../../node/runtime/processes/budget/heap-meter.ts'
-import { BrokenPipe, type OpenFile } from '../../node/runtime/processes/open-file.ts'
+import { nullFile, type OpenFile } from '../../node/runtime/processes/open-file.ts'
 import { Pipe } from '../../node/runtime/processes/pipe.ts'
 import { ExecError, type ProcessContext } from '../../node/runtime/processes/program.ts'
 import { signalNumbers } from '../../node/runtime/processes/signals.ts'
-import { readAll } from '../lib/text-input.ts'
-import { evaluate } from './arithmetic.ts'
-import { assign, withAssignments } from './assignments.ts'
-import { specialBuiltins } from './builtin.ts'
-import { builtins, declarations } from './builtins.ts'
-import { runArithmeticFor, runCase, runFor, runIf, runSelect, runWhile } from './compound.ts'
-import { commandCostMs, FunctionReturn, Interrupted, LoopControl, ShellExit } from './control-flow.ts'
-import { Expansion, quoteWord } from './expansion.ts'
-import { runExec, runExternal } from './external.ts'
+import { runArithmetic, runArithmeticFor, runCase, runFor, runIf, runSelect, runWhile } from './compound.ts'
+import { runConditional } from './conditional.ts'
+import { commandCostMs, FunctionReturn, Interrupted, LineAbandoned, LoopControl, ShellExit } from './control-flow.ts'
+import { Expansion } from './expansion.ts'
 import { finalCommand, finalCommandOfArgument } from './final-command.ts'
 import { waitForeground } from './foreground.ts'
+import { HeldFiles } from './held-files.ts'
 import { JobTable } from './jobs.ts'
-import { parseScript, statementsBefore } from './parse.ts'
-import { openTarget, redirect } from './redirections.ts'
+import { applyChanges, redirect, withChanges } from './redirections.ts'
+import { ScriptReader } from './script-reader.ts'
+import { FatalError, ForkError, refusal, ShellError } from './shell-error.ts'
+import { runBuiltin, runSimpleCommand } from './simple-command.ts'
 import { Position, type Source } from './source.ts'
-import { ForkError, ShellError, type ShellFunction, type ShellState } from './state.ts'
+import type { ShellFunction, ShellState } from './state.ts'
+import { Substitutions } from './substitutions.ts'
 import { reportSyntaxError } from './syntax-error.ts'
-import { evaluateTest } from './test-expression.ts'
+import { timeReport } from './time-report.ts'
 import { Traps } from './traps.ts'
 
 const callDepthMax = 1000
@@ -41,12 +37,14 @@ const commandBytes = 256
 
 /**
  * A tree-walking interpreter for the scripts of one shell process. It waits on the simulated clock, pipes and child
- * processes, so idle shells cost nothing. Not modelled: coprocesses, and `select` menus beyond reading a number.
+ * processes, so idle shells cost nothing.
  */
 export class Interpreter {
   readonly context: ProcessContext
   readonly state: ShellState
-  readonly expansion: Expansion
+  readonly expansion = new Expansion(this)
+  readonly substitutions = new Substitutions(this)
+  readonly held: HeldFiles
   readonly jobs: JobTable
   readonly traps = new Traps(this)
   readonly position = new Position()
@@ -56,43 +54,34 @@ export class Interpreter {
   /** The source text of the current or most recent simple command. */
   command = ''
   /** The saved positional parameters of each caller on the function call stack. */
-  readonly #callers: string[][] = []
+  readonly #callers: (readonly string[])[] = []
+  /** bash gives a background command /dev/null as its input, unless that input was redirected. */
+  readonly #firstInput: OpenFile | undefined
   #scripts = 0
   /** Nesting depth of contexts where `set -e` is ignored, such as the condition of an `if`. */
   #guarded = 0
-  #depth = 0
   #loops = 0
-  #lastSubstitution: number | undefined
   /** Set while starting a `&` command without job control. Such commands ignore SIGINT and SIGQUIT. */
   #startsAsynchronously = false
   /** Set when a job is stopped inside a loop, to break out of the enclosing loops. */
   #leavingLoops = false
   /** The last command of this process, which may be run with exec instead of fork. */
   #final: Command | undefined
-  /** Descriptors of process substitutions that the running command uses. */
-  readonly #substituted: number[] = []
 
   constructor(context: ProcessContext, state: ShellState, parentJobs?: JobTable) {
     this.context = context
     this.state = state
     this.jobs = new JobTable(state.flavour, parentJobs)
     this.heap = new HeapMeter(context, () => [state, this.#callers])
-    this.expansion = new Expansion({
-      heap: this.heap,
-      context,
-      state,
-      position: this.position,
-      command: () => state.beforeTrap?.command ?? this.command,
-      substitute: (script) => this.#substitute(script),
-      processSubstitution: (script, operator) => this.#processSubstitution(script, operator),
-    })
+    this.#firstInput = context.descriptors[0]
+    this.held = new HeldFiles(context)
+    state.shell = this
   }
 
-  /** Runs a whole script and returns its status; `exit` ends it early. The EXIT trap runs. */
-  async runToEnd(source: Source): Promise<number> {
-    this.position.source = source
+  /** Runs all that the process has to do and returns its status; `exit` ends it early. The EXIT trap runs. */
+  async runToEnd(body: () => Promise<void>): Promise<number> {
     try {
-      await this.run(source)
+      await body().catch((error: unknown) => this.failed(error))
     } catch (error) {
       this.#catch(error)
     }
@@ -117,22 +106,37 @@ export class Interpreter {
 
   #catch(error: unknown): void {
     if (error instanceof ShellExit || error instanceof FunctionReturn) this.state.status = error.status
-    else if (!(error instanceof LoopControl)) throw error
+    else if (!(error instanceof LoopControl || error instanceof LineAbandoned)) throw error
   }
 
   /** Parses and runs a script. dash and ash include `label` in its error messages. */
   async run(source: Source, label = this.position.label): Promise<void> {
-    if (this.#scripts >= callDepthMax) throw new ShellError(`maximum nesting level exceeded (${callDepthMax})`)
-    const script = parseScript(source.text)
-    const error = script.errors?.[0]
-    if (source.kind === 'argument' && !error)
-      this.#final = finalCommandOfArgument(script, source.text, this.state.flavour)
-    const outer = this.position.save()
-    this.position.moveTo({ source, offset: 0, label })
+    if (this.#scripts >= callDepthMax) throw new FatalError(`maximum nesting level exceeded (${callDepthMax})`, 1)
+    const { state, position } = this
+    const reader = new ScriptReader(source, state)
+    const outer = position.save()
+    let echoed = 0
+    if (reader.atEnd && source.kind !== 'input') state.status = 0
     this.#scripts++
     try {
-      await this.#statements(error ? statementsBefore(source.text, script, error.pos) : script.commands)
-      if (error) await reportSyntaxError(this, error)
+      for (let line = reader.next(); line; line = reader.next()) {
+        const { text } = reader.source
+        position.moveTo({ source: reader.source, offset: line[0]!.pos, label })
+        if (source.kind === 'argument' && reader.atEnd)
+          this.#final = finalCommandOfArgument(reader.parsed.script, text, state.flavour)
+        const end = text.indexOf('\n', line.at(-1)!.end) + 1 || text.length
+        if (state.options.has('verbose') && source.kind !== 'substitution')
+          await this.context.stderr.write(text.slice(echoed, end).replace(/\n?$/, '\n'))
+        echoed = end
+        try {
+          await this.#statements(line)
+        } catch (error) {
+          if (!(error instanceof LineAbandoned) || state.subshellDepth > 0) throw error
+        }
+      }
+      if (!reader.error) return
+      position.moveTo({ source: reader.source, offset: 0, label })
+      await reportSyntaxError(this, reader.error)
     } finally {
       this.#scripts--
       // Restore the position only after a nested script, because the EXIT trap and errors at a prompt use the last line
@@ -141,18 +145,26 @@ export class Interpreter {
     }
   }
 
-  /** Runs the script of a command substitution or process substitution, inside its subshell. */
-  async #runNested(script: ParsedScript): Promise<void> {
-    const { position } = this
-    if (script.source !== undefined)
-      position.source = { ...position.source, text: script.source, firstLine: position.line }
-    if (script.errors?.length) return reportSyntaxError(this, script.errors[0]!)
-    await this.#statements(script.commands)
-  }
-
   /** Prints an error with the shell's usual prefix. `builtin` names the builtin that reports it. */
   printError(text: string, builtin?: string): Promise<void> {
     return this.context.stderr.write(`${this.position.prefix(this.state, builtin)}${text}\n`)
+  }
+
+  /** Like `printError`, for code that cannot wait. */
+  warn(text: string): void {
+    void this.printError(text)
+  }
+
+  /** Runs a builtin, whatever function has the same name. */
+  builtin(words: readonly string[]): Promise<number> {
+    return runBuiltin(this, words)
+  }
+
+  /** After this error bash abandons the line, or the whole script of `-c`. */
+  async tooManyArguments(words: readonly string[]): Promise<never> {
+    await this.printError('too many arguments', words[0])
+    this.state.status = 1
+    throw this.state.runsArgument ? new ShellExit(1) : new LineAbandoned()
   }
 
   #textOf(node: { readonly pos: number; readonly end: number }): string {
@@ -161,6 +173,7 @@ export class Interpreter {
 
   async #statements(statements: readonly Statement[]): Promise<void> {
     for (const statement of statements) {
+      if (this.state.options.has('noexec') && !this.state.interactive) return
       if (statement.background) await this.#guard(async () => this.#startBackground(statement))
       else await this.#statement(statement)
       if (this.traps.hasPending) await this.traps.runPending()
@@ -197,12 +210,13 @@ export class Interpreter {
   async #pipelineNode(node: PipelineNode): Promise<void> {
     if (node.type !== 'Pipeline') {
       await this.#command(node)
-      if (this.state.status !== 0 || this.state.variables.has('PIPESTATUS')) await this.#checkErrexit(node)
+      if (this.state.status !== 0 && isLeaf(node)) await this.#checkErrexit()
       return
     }
     const negated = node.prefixes.filter((prefix) => prefix.type === 'Negation').length % 2 === 1
-    const timed = node.prefixes.some((prefix) => prefix.type === 'Time')
+    const time = node.prefixes.find((prefix) => prefix.type === 'Time')
     const startedAt = this.context.clock.now()
+    if (node.commands.length === 0) this.state.status = 0
     if (negated) this.#guarded++
     try {
       if (node.commands.length === 1) await this.#command(node.commands[0]!)
@@ -210,58 +224,49 @@ export class Interpreter {
     } finally {
       if (negated) this.#guarded--
     }
-    if (timed) {
-      const seconds = (this.context.clock.now() - startedAt) / 1000
-      const shown = (value: number): string =>
-        this.state.flavour === 'bash'
-          ? `${Math.floor(value / 60)}m${(value % 60).toFixed(3)}s`
-          : `${Math.floor(value / 60)}m ${(value % 60).toFixed(2)}s`
-      await this.context.stderr.write(
-        `${this.state.flavour === 'bash' ? '\n' : ''}real\t${shown(seconds)}\nuser\t${shown(0)}\nsys\t${shown(0)}\n`,
-      )
-    }
+    if (time)
+      await this.context.stderr.write(timeReport(this.state, this.context.clock.now() - startedAt, Boolean(time.posix)))
     if (negated) this.state.status = this.state.status === 0 ? 1 : 0
-    else if (this.state.status !== 0) await this.#checkErrexit(node)
+    else if (this.state.status !== 0 && (node.commands.length > 1 || node.commands.every(isLeaf)))
+      await this.#checkErrexit()
   }
 
-  async #checkErrexit(node: PipelineNode): Promise<void> {
-    if (node.type === 'Command' && this.state.variables.has('PIPESTATUS'))
-      this.state.setArray('PIPESTATUS', [String(this.state.status)])
-    if (this.state.status === 0 || this.#guarded > 0) return
-    // Skip compound commands such as `if` and `for`: `set -e` and the ERR trap already applied to the commands inside.
-    if (
-      node.type !== 'Command' &&
-      node.type !== 'Pipeline' &&
-      node.type !== 'Subshell' &&
-      node.type !== 'TestCommand' &&
-      node.type !== 'ArithmeticCommand'
-    )
-      return
+  async #checkErrexit(): Promise<void> {
+    if (this.#guarded > 0) return
     await this.traps.runForError()
-    if (this.state.options.errexit) throw new ShellExit(this.state.status)
+    if (this.state.options.has('errexit')) throw new ShellExit(this.state.status)
   }
 
   // ---- Pipelines, subshells, jobs
 
   async #pipeline(node: Pipeline): Promise<void> {
     this.position.offset = node.pos
-    const children = this.#startPipeline(node, this.context.descriptors, this.state.interactive)
+    const { state, context } = this
     const commands = node.commands.map((command) => this.#textOf(command))
+    const lastPipe = state.options.has('lastpipe') && !state.interactive ? new Pipe(context.clock) : undefined
+    const children = this.#startPipeline(node, context.descriptors, state.interactive, lastPipe)
+    if (lastPipe) await withChanges(this, new Map([[0, lastPipe.reader]]), () => this.#command(node.commands.at(-1)!))
+    const own = lastPipe ? [state.status] : []
     this.command = commands.at(-1)!
-    const statuses = await waitForeground(this, children, commands)
-    this.state.status = this.state.options.pipefail
-      ? (statuses.findLast((status) => status !== 0) ?? 0)
-      : statuses.at(-1)!
-    this.state.setArray('PIPESTATUS', statuses.map(String))
+    const statuses = [...(await waitForeground(this, children, commands)), ...own]
+    state.status = state.options.has('pipefail') ? (statuses.findLast((status) => status !== 0) ?? 0) : statuses.at(-1)!
+    state.pipeStatus = statuses
   }
 
-  #startPipeline(node: Pipeline, files: readonly (OpenFile | undefined)[], newGroup: boolean): ProcessContext[] {
+  /** With `lastPipe`, the last command is not started, and that pipe leads to it. */
+  #startPipeline(
+    node: Pipeline,
+    files: readonly (OpenFile | undefined)[],
+    newGroup: boolean,
+    lastPipe?: Pipe,
+  ): ProcessContext[] {
     const children: ProcessContext[] = []
     let input = files[0]
     let group = 0
     node.commands.forEach((command, index) => {
       const last = index === node.commands.length - 1
-      const pipe = last ? undefined : new Pipe(this.context.clock)
+      if (last && lastPipe) return
+      const pipe = last ? undefined : (index === node.commands.length - 2 && lastPipe) || new Pipe(this.context.clock)
       const own = [...files]
       own[0] = input
       if (pipe) {
@@ -286,28 +291,26 @@ export class Interpreter {
     newGroup = false,
   ): ProcessContext {
     const state = this.state.fork()
-    const { copiedBytes } = state
+    const copiedBytes = state.variables.copiedBytes + 8 * state.positional.length
     this.context.charge(0, copiedBytes / 200_000)
     const guarded = this.#guarded
+    const { command } = this
     const loops = this.#loops
     const at = this.position.save()
     // A command substitution is not a job, so Ctrl-Z must not stop it.
     if (this.state.interactive && !newGroup) state.ignored.add('TSTP')
     if (this.#startsAsynchronously) state.ignored.add('INT').add('QUIT')
-    const run = async (context: ProcessContext): Promise<number> => {
+    const run = (context: ProcessContext): Promise<number> => {
       const shell = new Interpreter(context, state, this.jobs)
       shell.position.moveTo(at)
       context.growHeap(copiedBytes)
       shell.#guarded = guarded
       shell.#loops = loops
-      try {
+      shell.command = command
+      return shell.runToEnd(async () => {
         await body(shell)
         await shell.traps.runPending()
-      } catch (error) {
-        if (error instanceof ShellError) await shell.failed(error, true).catch((exit: unknown) => shell.#catch(exit))
-        else shell.#catch(error)
-      }
-      return shell.finish()
+      })
     }
     try {
       const child = this.context.fork(run, { files, newGroup, env: this.context.env })
@@ -321,7 +324,7 @@ export class Interpreter {
   #startBackground(statement: Statement): void {
     const { interactive, flavour } = this.state
     const files = [...this.context.descriptors]
-    if (!interactive) files[0] = undefined
+    if (!interactive && (flavour !== 'bash' || files[0] === this.#firstInput)) files[0] = nullFile
     const { command } = statement
     this.position.offset = command.pos
     const pipeline = command.type === 'Pipeline' && command.prefixes.length === 0 ? command : undefined
@@ -347,65 +350,22 @@ export class Interpreter {
     this.#leavingLoops = this.#loops > 0
   }
 
-  async #substitute(script: ParsedScript | undefined): Promise<string> {
-    if (!script) return ''
-    const only = script.commands.length === 1 ? script.commands[0]!.command : undefined
-    if (
-      only?.type === 'Command' &&
-      !only.name &&
-      only.prefix.length === 1 &&
-      only.redirects[0]?.type === 'Redirect' &&
-      only.redirects[0].operator === '<'
-    ) {
-      const path = await this.expansion.text(only.redirects[0].target)
-      const file = openTarget(this, path, 'read')
-      return trimmed(await readAll({ read: async (limit) => file.read(limit), owner: this.context }, 'text'))
-    }
-    const pipe = new Pipe()
-    const files = [...this.context.descriptors]
-    files[1] = pipe.writer
-    pipe.reader.retain()
-    const child = this.fork((shell) => shell.#runNested(script), files)
-    try {
-      const output = await readAll({ read: async (limit) => pipe.reader.read(limit), owner: this.context }, 'text')
-      this.#lastSubstitution = this.state.status = await child.wait()
-      return trimmed(output)
-    } finally {
-      pipe.reader.release()
-    }
-  }
-
-  #processSubstitution(script: ParsedScript | undefined, operator: '<' | '>'): string {
-    const pipe = new Pipe()
-    const files = [...this.context.descriptors]
-    const mine = operator === '<' ? pipe.reader : pipe.writer
-    files[operator === '<' ? 1 : 0] = operator === '<' ? pipe.writer : pipe.reader
-    mine.retain()
-    if (script) this.fork((shell) => shell.#runNested(script), files)
-    let descriptor = 63
-    while (this.context.descriptors[descriptor]) descriptor--
-    this.context.descriptors[descriptor] = mine
-    this.#substituted.push(descriptor)
-    return `/dev/fd/${descriptor}`
-  }
-
-  /** Closes the descriptors of process substitutions once their command has finished. */
-  #closeSubstituted(): void {
-    for (const descriptor of this.#substituted.splice(0)) {
-      this.context.descriptors[descriptor]?.release()
-      this.context.descriptors[descriptor] = undefined
-    }
-  }
-
   // ---- Commands
 
   /** Runs the only command of a forked subshell. */
-  #last(node: CommandNode): Promise<void> {
-    if (node.type === 'Redirected' && node.command.type === 'Subshell')
-      return this.#withRedirections(node.redirects, () => this.#last(node.command))
+  async #last(node: CommandNode): Promise<void> {
+    if (node.type === 'Redirected') {
+      // Nothing runs afterwards, so the hidden files can close.
+      const changes = await redirect(this, node.redirects)
+      if (!changes) return
+      applyChanges(this, changes)
+      return this.#last(node.command)
+    }
     this.#final = finalCommand(node)
+    if (node.type !== 'Subshell') return this.#command(node)
     // This process is already a subshell, so `( … )` needs no second fork.
-    return node.type === 'Subshell' ? this.list(node.body) : this.#command(node)
+    if (this.state.flavour === 'bash') this.#loops = 0
+    return this.list(node.body)
   }
 
   async #command(node: CommandNode): Promise<void> {
@@ -414,13 +374,28 @@ export class Interpreter {
     if (this.interrupted) throw new Interrupted()
     this.heap.allocate(commandBytes)
     this.position.offset = node.pos
+    const { state, substitutions } = this
+    const substituted = substitutions.descriptors.length
+    try {
+      await this.#dispatch(node)
+    } catch (error) {
+      await this.failed(error)
+    } finally {
+      if (substitutions.descriptors.length > substituted) substitutions.closeAfter(substituted)
+    }
+    if (isLeaf(node)) state.pipeStatus = [state.status]
+  }
+
+  #dispatch(node: CommandNode): Promise<void> {
     switch (node.type) {
       case 'Command':
-        await this.#simple(node)
-        if (this.#substituted.length > 0) this.#closeSubstituted()
-        return
+        this.command = this.#textOf(node)
+        // bash records a command's line number after reading one word of lookahead.
+        if (this.state.flavour === 'bash')
+          this.position.offset = (node.prefix[0] ?? node.args[0] ?? node.name ?? node).end
+        return runSimpleCommand(this, node, node === this.#final && !this.traps.hasActions)
       case 'Redirected':
-        return this.#withRedirections(node.redirects, () => this.#command(node.command))
+        return this.#redirected(node)
       case 'If':
         return runIf(this, node)
       case 'While':
@@ -436,28 +411,40 @@ export class Interpreter {
       case 'BraceGroup':
         return this.list(node.body)
       case 'Subshell':
-        return this.#guard(async () => {
-          const child = this.fork((shell) => shell.#last(node), undefined, this.state.interactive)
-          this.command = this.#textOf(node)
-          this.state.status = (await waitForeground(this, [child], [this.command]))[0]!
-          this.position.offset = node.end
-        })
+        return this.#subshell(node)
       case 'Function':
-        this.state.functions.set(node.name.value, { body: node.body, source: this.#functionSource() })
-        this.state.status = 0
-        return
+        return this.#define(node)
       case 'TestCommand':
-        return this.#guard(async () => {
-          this.state.status = (await evaluateTest(this.context, this.expansion, node.expression)) ? 0 : 1
-        })
+        this.command = this.#textOf(node)
+        return runConditional(this, node)
       case 'ArithmeticCommand':
-        return this.#guard(async () => {
-          this.state.status = (await evaluate(this.expansion, node.expression)) !== 0 ? 0 : 1
-        })
+        this.command = this.#textOf(node)
+        return runArithmetic(this, node)
       case 'Coproc':
-        await this.printError('coproc: not supported')
-        this.state.status = 2
+        throw refusal('coproc')
     }
+  }
+
+  async #redirected(node: CommandNode & { type: 'Redirected' }): Promise<void> {
+    const changes = await redirect(this, node.redirects)
+    if (changes) await withChanges(this, changes, () => this.#command(node.command))
+    else if (!isLeaf(node)) await this.#checkErrexit()
+  }
+
+  async #subshell(node: CommandNode): Promise<void> {
+    const child = this.fork((shell) => shell.#last(node), undefined, this.state.interactive)
+    this.command = this.#textOf(node)
+    this.state.status = (await waitForeground(this, [child], [this.command]))[0]!
+    this.position.offset = node.end
+  }
+
+  async #define({ name, body }: FunctionNode): Promise<void> {
+    const { state } = this
+    const before = state.functions.get(name.text)
+    const invalid = /[$`'"\\]/.test(name.text)
+    state.status = invalid || before?.readOnly ? 1 : 0
+    if (state.status === 0) state.functions.set(name.text, { ...before, body, source: this.#functionSource() })
+    else await this.printError(invalid ? `\`${name.text}': not a valid identifier` : `${name.text}: readonly function`)
   }
 
   /** The source to record for a function definition. Outside a file, bash calls it "main" or "environment". */
@@ -478,81 +465,9 @@ export class Interpreter {
     return this.state.status === 0
   }
 
-  async #simple(node: Command): Promise<void> {
-    this.#lastSubstitution = undefined
-    this.command = this.#textOf(node)
-    // bash records a command's line number after reading one word of lookahead.
-    if (this.state.flavour === 'bash') this.position.offset = (node.prefix[0] ?? node.args[0] ?? node.name ?? node).end
-    let words: string[]
-    try {
-      words = await this.#words(node)
-    } catch (error) {
-      return this.failed(error)
-    }
-    const assignments = node.prefix.filter((each): each is Assignment => each.type === 'Assignment')
-    const name = words[0]
-    if (name === undefined) {
-      await this.#guard(async () => {
-        for (const assignment of assignments) await assign(this, assignment)
-        if (this.state.options.xtrace)
-          for (const assignment of assignments)
-            await this.#trace([`${assignment.name}=${this.state.get(assignment.name) ?? ''}`])
-        this.state.status = this.#lastSubstitution ?? 0
-        if (node.redirects.length > 0) await this.#withRedirections(node.redirects, async () => {})
-      })
-      return
-    }
-    if (this.state.options.xtrace) await this.#trace(words, assignments)
-    const defined = this.state.functions.get(name)
-    if (defined && !specialBuiltins.has(name)) {
-      return this.#withRedirections(node.redirects, () =>
-        this.#guard(() => withAssignments(this, assignments, false, () => this.call(defined, words))),
-      )
-    }
-    // A job specification used as a command, such as `%1`, is short for `fg %1`.
-    if (name.startsWith('%') && this.state.interactive) words.unshift('fg')
-    const builtin = builtins.get(words[0]!)
-    if (!builtin) {
-      const final = node === this.#final && !this.traps.hasActions && this.#substituted.length === 0
-      return this.#guard(() => runExternal(this, node, words, assignments, final))
-    }
-    if (name === 'exec') return runExec(this, node, words, assignments)
-    const run = async (): Promise<void> => {
-      try {
-        this.state.status = await builtin(this, words, node)
-      } catch (error) {
-        // These can only be write errors, because builtins report their own failures to open a file.
-        if (!(error instanceof FileError || error instanceof BrokenPipe)) throw error
-        await this.printError(`write error: ${error.message}`, this.state.flavour === 'bash' ? name : undefined)
-        this.state.status = 1
-      }
-    }
-    const lasting = this.state.flavour !== 'bash' && specialBuiltins.has(name)
-    await this.#withRedirections(node.redirects, () =>
-      this.#guard(() => withAssignments(this, assignments, lasting, run)),
-    )
-  }
-
-  async #words(node: Command): Promise<string[]> {
-    const words: string[] = []
-    if (!node.name) return words
-    words.push(...(await this.expansion.fields(node.name)))
-    const declares = declarations.has(words[0] ?? '')
-    for (const [index, argument] of node.args.entries()) {
-      // The parser ends a word at `<(`, as in `--from-file=<(command)`, and bash does not.
-      if (argument.type === 'Word' && argument.pos === node.args[index - 1]?.end && words.length > 1)
-        words.push(words.pop()! + (await this.expansion.text(argument)))
-      else if (argument.type === 'Word') for (const field of await this.expansion.fields(argument)) words.push(field)
-      else if (argument.value.type === 'ArrayValue' || (declares && argument.index)) words.push(argument.text)
-      else words.push(`${argument.name}${argument.append ? '+=' : '='}${await this.expansion.text(argument.value)}`)
-    }
-    const alias = this.state.aliases.get(words[0] ?? '')
-    if (alias !== undefined && this.state.interactive) words.splice(0, 1, ...alias.trim().split(/\s+/))
-    return words
-  }
-
-  get inLoop(): boolean {
-    return this.#loops > 0
+  /** The number of loops that `break` can leave. */
+  get loops(): number {
+    return this.#loops
   }
 
   /** Runs one loop iteration. Returns false if the loop must end. */
@@ -570,55 +485,36 @@ export class Interpreter {
 
   /** Calls a shell function. */
   async call({ body, source }: ShellFunction, words: readonly string[]): Promise<void> {
-    if (this.#depth >= callDepthMax)
-      throw new ShellError(`${words[0]}: maximum function nesting level exceeded (${callDepthMax})`)
-    const { positional } = this.state
-    this.state.positional = words.slice(1)
-    this.state.locals.push(new Map())
-    this.#depth++
+    const { state, position } = this
+    const { positional, frames } = state
+    const depthMax = Math.min(callDepthMax, (state.flavour === 'bash' && Number(state.get('FUNCNEST'))) || Infinity)
+    if (this.#callers.length >= depthMax)
+      throw new ShellError(`${words[0]}: maximum function nesting level exceeded (${depthMax})`, 1)
+    const caller = position.save()
+    const loops = this.#loops
+    state.positional = words.slice(1)
+    state.frames = [...frames, { name: words[0]!, file: source.file ?? state.name, caller }]
+    state.variables.enterScope('function')
     this.#callers.push(positional)
-    const caller = this.position.save()
-    // Process substitutions in the function's arguments stay open until it returns.
-    const substituted = this.#substituted.splice(0)
-    this.position.source = source
+    this.#loops = 0
+    position.source = source
     try {
       if (body.type === 'CompoundList') await this.list(body)
       else await this.#command(body)
     } catch (error) {
       if (!(error instanceof FunctionReturn)) throw error
-      this.state.status = error.status
+      state.status = error.status
     } finally {
-      this.#depth--
+      this.#loops = loops
       this.#callers.pop()
-      this.position.moveTo(caller)
-      this.#substituted.push(...substituted)
-      this.state.leaveFunction()
-      this.state.positional = positional
+      position.moveTo(caller)
+      state.variables.leaveScope()
+      state.frames = frames
+      state.positional = positional
     }
   }
 
-  // ---- Redirections
-
-  async #withRedirections(redirects: readonly Redirection[], run: () => Promise<void>): Promise<void> {
-    if (redirects.length === 0) return run()
-    const { descriptors } = this.context
-    const files = [...descriptors]
-    if (!(await redirect(this, redirects, files))) return
-    const before = [...descriptors]
-    for (const file of files) file?.retain()
-    descriptors.splice(0, descriptors.length, ...files)
-    try {
-      await run()
-    } finally {
-      // If the process has exited in the meantime, its descriptors are already released.
-      if (!this.context.ended) {
-        for (const file of descriptors) file?.release()
-        descriptors.splice(0, descriptors.length, ...before)
-      }
-    }
-  }
-
-  // ---- Errors and tracing
+  // ---- Errors
 
   async #guard(run: () => Promise<void>): Promise<void> {
     try {
@@ -628,24 +524,31 @@ export class Interpreter {
     }
   }
 
-  /** An expansion error ends a script; at a prompt it only ends the command. */
-  async failed(error: unknown, fatal = !this.state.interactive): Promise<void> {
+  /** Reports a refused feature, which only fails its command, or a ShellError, which ends the line or the shell. */
+  async failed(error: unknown): Promise<void> {
+    const { context, state } = this
+    if (error instanceof NotSimulatedError) {
+      context.notSimulated(error.feature, error.instead, error)
+      state.status = error.exitCode
+      return
+    }
     if (!(error instanceof ShellError)) throw error
     await this.printError(error.message)
-    this.state.status = error.statusOf(this.state)
-    if (fatal) throw new ShellExit(this.state.status)
+    state.status = error.statusOf(state)
+    const exits = error instanceof FatalError || state.isPosix || state.options.has('errexit')
+    throw exits && !state.interactive ? new ShellExit(state.status) : new LineAbandoned()
   }
+}
 
-  async #trace(words: readonly string[], assignments: readonly Assignment[] = []): Promise<void> {
-    const before = assignments.map((each) => `${each.text} `).join('')
-    const plain = this.state.flavour === 'dash'
-    const shown = words.map((word) => (plain || /^[\w@%+=:,./-]+$/.test(word) ? word : quoteWord(word))).join(' ')
-    const prompt = (this.state.get('PS4') ?? '+ ').replace(
-      /\$(?:\{(\w+)\}|(\d|[A-Za-z_]\w*))/g,
-      (_, braced: string | undefined, name: string) => this.expansion.lookUp(braced ?? name) ?? '',
-    )
-    await this.context.stderr.write(`${prompt}${before}${shown}\n`)
-  }
+/** Whether a command has a status of its own. For `if`, loops and groups, `set -e` applies to the commands inside. */
+function isLeaf(node: CommandNode): boolean {
+  if (node.type === 'Redirected') return isLeaf(node.command)
+  return (
+    node.type === 'Command' ||
+    node.type === 'Subshell' ||
+    node.type === 'TestCommand' ||
+    node.type === 'ArithmeticCommand'
+  )
 }
 
 /**
@@ -659,9 +562,4 @@ function loopContinues(error: unknown): boolean {
     throw error
   }
   return error.kind === 'continue'
-}
-
-function trimmed(bytes: Uint8Array): string {
-  const end = bytes.findLastIndex((byte) => byte !== 10) + 1
-  return decodeBytes(bytes.subarray(0, end)).replace(/\0+/g, '')
 }

@@ -1,8 +1,10 @@
 import { signalNumbers } from '../../node/runtime/processes/signals.ts'
-import { builtinError, out, type Builtin } from './builtin.ts'
+import { builtinError, invalidName, out, type Builtin } from './builtin.ts'
 import { reportSignal, waitForeground } from './foreground.ts'
 import type { Interpreter } from './interpreter.ts'
-import type { Job } from './jobs.ts'
+import { Job } from './jobs.ts'
+import { BuiltinError } from './shell-error.ts'
+import { isName } from './variable.ts'
 
 /** Job control builtins: wait, jobs, fg, bg and disown. */
 
@@ -25,35 +27,50 @@ const failure = (shell: Interpreter): number => (shell.state.flavour === 'bash' 
 async function statusOf({ state }: Interpreter, job: Job): Promise<number> {
   for (const process of job.processes) await (state.interactive ? process.untilStoppedOrEnded() : process.wait())
   if (job.stoppedBy) return 128 + signalNumbers[job.stoppedBy]
-  const failed = state.options.pipefail ? job.processes.findLast((process) => process.exitCode !== 0) : undefined
+  const failed = state.options.has('pipefail') ? job.processes.findLast((process) => process.exitCode !== 0) : undefined
   return (failed ?? job.last).exitCode
 }
 
-export const wait: Builtin = async (shell, words) => {
+export const wait: Builtin = async (shell, words, { flags, operands: given }) => {
   const { jobs, state, traps } = shell
-  const given = words.slice(1).filter((word) => word !== '-n' && word !== '-f' && word !== '--')
-  const chosen: (Job | undefined)[] = given.length === 0 ? [...jobs.all] : []
+  const bash = state.flavour === 'bash'
+  const variable = flags.get('p')
+  if (variable !== undefined && !isName(variable)) throw invalidName(shell, variable)
+  if (variable !== undefined) state.variables.unset(variable)
+  /** A job, or the status to give for an operand that names none. */
+  const chosen: (Job | number)[] = given.length === 0 ? [...jobs.all] : []
   for (const word of given) {
-    const job = word.startsWith('%')
-      ? await findJob(shell, words, word)
-      : jobs.all.findLast(({ processes }) => processes.some(({ pid }) => String(pid) === word))
-    if (!job && !word.startsWith('%') && state.flavour === 'bash')
-      await builtinError(shell, words, `pid ${word} is not a child of this shell`)
-    chosen.push(job)
+    const pid = Number(word)
+    const job = jobs.all.findLast(({ processes }) => processes.some((process) => process.pid === pid))
+    if (word.startsWith('%')) {
+      if (bash) for (const each of jobs.all.filter(({ awaited }) => awaited)) jobs.forget(each)
+      chosen.push((await findJob(shell, words, word)) ?? 127)
+    } else if (!/^\d+$/.test(word)) {
+      if (!bash) throw new BuiltinError(`Illegal number: ${word}`)
+      chosen.push(await builtinError(shell, words, `\`${word}': not a pid or valid job spec`))
+    } else if (!job && jobs.substitution?.pid === pid) chosen.push(new Job(0, [jobs.substitution], ['']))
+    else {
+      const known = job ?? jobs.statuses.get(pid)
+      if (known === undefined && bash) await builtinError(shell, words, `pid ${word} is not a child of this shell`)
+      chosen.push(known ?? 127)
+    }
   }
-  if (words.includes('-n')) {
-    const open = chosen.filter((job): job is Job => job?.awaited === false)
+  if (flags.has('n')) {
+    const open = chosen.filter((job): job is Job => job instanceof Job && !job.awaited)
     if (open.length === 0) return 127
     const ended = open.map(async (job) => ({ job, status: await statusOf(shell, job) }))
     const first = await traps.interruptible(Promise.race(ended))
     if (!first) return traps.interruptedStatus
     first.job.awaited = true
+    if (variable !== undefined) state.set(variable, String(first.job.last.pid))
     return first.status
   }
   let status = 0
-  for (const job of chosen) {
-    const ended = job ? await traps.interruptible(statusOf(shell, job)) : 127
+  for (const each of chosen) {
+    const job = each instanceof Job ? each : undefined
+    const ended = each instanceof Job ? await traps.interruptible(statusOf(shell, each)) : each
     if (ended === undefined) return traps.interruptedStatus
+    if (job && given.length > 0 && variable !== undefined) state.set(variable, String(job.last.pid))
     if (given.length > 0) status = ended
     if (!job || state.interactive) continue
     const quiet = state.flavour === 'bash' ? job.last.endSignal === signalNumbers.TERM : given.length === 0
@@ -65,11 +82,8 @@ export const wait: Builtin = async (shell, words) => {
   return status
 }
 
-export const jobs: Builtin = async (shell, words) => {
-  const letters = words.flatMap((word, index) => (index > 0 && word.startsWith('-') ? [...word.slice(1)] : []))
-  const unknown = letters.find((letter) => !(shell.state.flavour === 'bash' ? 'lprsn-' : 'lp-').includes(letter))
-  if (unknown) return builtinError(shell, words, `-${unknown}: invalid option`, 2)
-  const named = words.slice(1).filter((word) => !word.startsWith('-'))
+export const jobs: Builtin = async (shell, words, { flags, operands: named }) => {
+  const letters = [...flags.keys()]
   const table = shell.jobs.shown
   // `jobs` shows the stopped jobs, so bash does not warn about them if the next command is `exit`.
   if (shell.state.flavour === 'bash') shell.jobs.warnedAt = shell.state.commandCount

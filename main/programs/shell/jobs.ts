@@ -2,8 +2,10 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { describeSignal, signalNumbers, type Signal } from '../../node/runtime/processes/signals.ts'
 import type { ShellFlavour } from './state.ts'
 
-/** Limits the job table, because a script may start background jobs forever without waiting for them. */
+/** Limits the finished jobs in the table, because a script may start jobs forever without waiting for them. */
 const jobsMax = 200
+/** How many exit statuses of dropped jobs are kept for `wait PID`. */
+const statusesMax = 4_096
 
 /** A pipeline that runs in the background or was stopped. */
 export class Job {
@@ -54,6 +56,10 @@ export function stateOf(processes: readonly ProcessContext[]): Job['state'] {
 
 export class JobTable {
   readonly all: Job[] = []
+  /** The exit statuses of jobs that have left the table, by PID. */
+  readonly statuses = new Map<number, number>()
+  /** The last process substitution, which is not a job but can be waited for. */
+  substitution: ProcessContext | undefined
   /** The shell's command count when `exit` last warned about stopped jobs. */
   warnedAt = -Infinity
   readonly #flavour: ShellFlavour
@@ -71,8 +77,16 @@ export class JobTable {
     while (this.#flavour !== 'bash' && this.all.some((job) => job.number === number)) number++
     const job = new Job(number, processes, commands)
     this.all.push(job)
-    if (this.all.length > jobsMax) this.all.shift()
+    const finished = this.all.length > jobsMax ? this.all.find((each) => each.state === 'done') : undefined
+    if (finished) this.forget(finished)
     return job
+  }
+
+  /** Removes a finished job, but keeps its status for `wait PID`. */
+  forget(job: Job): void {
+    this.remove(job)
+    this.statuses.set(job.last.pid, job.last.exitCode)
+    if (this.statuses.size > statusesMax) this.statuses.delete(this.statuses.keys().next().value!)
   }
 
   remove(job: Job): void {
@@ -135,7 +149,7 @@ export class JobTable {
   markReported(jobs: readonly Job[]): void {
     for (const job of jobs) {
       job.reported = job.state
-      if (job.state === 'done') this.remove(job)
+      if (job.state === 'done') this.forget(job)
     }
   }
 

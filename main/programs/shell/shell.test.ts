@@ -168,3 +168,58 @@ test('an interactive session: prompt, echo, editing, Ctrl-C, Ctrl-D', async () =
   await type('\x04')
   expect(exit).toBe(0)
 })
+
+test.each([
+  ['coproc cat', 'coproc'],
+  ['compgen -c', 'the compgen builtin'],
+  ['hash -l', 'hash -l'],
+  ['shopt -s autocd', 'shopt -s autocd'],
+  ['set -k', 'set -o keyword'],
+  ['trap : DEBUG', 'the DEBUG trap'],
+  ['echo ${PS4@P}', '${name@P}'],
+  ['cat </dev/tcp/web/80', 'redirection to /dev/tcp'],
+  ['bash --restricted', 'bash --restricted'],
+])('bash refuses %s with a note, and goes on', async (script, feature) => {
+  const node = new NodeUnderTest()
+  const { containerId } = await node.run('debian', { command: ['sleep', '3600'] })
+  expect(await node.exec(containerId, 'bash', '-c', `${script}; echo $?`)).toMatchObject({ out: '2\n', code: 0 })
+  expect(node.kernel.notes.list().entries).toMatchObject([{ feature }])
+})
+
+test('RANDOM varies in arithmetic, and repeats with the seed of the lab', async () => {
+  const draw = async (): Promise<string[]> => {
+    const node = new NodeUnderTest()
+    const { containerId } = await node.run('busybox', { command: ['sleep', '3600'] })
+    return (await node.exec(containerId, 'sh', '-c', 'echo $((RANDOM)) $((RANDOM)) $((RANDOM))')).out.split(' ')
+  }
+  const first = await draw()
+  expect(new Set(first).size).toBe(3)
+  expect(await draw()).toEqual(first)
+})
+
+test.each([
+  ['debian', '12', 2],
+  ['debian', '13', 0],
+  ['ubuntu', '24.04', 2],
+  ['ubuntu', '25.04', 0],
+  ['fedora', '43', 0],
+])('set -o pipefail in the sh of %s %s exits %i', async (id, version, code) => {
+  const node = new NodeUnderTest()
+  const { containerId } = await node.run('debian', { command: ['sleep', '3600'] })
+  const script = `printf 'ID=${id}\\nVERSION_ID="${version}"\\n' >/etc/os-release; sh -c 'set -o pipefail'`
+  expect((await node.exec(containerId, 'bash', '-c', script)).code).toBe(code)
+})
+
+test.each([
+  ['CRLF line ends', '#!/bin/sh\r\necho ran\r\n', 'no such file or directory'],
+  ['a missing interpreter', '#!/bin/bash\necho ran\n', 'no such file or directory'],
+  ['a byte order mark', '\ufeff#!/bin/sh\necho ran\n', 'exec format error'],
+  ['no #! line', 'echo ran\n', 'exec format error'],
+])("a script with %s fails as a container's command", async (_, text, message) => {
+  const node = new NodeUnderTest()
+  const mounts = [node.mountOf('/app', { 'start.sh': text }, 0o755)]
+  const { containerId, logPath } = await node.run('alpine', { command: ['/app/start.sh'], mounts })
+  await node.kernel.runFor(1000)
+  expect(node.log(logPath)).toBe(`exec /app/start.sh: ${message}\n`)
+  expect(await node.settle(node.client.containerStatus(containerId))).toMatchObject({ exitCode: 255 })
+})

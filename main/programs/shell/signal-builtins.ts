@@ -1,53 +1,63 @@
 import { parseSignal, signalNumbers, type Signal } from '../../node/runtime/processes/signals.ts'
 import { sendSignal } from '../lib/send-signal.ts'
 import { builtinError, out, type Builtin } from './builtin.ts'
-import { quoteWord } from './expansion.ts'
 import type { Interpreter } from './interpreter.ts'
 import { findJob } from './job-builtins.ts'
 import type { Job } from './jobs.ts'
+import { quoteWord } from './quoting.ts'
+import { BuiltinError, refusal } from './shell-error.ts'
 import type { Condition } from './traps.ts'
 
 /** Signal builtins: trap and kill. */
 
+function refuseRealTime(word: string): void {
+  if (/^(?:(?:SIG)?RTM(?:IN|AX)(?:[-+]\d+)?|3[4-9]|[45]\d|6[0-4])$/i.test(word)) throw refusal('a real-time signal')
+}
+
 function parseCondition(shell: Interpreter, word: string): Condition | undefined {
-  if (word === '0' || word.toUpperCase() === 'EXIT') return 'EXIT'
+  if (shell.state.flavour === 'bash' && /^(?:DEBUG|RETURN)$/i.test(word))
+    throw refusal(`the ${word.toUpperCase()} trap`)
+  refuseRealTime(word)
+  // dash takes no `SIG` prefix.
+  if (shell.state.flavour === 'dash' && /^SIG/i.test(word)) return undefined
+  if (/^0+$/.test(word) || word.toUpperCase() === 'EXIT') return 'EXIT'
   return word.toUpperCase() === 'ERR' && shell.state.flavour !== 'dash' ? 'ERR' : parseSignal(word)
 }
 
 const orderOf = (condition: Condition): number =>
   condition === 'EXIT' ? 0 : condition === 'ERR' ? 100 : signalNumbers[condition]
 
-export const trap: Builtin = async (shell, words) => {
+export const trap: Builtin = async (shell, words, { flags, operands: given }) => {
   const { state } = shell
-  const given = words.slice(words[1] === '--' ? 2 : 1)
-  if (given.length === 0 || given[0] === '-p') {
-    const wanted = given.slice(1).map((word) => parseCondition(shell, word))
+  if (flags.has('l')) {
+    await out(shell, bashSignals())
+    return 0
+  }
+  if (given.length === 0 || flags.has('p')) {
+    const wanted = given.map((word) => parseCondition(shell, word))
+    if (wanted.includes(undefined))
+      throw new BuiltinError(`${given[wanted.indexOf(undefined)]}: invalid signal specification`)
     const prefix = state.flavour === 'bash' ? 'SIG' : ''
-    const lines = [...state.traps]
+    const lines = [...(state.parentTraps ?? state.traps)]
       .filter(([name]) => wanted.length === 0 || wanted.includes(name))
       .sort(([one], [other]) => orderOf(one) - orderOf(other))
       .map(([name, action]) => `trap -- ${quoteWord(action)} ${name in signalNumbers ? prefix : ''}${name}\n`)
     await out(shell, lines.join(''))
     return 0
   }
-  if (given[0] === '-l') {
-    await out(shell, bashSignals())
-    return 0
-  }
+  if (given.length === 1 && state.flavour === 'bash' && !parseCondition(shell, given[0]!))
+    throw new BuiltinError('usage: trap [-lp] [[arg] signal_spec ...]', 2, 2)
   const bare = given.length === 1 || /^\d+$/.test(given[0]!)
   const action = bare || given[0] === '-' ? undefined : given[0]!
   let status = 0
   for (const word of bare ? given : given.slice(1)) {
     const condition = parseCondition(shell, word)
-    if (condition === 'ERR') state.errorTrapDepth = state.locals.length
+    if (condition === 'ERR') state.errorTrapDepth = state.variables.functionDepth
     if (condition) shell.traps.set(condition, action)
     else if (state.flavour === 'dash') {
       await shell.context.stderr.write(`trap: ${word}: bad trap\n`)
       return 1
-    } else {
-      const known = state.flavour === 'bash' && /^(DEBUG|RETURN)$/i.test(word)
-      status = await builtinError(shell, words, `${word}: ${known ? 'not simulated' : 'invalid signal specification'}`)
-    }
+    } else status = await builtinError(shell, words, `${word}: invalid signal specification`)
   }
   return status
 }
@@ -98,31 +108,37 @@ function refuseKill(
   )
 }
 
+async function listSignals(shell: Interpreter, words: readonly string[]): Promise<number> {
+  const { flavour } = shell.state
+  if (words.length === 2) {
+    const numbered = signalNames.map((name, index) => `${String(index + 1).padStart(2)}) ${name}\n`).join('')
+    await out(shell, { ash: numbered, bash: bashSignals(), dash: `0\n${signalNames.join('\n')}\n` }[flavour])
+  }
+  let status = 0
+  for (const word of words.slice(2)) {
+    const isNumber = /^\d+$/.test(word)
+    if (!isNumber && flavour === 'dash') return builtinError(shell, words, `Illegal number: ${word}`, 2)
+    refuseRealTime(word)
+    const signal = parseSignal(isNumber && Number(word) > 128 ? String(Number(word) - 128) : word)
+    if (signal) await out(shell, `${isNumber ? signal : signalNumbers[signal]}\n`)
+    else if (word === '0' || word === 'EXIT') await out(shell, isNumber ? 'EXIT\n' : '0\n')
+    else status = await refuseKill(shell, words, 'signal', word)
+  }
+  return status
+}
+
 export const kill: Builtin = async (shell, words) => {
   const { context } = shell
   let at = 1
   /** Undefined for signal 0, which only checks that the process exists. */
   let signal: Signal | undefined = 'TERM'
   const first = words[1]
-  if (first === '-l' || first === '-L') {
-    const number = words[2]
-    const { flavour } = shell.state
-    const named = number === undefined || /^\d+$/.test(number) ? undefined : parseSignal(number)
-    if (named && flavour !== 'dash') await out(shell, `${signalNumbers[named]}\n`)
-    else if (number !== undefined && flavour === 'dash' && !/^\d+$/.test(number))
-      return builtinError(shell, words, `Illegal number: ${number}`, 2)
-    else if (number === undefined && flavour === 'ash')
-      await out(shell, signalNames.map((name, index) => `${String(index + 1).padStart(2)}) ${name}\n`).join(''))
-    else if (number === undefined && flavour === 'bash') await out(shell, bashSignals())
-    else if (number !== undefined)
-      await out(shell, `${parseSignal(String(Number(number) > 128 ? Number(number) - 128 : number)) ?? number}\n`)
-    else await out(shell, `0\n${signalNames.join('\n')}\n`)
-    return 0
-  }
+  if (first === '-l' || first === '-L') return listSignals(shell, words)
   if (first?.startsWith('-') && first !== '--') {
     const separate = first === '-s' || first === '-n'
     const name = separate ? (words[2] ?? '') : first.slice(1)
-    signal = parseSignal(name)
+    refuseRealTime(name)
+    signal = shell.state.flavour === 'dash' && /^SIG/i.test(name) ? undefined : parseSignal(name)
     if (!signal && name !== '0') return refuseKill(shell, words, 'signal', name)
     at = separate ? 3 : 2
   }

@@ -8,10 +8,16 @@ export interface Source {
   /**
    * `argument` is the script of `-c`, `input` is standard input or the terminal, and `file` is read by `.` or `source`.
    */
-  readonly kind: 'argument' | 'script' | 'input' | 'file' | 'eval' | 'trap'
+  readonly kind: 'argument' | 'script' | 'input' | 'file' | 'eval' | 'trap' | 'substitution'
   readonly firstLine: number
   /** The file name that bash prints in error messages instead of $0. */
   readonly file?: string | undefined
+}
+
+export type Place = Pick<Position, 'source' | 'offset' | 'label'>
+
+export function lineAt({ source, offset }: Place): number {
+  return source.firstLine + newlines(source.text, 0, offset)
 }
 
 /** The shell's current position in a script, for $LINENO and error messages. */
@@ -31,13 +37,13 @@ export class Position {
     return line
   }
 
-  moveTo(other: Pick<Position, 'source' | 'offset' | 'label'>): void {
+  moveTo(other: Place): void {
     this.source = other.source
     this.offset = other.offset
     this.label = other.label
   }
 
-  save(): Pick<Position, 'source' | 'offset' | 'label'> {
+  save(): Place {
     return { source: this.source, offset: this.offset, label: this.label }
   }
 

@@ -32,6 +32,10 @@ export async function reportSyntaxError(shell: Interpreter, error: ParseError): 
 /** Returns each shell's message for a parse error. */
 function syntaxErrorText(error: { readonly message: string }, flavour: ShellFlavour): string {
   const { message } = error
+  if (message === 'unexpected redirection')
+    return flavour === 'dash' ? 'Syntax error: redirection unexpected' : `syntax error: ${message}`
+  if (message.startsWith('bad '))
+    return flavour === 'dash' ? `Syntax error: B${message.slice(1)}` : `syntax error: ${message}`
   const token = /unexpected token '(.*)'/.exec(message)?.[1]
   if (token !== undefined)
     return {

@@ -1,27 +1,31 @@
-import type { TestExpression } from 'unbash'
+import { FileError } from '../../node/file-error.ts'
+import type { Inode } from '../../node/runtime/files/inode.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { evaluateText } from './arithmetic.ts'
-import type { Expansion } from './expansion.ts'
-import { matchGlob } from './glob.ts'
-import { ShellError } from './state.ts'
-import { MeteredRegExp } from '../lib/regexp/metered-regexp.ts'
+import { refusal, ShellError } from './shell-error.ts'
 
 /** The file and string tests of `test`, `[` and `[[`. */
 
-function unaryTest(
+/** Answers bash's `-v`, `-o` and `-R`. */
+export type ShellTests = (operator: string, operand: string) => boolean
+
+function inodeAt(context: ProcessContext, path: string, followLast = true): Inode | undefined {
+  try {
+    const inode = path === '' ? undefined : context.files.find(context.path(path), followLast || path.endsWith('/'))
+    return path.endsWith('/') && inode?.kind !== 'directory' ? undefined : inode
+  } catch (error) {
+    if (error instanceof FileError) return undefined
+    throw error
+  }
+}
+
+export function unaryTest(
   context: ProcessContext,
   operator: string,
   operand: string,
-  isSet: (name: string) => boolean,
+  shellTests?: ShellTests,
 ): boolean {
   const { files } = context
-  const find = (followLast = true): ReturnType<typeof files.find> => {
-    try {
-      return files.find(context.path(operand), followLast)
-    } catch {
-      return undefined
-    }
-  }
+  const find = (followLast = true): Inode | undefined => inodeAt(context, operand, followLast)
   switch (operator) {
     case '-n':
       return operand !== ''
@@ -29,7 +33,7 @@ function unaryTest(
       return operand === ''
     case '-e':
     case '-a':
-      return operand !== '' && find() !== undefined
+      return find() !== undefined
     case '-f':
       return find()?.kind === 'file'
     case '-d':
@@ -52,7 +56,7 @@ function unaryTest(
       )
     }
     case '-c':
-      return find()?.kind === 'device' && !unaryTest(context, '-p', operand, isSet)
+      return find()?.kind === 'device' && !unaryTest(context, '-p', operand)
     case '-b':
       return find()?.kind === 'block'
     case '-S':
@@ -68,24 +72,29 @@ function unaryTest(
     case '-t':
       return context.descriptors[Number(operand)]?.terminal !== undefined
     case '-v':
-      return isSet(operand)
+    case '-o':
+    case '-R':
+      return shellTests?.(operator, operand) ?? false
+    case '-N':
+      throw refusal('test -N')
     case '-O':
       return find()?.uid === context.userId
     case '-G':
       return find()?.gid === context.groupId
     default:
-      throw new ShellError(`${operator}: unary operator expected`, 2)
+      throw new ShellError(`${operator}: unary operator expected`)
   }
 }
 
 const unaryOperators: ReadonlySet<string> = new Set(
-  '-n -z -e -a -f -d -h -L -s -r -w -x -c -b -p -S -g -u -k -t -v -O -G'.split(' '),
+  '-n -z -e -f -d -h -L -s -r -w -x -c -b -p -S -g -u -k -t -O -G'.split(' '),
 )
+const bashOperators: ReadonlySet<string> = new Set(['-a', '-o', '-v', '-R', '-N'])
 export const binaryOperators: ReadonlySet<string> = new Set(
   '= == != < > -eq -ne -lt -le -gt -ge -nt -ot -ef'.split(' '),
 )
 
-const numberComparisons: Readonly<Record<string, (a: number, b: number) => boolean>> = {
+export const numberComparisons: Readonly<Record<string, (a: bigint, b: bigint) => boolean>> = {
   '-eq': (a, b) => a === b,
   '-ne': (a, b) => a !== b,
   '-lt': (a, b) => a < b,
@@ -94,7 +103,7 @@ const numberComparisons: Readonly<Record<string, (a: number, b: number) => boole
   '-ge': (a, b) => a >= b,
 }
 
-function binaryTest(context: ProcessContext, left: string, operator: string, right: string): boolean {
+export function binaryTest(context: ProcessContext, left: string, operator: string, right: string): boolean {
   switch (operator) {
     case '=':
     case '==':
@@ -108,9 +117,10 @@ function binaryTest(context: ProcessContext, left: string, operator: string, rig
     case '-nt':
     case '-ot':
     case '-ef': {
-      const a = context.files.find(context.path(left))
-      const b = context.files.find(context.path(right))
-      if (operator === '-ef') return a !== undefined && a === b
+      const a = inodeAt(context, left)
+      const b = inodeAt(context, right)
+      if (operator === '-ef')
+        return a !== undefined && b !== undefined && context.files.isSameFile(context.path(left), context.path(right))
       const newer = (a?.mtime ?? -1) - (b?.mtime ?? -1)
       return operator === '-nt' ? newer > 0 : newer < 0
     }
@@ -119,20 +129,25 @@ function binaryTest(context: ProcessContext, left: string, operator: string, rig
   }
 }
 
-function integerOf(text: string): number {
-  if (!/^\s*[+-]?\d+\s*$/.test(text)) throw new ShellError(text === '' ? 'out of range' : `${text}: bad number`, 2)
-  return Number(text)
+function integerOf(text: string): bigint {
+  if (!/^\s*[+-]?\d{1,40}\s*$/.test(text) || BigInt(text) !== BigInt.asIntN(64, BigInt(text)))
+    throw new ShellError(text === '' ? 'out of range' : `${text}: bad number`)
+  return BigInt(text)
 }
 
 /**
- * Evaluates the arguments of `test`, without the closing bracket. Throws ShellError with status 2 if they are
- * malformed.
+ * Evaluates the arguments of `test`, without the closing bracket. Throws ShellError if they are malformed. With
+ * `posix`, as in dash, `==` is not an operator.
  */
 export function testArguments(
   context: ProcessContext,
   words: readonly string[],
-  isSet: (name: string) => boolean,
+  shellTests?: ShellTests,
+  posix = false,
 ): boolean {
+  const isUnary = (word = ''): boolean =>
+    unaryOperators.has(word) || (shellTests !== undefined && bashOperators.has(word))
+  const isBinary = (word = ''): boolean => binaryOperators.has(word) && !(posix && word === '==')
   let at = 0
   const orList = (): boolean => {
     let value = andList()
@@ -161,9 +176,9 @@ export function testArguments(
   }
   const primary = (): boolean => {
     const first = words[at]
-    if (first === undefined) throw new ShellError('argument expected', 2)
+    if (first === undefined) throw new ShellError('argument expected')
     const operator = words[at + 1]
-    if (operator !== undefined && binaryOperators.has(operator) && at + 2 < words.length) {
+    if (operator !== undefined && isBinary(operator) && at + 2 < words.length) {
       const right = words[at + 2]!
       at += 3
       return binaryTest(context, first, operator, right)
@@ -171,77 +186,32 @@ export function testArguments(
     if (first === '(' && words.length > at + 2) {
       at++
       const value = orList()
-      if (words[at] !== ')') throw new ShellError('closing paren expected', 2)
+      if (words[at] !== ')') throw new ShellError('closing paren expected')
       at++
       return value
     }
-    if (unaryOperators.has(first) && at + 1 < words.length) {
+    if (isUnary(first) && at + 1 < words.length) {
       at += 2
-      return unaryTest(context, first, words[at - 1]!, isSet)
+      return unaryTest(context, first, words[at - 1]!, shellTests)
     }
     at++
     return first !== ''
   }
   if (words.length === 0) return false
-  // POSIX defines how one to three arguments are parsed by their count.
-  if (words.length === 1) return words[0] !== ''
+  // POSIX defines how up to four arguments are parsed by their count.
+  const [first = '', second = '', third = ''] = words
+  const rest = (end?: number): boolean => testArguments(context, words.slice(1, end), shellTests, posix)
+  if (words.length === 1) return first !== ''
+  if (words.length === 3 && isBinary(second)) return binaryTest(context, first, second, third)
+  if (words.length === 3 && second === '-a') return first !== '' && third !== ''
+  if (words.length === 3 && second === '-o') return first !== '' || third !== ''
+  if (words.length <= 4 && first === '!') return !rest()
   if (words.length === 2) {
-    if (words[0] === '!') return words[1] === ''
-    if (!unaryOperators.has(words[0]!)) throw new ShellError(`${words[0]}: unary operator expected`, 2)
-    return unaryTest(context, words[0]!, words[1]!, isSet)
+    if (!isUnary(first)) throw new ShellError(`${first}: unary operator expected`)
+    return unaryTest(context, first, second, shellTests)
   }
+  if (words.length <= 4 && first === '(' && words.at(-1) === ')') return rest(-1)
   const value = orList()
-  if (at < words.length) throw new ShellError(`${words[at]}: unknown operand`, 2)
+  if (at < words.length) throw new ShellError(`${words[at]}: unknown operand`)
   return value
-}
-
-/** Evaluates a `[[ … ]]` conditional expression. */
-export async function evaluateTest(
-  context: ProcessContext,
-  expansion: Expansion,
-  expression: TestExpression,
-): Promise<boolean> {
-  const { state } = expansion
-  switch (expression.type) {
-    case 'TestGroup':
-      return evaluateTest(context, expansion, expression.expression)
-    case 'TestNot': {
-      const value = await evaluateTest(context, expansion, expression.operand)
-      return expression.negations.length % 2 === 1 ? !value : value
-    }
-    case 'TestLogical': {
-      for (const operand of expression.operands) {
-        const value = await evaluateTest(context, expansion, operand)
-        if (expression.operator === '&&' ? !value : value) return value
-      }
-      return expression.operator === '&&'
-    }
-    case 'TestUnary':
-      return unaryTest(context, expression.operator, await expansion.text(expression.operand), (name) =>
-        state.variables.has(name),
-      )
-    case 'TestBinary': {
-      const left = await expansion.text(expression.left)
-      const { operator } = expression
-      if (operator === '=' || operator === '==' || operator === '!=') {
-        const matches = matchGlob(await expansion.pattern(expression.right), left)
-        return operator === '!=' ? !matches : matches
-      }
-      const right = await expansion.text(expression.right)
-      if (operator === '=~') {
-        let match: RegExpExecArray | null
-        try {
-          match = new MeteredRegExp(right).exec(left)
-        } catch {
-          throw new ShellError(`syntax error in regular expression: ${right}`, 2)
-        }
-        state.setArray('BASH_REMATCH', match ? [...match].map((each) => each ?? '') : [])
-        return match !== null
-      }
-      const compare = numberComparisons[operator]
-      return compare
-        ? compare(await evaluateText(expansion, left), await evaluateText(expansion, right))
-        : binaryTest(context, left, operator, right)
-    }
-  }
 }

@@ -47,6 +47,7 @@ export class Traps {
     const { state } = this.#shell
     const isSignal = condition !== 'EXIT' && condition !== 'ERR'
     if (isSignal && state.ignoredOnEntry.has(condition) && !state.interactive) return
+    state.parentTraps = undefined
     if (action === undefined) state.traps.delete(condition)
     else state.traps.set(condition, action)
     if (!isSignal) return this.install()
@@ -137,7 +138,7 @@ export class Traps {
   async runForError(): Promise<void> {
     const { state, position } = this.#shell
     const action = state.traps.get('ERR')
-    if (!action || (state.locals.length > state.errorTrapDepth && !state.options.errtrace)) return
+    if (!action || (state.variables.functionDepth > state.errorTrapDepth && !state.options.has('errtrace'))) return
     state.traps.delete('ERR')
     try {
       await this.#run(action, position.line)
@@ -156,13 +157,13 @@ export class Traps {
   async #run(text: string, firstLine = 1): Promise<void> {
     const shell = this.#shell
     const { state, position } = shell
-    const { status } = state
+    const { status, pipeStatus, lastArgument } = state
     const outer = state.beforeTrap
     state.beforeTrap = { status, command: outer?.command ?? shell.command }
     try {
       const line = state.flavour === 'ash' ? position.line : firstLine
       await shell.run({ text, kind: 'trap', firstLine: line, file: position.source.file })
-      state.status = status
+      Object.assign(state, { status, pipeStatus, lastArgument })
     } finally {
       state.beforeTrap = outer
     }

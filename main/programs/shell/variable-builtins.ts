@@ -1,260 +1,119 @@
-import type { Assignment, Command } from 'unbash'
-import { assign } from './assignments.ts'
-import { builtinError, out, type Builtin } from './builtin.ts'
-import { quoteWord } from './expansion.ts'
+import { evaluate } from './arithmetic.ts'
+import { builtinError, invalidName, type Builtin } from './builtin.ts'
 import type { Interpreter } from './interpreter.ts'
-import { optionLetters, ShellError, type ShellOptions } from './state.ts'
+import { BuiltinError, ReadOnlyError } from './shell-error.ts'
+import { isAll, isName, parseReference } from './variable.ts'
 
-/** Builtins that set and show variables, options and positional parameters. */
+/** Builtins that change variables and positional parameters: unset, shift, let and getopts. */
 
-export const exportNames: Builtin = async (shell, words, node) => {
+export const unset: Builtin = async (shell, words, { flags, operands }) => {
+  const { functions, variables, flavour, isPosix } = shell.state
+  let status = 0
+  for (const word of operands) {
+    const isFunction =
+      flags.has('f') || (flavour === 'bash' && flags.size === 0 && !variables.find(word) && functions.has(word))
+    try {
+      if (!isFunction) unsetVariable(shell, word, flags)
+      else if (functions.get(word)?.readOnly) throw new BuiltinError(`${word}: cannot unset: readonly function`)
+      else functions.delete(word)
+    } catch (error) {
+      if (isPosix || !(error instanceof BuiltinError || error instanceof ReadOnlyError)) throw error
+      status = await builtinError(
+        shell,
+        words,
+        error instanceof BuiltinError ? error.message : `${word}: cannot unset: readonly variable`,
+      )
+    }
+  }
+  return status
+}
+
+function unsetVariable(shell: Interpreter, word: string, flags: ReadonlyMap<string, string>): void {
+  const { variables, flavour } = shell.state
+  const written = flavour === 'bash' || isName(word) ? parseReference(word) : undefined
+  if (!written && (flavour !== 'bash' || flags.has('v'))) throw invalidName(shell, word)
+  if (!written) return
+  if (flags.has('n')) return variables.find(word)?.attributes.includes('n') ? variables.unset(word) : undefined
+  const { name, subscript: inherited } = variables.resolve(written.name) ?? written
+  const subscript = written.subscript ?? inherited
+  if (subscript === undefined) return variables.unset(name)
+  if (variables.find(name)?.value === undefined) return
+  const { value } = variables.writable(name)
+  if (value instanceof Map) return void value.delete(variables.expandSubscript(subscript))
+  if (isAll(subscript) && Array.isArray(value)) return void (value.length = 0)
+  const key = isAll(subscript) ? -1 : Number(variables.key(name, variables.expandSubscript(subscript)))
+  if (!Array.isArray(value)) {
+    if (key !== 0) throw new BuiltinError(`${name}: not an array variable`)
+    return variables.unset(name)
+  }
+  if (key < -value.length) throw new BuiltinError(`[${subscript}]: bad array subscript`)
+  Reflect.deleteProperty(value, key < 0 ? value.length + key : key)
+  value.length = value.findLastIndex((element) => element !== undefined) + 1
+}
+
+export const shift: Builtin = (shell, words) => {
   const { state } = shell
-  const names = words.slice(1)
-  if (names.length === 0 || names[0] === '-p') {
-    const lines = [...state.variables].filter(([, variable]) => variable.exported).sort(([a], [b]) => (a < b ? -1 : 1))
-    const prefix = state.flavour === 'bash' ? 'declare -x' : 'export'
-    const quote =
-      state.flavour === 'bash' ? (value: string): string => `"${value.replace(/["$`\\]/g, '\\$&')}"` : quoteWord
-    await out(shell, lines.map(([name]) => `${prefix} ${name}=${quote(state.get(name) ?? '')}\n`).join(''))
-    return 0
+  const bash = state.flavour === 'bash'
+  const [given = '1', extra] = words.slice(bash && words[1] === '--' ? 2 : 1)
+  if (!(bash ? /^\s*[-+]?\d+\s*$/ : /^\d+$/).test(given))
+    throw new BuiltinError(bash ? `${given}: numeric argument required` : `Illegal number: ${given}`)
+  if (bash && extra !== undefined) return shell.tooManyArguments(words)
+  const count = Number(given)
+  if (count < 0 || count > state.positional.length) {
+    if (state.flavour === 'dash') throw new BuiltinError("can't shift that many")
+    const reports = count < 0 || state.options.has('shift_verbose') || state.options.has('posix')
+    return reports ? builtinError(shell, words, `${given}: shift count out of range`) : 1
   }
-  const remove = names[0] === '-n'
-  for (const argument of arguments_(node, names.slice(names[0]?.startsWith('-') ? 1 : 0))) {
-    const name = await declare(shell, argument, words)
-    if (name === undefined) return 1
-    if (remove) {
-      const variable = state.variables.get(name)
-      if (variable) variable.exported = false
-    } else if (state.variables.has(name) || typeof argument !== 'string') state.export(name)
-    else if (!state.variables.has(name)) exportLater(shell, name)
-  }
+  state.positional = state.positional.slice(count)
   return 0
 }
 
-/** Marks an unset variable for export. It does not appear in the environment until it is assigned. */
-function exportLater(shell: Interpreter, name: string): void {
-  shell.state.variables.set(name, { value: [], exported: true, readOnly: false })
+export const letBuiltin: Builtin = ({ state }, words) => {
+  const expressions = words.slice(words[1] === '--' ? 2 : 1)
+  if (expressions.length === 0) throw new BuiltinError('expression expected')
+  return expressions.map((text) => evaluate(state, text)).at(-1) === 0n ? 1 : 0
 }
 
-/** Returns the arguments of a declaration builtin: assignments as parsed nodes, and other words as strings. */
-function arguments_(node: Command | undefined, names: readonly string[]): (Assignment | string)[] {
-  const assignments = (node?.args ?? []).filter((argument): argument is Assignment => argument.type === 'Assignment')
-  return names.map((name) => {
-    const match = /^([A-Za-z_]\w*)(?:\[[^\]]*\])?\+?=/.exec(name)
-    return (match && assignments.find((each) => each.name === match[1])) ?? name
-  })
-}
-
-/** Performs the assignment in an argument. Returns the variable's name, or undefined after printing an error. */
-async function declare(
-  shell: Interpreter,
-  argument: Assignment | string,
-  words: readonly string[],
-): Promise<string | undefined> {
-  if (typeof argument !== 'string') {
-    await assign(shell, argument)
-    return argument.name
+export const getopts: Builtin = async (shell, _, { operands }) => {
+  const [options, name, ...given] = operands
+  const { state, context } = shell
+  const bash = state.flavour === 'bash'
+  if (options === undefined || name === undefined)
+    throw new BuiltinError('usage: getopts optstring name [arg ...]', 2, 2)
+  const list = given.length > 0 ? given : state.positional
+  const silent = options.startsWith(':')
+  let index = Math.max(1, Number(state.get('OPTIND')) || 1)
+  let offset = state.optionOffset < (list[index - 1]?.length ?? 0) ? state.optionOffset : 1
+  const finish = (option: string, value: string | undefined, status: number): number => {
+    state.set('OPTIND', String(index))
+    state.optionOffset = offset
+    if (value !== undefined) state.set('OPTARG', value)
+    else if (bash || option === '?') state.variables.unset('OPTARG')
+    else state.set('OPTARG', '')
+    if (!isName(name)) throw invalidName(shell, name)
+    state.set(name, option)
+    return status
   }
-  const match = /^([A-Za-z_]\w*)(?:=([\s\S]*))?$/.exec(argument)
-  if (!match) {
-    await builtinError(
-      shell,
-      words,
-      shell.state.flavour === 'bash' ? `\`${argument}': not a valid identifier` : `${argument}: bad variable name`,
-    )
-    return undefined
+  const fail = async (bashText: string, otherText: string): Promise<number> => {
+    if (!bash || state.get('OPTERR') !== '0')
+      await context.stderr.write(bash ? `${state.name}: ${bashText}\n` : `${otherText}\n`)
+    return finish('?', undefined, 0)
   }
-  if (match[2] !== undefined) shell.state.set(match[1]!, match[2])
-  return match[1]!
-}
-
-export const readonly: Builtin = async (shell, words, node) => {
-  for (const argument of arguments_(
-    node,
-    words.slice(1).filter((word) => !word.startsWith('-')),
-  )) {
-    const name = await declare(shell, argument, words)
-    if (name === undefined) return 1
-    const variable = shell.state.variables.get(name)
-    if (variable) variable.readOnly = true
-    else shell.state.variables.set(name, { value: '', exported: false, readOnly: true })
+  const word = list[index - 1]
+  if (word === undefined || !/^-./.test(word) || word === '--') {
+    index = Math.min(index + (word === '--' ? 1 : 0), list.length + 1)
+    return finish('?', undefined, 1)
   }
-  return 0
-}
-
-export const local: Builtin = async (shell, words, node) => {
-  const { state } = shell
-  if (state.locals.length === 0)
-    return builtinError(shell, words, state.flavour === 'ash' ? 'not in a function' : 'can only be used in a function')
-  const options = words.slice(1).filter((word) => word.startsWith('-'))
-  for (const argument of arguments_(
-    node,
-    words.slice(1).filter((word) => !word.startsWith('-')),
-  )) {
-    const name = typeof argument === 'string' ? /^[A-Za-z_]\w*/.exec(argument)?.[0] : argument.name
-    if (name !== undefined) state.declareLocal(name)
-    applyAttributes(shell, name, options.join(''))
-    if ((await declare(shell, argument, words)) === undefined) return 1
-    if (name !== undefined && !state.variables.has(name) && state.flavour === 'bash')
-      state.variables.set(name, { value: '', exported: false, readOnly: false })
-  }
-  return 0
-}
-
-function applyAttributes(shell: Interpreter, name: string | undefined, letters: string): void {
-  if (name === undefined) return
-  const { variables } = shell.state
-  const existing = variables.get(name)
-  if (letters.includes('A') && !(existing?.value instanceof Map))
-    variables.set(name, { value: new Map(), exported: false, readOnly: false })
-  else if (letters.includes('a') && !Array.isArray(existing?.value))
-    variables.set(name, { value: existing ? [String(existing.value)] : [], exported: false, readOnly: false })
-  if (letters.includes('i')) {
-    if (!variables.has(name)) variables.set(name, { value: '', exported: false, readOnly: false })
-    variables.get(name)!.integer = true
-  }
-}
-
-export const declareBuiltin: Builtin = async (shell, words, node) => {
-  const { state } = shell
-  const letters = words.filter((word, index) => index > 0 && /^[-+]/.test(word)).join('')
-  const names = words.slice(1).filter((word) => !/^[-+]/.test(word))
-  if (letters.includes('f') || letters.includes('F')) {
-    for (const name of names.length > 0 ? names : state.functions.keys()) {
-      if (!state.functions.has(name)) return 1
-      await out(shell, letters.includes('F') ? `${names.length > 0 ? '' : 'declare -f '}${name}\n` : `${name} ()\n`)
-    }
-    return 0
-  }
-  if (names.length === 0) {
-    await out(
-      shell,
-      [...state.variables.keys()]
-        .sort()
-        .map((name) => `${name}=${quoteWord(state.get(name) ?? '')}\n`)
-        .join(''),
-    )
-    return 0
-  }
-  for (const argument of arguments_(node, names)) {
-    const name = typeof argument === 'string' ? /^[A-Za-z_]\w*/.exec(argument)?.[0] : argument.name
-    if (letters.includes('p')) {
-      const variable = name === undefined ? undefined : state.variables.get(name)
-      if (!variable) return builtinError(shell, words, `${name}: not found`)
-      await out(shell, `declare -${variable.exported ? 'x' : '-'} ${name}="${state.get(name!) ?? ''}"\n`)
-      continue
-    }
-    if (name !== undefined && !letters.includes('g')) state.declareLocal(name)
-    applyAttributes(shell, name, letters)
-    if ((await declare(shell, argument, words)) === undefined) return 1
-    if (name === undefined) continue
-    if (!state.variables.has(name)) state.variables.set(name, { value: '', exported: false, readOnly: false })
-    const variable = state.variables.get(name)!
-    if (letters.includes('x')) variable.exported = true
-    if (letters.includes('r')) variable.readOnly = true
-  }
-  return 0
-}
-
-export const set: Builtin = async (shell, words) => {
-  const { state } = shell
-  if (words.length === 1) {
-    await out(
-      shell,
-      [...state.variables.keys()]
-        .sort()
-        .map((name) => `${name}=${quoteWord(state.get(name) ?? '')}\n`)
-        .join(''),
-    )
-    return 0
-  }
-  let at = 1
-  for (; at < words.length; at++) {
-    const word = words[at]!
-    if (word === '--') {
-      state.positional = words.slice(at + 1)
-      return 0
-    }
-    if (word === '-') {
-      at++
-      break
-    }
-    if (!/^[-+]./.test(word)) break
-    const on = word.startsWith('-')
-    for (const letter of word.slice(1)) {
-      if (letter === 'o') {
-        const name = words[++at]
-        if (name === undefined) {
-          await out(
-            shell,
-            Object.entries(state.options)
-              .map(([option, value]) => `${option.padEnd(16)}${value ? 'on' : 'off'}\n`)
-              .join(''),
-          )
-          return 0
-        }
-        if (name in state.options) state.options[name as keyof ShellOptions] = on
-        else if (!knownModes.has(name))
-          return builtinError(
-            shell,
-            words,
-            state.flavour === 'bash' ? `${name}: invalid option name` : `illegal option -o ${name}`,
-            2,
-          )
-        continue
-      }
-      const option = optionLetters[letter]
-      if (option) state.options[option] = on
-      else if (!'hmbBHPTk'.includes(letter))
-        return builtinError(
-          shell,
-          words,
-          state.flavour === 'bash' ? `${word}: invalid option` : `illegal option ${word}`,
-          2,
-        )
-    }
-  }
-  if (at < words.length) state.positional = words.slice(at)
-  return 0
-}
-
-const knownModes = new Set([
-  'vi',
-  'emacs',
-  'posix',
-  'monitor',
-  'notify',
-  'ignoreeof',
-  'braceexpand',
-  'hashall',
-  'history',
-  'interactive-comments',
-])
-
-export const unset: Builtin = async (shell, words) => {
-  let functions = false
-  for (const word of words.slice(1)) {
-    if (word === '-f') functions = true
-    else if (word === '-v') functions = false
-    else if (functions) shell.state.functions.delete(word)
-    else {
-      const element = /^(\w+)\[(.*)\]$/.exec(word)
-      const value = element && shell.state.variables.get(element[1]!)?.value
-      if (element && Array.isArray(value)) delete value[Number(element[2])]
-      else if (element && value instanceof Map) value.delete(element[2]!)
-      else if (!shell.state.variables.has(word) && shell.state.functions.has(word)) shell.state.functions.delete(word)
-      else shell.state.unset(word)
-    }
-  }
-  return 0
-}
-
-export const shift: Builtin = async (shell, words) => {
-  const count = Number(words[1] ?? 1)
-  if (count > shell.state.positional.length) {
-    if (shell.state.flavour === 'dash') throw new ShellError("shift: can't shift that many", 2)
-    return 1
-  }
-  shell.state.positional = shell.state.positional.slice(count)
-  return 0
+  const letter = word[offset++]!
+  const known = letter !== ':' && options.includes(letter)
+  const takesValue = known && options.includes(`${letter}:`)
+  const rest = word.slice(offset)
+  if (rest === '' || takesValue) [index, offset] = [index + 1, 1]
+  if (!known) return silent ? finish('?', letter, 0) : fail(`illegal option -- ${letter}`, `Illegal option -${letter}`)
+  if (!takesValue) return finish(letter, undefined, 0)
+  if (rest !== '') return finish(letter, rest, 0)
+  if (index <= list.length) return finish(letter, list[index++ - 1], 0)
+  return silent
+    ? finish(':', letter, 0)
+    : fail(`option requires an argument -- ${letter}`, `No arg for -${letter} option`)
 }

@@ -7,6 +7,7 @@ import { heldBytes } from './held-bytes.ts'
 import type { Medium } from './medium.ts'
 import { absolutePath, componentsOf, joinPath } from './path.ts'
 import { inSharedFolder } from './shared-folder.ts'
+import { defaultUmask } from './umask.ts'
 import { inodeBytes, type FileQuota } from '../processes/budget/file-budget.ts'
 import { allCapabilities, type Capabilities } from '../security/capabilities.ts'
 
@@ -96,6 +97,8 @@ export class FileSystem {
   quota: FileQuota | undefined
   /** Called when a file is created, changed, removed, or closed after writing. */
   onChange: (() => void) | undefined
+  /** Applies to new files and directories without an explicit mode. `withUmask` sets it. */
+  umask: number = defaultUmask
   #root: DirectoryInode
 
   constructor(options: {
@@ -234,7 +237,7 @@ export class FileSystem {
     if (!options.create) throw new FileError('ENOENT', path)
     const place = this.#placeForChange(path)
     const inode = new FileInode('', {
-      mode: options.mode ?? 0o644,
+      mode: options.mode ?? 0o666 & ~this.umask,
       uid: this.uid,
       gid: this.#groupIn(place.directory),
       mtime: this.now(),
@@ -274,7 +277,7 @@ export class FileSystem {
     if (this.find(path, false)) throw new FileError('EEXIST', path)
     const place = this.#placeForChange(path)
     const directory = new DirectoryInode(new Map(), {
-      mode: (options.mode ?? 0o755) | (place.directory.mode & setgid),
+      mode: (options.mode ?? 0o777 & ~this.umask) | (place.directory.mode & setgid),
       uid: this.uid,
       gid: this.#groupIn(place.directory),
       mtime: this.now(),

@@ -1,3 +1,4 @@
+import { decodeBytes } from '../../../kernel/byte-text.ts'
 import type { FileSystem } from '../files/file-system.ts'
 import type { DirectoryInode, FileInode } from '../files/inode.ts'
 import { absolutePath, joinPath } from '../files/path.ts'
@@ -108,12 +109,27 @@ export function loadExecutable(
   }
   const tool = downloadedTool(executable.inode, executable.path, programs)
   if (tool) return { program: tool, argv, settings: undefined }
-  const head = new TextDecoder().decode(executable.inode.bytes().subarray(0, 256))
-  const line = /^#!\s*(\S+)(?:[ \t]+([^\n]*))?/.exec(head)
-  if (!line || depth > 4) throw new ExecError('not-executable', argv[0] ?? executable.path)
+  // Only blanks separate words here, so a carriage return is part of the last one. A byte order mark hides the `#!`.
+  const head = decodeBytes(executable.inode.bytes().subarray(0, 256)).split('\n', 1)[0]!
+  const line = /^#![ \t]*([^ \t]+)[ \t]*(.*?)[ \t]*$/s.exec(head)
+  if (!line || depth > 4) {
+    const isText = !line && !head.includes('\0') && !head.startsWith('\x7fELF')
+    throw new ExecError('not-executable', argv[0] ?? executable.path, isText)
+  }
   const interpreter = line[1]!
-  const option = line[2]?.trim()
+  const option = line[2]
   const rest = [...(option ? [option] : []), argv[0]?.includes('/') ? argv[0] : executable.path, ...argv.slice(1)]
-  const inner = check(files, interpreter, interpreter)
+  let inner: FoundExecutable
+  try {
+    inner = check(files, interpreter, interpreter)
+  } catch (error) {
+    if (!(error instanceof ExecError)) throw error
+    throw new ExecError(
+      error.reason === 'not-found' ? 'not-found' : 'not-permitted',
+      rest[option ? 1 : 0]!,
+      true,
+      interpreter,
+    )
+  }
   return loadExecutable(files, inner, [interpreter, ...rest], programs, depth + 1)
 }

@@ -28,7 +28,12 @@ export function openPath(context: ProcessContext, path: string, mode: OpenMode):
     return fileHandle(context, inode, false)
   }
   const existing = context.files.find(absolute)
-  if (existing?.kind === 'device') return existing.open(true)
+  if (existing?.kind === 'device') {
+    const writer = existing.open(true)
+    if (mode !== 'read-write' || !existing.fifo) return writer
+    const reader = existing.open()
+    return { ...writer, read: (limit, whose) => reader.read(limit, whose) }
+  }
   if (existing?.kind === 'block') {
     if (!context.files.permits(existing, 2)) throw new FileError('EACCES', path)
     return fileHandle(context, existing.data, false, true)

@@ -236,7 +236,7 @@ export class PidNamespace {
     } catch (error) {
       const program = programs === this.programs ? this.#options.whenMissing?.(argv[0] ?? '', files) : undefined
       const otherwise = program ? { program, settings: undefined } : this.#options.otherwise
-      if (!otherwise || !(error instanceof ExecError) || error.reason !== 'not-found') throw error
+      if (!otherwise || !(error instanceof ExecError) || !error.mayExist) throw error
       if (!program && systemTools.test(argv[0] ?? '') && !hasShell(files)) throw error
       return { ...otherwise, argv }
     }

@@ -10,6 +10,7 @@ import type { Credentials, FileSystem } from '../files/file-system.ts'
 import { missingKernelFile } from '../files/missing-kernel-files.ts'
 import { absolutePath } from '../files/path.ts'
 import { serveWeb } from '../../../kernel/web-server.ts'
+import { defaultUmask, withUmask } from '../files/umask.ts'
 import type {
   ByteReader,
   ByteWriter,
@@ -75,6 +76,7 @@ export class ContainerProcess implements ProcessContext {
   title: readonly string[] | undefined
   settings: unknown
   cwd: string
+  umask = defaultUmask
   ended = false
   exitCode = 0
   /** The signal that terminated the process, or 0. */
@@ -204,7 +206,8 @@ export class ContainerProcess implements ProcessContext {
     return typeof this.#env === 'function' ? this.#env() : this.#env
   }
   get files(): FileSystem {
-    return this.#root ?? this.#namespace.files
+    const files = this.#root ?? this.#namespace.files
+    return this.umask === defaultUmask ? files : withUmask(files, this.umask)
   }
   get stack(): NetworkStack {
     return this.joined?.stack ?? this.#namespace.stack
@@ -491,6 +494,7 @@ export class ContainerProcess implements ProcessContext {
     })
     this.charge(startCostMs, startHostMs)
     child.joined = this.joined
+    child.umask = this.umask
     child.fromExecSession = this.fromExecSession
     child.noteOutput = this.noteOutput
     child.run(loaded.program)
@@ -508,6 +512,7 @@ export class ContainerProcess implements ProcessContext {
     })
     child.title = options.title
     child.joined = this.joined
+    child.umask = this.umask
     child.fromExecSession = this.fromExecSession
     child.noteOutput = this.noteOutput
     this.charge(forkCostMs, startHostMs)

@@ -136,6 +136,8 @@ export interface ProcessContext extends ChildProcess {
   readonly settings: unknown
   readonly env: ReadonlyMap<string, string>
   cwd: string
+  /** The permission bits that new files and directories do not get. Children inherit it. */
+  umask: number
   readonly files: FileSystem
   /** The descriptor table, which the program may modify. */
   readonly descriptors: (OpenFile | undefined)[]
@@ -260,10 +262,15 @@ export interface ProcessContext extends ChildProcess {
 export class ExecError extends Error {
   readonly reason: 'not-found' | 'not-permitted' | 'not-executable' | 'is-directory' | 'no-process'
   readonly command: string
-  constructor(reason: ExecError['reason'], command: string) {
+  /** Set if the file is a script that was found and may be executed, but its `#!` line is missing or wrong. */
+  readonly inScript: boolean
+  /** The program that the `#!` line names. */
+  readonly interpreter: string | undefined
+  constructor(reason: ExecError['reason'], command: string, inScript = false, interpreter?: string) {
     super(
       {
-        'not-found': command.includes('/') ? 'no such file or directory' : 'executable file not found in $PATH',
+        'not-found':
+          command.includes('/') || inScript ? 'no such file or directory' : 'executable file not found in $PATH',
         'not-permitted': 'permission denied',
         'not-executable': 'exec format error',
         'is-directory': 'is a directory',
@@ -272,10 +279,18 @@ export class ExecError extends Error {
     )
     this.reason = reason
     this.command = command
+    this.inScript = inScript
+    this.interpreter = interpreter
+  }
+
+  /** Whether a real image might have the missing file. None has one whose name ends in a carriage return. */
+  get mayExist(): boolean {
+    return this.reason === 'not-found' && !this.interpreter?.endsWith('\r')
   }
 
   /** runc's error message. */
   get runtimeText(): string {
+    if (this.inScript) return `exec ${this.command}: ${this.message}`
     const operation =
       this.reason === 'not-found' && !this.command.includes('/')
         ? 'exec'

@@ -38,7 +38,7 @@ async function copyTree(
   if (inode.kind !== 'directory' && files.find(target, false) && !(await how.replaces(inode, shown[1], target))) return
   if (how.verbose) await context.stdout.write(`'${shown[0]}' -> '${shown[1]}'\n`)
   if (inode.kind === 'directory') {
-    if (files.find(target)?.kind !== 'directory') files.makeDirectory(target, { mode: inode.mode })
+    if (files.find(target)?.kind !== 'directory') files.makeDirectory(target, { mode: inode.mode & ~context.umask })
     for (const name of files.list(source)) {
       const child = files.find(joinPath(source, name), false)
       if (child)
@@ -61,9 +61,9 @@ async function copyTree(
       const fresh = !files.exists(target)
       const { held, zeros } = inode.parts
       context.charge(held.length / 1_000_000)
-      files.write(target, held.slice(), { mode: inode.mode })
+      files.write(target, held.slice(), { mode: inode.mode & ~context.umask })
       if (zeros > 0) files.fileForWriting(target, { create: false }).allocate(held.length + zeros)
-      if (fresh && (inode.mode & 0o111) !== 0) files.change(target, { mode: inode.mode & 0o777 })
+      if (fresh && (inode.mode & 0o111) !== 0) files.change(target, { mode: inode.mode & 0o777 & ~context.umask })
     }
   }
   if (how.preserve && !how.symbolic && !how.hard)

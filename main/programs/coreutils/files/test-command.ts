@@ -1,5 +1,5 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
-import { ShellError } from '../../shell/state.ts'
+import { ShellError } from '../../shell/shell-error.ts'
 import { testArguments } from '../../shell/test-expression.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { printError, nameOf } from '../../lib/text-input.ts'
@@ -11,7 +11,7 @@ export const test: Program = async (context) => {
     return 2
   }
   try {
-    return testArguments(context, words, () => false) ? 0 : 1
+    return testArguments(context, words) ? 0 : 1
   } catch (error) {
     if (!(error instanceof ShellError)) throw error
     await printError(

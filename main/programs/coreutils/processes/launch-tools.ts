@@ -50,13 +50,20 @@ export async function startOrReport(
   } catch (error) {
     if (!(error instanceof ExecError)) throw error
     const name = nameOf(context)
+    // glibc's execvp passes a script without a `#!` line to sh.
+    if (error.inScript && error.reason === 'not-executable' && !isBusybox(context))
+      return startOrReport(
+        context,
+        ['/bin/sh', context.which(command[0]!) ?? command[0]!, ...command.slice(1)],
+        environment,
+      )
     const why = reasonText(error.reason)
     const gnu =
       name === 'nohup'
         ? `failed to run command '${command[0]}': ${why}`
         : name === 'setsid' || name === 'taskset' || name === 'chrt'
           ? `failed to execute ${command[0]}: ${why}`
-          : `'${command[0]}': ${why}`
+          : `'${command[0]!.replaceAll('\r', '\\r')}': ${why}`
     await printError(context, isBusybox(context) ? `can't execute '${command[0]}': ${why}` : gnu)
     return error.reason === 'not-found' ? 127 : 126
   }

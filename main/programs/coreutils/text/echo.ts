@@ -1,14 +1,14 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { unescapeAll } from '../../shell/printf.ts'
 
-/** Returns echo's output. Backslash escapes are interpreted only with -e, unless `always` is set. */
-export function echoText(words: readonly string[], always = false): string {
+/** Returns echo's output. Backslash escapes are interpreted only with -e. */
+function echoText(words: readonly string[]): string {
   let newline = true
-  let escapes = always
+  let escapes = false
   let at = 0
   for (; at < words.length; at++) {
     const word = words[at]!
-    if (always ? word !== '-n' : !/^-[neE]+$/.test(word)) break
+    if (!/^-[neE]+$/.test(word)) break
     for (const letter of word.slice(1)) {
       if (letter === 'n') newline = false
       if (letter === 'e') escapes = true
