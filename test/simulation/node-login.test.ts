@@ -43,6 +43,11 @@ describe('commands at the prompt', () => {
   test.each([
     ['kubectl get pods --all-namespaces', /kube-system +etcd-controlplane/],
     ['etcdctl get /registry/pods/default/nginx-pod', /^\/registry\/pods\/default\/nginx-pod\n.*nginx:1\.14/s],
+    ['etcdctl del a b', /^Warning: Keys between "a" and "b" will be deleted.*\n0$/],
+    ['etcdctl del --range a b', /^0$/],
+    ['etcdctl user list', /^orrery: etcdctl user is not simulated/],
+    ['etcdutl migrate --target-version 3.5', /^orrery: etcdutl migrate is not simulated/],
+    ['kubectl proxy -u /tmp/s', /^orrery: kubectl proxy --unix-socket on a node is not simulated/],
     ['systemctl status kubelet', /active \(running\)/],
     ['kubectl get pods -n kube-system | grep kube-proxy', /^kube-proxy-/],
     ['kubectl get nodes -o wide', /containerd:\/\//],

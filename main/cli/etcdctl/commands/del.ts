@@ -1,4 +1,5 @@
 import type { FlagValues } from '../../../api/machinery/flags/values.ts'
+import { quote } from '../../../api/machinery/go-text.ts'
 import { badArguments } from '../cli-error.ts'
 import { flag, keyOf, type Command } from '../command.ts'
 import type { DeleteRangeResponse } from '../printing/printer.ts'
@@ -11,10 +12,18 @@ export const del: Command = {
     flag.bool('prefix', 'Delete every key that starts with the argument'),
     flag.bool('prev-kv', 'Print the deleted keys and values'),
     flag.bool('from-key', 'Delete from this key to the end of the keyspace'),
-    flag.bool('range', 'Delete the range between the two arguments'),
+    flag.bool('range', 'Delete the range between the two arguments without a warning and a delay'),
   ],
-  async run({ flags, args, connection, printer }) {
-    printer.del((await connection.call('KV/DeleteRange', delRequest(flags, args))) as unknown as DeleteRangeResponse)
+  async run({ flags, args, connection, printer, streams, environment }) {
+    const request = delRequest(flags, args)
+    if (args.length > 1 && !flags.bool('range')) {
+      streams.err(
+        `Warning: Keys between ${quote(args[0]!)} and ${quote(args[1]!)} will be deleted. Please interrupt the command ` +
+          'within next 2 seconds to cancel. You can provide `--range` flag to avoid the delay.\n',
+      )
+      await environment.sleep(2_000)
+    }
+    printer.del((await connection.call('KV/DeleteRange', request)) as unknown as DeleteRangeResponse)
   },
 }
 

@@ -14,10 +14,10 @@ export const kustomizeCommand: Command = {
     {
       name: 'as-current-user',
       type: 'bool',
-      help: 'Run functions as the current user (functions are not supported)',
+      help: 'Has no effect here: functions are not simulated',
     },
-    { name: 'enable-alpha-plugins', type: 'bool', help: 'Enable plugins (not supported)' },
-    { name: 'enable-helm', type: 'bool', help: 'Enable Helm charts (not supported)' },
+    { name: 'enable-alpha-plugins', type: 'bool', help: 'Has no effect here: plugins are not simulated' },
+    { name: 'enable-helm', type: 'bool', help: 'Has no effect here: helmCharts is not simulated' },
     { name: 'env', short: 'e', type: 'array', help: 'Environment variables for functions.' },
     { name: 'helm-api-versions', type: 'array', help: 'API versions to report to Helm charts' },
     { name: 'helm-command', type: 'string', default: 'helm', help: 'Helm executable to use' },

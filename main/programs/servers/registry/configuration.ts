@@ -1,6 +1,5 @@
-import { parse } from 'yaml'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { checkYamlDepth } from '../../../api/machinery/codec/yaml-depth.ts'
+import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
@@ -23,8 +22,7 @@ const sections = /^REGISTRY_(?:AUTH|HEALTH|HTTP|LOG|MIDDLEWARE|NOTIFICATIONS|PRO
 export function readConfiguration(context: ProcessContext, path: string): RegistryConfiguration {
   const text = context.files.readText(context.path(path))
   checkYamlSize(text, path)
-  checkYamlDepth(text)
-  const settings = new Map(flatten(parse(text, { uniqueKeys: false }), []))
+  const settings = new Map(flatten(parseYaml(text, 'last wins', false), []))
   for (const [name, value] of context.env)
     if (sections.test(name)) settings.set(name.slice('REGISTRY_'.length).toLowerCase().replaceAll('_', '.'), value)
   const keys = [...settings].filter(([, value]) => value !== '').map(([key]) => key)
