@@ -124,7 +124,9 @@ test.each([
 test('systemctl notes the directives that it ignores', async () => {
   const folder = '/etc/systemd/system/kubelet.service.d'
   const script = `mkdir -p ${folder}; printf '[Service]\\nLimitNOFILE=9\\nUser=a\\n' >${folder}/a.conf
-    systemctl daemon-reload; rm -r ${folder}`
+    own=/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf
+    sed -i s,/usr/bin/kubelet,/opt/kubelet, $own; systemctl daemon-reload
+    sed -i s,/opt/kubelet,/usr/bin/kubelet, $own; rm -r ${folder}`
   expect(await ok(script, 'worker-1')).toBe(`orrery: User= in ${folder}/a.conf is not simulated: it is ignored`)
 })
 

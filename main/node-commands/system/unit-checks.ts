@@ -51,6 +51,8 @@ export function noteIgnoredDirectives(context: ProcessContext, files: FileSystem
       const name = line.split('=')[0]!
       const isRead = /^(?:ExecStart|Environment|EnvironmentFile)$/.test(name) && unit === 'kubelet.service'
       if (withoutEffect.test(line) || (isRead && path === kubeletDropInPath)) continue
+      // The drop-in replaces the kubelet's own ExecStart.
+      if (path === declaration.path && isRead && name === 'ExecStart') continue
       if (path === declaration.path && isAsShipped(declaration, line)) continue
       const instead = isRead ? `it is ignored; the kubelet reads it from ${kubeletDropInPath}` : 'it is ignored'
       context.notSimulated(`${name}= in ${path}`, instead, { manual })

@@ -91,6 +91,8 @@ describe('pip', () => {
     ['pip install flask numpy || pip freeze | grep .', 1, ['the package numpy']],
     ['pip install -e .', 2, ['pip install -e']],
     ['pip install --invented flask', 2, []],
+    ["printf '\\357\\273\\277Flask\\r\\n' >r; pip install -r r; pip freeze | grep flask", 0, []],
+    ["printf '\\377\\376r\\0e\\0d\\0i\\0s\\0' >r; pip install -r r; pip freeze | grep redis", 0, []],
     ['pip wheel .', 1, ['pip wheel']],
   ])('%s', async (script, code, notes) => expect(await inImage('python', script)).toMatchObject({ code, notes }))
 })
