@@ -6,8 +6,9 @@ import { withCondition } from '../../api/machinery/conditions.ts'
 import { keyOf, splitKey } from '../../api/machinery/object.ts'
 import { formatTime } from '../../api/machinery/time.ts'
 import { record, type Issuer, type Report } from './kinds.ts'
-import { authorityIn } from './signing.ts'
+import { authorityIn, otherKeyNote } from './signing.ts'
 import { enqueueOn } from './watches.ts'
+import { noteText } from '../../kernel/not-simulated.ts'
 
 /** Sets the Ready condition of Issuers or ClusterIssuers. A ClusterIssuer's Secret is in `clusterNamespace`. */
 export function issuersController(kind: Kind<Issuer>, clusterNamespace: string): ControllerDefinition {
@@ -27,6 +28,8 @@ export function issuersController(kind: Kind<Issuer>, clusterNamespace: string):
         if (!issuer) return undefined
         const secret = issuer.spec.ca && secrets.get(namespace || clusterNamespace, issuer.spec.ca.secretName)
         const [reason, message] = readinessOf(issuer, secret)
+        if (message.endsWith(noteText(otherKeyNote)))
+          process.notSimulated(otherKeyNote.feature, otherKeyNote.instead, { manual: 'addons.md' })
         const isReady = reason === 'IsReady' || reason === 'KeyPairVerified'
         const conditions = withCondition(
           issuer.status?.conditions,

@@ -21,6 +21,7 @@ import { requestsController } from './requests.ts'
 import { startupApiCheck } from './startup-check.ts'
 import { admissionHandler, DynamicAuthority } from './webhook.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { missingMetrics } from '../shared/missing-metrics.ts'
 
 type SetUp = (flags: FlagValues, context: ProcessContext, process: Process) => ControllerDefinition[]
 
@@ -85,8 +86,7 @@ function manager(
         events: eventRecorder(process, client, definition.name),
       }),
     )
-    context.serveHttp(9402, (exchange) =>
-      exchange.respond(textResponse(200, '# Metrics are not simulated.\n', 'text/plain')),
+    context.serveHttp(9402, missingMetrics(context, 'cert-manager')
     )
     const start = (): void => {
       informers.start()
@@ -98,7 +98,7 @@ function manager(
     }
     const namespace = flags.text('leader-election-namespace')
     const elects = flags.bool('leader-elect')
-    for (const flag of notSimulated) process.journal.warning(`${flag} is not simulated`)
+    for (const flag of notSimulated) context.notSimulated(`${name} ${flag}`, 'it has no effect', { manual: 'addons.md' })
     node.warnNotSimulated(context.scope, name, notSimulated)
     if (!lease || !elects) {
       start()

@@ -24,6 +24,7 @@ import type { Process } from '../../kernel/machine.ts'
 import { parseRequest, type SigningRequest } from '../../programs/network/openssl/signing-request.ts'
 import type { CaIssuer, CertificateRequest, CertificateSpec } from './kinds.ts'
 import { decode, textOf } from './secrets.ts'
+import { noteText, type Note } from '../../kernel/not-simulated.ts'
 
 export const hourMs = 3_600_000
 export const defaultUsages = ['digital signature', 'key encipherment']
@@ -112,6 +113,11 @@ export interface Authority {
   readonly chain: readonly X509[]
 }
 
+export const otherKeyNote: Note = {
+  feature: 'a key other than RSA or ECDSA in cert-manager',
+  instead: 'no certificate is issued',
+}
+
 /** Returns the CA in a Secret, or an error message. */
 export function authorityIn(secret: Secret): Authority | string {
   const [certificate, key] = [textOf(secret, 'tls.crt'), textOf(secret, 'tls.key')]
@@ -119,7 +125,7 @@ export function authorityIn(secret: Secret): Authority | string {
   if (!certificate || !key)
     return `no data for "${certificate ? 'tls.key' : 'tls.crt'}" in secret '${namespace}/${name}'`
   const [first] = certificatesOf(certificate)
-  if (first && !first.publicKey) return 'keys other than RSA and ECDSA are not simulated'
+  if (first && !first.publicKey) return noteText(otherKeyNote)
   const problem = keyPairProblem(certificate, key)
   if (problem) return problem
   const known = certificatesOf(`${certificate}\n${textOf(secret, 'ca.crt')}`)

@@ -107,17 +107,18 @@ export function validateIssuer({ spec }: Issuer): FieldError[] {
   return spec.ca && !spec.ca.secretName ? [fieldRequired('spec.ca.secretName')] : []
 }
 
+/** Undefined if the request has a type of key that cannot be checked here. */
 export function validateRequest(
   { spec, status }: CertificateRequest,
   old: CertificateRequest | undefined,
-): FieldError[] {
+): FieldError[] | undefined {
   if (hasCondition(status?.conditions, 'Approved') && hasCondition(status?.conditions, 'Denied'))
     return [fieldForbidden('status.conditions', "both 'Denied' and 'Approved' conditions cannot coexist")]
   if (old) return jsonEqual(old.spec, spec) ? [] : [fieldForbidden('spec', 'cannot change spec after creation')]
   try {
     const { publicKey, algorithm, signed, signature } = parseCertificateRequest(spec.request)
     const key = parsePublicKey(publicKey)
-    if (!key) throw new Error('keys other than RSA and ECDSA are not simulated')
+    if (!key) return undefined
     if (!verifies(key, algorithm, signed, signature)) throw new Error('the signature is invalid')
   } catch (error) {
     return [fieldInvalidWhole('spec.request', `error decoding certificate request: ${(error as Error).message}`)]

@@ -19,7 +19,7 @@ import {
 } from './kinds.ts'
 import { unsimulatedFields } from './policies.ts'
 import { encode } from './secrets.ts'
-import { authorityIn, csrFor, hourMs, sign, type Authority } from './signing.ts'
+import { authorityIn, csrFor, hourMs, otherKeyNote, sign, type Authority } from './signing.ts'
 import { validateCertificate, validateIssuer, validateRequest } from './validation.ts'
 import { enqueueOn } from './watches.ts'
 import { admissionWarning } from '../shared/admission-warning.ts'
@@ -72,7 +72,9 @@ function validate(context: ProcessContext, { kind: { kind }, object, oldObject }
     unsimulated = unsimulatedFields((object as Certificate).spec)
     if (annotationOf(object, 'issue-temporary-certificate') === 'true') unsimulated.push('a temporary certificate')
   } else if (kind === 'CertificateRequest') {
-    errors = validateRequest(object as CertificateRequest, (oldObject ?? undefined) as CertificateRequest | undefined)
+    const found = validateRequest(object as CertificateRequest, (oldObject ?? undefined) as CertificateRequest | undefined)
+    if (!found) return deny(admissionWarning(context, otherKeyNote.feature, otherKeyNote.instead))
+    errors = found
   } else if (kind.endsWith('Issuer')) {
     errors = validateIssuer(object as Issuer)
     unsimulated = Object.keys(object.spec).flatMap((type) =>

@@ -3,8 +3,8 @@ import type { InformerSet } from '../../api/client/informer.ts'
 import type { LabelSelector, Service } from '../../api/generated/types.ts'
 import { matchesSelector, selectorOf, type Labels } from '../../api/machinery/labels.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
-import { textResponse } from '../../kernel/http.ts'
 import type { DaemonHost, HttpContainer } from '../../node/network/daemon-host.ts'
+import { missingMetrics } from '../shared/missing-metrics.ts'
 
 const namespacePath = '/var/run/secrets/kubernetes.io/serviceaccount/namespace'
 /** Since v0.16; earlier manifests probe the metrics port. */
@@ -31,8 +31,7 @@ export function balancedServices(context: HttpContainer, services: Informer<Serv
 
 export function serveHealth(context: HttpContainer): void {
   for (const port of new Set([Number(flagOf(context, 'port') ?? 7472), healthPort]))
-    context.serveHttp(port, (exchange) =>
-      exchange.respond(textResponse(200, '# Metrics are not simulated.\n', 'text/plain')),
+    context.serveHttp(port, missingMetrics(context, 'MetalLB')
     )
 }
 

@@ -2,8 +2,10 @@ import { findUser } from '../../node/runtime/files/accounts.ts'
 import { listenBytes, type ByteStream } from '../network/byte-stream.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { bindAll, portNumber } from '../network/bind.ts'
-
-const valueMax = 1_048_576
+import { readOptions, sizeOf } from '../lib/options.ts'
+import { startRefused } from './directive-table.ts'
+import { isListed, missingCommand } from './missing-command.ts'
+import { memcachedMissingCommands, memcachedOptions, memcachedTuning } from './options.ts'
 
 interface Item {
   readonly flags: string
@@ -16,12 +18,14 @@ interface Item {
 /** memcached: the text protocol, with data kept only in memory. */
 export const memcached: Program = async (context) => {
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? '1.6.39'
-  if (context.argv.some((word) => word === '-V' || word === '--version')) {
+  const { flags, values, all } = await readOptions(context, memcachedOptions)
+  const valueOf = (letter: string): string | undefined => values.get(letter)?.trim()
+  if (flags.has('V')) {
     await context.stdout.write(`memcached ${version}\n`)
     return 0
   }
   if (context.userId === 0) {
-    const name = optionValues(context.argv, 'u', 'user').at(-1)
+    const name = valueOf('u')
     const user = name === undefined ? undefined : findUser(context.files, name)
     if (!user || !context.setUser(user)) {
       const problem = user ? `failed to assume identity of user ${name}` : `can't find the user ${name} to switch to`
@@ -29,16 +33,29 @@ export const memcached: Program = async (context) => {
       return name === undefined ? 64 : user ? 71 : 67
     }
   }
-  const portText = optionValues(context.argv, 'p', 'port').at(-1) ?? '11211'
+  if (Number(valueOf('U') ?? 0) !== 0) throw startRefused('memcached over UDP')
+  if (valueOf('B') === 'binary') throw startRefused("memcached's binary protocol")
+  for (const [name = ''] of (all.get('o') ?? []).flatMap((list) => list.split(',').map((each) => each.trim().split('=')))) {
+    if (/^(?:ssl_|ext_|proxy_|idle_timeout$)/.test(name)) throw startRefused(`memcached -o ${name}`)
+    if (isListed(memcachedTuning, name)) continue
+    await context.stderr.write(`Illegal suboption "${name}"\n`)
+    return 1
+  }
+  const valueMax = sizeOf(valueOf('I') ?? '1m')
+  if (!(valueMax >= 1024)) {
+    await context.stderr.write('Item max size cannot be less than 1024 bytes.\n')
+    return 64
+  }
+  const portText = valueOf('p') ?? '11211'
   const port = portNumber(portText)
   if (port === undefined) {
     await context.stderr.write(`ERROR: Invalid port number ${portText}.\n`)
     return 64
   }
   context.useMemory(4 * 1_048_576)
-  const limitMiB = Number(optionValues(context.argv, 'm', 'memory-limit').at(-1) ?? 64)
-  const cache = new Cache(context, version, limitMiB * 1_048_576)
-  const hosts = optionValues(context.argv, 'l', 'listen').flatMap((list) => list.split(','))
+  const limitMiB = Number(valueOf('m') ?? 64)
+  const cache = new Cache(context, version, limitMiB * 1_048_576, valueMax)
+  const hosts = (all.get('l') ?? []).flatMap((list) => list.trim().split(','))
   for (const entry of hosts.length > 0 ? hosts : ['*']) {
     const [, host = entry, own] = /^([^:]+):(\d+)$/.exec(entry) ?? []
     const at = Number(own ?? port)
@@ -59,23 +76,17 @@ export const memcached: Program = async (context) => {
   return 0
 }
 
-/** Returns every value of an option, accepting the forms `-p 1`, `-p1`, `"-p 1"` and `--port=1`. */
-function optionValues(argv: readonly string[], short: string, long: string): string[] {
-  return argv.flatMap((word, at) => {
-    const attached = new RegExp(`^(?:-${short}\\s*|--${long}(?:=|$))(.*)$`).exec(word)?.[1]
-    return attached === undefined ? [] : [attached || (argv[at + 1] ?? '')]
-  })
-}
-
 class Cache {
   readonly #context: ProcessContext
   readonly #version: string
   readonly #limitBytes: number
+  readonly #valueMax: number
   readonly #items = new Map<string, Item>()
   readonly #counts = { cmd_get: 0, cmd_set: 0, get_hits: 0, get_misses: 0, total_connections: 0, curr_connections: 0 }
   #last = 0
 
-  constructor(context: ProcessContext, version: string, limitBytes: number) {
+  constructor(context: ProcessContext, version: string, limitBytes: number, valueMax: number) {
+    this.#valueMax = valueMax
     this.#context = context
     this.#version = version
     this.#limitBytes = limitBytes
@@ -96,7 +107,7 @@ class Cache {
         pending = pending.slice(end + 1 + Math.max(0, length))
         if (length >= 0) pending = pending.replace(/^\r?\n/, '')
         if (words[0] === 'quit') return stream.close()
-        const answer = length > valueMax ? 'SERVER_ERROR object too large for cache' : this.#answer(words, data)
+        const answer = length > this.#valueMax ? 'SERVER_ERROR object too large for cache' : this.#answer(words, data)
         if (answer !== '' && words.at(-1) !== 'noreply')
           stream.write(Uint8Array.from(`${answer}\r\n`, (letter) => letter.charCodeAt(0)))
       }
@@ -151,10 +162,14 @@ class Cache {
       case 'version':
         return `VERSION ${this.#version}`
       case 'stats':
-        return this.#stats()
+        return key === '' ? this.#stats() : this.#missing(`stats ${key}`)
       default:
-        return 'ERROR'
+        return isListed(memcachedMissingCommands, command) ? this.#missing(command) : 'ERROR'
     }
+  }
+
+  #missing(command: string): string {
+    return `SERVER_ERROR ${missingCommand(this.#context, `the memcached command ${command}`)}`
   }
 
   #values(keys: readonly string[], unique: boolean): string {

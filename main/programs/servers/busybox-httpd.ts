@@ -10,24 +10,31 @@ import { ExecError, type ProcessContext, type Program } from '../../node/runtime
 import { memoryFile } from '../shell/memory-file.ts'
 import { fail } from '../lib/distribution.ts'
 import { bindAll, splitHostPort } from '../network/bind.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { ifReadable } from '../../node/runtime/files/config-file.ts'
+import { smallHttpdOptions } from './options.ts'
 
 /** BusyBox httpd: static files, CGI in `/cgi-bin`, and a request log with -v. Without -f it runs in the background. */
 export const smallHttpd: Program = async (context) => {
-  const options = await readOptions(context, 'ifvc:p:u:r:h:d:e:m:')
-  if (!options) return 1
-  const { flags, values } = options
+  const { flags, values } = await readOptions(context, smallHttpdOptions)
   const given = values.get('p') ?? '80'
   const port = Number(given.split(':').at(-1))
   if (!Number.isInteger(port) || port < 1 || port > 65_535) return fail(context, `invalid number '${given}'`)
   const home = context.path(values.get('h') ?? '.')
   if (context.files.find(home)?.kind !== 'directory')
     return fail(context, `can't change directory to '${values.get('h')}': No such file or directory`)
+  const named = values.get('c')
+  const candidates = named === undefined ? ['/etc/httpd.conf', 'httpd.conf'] : [named]
+  const file = candidates.map((path) => (path.startsWith('/') ? path : joinPath(home, path))).find((path) => context.files.exists(path))
+  if (named !== undefined && !file) return fail(context, `${named}: No such file or directory`)
+  const rule = file && firstRule(context, file)
+  if (rule) throw new NotSimulatedError(rule, 'the server does not start', { manual: 'servers.md' })
   const [host] = splitHostPort(given)
   const refusal = bindAll(context, [host], port, () => {})
   if (refusal)
     return fail(context, refusal.code === 'ENOTFOUND' ? `bad address '${given}'` : `bind: ${refusal.message}`)
   // -v logs requests, and -vv also logs responses.
-  const verbosity = context.argv.join(' ').split('v').length - 1
+  const verbosity = context.argv.filter((word) => /^-[fv]+/.test(word)).join('').split('v').length - 1
   const serve: Program = async (server) => {
     server.cwd = home
     const failure = bindAll(server, [host], port, (address) =>
@@ -44,6 +51,15 @@ export const smallHttpd: Program = async (context) => {
   if (flags.has('f')) return serve(context)
   context.fork(serve, { newGroup: true })
   return 0
+}
+
+/** Names the first line of an httpd.conf that changes anything. Only its start is given, since it may hold a password. */
+function firstRule(context: ProcessContext, path: string): string | undefined {
+  const line = (ifReadable(() => context.files.readText(path)) ?? '')
+    .split('\n')
+    .map((each) => each.replace(/#.*|\s/g, ''))
+    .find((each) => !/^(?:|A:\*|I:index\.html)$/i.test(each))
+  return line && `the line "${line.split(':')[0]}:" of BusyBox httpd's ${path}`
 }
 
 const texts: Readonly<Record<number, readonly [string, string]>> = {
@@ -94,6 +110,13 @@ async function respond(context: ProcessContext, exchange: ServerExchange, home: 
   const [encodedPath = '/', query = ''] = request.path.split('?')
   const uri = decodeURIComponent(encodedPath)
   if (uri.split('/').includes('..')) return statusPage(context, 400)
+  // Each directory on the way may have its own access rules.
+  for (let end = uri.indexOf('/', 1); end > 0; end = uri.indexOf('/', end + 1)) {
+    const rule = firstRule(context, joinPath(home, `${uri.slice(1, end)}/httpd.conf`))
+    if (!rule) continue
+    context.notSimulated(rule, 'the request gets status 501', { manual: 'servers.md' })
+    return statusPage(context, 501)
+  }
   if (uri.startsWith('/cgi-bin/')) return script(context, exchange, home, uri, query)
   if (request.method !== 'GET' && request.method !== 'HEAD') return statusPage(context, 501)
   try {

@@ -4,11 +4,13 @@ import { goError, goFetch, goListen, goRoutes, type GoRoute } from '../network/g
 import { canonicalHeader } from '../../kernel/http1.ts'
 import { answerOn } from './placeholder.ts'
 import { flagValue } from './sample-apps.ts'
+import { readOptions } from '../lib/options.ts'
+import { podinfoOptions } from './options.ts'
 
 const json = (value: unknown, status = 200): HttpResponse =>
   textResponse(status, JSON.stringify(value, null, 2), 'application/json; charset=utf-8')
 
-const unsimulated = ['cache-server', 'secure-port', 'random-delay', 'random-error', 'stress-cpu', 'stress-memory']
+const unsimulated = ['cache-server', 'secure-port', 'random-delay', 'random-error', 'stress-cpu', 'stress-memory', 'config-path', 'prefix']
 const delaySecondsMax = 300
 
 /** Reads an option from its command-line flag, or else from its `PODINFO_*` environment variable. */
@@ -21,6 +23,10 @@ function option({ argv, env }: ProcessContext, name: string): string | undefined
 /** podinfo: serves details of its pod, switchable health endpoints, and an echo through its backend. */
 export const podinfo: Program = async (context) => {
   const { version } = context.settings as { readonly version: string }
+  if ((await readOptions(context, podinfoOptions)).flags.has('version')) {
+    await context.stdout.write(`${version}\n`)
+    return 0
+  }
   const log = (msg: string, fields: object = {}, level = 'info'): Promise<void> =>
     context.stderr.write(`${JSON.stringify({ level, ts: new Date(context.clock.now()), msg, ...fields })}\n`)
   const stopping = context.untilSignal('TERM', 'INT')
@@ -28,7 +34,7 @@ export const podinfo: Program = async (context) => {
   const port = option(context, 'port') ?? '9898'
   await log('Starting podinfo', { version, port })
   for (const name of unsimulated)
-    if (!/^(?:|false|0)$/.test(option(context, name) ?? ''))
+    if (!/^(?:|false|0|\/)$/.test(option(context, name) ?? ''))
       context.notSimulated(`podinfo --${name}`, 'it has no effect', { manual: 'differences.md#what-programs-lack' })
   let panic!: (code: number) => void
   const panicked = new Promise<number>((resolve) => (panic = resolve))

@@ -5,6 +5,8 @@ import { logDate } from '../network/http-text.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { redisCommand } from '../databases/redis/redis-client.ts'
 import { bindAll, portNumber, splitHostPort } from '../network/bind.ts'
+import { readOptions } from '../lib/options.ts'
+import { goHttpbinOptions, gunicornOptions, httpEchoOptions, whoamiServerOptions } from './options.ts'
 
 /** The small web servers of well-known example images, with their ports, responses and shutdown behaviour. */
 
@@ -73,11 +75,11 @@ export function flagValue(words: readonly string[], name: string): string | unde
 
 /** hashicorp/http-echo: responds to every request with a fixed text. */
 export const httpEcho: Program = async (context) => {
-  const words = context.argv.slice(1)
-  const text = flagValue(words, 'text') ?? context.env.get('ECHO_TEXT')
-  const listen = flagValue(words, 'listen') ?? ':5678'
-  const status = Number(flagValue(words, 'status-code') ?? 200)
-  if (words.some((word) => /^--?version/.test(word))) {
+  const { flags, values } = await readOptions(context, httpEchoOptions, { stop: true })
+  const text = values.get('text') ?? context.env.get('ECHO_TEXT')
+  const listen = values.get('listen') ?? ':5678'
+  const status = Number(values.get('status-code') ?? 200)
+  if (flags.has('version')) {
     await context.stderr.write('http-echo v1.0.0\n')
     return 0
   }
@@ -109,9 +111,10 @@ export const httpEcho: Program = async (context) => {
 
 /** traefik/whoami: responds with the pod's host name, its addresses and the request headers. */
 export const whoamiServer: Program = async (context) => {
-  const words = context.argv.slice(1)
-  const port = Number(flagValue(words, 'port') ?? context.env.get('WHOAMI_PORT_NUMBER') ?? 80)
-  const name = flagValue(words, 'name') ?? context.env.get('WHOAMI_NAME')
+  const { flags, values } = await readOptions(context, whoamiServerOptions, { stop: true })
+  if (flags.has('verbose')) context.notSimulated('whoami -verbose', 'requests are not logged', { manual: 'servers.md' })
+  const port = Number(values.get('port') ?? context.env.get('WHOAMI_PORT_NUMBER') ?? 80)
+  const name = values.get('name') ?? context.env.get('WHOAMI_NAME')
   const started = await serve(context, port, (exchange) => {
     const { request } = exchange
     if (request.path === '/health') return exchange.respond(textResponse(200, ''))
@@ -276,14 +279,13 @@ async function answerGuestbook(context: ProcessContext, exchange: ServerExchange
 
 /** httpbin, with the /get, /status, /headers, /ip, /delay and /post endpoints. */
 export const httpbin: Program = async (context) => {
-  const { argv, env } = context
+  const { env } = context
   const { port: own = 80 } = (context.settings ?? {}) as { readonly port?: number }
+  const { values } = await readOptions(context, own === 80 ? gunicornOptions : goHttpbinOptions)
   // The listen address comes from gunicorn's `--bind`, or from go-httpbin's `-host`, `-port` and PORT.
   const otherwise = own === 80 ? own : (env.get('PORT') ?? own)
   const listen =
-    flagValue(argv, 'b') ??
-    flagValue(argv, 'bind') ??
-    `${flagValue(argv, 'host') ?? '0.0.0.0'}:${flagValue(argv, 'port') ?? otherwise}`
+    values.get('b') ?? `${values.get('host') ?? '0.0.0.0'}:${values.get('port') ?? otherwise}`
   const [host, port] = splitHostPort(listen)
   const server = new GracefulServer()
   const handler: HttpHandler = (exchange) => void server.track(answerHttpbin(context, exchange))

@@ -1,7 +1,7 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { startOrReport } from '../../coreutils/processes/launch-tools.ts'
 import { dropRoot } from '../drop-root.ts'
-import { readOptions } from './mongod.ts'
+import { readOptions } from './startup.ts'
 
 const scripts = '/docker-entrypoint-initdb.d'
 /** Interval between readiness checks of the temporary server that runs during initialization. */

@@ -1,4 +1,3 @@
-import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { listenBytes, type ByteStream } from '../../network/byte-stream.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { scramSecret, ScramServer, toBase64 } from '../scram.ts'
@@ -18,22 +17,16 @@ import { ReplicaSetMember, type ReplicaSetConfig } from './replica-set.ts'
 import { documentBytes, keyOf, MongoStore } from './store.ts'
 import { MessageReader, writeMessage, type MongoMessage } from './wire.ts'
 import { DataMeter } from '../data-meter.ts'
-import { bindAll, isWildcard, portNumber } from '../../network/bind.ts'
+import { bindAll, isWildcard } from '../../network/bind.ts'
 import { lookUp } from '../../network/name-lookup.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
+import { isListed, missingCommand } from '../missing-command.ts'
+import { missingCommands } from './options.ts'
+import { readOptions, type MongoOptions } from './startup.ts'
 
 /** Maximum delay before a write is saved to disk, matching MongoDB's journal commit interval. */
 const journalMs = 100
 const memoryBytes = 160 * 1_048_576
-
-interface MongoOptions {
-  readonly port: number
-  readonly folder: string
-  /** Bind addresses; '*' means all interfaces. Undefined if not configured, which means localhost. */
-  readonly hosts: readonly string[] | undefined
-  readonly replicaSet: string | undefined
-  readonly authorization: boolean
-}
 
 /**
  * mongod: serves MongoDB's wire protocol, stores data in its data directory, and can join a replica set. Not modelled:
@@ -51,40 +44,6 @@ export const mongod: Program = async (context) => {
     return 2
   }
   return new MongoServer(context, version, options).run()
-}
-
-/** Parses mongod's command line and configuration file. Returns an error message if they are invalid. */
-export function readOptions(context: ProcessContext, words = context.argv.slice(1)): MongoOptions | string {
-  const flags = new Map<string, string>()
-  const alone =
-    /^(?:bind_ip_all|auth|noauth|quiet|ipv6|fork|journal|directoryperdb|shardsvr|configsvr|noscripting|enableFreeMonitoring)$/
-  const short: Readonly<Record<string, string>> = { f: 'config', v: 'verbose' }
-  for (let at = 0; at < words.length; at++) {
-    const match = /^--?([\w-]+)(?:=(.*))?$/s.exec(words[at]!)
-    if (!match) return `Error parsing command line: too many positional options have been specified on the command line`
-    const name = short[match[1]!] ?? match[1]!
-    flags.set(name, match[2] ?? (alone.test(name) || name === 'verbose' ? 'true' : (words[++at] ?? '')))
-  }
-  const file = flags.get('config')
-  if (file !== undefined && !context.files.exists(context.path(file)))
-    return `Error opening config file '${file}': No such file or directory`
-  const config = (file === undefined ? {} : (parseYaml(context.files.readText(context.path(file))) ?? {})) as {
-    net?: { port?: number; bindIp?: string; bindIpAll?: boolean }
-    storage?: { dbPath?: string }
-    replication?: { replSetName?: string }
-    security?: { authorization?: string }
-  }
-  const everywhere = flags.has('bind_ip_all') || config.net?.bindIpAll === true
-  const portText = flags.get('port') ?? String(config.net?.port ?? 27017)
-  const port = portNumber(portText)
-  if (port === undefined) return `BadValue: net.port must be a number from 1 to 65535, but is "${portText}"`
-  return {
-    port,
-    folder: context.path(flags.get('dbpath') ?? config.storage?.dbPath ?? '/data/db'),
-    hosts: everywhere ? ['*'] : (flags.get('bind_ip') ?? config.net?.bindIp)?.split(/[\s,]+/),
-    replicaSet: flags.get('replSet') ?? config.replication?.replSetName,
-    authorization: flags.has('auth') || flags.has('keyFile') || config.security?.authorization === 'enabled',
-  }
 }
 
 function dataDirectoryProblem(context: ProcessContext, folder: string): string | undefined {
@@ -306,7 +265,10 @@ class MongoServer {
           } else if ('saslContinue' in document) {
             const proof = new TextDecoder().decode((document.payload as Binary).bytes)
             const last = proof === '' ? '' : login?.exchange.finish(proof)
-            if (last === undefined) throw new MongoError(18, 'AuthenticationFailed', 'Authentication failed.')
+            if (last === undefined) {
+              if (login) await this.#logRefusal(client, login)
+              throw new MongoError(18, 'AuthenticationFailed', 'Authentication failed.')
+            }
             client.user = `${login!.database}.${login!.exchange.user}`
             answer = { conversationId: 1, done: true, payload: new Binary(new TextEncoder().encode(last)), ok: 1 }
           } else answer = await this.#run(message, client)
@@ -323,9 +285,27 @@ class MongoServer {
     stream.close()
   }
 
+  #logRefusal(client: MongoClient, { exchange: { user }, database: db }: Login): Promise<void> {
+    const exists = this.#store.collection('admin', 'system.users')?.documents.has(keyOf(`${db}.${user}`))
+    return this.#log('ACCESS', 5286307, `conn${client.id}`, 'Failed to authenticate', {
+      client: client.remote,
+      isSpeculative: false,
+      isClusterMember: false,
+      mechanism: 'SCRAM-SHA-256',
+      user,
+      db,
+      error: exists
+        ? 'AuthenticationFailed: SCRAM authentication failed, storedKey mismatch'
+        : `UserNotFound: Could not find user "${user}" for db "${db}"`,
+      result: exists ? 18 : 11,
+    })
+  }
+
   async #run({ document: command }: MongoMessage, client: MongoClient): Promise<Document> {
     const name = Object.keys(command)[0] ?? ''
     const act = Object.hasOwn(commands, name) ? commands[name] : undefined
+    if (!act && isListed(missingCommands, name))
+      throw new MongoError(115, 'CommandNotSupported', missingCommand(this.#context, `the MongoDB command ${name}`))
     if (!act) throw new MongoError(59, 'CommandNotFound', `no such command: '${name}'`)
     const database = String(command.$db ?? 'test')
     if (this.#options.authorization && client.user === undefined && !open.has(name) && !this.#isFirstUser(name, client))

@@ -11,6 +11,10 @@ import { Binary, isDocument, type Document } from './bson.ts'
 import { fromExtendedJson, toExtendedJson } from './extended-json.ts'
 import { ShellSession, type Question } from './shell-session.ts'
 import { MongoConnection } from './wire.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { readOptions } from '../../lib/options.ts'
+import { askPassword } from '../ask-password.ts'
+import { mongoshOptions } from './options.ts'
 
 const shellVersion = '2.5.10'
 const startMs = 380
@@ -38,7 +42,7 @@ interface Settings {
  */
 export const mongosh: Program = async (context) => {
   const { old: isOld = false, version = '4.4.29' } = (context.settings ?? {}) as Settings
-  const words = readWords(context.argv.slice(1))
+  const words = await readWords(context)
   if (words.flags.has('version')) {
     await context.stdout.write(isOld ? `MongoDB shell version v${version}\n` : `${shellVersion}\n`)
     return 0
@@ -137,30 +141,23 @@ interface Words {
   readonly files: readonly string[]
 }
 
-function readWords(argv: readonly string[]): Words {
-  const flags = new Map<string, string>()
-  const evaluate: string[] = []
-  const files: string[] = []
-  let uri: string | undefined
-  const alone = /^(?:quiet|shell|norc|nodb|version|verbose|tls|ssl|ipv6|retryWrites|tlsAllowInvalidCertificates|json)$/
-  const short: Readonly<Record<string, string>> = { u: 'username', p: 'password', h: 'help', f: 'file' }
-  for (let at = 0; at < argv.length; at++) {
-    const word = argv[at]!
-    const match = /^--?([\w-]+)(?:=(.*))?$/s.exec(word)
-    if (!match) {
-      if (/\.m?js$/.test(word)) files.push(word)
-      else uri ??= word
-      continue
-    }
-    // Accept a value attached to `-u` or `-p`, as in `-psecret`.
-    const attached = /^-([up])(.+)$/s.exec(word)
-    const name = attached ? short[attached[1]!]! : (short[match[1]!] ?? match[1]!)
-    const value = attached ? attached[2]! : (match[2] ?? (alone.test(name) ? '' : (argv[++at] ?? '')))
-    if (name === 'eval') evaluate.push(value)
-    else if (name === 'file') files.push(value)
-    else flags.set(name, value)
+async function readWords(context: ProcessContext): Promise<Words> {
+  // The legacy shell also takes a long option with one dash.
+  const words = context.argv.slice(1).map((word) => word.replace(/^-(?=(?:eval|quiet|host|port|version)$)/, '--'))
+  const bare = words.findIndex((word, at) => /^(?:-p|--password)$/.test(word) && /^--|^$/.test(words[at + 1] ?? ''))
+  if (bare >= 0 && words[bare + 1] !== '') words.splice(bare + 1, 0, await askPassword(context, 'Enter password: '))
+  const { flags, values, all, operands } = await readOptions(context, mongoshOptions, { words })
+  const isScript = (word: string): boolean => /\.m?js$/.test(word)
+  const uri = operands.find((word) => !isScript(word))
+  const mechanism = values.get('authenticationMechanism') ?? 'SCRAM-SHA-256'
+  if (!mechanism.startsWith('SCRAM-')) throw refusal(context, `--authenticationMechanism ${mechanism}`)
+  if (/^mongodb\+srv:|[?&](?:tls|ssl)=true/.test(uri ?? '')) throw refusal(context, 'with TLS or mongodb+srv')
+  return {
+    flags: new Map([...flags].map((name) => [name, values.get(name) ?? ''])),
+    evaluate: all.get('eval') ?? [],
+    uri,
+    files: [...(all.get('file') ?? []), ...operands.filter(isScript)],
   }
-  return { flags, evaluate, uri, files }
 }
 
 function targetOf({ flags, uri }: Words): Target {

@@ -26,6 +26,7 @@ import {
 import { done, types, type Column, type Outcome } from './result.ts'
 import { Session } from './session.ts'
 import { statementsOf, tokensOf } from './tokens.ts'
+import type { StatementLimits } from './refused-statements.ts'
 
 const offered = Object.values(capabilities).reduce((sum, bit) => sum | bit, 1 | 4)
 
@@ -34,6 +35,8 @@ export interface Server {
   readonly plugin: string
   readonly world: () => Pick<Facts, 'now' | 'random' | 'uuid' | 'version'>
   readonly variables: ReadonlyMap<string, string | number | null>
+  readonly limits: () => StatementLimits
+  readonly logRefusal: (id: number, text: string) => void
   /** Charges CPU time to the server process. The caller must await the promise if one is returned. */
   readonly work: () => Promise<void> | undefined
 }
@@ -247,18 +250,15 @@ async function logIn(
   // Some clients send an empty password as a single zero byte.
   if (proof.length === 1 && proof[0] === 0) proof = new Uint8Array(0)
   if (!account || !isProof(proof, account, scramble)) {
-    packets.send(
-      errorPacket({
-        code: 1045,
-        state: '28000',
-        message: `Access denied for user '${user}'@'${address === '127.0.0.1' ? 'localhost' : address}' (using password: ${proof.length > 0 ? 'YES' : 'NO'})`,
-      }),
-    )
+    const host = address === '127.0.0.1' ? 'localhost' : address
+    const message = `Access denied for user '${user}'@'${host}' (using password: ${proof.length > 0 ? 'YES' : 'NO'})`
+    server.logRefusal(id, message)
+    packets.send(errorPacket({ code: 1045, state: '28000', message }))
     return undefined
   }
   const session = new Session(
     server.data,
-    { account: account satisfies Account, address, id },
+    { account: account satisfies Account, address, id, limits: server.limits() },
     server.world,
     server.variables,
   )
@@ -266,6 +266,7 @@ async function logIn(
     if (database !== '') session.use(database)
   } catch (error) {
     if (!(error instanceof MysqlError)) throw error
+    if (error.code === 1044) server.logRefusal(id, error.message)
     packets.send(errorPacket(error))
     return undefined
   }

@@ -1,4 +1,4 @@
-import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
+import { ProgramExit, type ProcessContext, type Program } from '../../../node/runtime/processes/program.ts'
 import { nameOf, readText } from '../../lib/text-input.ts'
 import { LineInput } from '../../lib/line-input.ts'
 import { ByteStream } from '../../network/byte-stream.ts'
@@ -6,70 +6,50 @@ import { dialServer } from '../dial-server.ts'
 import { MysqlClient, type Reply } from './client.ts'
 import { statementsOf } from './tokens.ts'
 import { portToDial } from './startup.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import type { OptionTable } from '../../lib/option-table.ts'
+import { readOptions } from '../../lib/options.ts'
+import { askPassword } from '../ask-password.ts'
+import { isListed } from '../missing-command.ts'
+import { missingAdminCommands, mysqladminOptions, mysqlOptions } from './options.ts'
 
 interface ClientOptions {
   host: string
   port: number
   user: string
   password: string | undefined
-  askPassword: boolean
   database: string
   execute: string | undefined
-  names: boolean
-  operands: string[]
+  flags: ReadonlySet<string>
+  operands: readonly string[]
 }
 
-const long: Readonly<Record<string, 'host' | 'port' | 'user' | 'database' | 'execute'>> = {
-  host: 'host',
-  port: 'port',
-  user: 'user',
-  database: 'database',
-  execute: 'execute',
-  h: 'host',
-  P: 'port',
-  u: 'user',
-  D: 'database',
-  e: 'execute',
-}
-
-function readWords(context: ProcessContext): ClientOptions {
-  const options: ClientOptions = {
-    host: context.env.get('MYSQL_HOST') ?? '',
-    port: 3306,
-    user: 'root',
-    password: context.env.get('MYSQL_PWD'),
-    askPassword: false,
-    database: '',
-    execute: undefined,
-    names: true,
-    operands: [],
+async function readWords(context: ProcessContext, table: OptionTable): Promise<ClientOptions> {
+  // MySQL's programs take `_` for `-` in option names.
+  const words = context.argv.slice(1).map((word) => word.replace(/^--[\w-]+/, (name) => name.replaceAll('_', '-')))
+  const { flags, values, operands } = await readOptions(context, table, { words })
+  const mode = values.get('ssl-mode')
+  if (mode !== undefined && !/^(?:disabled|preferred)$/i.test(mode)) throw refusal(context, `--ssl-mode=${mode}`)
+  if (flags.has('V')) {
+    await context.stdout.write(
+      `${nameOf(context)}  Ver ${versionOf(context)} for Linux on x86_64 (MySQL Community Server - GPL)\n`,
+    )
+    throw new ProgramExit(0)
   }
-  const words = context.argv.slice(1)
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!
-    const match = /^--([\w-]+)(?:=(.*))?$/s.exec(word) ?? /^-([hPuDe])(.*)$/s.exec(word)
-    const key = match && long[match[1]!]
-    if (/^(?:-p|--password)$/.test(word)) options.askPassword = true
-    else if (/^(?:-p|--password=)/.test(word)) options.password = word.replace(/^(?:-p|--password=)/, '')
-    else if (word === '-N' || word === '--skip-column-names') options.names = false
-    else if (key) {
-      const value = match[2] !== undefined && match[2] !== '' ? match[2] : (words[++at] ?? '')
-      if (key === 'port') options.port = Number(value)
-      else options[key] = value
-    } else if (!word.startsWith('-')) options.operands.push(word)
+  return {
+    host: values.get('h') ?? context.env.get('MYSQL_HOST') ?? '',
+    port: Number(values.get('P') ?? 3306),
+    user: values.get('u') ?? 'root',
+    password: values.get('p') ?? context.env.get('MYSQL_PWD'),
+    database: values.get('D') ?? '',
+    execute: values.get('e'),
+    flags,
+    operands,
   }
-  return options
 }
 
 async function connect(context: ProcessContext, options: ClientOptions): Promise<MysqlClient | number> {
-  if (options.askPassword && options.password === undefined) {
-    const { terminal } = context
-    await context.stderr.write('Enter password: ')
-    if (terminal) terminal.echo = false
-    options.password = (await new LineInput(context).next()) ?? ''
-    if (terminal) terminal.echo = true
-    await context.stderr.write('\n')
-  }
+  if (options.flags.has('p')) options.password ??= await askPassword(context, 'Enter password: ')
   const stream = await dialServer(context, options.host, portToDial(context, options.host, options.port))
   if (!(stream instanceof ByteStream)) {
     if (stream.kind === 'unresolved')
@@ -104,21 +84,16 @@ const versionOf = (context: ProcessContext): string =>
 
 /** The mysql and mariadb clients. They run statements from -e, standard input or an interactive prompt. */
 export const mysql: Program = async (context) => {
-  const options = readWords(context)
-  if (context.argv.includes('--version') || context.argv.includes('-V')) {
-    await context.stdout.write(
-      `${nameOf(context)}  Ver ${versionOf(context)} for Linux on x86_64 (MySQL Community Server - GPL)\n`,
-    )
-    return 0
-  }
+  const options = await readWords(context, mysqlOptions)
+  const { flags } = options
   const session = await connect(context, options)
   if (!(session instanceof MysqlClient)) return session
-  const framed = context.descriptors[1]?.terminal !== undefined
+  const framed = flags.has('t') || (context.descriptors[1]?.terminal !== undefined && !flags.has('B') && !flags.has('s'))
   if (options.execute !== undefined || !context.descriptors[0]?.terminal) {
     const text = options.execute ?? (await readText(context.stdin))
     const { statements, rest } = statementsOf(text)
     for (const statement of [...statements, ...(rest === '' ? [] : [rest])])
-      if (!(await runOne(context, session, statement, framed, options.names, false))) return 1
+      if (!(await runOne(context, session, statement, framed, !flags.has('N'), false))) return 1
     return 0
   }
   const maria = nameOf(context).startsWith('maria')
@@ -206,10 +181,11 @@ async function runOne(
 
 /** mysqladmin, with the `ping` and `status` commands that health probes use. */
 export const mysqlAdmin: Program = async (context) => {
-  const options = readWords(context)
+  const options = await readWords(context, mysqladminOptions)
   const [command = ''] = options.operands
+  if (isListed(missingAdminCommands, command)) throw refusal(context, command)
   const refuse = async (words: string): Promise<number> => {
-    await context.stderr.write(
+    if (!options.flags.has('s')) await context.stderr.write(
       `mysqladmin: connect to server at '${options.host || 'localhost'}' failed\nerror: '${words}'\n`,
     )
     return 1

@@ -8,7 +8,8 @@ import { Data } from './data.ts'
 import { errorPacket, PacketError, PacketStream } from './packets.ts'
 import { bindAll, portNumber } from '../../network/bind.ts'
 import { entrypointNote } from './mysql-entrypoint.ts'
-import { announceSocket, dataDirectoryRefusal, defaultPort, leaveRoot, readServerOptions } from './startup.ts'
+import { announceSocket, checkServerOptions, configuredVariables, isOn, dataDirectoryRefusal, defaultPort, leaveRoot, readServerOptions } from './startup.ts'
+import { missingCommand } from '../missing-command.ts'
 
 interface MysqldSettings {
   readonly version: string
@@ -49,6 +50,8 @@ export const mysqld: Program = async (context) => {
     await log(context, '[ERROR] [MY-010119] [Server] Aborting')
     return 1
   }
+  const unknown = checkServerOptions(context, options)
+  if (unknown) return abort(isMaria ? `mariadbd: ${unknown}` : `[MY-000067] [Server] ${unknown}.`)
   const portText = options.get('port') ?? context.env.get('MYSQL_TCP_PORT') ?? '0'
   const port = portText === '0' ? defaultPort : portNumber(portText)
   if (port === undefined) return abort(`[MY-000077] [Server] Error while setting value '${portText}' to 'port'.`)
@@ -69,7 +72,8 @@ export const mysqld: Program = async (context) => {
   context.scope.onClose(() => data.close())
   if (initial) {
     if (initial.database !== undefined && !data.main.schemas.has(initial.database)) data.main.attach(initial.database)
-    for (const host of ['localhost', '%']) data.accounts.create('root', host, initial.root, true)
+    if (initial.isRandom) await entrypointNote(context, `GENERATED ROOT PASSWORD: ${initial.root}`)
+    for (const host of new Set(['localhost', secretOf(context, 'MYSQL_ROOT_HOST', 'MARIADB_ROOT_HOST') ?? '%'])) data.accounts.create('root', host, initial.root, true)
     if (initial.user !== undefined && initial.user !== 'root') {
       data.accounts.create(initial.user, '%', initial.password)
       if (initial.database !== undefined) data.accounts.grant(initial.user, '%', initial.database)
@@ -77,7 +81,11 @@ export const mysqld: Program = async (context) => {
     data.keep(data.main.schemas.keys())
   }
   const shown = isMaria ? `${version}-MariaDB` : version
+  const readOnly = (['super-read-only', 'read-only'] as const).find((name) => isOn(options.get(name)))
+  let isInitialized = false
   const server: Server = {
+    limits: () => ({ readOnly: isInitialized ? readOnly : undefined, missing: (feature) => missingCommand(context, feature) }),
+    logRefusal: (id, text) => logRefusal(context, options, isMaria ? 'mariadb' : version, id, text),
     data,
     plugin,
     world: () => ({
@@ -128,7 +136,8 @@ export const mysqld: Program = async (context) => {
       ['query_cache_size', 0],
       ['query_cache_type', 'OFF'],
       ['have_ssl', 'DISABLED'],
-      ['read_only', 0],
+      ['read_only', readOnly ? 1 : 0],
+      ['super_read_only', readOnly === 'super-read-only' ? 1 : 0],
       ['innodb_version', version],
       ['protocol_version', 10],
       ['socket', '/var/run/mysqld/mysqld.sock'],
@@ -149,6 +158,7 @@ export const mysqld: Program = async (context) => {
       ['sql_warnings', 0],
       ['sql_quote_show_create', 1],
       ['net_buffer_length', 16_384],
+      ...configuredVariables(options),
       ['default_authentication_plugin', plugin],
     ]),
     work: () => context.work(0.3),
@@ -164,7 +174,8 @@ export const mysqld: Program = async (context) => {
     if (failed !== 0) return failed
   }
   if (isNew) await entrypointNote(context, `${isMaria ? 'MariaDB' : 'MySQL'} init process done. Ready for start up.`)
-  const isLocalOnly = /^(?:|1|on|true)$/i.test(options.get('skip-networking') ?? 'off')
+  isInitialized = true
+  const isLocalOnly = isOn(options.get('skip-networking'))
   const failure = bindAll(context, isLocalOnly ? [] : (options.get('bind-address') ?? '*').split(','), port, listen)
   if (failure?.code === 'ENOTFOUND') return abort("[MY-010255] [Server] Can't start server: cannot resolve hostname!")
   if (failure) return abort(`[MY-010262] [Server] Can't start server: Bind on TCP/IP port: ${failure.message}`)
@@ -194,13 +205,30 @@ async function serve(stream: ByteStream, server: Server, id: number): Promise<vo
   stream.close()
 }
 
-function log(context: ProcessContext, text: string): Promise<void> {
-  return context.stderr.write(`${new Date(context.clock.now()).toISOString().replace('Z', '000Z')} 0 ${text}\n`)
+/** MariaDB and MySQL 5.7 log a refused login by default. Later versions of MySQL do so at verbosity 3. */
+function logRefusal(
+  context: ProcessContext,
+  options: ReadonlyMap<string, string>,
+  version: string,
+  id: number,
+  text: string,
+): void {
+  const isOld = version.startsWith('5.7')
+  if (version === 'mariadb') {
+    const time = new Date(context.clock.now()).toISOString().slice(0, 19).replace('T', ' ')
+    if (Number(options.get('log-warnings') || 2) > 1) void context.stderr.write(`${time} ${id} [Warning] ${text}\n`)
+  } else if (Number(options.get('log-error-verbosity') ?? (isOld ? 3 : 2)) > 2)
+    void log(context, `[Note] ${isOld ? '' : '[MY-010926] [Server] '}${text}`, id)
+}
+
+function log(context: ProcessContext, text: string, id = 0): Promise<void> {
+  return context.stderr.write(`${new Date(context.clock.now()).toISOString().replace('Z', '000Z')} ${id} ${text}\n`)
 }
 
 /** Writes a log line in the format of the image's entrypoint script. */
 interface Initial {
   readonly root: string
+  readonly isRandom: boolean
   readonly user: string | undefined
   readonly password: string
   readonly database: string | undefined
@@ -212,13 +240,13 @@ function initialFrom(context: ProcessContext): Initial | undefined {
     context,
     'MYSQL_ALLOW_EMPTY_PASSWORD',
     'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD',
-    'MYSQL_RANDOM_ROOT_PASSWORD',
-    'MARIADB_RANDOM_ROOT_PASSWORD',
     'ALLOW_EMPTY_PASSWORD',
   )
-  if (root === undefined && open === undefined) return undefined
+  const isRandom = secretOf(context, 'MYSQL_RANDOM_ROOT_PASSWORD', 'MARIADB_RANDOM_ROOT_PASSWORD') !== undefined
+  if (root === undefined && open === undefined && !isRandom) return undefined
   return {
-    root: root ?? '',
+    isRandom,
+    root: isRandom ? context.random.uuid().replaceAll('-', '') : (root ?? ''),
     user: secretOf(context, 'MYSQL_USER', 'MARIADB_USER'),
     password: secretOf(context, 'MYSQL_PASSWORD', 'MARIADB_PASSWORD') ?? '',
     database: secretOf(context, 'MYSQL_DATABASE', 'MARIADB_DATABASE'),

@@ -12,11 +12,13 @@ import { done, typed, type Hint, type Outcome } from './result.ts'
 import { show } from './show.ts'
 import { scaleOf } from './scales.ts'
 import { quoted, splitAt, TokenReader, tokensOf, type Token } from './tokens.ts'
+import { checkStatement, type StatementLimits } from './refused-statements.ts'
 
 export interface Login {
   readonly account: Account
   readonly address: string
   readonly id: number
+  readonly limits: StatementLimits
 }
 
 type ServerFacts = Pick<Facts, 'now' | 'random' | 'uuid' | 'version'>
@@ -130,6 +132,7 @@ export class Session implements Scope {
       if (/--|#|\/\*/.test(source)) return done()
       throw new MysqlError(1065, '42000', 'Query was empty')
     }
+    checkStatement(tokens, this.#login.limits, this.#login.account.isSuper)
     const reader = new TokenReader(source, tokens)
     const about: { source: string; database: string; old: boolean; change?: Change; connection: Connection } = {
       source,

@@ -2,11 +2,14 @@ import { findUser } from '../../../node/runtime/files/accounts.ts'
 import { ifReadable } from '../../../node/runtime/files/config-file.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
+import { admitDirective, admitVariables, classOf, entriesOf, startRefused } from '../directive-table.ts'
+import { mysqldOptions, mysqlVariables } from './server-options.ts'
 
-const optionFiles = ['/etc/my.cnf', '/etc/mysql/my.cnf']
+const optionFiles = ['/etc/my.cnf', '/etc/mysql/my.cnf', '/opt/bitnami/mysql/conf/my.cnf', '/opt/bitnami/mariadb/conf/my.cnf']
+const filesMax = 100
 const optionFolders = ['/etc/mysql/mariadb.conf.d', '/etc/mysql/conf.d', '/etc/mysql/mysql.conf.d']
 const serverGroup = /^(?:mysqld|server|mariadbd?)$/
-const shortOptions: Readonly<Record<string, string>> = { P: 'port', h: 'datadir', u: 'user' }
+const shortOptions: Readonly<Record<string, string>> = { P: 'port', h: 'datadir', u: 'user', a: 'ansi', b: 'basedir', C: 'character-set-server', D: 'daemonize', I: 'initialize', r: 'chroot', s: 'symbolic-links', t: 'tmpdir', T: 'exit-info', v: 'verbose', '?': 'help' }
 
 export const defaultPort = 3306
 const socketPath = '/var/run/mysqld/mysqld.sock'
@@ -16,28 +19,68 @@ export function readServerOptions(context: ProcessContext): Map<string, string> 
   const { files, argv } = context
   const given = new Map<string, string>()
   for (let at = 1; at < argv.length; at++) {
-    const [, long, short, attached] = /^(?:--([\w-]+)=?|-([Phu]))(.*)$/s.exec(argv[at]!) ?? []
-    const name = long?.replaceAll('_', '-') ?? shortOptions[short ?? '']
+    const [, long, short, attached] = /^(?:--([\w-]+)=?|-([^-]))(.*)$/s.exec(argv[at]!) ?? []
+    const name = long?.replaceAll('_', '-') ?? (short && (shortOptions[short] ?? short))
     if (name) given.set(name, attached || (/^[^-]/.test(argv[at + 1] ?? '') ? argv[++at]! : ''))
   }
-  const included = optionFolders.flatMap((folder) =>
+  const filesIn = (folder: string): string[] =>
     (ifReadable(() => files.list(folder)) ?? [])
       .filter((name) => name.endsWith('.cnf'))
       .sort()
-      .map((name) => `${folder}/${name}`),
-  )
-  const only = given.get('defaults-file')
+      .map((name) => `${folder}/${name}`)
   const options = new Map<string, string>()
-  for (const path of only ? [context.path(only)] : [...optionFiles, ...included]) {
+  let count = 0
+  const read = (path: string): void => {
+    if (++count > filesMax) return
     let applies = false
-    for (const line of (ifReadable(() => files.readText(path)) ?? '').split('\n')) {
+    for (const line of (ifReadable(() => files.readText(context.path(path))) ?? '').split('\n')) {
       const group = /^\s*\[(.*)\]/.exec(line)?.[1]
-      const [, name, value = ''] = /^\s*([\w-]+)\s*(?:=\s*["']?([^"'#\s]*))?/.exec(line) ?? []
-      if (group !== undefined) applies = serverGroup.test(group)
+      const [, isFolder, target] = /^\s*!include(dir)?\s+(\S+)/.exec(line) ?? []
+      const [, name, value = ''] = /^\s*([\w.-]+)\s*(?:=\s*["']?([^"'#\s]*))?/.exec(line) ?? []
+      if (target !== undefined) for (const each of isFolder ? filesIn(context.path(target)) : [target]) read(each)
+      else if (group !== undefined) applies = serverGroup.test(group)
       else if (applies && name) options.set(name.replaceAll('_', '-'), value)
     }
   }
+  const only = given.get('defaults-file')
+  const standard = given.has('no-defaults') ? [] : [...optionFiles, ...optionFolders.flatMap(filesIn)]
+  for (const path of only ? [only] : [...standard, given.get('defaults-extra-file')]) if (path) read(path)
   return new Map([...options, ...given])
+}
+
+/** Whether a boolean option is given and not turned off. */
+export const isOn = (value: string | undefined): boolean => /^(?:|1|on|true)$/i.test(value ?? 'off')
+
+/** Checks the options and the image's variables. Returns the error for an option that no server knows. */
+export function checkServerOptions(context: ProcessContext, options: ReadonlyMap<string, string>): string | undefined {
+  admitVariables(context, mysqlVariables)
+  for (const [written, value] of options) {
+    const name = written.replace(/^(?:loose-)?(?:maximum-)?/, '')
+    const [, prefix, base] = /^(skip|disable|enable)-(.+)$/.exec(name) ?? []
+    // An option without a value is turned on.
+    if (admitDirective(context, mysqldOptions, name, value || '1')) {
+      if (name !== written && classOf(mysqldOptions, name, value) === 'simulated')
+        throw startRefused(`the mysqld option ${written}`)
+      continue
+    }
+    if (base && prefix === 'enable' && classOf(mysqldOptions, base, '1') === 'simulated')
+      throw startRefused(`the mysqld option ${written}`)
+    if (base && admitDirective(context, mysqldOptions, base, prefix === 'enable' ? '1' : '0')) continue
+    if (written.startsWith('loose-') || name === 'skip-innodb') continue
+    return value === '' ? `unknown option '--${written}'` : `unknown variable '${written}=${value}'`
+  }
+  return undefined
+}
+
+/** The tuning options as system variables, so that SHOW VARIABLES reports what was configured. */
+export function configuredVariables(options: ReadonlyMap<string, string>): [string, string | number][] {
+  return [...options]
+    .filter(([name, value]) => value !== '' && entriesOf(mysqldOptions).get(name)?.class === 'noEffect')
+    .map(([name, value]) => {
+      const [, digits, unit = ''] = /^(\d+)([kmg])?$/i.exec(value) ?? []
+      const size = Number(digits) * 1024 ** ' kmg'.indexOf(unit.toLowerCase())
+      return [name.replaceAll('-', '_'), digits === undefined ? value : size]
+    })
 }
 
 /** A server that starts as root switches to the user in its options. Returns the error if it refuses to run. */

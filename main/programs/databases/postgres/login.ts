@@ -71,6 +71,9 @@ export interface LoginContext {
   readonly version: string
   /** Whether a connection may log in without a password (`trust` authentication). */
   readonly trusts: (stream: ByteStream) => boolean
+  /** Names the pg_hba.conf rule that asks for a password. */
+  readonly rule: string
+  readonly log: (words: string, pid: number) => void
   readonly random: () => number
   /** Waits briefly, so that a client that is only probing can disconnect. */
   readonly pause: () => Promise<void>
@@ -96,7 +99,14 @@ export async function logIn(
   login: LoginContext,
   nextPid: () => number,
 ): Promise<LoggedInClient | undefined> {
-  const refuse = (code: string, words: string): undefined => void stream.write(report('FATAL', code, words))
+  const refuse = (code: string, words: string, detail?: string): undefined => {
+    const pid = nextPid()
+    login.log(`FATAL:  ${words}`, pid)
+    // Only the log has the detail, so that a client cannot tell which roles exist.
+    if (detail !== undefined) login.log(`DETAIL:  ${detail}`, pid)
+    stream.write(report('FATAL', code, words))
+    return undefined
+  }
   let start = await reader.next(true)
   while (start && (readInt(start.body, 0) === codes.tls || readInt(start.body, 0) === codes.gss)) {
     stream.write(encoder.encode('N'))
@@ -122,7 +132,14 @@ export async function logIn(
   if (!login.trusts(stream)) {
     const known = await checkPassword(stream, reader, login, user)
     if (known === undefined) return undefined
-    if (!known) return refuse('28P01', `password authentication failed for user "${user}"`)
+    const stored = login.accounts.role(user)?.password
+    const cause =
+      stored === undefined
+        ? `Role "${user}" does not exist.\n\t`
+        : stored === ''
+          ? `User "${user}" has no password assigned.\n\t`
+          : ''
+    if (!known) return refuse('28P01', `password authentication failed for user "${user}"`, cause + login.rule)
   } else {
     // Send AuthenticationOk first: probes such as pg_isready disconnect after it, so they do not start the backend.
     stream.write(message('R', int(0)))

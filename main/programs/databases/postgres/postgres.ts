@@ -4,11 +4,14 @@ import { ExecError, type ProcessContext, type Program } from '../../../node/runt
 import { secretOf } from '../secret-variable.ts'
 import { Engine } from './engine.ts'
 import { Accounts, logIn, type LoginContext } from './login.ts'
-import { identifier, literal, message, MessageReader, ProtocolError, report, textsOf } from './messages.ts'
+import { identifier, literal, message, MessageReader, ProtocolError, report, text, textsOf } from './messages.ts'
 import { Cancelled, Turns } from './session.ts'
 import { bindAll, isWildcard, portNumber } from '../../network/bind.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
-import { dataDirectoryOf, initdbRefusal, readServerOptions, type ServerOptions } from './startup.ts'
+import { bitnamiFolder, checkInvocation, dataDirectoryOf, initdbRefusal, readServerOptions, type ServerOptions } from './startup.ts'
+import { noteText } from '../../../kernel/not-simulated.ts'
+import { serversManual, startRefused } from '../directive-table.ts'
+import { checkHbaFile, matchedRule } from './client-authentication.ts'
 
 /**
  * The embedded engine's version. It is reported regardless of the image tag, because clients choose their catalog
@@ -33,6 +36,7 @@ export const postgres: Program = async (context) => {
     await context.stderr.write(rootRefusal)
     return 1
   }
+  await checkInvocation(context)
   return new PostgresServer(context).run()
 }
 
@@ -58,6 +62,7 @@ class PostgresServer {
   readonly #engine: Engine
   readonly #streams = new Set<ByteStream>()
   #pids: number
+  #parameters: ReadonlyMap<string, string> = new Map()
 
   constructor(context: ProcessContext) {
     this.#context = context
@@ -97,10 +102,7 @@ class PostgresServer {
     const options = failure
       ? `could not create lock file "postmaster.pid": ${failure.message}`
       : readServerOptions(context)
-    if (typeof options === 'string') {
-      await this.#log(`FATAL:  ${options}`)
-      return 1
-    }
+    if (typeof options === 'string' || !('port' in options)) return this.#abort(options)
     const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
     context.useMemory(45 * 1_048_576)
     context.load(800)
@@ -109,13 +111,15 @@ class PostgresServer {
     await context.sleep(isNew ? 1_500 : 700)
     context.load(1)
     const turns = new Turns(this.#engine)
+    const trustsAll = context.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust'
+    const trust = { local: trustsAll || !this.#isBitnami, remote: trustsAll }
     const login: LoginContext = {
       turns,
       accounts: new Accounts(turns, this.#initial.owner),
       version,
-      trusts: ({ remote }) =>
-        context.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust' ||
-        (!this.#isBitnami && remote.address === '127.0.0.1'),
+      trusts: ({ remote }) => (remote.address === '127.0.0.1' ? trust.local : trust.remote),
+      rule: matchedRule(this.#folder, this.#isBitnami),
+      log: (words, pid) => void this.#log(words, pid),
       random: () => context.random.float(),
       pause: () => context.sleep(1),
       clients: new Map(),
@@ -131,7 +135,17 @@ class PostgresServer {
       if (failed !== 0) return failed
     }
     if (isNew) await context.stdout.write('\nPostgreSQL init process complete; ready for start up.\n\n')
-    if (!(await this.#listen(options, accept))) {
+    // Init scripts may have changed the files.
+    const final = readServerOptions(context)
+    if (typeof final === 'string' || !('port' in final)) return this.#abort(final)
+    this.#parameters = final.parameters
+    const mounted = `${bitnamiFolder}/pg_hba.conf`
+    const hbaFile = final.parameters.get('hba_file') ?? (this.#isBitnami && files.exists(mounted) ? mounted : undefined)
+    const own = `${this.#folder}/pg_hba.conf`
+    checkHbaFile(context, context.path(hbaFile ?? own), trust, (hbaFile ?? own) !== own)
+    for (const name of ['standby.signal', 'recovery.signal'])
+      if (files.exists(`${this.#folder}/${name}`)) throw startRefused(`PostgreSQL's ${name}`)
+    if (!(await this.#listen(final, accept))) {
       await this.#log('FATAL:  could not create any TCP/IP sockets')
       return 1
     }
@@ -175,10 +189,16 @@ class PostgresServer {
     return true
   }
 
-  #log(words: string): Promise<void> {
+  async #abort(problem: string | readonly [cause: string, fatal: string]): Promise<number> {
+    if (typeof problem !== 'string') await this.#log(`LOG:  ${problem[0]}`)
+    await this.#log(`FATAL:  ${typeof problem === 'string' ? problem : problem[1]}`)
+    return 1
+  }
+
+  #log(words: string, pid = this.#context.pid): Promise<void> {
     const time = new Date(this.#context.clock.now()).toISOString()
     return this.#context.stderr.write(
-      `${time.replace('T', ' ').replace('Z', '')} UTC [${this.#context.pid}] ${words}\n`,
+      `${time.replace('T', ' ').replace('Z', '')} UTC [${pid}] ${words}\n`,
     )
   }
 
@@ -253,6 +273,12 @@ class PostgresServer {
       if (!'QSHF'.includes(type)) continue
       const pause = this.#context.work(0.3)
       if (pause) await pause
+      const shown = type === 'Q' ? /^\s*show\s+(\w+)/i.exec(textsOf(body)[0]!)?.[1]?.toLowerCase() : undefined
+      if (shown !== undefined && this.#parameters.has(shown)) {
+        const note = { feature: `SHOW ${shown} with a configured value`, instead: 'it gives the built-in value' }
+        this.#context.notSimulated(note.feature, note.instead, { ...serversManual, silent: true })
+        stream.write(notice(noteText(note)))
+      }
       if (type === 'Q' && /\bcopy\b[^;]*\bfrom\s+stdin\b/i.test(textsOf(body)[0]!))
         batch.push(...(await copied(stream, reader, textsOf(body)[0]!)))
       try {
@@ -269,6 +295,9 @@ class PostgresServer {
     }
   }
 }
+
+const notice = (words: string): Uint8Array =>
+  message('N', ...['SNOTICE', 'VNOTICE', 'C00000', `M${words}`, ''].map((field) => text(field)))
 
 /** Collects all the data of a COPY FROM STDIN from the client, because the backend needs it in a single batch. */
 async function copied(stream: ByteStream, reader: MessageReader, statement: string): Promise<Uint8Array[]> {

@@ -1,4 +1,8 @@
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { refusal, scanArguments } from '../../lib/option-scan.ts'
+import { serversManual } from '../directive-table.ts'
+import { pgIsReadyOptions, psqlOptions } from './options.ts'
 
 export interface PsqlOptions {
   host: string
@@ -14,38 +18,18 @@ export interface PsqlOptions {
   expanded: boolean
   csv: boolean
   quiet: boolean
+  askPassword: boolean
   singleTransaction: boolean
   separator: string
 }
 
-const valued: Readonly<Record<string, string>> = {
-  host: 'h',
-  port: 'p',
-  username: 'U',
-  dbname: 'd',
-  command: 'c',
-  file: 'f',
-  set: 'v',
-  variable: 'v',
-  'field-separator': 'F',
-  output: 'o',
-  timeout: 't',
-  pset: 'P',
-}
-const flags: Readonly<Record<string, string>> = {
-  'tuples-only': 't',
-  'no-align': 'A',
-  quiet: 'q',
-  list: 'l',
-  expanded: 'x',
-  'single-transaction': '1',
-  'no-psqlrc': 'X',
-  'no-password': 'w',
-  password: 'W',
-}
+const needsTls = /^(?:require|verify-ca|verify-full)$/
+const tlsRefusal = (): NotSimulatedError =>
+  new NotSimulatedError('a PostgreSQL connection with TLS', 'the command fails', { ...serversManual, exitCode: 2 })
 
 /** Parses a connection string into `options`: `postgresql://user:password@host:port/database` or `host=… dbname=…`. */
 function readConnection(text: string, options: PsqlOptions): boolean {
+  if (needsTls.test(/\bsslmode\s*=\s*'?([\w-]+)/.exec(text)?.[1] ?? '')) throw tlsRefusal()
   if (/^postgres(?:ql)?:\/\//.test(text)) {
     const [, user, password, host, port, database] =
       /^\w+:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/?]*)(?::(\d+))?(?:\/([^?]*))?/.exec(text) ?? []
@@ -70,8 +54,9 @@ function readConnection(text: string, options: PsqlOptions): boolean {
  * Parses the options of psql, or of pg_isready if `ready` is set; `-t` differs between them. Returns an error message
  * if a file is missing.
  */
-export function readOptions(context: ProcessContext, ready = false): PsqlOptions | string {
+export async function readOptions(context: ProcessContext, ready = false): Promise<PsqlOptions | string> {
   const { env } = context
+  if (needsTls.test(env.get('PGSSLMODE') ?? '')) throw tlsRefusal()
   const options: PsqlOptions = {
     host: env.get('PGHOST') ?? '',
     port: Number(env.get('PGPORT') ?? 5432),
@@ -85,11 +70,11 @@ export function readOptions(context: ProcessContext, ready = false): PsqlOptions
     expanded: false,
     csv: false,
     quiet: false,
+    askPassword: false,
     singleTransaction: false,
     separator: '|',
   }
   const operands: string[] = []
-  const words = context.argv.slice(1)
   const set = (key: string, value: string): string | undefined => {
     if (key === 'h') options.host = value
     else if (key === 'p') options.port = Number(value)
@@ -104,29 +89,17 @@ export function readOptions(context: ProcessContext, ready = false): PsqlOptions
         value === '-' ? { text: '', file: '-' } : { text: context.files.readText(path), file: value },
       )
     } else if (key === 'F') options.separator = value
+    else if (key === 'P' && !/^pager\b/.test(value)) throw refusal(context, `--pset ${value}`)
     else if (key === 'v') options.variables.set(value.split('=')[0]!, value.slice(value.indexOf('=') + 1))
     return undefined
   }
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!
-    const [, name, given] = /^--([\w-]+)(?:=(.*))?$/s.exec(word) ?? []
-    if (name !== undefined) {
-      const key = valued[name]
-      const failed = key === undefined ? undefined : set(key, given ?? words[++at] ?? '')
+  for (const argument of await scanArguments(context, ready ? pgIsReadyOptions : psqlOptions)) {
+    if (typeof argument === 'string') operands.push(argument)
+    else if (argument.values[0] === undefined) setFlag(argument.option.key, options)
+    else {
+      const failed = set(argument.option.key, argument.values[0])
       if (failed !== undefined) return failed
-      if (name === 'csv') options.csv = true
-      else if (flags[name] !== undefined) setFlag(flags[name]!, options)
-    } else if (word.startsWith('-') && word.length > 1) {
-      for (let index = 1; index < word.length; index++) {
-        const key = word[index]!
-        if ((ready ? 'hpUdt' : 'hpUdcfFvoPRTL').includes(key)) {
-          const failed = set(key, word.slice(index + 1) || (words[++at] ?? ''))
-          if (failed !== undefined) return failed
-          break
-        }
-        setFlag(key, options)
-      }
-    } else operands.push(word)
+    }
   }
   if (operands[0] !== undefined && !readConnection(operands[0], options)) options.database = operands[0]
   options.user = operands[1] ?? options.user
@@ -136,6 +109,8 @@ export function readOptions(context: ProcessContext, ready = false): PsqlOptions
 
 function setFlag(flag: string, options: PsqlOptions): void {
   if (flag === 't') options.tuplesOnly = true
+  else if (flag === 'csv') options.csv = true
+  else if (flag === 'W') options.askPassword = true
   else if (flag === 'A') options.unaligned = true
   else if (flag === 'x') options.expanded = true
   else if (flag === 'q') options.quiet = true

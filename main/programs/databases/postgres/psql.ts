@@ -8,6 +8,10 @@ import type { Report } from './messages.ts'
 import { readOptions, type PsqlOptions } from './psql-options.ts'
 import { statementsOf } from './statements.ts'
 import { tableText } from './table-text.ts'
+import { askPassword } from '../ask-password.ts'
+import { serversManual } from '../directive-table.ts'
+import { isListed } from '../missing-command.ts'
+import { metaCommands } from './options.ts'
 
 function failureText(failure: DialFailure, port: number): string {
   if (failure.kind === 'unresolved')
@@ -24,11 +28,12 @@ export const psql: Program = async (context) => {
     await context.stdout.write(`psql (PostgreSQL) ${version}\n`)
     return 0
   }
-  const options = readOptions(context)
+  const options = await readOptions(context)
   if (typeof options === 'string') {
     await context.stderr.write(`${options}\n`)
     return 1
   }
+  if (options.askPassword) options.password = await askPassword(context, 'Password: ')
   const client = await connect(context, options, options.database)
   if (typeof client === 'string') {
     await context.stderr.write(`psql: error: ${client}\n`)
@@ -214,10 +219,13 @@ class Shell {
       if (!options.quiet) await stdout.write(`${options[key] ? on : off}\n`)
       return true
     }
-    if (name === 'q') this.#over = 0
+    // `\restrict` guards pg_dump's output against a hostile server.
+    if (name === 'restrict' || name === 'unrestrict' || (name === 'pset' && /^pager\b/.test(rest))) return true
+    if (name === 'pset') return this.#missing(`pset ${rest}`.trim())
+    if (name === 'q' || name === 'quit') this.#over = 0
     else if (name === 'x') return toggle('expanded', 'Expanded display is on.', 'Expanded display is off.')
     else if (name === 't') return toggle('tuplesOnly', 'Tuples only is on.', 'Tuples only is off.')
-    else if (name === 'a' || name === 'pset' || name === 'set') {
+    else if (name === 'a' || name === 'set') {
       if (name === 'a') return toggle('unaligned', 'Output format is unaligned.', 'Output format is aligned.')
       const [key = '', ...value] = rest.split(/\s+/)
       options.variables.set(key, value.join(' ').replace(/^'(.*)'$/, '$1'))
@@ -242,6 +250,11 @@ class Shell {
     return true
   }
 
+  #missing(command: string): false {
+    this.#context.notSimulated(`psql's \\${command}`, 'the command fails', serversManual)
+    return false
+  }
+
   async #reconnect(words: string): Promise<boolean> {
     const options = this.#options
     const [database = options.database, user = options.user] = words
@@ -264,6 +277,7 @@ class Shell {
   async #catalogue(name: string, pattern: string): Promise<boolean> {
     const asked = catalogueQuery(name, pattern)
     if (!asked) {
+      if ([name, name.replace(/[Sx+]+$/, '')].some((each) => isListed(metaCommands, each))) return this.#missing(name)
       await this.#context.stderr.write(`invalid command \\${name}\nTry \\? for help.\n`)
       return false
     }
@@ -335,11 +349,11 @@ function reportText(report: Report, statements: string): string {
 
 /** pg_isready: checks whether a server accepts connections. Commonly used in readiness probes. */
 export const pgIsReady: Program = async (context) => {
-  const options = readOptions(context, true)
+  const options = await readOptions(context, true)
   if (typeof options === 'string') return 3
   const stream = await dialServer(context, options.host, options.port)
   const ready = stream instanceof ByteStream && (await isReady(stream, options.user, options.database))
-  if (!context.argv.some((word) => /^(?:-q|--quiet)$/.test(word)))
+  if (!options.quiet)
     await context.stdout.write(
       `${options.host === '' ? '/var/run/postgresql' : options.host}:${options.port} - ${ready ? 'accepting connections' : 'no response'}\n`,
     )

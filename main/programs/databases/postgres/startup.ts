@@ -2,11 +2,22 @@ import { ifReadable } from '../../../node/runtime/files/config-file.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { portNumber } from '../../network/bind.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
+import { fail } from '../../lib/distribution.ts'
+import { readOptions } from '../../lib/options.ts'
+import { admitVariables, startRefused } from '../directive-table.ts'
+import { postgresOptions } from './options.ts'
+import { admitParameter, filesIn, readParameterFile } from './parameter-file.ts'
+import { postgresVariables } from './parameters.ts'
 
 export interface ServerOptions {
   readonly hosts: readonly string[]
   readonly port: number
+  /** All parameters that are set, by name. */
+  readonly parameters: ReadonlyMap<string, string>
 }
+
+/** Where Bitnami's chart mounts configuration files. */
+export const bitnamiFolder = '/bitnami/postgresql/conf'
 
 const shortOptions: Readonly<Record<string, string>> = { D: 'data_directory', h: 'listen_addresses', p: 'port' }
 
@@ -24,26 +35,44 @@ function parametersOf(argv: readonly string[]): Map<string, string> {
   return parameters
 }
 
+/** Checks the command line's options and the image's variables. Exits the program unless all of them work here. */
+export async function checkInvocation(context: ProcessContext): Promise<void> {
+  const words = context.argv.slice(1).flatMap((word) => (/^--[^=]+=/.test(word) ? ['-c', word.slice(2)] : word))
+  const [operand] = (await readOptions(context, postgresOptions, { words })).operands
+  if (operand !== undefined) await fail(context, `invalid argument: "${operand}"`)
+  if (/(?:^|\s)(?:--auth(?!-host=(?:scram|md5))|-A)/.test(context.env.get('POSTGRES_INITDB_ARGS') ?? ''))
+    throw startRefused('an authentication method in POSTGRES_INITDB_ARGS')
+  admitVariables(context, postgresVariables)
+}
+
 export function dataDirectoryOf(context: ProcessContext): string {
   const given = parametersOf(context.argv).get('data_directory') ?? context.env.get('PGDATA')
   return context.path(given ?? '/var/lib/postgresql/data')
 }
 
 /**
- * Reads the listen options from the command line, the configuration file and PGPORT. Returns an error message if they
+ * Reads the parameters from the command line, the configuration file and PGPORT. Returns an error message if they
  * are invalid.
  */
-export function readServerOptions(context: ProcessContext): ServerOptions | string {
+export function readServerOptions(context: ProcessContext): ServerOptions | string | readonly [cause: string, fatal: string] {
   const given = parametersOf(context.argv)
   const named = given.get('config_file')
   const path = context.path(named ?? `${dataDirectoryOf(context)}/postgresql.conf`)
   const text = ifReadable(() => context.files.readText(path))
   if (text === undefined && named !== undefined)
     return `could not access the server configuration file "${named}": No such file or directory`
-  const fromFile = [...(text ?? '').matchAll(/^[ \t]*(\w+)[ \t]*=?[ \t]*(?:'([^'\n]*)'|([^\s#]+))/gm)].map(
-    ([, name, quoted, bare]): [string, string] => [name!.toLowerCase(), quoted ?? bare!],
-  )
-  const parameters = new Map([...fromFile, ...given])
+  const parameters = new Map<string, string>()
+  const paths = context.env.has('BITNAMI_APP_NAME')
+    ? [path, `${bitnamiFolder}/postgresql.conf`, ...filesIn(context, `${bitnamiFolder}/conf.d`)]
+    : [path]
+  for (const each of paths) {
+    const problem = readParameterFile(context, each, parameters)
+    if (problem) return problem
+  }
+  for (const [name, value] of given) {
+    if (!admitParameter(context, name, value)) return `unrecognized configuration parameter "${name}"`
+    parameters.set(name, value)
+  }
   const portText = parameters.get('port') ?? context.env.get('PGPORT') ?? '5432'
   const port = portNumber(portText)
   if (port === undefined)
@@ -52,7 +81,7 @@ export function readServerOptions(context: ProcessContext): ServerOptions | stri
       : `invalid value for parameter "port": "${portText}"`
   // The image's postgresql.conf sets `listen_addresses` to '*'. A custom file gets PostgreSQL's default, localhost.
   const hosts = parameters.get('listen_addresses') ?? (named === undefined ? '*' : 'localhost')
-  return { port, hosts: hosts.split(/[\s,]+/).filter(Boolean) }
+  return { port, parameters, hosts: hosts.split(/[\s,]+/).filter(Boolean) }
 }
 
 /** Prepares the data directory. Returns initdb's error message if it cannot be used for a new database cluster. */

@@ -1,3 +1,5 @@
+import { noteText } from '../../../kernel/not-simulated.ts'
+
 const names = {
   311: 'CONTENT_TOO_LARGE',
   312: 'NO_ROUTE',
@@ -25,6 +27,15 @@ export class AmqpError extends Error {
 
   get endsConnection(): boolean {
     return this.code === 320 || this.code >= 500
+  }
+}
+
+/** Refuses a feature of the real broker. Whoever reports the error records the note. */
+export class MissingFeature extends AmqpError {
+  readonly feature: string
+  constructor(feature: string) {
+    super(540, noteText({ feature, instead: 'the command fails' }))
+    this.feature = feature
   }
 }
 

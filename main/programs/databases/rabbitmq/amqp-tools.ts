@@ -6,24 +6,10 @@ import { AmqpClient, AmqpClosed, type AmqpAddress } from './amqp-client.ts'
 import { tableOf } from './field-table.ts'
 import { writeProperties } from './properties.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { amqpToolOptions } from './options.ts'
 
 /** Debian's amqp-tools from rabbitmq-c. Each command performs one operation on a broker. */
 
-const connectionLetters = 'u:s:P:V:U:W:B:F:LC:K:T:'
-const connectionNames = {
-  url: 'u',
-  server: 's',
-  port: 'P',
-  vhost: 'V',
-  username: 'U',
-  password: 'W',
-  heartbeat: 'B',
-  authfile: 'F',
-  ssl: 'L',
-  cacert: 'C',
-  key: 'K',
-  cert: 'T',
-}
 const encoder = new TextEncoder()
 
 /** A fatal error. The tool prints the message to standard error and exits. */
@@ -31,19 +17,13 @@ class Failure extends Error {}
 
 /** Builds the broker address from the connection options common to all the tools. Throws Failure. */
 function addressOf(context: ProcessContext, { values, flags }: ParsedOptions): AmqpAddress {
-  const url = values.get('u')
-  const heartbeat = Number(values.get('B') ?? 0)
-  if (flags.has('L') || url?.startsWith('amqps:'))
+  const url = values.get('url')
+  const heartbeat = Number(values.get('heartbeat') ?? 0)
+  if (flags.has('ssl') || url?.startsWith('amqps:'))
     throw new NotSimulatedError('AMQP over TLS', 'use an amqp:// URL', { manual: 'differences.md#what-programs-lack' })
   if (url !== undefined) {
-    for (const [letter, name] of [
-      ['s', 'server'],
-      ['P', 'port'],
-      ['V', 'vhost'],
-      ['U', 'username'],
-      ['W', 'password'],
-    ])
-      if (values.has(letter!)) throw new Failure(`--${name} and --url options cannot be used at the same time`)
+    for (const name of ['server', 'port', 'vhost', 'username', 'password'])
+      if (values.has(name)) throw new Failure(`--${name} and --url options cannot be used at the same time`)
     const match = /^amqp:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?(\[[^\]]*\]|[^:/]*)(?::(\d+))?(?:\/(.*))?$/.exec(url)
     if (!match) throw new Failure(`parsing URL '${url}'`)
     const [, user = 'guest', password = 'guest', host, port, virtualHost] = match
@@ -56,7 +36,7 @@ function addressOf(context: ProcessContext, { values, flags }: ParsedOptions): A
       heartbeat,
     }
   }
-  const file = values.get('F')
+  const file = values.get('authfile')
   const login =
     file === undefined
       ? new Map<string, string>()
@@ -65,30 +45,26 @@ function addressOf(context: ProcessContext, { values, flags }: ParsedOptions): A
             ([, name, value]) => [name!, value!] as const,
           ),
         )
-  const [host, port] = (values.get('s') ?? 'localhost').split(':')
+  const [host, port] = (values.get('server') ?? 'localhost').split(':')
   return {
     host: host!,
-    port: Number(values.get('P') ?? port ?? 5672),
-    user: values.get('U') ?? login.get('username') ?? 'guest',
-    password: values.get('W') ?? login.get('password') ?? 'guest',
-    virtualHost: values.get('V') ?? '/',
+    port: Number(values.get('port') ?? port ?? 5672),
+    user: values.get('username') ?? login.get('username') ?? 'guest',
+    password: values.get('password') ?? login.get('password') ?? 'guest',
+    virtualHost: values.get('vhost') ?? '/',
     heartbeat,
   }
 }
 
 /** Builds a tool that parses and validates its options, connects, runs `act` and disconnects. */
 function tool(
-  letters: string,
-  names: Readonly<Record<string, string>>,
+  ownOptions: string,
   check: (options: ParsedOptions) => string | undefined,
   act: (client: AmqpClient, options: ParsedOptions, context: ProcessContext) => Promise<number>,
 ): Program {
+  const table = amqpToolOptions(ownOptions)
   return async (context) => {
-    // A tool's own short options override the connection options. For example, one tool uses `-u` for `--if-unused`.
-    const common = Object.fromEntries(Object.entries(connectionNames).filter(([, letter]) => !letters.includes(letter)))
-    const rest = connectionLetters.replace(/[A-Za-z]:?/g, (each) => (letters.includes(each[0]!) ? '' : each))
-    const options = await readOptions(context, letters + rest, { ...common, ...names }, true)
-    if (!options) return 1
+    const options = await readOptions(context, table, { stop: true })
     try {
       const problem = check(options)
       if (problem !== undefined) throw new Failure(problem)
@@ -133,8 +109,7 @@ const declare = (
 })
 
 export const amqpDeclareQueue = tool(
-  'q:d',
-  { queue: 'q', durable: 'd' },
+  '-q,--queue= -d,--durable',
   ({ values }) => (values.has('q') ? undefined : 'queue name not specified'),
   async (client, { values, flags }, context) => {
     const { queue } = await during(
@@ -147,8 +122,7 @@ export const amqpDeclareQueue = tool(
 )
 
 export const amqpDeleteQueue = tool(
-  'q:xe',
-  { queue: 'q', 'if-unused': 'x', 'if-empty': 'e' },
+  '-q,--queue= --if-unused,-u -e,--if-empty',
   ({ values }) => (values.has('q') ? undefined : 'queue name not specified'),
   async (client, { values, flags }, context) => {
     const { messageCount } = await during(
@@ -158,7 +132,7 @@ export const amqpDeleteQueue = tool(
           name: 'queue.delete',
           reserved1: 0,
           queue: values.get('q')!,
-          ifUnused: flags.has('x'),
+          ifUnused: flags.has('if-unused'),
           ifEmpty: flags.has('e'),
           noWait: false,
         },
@@ -171,8 +145,7 @@ export const amqpDeleteQueue = tool(
 )
 
 export const amqpGet = tool(
-  'q:',
-  { queue: 'q' },
+  '-q,--queue=',
   ({ values }) => (values.has('q') ? undefined : 'queue not specified'),
   async (client, { values }, context) => {
     client.send({ name: 'basic.get', reserved1: 0, queue: values.get('q')!, noAck: true })
@@ -184,18 +157,7 @@ export const amqpGet = tool(
 )
 
 export const amqpPublish = tool(
-  'e:r:pC:t:lE:H:b:',
-  {
-    exchange: 'e',
-    'routing-key': 'r',
-    persistent: 'p',
-    'content-type': 'C',
-    'reply-to': 't',
-    'line-buffered': 'l',
-    'content-encoding': 'E',
-    header: 'H',
-    body: 'b',
-  },
+  '-e,--exchange= -r,--routing-key= -p,--persistent -C,--content-type= -t,--reply-to= -l,--line-buffered -E,--content-encoding= -H,--header= -b,--body=',
   ({ values }) => (values.has('e') || values.has('r') ? undefined : 'neither exchange nor routing key specified'),
   async (client, { values, flags, all }, context) => {
     const headers = (all.get('H') ?? [])
@@ -231,17 +193,7 @@ export const amqpPublish = tool(
 )
 
 export const amqpConsume = tool(
-  'q:e:r:dxAc:p:',
-  {
-    queue: 'q',
-    exchange: 'e',
-    'routing-key': 'r',
-    declare: 'd',
-    exclusive: 'x',
-    'no-ack': 'A',
-    count: 'c',
-    'prefetch-count': 'p',
-  },
+  '-q,--queue= -e,--exchange= -r,--routing-key= -d,--declare -x,--exclusive -A,--no-ack -c,--count= -p,--prefetch-count=',
   ({ values, operands }) => {
     if (operands.length === 0) return 'consuming command not specified'
     return values.has('r') && !values.has('e')

@@ -1,4 +1,4 @@
-import { AmqpError, shown } from './amqp-error.ts'
+import { AmqpError, MissingFeature, shown } from './amqp-error.ts'
 import { typeWord, wholeNumber, type Field, type FieldTable } from './field-table.ts'
 
 type Check = (field: Field) => string | undefined
@@ -57,7 +57,7 @@ export function checkQueueArguments(
     throw new AmqpError(406, `invalid arg 'x-dead-letter-routing-key' for ${what}: routing_key_but_no_dlx_defined`)
   const type = given.get('x-queue-type')?.value ?? 'classic'
   if (type === 'classic') return
-  if (type === 'stream') throw new AmqpError(540, `streams are not simulated: ${what}`)
+  if (type === 'stream') throw new MissingFeature('a RabbitMQ stream')
   if (type !== 'quorum')
     throw new AmqpError(406, `invalid arg 'x-queue-type' for ${what}: "unsupported queue type '${String(type)}'"`)
   if (!isDurable) throw new AmqpError(406, `invalid property 'non-durable' for ${what}`)

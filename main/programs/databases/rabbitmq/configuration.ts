@@ -1,5 +1,7 @@
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { portNumber, splitHostPort } from '../../network/bind.ts'
+import { admitDirective, admitVariables, serversManual, startRefused } from '../directive-table.ts'
+import { rabbitmqSettings, rabbitmqVariables } from './settings.ts'
 
 /** RabbitMQ's configuration, from its environment, rabbitmq.conf and conf.d. */
 export interface Configuration {
@@ -71,6 +73,23 @@ export function readConfiguration(context: ProcessContext): Configuration {
     settings,
     paths,
   }
+}
+
+/** Checks the settings, variables and plugins. Returns the error for one that RabbitMQ does not know. */
+export function checkConfiguration(context: ProcessContext, configuration: Configuration): string | undefined {
+  const { env, files } = context
+  admitVariables(context, rabbitmqVariables)
+  for (const [name, value] of configuration.settings)
+    if (!admitDirective(context, rabbitmqSettings, name, value))
+      return `You've tried to set ${name}, but there is no setting with that name.\nError during startup: {error,failed_to_prepare_configuration}`
+  const advanced = env.get('RABBITMQ_ADVANCED_CONFIG_FILE') ?? `${folderOfConfiguration}/advanced.config`
+  for (const path of [advanced, `${folderOfConfiguration}/rabbitmq.config`])
+    if (files.exists(path) && /\{/.test(files.readText(path).replace(/%.*/g, '')))
+      throw startRefused(`RabbitMQ's Erlang configuration file ${path}`)
+  for (const name of enabledPlugins(context, configuration.pluginsPath))
+    if (!Object.hasOwn(knownPlugins, name))
+      context.notSimulated(`the RabbitMQ plugin ${name}`, 'the node starts without it', serversManual)
+  return undefined
 }
 
 /**

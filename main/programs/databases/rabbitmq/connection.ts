@@ -1,5 +1,5 @@
 import type { ByteStream } from '../../network/byte-stream.ts'
-import { AmqpError } from './amqp-error.ts'
+import { MissingFeature, AmqpError } from './amqp-error.ts'
 import type { Broker } from './broker.ts'
 import { Channel, type ChannelHost } from './channel.ts'
 import { AmqpReader, AmqpSyntaxError, plainTable, tableOf, type FieldTable } from './field-table.ts'
@@ -23,6 +23,8 @@ import type { VirtualHost } from './virtual-host.ts'
 
 /** The server state and operations that a connection depends on. */
 export interface ConnectionHost {
+  /** Records the note for a feature that is missing here. */
+  readonly missing: (feature: string) => void
   readonly broker: Broker
   readonly clusterName: string
   /** Users that may connect only from localhost. */
@@ -404,6 +406,7 @@ export class Connection {
             ? new AmqpError(502, error.message)
             : undefined
     if (!told) throw error
+    if (told instanceof MissingFeature) this.#host.missing(told.feature)
     this.#host.log('error', `Error on AMQP connection ${this.name}, state: ${this.state}:\n${told.message}`)
     // If the error occurs before authentication, send no reply and close the socket after a delay.
     if (this.state === 'starting') await this.#host.broker.clock.sleep(closeMs)

@@ -1,6 +1,6 @@
 import type { HttpRequest, ServerExchange } from '../../../kernel/http.ts'
 import { bodyBytes } from '../../../kernel/http1.ts'
-import { AmqpError } from './amqp-error.ts'
+import { MissingFeature, AmqpError } from './amqp-error.ts'
 import { checkQueueArguments } from './arguments.ts'
 import type { Broker, Definitions } from './broker.ts'
 import { plainTable, tableOf } from './field-table.ts'
@@ -22,6 +22,9 @@ import {
   visibleQueues,
 } from './views.ts'
 import { isExchangeType, type VirtualHost } from './virtual-host.ts'
+import { noteText } from '../../../kernel/not-simulated.ts'
+import { serversManual } from '../directive-table.ts'
+import { missingCommand } from '../missing-command.ts'
 
 interface Answer {
   readonly status: number
@@ -458,7 +461,7 @@ const compiled = routes.map(([route, handler]) => {
 })
 
 /** Authenticates a request with HTTP Basic authentication. Returns undefined if that fails. */
-function userOf(broker: Broker, { headers }: HttpRequest): User | undefined {
+function userOf(server: RabbitServer, broker: Broker, { headers }: HttpRequest): User | undefined {
   const encoded = /^Basic (.+)$/i.exec(headers.authorization ?? '')?.[1]
   let text = ''
   try {
@@ -467,17 +470,21 @@ function userOf(broker: Broker, { headers }: HttpRequest): User | undefined {
     // Treat invalid base64 as missing credentials.
   }
   const colon = text.indexOf(':')
-  return colon < 0 ? undefined : broker.authenticate(text.slice(0, colon), text.slice(colon + 1))
+  if (colon < 0) return undefined
+  const name = text.slice(0, colon)
+  const user = broker.authenticate(name, text.slice(colon + 1))
+  if (!user) server.log('warning', `HTTP access denied: user '${name}' - invalid credentials`)
+  return user
 }
 
 function answer(server: RabbitServer, broker: Broker, request: HttpRequest): Answer {
   const path = request.path.split('?')[0]!.replace(/\/+$/, '')
-  if (!path.startsWith('/api'))
-    return {
-      status: path === '' ? 200 : 404,
-      body: { reason: 'The management API is under /api; the web UI is not simulated' },
-    }
-  const user = userOf(broker, request)
+  if (!path.startsWith('/api')) {
+    const note = { feature: "RabbitMQ's web UI", instead: 'only the HTTP API under /api answers' }
+    server.context.notSimulated(note.feature, note.instead, serversManual)
+    return { status: path === '' ? 200 : 404, body: { reason: noteText(note) } }
+  }
+  const user = userOf(server, broker, request)
   if (!user) return { status: 401, body: { error: 'not_authorized', reason: 'Not_Authorized' } }
   if (user.tags.length === 0) return { status: 401, body: { error: 'not_authorized', reason: 'Not management user' } }
   const given = path.split('/').slice(2)
@@ -502,6 +509,7 @@ function answer(server: RabbitServer, broker: Broker, request: HttpRequest): Ans
     return isAnswer ? (result as Answer) : { status: 200, body: result }
   } catch (error) {
     if (error instanceof SyntaxError || error instanceof URIError) return refuse('not_json')
+    if (error instanceof MissingFeature) missingCommand(server.context, error.feature)
     if (error instanceof AmqpError) return refuse(`${error.code} ${error.message}`)
     throw error
   }

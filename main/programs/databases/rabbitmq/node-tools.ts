@@ -6,6 +6,11 @@ import { linesOf, nameOf } from '../../lib/text-input.ts'
 import { cookieOf, enabledPlugins, knownPlugins, readConfiguration, withNeeded } from './configuration.ts'
 import type { ControlReply } from './control.ts'
 import type { Row } from './views.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { readOptions } from '../../lib/options.ts'
+import { isListed } from '../missing-command.ts'
+import { missingCommands, nodeToolOptions } from './options.ts'
+import { missingPlugins } from './settings.ts'
 
 /** Simulated startup time of the Erlang VM, which delays every CLI command. */
 const startMs = 400
@@ -24,30 +29,27 @@ interface Options {
   readonly offline: boolean
 }
 
-const valued = /^(?:n|node|p|vhost|t|timeout|formatter|erlang-cookie)$/
-
-function readOptions(context: ProcessContext): Options {
-  const words: string[] = []
-  const given = new Map<string, string>()
-  const all = context.argv.slice(1)
-  for (let at = 0; at < all.length; at++) {
-    const match = /^--?([a-z][\w-]*)(?:=(.*))?$/s.exec(all[at]!)
-    if (!match) words.push(all[at]!)
-    else given.set(match[1]!, match[2] ?? (valued.test(match[1]!) ? (all[++at] ?? '') : ''))
-  }
+async function readToolOptions(context: ProcessContext): Promise<Options> {
+  const { flags, values: given, operands } = await readOptions(context, nodeToolOptions)
+  const words = flags.has('?') ? ['help'] : operands
+  const [command = '', count = '1'] = words
+  if (isListed(missingCommands, command)) throw refusal(context, command, 69)
+  if (command === 'await_online_nodes' && Number(count) > 1) throw refusal(context, `${command} ${count}`, 69)
+  if (!/^(?:table|json|csv)$/.test(given.get('formatter') ?? 'table'))
+    throw refusal(context, `--formatter ${given.get('formatter')}`, 64)
   const own = readConfiguration(context).nodeName
-  const node = given.get('n') ?? given.get('node') ?? own
-  const silent = given.has('s') || given.has('silent')
+  const node = given.get('n') ?? own
+  const silent = flags.has('s')
   return {
     words,
     node: node.includes('@') ? node : `${node}@${own.split('@')[1]}`,
-    virtualHost: given.get('p') ?? given.get('vhost') ?? '/',
+    virtualHost: given.get('p') ?? '/',
     formatter: given.get('formatter') ?? 'table',
-    quiet: silent || given.has('q') || given.has('quiet') || given.has('formatter'),
-    headers: !silent && !given.has('no-table-headers'),
-    timeoutMs: Number(given.get('t') ?? given.get('timeout') ?? 60) * 1000,
+    quiet: silent || flags.has('q') || given.has('formatter'),
+    headers: !silent && !flags.has('no-table-headers'),
+    timeoutMs: Number(given.get('t') ?? 60) * 1000,
     cookie: given.get('erlang-cookie') ?? cookieOf(context),
-    offline: given.has('offline'),
+    offline: flags.has('offline'),
   }
 }
 
@@ -174,7 +176,7 @@ const synonyms: Readonly<Record<string, string>> = {
  * the shared Erlang cookie.
  */
 export const rabbitmqctl: Program = async (context) => {
-  const options = readOptions(context)
+  const options = await readToolOptions(context)
   const [command, ...words] = options.words
   if (command === undefined || command === 'help') {
     await context.stdout.write(
@@ -295,7 +297,7 @@ async function checkPorts(context: ProcessContext, options: Options): Promise<nu
 
 /** rabbitmq-plugins: updates the enabled_plugins file, and tells a running node to reload it. */
 export const rabbitmqPlugins: Program = async (context) => {
-  const options = readOptions(context)
+  const options = await readToolOptions(context)
   const { pluginsPath } = readConfiguration(context)
   const [command, ...names] = options.words
   const before = enabledPlugins(context, pluginsPath)
@@ -333,7 +335,9 @@ export const rabbitmqPlugins: Program = async (context) => {
     )
     return 64
   }
-  const unknown = names.filter((name) => !Object.hasOwn(knownPlugins, name))
+  const missing = names.find((name) => isListed(missingPlugins, name))
+  if (missing && command !== 'disable') throw refusal(context, `${command} ${missing}`, 70)
+  const unknown = names.filter((name) => !Object.hasOwn(knownPlugins, name) && !isListed(missingPlugins, name))
   if (unknown.length > 0) {
     await context.stderr.write(`Error:\n{:plugins_not_found, [${unknown.map((name) => `:${name}`).join(', ')}]}\n`)
     return 70

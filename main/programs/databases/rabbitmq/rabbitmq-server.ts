@@ -4,7 +4,9 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { linesOf } from '../../lib/text-input.ts'
 import { Broker, type Definitions } from './broker.ts'
 import {
+  checkConfiguration,
   cookieOf,
+  knownPlugins,
   cookiePath,
   enabledPlugins,
   readConfiguration,
@@ -19,6 +21,7 @@ import { textResponse, type HttpHandler } from '../../../kernel/http.ts'
 import { bindAddress, bindAll, BindError, isWildcard, portNumber } from '../../network/bind.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
 import { dropRoot } from '../drop-root.ts'
+import { missingCommand } from '../missing-command.ts'
 
 const mebibyte = 1_048_576
 /** The broker's memory usage when it holds no messages. */
@@ -32,7 +35,7 @@ const startMs = 3_500
 export const rabbitmqServer: Program = async (context) => {
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? '4.2.1'
   const configuration = readConfiguration(context)
-  const refusal = startRefusal(context, configuration)
+  const refusal = checkConfiguration(context, configuration) ?? startRefusal(context, configuration)
   if (!refusal) return new RabbitServer(context, version, configuration).run()
   await context.stderr.write(`\nBOOT FAILED\n===========\n${refusal}\n`)
   return 1
@@ -72,6 +75,9 @@ export const rabbitmqEntrypoint: Program = async (context) => {
   return startOrReport(context, words[0]?.startsWith('-') ? ['rabbitmq-server', ...words] : words)
 }
 
+const runningPlugins = (context: ProcessContext, { pluginsPath }: Configuration): string[] =>
+  withNeeded(enabledPlugins(context, pluginsPath).filter((name) => Object.hasOwn(knownPlugins, name)))
+
 /** A RabbitMQ node: the broker, its network listeners and its plugins. */
 export class RabbitServer {
   readonly context: ProcessContext
@@ -91,7 +97,7 @@ export class RabbitServer {
     this.context = context
     this.version = version
     this.configuration = configuration
-    this.plugins = withNeeded(enabledPlugins(context, configuration.pluginsPath))
+    this.plugins = runningPlugins(context, configuration)
     this.startedAt = context.clock.now()
     this.clusterName = configuration.settings.get('cluster_name') ?? configuration.nodeName
     this.cookie = this.#cookie()
@@ -199,6 +205,7 @@ export class RabbitServer {
       heartbeatSeconds: Number(settings.get('heartbeat') ?? 60),
       log: (level, text) => this.log(level, text),
       work: () => context.work(0.03),
+      missing: (feature) => missingCommand(context, feature),
     }
     try {
       for (const { host: name, port } of configuration.listeners) {
@@ -243,7 +250,7 @@ export class RabbitServer {
 
   /** Rereads the enabled_plugins file and restarts the plugins. */
   reloadPlugins(): void {
-    this.plugins = withNeeded(enabledPlugins(this.context, this.configuration.pluginsPath))
+    this.plugins = runningPlugins(this.context, this.configuration)
     for (const stop of this.#stopPlugins.splice(0)) stop()
     if (this.broker) this.#startPlugins(this.broker)
   }

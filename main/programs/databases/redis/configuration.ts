@@ -1,7 +1,13 @@
 import { FileError } from '../../../node/file-error.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { admitDirective, admitVariables, classOf } from '../directive-table.ts'
+import { isListed } from '../missing-command.ts'
+import { bitnamiVariables, redisCommands, redisDirectives } from './directives.ts'
 
 export type Configuration = Map<string, string>
+
+/** The new name of each renamed command, in upper case. An empty name disables the command. */
+export type RenamedCommands = ReadonlyMap<string, string>
 
 /** A configuration error that stops redis-server from starting, with Redis's message. */
 export class ConfigurationError extends Error {}
@@ -9,7 +15,13 @@ export class ConfigurationError extends Error {}
 const includesMax = 16
 
 /** Reads the configuration file, then the command-line options, which override it. Throws ConfigurationError. */
-export function readConfiguration(context: ProcessContext, words: readonly string[], version: string): Configuration {
+export function readConfiguration(
+  context: ProcessContext,
+  words: readonly string[],
+  version: string,
+): { readonly configuration: Configuration; readonly renamed: RenamedCommands } {
+  if (context.env.has('BITNAMI_APP_NAME')) admitVariables(context, bitnamiVariables)
+  const renamed = new Map<string, string>()
   const configuration: Configuration = new Map([
     ['bind', '* -::*'],
     ['port', '6379'],
@@ -31,6 +43,12 @@ export function readConfiguration(context: ProcessContext, words: readonly strin
       throw new ConfigurationError(`Fatal error, can't open config file '${path}': ${error.message}`)
     }
   }
+  const store = (name: string, value: string): void => {
+    admitDirective(context, redisDirectives, name, value)
+    const [command = '', newName = ''] = value.toUpperCase().split(' ')
+    if (name === 'rename-command') renamed.set(command, newName)
+    else setDirective(configuration, name, name === 'dir' ? context.path(value) : value)
+  }
   const load = (lines: readonly string[]): void => {
     for (const [index, line] of lines.entries()) {
       const [first, ...rest] = line.trim().match(/"[^"]*"|'[^']*'|\S+/g) ?? []
@@ -45,7 +63,7 @@ export function readConfiguration(context: ProcessContext, words: readonly strin
             `Reading the configuration file, at line ${index + 1}\n>>> '${line.trim()}'\n${problem}`,
         )
       if (name === 'include') load(linesOf(value))
-      else configuration.set(name, name === 'dir' ? context.path(value) : canonical(name, value))
+      else store(name, value)
     }
   }
   const hasFile = words[0] !== undefined && !words[0].startsWith('-')
@@ -53,9 +71,9 @@ export function readConfiguration(context: ProcessContext, words: readonly strin
   for (const [index, { name, value }] of optionsOf(words).entries()) {
     const problem = problemOf(context, name, value)
     if (problem || name === 'include') load([...Array<string>(index + 1).fill(''), `${name} "${value}"`])
-    else configuration.set(name, name === 'dir' ? context.path(value) : canonical(name, value))
+    else store(name, value)
   }
-  return configuration
+  return { configuration, renamed }
 }
 
 /** Parses options such as `--port 6380`. Also accepts `"--port 6380"` as one argument, which is common in manifests. */
@@ -69,7 +87,19 @@ function optionsOf(words: readonly string[]): { name: string; value: string }[] 
   return options.map(({ name, values }) => ({ name, value: values.join(' ') }))
 }
 
-function problemOf(context: ProcessContext, name: string, value: string): string | undefined {
+const policies =
+  'volatile-lru, volatile-lfu, volatile-random, volatile-ttl, volatile-lrm, allkeys-lru, allkeys-lfu, allkeys-random, allkeys-lrm, noeviction'
+
+/** Redis's message for a directive that it rejects. */
+export function problemOf(context: ProcessContext, name: string, value: string): string | undefined {
+  if (!classOf(redisDirectives, name, value)) return 'Bad directive or wrong number of arguments'
+  if ((name === 'appendonly' || name === 'protected-mode') && !/^(?:yes|no)$/i.test(value))
+    return "argument must be 'yes' or 'no'"
+  if (name === 'maxmemory' && !/^\d+[kmg]?b?$/i.test(value)) return 'argument must be a memory value'
+  if (name === 'maxmemory-policy' && !policies.split(', ').includes(value.toLowerCase()))
+    return `argument(s) must be one of the following: ${policies}`
+  if (name === 'rename-command' && !isListed(redisCommands, value.toUpperCase().split(' ')[0]!))
+    return 'No such command in rename-command'
   if (name === 'port' && !/^-?\d+$/.test(value)) return "argument couldn't be parsed into an integer"
   if (name === 'port' && (Number(value) < 0 || Number(value) > 65_535))
     return 'argument must be between 0 and 65535 inclusive'
@@ -78,8 +108,14 @@ function problemOf(context: ProcessContext, name: string, value: string): string
   return kind === 'directory' ? undefined : kind ? 'Not a directory' : 'No such file or directory'
 }
 
+export function setDirective(configuration: Configuration, name: string, value: string): void {
+  if (name === 'requirepass' && value === '') configuration.delete(name)
+  else configuration.set(name === 'primaryauth' ? 'masterauth' : name, canonical(name, value))
+}
+
 /** Normalizes a `maxmemory` value to bytes: `2mb` is 2097152 and `2m` is 2000000. Other settings are unchanged. */
-export function canonical(name: string, value: string): string {
+function canonical(name: string, value: string): string {
+  if (name === 'appendonly' || name === 'protected-mode') return value.toLowerCase()
   const match = name === 'maxmemory' ? /^(\d+)([kmg])(b?)$/i.exec(value) : null
   if (!match) return value
   return String(Number(match[1]) * (match[3] === '' ? 1000 : 1024) ** ' kmg'.indexOf(match[2]!.toLowerCase()))

@@ -6,18 +6,22 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { linesOf } from '../../lib/text-input.ts'
 import { endOfInput, lineCancelled, LineEditor } from '../../shell/line-editor.ts'
 import { encodeCommand, RespParser, splitWords, type Reply } from './resp.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { redisCliOptions } from './options.ts'
 
 /** redis-cli: runs a command from its arguments, or reads commands from a pipe or an interactive prompt. */
 export const redisCli: Program = async (context) => {
-  const options = await readOptions(
-    context,
-    'h:p:a:n:r:i:',
-    { raw: '1', 'no-auth-warning': '2', pass: 'a', version: 'v', scan: '3', csv: '4', user: '5' },
-    true,
-  )
-  if (!options) return 1
-  const host = options.values.get('h') ?? '127.0.0.1'
-  const port = Number(options.values.get('p') ?? 6379)
+  const options = await readOptions(context, redisCliOptions, { stop: true })
+  const uri = options.values.get('u')
+  if (uri?.startsWith('rediss:')) throw refusal(context, 'with TLS')
+  const parts = /^(?:redis|valkey):\/\/(?:(?:([^:@]*):)?([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d*))?$/.exec(uri ?? '')
+  if (uri !== undefined && !parts) {
+    await context.stderr.write('Invalid URI scheme\n')
+    return 1
+  }
+  const host = parts?.[3] || (options.values.get('h') ?? '127.0.0.1')
+  const port = Number(parts?.[4] ?? options.values.get('p') ?? 6379)
+  if (Number(parts?.[5] ?? options.values.get('n') ?? 0) !== 0) throw refusal(context, 'with a database other than 0')
   if (options.flags.has('v')) {
     await context.stdout.write(
       `redis-cli ${(context.settings as { readonly version?: string } | undefined)?.version ?? '8.4.0'}\n`,
@@ -34,16 +38,22 @@ export const redisCli: Program = async (context) => {
     stream.write(encodeCommand(words))
     return answer(stream, parser)
   }
-  const password = options.values.get('a') ?? context.env.get('REDISCLI_AUTH')
+  const user = parts?.[1] || options.values.get('user')
+  const password = (parts?.[2] && percentDecoded(parts[2])) ?? options.values.get('a') ?? context.env.get('REDISCLI_AUTH')
   if (password !== undefined) {
-    if (options.values.has('a') && !options.flags.has('2'))
+    if ((options.values.has('a') || parts?.[2]) && !options.flags.has('no-auth-warning'))
       await context.stderr.write(
         "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
       )
-    const reply = await ask(['AUTH', password])
+    const reply = await ask(['AUTH', ...(user ? [user] : []), password])
     if (isError(reply)) await context.stderr.write(`AUTH failed: ${reply.text}\n`)
   }
-  const pretty = context.descriptors[1]?.terminal !== undefined && !options.flags.has('1')
+  const pretty = options.flags.has('no-raw') || (context.descriptors[1]?.terminal !== undefined && !options.flags.has('raw'))
+  // Errors go to standard output, but notes never do.
+  const show = (reply: Reply, isPretty: boolean): Promise<void> =>
+    isError(reply) && reply.text.startsWith('ERR orrery: ')
+      ? context.stderr.write(`${reply.text.slice('ERR '.length)}\n`)
+      : context.stdout.write(render(reply, isPretty))
   if (options.operands.length > 0) {
     const times = Number(options.values.get('r') ?? 1)
     for (let time = 0; time < times; time++) {
@@ -52,8 +62,8 @@ export const redisCli: Program = async (context) => {
         await context.stderr.write('Error: Server closed the connection\n')
         return 1
       }
-      await context.stdout.write(render(reply, pretty))
-      if (/^(p?subscribe|monitor)$/i.test(options.operands[0]!))
+      await show(reply, pretty)
+      if (!isError(reply) && /^subscribe$/i.test(options.operands[0]!))
         for (let next = await answer(stream, parser); next !== undefined; next = await answer(stream, parser))
           await context.stdout.write(render(next, pretty))
       if (times > 1) await context.sleep(Number(options.values.get('i') ?? 0) * 1000)
@@ -76,7 +86,7 @@ export const redisCli: Program = async (context) => {
         await context.stderr.write(`Error: Server closed the connection\n`)
         return 1
       }
-      await context.stdout.write(render(reply, true))
+      await show(reply, true)
     }
   }
   for await (const line of linesOf(context.stdin)) {
@@ -84,7 +94,7 @@ export const redisCli: Program = async (context) => {
     if (words.length === 0) continue
     const reply = await ask(words)
     if (reply === undefined) return 1
-    await context.stdout.write(render(reply, false))
+    await show(reply, pretty)
   }
   return 0
 }
@@ -119,6 +129,9 @@ async function open(context: ProcessContext, host: string, port: number): Promis
     ]
   }
 }
+
+const percentDecoded = (text: string): string =>
+  text.replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)))
 
 const early = new WeakMap<RespParser, Reply[]>()
 

@@ -11,9 +11,14 @@ import { DataMeter } from '../data-meter.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { bindAll, isLoopback, isWildcard } from '../../network/bind.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
-import { canonical, ConfigurationError, readConfiguration, type Configuration } from './configuration.ts'
+import { ConfigurationError, readConfiguration, type Configuration, type RenamedCommands } from './configuration.ts'
+import { refusal } from '../../lib/option-scan.ts'
+import { serversManual } from '../directive-table.ts'
+import { isListed, missingCommand } from '../missing-command.ts'
+import { configCommand } from './config-command.ts'
+import { moduleCommand, redisCommands } from './directives.ts'
 
-const mebibyte = 1_048_576
+const baseBytes = 8 * 1_048_576
 /** Flush interval of the append-only file, as with `appendfsync everysec`. */
 const appendEveryMs = 1_000
 const protectedModeText =
@@ -31,15 +36,17 @@ export const redisServer: Program = async (context) => {
     await context.stdout.write(`Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64 build=0\n`)
     return 0
   }
-  let configuration: Configuration
+  const mode = words.find((word) => /^(?:-h?|--help|--test-memory|--check-system)$/.test(word))
+  if (mode !== undefined && mode === words[0]) throw refusal(context, mode)
+  let read: ReturnType<typeof readConfiguration>
   try {
-    configuration = readConfiguration(context, words, version)
+    read = readConfiguration(context, words, version)
   } catch (failure) {
     if (!(failure instanceof ConfigurationError)) throw failure
     await context.stderr.write(`${failure.message}\n`)
     return 1
   }
-  return new RedisServer(context, version, configuration).run()
+  return new RedisServer(context, version, read.configuration, read.renamed).run()
 }
 
 /** The redis image's entrypoint. It runs redis-server if the first argument is an option or a .conf file. */
@@ -65,6 +72,11 @@ export const redisFollower: Program = (context) => {
   return startOrReport(context, ['redis-server', '--replicaof', host, '6379'])
 }
 
+function unknownCommand([name, ...rest]: readonly string[]): Reply {
+  const shown = rest.slice(0, 2).map((word) => `'${word}' `)
+  return error(`ERR unknown command '${name}', with args beginning with: ${shown.join('')}`)
+}
+
 interface Client {
   readonly stream: ByteStream
   authenticated: boolean
@@ -78,6 +90,7 @@ class RedisServer {
   readonly #meter: DataMeter
   readonly #version: string
   readonly #configuration: Configuration
+  readonly #renamed: RenamedCommands
   #keys: Keyspace | undefined
   readonly #clients = new Set<Client>()
   #leader: { readonly host: string; readonly port: number } | undefined
@@ -86,7 +99,8 @@ class RedisServer {
   #startedAt = 0
   #appending = false
 
-  constructor(context: ProcessContext, version: string, configuration: Configuration) {
+  constructor(context: ProcessContext, version: string, configuration: Configuration, renamed: RenamedCommands) {
+    this.#renamed = renamed
     this.#context = context
     this.#meter = new DataMeter(context, () => this.#keys?.sizeBytes ?? 0)
     this.#version = version
@@ -111,13 +125,13 @@ class RedisServer {
       )
     else await context.stdout.write(`${context.pid}:C ${this.#time()} * Configuration loaded\n`)
     const port = Number(this.#configuration.get('port'))
-    const refusal = this.#listen(port) ?? this.#checkAppendDirectory()
-    if (refusal) {
-      for (const line of refusal) await this.#warn(line)
+    const problem = this.#listen(port) ?? this.#checkAppendDirectory()
+    if (problem) {
+      for (const line of problem) await this.#warn(line)
       return 1
     }
     const loaded = this.#load()
-    context.useMemory(8 * mebibyte)
+    context.useMemory(baseBytes)
     this.#meter.measure()
     context.load(1)
     await log(`Running mode=standalone, port=${port}.`)
@@ -242,12 +256,24 @@ class RedisServer {
         const pause = this.#context.work(0.01)
         if (pause) await pause
         this.#commands++
-        const reply = this.#execute(client, words)
+        const name = this.#originalName(words[0]!)
+        const reply = name === undefined ? unknownCommand(words) : this.#execute(client, [name, ...words.slice(1)])
         if (reply !== undefined) stream.write(encodeReply(reply))
         if (words[0]!.toUpperCase() === 'QUIT') stream.close()
       }
     }
     this.#clients.delete(client)
+  }
+
+  /** Undoes `rename-command`. Undefined for a name that it has taken away. */
+  #originalName(word: string): string | undefined {
+    const name = word.toUpperCase()
+    for (const [original, renamed] of this.#renamed) if (renamed !== '' && renamed === name) return original
+    return this.#renamed.has(name) ? undefined : word
+  }
+
+  #missing(command: string): Reply {
+    return error(`ERR ${missingCommand(this.#context, `the Redis command ${command}`)}`)
   }
 
   #execute(client: Client, words: readonly string[]): Reply | undefined {
@@ -258,7 +284,7 @@ class RedisServer {
         return error(
           'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
         )
-      if (words.at(-1) !== this.#configuration.get('requirepass'))
+      if (words.at(-1) !== this.#configuration.get('requirepass') || (words.length > 2 && words[1] !== 'default'))
         return error('WRONGPASS invalid username-password pair or user is disabled.')
       client.authenticated = true
       return status('OK')
@@ -274,12 +300,22 @@ class RedisServer {
       case 'ECHO':
         return words[1] ?? error("ERR wrong number of arguments for 'echo' command")
       case 'HELLO':
+        // Clients fall back to RESP2 on this error.
+        this.#missing(name)
         return error('NOPROTO unsupported protocol version')
       case 'SELECT':
+        if (words[1] !== '0')
+          this.#context.notSimulated('a Redis database other than 0', 'all numbers share its keys', serversManual)
+        return status('OK')
       case 'CLIENT':
+        return /^set(?:name|info)$/i.test(words[1] ?? '')
+          ? status('OK')
+          : this.#missing(`CLIENT ${words[1]?.toUpperCase() ?? ''}`)
       case 'READONLY':
         return status('OK')
       case 'COMMAND':
+        // Clients send it when they connect, and do without an answer.
+        this.#context.notSimulated('the Redis command COMMAND', 'its list is empty', serversManual)
         return []
       case 'TIME':
         return [String(Math.floor(this.#context.clock.now() / 1000)), '0']
@@ -290,11 +326,7 @@ class RedisServer {
           ? ['slave', this.#leader.host, this.#leader.port, this.#leaderUp ? 'connected' : 'connect', 0]
           : ['master', 0, []]
       case 'CONFIG':
-        if (words[1]?.toUpperCase() === 'GET')
-          return [...this.#configuration].filter(([key]) => words[2] === '*' || key === words[2]?.toLowerCase()).flat()
-        if (words[1]?.toUpperCase() === 'SET')
-          this.#configuration.set(words[2]!.toLowerCase(), canonical(words[2]!.toLowerCase(), words[3] ?? ''))
-        return status('OK')
+        return configCommand(this.#context, this.#configuration, words.slice(1))
       case 'SAVE':
       case 'BGSAVE':
         return this.#save() ? status(name === 'SAVE' ? 'OK' : 'Background saving started') : error('ERR')
@@ -343,12 +375,7 @@ class RedisServer {
     if (this.#leader && writingCommands.has(name)) return error("READONLY You can't write against a read only replica.")
     const reply = this.#data.run(words, this.#context.clock.now())
     if (reply === undefined)
-      return error(
-        `ERR unknown command '${words[0]}', with args beginning with: ${words
-          .slice(1, 3)
-          .map((word) => `'${word}' `)
-          .join('')}`,
-      )
+      return isListed(redisCommands, name) || moduleCommand.test(name) ? this.#missing(name) : unknownCommand(words)
     if (writingCommands.has(name)) this.#changed(words)
     return reply
   }
@@ -356,6 +383,9 @@ class RedisServer {
   #changed(words: readonly string[]): void {
     for (const client of this.#clients) if (client.isReplica) client.stream.write(encodeCommand(words))
     this.#meter.wrote(words.reduce((sum, word) => sum + word.length, 0))
+    const limit = Number(this.#configuration.get('maxmemory'))
+    if (limit > 0 && this.#context.memoryBytes - baseBytes > limit)
+      this.#context.notSimulated("Redis's maxmemory limit", 'no key is evicted and no write is refused', serversManual)
     if (!this.#appendsToFile || this.#appending) return
     this.#appending = true
     this.#context.clock.after(appendEveryMs, () => {

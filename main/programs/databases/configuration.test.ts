@@ -1,0 +1,146 @@
+import { expect, test } from 'vitest'
+import { NodeUnderTest } from '../../node/runtime/testing/node-under-test.ts'
+
+/** Runs a script as a container's command. Returns its state and log, and a function that runs another in it. */
+async function started(image: string, script: string) {
+  const node = new NodeUnderTest()
+  const env = ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'MARIADB_ROOT_PASSWORD'].map((name) => ({ name, value: 'x' }))
+  const { containerId, logPath } = await node.run(image, { command: ['sh', '-c', script], env })
+  await node.kernel.runFor(15_000)
+  const { state } = await node.settle(node.client.containerStatus(containerId))
+  const sh = async (command: string) => {
+    const { out, err } = await node.exec(containerId, 'sh', '-c', command)
+    return out + err
+  }
+  return { state, log: () => node.log(logPath), sh, node, containerId }
+}
+
+const start = 'exec docker-entrypoint.sh'
+const write = (path: string, ...lines: string[]) => `cat >${path} <<'END'\n${lines.join('\n')}\nEND\n`
+const refused = (feature: string) => `${feature} is not simulated: the server does not start`
+const rabbit = (...lines: string[]) => `${write('/etc/rabbitmq/rabbitmq.conf', ...lines)}${start} rabbitmq-server`
+const postgres = (...lines: string[]) => `${write('/tmp/conf', ...lines)}${start} -c config_file=/tmp/conf`
+const mysql = (...lines: string[]) => `mkdir -p /etc/mysql/conf.d; ${write('/etc/mysql/conf.d/a.cnf', '[mysqld]', ...lines)}${start}`
+const mongo = (...lines: string[]) => `${write('/tmp/conf', ...lines)}${start} -f /tmp/conf`
+
+test.each([
+  ['redis', 'redis-server --maxmemroy 2mb', 'Bad directive or wrong number of arguments'],
+  ['redis', 'redis-server --appendonly true', "argument must be 'yes' or 'no'"],
+  ['redis', 'redis-server --cluster-enabled yes', refused('the Redis directive cluster-enabled')],
+  ['redis', 'redis-server --tls-port 6380', refused('tls-port')],
+  ['redis', 'redis-server --aclfile /tmp/users', refused('aclfile')],
+  ['redis', 'touch /tmp/c; redis-server /tmp/c --sentinel', refused('sentinel')],
+  ['postgres', `${start} -c max_conections=5`, 'FATAL:  unrecognized configuration parameter "max_conections"'],
+  ['postgres', postgres('', 'shared_bufers = 1GB'), 'parameter "shared_bufers" in file "/tmp/conf" line 2'],
+  ['postgres', postgres("include '/tmp/conf'"), 'maximum nesting depth exceeded'],
+  ['postgres', postgres('ssl = on'), refused('the PostgreSQL parameter ssl')],
+  ['postgres', `${write('/tmp/hba', 'host all all all reject')}${start} -c hba_file=/tmp/hba`, refused('all reject"')],
+  ['postgres', `POSTGRES_HOST_AUTH_METHOD=reject ${start}`, refused('POSTGRES_HOST_AUTH_METHOD')],
+  ['mysql:8', `${start} --max-conections=5`, "unknown variable 'max-conections=5'"],
+  ['mysql:8', mysql('require_secure_transport = ON'), refused('require-secure-transport')],
+  ['mariadb', `MARIADB_MASTER_HOST=a ${start}`, refused('MARIADB_MASTER_HOST')],
+  ['mongo', `${start} --invented`, "unrecognised option '--invented'"],
+  ['mongo', `${start} --shardsvr`, refused('mongod --shardsvr')],
+  ['mongo', mongo('net: { prot: 1 }'), 'Unrecognized option: net.prot'],
+  ['mongo', mongo('net: { tls: { mode: requireTLS } }'), refused('net.tls.mode')],
+  ['rabbitmq', rabbit('default_usr = a'), "You've tried to set default_usr"],
+  ['rabbitmq', rabbit('listeners.ssl.default = 5671'), refused('listeners.ssl.default')],
+  ['memcached', 'memcached -S', 'memcached -S is not simulated'],
+  ['memcached', 'memcached -o invented', 'Illegal suboption "invented"'],
+  ['busybox', 'echo /:admin:secret >/etc/httpd.conf; httpd -f', refused(`"/:" of BusyBox httpd's /etc/httpd.conf`)],
+  ['stefanprodan/podinfo', './podinfo --invented', 'unknown flag: --invented'],
+])('%s does not start with: %s', async (image, script, message) => {
+  const { state, log } = await started(image, script)
+  expect(log()).toContain(message)
+  expect(state).not.toBe('running')
+})
+
+test.each(['hashicorp/http-echo', 'traefik/whoami'])('%s rejects an invented flag', async (image) => {
+  const node = new NodeUnderTest()
+  const { logPath } = await node.run(image, { args: ['--invented=1'] })
+  await node.kernel.runFor(1_000)
+  expect(node.log(logPath)).toContain('flag provided but not defined: -invented')
+})
+
+test.each([
+  ['redis', 'redis-cli', '--tls'],
+  ['postgres', 'psql', '--html'],
+  ['postgres', 'pg_isready', '--version'],
+  ['mysql:8', 'mysql', '--ssl-ca=a'],
+  ['mysql:8', 'mysqladmin', 'processlist'],
+  ['mongo', 'mongosh', '--tls'],
+  ['rabbitmq', 'rabbitmqctl', 'join_cluster'],
+  ['rabbitmq', 'rabbitmq-plugins', 'enable rabbitmq_mqtt'],
+])('%s: %s rejects an invented option, and refuses %s', async (image, client, words) => {
+  const { sh } = await started(image, 'exec sleep 1000')
+  expect(await sh(`${client} --invented`)).toMatch(/(unrecognized|unknown|invalid) option[^]*--invented/i)
+  expect(await sh(`${client} ${words}`)).toBe(`orrery: ${client} ${words.split('=')[0]} is not simulated: the command fails\n`)
+})
+
+test("Redis takes the settings of Bitnami's chart, and tells missing commands from unknown ones", async () => {
+  const lines = ['appendonly yes', 'save ""', 'rename-command FLUSHALL ""', 'rename-command DBSIZE size', 'hz 20']
+  const { sh, log } = await started('redis', `${write('/tmp/c', ...lines)}redis-server --include /tmp/c --requirepass ''`)
+  expect(log()).not.toContain('orrery:')
+  expect(await sh('redis-cli flushall; redis-cli dbsize')).toMatch(/unknown command 'flushall'[^]*unknown command 'dbsize'/)
+  expect(await sh('redis-cli size')).toBe('0\n')
+  expect(await sh('redis-cli config get hz "maxcl*"')).toBe('hz\n20\nmaxclients\n10000\n')
+  expect(await sh('redis-cli config set invented 1')).toContain('Unknown option')
+  expect(await sh('redis-cli config set min-replicas-to-write 1')).toContain('is not simulated')
+  expect(await sh('redis-cli xadd s 1 a b 2>/dev/null')).toBe('')
+  expect(log()).toContain('orrery: the Redis command XADD is not simulated')
+})
+
+test('PostgreSQL logs refused logins', async () => {
+  const { sh, log } = await started('postgres:16', `${start} -c max_connections=50`)
+  await sh('for user in postgres nobody; do PGPASSWORD=wrong psql -h $(hostname -i) -U $user; done; psql -U postgres none')
+  expect(log()).toMatch(/FATAL: {2}password authentication failed for user "postgres"\n.*DETAIL: {2}Connection matched/)
+  expect(log()).toContain('DETAIL:  Role "nobody" does not exist.')
+  expect(log()).toContain('FATAL:  database "none" does not exist')
+  expect(await sh("psql -U postgres -c 'show max_connections'")).toContain('with a configured value is not simulated')
+  expect(await sh("psql -U postgres -c '\\copy t from a' -c '\\invented'")).toMatch(
+    /psql's \\copy is not simulated[^]*invalid command \\invented/,
+  )
+})
+
+test.each([
+  ['mariadb', /\d \[Warning\] Access denied for user 'root'@'localhost' \(using password: YES\)/],
+  ['mysql:5.7', /Z \d+ \[Note\] Access denied for user 'root'/],
+  ['mysql:8', /ready for connections.*\n?$/],
+])('%s logs a refused login if the real server does', async (image, line) => {
+  const { sh, log } = await started(image, start)
+  expect(await sh('mysql -uroot -pwrong -e "select 1"')).toContain('Access denied')
+  expect(log()).toMatch(line)
+})
+
+test("MySQL takes the settings of Bitnami's chart and of the replicated StatefulSet tutorial", async () => {
+  const chart = `authentication_policy='*,,' skip-name-resolve explicit_defaults_for_timestamp basedir=/opt/bitnami/mysql
+    plugin_dir=/opt mysqlx=0 mysqlx_port=33060 socket=/tmp/s tmpdir=/tmp max_allowed_packet=16M bind-address=* pid-file=/tmp/p
+    log-error=/opt/bitnami/mysql/logs/mysqld.log character-set-server=UTF8 slow_query_log=0 long_query_time=10.0`
+  const { sh, log } = await started('mysql:8', mysql(...chart.split(/\s+/), 'server-id=101', 'super-read-only'))
+  expect(log()).not.toContain('orrery:')
+  expect(await sh("mysql -px -Nse 'SELECT @@server_id, @@max_allowed_packet'")).toBe('101\t16777216\n')
+  expect(await sh("mysql -px -e 'CREATE DATABASE a'")).toContain('ERROR 1290')
+  expect(await sh("mysql -px -e 'START SLAVE'")).toContain('the MySQL statement START SLAVE is not simulated')
+})
+
+test('a random root password is logged, and needed', async () => {
+  const { sh, log } = await started('mysql:8', `MYSQL_ROOT_PASSWORD= MARIADB_ROOT_PASSWORD= MYSQL_RANDOM_ROOT_PASSWORD=1 ${start}`)
+  expect(await sh("mysql -e 'SELECT 1'")).toContain('Access denied')
+  expect(await sh(`mysql -p${/GENERATED ROOT PASSWORD: (\w+)/.exec(log())?.[1]} -Ne 'SELECT 1'`)).toBe('1\n')
+})
+
+test('MongoDB logs a refused login, and notes a missing command', async () => {
+  const { sh, log } = await started('mongo', `${start} --wiredTigerCacheSizeGB 1 --noscripting`)
+  await sh('mongosh -u nobody -p wrong --eval 1')
+  expect(log()).toMatch(/"Failed to authenticate".*UserNotFound/)
+  expect(await sh("mongosh --quiet --eval 'db.runCommand({ fsync: 1 })'")).toContain('fsync is not simulated')
+})
+
+test("RabbitMQ takes the settings of Bitnami's chart, and logs a refused login to its API", async () => {
+  const chart = ['queue_master_locator = min-masters', 'cluster_partition_handling = autoheal', 'cluster_formation.k8s.host = a']
+  const { sh, log } = await started('rabbitmq:management', rabbit(...chart))
+  expect(log()).not.toContain('orrery:')
+  await sh('apt-get update; apt-get install -y curl; curl -u guest:wrong localhost:15672/api/overview localhost:15672')
+  expect(log()).toContain("HTTP access denied: user 'guest' - invalid credentials")
+  expect(log()).toContain("orrery: RabbitMQ's web UI is not simulated")
+})

@@ -1,0 +1,66 @@
+import type { OptionTable } from '../lib/option-table.ts'
+
+/** How Go's `flag` package reads options and reports errors. */
+const goFlags: OptionTable = {
+  syntax: 'words',
+  help: '-h,-help',
+  exitCode: 2,
+  error: (problem, name) =>
+    `flag ${problem === 'missing-value' ? 'needs an argument' : 'provided but not defined'}: ${name.replace(/^--/, '-').split('=')[0]}\n`,
+}
+
+export const httpEchoOptions: OptionTable = { ...goFlags, simulated: '-text= -listen= -status-code= -version[=]' }
+
+export const whoamiServerOptions: OptionTable = {
+  ...goFlags,
+  simulated: '-port= -name= -verbose[=]',
+  notSimulated: '-cert= -key= -cacert=',
+}
+
+export const goHttpbinOptions: OptionTable = {
+  ...goFlags,
+  simulated: '-host= -port=',
+  noEffect: `-max-body-size= -max-duration= -srv-max-header-bytes= -srv-read-header-timeout= -srv-read-timeout=
+    -use-real-hostname[=] -allowed-redirect-domains= -log-format= -log-level=`,
+  notSimulated: '-https-cert-file= -https-key-file= -prefix= -exclude-headers= -unsafe-allow-dangerous-responses[=] -version',
+}
+
+export const gunicornOptions: OptionTable = {
+  simulated: '-b,--bind=',
+  noEffect: `-w,--workers= -k,--worker-class= --threads= --worker-connections= --worker-tmp-dir= --backlog= -t,--timeout=
+    --graceful-timeout= --keep-alive= --max-requests= --max-requests-jitter= --preload --reload --reload-engine=
+    --reload-extra-file= --reuse-port --no-sendfile --chdir= --pythonpath= -n,--name= --log-level= --capture-output
+    --error-logfile,--log-file= --forwarded-allow-ips= -R,--enable-stdio-inheritance`,
+  notSimulated: `-c,--config= -D,--daemon -e,--env= -p,--pid= -u,--user= -g,--group= -m,--umask= --initgroups --spew
+    --check-config --print-config --access-logfile= --access-logformat= --logger-class= --log-config= --log-config-json=
+    --log-syslog --log-syslog-to= --log-syslog-prefix= --log-syslog-facility= --disable-redirect-access-to-syslog
+    --statsd-host= --statsd-prefix= --dogstatsd-tags= --paste,--paster= --paste-global= --proxy-protocol
+    --proxy-allow-from= --keyfile= --certfile= --ssl-version= --cert-reqs= --ca-certs= --ciphers= --suppress-ragged-eofs
+    --do-handshake-on-connect --limit-request-line= --limit-request-fields= --limit-request-field_size=
+    --strip-header-spaces -v,--version`,
+  help: '-h,--help',
+  exitCode: 2,
+  error: (_, name) => `usage: gunicorn [OPTIONS] [APP_MODULE]\ngunicorn: error: unrecognized arguments: ${name}\n`,
+}
+
+export const podinfoOptions: OptionTable = {
+  // Some of these only give a note.
+  simulated: `--host= --port= --port-metrics= --grpc-port= --backend-url= --ui-logo= --ui-color= --ui-message=
+    --unhealthy[=] --unready[=] --secure-port= --cache-server= --random-delay[=] --random-error[=] --stress-cpu=
+    --stress-memory= --config-path= --prefix= --version,-v`,
+  noEffect: `--grpc-service-name= --level= --http-client-timeout= --http-server-timeout= --server-shutdown-timeout=
+    --http-server-shutdown-timeout= --data-path= --cert-path= --artifact-path= --config= --ui-path= --h2c[=]
+    --random-delay-unit= --random-delay-min= --random-delay-max= --otel-service-name=`,
+  notSimulated: '--grpc-tls[=] --spiffe-endpoint-socket= --spiffe-authorized-ids= --spiffe-backend-mtls[=] --spiffe-backend-ids=',
+  help: '-h,--help',
+  exact: true,
+  exitCode: 2,
+  error: (problem, name) =>
+    `Error: ${problem === 'missing-value' ? 'flag needs an argument' : 'unknown flag'}: ${name.split('=')[0]}\n`,
+}
+
+export const smallHttpdOptions: OptionTable = {
+  simulated: '-f -v -c= -p= -h=',
+  noEffect: '-r=',
+  notSimulated: '-i -u= -d= -e= -m=',
+}
