@@ -86,8 +86,7 @@ function manager(
         events: eventRecorder(process, client, definition.name),
       }),
     )
-    context.serveHttp(9402, missingMetrics(context, 'cert-manager')
-    )
+    context.serveHttp(9402, missingMetrics(context, 'cert-manager'))
     const start = (): void => {
       informers.start()
       void informers.whenSynced().then(() => {
@@ -98,7 +97,8 @@ function manager(
     }
     const namespace = flags.text('leader-election-namespace')
     const elects = flags.bool('leader-elect')
-    for (const flag of notSimulated) context.notSimulated(`${name} ${flag}`, 'it has no effect', { manual: 'addons.md' })
+    for (const flag of notSimulated)
+      context.notSimulated(`${name} ${flag}`, 'it has no effect', { manual: 'addons.md' })
     node.warnNotSimulated(context.scope, name, notSimulated)
     if (!lease || !elects) {
       start()

@@ -72,7 +72,10 @@ function validate(context: ProcessContext, { kind: { kind }, object, oldObject }
     unsimulated = unsimulatedFields((object as Certificate).spec)
     if (annotationOf(object, 'issue-temporary-certificate') === 'true') unsimulated.push('a temporary certificate')
   } else if (kind === 'CertificateRequest') {
-    const found = validateRequest(object as CertificateRequest, (oldObject ?? undefined) as CertificateRequest | undefined)
+    const found = validateRequest(
+      object as CertificateRequest,
+      (oldObject ?? undefined) as CertificateRequest | undefined,
+    )
     if (!found) return deny(admissionWarning(context, otherKeyNote.feature, otherKeyNote.instead))
     errors = found
   } else if (kind.endsWith('Issuer')) {

@@ -31,8 +31,7 @@ export function balancedServices(context: HttpContainer, services: Informer<Serv
 
 export function serveHealth(context: HttpContainer): void {
   for (const port of new Set([Number(flagOf(context, 'port') ?? 7472), healthPort]))
-    context.serveHttp(port, missingMetrics(context, 'MetalLB')
-    )
+    context.serveHttp(port, missingMetrics(context, 'MetalLB'))
 }
 
 /** Runs `sync` after every change that the informers see, one at a time, and again after a failure. */

@@ -4,7 +4,10 @@ import { NodeUnderTest } from '../../node/runtime/testing/node-under-test.ts'
 /** Runs a script as a container's command. Returns its state and log, and a function that runs another in it. */
 async function started(image: string, script: string) {
   const node = new NodeUnderTest()
-  const env = ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'MARIADB_ROOT_PASSWORD'].map((name) => ({ name, value: 'x' }))
+  const env = ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'MARIADB_ROOT_PASSWORD'].map((name) => ({
+    name,
+    value: 'x',
+  }))
   const { containerId, logPath } = await node.run(image, { command: ['sh', '-c', script], env })
   await node.kernel.runFor(15_000)
   const { state } = await node.settle(node.client.containerStatus(containerId))
@@ -12,7 +15,8 @@ async function started(image: string, script: string) {
     const { out, err } = await node.exec(containerId, 'sh', '-c', command)
     return out + err
   }
-  return { state, log: () => node.log(logPath), sh, node, containerId }
+  const notes = () => node.kernel.notes.list().entries.map(({ feature }) => feature)
+  return { state, log: () => node.log(logPath), sh, notes }
 }
 
 const start = 'exec docker-entrypoint.sh'
@@ -20,7 +24,8 @@ const write = (path: string, ...lines: string[]) => `cat >${path} <<'END'\n${lin
 const refused = (feature: string) => `${feature} is not simulated: the server does not start`
 const rabbit = (...lines: string[]) => `${write('/etc/rabbitmq/rabbitmq.conf', ...lines)}${start} rabbitmq-server`
 const postgres = (...lines: string[]) => `${write('/tmp/conf', ...lines)}${start} -c config_file=/tmp/conf`
-const mysql = (...lines: string[]) => `mkdir -p /etc/mysql/conf.d; ${write('/etc/mysql/conf.d/a.cnf', '[mysqld]', ...lines)}${start}`
+const mysql = (...lines: string[]) =>
+  `mkdir -p /etc/mysql/conf.d; ${write('/etc/mysql/conf.d/a.cnf', '[mysqld]', ...lines)}${start}`
 const mongo = (...lines: string[]) => `${write('/tmp/conf', ...lines)}${start} -f /tmp/conf`
 
 test.each([
@@ -72,16 +77,22 @@ test.each([
   ['rabbitmq', 'rabbitmqctl', 'join_cluster'],
   ['rabbitmq', 'rabbitmq-plugins', 'enable rabbitmq_mqtt'],
 ])('%s: %s rejects an invented option, and refuses %s', async (image, client, words) => {
-  const { sh } = await started(image, 'exec sleep 1000')
+  const { sh, notes } = await started(image, 'exec sleep 1000')
   expect(await sh(`${client} --invented`)).toMatch(/(unrecognized|unknown|invalid) option[^]*--invented/i)
-  expect(await sh(`${client} ${words}`)).toBe(`orrery: ${client} ${words.split('=')[0]} is not simulated: the command fails\n`)
+  expect(await sh(`${client} ${words} 2>/dev/null || echo failed`)).toBe('failed\n')
+  expect(notes()).toContain(`${client} ${words.split('=')[0]}`)
 })
 
 test("Redis takes the settings of Bitnami's chart, and tells missing commands from unknown ones", async () => {
   const lines = ['appendonly yes', 'save ""', 'rename-command FLUSHALL ""', 'rename-command DBSIZE size', 'hz 20']
-  const { sh, log } = await started('redis', `${write('/tmp/c', ...lines)}redis-server --include /tmp/c --requirepass ''`)
+  const { sh, log } = await started(
+    'redis',
+    `${write('/tmp/c', ...lines)}redis-server --include /tmp/c --requirepass ''`,
+  )
   expect(log()).not.toContain('orrery:')
-  expect(await sh('redis-cli flushall; redis-cli dbsize')).toMatch(/unknown command 'flushall'[^]*unknown command 'dbsize'/)
+  expect(await sh('redis-cli flushall; redis-cli dbsize')).toMatch(
+    /unknown command 'flushall'[^]*unknown command 'dbsize'/,
+  )
   expect(await sh('redis-cli size')).toBe('0\n')
   expect(await sh('redis-cli config get hz "maxcl*"')).toBe('hz\n20\nmaxclients\n10000\n')
   expect(await sh('redis-cli config set invented 1')).toContain('Unknown option')
@@ -91,15 +102,16 @@ test("Redis takes the settings of Bitnami's chart, and tells missing commands fr
 })
 
 test('PostgreSQL logs refused logins', async () => {
-  const { sh, log } = await started('postgres:16', `${start} -c max_connections=50`)
-  await sh('for user in postgres nobody; do PGPASSWORD=wrong psql -h $(hostname -i) -U $user; done; psql -U postgres none')
+  const { sh, log, notes } = await started('postgres:16', `${start} -c max_connections=50`)
+  await sh(
+    'for user in postgres nobody; do PGPASSWORD=wrong psql -h $(hostname -i) -U $user; done; psql -U postgres none',
+  )
   expect(log()).toMatch(/FATAL: {2}password authentication failed for user "postgres"\n.*DETAIL: {2}Connection matched/)
   expect(log()).toContain('DETAIL:  Role "nobody" does not exist.')
   expect(log()).toContain('FATAL:  database "none" does not exist')
   expect(await sh("psql -U postgres -c 'show max_connections'")).toContain('with a configured value is not simulated')
-  expect(await sh("psql -U postgres -c '\\copy t from a' -c '\\invented'")).toMatch(
-    /psql's \\copy is not simulated[^]*invalid command \\invented/,
-  )
+  expect(await sh("psql -U postgres -c '\\copy t from a' -c '\\invented'")).toMatch(/^invalid command \\invented/)
+  expect(notes()).toContain("psql's \\copy")
 })
 
 test.each([
@@ -124,7 +136,10 @@ test("MySQL takes the settings of Bitnami's chart and of the replicated Stateful
 })
 
 test('a random root password is logged, and needed', async () => {
-  const { sh, log } = await started('mysql:8', `MYSQL_ROOT_PASSWORD= MARIADB_ROOT_PASSWORD= MYSQL_RANDOM_ROOT_PASSWORD=1 ${start}`)
+  const { sh, log } = await started(
+    'mysql:8',
+    `MYSQL_ROOT_PASSWORD= MARIADB_ROOT_PASSWORD= MYSQL_RANDOM_ROOT_PASSWORD=1 ${start}`,
+  )
   expect(await sh("mysql -e 'SELECT 1'")).toContain('Access denied')
   expect(await sh(`mysql -p${/GENERATED ROOT PASSWORD: (\w+)/.exec(log())?.[1]} -Ne 'SELECT 1'`)).toBe('1\n')
 })
@@ -137,7 +152,11 @@ test('MongoDB logs a refused login, and notes a missing command', async () => {
 })
 
 test("RabbitMQ takes the settings of Bitnami's chart, and logs a refused login to its API", async () => {
-  const chart = ['queue_master_locator = min-masters', 'cluster_partition_handling = autoheal', 'cluster_formation.k8s.host = a']
+  const chart = [
+    'queue_master_locator = min-masters',
+    'cluster_partition_handling = autoheal',
+    'cluster_formation.k8s.host = a',
+  ]
   const { sh, log } = await started('rabbitmq:management', rabbit(...chart))
   expect(log()).not.toContain('orrery:')
   await sh('apt-get update; apt-get install -y curl; curl -u guest:wrong localhost:15672/api/overview localhost:15672')

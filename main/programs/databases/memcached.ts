@@ -35,7 +35,9 @@ export const memcached: Program = async (context) => {
   }
   if (Number(valueOf('U') ?? 0) !== 0) throw startRefused('memcached over UDP')
   if (valueOf('B') === 'binary') throw startRefused("memcached's binary protocol")
-  for (const [name = ''] of (all.get('o') ?? []).flatMap((list) => list.split(',').map((each) => each.trim().split('=')))) {
+  for (const [name = ''] of (all.get('o') ?? []).flatMap((list) =>
+    list.split(',').map((each) => each.trim().split('=')),
+  )) {
     if (/^(?:ssl_|ext_|proxy_|idle_timeout$)/.test(name)) throw startRefused(`memcached -o ${name}`)
     if (isListed(memcachedTuning, name)) continue
     await context.stderr.write(`Illegal suboption "${name}"\n`)

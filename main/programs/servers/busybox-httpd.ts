@@ -25,7 +25,9 @@ export const smallHttpd: Program = async (context) => {
     return fail(context, `can't change directory to '${values.get('h')}': No such file or directory`)
   const named = values.get('c')
   const candidates = named === undefined ? ['/etc/httpd.conf', 'httpd.conf'] : [named]
-  const file = candidates.map((path) => (path.startsWith('/') ? path : joinPath(home, path))).find((path) => context.files.exists(path))
+  const file = candidates
+    .map((path) => (path.startsWith('/') ? path : joinPath(home, path)))
+    .find((path) => context.files.exists(path))
   if (named !== undefined && !file) return fail(context, `${named}: No such file or directory`)
   const rule = file && firstRule(context, file)
   if (rule) throw new NotSimulatedError(rule, 'the server does not start', { manual: 'servers.md' })
@@ -34,7 +36,11 @@ export const smallHttpd: Program = async (context) => {
   if (refusal)
     return fail(context, refusal.code === 'ENOTFOUND' ? `bad address '${given}'` : `bind: ${refusal.message}`)
   // -v logs requests, and -vv also logs responses.
-  const verbosity = context.argv.filter((word) => /^-[fv]+/.test(word)).join('').split('v').length - 1
+  const verbosity =
+    context.argv
+      .filter((word) => /^-[fv]+/.test(word))
+      .join('')
+      .split('v').length - 1
   const serve: Program = async (server) => {
     server.cwd = home
     const failure = bindAll(server, [host], port, (address) =>

@@ -22,7 +22,8 @@ export const goHttpbinOptions: OptionTable = {
   simulated: '-host= -port=',
   noEffect: `-max-body-size= -max-duration= -srv-max-header-bytes= -srv-read-header-timeout= -srv-read-timeout=
     -use-real-hostname[=] -allowed-redirect-domains= -log-format= -log-level=`,
-  notSimulated: '-https-cert-file= -https-key-file= -prefix= -exclude-headers= -unsafe-allow-dangerous-responses[=] -version',
+  notSimulated:
+    '-https-cert-file= -https-key-file= -prefix= -exclude-headers= -unsafe-allow-dangerous-responses[=] -version',
 }
 
 export const gunicornOptions: OptionTable = {
@@ -51,7 +52,8 @@ export const podinfoOptions: OptionTable = {
   noEffect: `--grpc-service-name= --level= --http-client-timeout= --http-server-timeout= --server-shutdown-timeout=
     --http-server-shutdown-timeout= --data-path= --cert-path= --artifact-path= --config= --ui-path= --h2c[=]
     --random-delay-unit= --random-delay-min= --random-delay-max= --otel-service-name=`,
-  notSimulated: '--grpc-tls[=] --spiffe-endpoint-socket= --spiffe-authorized-ids= --spiffe-backend-mtls[=] --spiffe-backend-ids=',
+  notSimulated:
+    '--grpc-tls[=] --spiffe-endpoint-socket= --spiffe-authorized-ids= --spiffe-backend-mtls[=] --spiffe-backend-ids=',
   help: '-h,--help',
   exact: true,
   exitCode: 2,

@@ -10,7 +10,16 @@ import { podinfoOptions } from './options.ts'
 const json = (value: unknown, status = 200): HttpResponse =>
   textResponse(status, JSON.stringify(value, null, 2), 'application/json; charset=utf-8')
 
-const unsimulated = ['cache-server', 'secure-port', 'random-delay', 'random-error', 'stress-cpu', 'stress-memory', 'config-path', 'prefix']
+const unsimulated = [
+  'cache-server',
+  'secure-port',
+  'random-delay',
+  'random-error',
+  'stress-cpu',
+  'stress-memory',
+  'config-path',
+  'prefix',
+]
 const delaySecondsMax = 300
 
 /** Reads an option from its command-line flag, or else from its `PODINFO_*` environment variable. */

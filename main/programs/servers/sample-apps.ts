@@ -284,8 +284,7 @@ export const httpbin: Program = async (context) => {
   const { values } = await readOptions(context, own === 80 ? gunicornOptions : goHttpbinOptions)
   // The listen address comes from gunicorn's `--bind`, or from go-httpbin's `-host`, `-port` and PORT.
   const otherwise = own === 80 ? own : (env.get('PORT') ?? own)
-  const listen =
-    values.get('b') ?? `${values.get('host') ?? '0.0.0.0'}:${values.get('port') ?? otherwise}`
+  const listen = values.get('b') ?? `${values.get('host') ?? '0.0.0.0'}:${values.get('port') ?? otherwise}`
   const [host, port] = splitHostPort(listen)
   const server = new GracefulServer()
   const handler: HttpHandler = (exchange) => void server.track(answerHttpbin(context, exchange))

@@ -38,7 +38,8 @@ export const mongoshOptions: OptionTable = {
     --oidcIdTokenAsAccessToken --oidcDumpTokens[=] --oidcNoNonce --browser= --cryptSharedLibPath=`,
   help: '-h,--help',
   exact: true,
-  error: (_, name) => `MongoshUnimplementedError: [COMMON-10001] Error parsing command line: unrecognized option: ${name}\n`,
+  error: (_, name) =>
+    `MongoshUnimplementedError: [COMMON-10001] Error parsing command line: unrecognized option: ${name}\n`,
 }
 
 /** The fields of mongod's configuration file. */

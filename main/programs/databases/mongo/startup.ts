@@ -76,7 +76,11 @@ export function readOptions(context: ProcessContext, words = context.argv.slice(
   if (!/^(?:en|dis)abled$/.test(authorization))
     return "BadValue: security.authorization must be either 'enabled' or 'disabled'"
   if (settings.has('security.keyFile'))
-    context.notSimulated("the check of mongod's key file", 'clients must log in, but members need no key', serversManual)
+    context.notSimulated(
+      "the check of mongod's key file",
+      'clients must log in, but members need no key',
+      serversManual,
+    )
   return {
     port,
     folder: context.path(settings.get('storage.dbPath') ?? '/data/db'),

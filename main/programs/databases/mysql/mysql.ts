@@ -88,7 +88,8 @@ export const mysql: Program = async (context) => {
   const { flags } = options
   const session = await connect(context, options)
   if (!(session instanceof MysqlClient)) return session
-  const framed = flags.has('t') || (context.descriptors[1]?.terminal !== undefined && !flags.has('B') && !flags.has('s'))
+  const framed =
+    flags.has('t') || (context.descriptors[1]?.terminal !== undefined && !flags.has('B') && !flags.has('s'))
   if (options.execute !== undefined || !context.descriptors[0]?.terminal) {
     const text = options.execute ?? (await readText(context.stdin))
     const { statements, rest } = statementsOf(text)
@@ -185,9 +186,10 @@ export const mysqlAdmin: Program = async (context) => {
   const [command = ''] = options.operands
   if (isListed(missingAdminCommands, command)) throw refusal(context, command)
   const refuse = async (words: string): Promise<number> => {
-    if (!options.flags.has('s')) await context.stderr.write(
-      `mysqladmin: connect to server at '${options.host || 'localhost'}' failed\nerror: '${words}'\n`,
-    )
+    if (!options.flags.has('s'))
+      await context.stderr.write(
+        `mysqladmin: connect to server at '${options.host || 'localhost'}' failed\nerror: '${words}'\n`,
+      )
     return 1
   }
   const stream = await dialServer(context, options.host, portToDial(context, options.host, options.port))

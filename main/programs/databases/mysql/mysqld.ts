@@ -8,7 +8,16 @@ import { Data } from './data.ts'
 import { errorPacket, PacketError, PacketStream } from './packets.ts'
 import { bindAll, portNumber } from '../../network/bind.ts'
 import { entrypointNote } from './mysql-entrypoint.ts'
-import { announceSocket, checkServerOptions, configuredVariables, isOn, dataDirectoryRefusal, defaultPort, leaveRoot, readServerOptions } from './startup.ts'
+import {
+  announceSocket,
+  checkServerOptions,
+  configuredVariables,
+  isOn,
+  dataDirectoryRefusal,
+  defaultPort,
+  leaveRoot,
+  readServerOptions,
+} from './startup.ts'
 import { missingCommand } from '../missing-command.ts'
 
 interface MysqldSettings {
@@ -73,7 +82,8 @@ export const mysqld: Program = async (context) => {
   if (initial) {
     if (initial.database !== undefined && !data.main.schemas.has(initial.database)) data.main.attach(initial.database)
     if (initial.isRandom) await entrypointNote(context, `GENERATED ROOT PASSWORD: ${initial.root}`)
-    for (const host of new Set(['localhost', secretOf(context, 'MYSQL_ROOT_HOST', 'MARIADB_ROOT_HOST') ?? '%'])) data.accounts.create('root', host, initial.root, true)
+    for (const host of new Set(['localhost', secretOf(context, 'MYSQL_ROOT_HOST', 'MARIADB_ROOT_HOST') ?? '%']))
+      data.accounts.create('root', host, initial.root, true)
     if (initial.user !== undefined && initial.user !== 'root') {
       data.accounts.create(initial.user, '%', initial.password)
       if (initial.database !== undefined) data.accounts.grant(initial.user, '%', initial.database)
@@ -84,7 +94,10 @@ export const mysqld: Program = async (context) => {
   const readOnly = (['super-read-only', 'read-only'] as const).find((name) => isOn(options.get(name)))
   let isInitialized = false
   const server: Server = {
-    limits: () => ({ readOnly: isInitialized ? readOnly : undefined, missing: (feature) => missingCommand(context, feature) }),
+    limits: () => ({
+      readOnly: isInitialized ? readOnly : undefined,
+      missing: (feature) => missingCommand(context, feature),
+    }),
     logRefusal: (id, text) => logRefusal(context, options, isMaria ? 'mariadb' : version, id, text),
     data,
     plugin,

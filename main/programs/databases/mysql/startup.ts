@@ -5,11 +5,31 @@ import { prepareDataDirectory } from '../data-directory.ts'
 import { admitDirective, admitVariables, classOf, entriesOf, startRefused } from '../directive-table.ts'
 import { mysqldOptions, mysqlVariables } from './server-options.ts'
 
-const optionFiles = ['/etc/my.cnf', '/etc/mysql/my.cnf', '/opt/bitnami/mysql/conf/my.cnf', '/opt/bitnami/mariadb/conf/my.cnf']
+const optionFiles = [
+  '/etc/my.cnf',
+  '/etc/mysql/my.cnf',
+  '/opt/bitnami/mysql/conf/my.cnf',
+  '/opt/bitnami/mariadb/conf/my.cnf',
+]
 const filesMax = 100
 const optionFolders = ['/etc/mysql/mariadb.conf.d', '/etc/mysql/conf.d', '/etc/mysql/mysql.conf.d']
 const serverGroup = /^(?:mysqld|server|mariadbd?)$/
-const shortOptions: Readonly<Record<string, string>> = { P: 'port', h: 'datadir', u: 'user', a: 'ansi', b: 'basedir', C: 'character-set-server', D: 'daemonize', I: 'initialize', r: 'chroot', s: 'symbolic-links', t: 'tmpdir', T: 'exit-info', v: 'verbose', '?': 'help' }
+const shortOptions: Readonly<Record<string, string>> = {
+  P: 'port',
+  h: 'datadir',
+  u: 'user',
+  a: 'ansi',
+  b: 'basedir',
+  C: 'character-set-server',
+  D: 'daemonize',
+  I: 'initialize',
+  r: 'chroot',
+  s: 'symbolic-links',
+  t: 'tmpdir',
+  T: 'exit-info',
+  v: 'verbose',
+  '?': 'help',
+}
 
 export const defaultPort = 3306
 const socketPath = '/var/run/mysqld/mysqld.sock'

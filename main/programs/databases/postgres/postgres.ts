@@ -8,7 +8,14 @@ import { identifier, literal, message, MessageReader, ProtocolError, report, tex
 import { Cancelled, Turns } from './session.ts'
 import { bindAll, isWildcard, portNumber } from '../../network/bind.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
-import { bitnamiFolder, checkInvocation, dataDirectoryOf, initdbRefusal, readServerOptions, type ServerOptions } from './startup.ts'
+import {
+  bitnamiFolder,
+  checkInvocation,
+  dataDirectoryOf,
+  initdbRefusal,
+  readServerOptions,
+  type ServerOptions,
+} from './startup.ts'
 import { noteText } from '../../../kernel/not-simulated.ts'
 import { serversManual, startRefused } from '../directive-table.ts'
 import { checkHbaFile, matchedRule } from './client-authentication.ts'
@@ -197,9 +204,7 @@ class PostgresServer {
 
   #log(words: string, pid = this.#context.pid): Promise<void> {
     const time = new Date(this.#context.clock.now()).toISOString()
-    return this.#context.stderr.write(
-      `${time.replace('T', ' ').replace('Z', '')} UTC [${pid}] ${words}\n`,
-    )
+    return this.#context.stderr.write(`${time.replace('T', ' ').replace('Z', '')} UTC [${pid}] ${words}\n`)
   }
 
   /** Runs the init scripts on first start, as the image's entrypoint does, against a local-only server. */

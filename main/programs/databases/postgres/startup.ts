@@ -54,7 +54,9 @@ export function dataDirectoryOf(context: ProcessContext): string {
  * Reads the parameters from the command line, the configuration file and PGPORT. Returns an error message if they
  * are invalid.
  */
-export function readServerOptions(context: ProcessContext): ServerOptions | string | readonly [cause: string, fatal: string] {
+export function readServerOptions(
+  context: ProcessContext,
+): ServerOptions | string | readonly [cause: string, fatal: string] {
   const given = parametersOf(context.argv)
   const named = given.get('config_file')
   const path = context.path(named ?? `${dataDirectoryOf(context)}/postgresql.conf`)

@@ -37,7 +37,7 @@ export function readConfiguration(context: ProcessContext): Configuration {
   const read = (path: string): void => {
     if (!files.exists(path)) return
     paths.push(path)
-    for (const line of files.readText(path).split('\n')) {
+    for (const line of files.readText(path).split(/\r?\n/)) {
       const match = /^\s*([\w.$-]+)\s*=\s*(.*?)\s*(?:#.*)?$/.exec(line)
       if (match) settings.set(match[1]!, match[2]!.replace(/^'(.*)'$/, '$1'))
     }

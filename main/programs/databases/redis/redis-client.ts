@@ -39,7 +39,8 @@ export const redisCli: Program = async (context) => {
     return answer(stream, parser)
   }
   const user = parts?.[1] || options.values.get('user')
-  const password = (parts?.[2] && percentDecoded(parts[2])) ?? options.values.get('a') ?? context.env.get('REDISCLI_AUTH')
+  const password =
+    (parts?.[2] && percentDecoded(parts[2])) ?? options.values.get('a') ?? context.env.get('REDISCLI_AUTH')
   if (password !== undefined) {
     if ((options.values.has('a') || parts?.[2]) && !options.flags.has('no-auth-warning'))
       await context.stderr.write(
@@ -48,7 +49,8 @@ export const redisCli: Program = async (context) => {
     const reply = await ask(['AUTH', ...(user ? [user] : []), password])
     if (isError(reply)) await context.stderr.write(`AUTH failed: ${reply.text}\n`)
   }
-  const pretty = options.flags.has('no-raw') || (context.descriptors[1]?.terminal !== undefined && !options.flags.has('raw'))
+  const pretty =
+    options.flags.has('no-raw') || (context.descriptors[1]?.terminal !== undefined && !options.flags.has('raw'))
   // Errors go to standard output, but notes never do.
   const show = (reply: Reply, isPretty: boolean): Promise<void> =>
     isError(reply) && reply.text.startsWith('ERR orrery: ')

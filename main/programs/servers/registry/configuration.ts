@@ -15,7 +15,8 @@ export interface RegistryConfiguration {
 const simulated =
   /^(?:version|http\.addr|storage\.(?:filesystem\.rootdirectory|delete\.enabled)|auth(?:\.htpasswd\.(?:realm|path))?)$/
 /** Unsupported settings that cause a startup error, because ignoring them would change what the registry serves. */
-const refused = /^(?:http\.(?:tls|prefix)|proxy|middleware|validation\.manifests|auth\.(?:token|silly)|storage\.(?:s3|gcs|azure|inmemory))(?:\.|$)/
+const refused =
+  /^(?:http\.(?:tls|prefix)|proxy|middleware|validation\.manifests|auth\.(?:token|silly)|storage\.(?:s3|gcs|azure|inmemory))(?:\.|$)/
 const sections = /^REGISTRY_(?:AUTH|HEALTH|HTTP|LOG|MIDDLEWARE|NOTIFICATIONS|PROXY|REDIS|STORAGE|VALIDATION)(?:_|$)/
 
 /** Reads the configuration file and the `REGISTRY_` variables that override it. Throws if they are invalid. */
@@ -26,7 +27,9 @@ export function readConfiguration(context: ProcessContext, path: string): Regist
   for (const [name, value] of context.env)
     if (sections.test(name)) settings.set(name.slice('REGISTRY_'.length).toLowerCase().replaceAll('_', '.'), value)
   const keys = [...settings].filter(([, value]) => value !== '').map(([key]) => key)
-  const unsupported = keys.find((key) => refused.test(key) || (key.startsWith('storage.maintenance.readonly') && /true/.test(settings.get(key)!)))
+  const unsupported = keys.find(
+    (key) => refused.test(key) || (key.startsWith('storage.maintenance.readonly') && /true/.test(settings.get(key)!)),
+  )
   if (unsupported)
     throw new NotSimulatedError(`the registry setting ${unsupported}`, 'the registry does not start', {
       manual: 'differences.md#what-programs-lack',
