@@ -76,7 +76,7 @@ test('sessions in turns: transactions, settings, roles; what was committed outli
   )
   expect(node.kernel.now() - started).toBeGreaterThan(2_000)
   // An open transaction that has only read does not block other sessions.
-  const reader = `(echo BEGIN\\;; echo 'SELECT count(*) FROM t;'; sleep 3; echo 'SELECT count(*) FROM t;'; echo 'INSERT INTO t VALUES (5);'; echo ROLLBACK\\;) | psql -U postgres -tA & sleep 1; time psql -U postgres -tAc 'INSERT INTO t VALUES (1) RETURNING 99'; wait`
+  const reader = `(echo BEGIN\\;; echo 'SELECT count(*) FROM t;'; sleep 3; echo 'SELECT count(*) FROM t;'; echo 'INSERT INTO t VALUES (5);'; echo ROLLBACK\\;) | psql -U postgres -tA & sleep 1; psql -U postgres -tAc 'INSERT INTO t VALUES (1) RETURNING 99'; wait`
   expect((await node.exec(containerId, 'sh', '-c', reader)).out).toBe(
     'BEGIN\n1\n99\nINSERT 0 1\n2\nINSERT 0 1\nROLLBACK\n',
   )
