@@ -13,6 +13,8 @@ export function cloudManagerAccess(): KubeObject[] {
     rule([''], ['services/status'], ['get', 'patch', 'update']),
     rule([''], ['serviceaccounts'], ['create', 'get', 'list', 'watch']),
     rule(['coordination.k8s.io'], ['leases'], ['create', 'get', 'list', 'update', 'watch']),
+    rule(['authentication.k8s.io'], ['tokenreviews'], ['create']),
+    rule(['authorization.k8s.io'], ['subjectaccessreviews'], ['create']),
   ]
   return clusterRoleFor(manager, rules, { kind: 'User', apiGroup: 'rbac.authorization.k8s.io', name: manager })
 }

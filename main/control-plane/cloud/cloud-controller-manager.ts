@@ -5,14 +5,13 @@ import { leaderElection, type LeaderElection } from '../../api/client/leader-ele
 import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.ts'
 import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { restClient } from '../../api/client/rest-client.ts'
-import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
-import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
+import { serveSecurePort } from '../../api/client/secure-port.ts'
+import { runningRelease, runningVersion } from '../../api/machinery/kubernetes-version.ts'
 import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
-import { serveWeb } from '../../kernel/web-server.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
 import { cloudClient, type Cloud } from './cloud-client.ts'
-import { cloudMetricsHandler } from './metrics.ts'
+import { cloudMetricsText } from './metrics.ts'
 import { cloudNodeController } from './node/cloud-node-controller.ts'
 import { cloudNodeLifecycleController } from './node/cloud-node-lifecycle-controller.ts'
 import { routeController } from './route/route-controller.ts'
@@ -34,6 +33,8 @@ export interface CloudControllerManagerOptions {
   readonly rateLimit?: RateLimit
   /** --secure-port; default 10258. */
   readonly port?: number
+  /** The client CA bundle of the secure port, as PEM. */
+  readonly clientAuthority?: string
 }
 
 /** The controllers, in start order. */
@@ -60,21 +61,25 @@ export function cloudControllerManager(options: CloudControllerManagerOptions): 
         options.certificate ?? { commonName: `system:${cloudControllerManagerName}`, organizations: [] },
       )
     const agent = (part: string): string =>
-      `${cloudControllerManagerName}/${kubernetesVersion} (linux/amd64) kubernetes/${part}`
+      `${cloudControllerManagerName}/${runningVersion(process)} (linux/amd64) kubernetes/${part}`
     const { server, rateLimit = defaultRateLimits[cloudControllerManagerName] } = options
     const limiters = new RateLimiters(process, hostPort(typeof server === 'function' ? server() : server))
     const running: RunningController[] = []
     const elected: { election?: LeaderElection } = {}
-    serveWeb(
-      process.stack,
-      options.port ?? 10_258,
-      cloudMetricsHandler(
+    const metrics = (): string =>
+      cloudMetricsText(
         cloudControllerManagerName,
-        () => running.map((each) => each.view()),
-        () => elected.election,
-      ),
-      { scope: process.scope, tls: componentServer(process, cloudControllerManagerName, process.machine.name) },
-    )
+        running.map((each) => each.view()),
+        elected.election,
+        runningRelease(process),
+      )
+    serveSecurePort(process, {
+      component: cloudControllerManagerName,
+      port: options.port ?? 10_258,
+      client: restClient(transport, { userAgent: agent(cloudControllerManagerName) }),
+      clientAuthority: options.clientAuthority,
+      pages: { '/metrics': metrics },
+    })
     const runAll = (): void => {
       const cloud = cloudClient(new HttpClient(process, options.cloud), cloudControllerManagerName)
       const informers = new InformerSet(process, restClient(transport, { userAgent: agent('shared-informers') }))

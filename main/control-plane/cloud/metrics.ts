@@ -1,26 +1,17 @@
 import type { ControllerView, WorkQueueMetrics } from '../../../preload/contract/topics/controllers.ts'
 import type { LeaderElection } from '../../api/client/leader-election.ts'
 import { queueTotals } from '../../api/client/queue-totals.ts'
-import { textResponse, type HttpHandler } from '../../kernel/http.ts'
+import { featureMetrics } from '../../api/machinery/metrics/feature-metrics.ts'
+import { MetricsPage } from '../../api/machinery/metrics/page.ts'
+import type { Release } from '../../api/machinery/releases.ts'
 
-/** /healthz, /livez, /readyz and /metrics of a component with controllers. */
-export function cloudMetricsHandler(
+/** The /metrics page of a component with controllers. */
+export function cloudMetricsText(
   component: string,
-  controllers: () => readonly ControllerView[],
-  election: () => LeaderElection | undefined,
-): HttpHandler {
-  return (exchange) => {
-    const path = exchange.request.path.split('?')[0]!
-    if (path === '/healthz' || path === '/livez' || path === '/readyz') exchange.respond(textResponse(200, 'ok'))
-    else if (path === '/metrics')
-      exchange.respond(
-        textResponse(200, text(component, controllers(), election()), 'text/plain; version=0.0.4; charset=utf-8'),
-      )
-    else exchange.respond(textResponse(404, '404 page not found\n'))
-  }
-}
-
-function text(component: string, views: readonly ControllerView[], election: LeaderElection | undefined): string {
+  views: readonly ControllerView[],
+  election: LeaderElection | undefined,
+  release: Release,
+): string {
   const lines: string[] = []
   const totals = queueTotals(views.map(({ queue }) => queue))
   const metric = (
@@ -55,5 +46,7 @@ function text(component: string, views: readonly ControllerView[], election: Lea
     'How many items were processed.',
     (queue) => queue.workDuration.count,
   )
-  return `${lines.join('\n')}\n`
+  const gates = new MetricsPage()
+  featureMetrics(gates, release)
+  return `${lines.join('\n')}\n${gates.text}`
 }

@@ -41,7 +41,11 @@ it("serves the metrics of its queues, requests and controllers under upstream's 
     }),
   )
   await kernel.runFor(5_000)
-  const scraper = new HttpClient(process, { address: '192.168.64.10', port: 10257 })
+  const scraper = new HttpClient(
+    process,
+    { address: '192.168.64.10', port: 10257 },
+    { commonName: 'admin', organizations: ['system:masters'] },
+  )
   const response = await kernel.settle(scraper.request({ method: 'GET', path: '/metrics', headers: {} }))
   const text = new TextDecoder().decode(response.body as Uint8Array)
   for (const line of [

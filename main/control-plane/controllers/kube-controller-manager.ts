@@ -7,11 +7,10 @@ import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.t
 import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { RetryingTransport } from '../../api/client/retrying-transport.ts'
 import { restClient } from '../../api/client/rest-client.ts'
+import { serveSecurePort } from '../../api/client/secure-port.ts'
 import type { FlagFiles } from '../../api/machinery/command-line.ts'
 import { runningVersion, runningRelease } from '../../api/machinery/kubernetes-version.ts'
-import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
-import { serveWeb } from '../../kernel/web-server.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { CertificateAuthority } from './certificate-signing-request/certificate.ts'
@@ -21,9 +20,8 @@ import { ControllerSwitch } from './controller-names.ts'
 import { controllersOf } from './controllers.ts'
 import { ServiceAccountTransport, serviceAccountOf } from './framework/service-account-credentials.ts'
 import type { SecretTokenClaims } from './service-account/tokens-controller.ts'
-import { healthHandler } from './health.ts'
 import type { AutoscalerSettings } from './horizontal-pod-autoscaler/settings.ts'
-import type { ManagerFacts } from './metrics/metrics-page.ts'
+import { metricsText, type ManagerFacts } from './metrics/metrics-page.ts'
 import { isAvailable } from '../../api/machinery/feature-gates/gates.ts'
 
 export interface KubeControllerManagerOptions {
@@ -65,6 +63,8 @@ export interface KubeControllerManagerOptions {
   readonly controllers?: readonly string[]
   /** --secure-port; default 10257, 0 = none. */
   readonly port?: number
+  /** The client CA bundle of the secure port, as PEM. */
+  readonly clientAuthority?: string
   /** The command line without argv[0]. It overrides the other options. */
   readonly flags?: readonly string[]
   /** Reads the files that flags refer to. */
@@ -117,9 +117,12 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
     })
     const port = options.port ?? 10257
     if (port !== 0)
-      serveWeb(process.stack, port, healthHandler(facts), {
-        scope: process.scope,
-        tls: componentServer(process, 'kube-controller-manager', process.machine.name),
+      serveSecurePort(process, {
+        component: 'kube-controller-manager',
+        port,
+        client: restClient(transport, { userAgent: userAgent('kube-controller-manager') }),
+        clientAuthority: given.clientAuthority,
+        pages: { '/metrics': () => metricsText(facts()) },
       })
 
     const runAll = (): void => {

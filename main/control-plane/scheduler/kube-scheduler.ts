@@ -6,6 +6,7 @@ import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.t
 import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { RetryingTransport } from '../../api/client/retrying-transport.ts'
 import { restClient } from '../../api/client/rest-client.ts'
+import { serveSecurePort } from '../../api/client/secure-port.ts'
 import { seriesEventRecorder } from '../../api/client/series-event-recorder.ts'
 import type { ApiClient, Informer, Informers } from '../../api/client/contract.ts'
 import type { Pod } from '../../api/generated/types.ts'
@@ -18,15 +19,7 @@ import { replicationControllerKind } from '../../api/kinds/core/replication-cont
 import { serviceKind } from '../../api/kinds/core/service.ts'
 import { podDisruptionBudgetKind } from '../../api/kinds/policy/pod-disruption-budget.ts'
 import { runningVersion, runningRelease } from '../../api/machinery/kubernetes-version.ts'
-import { componentServer } from '../../api/machinery/x509/self-signed-server.ts'
-import {
-  HttpClient,
-  textResponse,
-  type ClientCertificate,
-  type HttpResponse,
-  type HttpTransport,
-} from '../../kernel/http.ts'
-import { serveWeb } from '../../kernel/web-server.ts'
+import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
 import { deviceInformers } from './devices/device-sources.ts'
@@ -60,6 +53,8 @@ export interface KubeSchedulerOptions {
   readonly leaderElect?: boolean
   /** --secure-port; default 10259, 0 = none. */
   readonly port?: number
+  /** The client CA bundle of the secure port, as PEM. */
+  readonly clientAuthority?: string
   /** Write each decision into annotations of its pod, under kube-scheduler-simulator's keys; default false. */
   readonly annotates?: boolean
   /** The command line without argv[0]. It overrides the other options. */
@@ -155,9 +150,13 @@ function start(process: Process, options: StartOptions): Program {
         }),
       '/metrics/resources': () => podResourcesText(pods.list()),
     }
-    serveWeb(process.stack, port, (exchange) => exchange.respond(responseFor(exchange.request.path, pages)), {
-      scope: process.scope,
-      tls: componentServer(process, 'kube-scheduler', process.machine.name),
+    const { clientAuthority } = options
+    serveSecurePort(process, {
+      component: 'kube-scheduler',
+      port,
+      client: connect('scheduler'),
+      clientAuthority,
+      pages,
     })
   }
   informers.start()
@@ -268,18 +267,4 @@ function transportOf(process: Process, options: KubeSchedulerOptions): HttpTrans
     options.server,
     options.certificate ?? { commonName: 'system:kube-scheduler', organizations: [] },
   )
-}
-
-function responseFor(url: string, pages: Readonly<Record<string, () => string>>): HttpResponse {
-  const [path = ''] = url.split('?')
-  switch (path) {
-    case '/healthz':
-    case '/livez':
-    case '/readyz':
-      return textResponse(200, 'ok')
-    default:
-      return Object.hasOwn(pages, path)
-        ? textResponse(200, pages[path]!(), 'text/plain; version=0.0.4; charset=utf-8')
-        : textResponse(404, '404 page not found\n')
-  }
 }

@@ -7,7 +7,11 @@ it("serves upstream's metrics under their names", async () => {
   const bench = schedulerBench()
   await bench.add(testNode('worker-1', { cpu: '2', memory: '8Gi' }), testNode('worker-2', { cpu: '2', memory: '8Gi' }))
   await bench.add(testPod('x', { cpu: '100m' }), testPod('big', { cpu: '9' }))
-  const http = new HttpClient(bench.scheduler, { address: '127.0.0.1', port: 10259 })
+  const http = new HttpClient(
+    bench.scheduler,
+    { address: '127.0.0.1', port: 10259 },
+    { commonName: 'admin', organizations: ['system:masters'] },
+  )
   const page = async (path: string): Promise<string[]> => {
     const response = http.request({ method: 'GET', path, headers: {} })
     await bench.kernel.runFor(100)

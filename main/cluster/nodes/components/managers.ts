@@ -29,6 +29,7 @@ export function managerPrograms({ machine, options, server, controlPlaneEndpoint
     component(machine, 'cloud-controller-manager', (process, context) =>
       cloudControllerManager({
         ...(options.keyPairs ? apiConnection(context) : { server }),
+        clientAuthority: options.caCertificate,
         cloud: cloudEndpoint,
         rateLimit: new ComponentFiles(context).rateLimit(defaultRateLimits['cloud-controller-manager']),
         clusterCidr: new ComponentFiles(context).flag('--cluster-cidr') ?? options.spec.podCidr,
@@ -43,6 +44,7 @@ export function managerPrograms({ machine, options, server, controlPlaneEndpoint
         ...(options.keyPairs ? apiConnection(context) : { server }),
         flags: context.argv.slice(1),
         files: context.files,
+        clientAuthority: options.caCertificate,
         rootCertificate: options.caCertificate,
         signToken: (claims) => tokens.sign(claims),
         clusterCidr: options.spec.podCidr,

@@ -9,6 +9,7 @@ export function schedulerPrograms({ machine, options, server }: NodeContext): Pr
   const scheduler = (process: Process, context: ProcessContext): Program =>
     kubeScheduler({
       ...(options.keyPairs ? apiConnection(context) : { server }),
+      clientAuthority: options.caCertificate,
       flags: context.argv.slice(1),
       readText: (path) => context.files.readText(path),
     })(process)

@@ -2,7 +2,7 @@ import { textResponse, type ServerExchange } from '../../../kernel/http.ts'
 import { serveWeb } from '../../../kernel/web-server.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { Pod } from '../../../api/generated/types.ts'
-import type { Client } from './auth.ts'
+import type { Requester } from '../../../api/client/delegated-auth.ts'
 import { serveLogs } from './container-logs.ts'
 import { cadvisorMetricsText, probeMetricsText, resourceMetricsText, statsSummary } from './stats.ts'
 import { metricsText } from '../metrics/metrics-page.ts'
@@ -167,7 +167,7 @@ function callRoute(exchange: ServerExchange, { name, segments, query }: Target, 
 
 async function isAllowed(
   { access, dependencies }: KubeletServerParts,
-  client: Client,
+  client: Requester,
   verb: string,
   subresources: readonly string[],
 ): Promise<boolean> {
