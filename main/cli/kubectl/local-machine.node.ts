@@ -10,8 +10,8 @@ export function localMachine(environment: Environment): LocalMachine {
     diff: async (differences) => (await import('./differ.node.ts')).runDiff(environment, differences),
     plugin: async (words, least) => (await import('./plugins.node.ts')).runPlugin(words, environment.variables, least),
     capture: async (...given) => (await import('./capture.node.ts')).capture(environment, ...given),
-    writeFile: async (path, text) =>
-      (await import('./local-file.node.ts')).writeFile(environment.workingFolder, path, text),
+    writeFile: async (path, text, options) =>
+      (await import('./local-file.node.ts')).writeFile(environment.workingFolder, path, text, options?.isPrivate),
     download: async (url) => (await import('./resources/fetched.node.ts')).download(url),
   }
 }

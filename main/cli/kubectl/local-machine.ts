@@ -40,10 +40,15 @@ export interface LocalMachine extends ProgramRunner {
   diff(differences: readonly Difference[]): Promise<{ readonly text: string; readonly differs: boolean }>
   /**
    * Runs the plugin whose name matches the most leading arguments. Returns its exit code, or undefined if none matches.
+   * Only nodes have a kubectl that sets KUBECTL_PATH.
    */
-  plugin(words: readonly string[], leastWords: number): Promise<number | undefined>
-  /** Writes a text file, creating parent folders. */
-  writeFile(path: string, text: string): Promise<void>
+  plugin(
+    words: readonly string[],
+    leastWords: number,
+    options?: { readonly setsKubectlPath?: boolean },
+  ): Promise<number | undefined>
+  /** Writes a text file, creating parent folders. With `isPrivate`, only the owner can access what is created. */
+  writeFile(path: string, text: string, options?: { readonly isPrivate?: boolean }): Promise<void>
   download(url: string): Promise<Uint8Array>
   /** Clones a public repository into a temporary folder. Only simulated nodes support this. */
   readonly clone?: (url: string, ref: string | undefined) => Promise<{ readonly path: string; remove(): void }>

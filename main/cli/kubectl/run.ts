@@ -15,6 +15,7 @@ import { suggestions } from '../common/suggestions.ts'
 import { checkSimulated, refusalIn } from '../common/unsimulated-flags.ts'
 import { existsIn } from '../../api/machinery/releases.ts'
 import { flagsIn } from './release-flags.ts'
+import { kubectlBehaviours } from '../common/kubectl-behaviours.ts'
 
 /** Runs one kubectl command line and returns its exit code. All I/O dependencies are passed in. */
 export async function runKubectl(
@@ -114,15 +115,18 @@ function printHelp(root: Command, words: readonly string[], streams: Streams): n
 async function pluginCode(
   root: Command,
   argv: readonly string[],
-  { machine }: KubectlConnector,
+  connector: KubectlConnector,
 ): Promise<number | undefined> {
   const [first, second = '-'] = argv
   if (first === undefined || first.startsWith('-') || first === 'help') return undefined
   const own = root.subcommands?.find(({ name, aliases }) => name === first || aliases?.includes(first))
-  if (!own) return machine.plugin(argv, 1)
+  const options = { setsKubectlPath: existsIn(kubectlBehaviours.pluginsGetKubectlPath, clientRelease(connector)) }
+  if (!own) return connector.machine.plugin(argv, 1, options)
   // `create` is the only built-in command that plugins may add subcommands to.
   const isBuiltIn = own.subcommands?.some(({ name, aliases }) => name === second || aliases?.includes(second))
-  return first === 'create' && !second.startsWith('-') && !isBuiltIn ? machine.plugin(argv, 2) : undefined
+  return first === 'create' && !second.startsWith('-') && !isBuiltIn
+    ? connector.machine.plugin(argv, 2, options)
+    : undefined
 }
 
 /** Finds the command in `argv`, skipping flags. `rest` holds its flags and arguments. */

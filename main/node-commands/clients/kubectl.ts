@@ -12,6 +12,8 @@ import { contextStreams, environmentOf } from './streams.ts'
 import type * as Whole from '../../cli/kubectl/whole.ts'
 import { installedVersion } from '../packages/package-commands.ts'
 import { inClusterAccess } from './in-cluster-access.ts'
+import type { Command } from '../../cli/kubectl/command.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 /** How long kubectl takes from its start to its first request. */
 const startMs = 5
@@ -29,7 +31,7 @@ export function machineKubectl(host: () => Host, publish?: PublishPort): Program
     await context.sleep(startMs)
     const { runKubectl, rootCommand } = whole!
     const { streams, flushed } = contextStreams(context)
-    const root = { ...rootCommand, subcommands: rootCommand.subcommands!.filter(({ name }) => name !== 'plugin') }
+    const root = { ...rootCommand, subcommands: rootCommand.subcommands!.map(onNode) }
     const code = await runKubectl(
       root,
       context.argv.slice(1),
@@ -40,6 +42,18 @@ export function machineKubectl(host: () => Host, publish?: PublishPort): Program
     await flushed()
     return code
   }
+}
+
+/** `plugin list` reads the host's PATH. */
+function onNode(command: Command): Command {
+  if (command.name !== 'plugin') return command
+  const run = (): never => {
+    throw new NotSimulatedError(
+      'kubectl plugin list on a node',
+      'plugins run, but are not listed; look for kubectl-* on the PATH',
+    )
+  }
+  return { ...command, subcommands: command.subcommands!.map((each) => ({ ...each, run })) }
 }
 
 export function connectorOf(

@@ -49,12 +49,24 @@ export function localPrograms(context: ProcessContext): LocalMachine {
       files.remove(path)
       return code === 127 ? undefined : { code, output }
     },
-    plugin: async () => undefined,
-    async writeFile(path, text) {
+    async plugin(words, leastWords, { setsKubectlPath = false } = {}) {
+      const flagAt = words.findIndex((word) => word.startsWith('-'))
+      const names = words.slice(0, flagAt < 0 ? undefined : flagAt).map((word) => word.replaceAll('-', '_'))
+      for (let count = names.length; count >= leastWords; count--) {
+        const name = ['kubectl', ...names.slice(0, count)].join('-')
+        if (name.includes('/') || !context.which(name)) continue
+        const own = setsKubectlPath && context.which(context.argv[0] ?? 'kubectl')
+        const variables = own ? new Map([...env, ['KUBECTL_PATH', own]]) : new Map(env)
+        return context.spawn([name, ...words.slice(count)], { env: variables }).wait()
+      }
+      return undefined
+    },
+    async writeFile(path, text, { isPrivate = false } = {}) {
       const place = context.path(path)
       const folder = place.slice(0, place.lastIndexOf('/'))
-      if (folder !== '' && !files.exists(folder)) files.makeDirectory(folder, { parents: true })
-      files.write(place, text)
+      if (folder !== '' && !files.exists(folder))
+        files.makeDirectory(folder, { parents: true, ...(isPrivate && { mode: 0o700 }) })
+      files.write(place, text, isPrivate ? { mode: 0o600 } : {})
     },
     download: (url) => fetchUrl(context, url),
     async clone(url, ref) {

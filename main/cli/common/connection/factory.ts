@@ -16,7 +16,8 @@ import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { klogLine } from '../klog.ts'
 import { withExecCredentials, type ProgramRunner } from './exec-credentials.ts'
 import { logged, withRequestLog, type RequestLog } from './request-log.ts'
-import { existsIn, nearestRelease, type Lifetime, type Release } from '../../../api/machinery/releases.ts'
+import { existsIn, nearestRelease, type Release } from '../../../api/machinery/releases.ts'
+import { kubectlBehaviours, type KubectlBehaviour } from '../kubectl-behaviours.ts'
 
 /** The file and socket access that the entry point supplies to kubectl or Helm. */
 export interface Connector extends ConfigStore {
@@ -75,8 +76,8 @@ export class Factory<C extends Connector = Connector> {
   }
 
   /** Whether this kubectl's release has a behaviour. */
-  has(lifetime: Lifetime): boolean {
-    return existsIn(lifetime, clientRelease(this.connector))
+  has(behaviour: KubectlBehaviour): boolean {
+    return existsIn(kubectlBehaviours[behaviour], clientRelease(this.connector))
   }
 
   get #userAgent(): string {

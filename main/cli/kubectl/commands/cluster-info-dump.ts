@@ -43,7 +43,7 @@ async function run(context: CommandContext): Promise<void> {
   const ending = { yaml: '.yaml', json: '.json' }[flags.text('output')] ?? '.txt'
   const write = async (file: string, text: string): Promise<void> => {
     if (folder === '' || folder === '-') return streams.out(text)
-    await factory.connector.machine.writeFile(`${folder}/${file}`, text)
+    await factory.connector.machine.writeFile(`${folder}/${file}`, text, { isPrivate: factory.has('dumpIsPrivate') })
   }
   const listed = async (path: string): Promise<KubeObject & { items: KubeObject[] }> => {
     const list = await requestJson<KubeObject & { items: KubeObject[] }>(context, 'GET', path)

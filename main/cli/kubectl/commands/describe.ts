@@ -65,7 +65,7 @@ export const describeCommand: Command = {
     }
     const showEvents = flags.changed('show-events')
       ? flags.bool('show-events')
-      : context.factory.has({ until: '1.35' }) || (failure === undefined && infos.length <= 1)
+      : context.factory.has('describeAlwaysListsEvents') || (failure === undefined && infos.length <= 1)
     if (failure instanceof StatusError && failure.reason === 'NotFound' && args.length === 2 && infos.length === 0)
       return describeByPrefix(context, failure, showEvents)
     const errors: unknown[] = failure === undefined ? [] : [failure]
@@ -105,7 +105,7 @@ async function describe(context: CommandContext, { object, resource }: Info, sho
   }
   const text = await (await describerFor(resource.group, resource.kind))(object, describing)
   // The thresholds end a probe's line, so renaming them moves no column.
-  return context.factory.has({ since: '1.37' })
+  return context.factory.has('describeSpellsOutThresholds')
     ? text.replace(/(period=\d+s) #success=(\d+) #failure=(\d+)$/gm, '$1 successThreshold=$2 failureThreshold=$3')
     : text
 }

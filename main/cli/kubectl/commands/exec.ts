@@ -32,7 +32,7 @@ export const execCommand: Command = {
   async run(context) {
     const { args, argsBeforeDash, flags } = context
     const word = args.length > 0 && argsBeforeDash !== 0 ? args[0]! : ''
-    const isMisplaced = argsBeforeDash < 0 || (argsBeforeDash > 1 && context.factory.has({ since: '1.37' }))
+    const isMisplaced = argsBeforeDash < 0 || (argsBeforeDash > 1 && context.factory.has('execRefusesExtraArguments'))
     if (isMisplaced && (args.length > 1 || (args.length > 0 && filesGiven(context)))) {
       throw usageError(
         context.path,

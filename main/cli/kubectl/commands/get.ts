@@ -109,7 +109,11 @@ async function run(context: CommandContext): Promise<number | void> {
   const { flags, args } = context
   const watches = flags.bool('watch') || flags.bool('watch-only')
   const hasOwnColumns = flags.text('output').startsWith('custom-columns')
-  if (hasOwnColumns && flags.list('label-columns').length > 0 && context.factory.has({ since: '1.37' }))
+  if (
+    hasOwnColumns &&
+    flags.list('label-columns').length > 0 &&
+    context.factory.has('getRefusesLabelsWithCustomColumns')
+  )
     throw new CliError(`--label-columns option cannot be used with ${flags.text('output')} printer`)
   if (flags.bool('output-watch-events') && !watches)
     throw new CliError('--output-watch-events option can only be used with --watch or --watch-only')

@@ -127,7 +127,7 @@ async function run(context: CommandContext): Promise<number> {
   if (image === '') throw new CliError('--image is required')
   if (!isImageName(image)) throw new CliError(`Invalid image name ${quote(image)}: invalid reference format`)
   const valid = (values: string): string =>
-    context.factory.has({ since: '1.37' }) ? `, valid values are: ${values}` : ''
+    context.factory.has('runListsValidValues') ? `, valid values are: ${values}` : ''
   if (!['', 'Always', 'IfNotPresent', 'Never'].includes(flags.text('image-pull-policy')))
     throw usageError(
       context.path,

@@ -88,7 +88,7 @@ async function metricsVersion(context: CommandContext): Promise<string | undefin
   })
   const group =
     items.find(({ metadata }) => metadata?.name === metricsGroup) ?? groups.find(({ name }) => name === metricsGroup)
-  const known = context.factory.has({ since: '1.37' }) ? ['v1', 'v1beta1'] : ['v1beta1']
+  const known = context.factory.has('topKnowsMetricsV1') ? ['v1', 'v1beta1'] : ['v1beta1']
   return group?.versions?.find(({ version, freshness }) => known.includes(version) && freshness !== 'Stale')?.version
 }
 
@@ -252,7 +252,7 @@ async function topPods(context: CommandContext, metricsApi: string): Promise<voi
 
 /** The metrics API selects only by name and namespace, so newer releases apply --field-selector to the pods instead. */
 async function podMetrics(context: CommandContext, metricsApi: string, scope: string): Promise<PodMetrics[]> {
-  const byPods = context.factory.has({ since: '1.37' }) && context.flags.text('field-selector') !== ''
+  const byPods = context.factory.has('topSelectsByPods') && context.flags.text('field-selector') !== ''
   const metrics = await measured<PodMetrics>(context, `${metricsApi}${scope}/pods`, !byPods)
   if (!byPods) return metrics
   const selected = new Set((await measured<Pod>(context, `/api/v1${scope}/pods`)).map(keyOf))

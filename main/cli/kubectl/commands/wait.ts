@@ -107,7 +107,7 @@ function conditionOf(text: string): Condition {
 
 async function run(context: CommandContext): Promise<void> {
   const { flags, environment } = context
-  const texts = context.factory.has({ since: '1.36' }) ? flags.list('for') : flags.list('for').slice(-1)
+  const texts = context.factory.has('waitTakesSeveralConditions') ? flags.list('for') : flags.list('for').slice(-1)
   if (texts.length === 0) throw new CliError('unrecognized condition: []')
   const conditions = texts.map(conditionOf)
   const givenMs = flags.duration('timeout')

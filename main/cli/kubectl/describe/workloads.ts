@@ -182,7 +182,7 @@ export async function describeStatefulSet(set: StatefulSet, describing: Describe
   out.write(0, `Selector:\t${selector}\n`)
   describeLabels(out, 'Labels', metadata.labels)
   describeAnnotations(out, 'Annotations', metadata.annotations)
-  const policies = describing.context.factory.has({ since: '1.37' }) ? spec : undefined
+  const policies = describing.context.factory.has('describeShowsStatefulSetPolicies') ? spec : undefined
   if (policies?.serviceName) out.write(0, `Service Name:\t${policies.serviceName}\n`)
   if (policies?.podManagementPolicy) out.write(0, `Pod Management Policy:\t${policies.podManagementPolicy}\n`)
   out.write(0, `Replicas:\t${spec?.replicas ?? 0} desired | ${status?.replicas ?? 0} total\n`)

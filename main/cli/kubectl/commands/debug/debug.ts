@@ -97,7 +97,7 @@ async function run(context: CommandContext): Promise<void> {
   const custom = await customContainer(context)
   if (profile === 'legacy')
     streams.err(
-      context.factory.has({ since: '1.36' })
+      context.factory.has('debugNamesLegacyRemoval')
         ? '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n'
         : '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n',
     )
