@@ -63,7 +63,8 @@ it('reads and updates on 1.37 what 1.35 stored', async () => {
   const spec = (kubectl: string) => ok(`${kubectl} get sts web -o jsonpath='{.metadata.generation} {.spec}'`)
   const stored = await spec(direct[0]!)
   await runApiServer('v1.37.0')
-  expect(await spec(direct[0]!)).toBe(stored)
+  expect(await spec(direct[0]!)).toMatch(/^1 .*"maxUnavailable":1/)
+  expect(await spec(direct[1]!)).toBe(stored)
   await ok(`${direct[0]} label sts web a=b; ${direct[0]} get clustertrustbundles`)
   expect(await spec(direct[1]!)).toMatch(/^1 .*"maxUnavailable":1/)
   await fails(`${direct[1]} get clustertrustbundles`)
@@ -95,6 +96,23 @@ it("lists each component's own gates", async () => {
   expect(await value(`kubectl get --raw /api/v1/nodes/${first}/proxy/metrics`)).toBe('0')
 })
 
+it.each([10257, 10259])('delegates access to port %i to the API server', async (port) => {
+  const get = (path: string, options = '') => onFirst(`curl -sk ${options} https://127.0.0.1:${port}${path}`)
+  for (const path of ['/healthz', '/livez', '/readyz']) expect(await get(path)).toBe('ok')
+  expect(JSON.parse(await get('/metrics'))).toMatchObject({
+    code: 403,
+    message: 'forbidden: User "system:anonymous" cannot get path "/metrics"',
+  })
+  expect(JSON.parse(await get('/metrics', '-H "Authorization: Bearer wrong"')).code).toBe(401)
+  const token = '-H "Authorization: Bearer $(kubectl -n kube-system create token default)"'
+  expect(await get('/metrics', token)).toContain('kube-system:default\\" cannot get path')
+  const pair = '/etc/kubernetes/pki/apiserver-kubelet-client'
+  await ok(
+    `kubectl create clusterrolebinding scrape-${port} --clusterrole=system:monitoring --user=kube-apiserver-kubelet-client`,
+  )
+  expect(await get('/metrics', `--cert ${pair}.crt --key ${pair}.key`)).toContain('kubernetes_feature_enabled')
+})
+
 it('marks unused claims once a controller manager of 1.37 leads', async () => {
   for (const { name, role } of lab.cluster.options.spec.machines)
     if (role === 'control-plane' && name !== first)
@@ -112,6 +130,15 @@ it('marks unused claims once a controller manager of 1.37 leads', async () => {
     kubectl wait --for=condition=Unused=False pvc/data --timeout=60s
     kubectl delete pod user; kubectl wait --for=condition=Unused pvc/data --timeout=60s`)
   await ok('kubectl create ns gone; kubectl -n gone create configmap a; kubectl delete ns gone --timeout=120s')
+}, 120_000)
+
+it("keeps the API server's CA published", async () => {
+  const get = `${direct[0]} get clustertrustbundles`
+  await eventually(`${get} -o name | grep -E 'kubernetes.io:kube-apiserver-serving:[0-9a-f]{24}$'`)
+  const name = await ok(`${get} -o name`)
+  await ok(`${direct[0]} delete ${name} --wait=false`)
+  await eventually(`${direct[0]} get ${name}`)
+  expect(await ok(`${get} -o jsonpath='{.items[*].spec.trustBundle}'`)).toBe(await ok('cat /etc/kubernetes/pki/ca.crt'))
 }, 120_000)
 
 it('serves metrics.k8s.io/v1, which kubectl 1.37 prefers', async () => {
@@ -148,6 +175,19 @@ it.each([
     expect(await shell.ok("kubectl get nodes -o jsonpath='{.items[0].status.declaredFeatures[-1]}'")).toBe(feature)
     expect(await shell.ok("kubectl get apiservices -o name | grep -o 'v1.*metrics.*' | xargs")).toBe(services)
     expect(own.cluster.kernel.notes.list().entries).toEqual([])
+    const isNew = kubernetesVersion === 'v1.37.0'
+    expect(
+      await shell.ok(`printf '#!/bin/sh\\necho "$1:$KUBECTL_PATH"' > /usr/local/bin/kubectl-my_tool
+        chmod +x /usr/local/bin/kubectl-my_tool; kubectl my-tool a
+        kubectl cluster-info dump --namespaces=default --output-directory=dump > /dev/null
+        stat -c %a dump/default dump/nodes.json`),
+    ).toBe(isNew ? 'a:/usr/bin/kubectl\n700\n600' : 'a:\n755\n644')
+    const warnings = () => shell.ok("kubectl -n kube-system logs ds/kube-proxy 2>&1 | grep -c 'No proxy mode' || true")
+    expect(await warnings()).toBe('0')
+    await shell.ok(`kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/mode: iptables/mode: ""/' | kubectl replace -f -
+      kubectl -n kube-system rollout restart ds/kube-proxy; kubectl -n kube-system rollout status ds/kube-proxy; sleep 5`)
+    expect(await warnings()).toBe(isNew ? '1' : '0')
+    expect(await shell.fails('kubectl plugin list')).toContain('kubectl plugin list on a node is not simulated')
     const logs = await shell.ok('kubectl -n kube-system logs -l tier=control-plane --tail=-1')
     expect(logs).not.toMatch(/forbidden|could not find the requested resource/)
     await own.cluster.stop()
@@ -161,4 +201,12 @@ it("checks the kubelet's gates, also in quotes", async () => {
       systemctl restart kubelet; sleep 3; journalctl -u kubelet`)
   expect(await restart('NodeSwap=true')).not.toContain('feature gate')
   expect(await restart('NodeSwap=false')).toContain('cannot set feature gate NodeSwap to false')
+})
+
+it('warns that MemoryQoS settings are not simulated', async () => {
+  const log = await onFirst(`rm /etc/default/kubelet
+    printf 'memoryThrottlingFactor: 0.8\\nmemoryReservationPolicy: TieredReservation\\n' >> /var/lib/kubelet/config.yaml
+    systemctl restart kubelet; sleep 3; journalctl -u kubelet | grep 'not simulated'`)
+  expect(log).toContain('memoryThrottlingFactor')
+  expect(log).toContain('memoryReservationPolicy')
 })

@@ -71,6 +71,10 @@ export interface Kind<T extends KubeObject = KubeObject> extends Availability {
   rowConditions?(object: T): readonly RowCondition[]
   /** Sorts table rows, for kinds whose upstream printer does (FlowSchemas). By default, rows are in list order. */
   rowOrder?(a: T, b: T): number
+  /** Returns the objects that a list's cells are read from, in the same order, if a cell depends on other rows. */
+  rowSources?(objects: readonly T[]): readonly T[]
+  /** Set where a release has defaults that an earlier one did not store. For other kinds it would change nothing. */
+  readonly defaultsOnRead?: boolean
   /** What some releases declare differently. A rule inside a hook uses `isGateOn` or `isServed` instead. */
   readonly changes?: readonly KindChange<T>[]
   /** The release that `kindIn` made this kind for. If absent, it is the default release. */
@@ -78,7 +82,9 @@ export interface Kind<T extends KubeObject = KubeObject> extends Availability {
 }
 
 export interface KindChange<T extends KubeObject>
-  extends Availability, Partial<Pick<Kind<T>, 'columns' | 'selectableFields' | 'storageVersion'>> {
+  extends
+    Availability,
+    Partial<Pick<Kind<T>, 'columns' | 'defaultsOnRead' | 'rowSources' | 'selectableFields' | 'storageVersion'>> {
   readonly strategy?: Partial<Strategy<T>>
 }
 

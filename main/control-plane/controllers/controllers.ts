@@ -6,6 +6,7 @@ import { certificateApprovingController } from './certificate-signing-request/ce
 import { certificateCleanerController } from './certificate-signing-request/certificate-cleaner-controller.ts'
 import { certificateSigningController } from './certificate-signing-request/certificate-signing-controller.ts'
 import { clusterRoleAggregationController } from './cluster-role-aggregation/cluster-role-aggregation-controller.ts'
+import { trustBundlePublisher } from './cluster-trust-bundle/trust-bundle-publisher.ts'
 import { cronJobController } from './cron-job/cron-job-controller.ts'
 import { daemonSetController } from './daemon-set/daemon-set-controller.ts'
 import { deploymentController } from './deployment/deployment-controller.ts'
@@ -103,5 +104,6 @@ export function controllersOf(options: KubeControllerManagerOptions): Controller
     resourceClaimController,
     validatingAdmissionPolicyStatusController,
     podGarbageCollector(options.terminatedPodsMax),
+    ...(rootCertificate === undefined ? [] : [trustBundlePublisher(rootCertificate)]),
   ]
 }

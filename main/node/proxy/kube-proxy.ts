@@ -8,8 +8,9 @@ import type { EndpointSlice, Node, Service } from '../../api/generated/types.ts'
 import { nodeKind } from '../../api/kinds/core/node.ts'
 import { serviceKind } from '../../api/kinds/core/service.ts'
 import { endpointSliceKind, serviceNameLabel } from '../../api/kinds/discovery/endpoint-slice.ts'
-import { runningVersion } from '../../api/machinery/kubernetes-version.ts'
+import { runningRelease, runningVersion } from '../../api/machinery/kubernetes-version.ts'
 import { objectKey } from '../../api/machinery/object.ts'
+import { existsIn } from '../../api/machinery/releases.ts'
 import { timeOr0 } from '../../api/machinery/time.ts'
 import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
@@ -22,11 +23,15 @@ import { nftText } from './nft-text.ts'
 import { rulesOf, type NodeRules } from './node-rules.ts'
 import { ProxyHealth } from './proxy-health.ts'
 import { ProxyMetrics } from './proxy-metrics.ts'
-import { podCidrsOf, proxyModeOf, schedulerOf, type ProxyMode } from './proxy-mode.ts'
+import { hasProxyMode, podCidrsOf, proxyModeOf, schedulerOf, type ProxyMode } from './proxy-mode.ts'
 import { internalEndpoints, rulesForService } from './service-rules.ts'
 
 /** Upstream's minSyncPeriod of the iptables mode. */
 const syncPeriodMinMs = 1_000
+const unsetModeWarning = {
+  since: '1.37',
+  text: 'No proxy mode is set. The default will change from iptables to nftables in a future release; set the mode to keep iptables',
+} as const
 const ignoredLabel = 'service.kubernetes.io/service-proxy-name'
 const headlessLabel = 'service.kubernetes.io/headless'
 const selector = `!${headlessLabel},!${ignoredLabel}`
@@ -51,6 +56,8 @@ export function kubeProxy(options: KubeProxyOptions): (process: Process) => Prog
       process.clock.after(1, () => process.scope.close())
       return {}
     }
+    if (!hasProxyMode(options.configuration ?? '') && existsIn(unsetModeWarning, runningRelease(process)))
+      process.journal.warning(unsetModeWarning.text)
     const transport =
       'request' in options.server ? options.server : new HttpClient(process, options.server, options.certificate)
     const proxy = new KubeProxy(

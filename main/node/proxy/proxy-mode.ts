@@ -1,8 +1,13 @@
 export type ProxyMode = 'iptables' | 'ipvs' | 'nftables'
 
+const modeText = (configuration: string): string =>
+  /^mode:\s*["']?(\w*)["']?\s*(?:#.*)?$/m.exec(configuration)?.[1] ?? ''
+
+export const hasProxyMode = (configuration: string): boolean => modeText(configuration) !== ''
+
 /** The mode in a KubeProxyConfiguration. Defaults to iptables, and is undefined if invalid. */
 export function proxyModeOf(configuration: string): ProxyMode | undefined {
-  const mode = /^mode:\s*["']?(\w*)["']?\s*(?:#.*)?$/m.exec(configuration)?.[1] ?? ''
+  const mode = modeText(configuration)
   return mode === '' ? 'iptables' : mode === 'iptables' || mode === 'ipvs' || mode === 'nftables' ? mode : undefined
 }
 

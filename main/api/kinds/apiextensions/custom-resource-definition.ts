@@ -125,7 +125,6 @@ export const customResourceDefinitionKind = defineKind<CustomResourceDefinition>
       since: '1.37',
       columns: [
         nameColumn(),
-        column('Group', 'The API group of the custom resources.', ({ spec }) => spec.group),
         column('Scope', 'Cluster or Namespaced.', ({ spec }) => spec.scope),
         column('Versions', 'The served versions.', ({ spec }) =>
           spec.versions

@@ -64,6 +64,7 @@ export const statefulSetKind = defineKind<StatefulSet>({
   namespaced: true,
   schema: 'io.k8s.api.apps.v1.StatefulSet',
   storagePrefix: 'statefulsets',
+  changes: [{ gate: 'MaxUnavailableStatefulSet', defaultsOnRead: true }],
   strategy: {
     validateName: isDns1123Label,
     allowUnconditionalUpdate: true,

@@ -3,6 +3,8 @@ import { ageColumn, column, nameColumn, wideColumn } from '../columns.ts'
 import type { Column } from '../kind.ts'
 import { isServed } from '../serving-release.ts'
 
+const architectureSuffix = { since: '1.36' } as const
+
 const rolePrefix = 'node-role.kubernetes.io/'
 
 /** The roles from a node's labels, sorted. */
@@ -50,5 +52,5 @@ export const nodeColumns: readonly Column<Node>[] = [
 /** `6.8.0-31-generic (amd64)`. */
 function kernelText({ status }: Node): string {
   const { kernelVersion = '', architecture = '' } = status?.nodeInfo ?? {}
-  return `${kernelVersion || '<unknown>'}${architecture && isServed({ since: '1.36' }) ? ` (${architecture})` : ''}`
+  return `${kernelVersion || '<unknown>'}${architecture && isServed(architectureSuffix) ? ` (${architecture})` : ''}`
 }

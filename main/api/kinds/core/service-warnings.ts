@@ -4,6 +4,8 @@ import { cidrWarnings } from '../networking/ip-ranges.ts'
 import { ipWarnings } from './ip-validation.ts'
 import { isServed } from '../serving-release.ts'
 
+const externalIpsWarning = { since: '1.36' } as const
+
 /** Warnings about ignored, deprecated and non-canonical Service fields. */
 export function serviceWarnings({ spec = {}, metadata }: Service): string[] {
   const { type, clusterIP, clusterIPs = [], externalIPs = [], loadBalancerIP } = spec
@@ -24,7 +26,7 @@ export function serviceWarnings({ spec = {}, metadata }: Service): string[] {
     if (spec.sessionAffinity !== 'None') warnings.push('spec.SessionAffinity is ignored for headless services')
   }
   warnings.push(...externalIPs.flatMap((ip, index) => ipWarnings(ip, at.child('externalIPs').index(index))))
-  if (externalIPs.length > 0 && !isHeadless && !isExternalName && isServed({ since: '1.36' }))
+  if (externalIPs.length > 0 && !isHeadless && !isExternalName && isServed(externalIpsWarning))
     warnings.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters')
   if (loadBalancerIP) warnings.push(...ipWarnings(loadBalancerIP, at.child('loadBalancerIP')))
   warnings.push(

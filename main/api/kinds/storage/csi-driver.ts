@@ -28,6 +28,7 @@ export const csiDriverKind = defineKind<CSIDriver>({
   namespaced: false,
   schema: 'io.k8s.api.storage.v1.CSIDriver',
   storagePrefix: 'csidrivers',
+  changes: [{ gate: 'VolumeLimitScaling', defaultsOnRead: true }],
   strategy: {
     validateName: isDns1123Subdomain,
     defaultPropagation: 'Background',

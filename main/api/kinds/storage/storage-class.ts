@@ -11,6 +11,7 @@ import type { FieldError } from '../../machinery/field-error.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
 import { ageColumn, column } from '../columns.ts'
 import { defineKind } from '../kind.ts'
+import { newestDefault } from '../newest-default.ts'
 import { nodeTopologyWarnings } from './node-label-warnings.ts'
 import { parameterErrors, provisionerErrors } from './parameters-validation.ts'
 import { topologyErrors } from './topology-validation.ts'
@@ -72,11 +73,20 @@ export const storageClassKind = defineKind<StorageClass>({
     ),
     ageColumn(),
   ],
+  changes: [{ since: '1.37', rowSources: withOneDefault }],
   health: (storageClass) => ({
     mark: 'running',
     sentence: `provisioned by ${storageClass.provisioner}${isDefaultClass(storageClass) ? '; the default class' : ''}`,
   }),
 })
+
+/** Leaves the marker only on the class that new claims get. */
+function withOneDefault(classes: readonly StorageClass[]): StorageClass[] {
+  const effective = newestDefault(classes.filter(isDefaultClass))
+  return classes.map((each) =>
+    each.metadata.name === effective ? each : { ...each, metadata: { ...each.metadata, annotations: {} } },
+  )
+}
 
 function validateStorageClass(storageClass: StorageClass): FieldError[] {
   const errors = [

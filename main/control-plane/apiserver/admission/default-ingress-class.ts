@@ -1,7 +1,7 @@
 import type { Ingress, IngressClass } from '../../../api/generated/types.ts'
 import { targetsResource } from './admission.ts'
 import type { AdmissionPlugin } from './admission.ts'
-import { newestDefault } from './default-storage-class.ts'
+import { newestDefault } from '../../../api/kinds/newest-default.ts'
 
 /**
  * Sets the default IngressClass on Ingresses without one. If there are several defaults, the newest wins. Follows

@@ -17,13 +17,12 @@ import { referencesOf } from '../authz/pod-references.ts'
 import { admissionForbidden } from './admission.ts'
 import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts'
 import { forbiddenLabelChanges } from './node-labels.ts'
+import { admitPodCertificateRequest, type PodCertificateParts } from './node-pod-certificates.ts'
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror'
 const leaseNamespace = 'kube-node-lease'
 
-export interface NodeRestrictionParts {
-  readonly pod: (namespace: string, name: string) => Pod | undefined
-  readonly node: (name: string) => Node | undefined
+export interface NodeRestrictionParts extends PodCertificateParts {
   readonly driver: (name: string) => CSIDriver | undefined
   readonly authorizer: SyncAuthorizer
 }
@@ -35,6 +34,10 @@ export function nodeRestriction(parts: NodeRestrictionParts): AdmissionPlugin {
     '/nodes': admitNode,
     '/persistentvolumeclaims': admitPvcStatus,
     '/serviceaccounts': (attributes, node) => admitServiceAccount(attributes, node, parts),
+    'certificates.k8s.io/podcertificaterequests': (attributes, node) =>
+      admitPodCertificateRequest(attributes, node, parts, (signer) =>
+        mayRequest(attributes, 'request-podcertificate-signer', attributes.kind.group, signer, parts),
+      ),
     'coordination.k8s.io/leases': admitLease,
     'storage.k8s.io/csinodes': admitCsiNode,
     'resource.k8s.io/resourceslices': admitResourceSlice,
@@ -123,6 +126,8 @@ function admitMirrorPod(attributes: AdmissionAttributes, node: string, parts: No
     pod.spec?.volumes?.some(({ projected }) => projected?.sources?.some(({ clusterTrustBundle }) => clusterTrustBundle))
   )
     refuse('can not create pods that reference clustertrustbundles')
+  if (pod.spec?.volumes?.some(({ projected }) => projected?.sources?.some(({ podCertificate }) => podCertificate)))
+    refuse('can not create pods that reference podcertificates')
   if (pod.spec?.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim))
     refuse('can not create pods that reference persistentvolumeclaims')
   if (pod.spec?.resourceClaims?.length) refuse('can not create pods that reference resourceclaims')
@@ -197,20 +202,31 @@ function admitServiceAccount(attributes: AdmissionAttributes, node: string, part
   if (audiences.length > 1) throw admissionForbidden(attributes, 'node may only request 0 or 1 audiences')
   const audience = audiences[0] ?? ''
   if (podReferencesAudience(pod, audience, parts)) return
+  if (!mayRequest(attributes, 'request-serviceaccounts-token-audience', '', audience, parts))
+    throw admissionForbidden(attributes, `audience ${quote(audience)} not found in pod spec volume`)
+}
+
+/** Whether the node is authorized for an audience or signer that its pod does not name. */
+function mayRequest(
+  attributes: AdmissionAttributes,
+  verb: string,
+  group: string,
+  resource: string,
+  parts: NodeRestrictionParts,
+): boolean {
   const accessCheck = {
     user: attributes.context.user,
-    verb: 'request-serviceaccounts-token-audience',
+    verb,
     isResource: true,
-    group: '',
+    group,
     version: 'v1',
-    resource: audience,
+    resource,
     subresource: '',
-    namespace,
+    namespace: attributes.namespace,
     name: attributes.name,
     path: '',
   }
-  if (parts.authorizer.authorize(accessCheck).decision !== 'allow')
-    throw admissionForbidden(attributes, `audience ${quote(audience)} not found in pod spec volume`)
+  return parts.authorizer.authorize(accessCheck).decision === 'allow'
 }
 
 /** Whether a volume of the pod requests a token for the audience. */

@@ -99,6 +99,7 @@ export function admissionPlugins(
       nodeRestriction({
         pod: (namespace, name) => named<Pod>('', 'pods', name, namespace),
         node: (name) => named<Node>('', 'nodes', name),
+        account: (namespace, name) => named<ServiceAccount>('', 'serviceaccounts', name, namespace),
         driver: (name) => named<CSIDriver>('storage.k8s.io', 'csidrivers', name),
         authorizer: syncAuthorizer,
       }),

@@ -1,5 +1,8 @@
 import type { PolicyRule } from '../../../api/generated/types.ts'
 import { nodeRules } from '../../../api/kinds/rbac/system-roles.ts'
+import { underRelease } from '../../../api/kinds/serving-release.ts'
+import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
+import { defaultRelease, type Release } from '../../../api/machinery/releases.ts'
 import { nodeNameOf } from '../authn/user.ts'
 import type { Resources } from '../registry/resources.ts'
 import type { Attributes, Authorizer, AuthorizationResult } from './attributes.ts'
@@ -21,10 +24,12 @@ type ResourceAuthorizer = (attributes: Attributes, node: string) => Authorizatio
 export class NodeAuthorizer implements Authorizer {
   readonly #graph: NodeGraph
   readonly #byResource: Readonly<Record<string, ResourceAuthorizer>>
+  readonly #release: Release
   #rules: readonly PolicyRule[] | undefined
 
   constructor(resources: Resources) {
     this.#graph = new NodeGraph(resources)
+    this.#release = resources.ofGroup('', 'nodes')?.kind.release ?? defaultRelease
     const related: ResourceAuthorizer = (attributes, node) => this.#related(attributes, node)
     const gettable: ResourceAuthorizer = (attributes, node) => this.#gettable(attributes, node)
     const readable: ResourceAuthorizer = (attributes, node) => {
@@ -51,6 +56,7 @@ export class NodeAuthorizer implements Authorizer {
       },
       '/nodes': authorizeNode,
       '/pods': (attributes, node) => this.#pod(attributes, node),
+      'certificates.k8s.io/podcertificaterequests': (attributes, node) => this.#certificateRequest(attributes, node),
       'resource.k8s.io/resourceclaims': gettable,
       'resource.k8s.io/resourceslices': (attributes, node) => this.#slice(attributes, node),
       'storage.k8s.io/volumeattachments': gettable,
@@ -80,7 +86,7 @@ export class NodeAuthorizer implements Authorizer {
     if (node === undefined) return noOpinion
     const key = `${attributes.group}/${attributes.resource}`
     if (attributes.isResource && Object.hasOwn(this.#byResource, key)) return this.#byResource[key]!(attributes, node)
-    this.#rules ??= nodeRules()
+    this.#rules ??= underRelease(this.#release, nodeRules)()
     return this.#rules.some((rule) => ruleAllows(attributes, rule)) ? allow : noOpinion
   }
 
@@ -121,6 +127,26 @@ export class NodeAuthorizer implements Authorizer {
         return allow
       default:
         return noOpinion
+    }
+  }
+
+  #certificateRequest(attributes: Attributes, node: string): AuthorizationResult {
+    if (!isEnabled('PodCertificateRequest', this.#release)) return noOpinion
+    if (attributes.subresource !== '')
+      return noOpinionBecause('nodes may not access the status subresource of PodCertificateRequests')
+    switch (attributes.verb) {
+      // NodeRestriction admission limits this to the node's pods.
+      case 'create':
+        return allow
+      case 'get':
+        return this.#related(attributes, node)
+      case 'list':
+      case 'watch':
+        return selects(attributes, 'spec.nodeName', node)
+          ? allow
+          : noOpinionBecause('can only list/watch podcertificaterequests with nodeName field selector')
+      default:
+        return noOpinionBecause(`nodes may not ${attributes.verb} podcertificaterequests`)
     }
   }
 

@@ -1,4 +1,10 @@
-import type { PersistentVolume, Pod, ResourceSlice, VolumeAttachment } from '../../../api/generated/types.ts'
+import type {
+  PersistentVolume,
+  Pod,
+  PodCertificateRequest,
+  ResourceSlice,
+  VolumeAttachment,
+} from '../../../api/generated/types.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import type { Resources } from '../registry/resources.ts'
 import type { CacheEvent, WatchCache } from '../storage/watch-cache.ts'
@@ -56,6 +62,10 @@ export class NodeGraph {
         return this.#hasPathToVolume(node, name)
       case 'volumeattachments':
         return (this.#find('storage.k8s.io', resource, name) as VolumeAttachment | undefined)?.spec?.nodeName === node
+      case 'podcertificaterequests': {
+        const request = this.#find('certificates.k8s.io', resource, `${namespace}/${name}`)
+        return (request as PodCertificateRequest | undefined)?.spec.nodeName === node
+      }
       case 'resourceslices':
         return (this.#find('resource.k8s.io', resource, name) as ResourceSlice | undefined)?.spec?.nodeName === node
       default: {

@@ -186,6 +186,56 @@ describe("1.37's kinds", () => {
     expect((await answer('Failed')).json.message).toContain('immutable after PodCertificateRequest is issued')
   })
 
+  it("lets a node read trust bundles, and request only its own pods' certificates", async () => {
+    const asNode = (method: string, path: string, body?: object, name = 'n') =>
+      newest.call(method, path, body, {}, { commonName: `system:node:${name}`, organizations: ['system:nodes'] })
+    const uidOf = async (path: string, object: object) => (await newest.call('POST', path, object)).json.metadata.uid
+    const podCertificate = { signerName: 'example.com/ca', keyType: 'ED25519', keyPath: 'key.pem' }
+    const volumes = [{ name: 'v', projected: { sources: [{ podCertificate }] } }]
+    const spec = {
+      ...{ signerName: 'example.com/ca', podName: 'signed', nodeName: 'n', serviceAccountName: 'default' },
+      nodeUID: await uidOf('/api/v1/nodes', { metadata: { name: 'n' } }),
+      podUID: await uidOf(`${core}/pods`, { ...pod({ nodeName: 'n', volumes }), metadata: { name: 'signed' } }),
+      serviceAccountUID: (await newest.call('GET', `${core}/serviceaccounts/default`)).json.metadata.uid,
+      stubPKCS10Request: ecRequest.replace(/-----.*-----|\s/g, ''),
+    }
+    const path = `${certificates}/namespaces/default/podcertificaterequests`
+    const request = (change: object, node?: string) =>
+      asNode('POST', path, { metadata: { name: 'own' }, spec: { ...spec, ...change } }, node)
+    await newest.kernel.runFor(1_000)
+    expect((await request({}, 'other')).json.message).toContain('which is not the requesting node')
+    expect((await request({ signerName: 'example.com/other' })).json.message).toContain('no podCertificate volume')
+    expect((await request({ podUID: '1' })).json.message).toContain('differs from that of pods "signed"')
+    expect((await request({})).status).toBe(201)
+    await newest.kernel.runFor(1_000)
+    expect(
+      codes([
+        await asNode('GET', `${certificates}/clustertrustbundles`),
+        await asNode('GET', `${path}/own`),
+        await asNode('GET', `${path}?fieldSelector=spec.nodeName=n`),
+        await asNode('GET', path),
+        await asNode('GET', `${path}/own`, undefined, 'other'),
+        await asNode('DELETE', `${path}/own`),
+      ]),
+    ).toEqual([200, 200, 200, 403, 403, 403])
+  })
+
+  it('marks only the effective default StorageClass', async () => {
+    const path = '/apis/storage.k8s.io/v1/storageclasses'
+    const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' }
+    const names = await each(async (server) => {
+      for (const name of ['a', 'b']) {
+        await server.call('POST', path, { metadata: { name, annotations }, provisioner: 'example.com/disks' })
+        await server.kernel.runFor(2_000)
+      }
+      const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io'
+      const { rows } = (await server.call('GET', path, undefined, { accept })).json
+      expect(rows[0].object.metadata.annotations).toEqual(annotations)
+      return rows.map(({ cells }: { cells: string[] }) => cells[0]).join()
+    })
+    expect(names).toEqual(['a (default),b (default)', 'a (default),b (default)', 'a,b (default)'])
+  })
+
   const sources = [{ clusterTrustBundle: { name: 'a', path: 'ca.pem' } }]
   it.each([
     ['a DeviceTaintRule', '/apis/resource.k8s.io/v1/devicetaintrules', { taint: { key: 'a', effect: 'NoSchedule' } }],

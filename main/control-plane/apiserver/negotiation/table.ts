@@ -60,7 +60,7 @@ export function tableFor(
 ): Table {
   const rows = isBookmark(object)
     ? [bookmarkRow(kind, object as KubeObject, include)]
-    : itemsOf(kind, object).map((item) => rowFor(kind, item, include, now))
+    : rowsFor(kind, itemsOf(kind, object), include, now)
   const { resourceVersion, continue: next, remainingItemCount } = object.metadata as KubeList['metadata']
   const metadata: KubeList['metadata'] = {}
   if (resourceVersion) metadata.resourceVersion = resourceVersion
@@ -79,11 +79,14 @@ function itemsOf(kind: Kind, object: KubeObject | KubeList): readonly KubeObject
   return kind.rowOrder ? [...object.items].sort((a, b) => kind.rowOrder!(a, b)) : object.items
 }
 
-function rowFor(kind: Kind, object: KubeObject, include: IncludeObject, now: number): TableRow {
-  const cells = columnsOf(kind).map((column) => column.cell(object, now))
-  const conditions = kind.rowConditions?.(object)
-  const row: TableRow = conditions && conditions.length > 0 ? { cells, conditions } : { cells }
-  return { ...row, object: rowObject(object, include, kind.bareMetadata) }
+function rowsFor(kind: Kind, objects: readonly KubeObject[], include: IncludeObject, now: number): TableRow[] {
+  const sources = kind.rowSources?.(objects) ?? objects
+  return objects.map((object, index) => {
+    const cells = columnsOf(kind).map((column) => column.cell(sources[index]!, now))
+    const conditions = kind.rowConditions?.(object)
+    const row: TableRow = conditions && conditions.length > 0 ? { cells, conditions } : { cells }
+    return { ...row, object: rowObject(object, include, kind.bareMetadata) }
+  })
 }
 
 /** A bookmark lacks the fields that columns read, so its cells are empty. */

@@ -1,6 +1,7 @@
 import type { Kind } from '../../../api/kinds/kind.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { CacheChange } from '../storage/cache-change.ts'
+import { defaultingCodec } from '../storage/defaulting-codec.ts'
 import type { Storage } from '../storage/storage.ts'
 import { WatchCache } from '../storage/watch-cache.ts'
 import { Reader } from './reader.ts'
@@ -149,8 +150,9 @@ export class Resources {
     for (const cache of this.#caches.values()) cache.keysChanged()
   }
 
-  #codecOf({ group, plural }: Kind): StoreParts['stored'] {
-    return this.#encryption?.codecFor(group, plural) ?? this.#parts.stored
+  #codecOf({ group, plural, defaultsOnRead, strategy }: Kind): StoreParts['stored'] {
+    const codec = this.#encryption?.codecFor(group, plural) ?? this.#parts.stored
+    return defaultsOnRead ? defaultingCodec(codec, (object) => strategy.defaults?.(object)) : codec
   }
 
   #storedResource(view: View, storedKind: Kind): StoredResource {

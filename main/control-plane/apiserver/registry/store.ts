@@ -348,8 +348,7 @@ export class Store {
       if (
         strategy.generationOf &&
         !plan.keepsGeneration &&
-        !specsEqual(strategy.generationOf(object), strategy.generationOf(old)) &&
-        !this.#onlyGainsDefaults(object, old)
+        !specsEqual(strategy.generationOf(object), strategy.generationOf(old))
       )
         object.metadata.generation = (old.metadata.generation ?? 0) + 1
       // prepareForUpdate may have replaced the object's metadata.
@@ -479,14 +478,6 @@ export class Store {
       this.#parts.process.notSimulated(feature, instead, { manual, silent: true })
       context.warnings.add(noteText({ feature, instead }))
     }
-  }
-
-  /** An object that an older release stored lacks this release's new defaults. Adding them is no change of its spec. */
-  #onlyGainsDefaults(object: KubeObject, old: KubeObject): boolean {
-    if (this.kind.release === undefined) return false
-    const defaulted = cloneJson(old)
-    this.applyDefaults(defaulted)
-    return decodedEqual(this.#strategy.generationOf?.(object), this.#strategy.generationOf?.(defaulted))
   }
 
   /** Applies the stored kind's defaults to `object` in place. */

@@ -17,6 +17,7 @@ const irregularNames: Readonly<Record<string, string>> = {
   'endpointslice-mirroring': 'endpointslicemirroring-controller',
   'root-ca-certificate-publisher': 'root-ca-cert-publisher',
   'root-ca-cert-publisher': 'root-ca-cert-publisher',
+  'kube-apiserver-serving-clustertrustbundle-publisher': 'kube-apiserver-serving-clustertrustbundle-publisher',
   daemonset: 'daemon-set-controller',
   'node-lifecycle': 'node-controller',
   nodelifecycle: 'node-controller',

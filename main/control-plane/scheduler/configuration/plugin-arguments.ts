@@ -146,16 +146,17 @@ export function argumentErrors(plugin: keyof PluginArguments, all: PluginArgumen
       return errors
     }
     case 'VolumeBinding': {
-      const seconds = all.VolumeBinding?.bindTimeoutSeconds ?? 0
-      return seconds < 0
-        ? [
-            fieldInvalid(
-              at.child('bindTimeoutSeconds'),
-              seconds,
-              'invalid BindTimeoutSeconds, should not be a negative value',
-            ),
-          ]
-        : []
+      const { bindTimeoutSeconds: seconds = 0, shape } = all.VolumeBinding ?? {}
+      if (seconds < 0)
+        errors.push(
+          fieldInvalid(
+            at.child('bindTimeoutSeconds'),
+            seconds,
+            'invalid BindTimeoutSeconds, should not be a negative value',
+          ),
+        )
+      if (shape?.length) errors.push(...shapeErrors(shape, at.child('shape')))
+      return errors
     }
     default:
       return errors

@@ -58,6 +58,11 @@ export function defaultPlugins({
   release = defaultRelease,
 }: PluginDependencies): EnabledPlugin[] {
   const bindingTimeout = given.DynamicResources?.bindingTimeout
+  const scoresCapacity = isEnabled('StorageCapacityScoring', release)
+  if (given.VolumeBinding?.shape && !scoresCapacity)
+    throw new Error(
+      'VolumeBinding: unexpected field `shape`, remove it or turn on the feature gate StorageCapacityScoring',
+    )
   return [
     { plugin: schedulingGates, weight: 0 },
     { plugin: prioritySort, weight: 0 },
@@ -75,8 +80,9 @@ export function defaultPlugins({
         clock,
         sources: volumes,
         timeoutMs: (given.VolumeBinding?.bindTimeoutSeconds ?? 600) * 1_000,
+        shape: scoresCapacity ? (given.VolumeBinding?.shape ?? []) : undefined,
       }),
-      weight: 0,
+      weight: scoresCapacity ? 1 : 0,
     },
     { plugin: volumeZone(volumes), weight: 0 },
     { plugin: podTopologySpread(given.PodTopologySpread), weight: 2 },

@@ -1,11 +1,12 @@
 import type { DeviceClass, Node, Pod } from '../../../api/generated/types.ts'
-import type { NodeResourcesFitArguments, UtilizationPoint } from '../configuration/plugin-arguments.ts'
+import type { NodeResourcesFitArguments } from '../configuration/plugin-arguments.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import { NodeInfo } from '../framework/node-info.ts'
 import { maxNodeScore, type Plugin } from '../framework/plugin.ts'
 import { podInfoOf, type PodInfo } from '../framework/pod-info.ts'
 import { amountOf, isScalar, type Resources } from '../framework/resources.ts'
 import { unresolvable, unschedulable } from '../framework/status.ts'
+import { ratioRate } from './utilization-shape.ts'
 
 /** An insufficient resource. `unresolvable` means that even the empty node has too little. */
 interface Shortage {
@@ -82,22 +83,6 @@ function leastRequested(asked: number, allocatable: number): number {
 
 function mostRequested(asked: number, allocatable: number): number {
   return Math.floor((Math.min(asked, allocatable) * maxNodeScore) / allocatable)
-}
-
-/** Interpolates linearly between the shape's points, whose scores range from 0 to 10. */
-function ratioRate(shape: readonly UtilizationPoint[]): (asked: number, allocatable: number) => number {
-  const points = shape.map(({ utilization = 0, score = 0 }) => ({ utilization, score: score * (maxNodeScore / 10) }))
-  return (asked, allocatable) => {
-    const used = asked > allocatable ? 100 : Math.trunc((asked * 100) / allocatable)
-    const after = points.findIndex(({ utilization }) => used <= utilization)
-    if (after === 0) return points[0]!.score
-    if (after < 0) return points.at(-1)?.score ?? 0
-    const [from, to] = [points[after - 1]!, points[after]!]
-    return (
-      from.score +
-      Math.trunc(((to.score - from.score) * (used - from.utilization)) / (to.utilization - from.utilization))
-    )
-  }
 }
 
 function shortagesOf(

@@ -55,6 +55,40 @@ const stored = (name: string): Stored =>
 const scratch = (pod: Pod): void =>
   void (pod.spec!.volumes = [{ name: 'scratch', ephemeral: { volumeClaimTemplate: { spec: {} } } }])
 
+describe('VolumeBinding Score', () => {
+  const scores = (
+    shape: { utilization: number; score: number }[] | undefined,
+    ...objects: Parameters<typeof storageOf>
+  ) => {
+    const sources = storageOf(late, testClaim('data'), ...objects)
+    return tryPlugin(() => volumeBinding({ ...noClient, sources, shape }), testPod('p', {}, using('data')), { nodes })
+      .scores
+  }
+  const volumes = [
+    testVolume('small', ['worker-1']),
+    testVolume('large', ['worker-2'], ({ spec }) => void (spec!.capacity = { storage: '4Gi' })),
+  ]
+
+  it('prefers the volume with the most room, unless a shape says otherwise', () => {
+    expect(scores(undefined, ...volumes)).toEqual({})
+    expect(scores([], ...volumes)).toEqual({ 'worker-1': 0, 'worker-2': 75 })
+    const tightest = [
+      { utilization: 0, score: 0 },
+      { utilization: 100, score: 10 },
+    ]
+    expect(scores(tightest, ...volumes)).toEqual({ 'worker-1': 100, 'worker-2': 25 })
+  })
+
+  it("uses a driver's published capacity", () => {
+    const segment = (zone: string, capacity: string) => ({
+      ...{ kind: 'CSIStorageCapacity', metadata: { name: zone }, storageClassName: 'late' },
+      ...{ nodeTopology: { matchLabels: { zone } }, capacity },
+    })
+    const driver = { kind: 'CSIDriver', metadata: { name: 'example.com/disks' }, spec: { storageCapacity: true } }
+    expect(scores([], driver, segment('a', '10Gi'), segment('b', '2Gi'))).toEqual({ 'worker-1': 90, 'worker-2': 50 })
+  })
+})
+
 describe('VolumeBinding PreFilter', () => {
   it.each<[string, (pod: Pod) => void, Stored[], string]>([
     ['no claims', () => {}, [], 'Skip'],

@@ -36,6 +36,8 @@ import {
 } from '../volumes/volume-matching.ts'
 import { hasEnoughCapacity, volumeSizeLimit } from '../volumes/storage-capacity.ts'
 import { storageClassIndex, type VolumeSources } from '../volumes/volume-sources.ts'
+import type { UtilizationPoint } from '../configuration/plugin-arguments.ts'
+import { capacityScore } from './volume-capacity-score.ts'
 
 export interface VolumeBindingOptions {
   readonly client: ApiClient
@@ -43,6 +45,8 @@ export interface VolumeBindingOptions {
   readonly sources: VolumeSources
   /** How long binding may take (bindTimeoutSeconds); default 10 minutes. */
   readonly timeoutMs?: number
+  /** If set, nodes are scored by storage capacity. An empty shape means the default one. */
+  readonly shape?: readonly UtilizationPoint[] | undefined
 }
 
 /** A WaitForFirstConsumer claim with its candidate volumes. A claim with a selected node has none. */
@@ -67,12 +71,13 @@ const stateKey = new StateKey<VolumeState>('VolumeBinding')
 
 /**
  * Schedules pods to nodes where their volumes are available or can be provisioned. Follows upstream's plugin.
- * Not modelled: CSI migration, and scoring by capacity, which is off by default.
+ * Not modelled: CSI migration.
  */
-export function volumeBinding({ client, clock, sources, timeoutMs = 600_000 }: VolumeBindingOptions): Plugin {
+export function volumeBinding({ client, clock, sources, timeoutMs = 600_000, shape }: VolumeBindingOptions): Plugin {
   const claims = new AssumedObjects(sources.claims)
   const volumes = new AssumedObjects(sources.volumes)
   const binder = new VolumeBinder({ client, clock, sources, timeoutMs })
+  const scoreOf = shape && capacityScore(sources, shape)
 
   const lateClaim = (claim: PersistentVolumeClaim): LateClaim => {
     const selectedNode = claim.metadata.annotations?.[selectedNodeAnnotation]
@@ -180,6 +185,13 @@ export function volumeBinding({ client, clock, sources, timeoutMs = 600_000 }: V
       if (gone) reasons.push('node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)')
       return reasons.length > 0 ? unresolvable(...reasons) : undefined
     },
+    ...(scoreOf && {
+      preScore: (state) => (state.find(stateKey)?.late.length ? undefined : skip),
+      score(state, _, { node }) {
+        const found = state.find(stateKey)?.byNode.get(node.metadata.name)
+        return found ? scoreOf(found, node) : 0
+      },
+    }),
     reserve(state, _, node) {
       const volumeState = state.find(stateKey)
       const found = volumeState?.byNode.get(node)

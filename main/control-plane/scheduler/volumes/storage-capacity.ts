@@ -4,6 +4,8 @@ import { compareQuantities, mustParseQuantity } from '../../../api/machinery/qua
 import { requestedSize } from './volume-matching.ts'
 import { storageClassIndex, type VolumeSources } from './volume-sources.ts'
 
+type CapacitySources = Pick<VolumeSources, 'csiDrivers' | 'capacities'>
+
 const nothing = mustParseQuantity('0')
 
 /**
@@ -11,17 +13,29 @@ const nothing = mustParseQuantity('0')
  * is assumed to have enough.
  */
 export function hasEnoughCapacity(
-  { csiDrivers, capacities }: Pick<VolumeSources, 'csiDrivers' | 'capacities'>,
+  sources: CapacitySources,
   claim: PersistentVolumeClaim,
   storageClass: StorageClass,
   node: Node,
 ): boolean {
-  const size = requestedSize(claim)
-  if (compareQuantities(size, nothing) <= 0) return true
-  if (!csiDrivers?.get(undefined, storageClass.provisioner)?.spec?.storageCapacity) return true
-  return (capacities?.byIndex(storageClassIndex, storageClass.metadata.name) ?? []).some(
-    (capacity) => holds(capacity, size) && reaches(capacity, node),
+  return (
+    compareQuantities(requestedSize(claim), nothing) <= 0 ||
+    !sources.csiDrivers?.get(undefined, storageClass.provisioner)?.spec?.storageCapacity ||
+    capacityFor(sources, claim, storageClass, node) !== undefined
   )
+}
+
+/** The published segment that would provision the claim on the node. */
+export function capacityFor(
+  { csiDrivers, capacities }: CapacitySources,
+  claim: PersistentVolumeClaim,
+  storageClass: StorageClass,
+  node: Node,
+): CSIStorageCapacity | undefined {
+  if (!csiDrivers?.get(undefined, storageClass.provisioner)?.spec?.storageCapacity) return undefined
+  return capacities
+    ?.byIndex(storageClassIndex, storageClass.metadata.name)
+    .find((capacity) => holds(capacity, requestedSize(claim)) && reaches(capacity, node))
 }
 
 /** The largest volume that the segment can provision. */

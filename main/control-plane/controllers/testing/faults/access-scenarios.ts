@@ -30,6 +30,8 @@ import { tokensController } from '../../service-account/tokens-controller.ts'
 import type { ControllerBench } from '../controller-bench.ts'
 import { validatingAdmissionPolicyStatusController } from '../../validating-admission-policy-status/validating-admission-policy-status-controller.ts'
 import type { FaultScenario } from './scenario.ts'
+import { clusterTrustBundleKind } from '../../../../api/kinds/certificates/cluster-trust-bundle.ts'
+import { trustBundlePublisher } from '../../cluster-trust-bundle/trust-bundle-publisher.ts'
 
 const dayMs = 86_400_000
 const team: Namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'team' }, status: { phase: 'Active' } }
@@ -76,6 +78,20 @@ export function accessScenarios(authority: CertificateAuthority, kubeletRequest:
         b.api.remove(configMapKind, 'team', 'kube-root-ca.crt')
         await b.settle()
       },
+    },
+    {
+      controllers: [trustBundlePublisher(authority.certificate)],
+      title: 'the trust bundle is published, and replaces its signer’s other bundles',
+      run: async (b) => {
+        await b.settle()
+        const bundle = b.api.stored(clusterTrustBundleKind)[0]!
+        const { name } = bundle.metadata
+        b.api.seed(clusterTrustBundleKind, { ...bundle, metadata: { name: `${name}-old` } })
+        await b.settle()
+        b.api.remove(clusterTrustBundleKind, undefined, name)
+        await b.settle()
+      },
+      outcome: (b) => b.api.stored(clusterTrustBundleKind).map(({ metadata, spec }) => [metadata.name, spec]),
     },
     {
       controllers: [tokensController({ sign: (claims) => JSON.stringify(claims), rootCertificate: 'PEM' })],
