@@ -65,6 +65,7 @@ test.each([
   ['echo a > f; cp -s f g; cp -b f h', 'exit 1'],
   ['echo a | hd', '00000000  61 0a                                             |a.|\n00000002\n'],
   ['nc -l -p 8004 -e echo -n a b & sleep 1; nc localhost 8004', 'a b'],
+  ['nc -l -p 8005 -e echo -n c & sleep 1; nc -p 12345 localhost 8005', 'c'],
 ])('BusyBox: %s', async (script, output) => expect(await sh('busybox', script)).toBe(output))
 
 test.each([

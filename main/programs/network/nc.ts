@@ -29,7 +29,9 @@ export const nc: Program = async (context) => {
     ? ['sh', '-c', values.get('c')!]
     : values.get('e')?.split(/\s+/).concat(words.slice(commandEnd))
   const input: Input = { isRead: !flags.has('d'), quitMs: Number(values.get('q') ?? -1) * 1000 }
-  for (const key of ['U', 's', 'p']) if (flags.has(key) && !flags.has('l')) throw refusal(context, `-${key} without -l`)
+  for (const key of ['U', 's']) if (flags.has(key) && !flags.has('l')) throw refusal(context, `-${key} without -l`)
+  if (flags.has('p') && !flags.has('l'))
+    context.notSimulated('a fixed source port for nc', 'it sends from an ephemeral port, so each run is a new flow')
   if (flags.has('U') && flags.has('l')) {
     const path = context.path(options.operands[0] ?? '')
     // Byte streams over Unix sockets are not simulated, so only create the socket and wait forever.
