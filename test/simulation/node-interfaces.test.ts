@@ -40,7 +40,7 @@ describe('installing tools', () => {
 test('an invented flag succeeds only where it does with the real command', async () => {
   const output = await ok(`cd /tmp; for path in /usr/bin/* /usr/sbin/* /usr/local/bin/*; do
     if timeout 20 $path --invented-flag </dev/null &>/dev/null; then echo \${path##*/}; fi; done`)
-  const allowed = 'echo expr printf test true bash dash sh'.split(' ')
+  const allowed = 'echo expr printf test true'.split(' ')
   expect(output.split('\n').filter((name) => !name.startsWith('orrery:') && !allowed.includes(name))).toEqual([])
   expect(output).toContain('true')
 })
