@@ -13,8 +13,15 @@ export function cloudManagerAccess(): KubeObject[] {
     rule([''], ['services/status'], ['get', 'patch', 'update']),
     rule([''], ['serviceaccounts'], ['create', 'get', 'list', 'watch']),
     rule(['coordination.k8s.io'], ['leases'], ['create', 'get', 'list', 'update', 'watch']),
-    rule(['authentication.k8s.io'], ['tokenreviews'], ['create']),
-    rule(['authorization.k8s.io'], ['subjectaccessreviews'], ['create']),
   ]
-  return clusterRoleFor(manager, rules, { kind: 'User', apiGroup: 'rbac.authorization.k8s.io', name: manager })
+  const user = { kind: 'User', apiGroup: 'rbac.authorization.k8s.io', name: manager }
+  // A binding of its own, because a stored lab gains missing objects but keeps its existing role.
+  const delegation = {
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'ClusterRoleBinding',
+    metadata: { name: `${manager}:auth-delegator` },
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'system:auth-delegator' },
+    subjects: [user],
+  }
+  return [...clusterRoleFor(manager, rules, user), delegation]
 }
