@@ -59,18 +59,23 @@ export function invalidName({ state }: Interpreter, name: string): BuiltinError 
   )
 }
 
+const noFlags: Arguments['flags'] = new Map()
+const noArrays: Arguments['arrays'] = new Map()
+
 /** Reads a builtin's options as its entry in `builtinInterfaces` says. Throws BuiltinError or NotSimulatedError. */
 export function readArguments(
   flavour: ShellFlavour,
   words: readonly string[],
-  arrays: Arguments['arrays'] = new Map(),
+  arrays: Arguments['arrays'] = noArrays,
 ): Arguments {
   const name = words[0]!
   const syntax = builtinInterfaces[flavour].get(name)!
-  const flags = new Map<string, string>()
   if (syntax === refusedBuiltin) throw refusal(`the ${name} builtin`)
   if (flavour === 'bash' && words[1] === '--help' && !/^(?:[:[]|echo|test|true|false)$/.test(name))
     throw refusal(`${name} --help`)
+  if (arrays.size === 0 && (syntax === ownSyntax || !/^[-+]/.test(words[1] ?? '')))
+    return { flags: noFlags, operands: words.slice(1), arrays }
+  const flags = new Map<string, string>()
   const [known = '', refused = ''] = syntax.split('|')
   const option = flavour === 'bash' && /^(?:declare|typeset|local)$/.test(name) ? /^[-+]./ : /^-./
   let at = 1

@@ -49,6 +49,7 @@ export class Expansion {
   /** Like `text`, but keeps track of which characters were quoted. */
   async field(word: Word, role: WordRole = 'word', quoted = false): Promise<Field> {
     const builder = new FieldBuilder(this.#shell.state.separators, false)
+    builder.inAssignment = role === 'assignment'
     await this.word(word, builder, quoted, role)
     return builder.keep()
   }
@@ -201,7 +202,10 @@ export class Expansion {
         let value = found === '\\\n' ? '' : found.slice(1)
         if (found.startsWith('~')) {
           const afterName = first && index === text.indexOf('=') + 1 && /^[A-Za-z_]\w*\+?=/.test(text)
-          const starts = (first && index === 0) || (role === 'assignment' && (text[index - 1] === ':' || afterName))
+          const starts =
+            (first && index === 0) ||
+            (role === 'assignment' && afterName) ||
+            ((role === 'assignment' || builder.inAssignment) && text[index - 1] === ':')
           const next = text[index + found.length]
           const ends = next === undefined ? last : next === '/' || next === ':'
           const home = role && starts && ends ? this.#home(value) : undefined
@@ -257,6 +261,7 @@ export class Expansion {
   }
 }
 
-function isPlain(word: Word): boolean {
+/** Whether a word expands to itself. */
+export function isPlain(word: Word): boolean {
   return !word.parts && !/[~*?(]|\[./s.test(word.text)
 }

@@ -9,6 +9,7 @@ import type { Interpreter } from './interpreter.ts'
 import { applyChanges, changedTable, reportTo, type Changes } from './redirections.ts'
 import { ForkError, manual } from './shell-error.ts'
 import type { ShellFlavour } from './state.ts'
+import { unaryTest } from './test-expression.ts'
 
 /** Runs external commands and the `exec` builtin. */
 
@@ -85,13 +86,22 @@ export function pathOf({ context, state }: Interpreter, command: string, path = 
   }
 }
 
+/** The first regular file of this name in PATH, executable or not. */
+export function fileInPath({ context, state }: Interpreter, name: string): string | undefined {
+  return (state.get('PATH') ?? '')
+    .split(':')
+    .map((directory) => `${directory || '.'}/${name}`)
+    .find((path) => unaryTest(context, '-f', path))
+}
+
 /** bash remembers where it found a command, and keeps running that path. This shell searches each time. */
 function noteMovedCommand(shell: Interpreter, command: string): void {
   const { commandPaths } = shell.state
   const key = `${command}/${shell.state.get('PATH') ?? ''}`
   const before = commandPaths.get(key)
-  const path = pathOf(shell, command)
+  const path = fileInPath(shell, command)
   if (path === undefined || path === before) return
+  if (before !== undefined && pathOf(shell, command) === before) return
   commandPaths.set(key, path)
   if (before !== undefined)
     shell.context.notSimulated(

@@ -21,6 +21,8 @@ export function escaped({ text, quoted }: Field, escape: (text: string) => strin
 export class FieldBuilder {
   /** Set when `"$@"` had no elements, so that its quotes do not leave an empty field. */
   sawEmptyList = false
+  /** Set in the value of an assignment, where a tilde after a colon is expanded, even inside `${…}`. */
+  inAssignment = false
   readonly #separators: string
   readonly #splits: boolean
   readonly #fields: Field[] = []

@@ -3,6 +3,7 @@ import { FileError } from '../../node/file-error.ts'
 import { openInput, readAll } from '../lib/text-input.ts'
 import { builtinError, out, type Builtin } from './builtin.ts'
 import { FunctionReturn, LoopControl, ShellExit } from './control-flow.ts'
+import { fileInPath } from './external.ts'
 import type { Interpreter } from './interpreter.ts'
 import { warnsOfStoppedJobs } from './job-builtins.ts'
 import { BuiltinError } from './shell-error.ts'
@@ -71,11 +72,9 @@ export const source: Builtin = async (shell, words, { operands: [name, ...parame
   if (name === undefined) return flavour === 'dash' ? 0 : builtinError(shell, words, 'filename argument required', 2)
   const searches = !name.includes('/') && (flavour !== 'bash' || state.options.has('sourcepath'))
   let text: string
-  let file = name
+  let file: string
   try {
-    const found = (searches ? (state.get('PATH') ?? '').split(':') : [])
-      .map((directory) => `${directory || '.'}/${name}`)
-      .find((each) => context.files.find(context.path(each))?.kind === 'file')
+    const found = searches ? fileInPath(shell, name) : undefined
     if (searches && state.isPosix && found === undefined)
       throw new BuiltinError(`${name}: ${flavour === 'bash' ? 'file ' : ''}not found`)
     file = found ?? name

@@ -30,7 +30,7 @@ class Input {
   }
 
   /** Reads up to a delimiter, or `count` characters. Returns false if the input ended first. */
-  async until(delimiter: string | undefined, raw = true, count = Infinity): Promise<boolean> {
+  async until(delimiter: string | undefined, raw = true, count = Infinity, keepsNul = false): Promise<boolean> {
     const characters: string[] = (this.characters = [])
     let escape = ''
     let held: number | undefined
@@ -50,8 +50,8 @@ class Input {
       if (!escape && character === delimiter) return true
       if (!escape && !raw && character === '\\') escape = '\\'
       else {
-        // Variables cannot hold NUL.
-        if (first !== 0 && !(escape && character === '\n')) checkItemCount(characters.push(escape + character))
+        if ((first !== 0 || keepsNul) && !(escape && character === '\n'))
+          checkItemCount(characters.push(escape + character))
         escape = ''
       }
     }
@@ -165,10 +165,11 @@ export const mapfile: Builtin = async (shell, _, { flags, operands: [name = 'MAP
   const input = new Input(shell, descriptorOf(shell, flags))
   if (origin === undefined) variables.setArray(name, [])
   for (let index = -skipped, more = true; more && index < count; index++) {
-    more = await input.until(delimiter)
+    more = await input.until(delimiter, true, Infinity, true)
     if (index < 0 || (!more && input.characters.length === 0)) continue
     const line = textOf(input.characters) + (more && !flags.has('t') && delimiter !== '\0' ? delimiter : '')
-    variables.setElement(name, (origin ?? 0) + index, line)
+    // Variables cannot hold NUL. `read` skips it, and here it ends the line.
+    variables.setElement(name, (origin ?? 0) + index, line.split('\0', 1)[0]!)
     shell.heap.allocate(line.length + 32)
   }
   return 0

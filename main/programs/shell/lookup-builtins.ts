@@ -1,6 +1,6 @@
 import { builtinInterfaces } from './builtin-interfaces.ts'
 import { builtinError, out, specialBuiltins, type Builtin } from './builtin.ts'
-import { pathOf, runExternal } from './external.ts'
+import { fileInPath, pathOf, runExternal } from './external.ts'
 import { functionText } from './function-text.ts'
 import type { Interpreter } from './interpreter.ts'
 import { quoteWord } from './quoting.ts'
@@ -44,6 +44,9 @@ function meaningsOf(shell: Interpreter, name: string, path = shell.state.get('PA
     const shown = directory === undefined ? found : `${(directory || '.').replace(/\/$/, '')}/${name}`
     if (found !== undefined) add('file', shown!, shown)
   }
+  // As a last resort, bash names a file that is not executable.
+  const plain = bash && !isPosix && meanings.length === 0 && !name.includes('/') ? fileInPath(shell, name) : undefined
+  if (plain !== undefined) add('file', plain, plain)
   return meanings
 }
 

@@ -48,7 +48,8 @@ export async function expandParameter(
   if (operation?.type === 'Names') {
     const names = variables.names().filter((name) => name.startsWith(part.parameter))
     const set = names.filter((name) => variables.find(name)?.value !== undefined)
-    return builder.list(set, operation.operator === '*', quoted)
+    if (operation.operator === '*') return builder.value(set.join(state.separators.slice(0, 1)), quoted)
+    return builder.list(set, false, quoted)
   }
   if (prefix === '!' && isAll(index?.text) && !operation) {
     const keys = entriesOf(variables.lookUp(part.parameter)).map(([key]) => key)

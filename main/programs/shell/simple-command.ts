@@ -6,6 +6,7 @@ import { builtinInterfaces } from './builtin-interfaces.ts'
 import { builtinError, declarations, readArguments, specialBuiltins, type Arguments } from './builtin.ts'
 import { builtins } from './builtins.ts'
 import { ShellExit } from './control-flow.ts'
+import { isPlain } from './expansion.ts'
 import { runExternal } from './external.ts'
 import type { Interpreter } from './interpreter.ts'
 import { parseWord } from './parse.ts'
@@ -90,12 +91,13 @@ export async function runBuiltin(
 
 async function expandWords(shell: Interpreter, node: Command, arrays: Map<number, ArrayItem[]>): Promise<string[]> {
   const { expansion, state } = shell
-  const words = node.name ? await expansion.fields(node.name) : []
+  const words = !node.name ? [] : isPlain(node.name) ? [node.name.value] : await expansion.fields(node.name)
   let previousEnd = -1
   for (const argument of node.args) {
     if (argument.type === 'Word') {
       // The parser ends a word at `<(`, as in `--from-file=<(command)`, and bash does not.
       if (argument.pos === previousEnd && words.length > 1) words.push(words.pop()! + (await expansion.text(argument)))
+      else if (isPlain(argument)) words.push(argument.value)
       else for (const field of await expansion.fields(argument)) words.push(field)
     } else {
       const { name, index, append, value } = argument
