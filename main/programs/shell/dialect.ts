@@ -68,6 +68,8 @@ export function differencesFromBash(script: ParsedScript, text: string, flavour:
       case 'CaseItem':
         if (node.terminator?.endsWith('&')) unexpected(node.end, node.terminator === ';&' ? ';' : '&')
         break
+      default:
+        break
     }
     forEachChild(node, visit)
   }
