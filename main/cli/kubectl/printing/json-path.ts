@@ -11,7 +11,12 @@ export interface JsonPathTemplate {
 type TemplateNode =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'path'; readonly steps: readonly Step[] }
-  | { readonly type: 'range'; readonly steps: readonly Step[]; readonly body: readonly TemplateNode[] }
+  | {
+      readonly type: 'range'
+      readonly steps: readonly Step[]
+      readonly body: readonly TemplateNode[]
+      readonly hasEnd: boolean
+    }
 
 type Step =
   | { readonly type: 'field'; readonly name: string }
@@ -34,7 +39,7 @@ type Operand = readonly Step[]
 /** Compiles a JSONPath template. As in kubectl, a template without braces is treated as a single path. */
 export function compileJsonPath(template: string): JsonPathTemplate {
   const parser = new Parser(template)
-  return { nodes: parser.nodes(false) }
+  return { nodes: parser.nodes(false).nodes }
 }
 
 /** Compiles a single path, accepting `metadata.name`, `.metadata.name` or `{.metadata.name}`. */
@@ -67,9 +72,14 @@ function render(nodes: readonly TemplateNode[], current: unknown, root: unknown,
   for (const node of nodes) {
     if (node.type === 'text') out += node.text
     else if (node.type === 'path') out += walk(node.steps, [current], root, allowMissing).map(valueText).join(' ')
-    else
+    else {
       for (const value of walk(node.steps, [current], root, allowMissing))
         out += render(node.body, value, root, allowMissing)
+      if (node.hasEnd) continue
+      // Without an {end}, client-go resumes after the last one that it saw, so it runs the rest of the body once more.
+      const lastEnded = node.body.findLastIndex((each) => each.type === 'range' && each.hasEnd)
+      out += render(node.body.slice(lastEnded + 1), current, root, allowMissing)
+    }
   }
   return out
 }
@@ -185,7 +195,7 @@ class Parser {
   }
 
   /** Parses nodes until the end of the template, or until the `{end}` of a range. */
-  nodes(inRange: boolean): TemplateNode[] {
+  nodes(inRange: boolean): { nodes: TemplateNode[]; hasEnd: boolean } {
     const nodes: TemplateNode[] = []
     while (this.#at < this.#text.length) {
       const brace = this.#text.indexOf('{', this.#at)
@@ -198,11 +208,10 @@ class Parser {
       this.#at = brace + 1
       if (this.#action(nodes) === 'end') {
         if (!inRange) throw this.#fail('not in range, nothing to end')
-        return nodes
+        return { nodes, hasEnd: true }
       }
     }
-    if (inRange) throw this.#fail('unclosed range')
-    return nodes
+    return { nodes, hasEnd: false }
   }
 
   #action(nodes: TemplateNode[]): 'end' | undefined {
@@ -219,7 +228,8 @@ class Parser {
         const steps = this.#steps()
         this.#blank()
         this.#expect('}')
-        nodes.push({ type: 'range', steps, body: this.nodes(true) })
+        const { nodes: body, hasEnd } = this.nodes(true)
+        nodes.push({ type: 'range', steps, body, hasEnd })
         return undefined
       }
       if (this.#word('end')) {

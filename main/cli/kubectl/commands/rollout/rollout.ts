@@ -37,6 +37,16 @@ async function visit(context: CommandContext, act: (info: Info) => Promise<void>
   await visitInfos(context, args, { fetch: true, latest: true, selector: flags.text('selector'), all }, act)
 }
 
+/** `visit` for a command with --revision, which is validated before any request. */
+async function visitRevision(
+  context: CommandContext,
+  act: (info: Info, revision: number) => Promise<void>,
+): Promise<void> {
+  const revision = context.flags.int('revision')
+  if (revision < 0) throw new CliError(`revision must be a positive integer: ${revision}`)
+  await visit(context, (info) => act(info, revision))
+}
+
 const status: Command = {
   name: 'status',
   use: 'rollout status (TYPE NAME | TYPE/NAME) [flags] [options]',
@@ -65,9 +75,8 @@ const status: Command = {
     },
   ],
   run: (context) =>
-    visit(context, async (info) => {
+    visitRevision(context, async (info, revision) => {
       const { flags, streams } = context
-      const revision = flags.int('revision')
       rolloutStatus(info.object as Workload, revision)
       const finished = await watchUntil(context, info, flags.duration('timeout'), (object, type) => {
         if (!object) {
@@ -96,10 +105,8 @@ const history: Command = {
     },
   ],
   run: (context) =>
-    visit(context, async (info) => {
+    visitRevision(context, async (info, revision) => {
       const { flags, streams } = context
-      const revision = flags.int('revision')
-      if (revision < 0) throw new CliError(`revision must be a positive integer: ${revision}`)
       const revisions = await historyOf(context, info, 'history viewer', 'history')
       const print = objectPrinter(context, objectFormats)
       if (print && flags.text('output') !== '') {
