@@ -1,5 +1,5 @@
 import { readOptions, sizeOf, type ParsedOptions } from '../../lib/options.ts'
-import type { ByteReader, ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
+import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { formatPrintf } from '../../shell/printf.ts'
 import { printError, forEachInput, readAll } from '../../lib/text-input.ts'
 import { checkItemCount } from '../../../node/runtime/processes/budget/limits.ts'
@@ -12,52 +12,46 @@ import { hexdumpOptions, odOptions, xxdOptions } from './options.ts'
 const hex = (value: number, width: number): string => value.toString(16).padStart(width, '0')
 const printable = (byte: number): string => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.')
 
-/**
- * Reads `count` bytes after `skip` from the concatenated inputs. It reads no further, because /dev/urandom is endless.
- */
-async function inputBytes(
-  context: ProcessContext,
-  paths: readonly string[],
-  skip: number,
-  count: number,
-): Promise<{ readonly bytes: Uint8Array; readonly code: number }> {
-  const parts: number[] = []
-  const end = skip + count
-  const code = await forEachInput(context, paths, async (reader: ByteReader) => {
-    while (parts.length < end) {
-      const bytes = await reader.read(Math.min(end - parts.length, 65_536))
-      if (!bytes) return
-      checkItemCount(parts.length + bytes.length)
-      context.charge(0, bytes.length / 3_000)
-      for (const byte of bytes) parts.push(byte)
-    }
-  })
-  return { bytes: Uint8Array.from(parts.slice(skip, end)), code }
+interface Dump {
+  readonly paths: readonly string[]
+  readonly skip: number
+  readonly count: number
+  readonly rowBytes: number
+  /** Whether to print repeated rows. Otherwise, a run of them becomes one `*` line. */
+  readonly all: boolean
 }
 
-/** Formats the rows of a dump. A run of repeated rows is replaced by one `*` line. */
-function dumpRows(
-  bytes: Uint8Array,
-  rowBytes: number,
-  all: boolean,
-  row: (bytes: Uint8Array, at: number) => string,
-): string {
-  let text = ''
+/** Prints the concatenated inputs in rows as they arrive, because /dev/urandom is endless. `end` is the last offset. */
+async function dumpRows(
+  context: ProcessContext,
+  { paths, skip, count, rowBytes, all }: Dump,
+  format: (row: Uint8Array, offset: number) => string,
+): Promise<{ readonly end: number; readonly code: number }> {
+  const row: number[] = []
+  let position = 0
   let last = ''
   let starred = false
-  for (let at = 0; at < bytes.length; at += rowBytes) {
-    const part = bytes.subarray(at, at + rowBytes)
-    const key = part.join()
-    if (!all && key === last && at + rowBytes < bytes.length) {
-      if (!starred) text += '*\n'
-      starred = true
-      continue
-    }
-    starred = false
-    last = key
-    text += row(part, at)
+  const takeRow = (): string => {
+    const bytes = Uint8Array.from(row.splice(0))
+    const key = all ? '' : bytes.join()
+    const repeats = !all && key === last
+    const text = !repeats ? format(bytes, position - bytes.length) : starred ? '' : '*\n'
+    ;[last, starred] = [key, repeats]
+    return text
   }
-  return text
+  const code = await forEachInput(context, paths, async (reader) => {
+    while (position < skip + count) {
+      const bytes = await reader.read(Math.min(skip + count - position, 4_096))
+      if (!bytes) return
+      checkItemCount(row.length)
+      await context.work(0, bytes.length / 3_000)
+      let text = ''
+      for (const byte of bytes) if (++position > skip && row.push(byte) === rowBytes) text += takeRow()
+      if (text !== '') await context.stdout.write(text)
+    }
+  })
+  if (row.length > 0) await context.stdout.write(takeRow())
+  return { end: Math.max(skip, position), code }
 }
 
 /** Reads a little-endian integer of `size` bytes. Bytes past the end count as zero. */
@@ -170,8 +164,7 @@ const canonical = (row: Uint8Array, at: number): string => {
 export const hexdump: Program = async (context) => {
   const options = await readOptions(context, hexdumpOptions)
   const skip = sizeOf(options.values.get('s') ?? '0')
-  const { bytes, code } = await inputBytes(context, options.operands, skip, countOf(options, 'n'))
-  const all = options.flags.has('v')
+  const input = { paths: options.operands, skip, count: countOf(options, 'n'), all: options.flags.has('v') }
   const format = options.all.get('e')?.join(' ')
   if (format !== undefined) {
     const units = unitsOf(format)
@@ -180,29 +173,24 @@ export const hexdump: Program = async (context) => {
       return 1
     }
     const rowBytes = units.reduce((sum, unit) => sum + unit.times * unit.bytes, 0) || 1
-    await context.stdout.write(
-      dumpRows(bytes, rowBytes, all, (row, at) => {
-        let start = 0
-        return units
-          .map((unit) => {
-            const text = unitText(unit, row, start, skip + at)
-            start += unit.times * unit.bytes
-            return text
-          })
-          .join('')
-      }),
-    )
+    const { code } = await dumpRows(context, { ...input, rowBytes }, (row, offset) => {
+      let start = 0
+      return units
+        .map((unit) => {
+          const text = unitText(unit, row, start, offset)
+          start += unit.times * unit.bytes
+          return text
+        })
+        .join('')
+    })
     return code
   }
-  const ends = (width: number): string => (bytes.length > 0 ? `${hex(skip + bytes.length, width)}\n` : '')
-  if (options.flags.has('C') || /(^|\/)hd$/.test(context.argv[0]!))
-    await context.stdout.write(dumpRows(bytes, 16, all, (row, at) => canonical(row, skip + at)) + ends(8))
-  else {
-    const kind = ['b', 'c', 'd', 'o', 'x'].find((letter) => options.flags.has(letter)) ?? ''
-    await context.stdout.write(
-      dumpRows(bytes, 16, all, (row, at) => `${hex(skip + at, 7)}${words(row, kind)}\n`) + ends(7),
-    )
-  }
+  const isCanonical = options.flags.has('C') || /(^|\/)hd$/.test(context.argv[0]!)
+  const kind = ['b', 'c', 'd', 'o', 'x'].find((letter) => options.flags.has(letter)) ?? ''
+  const { end, code } = await dumpRows(context, { ...input, rowBytes: 16 }, (row, offset) =>
+    isCanonical ? canonical(row, offset) : `${hex(offset, 7)}${words(row, kind)}\n`,
+  )
+  if (end > skip) await context.stdout.write(`${hex(end, isCanonical ? 8 : 7)}\n`)
   return code
 }
 
@@ -266,7 +254,6 @@ function odRow(row: Uint8Array, type: string, byteWidth: number): string {
 export const od: Program = async (context) => {
   const options = await readOptions(context, odOptions)
   const skip = sizeOf(options.values.get('j') ?? '0')
-  const { bytes, code } = await inputBytes(context, options.operands, skip, countOf(options, 'N'))
   const types = [
     ...(options.all.get('t') ?? []).flatMap((list) => list.match(/[acdoux][1248CSIL]?z?/g) ?? []),
     ...Object.keys(odShort)
@@ -281,17 +268,18 @@ export const od: Program = async (context) => {
   const radix = { d: 10, o: 8, x: 16 }[options.values.get('A') ?? 'o']
   const address = (at: number): string =>
     radix === undefined ? '' : at.toString(radix).padStart(radix === 16 ? 6 : 7, '0')
-  const text = dumpRows(bytes, rowBytes, options.flags.has('v'), (row, at) =>
+  const input = { paths: options.operands, skip, count: countOf(options, 'N'), rowBytes, all: options.flags.has('v') }
+  const { end, code } = await dumpRows(context, input, (row, at) =>
     types
       .map((type, index) => {
-        const text = `${index === 0 ? address(skip + at) : address(0).replace(/./g, ' ')}${odRow(row, type.replace('z', ''), byteWidth)}`
+        const text = `${index === 0 ? address(at) : address(0).replace(/./g, ' ')}${odRow(row, type.replace('z', ''), byteWidth)}`
         return type.endsWith('z')
           ? `${text.padEnd(address(0).length + rowBytes * byteWidth)}  >${Array.from(row, printable).join('')}<\n`
           : `${text}\n`
       })
       .join(''),
   )
-  await context.stdout.write(text + (radix === undefined ? '' : `${address(skip + bytes.length)}\n`))
+  if (radix !== undefined) await context.stdout.write(`${address(end)}\n`)
   return code
 }
 
@@ -321,20 +309,20 @@ export const xxd: Program = async (context) => {
     })
   }
   const skip = sizeOf(options.values.get('s') ?? '0')
-  const { bytes, code } = await inputBytes(context, options.operands, skip, countOf(options, 'l'))
   const plain = options.flags.has('p')
-  const columns = Number(options.values.get('c') ?? (plain ? 30 : 16))
+  const asked = Number(options.values.get('c') ?? (plain ? 30 : 16))
+  // With -c 0, a plain dump is one line.
+  const columns = asked > 0 ? asked : plain ? Infinity : 16
   const group = Number(options.values.get('g') ?? 2) || columns
   const wide = columns * 2 + Math.ceil(columns / group) - 1
   const digitsOf = (row: Uint8Array): string[] =>
     Array.from(row, (byte) => (options.flags.has('u') ? hex(byte, 2).toUpperCase() : hex(byte, 2)))
-  await context.stdout.write(
-    dumpRows(bytes, columns, true, (row, at) => {
-      const digits = digitsOf(row)
-      if (plain) return `${digits.join('')}\n`
-      const groups = digits.map((pair, index) => (index > 0 && index % group === 0 ? ` ${pair}` : pair)).join('')
-      return `${hex(skip + at, 8)}: ${groups.padEnd(wide)}  ${Array.from(row, printable).join('')}\n`
-    }),
-  )
+  const input = { paths: options.operands, skip, count: countOf(options, 'l'), rowBytes: columns, all: true }
+  const { code } = await dumpRows(context, input, (row, at) => {
+    const digits = digitsOf(row)
+    if (plain) return `${digits.join('')}\n`
+    const groups = digits.map((pair, index) => (index > 0 && index % group === 0 ? ` ${pair}` : pair)).join('')
+    return `${hex(at, 8)}: ${groups.padEnd(wide)}  ${Array.from(row, printable).join('')}\n`
+  })
   return code
 }

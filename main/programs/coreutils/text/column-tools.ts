@@ -1,4 +1,5 @@
-import { splitBytes } from '../../../kernel/byte-text.ts'
+import { decodeBytes, splitBytes } from '../../../kernel/byte-text.ts'
+import { checkTextLength } from '../../../node/runtime/processes/budget/limits.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
@@ -117,10 +118,18 @@ export const fold: Program = async (context) => {
     )
   context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
-    for await (const line of byteLinesOf(reader)) {
-      const rows = folded(line.text, width, options.flags.has('s'), options.flags.has('b'))
-      await context.stdout.write(rows.join('\n') + (line.ended ? '\n' : ''))
+    // Holds only the unfinished row, because a line may be endless, as from `tr -dc a-z </dev/urandom`.
+    let row = ''
+    for (let bytes = await reader.read(); bytes; bytes = await reader.read()) {
+      await context.work((row.length + bytes.length) / 100_000)
+      const rows = (row + splitBytes(decodeBytes(bytes)))
+        .split('\n')
+        .flatMap((line) => folded(line, width, options.flags.has('s'), options.flags.has('b')))
+      row = rows.pop()!
+      checkTextLength(row.length)
+      if (rows.length > 0) await context.stdout.write(`${rows.join('\n')}\n`)
     }
+    await context.stdout.write(row)
   })
 }
 
