@@ -3,6 +3,7 @@ import type { Connection, Endpoint } from '../../kernel/network/connection.ts'
 import { Http1Parser, requestBytes, responseOf } from '../../kernel/http1.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { caps } from '../../node/runtime/processes/budget/limits.ts'
+import { notePublicAddress } from './internet.ts'
 
 /** A TCP half-close: the sender has finished writing but can still read. */
 interface Fin {
@@ -147,6 +148,7 @@ export class ByteStream {
 
 /** Opens a connection for a program. Rejects with a DialError. It closes when the process ends. */
 export async function dialBytes(context: ProcessContext, to: Endpoint): Promise<ByteStream> {
+  notePublicAddress(context, to.address)
   const connection = await context.stack.dial(to)
   const forget = context.scope.onClose(() => connection.close('reset'))
   connection.onClose(forget)

@@ -42,6 +42,14 @@ export function notePublicName(context: ProcessContext, name: string): void {
     })
 }
 
+/** Explains why a public address does not answer anything but a download. */
+export function notePublicAddress(context: ProcessContext, address: string): void {
+  if (isInternetAddress(address) && !context.stack.network.stackAt(address))
+    context.notSimulated(`the internet host ${address}`, 'it is unreachable; curl and wget can download from it', {
+      manual: 'downloads.md',
+    })
+}
+
 /** Says why a request did not leave the lab. */
 export async function reportRefusal(context: ProcessContext, refused: DownloadRefusal | undefined): Promise<void> {
   if (refused?.reason === 'unsupported')

@@ -10,7 +10,7 @@ import { bindAddress, BindError } from './bind.ts'
 import { refusal } from '../lib/option-scan.ts'
 import { isApplet } from '../lib/distribution.ts'
 import { ncOptions, telnetOptions } from './options.ts'
-import { notePublicName } from './internet.ts'
+import { notePublicAddress, notePublicName } from './internet.ts'
 
 interface Input {
   readonly isRead: boolean
@@ -100,6 +100,7 @@ async function talkUdp(
   waitMs: number | undefined,
   probeOnly: boolean,
 ): Promise<number> {
+  notePublicAddress(context, address)
   let peer: DatagramPeer | undefined
   let refused = false
   let timer: { cancel(): void } | undefined

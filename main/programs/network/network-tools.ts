@@ -14,7 +14,7 @@ import {
   ssOptions,
   tracerouteOptions,
 } from './options.ts'
-import { notePublicName } from './internet.ts'
+import { notePublicAddress, notePublicName } from './internet.ts'
 
 /** Network diagnostic tools for pods: ping, ip, ifconfig, route, netstat, ss, arp and traceroute. */
 
@@ -55,6 +55,7 @@ export const ping: Program = async (context) => {
     return 1
   }
   const address = found.addresses[0]!
+  notePublicAddress(context, address)
   const count = Number(options.values.get('c') ?? Infinity)
   const size = Number(options.values.get('s') ?? 56)
   const deadline = options.values.has('w') ? context.clock.now() + Number(options.values.get('w')) * 1000 : Infinity
@@ -290,6 +291,7 @@ export const traceroute: Program = async (context) => {
     return 1
   }
   const address = found.addresses[0]!
+  notePublicAddress(context, address)
   await context.stdout.write(`traceroute to ${host} (${address}), ${hopsMax} hops max, 46 byte packets\n`)
   const { network } = context.stack
   const hop = async (number: number, at: string, machine: string): Promise<void> => {

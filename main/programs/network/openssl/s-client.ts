@@ -6,6 +6,7 @@ import { openSslTrustError, type OpenSslVerifyError, type TrustProblem } from '.
 import { DialError } from '../../../kernel/network/connection.ts'
 import { NotTls, clientHandshake } from '../../../kernel/tls.ts'
 import { ByteStream } from '../byte-stream.ts'
+import { notePublicAddress } from '../internet.ts'
 import { lookUp } from '../name-lookup.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { openSslError } from '../tls/error-texts.ts'
@@ -50,6 +51,7 @@ export async function sClient(context: ProcessContext, words: readonly string[])
       protocol = chosen
     },
   })
+  notePublicAddress(context, found.addresses[0]!)
   try {
     const connection = await context.stack.dial({ address: found.addresses[0]!, port: Number(port) })
     if (!given.has('quiet')) await print('CONNECTED(00000003)\n')
