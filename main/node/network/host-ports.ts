@@ -44,7 +44,10 @@ export class HostPorts {
     const found =
       this.#targets.get(`${flow.protocol}/${address}/${port}`) ??
       this.#targets.get(`${flow.protocol}/${anyOf(address)}/${port}`)
-    if (found) flow.destination = found.target
+    if (!found) return 'accept'
+    flow.destination = found.target
+    // A loopback source is masqueraded, because the pod could not reply to it.
+    if (flow.sourceAddress.startsWith('127.')) flow.sourceAddress = this.#stack.sourceAddressFor(found.target.address)
     return 'accept'
   }
 }

@@ -30,6 +30,7 @@
       const address = rest.find((each) => typeof each === 'string')
       if (ready) this.once('listening', ready)
       this.port = Number(port) || 0
+      this.isDualStack = !address || address === '::'
       try {
         this.id = host('listen', this.port, address ?? '')
         servers.set(this.id, this)
@@ -42,7 +43,7 @@
   }
 
   const requested = ({ server, id, method, url, headers, body, from }) => {
-    const request = Object.assign(new Readable(), { method, url, headers, httpVersion: '1.1', socket: { remoteAddress: from.address, remotePort: from.port, destroy() {} } })
+    const request = Object.assign(new Readable(), { method, url, headers, httpVersion: '1.1', socket: { remoteAddress: servers.get(server)?.isDualStack && !from.address.includes(':') ? `::ffff:${from.address}` : from.address, remotePort: from.port, destroy() {} } })
     request.connection = request.socket
     servers.get(server)?.emit('request', request, new ServerResponse(id))
     setImmediate(() => request.finish(Buffer.from(body)))
