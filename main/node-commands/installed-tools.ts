@@ -46,7 +46,7 @@ export function installTools(root: DirectoryInode, runtime: RuntimeIdentity): vo
   for (const name of systemTools.split(' '))
     install(`usr/sbin/${name}`, () => new FileInode('', { program: programNames[name] ?? name }))
   install('usr/bin/python3', () => new FileInode('', { program: 'python', settings: { version: '3.11.2' } }))
-  for (const path of ['etc/apt/keyrings', 'etc/apt/trusted.gpg.d', 'usr/share/keyrings'])
+  for (const path of ['etc/apt/keyrings', 'etc/apt/trusted.gpg.d', 'etc/docker', 'usr/share/keyrings'])
     install(path, () => new DirectoryInode())
   install('var/lib/dpkg/status', () => new FileInode(packageStatus(runtime)))
   for (const name of ['bin', 'sbin', 'lib']) {

@@ -45,6 +45,7 @@ export const basePackages: readonly (readonly [string, string, string])[] = [
   ['openssh-server', '1:9.2p1-2+deb12u7', 'SSH server'],
   ['openssl', '3.0.17-1~deb12u3', 'Certificate and key tool'],
   ['perl', '5.36.0-7+deb12u3', 'Perl interpreter'],
+  ['podman', '5.4.2-1', 'Builds and runs containers'],
   ['procps', '2:4.0.2-3', 'ps, top, free, watch and sysctl'],
   ['psmisc', '23.6-1', 'killall and pstree'],
   ['python3', '3.11.2-1+b1', 'Python interpreter'],

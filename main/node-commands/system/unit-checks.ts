@@ -20,6 +20,10 @@ const withoutEffect =
 export function requireSimulatedUnit(files: FileSystem, systemd: Systemd, pattern: string): void {
   if (pattern.includes('*') || systemd.names().some((name) => namesUnit(pattern, name))) return
   const unit = fullName(pattern)
+  if (/^(?:docker|podman)\.(?:service|socket)$/.test(unit) && !systemd.names().includes(unit.split('.')[0]!))
+    throw new NotSimulatedError(`the unit ${unit}`, 'docker and podman work without a daemon or its settings', {
+      manual,
+    })
   if (debianUnits.test(unit) || unitFolders.some((folder) => files.exists(`${folder}/${unit}`)))
     throw new NotSimulatedError(`the unit ${unit}`, 'only the units that "systemctl list-unit-files" shows run', {
       manual,

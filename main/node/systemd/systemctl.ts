@@ -137,10 +137,12 @@ async function run(invocation: Invocation): Promise<void> {
 }
 
 function reportMissing({ options, output }: Invocation, verb: string, unit: string): void {
+  const needsFile = verb === 'enable' || verb === 'disable'
   if (verb === 'is-active' || verb === 'is-failed') output.stdout += options.has('quiet') ? '' : 'inactive\n'
   else if (['status', 'show', 'cat', 'is-enabled'].includes(verb)) output.stderr += `Unit ${unit} could not be found.\n`
+  else if (needsFile) output.stderr += `Failed to ${verb} unit: Unit file ${unit} does not exist.\n`
   else output.stderr += `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`
-  output.exitCode = verb === 'status' || verb.startsWith('is-') ? 4 : 5
+  output.exitCode = verb === 'status' || verb.startsWith('is-') ? 4 : needsFile ? 1 : 5
 }
 
 /** Runs a read-only verb. Returns false for other verbs. */

@@ -89,6 +89,7 @@ describe('systemctl', () => {
   test.each([
     [['status', 'docker'], 4, 'Unit docker.service could not be found.\n'],
     [['start', 'docker'], 5, 'Failed to start docker.service: Unit docker.service not found.\n'],
+    [['enable', 'docker'], 1, 'Failed to enable unit: Unit file docker.service does not exist.\n'],
     [['frob', 'kubelet'], 1, "Unknown command verb 'frob'.\n"],
     [['status', '--bogus', 'kubelet'], 1, "systemctl: unrecognized option '--bogus'\n"],
   ])('%j fails with %i', async (argv, exitCode, stderr) => {

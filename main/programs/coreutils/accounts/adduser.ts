@@ -2,6 +2,7 @@
 import { membersOf } from '../../../node/runtime/files/accounts.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isApplet } from '../../lib/distribution.ts'
+import type { OptionTable } from '../../lib/option-table.ts'
 import { readOptions, type ParsedOptions } from '../../lib/options.ts'
 import { printError } from '../../lib/text-input.ts'
 import { AccountFiles, freeId, hasId, idOf, parseId } from './account-files.ts'
@@ -9,25 +10,33 @@ import * as busybox from './busybox-accounts.ts'
 import { addgroupOptions, adduserOptions, delgroupOptions, deluserOptions } from './options.ts'
 import { notePassword } from './password-note.ts'
 
+/** Debian's tools use Perl's Getopt::Long, so a long option may have one dash, as in `-uid 1000`. */
+function readAccountOptions(context: ProcessContext, table: OptionTable): Promise<ParsedOptions> {
+  if (isApplet(context)) return readOptions(context, table)
+  const names = [table.help, table.simulated, table.noEffect, table.notSimulated].join(' ')
+  const isLong = (word: string): boolean => /^-\w\w/.test(word) && names.includes(`-${word.split('=')[0]}`)
+  return readOptions(context, table, { words: context.argv.slice(1).map((word) => (isLong(word) ? `-${word}` : word)) })
+}
+
 export const adduser: Program = async (context) => {
-  const options = await readOptions(context, adduserOptions)
+  const options = await readAccountOptions(context, adduserOptions)
   if (isApplet(context)) return busybox.adduser(context, options)
   return new DebianAccounts(context, options).add(options.flags.has('group') && !options.flags.has('system'))
 }
 
 export const addgroup: Program = async (context) => {
-  const options = await readOptions(context, addgroupOptions)
+  const options = await readAccountOptions(context, addgroupOptions)
   return isApplet(context) ? busybox.addgroup(context, options) : new DebianAccounts(context, options).add(true)
 }
 
 export const deluser: Program = async (context) => {
-  const options = await readOptions(context, deluserOptions)
+  const options = await readAccountOptions(context, deluserOptions)
   if (isApplet(context)) return busybox.deluser(context, options)
   return new DebianAccounts(context, options).remove(options.flags.has('group'))
 }
 
 export const delgroup: Program = async (context) => {
-  const options = await readOptions(context, delgroupOptions)
+  const options = await readAccountOptions(context, delgroupOptions)
   return isApplet(context) ? busybox.delgroup(context, options) : new DebianAccounts(context, options).remove(true)
 }
 
