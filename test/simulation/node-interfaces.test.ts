@@ -3,7 +3,7 @@ import { adminShell } from './admin-shell.ts'
 import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 
 let lab: SimulatedLab
-const { ok, fails } = adminShell(() => lab)
+const { ok, fails, eventually } = adminShell(() => lab)
 
 beforeAll(async () => {
   lab = await bootedLab({ workers: 1 })
@@ -50,6 +50,12 @@ test.each([
   ['systemctl isolate a', 'systemctl isolate'],
   ['systemctl restart ssh', 'the unit ssh.service'],
   ['touch /etc/systemd/system/own.service; systemctl start own', 'the unit own.service'],
+  ['systemctl restart docker', 'the unit docker.service'],
+  ['ping -c1 -W1 1.1.1.1', 'the internet host 1.1.1.1'],
+  ['timeout 1 traceroute 1.1.1.1', 'the internet host 1.1.1.1'],
+  ['nc -zw1 1.1.1.1 53', 'the internet host 1.1.1.1'],
+  ['timeout 1 nc -u 1.1.1.1 123', 'the internet host 1.1.1.1'],
+  ['openssl s_client -connect 1.1.1.1:443', 'the internet host 1.1.1.1'],
   ['journalctl --rotate', 'journalctl --rotate'],
   ['ip rule', 'ip rule'],
   ['ip -j a', 'ip -j'],
@@ -91,6 +97,9 @@ test.each([
 test.each([
   ['systemctl invented', 'Unknown command verb'],
   ['systemctl start invented', 'not found'],
+  ['ping -c1 -W1 192.168.64.99', '100% packet loss'],
+  ['kubectl rollout history deploy/invented --revision=-1', 'revision must be a positive integer: -1'],
+  ['kubectl rollout status deploy/invented --revision=-1', 'revision must be a positive integer: -1'],
   ['ip invented', 'Object "invented" is unknown'],
   ['ip link invented', 'Command "invented" is unknown'],
   ['iptables -t invented -L', 'does not exist'],
@@ -115,11 +124,29 @@ test.each([
   ['df -x tmpfs -x devtmpfs | wc -l', /^2$/],
   ['journalctl -b -0 -qn 1 -u kubelet | wc -l', /^1$/],
   ['systemctl daemon-reload', /^$/],
+  ['apt-get install -y podman; ls -d /etc/docker', /podman is already the newest[^]*\n\/etc\/docker$/],
+  ['tr -dc a-z </dev/urandom | fold -w 8 | head -n 1', /^[a-z]{8}$/],
+  ["{ printf 'ab c'; sleep 1; printf 'de f\\ng'; } | fold -sw 5", /^ab \ncde f\ng$/],
+  ['od -An -tx1 /dev/urandom | head -n 1', /^\w\w(?: \w\w){15}$/],
+  ['hexdump -C /dev/urandom | head -n 2 | cut -c-8', /^00000000\n00000010$/],
+  ['xxd -p /dev/urandom | head -n 1', /^\w{60}$/],
+  ['head -c 32 /dev/zero | od', /^0000000(?: 000000){8}\n\*\n0000040$/],
+  [`kubectl get nodes -o jsonpath='{range .items[*]}{.metadata.name},'`, /^controlplane,worker-1,,$/],
+  [`kubectl get nodes -o jsonpath='{range .items[*]}a{range @}b{end}c'`, /^abcabcc$/],
+  ["docker run --rm debian sh -c 'adduser -system -uid 123 -quiet app; id -u app'", /\n123$/],
   ['ssh worker-1 -o StrictHostKeyChecking=no hostname -s', /^worker-1$/],
   [`perl -le 'print "a;b"; print q; ' 2>&1 | grep -c a.b || true`, /\n0$/],
   [`perl -le 'print "a;b"; print '"'c;'"`, /^a;b\nc;$/],
   [`python3 -uc 'import sys; print(sys.argv)' -x -c`, /^\['-c', '-x', '-c'\]$/],
 ])('`%s` works', async (script, text) => expect(await ok(script)).toMatch(text))
+
+test('a Node server behind a published port sees the gateway as its client, in IPv6 form', async () => {
+  const server = "require('http').createServer((q, s) => s.end(q.socket.remoteAddress)).listen(80)"
+  await ok(`docker run -d --name peer -p 8080:80 node:22-slim node -e "${server}"`)
+  await eventually('curl -s localhost:8080')
+  expect(await ok('curl -s localhost:8080')).toMatch(/^::ffff:10\.244\.\d+\.1$/)
+  await ok('docker rm -f peer')
+})
 
 test('systemctl notes the directives that it ignores', async () => {
   const folder = '/etc/systemd/system/kubelet.service.d'
