@@ -64,11 +64,12 @@ beforeAll(async () => {
 const ending: readonly (readonly [names: string, outcome: string, text: string | RegExp])[] = [
   [
     `library/(almalinux|alpine|amazonlinux|bash|buildpack-deps|centos|debian|docker|fedora|golang|rockylinux|rust|ubuntu)
-    library/(node|python) busybox busyboxplus perl netshoot tutum/.* alpine/k8s os-shell local-path-helper ipc-utils
+    library/(node|python) busybox busyboxplus perl tutum/.* alpine/k8s os-shell local-path-helper ipc-utils
     e2e-test-images/nonroot flannel-cni-plugin distroless/(nodejs|python3).*`,
     'exits 0',
     /^$/,
   ],
+  ['netshoot', 'exits 0', 'zsh is not simulated'],
   ['distroless/(static|base|cc).* dra-example-driver', 'CreateContainerError', 'no command specified'],
   ['library/(eclipse-temurin|gradle|maven|openjdk|ruby)', 'exits 127', 'is not simulated'],
   ['(k8s-)?kubectl', 'exits 0', 'kubectl [flags] [options]'],
