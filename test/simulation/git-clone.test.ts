@@ -73,7 +73,8 @@ afterAll(async () => {
 
 test('clones the default branch with modes and links, and again offline', async () => {
   const command = `git clone ${url} && cd samples && ./run.sh && cat link && tail -n1 b && ls -A`
-  const expected = "ran\nnew\nb\na\napp\nb\nlink\nrun.sh\nCloning into 'samples'...\n"
+  const note = "orrery: a clone's history is not simulated: it has the files of one commit, and no .git directory"
+  const expected = `ran\nnew\nb\na\napp\nb\nlink\nrun.sh\nCloning into 'samples'...\n${note}\n`
   expect(await run(command)).toBe(expected)
   expect(internet.sent.map(({ method }) => method)).toEqual(['GET', 'POST'])
   internet.offline = true
