@@ -112,6 +112,7 @@ test('PostgreSQL logs refused logins', async () => {
   expect(await sh("psql -U postgres -c 'show max_connections'")).toContain('with a configured value is not simulated')
   expect(await sh("psql -U postgres -c '\\copy t from a' -c '\\invented'")).toMatch(/^invalid command \\invented/)
   expect(notes()).toContain("psql's \\copy")
+  expect(notes()).toContain('the PostgreSQL parameter max_connections')
 })
 
 test.each([
@@ -133,6 +134,69 @@ test("MySQL takes the settings of Bitnami's chart and of the replicated Stateful
   expect(await sh("mysql -px -Nse 'SELECT @@server_id, @@max_allowed_packet'")).toBe('101\t16777216\n')
   expect(await sh("mysql -px -e 'CREATE DATABASE a'")).toContain('ERROR 1290')
   expect(await sh("mysql -px -e 'START SLAVE'")).toContain('the MySQL statement START SLAVE is not simulated')
+})
+
+test('MariaDB takes the options of its recent versions, and notes limits and missing statements', async () => {
+  const { sh, notes } = await started(
+    'mariadb',
+    mysql('max_connections=5', 'binlog_gtid_index=1', 'max_open_cursors=9'),
+  )
+  expect(await sh("mysql -px -Nse 'SELECT @@max_connections; SET GLOBAL max_connections = 6'")).toBe('5\n')
+  expect(notes()).toEqual(['the mysqld option max-connections', 'a connection limit in MySQL'])
+  for (const statement of ['SHOW MASTER STATUS', 'DROP PROCEDURE', 'CREATE DEFINER', 'PREPARE', 'KILL', 'ALTER VIEW'])
+    expect(await sh(`mysql -px -e '${statement} a'`)).toContain(`the MySQL statement ${statement} is not simulated`)
+  for (const statement of ['SHOW INVENTED', 'PREPARED a'])
+    expect(await sh(`mysql -px -e '${statement}'`)).toContain('ERROR 1064')
+})
+
+test.each([
+  ['redis', 'redis-server --maxclients 5', 'the Redis directive maxclients'],
+  ['mongo', `${start} --maxConns 5`, 'the mongod setting net.maxIncomingConnections'],
+  ['memcached', 'memcached -c 5', 'memcached -c'],
+])('%s starts with a note for a connection limit', async (image, script, feature) => {
+  const { state, notes } = await started(image, script)
+  expect([state, notes()]).toEqual(['running', [feature]])
+})
+
+test("Bitnami's MongoDB reads mongodb.conf", async () => {
+  const file = write(
+    '/opt/bitnami/mongodb/conf/mongodb.conf',
+    'net: { port: 27018 }',
+    'storage: { dbPath: /bitnami/mongodb/data/db }',
+    'systemLog: { destination: file, path: /opt/bitnami/mongodb/logs/mongodb.log }',
+  )
+  const { sh, log } = await started('bitnami/mongodb', `${file}exec /opt/bitnami/scripts/mongodb/run.sh`)
+  expect(await sh('mongosh --quiet --port 27018 --eval db')).toBe('test\n')
+  expect(log()).not.toContain('systemLog')
+})
+
+test('MongoDB tells missing operators and helpers from invented ones', async () => {
+  const { sh, notes } = await started('mongo', start)
+  const refusals = {
+    'db.a.find({ $where: "1" }).next()': 'the MongoDB top-level query operator $where',
+    'db.a.find({ n: { $near: [] } }).next()': 'the MongoDB query operator $near',
+    'db.a.updateOne({}, { $bit: {} })': 'the MongoDB update operator $bit',
+    'db.a.updateOne({}, { $set: { "n.$": 1 } })': 'a positional update in MongoDB',
+    'db.a.aggregate([{ $bucket: {} }]).next()': 'the MongoDB aggregation stage $bucket',
+    'db.a.aggregate([{ $group: { _id: 1, n: { $topN: 1 } } }]).next()': 'the MongoDB accumulator $topN',
+    'db.a.aggregate([{ $set: { n: { $sin: 1 } } }]).next()': 'the MongoDB expression $sin',
+    'db.createRole({})': "mongosh's db.createRole",
+    'db.a.watch()': "mongosh's collection.watch",
+    'db.a.find().explain()': "mongosh's cursor.explain",
+    'db.getMongo().startSession()': "mongosh's Mongo.startSession",
+    'rs.addArb("a")': "mongosh's rs.addArb",
+    'sh.status()': "mongosh's sh.status",
+    'show roles': "mongosh's show roles",
+  }
+  const lines = [
+    'db.a.insertOne({ n: [1] })',
+    ...Object.keys(refusals),
+    'db.a.find({ n: { $invented: 1 } }).next()',
+    'db.invented()',
+  ]
+  const output = await sh(`mongosh --quiet <<'END'\n${lines.join('\n')}\nEND`)
+  expect(notes()).toEqual(Object.values(refusals))
+  expect(output).toMatch(/unknown operator: \$invented[^]*not a function/)
 })
 
 test('a random root password is logged, and needed', async () => {
@@ -162,4 +226,7 @@ test("RabbitMQ takes the settings of Bitnami's chart, and logs a refused login t
   await sh('apt-get update; apt-get install -y curl; curl -u guest:wrong localhost:15672/api/overview localhost:15672')
   expect(log()).toContain("HTTP access denied: user 'guest' - invalid credentials")
   expect(log()).toContain("orrery: RabbitMQ's web UI is not simulated")
+  const api = 'curl -su guest:guest localhost:15672/api'
+  expect(await sh(`${api}/policies/%2f/ha -X PUT`)).toContain('route PUT /api/policies/*/* is not simulated')
+  expect(await sh(`${api}/invented`)).toContain('Object Not Found')
 })

@@ -3,7 +3,7 @@ import { listenBytes, type ByteStream } from '../network/byte-stream.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { bindAll, portNumber } from '../network/bind.ts'
 import { readOptions, sizeOf } from '../lib/options.ts'
-import { startRefused } from './directive-table.ts'
+import { serversManual, startRefused } from './directive-table.ts'
 import { isListed, missingCommand } from './missing-command.ts'
 import { memcachedMissingCommands, memcachedOptions, memcachedTuning } from './options.ts'
 
@@ -20,6 +20,7 @@ export const memcached: Program = async (context) => {
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? '1.6.39'
   const { flags, values, all } = await readOptions(context, memcachedOptions)
   const valueOf = (letter: string): string | undefined => values.get(letter)?.trim()
+  if ((valueOf('c') ?? '1024') !== '1024') context.notSimulated('memcached -c', 'it has no effect', serversManual)
   if (flags.has('V')) {
     await context.stdout.write(`memcached ${version}\n`)
     return 0

@@ -2,8 +2,8 @@ import type { OptionTable } from '../lib/option-table.ts'
 
 export const memcachedOptions: OptionTable = {
   simulated: `-p,--port= -l,--listen= -u,--user= -m,--memory-limit= -I,--max-item-size= -U,--udp-port= -o,--extended=
-    -B,--protocol= -v,--verbose -V,--version`,
-  noEffect: `-a,--unix-mask= -r,--enable-coredumps -c,--conn-limit= -k,--lock-memory -P,--pidfile= -n,--slab-min-size=
+    -B,--protocol= -c,--conn-limit= -v,--verbose -V,--version`,
+  noEffect: `-a,--unix-mask= -r,--enable-coredumps -k,--lock-memory -P,--pidfile= -n,--slab-min-size=
     -f,--slab-growth-factor= -L,--enable-largepages -D= -t,--threads= -R,--max-reqs-per-event= -b,--listen-backlog=
     -X,--disable-dumping -W,--disable-watch -N,--napi-ids,--napi_ids= -A,--enable-shutdown`,
   notSimulated: `-s,--unix-socket= -d,--daemon -M,--disable-evictions -i,--license -C,--disable-cas -S,--enable-sasl

@@ -3,7 +3,7 @@ import { isDocument, type Document, type ObjectId, type Value } from './bson.ts'
 import { sameValue, sorted, valuesAt } from './compare.ts'
 import { evaluate } from './expressions.ts'
 import { matches } from './match.ts'
-import { badValue, MongoError } from './mongo-error.ts'
+import { badValue, MissingFeature, MongoError } from './mongo-error.ts'
 import { run } from './pipeline.ts'
 import type { ReplicaSetConfig, ReplicaSetMember } from './replica-set.ts'
 import { keyOf, type Collection, type MongoStore } from './store.ts'
@@ -111,7 +111,7 @@ function writes(list: readonly Document[], ordered: Value, write: (one: Document
     try {
       write(one, index)
     } catch (error) {
-      if (!(error instanceof MongoError)) throw error
+      if (!(error instanceof MongoError) || error instanceof MissingFeature) throw error
       writeErrors.push({ index, code: error.code, errmsg: error.message })
       if (ordered !== false) break
     }

@@ -1,6 +1,7 @@
 import { isDocument, ObjectId, type Document, type Value } from './bson.ts'
 import { compareValues, sameValue, valueAt } from './compare.ts'
-import { MongoError } from './mongo-error.ts'
+import { MissingFeature, MongoError } from './mongo-error.ts'
+import { unknownOperator } from './real-names.ts'
 
 /** Whether a value counts as true in an expression. */
 export function isTrue(value: Value): boolean {
@@ -130,6 +131,7 @@ const operators: Readonly<Record<string, Operator>> = {
 export function evaluate(expression: Value, document: Value, variables: Document = {}): Value {
   if (typeof expression === 'string' && expression.startsWith('$$')) {
     const [name = '', ...rest] = expression.slice(2).split('.')
+    if (['NOW', 'CLUSTER_TIME', 'USER_ROLES'].includes(name)) throw new MissingFeature(`the MongoDB variable $$${name}`)
     const value = name === 'ROOT' || name === 'CURRENT' ? document : variables[name]
     return rest.length === 0 ? value : valueAt(value, rest.join('.'))
   }
@@ -185,7 +187,12 @@ export function evaluate(expression: Value, document: Value, variables: Document
     return String(format).replace(/%(.)/g, (whole, letter: string) => parts[letter] ?? whole)
   }
   const operator = operators[name]
-  if (!operator) throw new MongoError(168, 'InvalidPipelineOperator', `Unrecognized expression '${name}'`)
+  if (!operator)
+    throw unknownOperator(
+      'expression',
+      name,
+      new MongoError(168, 'InvalidPipelineOperator', `Unrecognized expression '${name}'`),
+    )
   return operator(
     Array.isArray(argument) ? (argument as readonly Value[]).map((each) => inner(each)) : [inner(argument)],
   )

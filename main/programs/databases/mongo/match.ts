@@ -3,6 +3,7 @@ import { compareValues, sameValue, valuesAt } from './compare.ts'
 import { evaluate, isTrue } from './expressions.ts'
 import { badValue } from './mongo-error.ts'
 import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
+import { unknownOperator } from './real-names.ts'
 
 const types: Readonly<Record<string, (value: Value) => boolean>> = {
   double: (value) => typeof value === 'number' && !Number.isInteger(value),
@@ -52,8 +53,12 @@ export function matches(document: Document, query: Document): boolean {
     if (name === '$nor') return !several().some((each) => matches(document, each))
     if (name === '$expr') return isTrue(evaluate(wanted, document))
     if (name === '$comment') return true
-    throw badValue(
-      `unknown top level operator: ${name}. If you have a field name that starts with a '$' symbol, consider using $getField or $setField.`,
+    throw unknownOperator(
+      'top-level query operator',
+      name,
+      badValue(
+        `unknown top level operator: ${name}. If you have a field name that starts with a '$' symbol, consider using $getField or $setField.`,
+      ),
     )
   })
 }
@@ -124,7 +129,7 @@ export function holds(found: readonly Value[], wanted: Value): boolean {
       case '$options':
         return true
       default:
-        throw badValue(`unknown operator: ${operator}`)
+        throw unknownOperator('query operator', operator, badValue(`unknown operator: ${operator}`))
     }
   })
 }

@@ -10,3 +10,12 @@ export class MongoError extends Error {
 }
 
 export const badValue = (message: string): MongoError => new MongoError(2, 'BadValue', message)
+
+/** Refuses a feature that MongoDB has. The server gives the note. */
+export class MissingFeature extends MongoError {
+  readonly feature: string
+  constructor(feature: string) {
+    super(115, 'CommandNotSupported', feature)
+    this.feature = feature
+  }
+}

@@ -12,7 +12,7 @@ import {
   type MongoHost,
   type MongoUser,
 } from './commands.ts'
-import { MongoError } from './mongo-error.ts'
+import { MissingFeature, MongoError } from './mongo-error.ts'
 import { ReplicaSetMember, type ReplicaSetConfig } from './replica-set.ts'
 import { documentBytes, keyOf, MongoStore } from './store.ts'
 import { MessageReader, writeMessage, type MongoMessage } from './wire.ts'
@@ -274,7 +274,8 @@ class MongoServer {
           } else answer = await this.#run(message, client)
         } catch (error) {
           if (!(error instanceof MongoError)) throw error
-          answer = { ok: 0, errmsg: error.message, code: error.code, codeName: error.codeName }
+          const errmsg = error instanceof MissingFeature ? missingCommand(this.#context, error.feature) : error.message
+          answer = { ok: 0, errmsg, code: error.code, codeName: error.codeName }
         }
         if (!message.moreToCome) stream.write(writeMessage(++id, answer, { answers: message.id, old: message.old }))
       }
@@ -304,8 +305,7 @@ class MongoServer {
   async #run({ document: command }: MongoMessage, client: MongoClient): Promise<Document> {
     const name = Object.keys(command)[0] ?? ''
     const act = Object.hasOwn(commands, name) ? commands[name] : undefined
-    if (!act && isListed(missingCommands, name))
-      throw new MongoError(115, 'CommandNotSupported', missingCommand(this.#context, `the MongoDB command ${name}`))
+    if (!act && isListed(missingCommands, name)) throw new MissingFeature(`the MongoDB command ${name}`)
     if (!act) throw new MongoError(59, 'CommandNotFound', `no such command: '${name}'`)
     const database = String(command.$db ?? 'test')
     if (this.#options.authorization && client.user === undefined && !open.has(name) && !this.#isFirstUser(name, client))

@@ -188,7 +188,7 @@
     getName() { return this.title }
     getCollection(name) { return new Collection(this, name) }
     getSiblingDB(name) { return new Database(name) }
-    getMongo() { return { setReadPref: () => undefined, setSecondaryOk: () => undefined, getDB: (name) => new Database(name), getDBNames: () => command('admin', { listDatabases: 1 }).databases.map(({ name }) => name) } }
+    getMongo() { return connection }
     runCommand(document) { return command(this.title, typeof document === 'string' ? { [document]: 1 } : document) }
     adminCommand(document) { return command('admin', typeof document === 'string' ? { [document]: 1 } : document) }
     getCollectionNames() { return this.runCommand({ listCollections: 1, nameOnly: true }).cursor.firstBatch.map(({ name }) => name) }
@@ -210,6 +210,8 @@
     shutdownServer() { return this.adminCommand({ shutdown: 1 }) }
     [custom]() { return this.title }
   }
+
+  const connection = { setReadPref: () => undefined, setSecondaryOk: () => undefined, getDB: (name) => new Database(name), getDBNames: () => command('admin', { listDatabases: 1 }).databases.map(({ name }) => name) }
 
   const rs = {
     initiate: (config = {}) => command('admin', { replSetInitiate: config }),
@@ -282,8 +284,15 @@
     exit: (code = 0) => process.exit(code),
     quit: (code = 0) => process.exit(code),
     connect: (uri) => new Database(uri.split('/').at(-1).split('?')[0]),
-    passwordPrompt: () => '',
   })) define(name, value)
+
+  const refuse = (name) => { host('refuse', name); throw new Error(`${name} is unavailable`) }
+  for (const [owner, names] of Object.entries(host('missingHelpers'))) {
+    const target = { db: Database.prototype, collection: Collection.prototype, cursor: Cursor.prototype, rs, Mongo: connection, global: globalThis, show: shows }[owner]
+    const prefix = { global: '', show: 'show ' }[owner] ?? `${owner}.`
+    for (const name of names.match(/\S+/g)) Object.defineProperty(target, name, { value: function () { refuse(prefix + name) }, writable: true, configurable: true })
+  }
+  define('sh', new Proxy({}, { get: (_, name) => (typeof name === 'symbol' ? undefined : () => refuse(`sh.${name}`)) }))
 
   entries.shell = (source) => {
     const line = source.trim().replace(/;$/, '')
@@ -293,6 +302,7 @@
       return `${isOld ? '' : host('moved', current.getName()) ?? ''}switched to db ${current.getName()}`
     }
     if (word === 'show' && /^show\s+\w+$/.test(line)) return (shows[aliases[argument] ?? argument] ?? (() => { throw new Error(`'${argument}' is not a valid argument for "show".`) }))()
+    if (line === 'help' || line === 'cls' || /^show\s+log\s+\w+$/.test(line)) refuse(line)
     if (line === 'it') return open ? render(open) : 'no cursor'
     if (line === 'exit' || line === 'quit') return globalThis.exit()
     if (line === 'db') return current.getName()

@@ -15,6 +15,8 @@ import { refusal } from '../../lib/option-scan.ts'
 import { readOptions } from '../../lib/options.ts'
 import { askPassword } from '../ask-password.ts'
 import { mongoshOptions } from './options.ts'
+import { missingCommand } from '../missing-command.ts'
+import { missingHelpers } from './real-names.ts'
 
 const shellVersion = '2.5.10'
 const startMs = 380
@@ -79,6 +81,8 @@ export const mongosh: Program = async (context) => {
       database: () => target.database,
       isOld: () => isOld,
       moved: () => '',
+      missingHelpers: () => missingHelpers,
+      refuse: (name: string) => void missingCommand(context, `mongosh's ${name}`),
       objectId: () =>
         `${Math.floor(context.clock.now() / 1000)
           .toString(16)

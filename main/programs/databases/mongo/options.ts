@@ -3,8 +3,8 @@ import type { DirectiveTable } from '../directive-table.ts'
 
 export const mongodOptions: OptionTable = {
   simulated: `--config,-f= --port= --bind_ip= --bind_ip_all --dbpath= --replSet,--replSetName= --auth --keyFile= --version
-    --setParameter= --logpath= --tlsMode,--sslMode=`,
-  noEffect: `--networkMessageCompressors= --ipv6 --listenBacklog= --maxConns= --pidfilepath= --timeZoneInfo= --nounixsocket
+    --setParameter= --maxConns= --logpath= --tlsMode,--sslMode=`,
+  noEffect: `--networkMessageCompressors= --ipv6 --listenBacklog= --pidfilepath= --timeZoneInfo= --nounixsocket
     --unixSocketPrefix= --filePermissions= -v[=],--verbose[=] --quiet --syslogFacility= --logappend --logRotate=
     --timeStampFormat= --noauth --slowms= --defaultSlowInProgMS= --slowTaskWaitTimeProfilingMs= --slowOpSampleRate=
     --profileFilter= --cpu --noscripting --oplogSize= --storageEngine= --directoryperdb --syncdelay= --journal --nojournal
@@ -49,7 +49,7 @@ export const mongodFields: DirectiveTable = {
     net.port net.bindIp net.bindIpAll storage.dbPath replication.replSetName replication.replSet
     security.authorization security.keyFile`,
   noEffect: `
-    net.ipv6 net.compression.compressors net.listenBacklog net.maxIncomingConnections
+    net.ipv6 net.compression.compressors net.listenBacklog
     net.maxIncomingConnectionsOverride net.reservedAdminThreads net.wireObjectCheck net.unixDomainSocket.enabled
     net.unixDomainSocket.filePermissions net.unixDomainSocket.pathPrefix operationProfiling.filter
     operationProfiling.slowOp* processManagement.pidFilePath processManagement.timeZoneInfo replication.oplogSizeMB
@@ -59,7 +59,7 @@ export const mongodFields: DirectiveTable = {
     systemLog.syslogFacility systemLog.timeStampFormat systemLog.traceAllExceptions systemLog.verbosity systemLog.path
     cloud.monitoring.*`,
   noted: `
-    systemLog.destination operationProfiling.mode=off setParameter.*`,
+    systemLog.destination operationProfiling.mode=off setParameter.* net.maxIncomingConnections`,
   notSimulated: `
     net.tls.mode=disabled net.ssl.mode=disabled net.tls.* net.ssl.* net.grpc.* net.priorityPort net.proxyPort
     net.proxyUnixDomainSocket.* net.secondaryPort processManagement.fork=false processManagement.loadExtensions

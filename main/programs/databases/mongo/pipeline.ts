@@ -4,6 +4,7 @@ import { evaluate } from './expressions.ts'
 import { matches } from './match.ts'
 import { MongoError } from './mongo-error.ts'
 import { projected, updated } from './update.ts'
+import { unknownOperator } from './real-names.ts'
 
 /** The database operations available to aggregation stages. */
 export interface PipelineSource {
@@ -108,7 +109,12 @@ const stages: Readonly<Record<string, Stage>> = {
         Object.entries(fields).map(([name, accumulation]) => {
           const [operator = '', expression] = Object.entries(accumulation as Document)[0] ?? []
           const accumulate = accumulators[operator]
-          if (!accumulate) throw new MongoError(15952, 'Location15952', `unknown group operator '${operator}'`)
+          if (!accumulate)
+            throw unknownOperator(
+              'accumulator',
+              operator,
+              new MongoError(15952, 'Location15952', `unknown group operator '${operator}'`),
+            )
           return [name, accumulate(members.map((document) => evaluate(expression, document)))]
         }),
       ),
@@ -164,7 +170,12 @@ export function run(
   return pipeline.reduce((from, stage) => {
     const [name = '', argument] = Object.entries(stage)[0] ?? []
     const step = stages[name]
-    if (!step) throw new MongoError(40324, 'Location40324', `Unrecognized pipeline stage name: '${name}'`)
+    if (!step)
+      throw unknownOperator(
+        'aggregation stage',
+        name,
+        new MongoError(40324, 'Location40324', `Unrecognized pipeline stage name: '${name}'`),
+      )
     return step(from, argument, source)
   }, documents)
 }

@@ -24,6 +24,7 @@ const fieldsOfOptions: Readonly<Record<string, readonly [field: string, value?: 
   auth: ['security.authorization', 'enabled'],
   keyFile: ['security.keyFile'],
   logpath: ['systemLog.destination', 'file'],
+  maxConns: ['net.maxIncomingConnections'],
   tlsMode: ['net.tls.mode'],
 }
 
@@ -66,6 +67,9 @@ export function readOptions(context: ProcessContext, words = context.argv.slice(
   const config = file === undefined ? undefined : parseYaml(context.files.readText(context.path(file)))
   if (typeof config === 'string') throw startRefused("mongod's INI configuration format")
   const settings = new Map([...flatten(config, ''), ...given])
+  // Bitnami's image links this file to stdout.
+  if (settings.get('systemLog.path') === '/opt/bitnami/mongodb/logs/mongodb.log')
+    settings.delete('systemLog.destination')
   if (context.env.has('BITNAMI_APP_NAME')) admitVariables(context, mongoVariables)
   for (const [name, value] of settings)
     if (!admitDirective(context, mongodFields, name, value)) return `Unrecognized option: ${name}`

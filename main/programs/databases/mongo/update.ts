@@ -1,7 +1,8 @@
 import { isDocument, Timestamp, type Document, type Value } from './bson.ts'
 import { compareValues, sameValue, sorted, valueAt } from './compare.ts'
 import { holds, matches } from './match.ts'
-import { MongoError } from './mongo-error.ts'
+import { MissingFeature, MongoError } from './mongo-error.ts'
+import { unknownOperator } from './real-names.ts'
 
 /**
  * Applies an update and returns the new document. `inserted` is set for an upsert's insert. Not modelled: positional
@@ -15,13 +16,19 @@ export function updated(document: Document, update: Document, now: number, inser
     if (operator === '$setOnInsert' && !inserted) continue
     const change = changes[operator]
     if (!change)
-      throw new MongoError(
-        9,
-        'FailedToParse',
-        `Unknown modifier: ${operator}. Expected a valid update modifier or pipeline-style update specified as an array`,
+      throw unknownOperator(
+        'update operator',
+        operator,
+        new MongoError(
+          9,
+          'FailedToParse',
+          `Unknown modifier: ${operator}. Expected a valid update modifier or pipeline-style update specified as an array`,
+        ),
       )
     for (const [path, argument] of Object.entries(update[operator] as Document)) {
       const names = path.split('.')
+      if (names.some((name) => /^\$(?:\[\w*\])?$/.test(name)))
+        throw new MissingFeature('a positional update in MongoDB')
       const last = names.pop()!
       const place = parentOf(result, names, !['$unset', '$pull', '$pop', '$rename', '$pullAll'].includes(operator))
       if (place) change(place, last, argument, { now, root: result, path })

@@ -19,6 +19,7 @@ import {
   readServerOptions,
 } from './startup.ts'
 import { missingCommand } from '../missing-command.ts'
+import { serversManual } from '../directive-table.ts'
 
 interface MysqldSettings {
   readonly version: string
@@ -97,6 +98,7 @@ export const mysqld: Program = async (context) => {
     limits: () => ({
       readOnly: isInitialized ? readOnly : undefined,
       missing: (feature) => missingCommand(context, feature),
+      ignored: (feature) => context.notSimulated(feature, 'it has no effect', serversManual),
     }),
     logRefusal: (id, text) => logRefusal(context, options, isMaria ? 'mariadb' : version, id, text),
     data,

@@ -247,7 +247,6 @@ export class Session implements Scope {
       case 'FLUSH':
       case 'LOCK':
       case 'UNLOCK':
-      case 'KILL':
         return done()
       case 'ANALYZE':
       case 'OPTIMIZE':

@@ -95,7 +95,10 @@ export function checkServerOptions(context: ProcessContext, options: ReadonlyMap
 /** The tuning options as system variables, so that SHOW VARIABLES reports what was configured. */
 export function configuredVariables(options: ReadonlyMap<string, string>): [string, string | number][] {
   return [...options]
-    .filter(([name, value]) => value !== '' && entriesOf(mysqldOptions).get(name)?.class === 'noEffect')
+    .filter(
+      ([name, value]) =>
+        value !== '' && (name === 'max-connections' || entriesOf(mysqldOptions).get(name)?.class === 'noEffect'),
+    )
     .map(([name, value]) => {
       const [, digits, unit = ''] = /^(\d+)([kmg])?$/i.exec(value) ?? []
       const size = Number(digits) * 1024 ** ' kmg'.indexOf(unit.toLowerCase())

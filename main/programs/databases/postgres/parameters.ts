@@ -19,7 +19,7 @@ export const postgresParameters: DirectiveTable = {
     standard_conforming_strings=on array_nulls=on transform_null_equals=off row_security=on check_function_bodies=on
     quote_all_identifiers=off extra_float_digits=1 client_encoding=UTF8 default_tablespace=
     default_text_search_config=pg_catalog.english password_encryption=scram-sha-256 exit_on_error=off
-    external_pid_file= max_prepared_transactions=0 wal_level=replica|minimal|hot_standby|archive`,
+    external_pid_file= max_prepared_transactions=0 wal_level=replica|minimal|hot_standby|archive max_connections=100`,
   noEffect: `
     allow_in_place_tablespaces allow_system_table_mods application_name archive_cleanup_command archive_command
     archive_library archive_timeout authentication_timeout autovacuum autovacuum_analyze_scale_factor
@@ -54,7 +54,7 @@ export const postgresParameters: DirectiveTable = {
     log_parser_stats log_planner_stats log_recovery_conflict_waits log_replication_commands log_rotation_age
     log_rotation_size log_startup_progress_interval log_statement_sample_rate log_statement_stats log_temp_files
     log_transaction_sample_rate log_truncate_on_rotation logical_decoding_work_mem maintenance_io_concurrency
-    maintenance_work_mem max_active_replication_origins max_connections max_files_per_process
+    maintenance_work_mem max_active_replication_origins max_files_per_process
     max_locks_per_transaction max_logical_replication_workers max_notify_queue_pages
     max_parallel_apply_workers_per_subscription max_parallel_maintenance_workers max_parallel_workers
     max_parallel_workers_per_gather max_pred_locks_per_page max_pred_locks_per_relation max_pred_locks_per_transaction
@@ -98,6 +98,7 @@ export const postgresVariables: DirectiveTable = {
     POSTGRES_NUM_SYNCHRONOUS_REPLICAS=0 POSTGRESQL_PGHBA_FILE POSTGRESQL_PGHBA_REMOVE_FILTERS
     POSTGRESQL_ALLOW_REMOTE_CONNECTIONS=yes`,
   noted: `
+    POSTGRESQL_MAX_CONNECTIONS POSTGRESQL_POSTGRES_CONNECTION_LIMIT POSTGRESQL_USERNAME_CONNECTION_LIMIT
     POSTGRES_INITDB_ARGS POSTGRES_INITDB_WALDIR POSTGRESQL_INITDB_ARGS POSTGRESQL_INITDB_WAL_DIR
     POSTGRESQL_EXTRA_FLAGS POSTGRESQL_LOG_CONNECTIONS=no POSTGRESQL_LOG_DISCONNECTIONS=no POSTGRESQL_PGAUDIT_LOG
     POSTGRESQL_TIMEZONE=UTC POSTGRESQL_STATEMENT_TIMEOUT=0 POSTGRES_REPLICATION_USER POSTGRESQL_REPLICATION_USER`,

@@ -25,6 +25,7 @@ import { isExchangeType, type VirtualHost } from './virtual-host.ts'
 import { noteText } from '../../../kernel/not-simulated.ts'
 import { serversManual } from '../directive-table.ts'
 import { missingCommand } from '../missing-command.ts'
+import { missingRoute } from './missing-routes.ts'
 
 interface Answer {
   readonly status: number
@@ -488,10 +489,16 @@ function answer(server: RabbitServer, broker: Broker, request: HttpRequest): Ans
   if (!user) return { status: 401, body: { error: 'not_authorized', reason: 'Not_Authorized' } }
   if (user.tags.length === 0) return { status: 401, body: { error: 'not_authorized', reason: 'Not management user' } }
   const given = path.split('/').slice(2)
+  const asked = request.method === 'HEAD' ? 'GET' : request.method
+  const missing = missingRoute(asked, given)
+  if (missing) {
+    const reason = missingCommand(server.context, `RabbitMQ's route ${missing}`)
+    return { status: 501, body: { error: 'not_implemented', reason } }
+  }
   const fitting = compiled.filter(
     ({ parts }) => parts.length === given.length && parts.every((part, at) => part === '*' || part === given[at]),
   )
-  const found = fitting.find(({ method }) => method === (request.method === 'HEAD' ? 'GET' : request.method))
+  const found = fitting.find(({ method }) => method === asked)
   if (!found) return fitting.length > 0 ? { status: 405 } : notFound
   if (
     request.method !== 'GET' &&

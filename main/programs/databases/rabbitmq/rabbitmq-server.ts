@@ -22,6 +22,7 @@ import { bindAddress, bindAll, BindError, isWildcard, portNumber } from '../../n
 import { prepareDataDirectory } from '../data-directory.ts'
 import { dropRoot } from '../drop-root.ts'
 import { missingCommand } from '../missing-command.ts'
+import { noteIgnoredOptions } from '../../lib/ignored-options.ts'
 
 const mebibyte = 1_048_576
 /** The broker's memory usage when it holds no messages. */
@@ -33,6 +34,7 @@ const startMs = 3_500
  * Not modelled: clustering, streams, policies, AMQP 1.0, MQTT, STOMP and TLS listeners.
  */
 export const rabbitmqServer: Program = async (context) => {
+  noteIgnoredOptions(context, 'rabbitmq-server')
   const version = (context.settings as { readonly version?: string } | undefined)?.version ?? '4.2.1'
   const configuration = readConfiguration(context)
   const refusal = checkConfiguration(context, configuration) ?? startRefusal(context, configuration)

@@ -21,13 +21,13 @@ export const rabbitmqSettings: DirectiveTable = {
     log.exchange=false log.syslog=false log.journald=false vm_memory_high_watermark.absolute
     total_memory_available_override_value max_message_size connection_max consumer_timeout default_queue_type=classic
     prometheus.path=/metrics prometheus.return_per_object_metrics=false nodename management.cors.*
-    password_hashing_module=rabbit_password_hashing_sha256`,
+    password_hashing_module=rabbit_password_hashing_sha256 ranch_connection_max`,
   noEffect: `
     ssl_options ssl_options.* ssl_* auth_ldap.* auth_http.* auth_cache.* auth_oauth2.* mqtt.* stomp.* web_mqtt.*
     web_stomp.* stream.* amqp1_0.* aws.* trust_store.* cluster_formation.* log.* erlang.* definitions.* raft.*
     sysmon_handler.* tcp_listen_options.* management.listener.* management.oauth_* quorum_queue.* classic_queue.*
     deprecated_features.* anonymous_login_user anonymous_login_pass session_max_per_connection link_max_per_session
-    channel_max_per_node consumer_max_per_channel vhost_max ranch_connection_max cluster_queue_limit
+    channel_max_per_node consumer_max_per_channel vhost_max cluster_queue_limit
     cluster_exchange_limit cluster_tags.* node_tags.* message_interceptors.* vhost_defaults.*
     management.hide_allow_header management.delegate_count background_gc_enabled background_gc_target_interval
     channel_max cluster_keepalive_interval cluster_partition_handling

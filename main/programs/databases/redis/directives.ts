@@ -8,7 +8,7 @@ export const redisDirectives: DirectiveTable = {
     include rename-command maxmemory maxmemory-policy`,
   noted: `
     logfile=|/dev/stdout loadmodule unixsocket= pidfile= syslog-enabled=no timeout=0 notify-keyspace-events=
-    appenddirname=appendonlydir appendfilename=appendonly.aof`,
+    appenddirname=appendonlydir appendfilename=appendonly.aof maxclients=10000`,
   notSimulated: `
     user sentinel primaryuser masteruser=|default aclfile= cluster-enabled=no daemonize=no tls-port=0
     tls-replication=no tls-cluster=no min-replicas-to-write=0 min-slaves-to-write=0 replica-read-only=yes
@@ -38,7 +38,7 @@ export const redisDirectives: DirectiveTable = {
     lazyfree-lazy-expire=no lazyfree-lazy-server-del=no lazyfree-lazy-user-del=no lazyfree-lazy-user-flush=no
     lfu-decay-time=1 lfu-log-factor=10 list-compress-depth=0 list-max-listpack-size=-2 list-max-ziplist-size=-2
     locale-collate= loglevel=notice lookahead=16 lua-time-limit=5000 max-new-connections-per-cycle=10
-    max-new-tls-connections-per-cycle=1 maxclients=10000 maxmemory-clients=0 maxmemory-eviction-tenacity=10
+    max-new-tls-connections-per-cycle=1 maxmemory-clients=0 maxmemory-eviction-tenacity=10
     maxmemory-samples=5 min-replicas-max-lag=10 min-slaves-max-lag=10 no-appendfsync-on-rewrite=no oom-score-adj=no
     oom-score-adj-values=0~200~800 proc-title-template={title}~{listen-addr}~{server-mode}
     propagation-error-behavior=ignore proto-max-bulk-len=536870912 rdb-del-sync-files=no
