@@ -112,7 +112,7 @@ class Engine {
       ...numberFunctions(),
       ...encodingFunctions(),
       ...urlFunctions(),
-      ...dateFunctions(options.now),
+      ...dateFunctions(options.now, options.note),
       ...cryptoFunctions(options, (steps) => this.#spend(steps)),
       ...this.#ownFunctions(),
     }

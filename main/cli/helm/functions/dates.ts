@@ -4,7 +4,6 @@ import { isMap } from '../../../api/machinery/go-template/values.ts'
 import { formatTime, layouts } from '../time.ts'
 import { refusal } from '../unsimulated.ts'
 import { fn, withMethods, type Functions } from './define.ts'
-import { integerOf } from './numbers.ts'
 
 function timeObject(timeMs: number): object {
   const date = new Date(timeMs)
@@ -46,7 +45,17 @@ const toDate = (must: boolean) =>
     return timeObject(Date.parse(isValid ? text : '0001-01-01'))
   })
 
-export function dateFunctions(now: number): Functions {
+export function dateFunctions(now: number, note: (feature: string, instead: string) => void): Functions {
+  /** Sprig reads only an int64 or a decimal string. Any other value, even an int, counts as 0. */
+  const secondsOf = (value: unknown): number => {
+    if (typeof value === 'string') return /^[-+]?\d+$/.test(value) ? Number(value) : 0
+    if (typeof value !== 'bigint' || value === 0n) return 0
+    note(
+      'the type of an integer in the Helm function duration',
+      'it counts as int64; Helm gives 0s for an int, such as a literal',
+    )
+    return Number(value)
+  }
   const timeOf = (value: unknown): number =>
     typeof value === 'bigint'
       ? Number(value) * 1_000
@@ -65,7 +74,7 @@ export function dateFunctions(now: number): Functions {
     date_in_zone: fn('sas', inZone),
     dateModify,
     date_modify: dateModify,
-    duration: fn('a', (seconds) => durationText(typeof seconds === 'number' ? 0 : Number(integerOf(seconds)))),
+    duration: fn('a', (seconds) => durationText(secondsOf(seconds))),
     durationRound: fn('a', (value) =>
       roundedDuration(typeof value === 'string' ? (parseDuration(value) ?? 0) : isMap(value) ? now - timeOf(value) : 0),
     ),

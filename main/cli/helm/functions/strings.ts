@@ -8,6 +8,15 @@ export const textsOf = (value: unknown): string[] => present(Array.isArray(value
 const numbered = (parts: readonly string[]): object => Object.fromEntries(parts.map((part, at) => [`_${at}`, part]))
 const title = (text: string): string => text.replace(/(?<![\p{L}\p{N}_])\p{Ll}/gu, (letter) => letter.toUpperCase())
 
+/** Sprig reads each byte as a Latin-1 character, so `é` gives `Ã`. */
+function initials(text: string): string {
+  const latin1 = Array.from(encodeBytes(text), (byte) => String.fromCharCode(byte)).join('')
+  return latin1
+    .split(/[\s\u0085]+/)
+    .map((word) => word.slice(0, 1))
+    .join('')
+}
+
 /** Go indexes strings by byte. */
 const byteSlice = (text: string, start: number, end?: number): string =>
   decodeBytes(encodeBytes(text).subarray(start, end))
@@ -175,7 +184,7 @@ export function stringFunctions(): Functions {
     hasPrefix: fn('ss', (part, text) => text.startsWith(part)),
     hasSuffix: fn('ss', (part, text) => text.endsWith(part)),
     indent: fn('is', indent),
-    initials: fn('s', (text) => text.replace(/\s*(\S)\S*\s*/gu, '$1')),
+    initials: fn('s', initials),
     join: fn('sa', (separator, list) => textsOf(list).join(separator)),
     kebabcase: fn('s', (text) => separated(text, '-')),
     lower: fn('s', (text) => text.toLowerCase()),
