@@ -1,5 +1,6 @@
 /** The option tables of the standard programs: that each program has one, and that it agrees with the real tool. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
+import { basename } from 'node:path'
 import { expect, test } from 'vitest'
 import { NodeUnderTest } from '../../main/node/runtime/testing/node-under-test.ts'
 import * as archives from '../../main/programs/coreutils/archives/options.ts'
@@ -10,11 +11,12 @@ import * as text from '../../main/programs/coreutils/text/options.ts'
 import * as editors from '../../main/programs/editors/options.ts'
 import * as languages from '../../main/programs/languages/tool-options.ts'
 import { digestOptions } from '../../main/programs/lib/digest-options.ts'
-import type { OptionTable } from '../../main/programs/lib/option-table.ts'
+import { matchOption, type OptionTable } from '../../main/programs/lib/option-table.ts'
 import { curlOptions } from '../../main/programs/network/curl-options.ts'
 import * as openssl from '../../main/programs/network/openssl/options.ts'
 import * as network from '../../main/programs/network/options.ts'
 import { wgetOptions } from '../../main/programs/network/wget/options.ts'
+import { standardPrograms } from '../../main/programs/standard-programs.ts'
 import { runOnMachine } from '../simulation/test-terminal.ts'
 import { bootedLab } from '../simulation/simulated-lab.ts'
 import { differencesFromHelp, helpOf, optionsInHelp } from './option-help.ts'
@@ -47,34 +49,52 @@ const reasons = {
   'It passes its arguments to diff': 'colordiff',
   'It prints its message whatever the arguments': 'nologin',
   'It is the entrypoint of an image, and no real tool': 'crasher exec-entrypoint hello-world pause service',
-  'Package managers and account tools are tested with their behaviour':
-    'apk apt apt-get dpkg addgroup adduser delgroup deluser groupadd groupdel su useradd userdel',
+  'It is the entry script of an image, and passes its arguments on':
+    'mongo-entrypoint mysql-entrypoint nginx-entrypoint postgres-entrypoint redis-entrypoint',
+  'It has a table of directives': 'mysqld postgres redis-follower redis-server',
+  'It has its own parser, which a test compares with the real tool': 'ash bash dash nginx sh yq zsh',
+  'It runs the real code': 'jq',
+  'It gives a note whatever the arguments': 'argocd not-simulated placeholder',
+  'Its subcommands declare their flags': 'agnhost',
+  'The real one ignores its arguments': 'effective-user',
+  'Account tools are tested with their behaviour':
+    'addgroup adduser delgroup deluser groupadd groupdel su useradd userdel',
 }
 const exempt = Object.values(reasons).flatMap((names) => names.split(' '))
+const programs = new URL('../../main/programs/', import.meta.url)
+const sourceOf = (path: string) => readFileSync(new URL(path, programs), 'utf8')
 
-/** The registered programs of coreutils, network and editors, each with the source of its module. */
-function registered(): [name: string, source: string][] {
-  const url = new URL('../../main/programs/standard-programs.ts', import.meta.url)
-  const source = readFileSync(url, 'utf8')
-  const imports = [
-    ...source.matchAll(
-      /^import ([^']+) from '(\.\/(?:(?:coreutils|network|editors|lib)\/|languages\/(?:sed|awk|calculator))[^']*)'/gm,
-    ),
-  ]
-  return [...source.matchAll(/^ {2}\['([^']+)', (\w+)/gm)].flatMap(([, name, binding]) =>
-    imports
-      .filter(([, names]) => names.match(/\w+/g).includes(binding))
-      .map(([, , path]): [string, string] => [name, readFileSync(new URL(path, url), 'utf8')]),
-  )
+/** The standard programs, each with the path of its module. */
+function registered(): [name: string, path: string][] {
+  const source = sourceOf('standard-programs.ts')
+  const imports = [...source.matchAll(/^import ([^']+) from '(?:\.\/)?([^']+)'/gm)]
+  return [...source.matchAll(/^ {2}\['([^']+)', (\w+)/gm)].map(([, name, binding]) => [
+    name,
+    imports.find(([, names]) =>
+      names
+        .replace(/\w+ as /g, '')
+        .match(/\w+/g)
+        .includes(binding),
+    )[2],
+  ])
 }
 const withTables = registered()
   .map(([name]) => name)
   .filter(tableOf)
 
 test('each program has a table, or a reason to have none', () => {
-  const hasOwnTable = (source: string) => /: OptionTable = |from '\.\/options\.ts'/.test(source)
-  const lacking = registered().filter(
-    ([name, source]) => !tableOf(name) && !exempt.includes(name) && !hasOwnTable(source),
+  const standard = registered()
+  expect(standard.map(([name]) => name)).toEqual([...standardPrograms.keys()])
+  // Programs that are registered elsewhere go by the name of their file.
+  const others = readdirSync(programs, { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => /(?<!\.test)\.ts$/.test(path) && !standard.some(([, each]) => each === path))
+    .filter((path) => /: Program\b/.test(sourceOf(path)))
+    .map((path) => [basename(path, '.ts'), path])
+  const checksOptions = (path: string) =>
+    /: OptionTable = |from '\.\.?\/(?:[\w-]+-)?options\.ts'|\b(?:readGoFlags|noteIgnoredOptions)\(/.test(sourceOf(path))
+  const lacking = [...standard, ...others].filter(
+    ([name, path]) => !tableOf(name) && !exempt.includes(name) && !checksOptions(path),
   )
   expect(lacking.map(([name]) => name)).toEqual([])
   expect(withTables.length).toBeGreaterThan(150)
@@ -125,6 +145,24 @@ test.skipIf(!isDebian12)("the tables have the names and arity of Debian's help t
       )
   }
   expect(differences).toEqual([])
+})
+
+/** Tools whose help has a layout of its own, each with a pattern for the names in it. */
+test.for<[string, string, OptionTable, RegExp]>([
+  ['dig', '-h', network.digOptions, /(?<=^ +)-\w\b/gm],
+  ['dig', '-h', network.digQueryOptions, /(?<=^ +\+(?:\[no\]|no)?)(?!no)[a-z][\w-]*/gm],
+  ['ed', '--help', editors.edOptions, /(?<=^ +|, )--?[A-Za-z][\w-]*/gm],
+  ['host', '-h', network.hostOptions, /(?<=^ +)-\w\b/gm],
+  ['ip', '-help', network.ipOptions, /(?<=[{|]\s+)-[\w[\]-]+/g],
+  ['less', '--help', editors.lessOptions, /(?<=\s)--?[A-Za-z#~"?][\w-]*/g],
+  ['unzip', '-h', archives.unzipOptions, /(?<= {2})-\w(?= {2})/g],
+])('a table has the names in the output of %s %s', ([tool, flag, table, pattern], { skip }) => {
+  // less marks bold and underlined text with backspaces.
+  const help = helpOf(tool, flag)?.replace(/.[\b]/g, '')
+  if (!isDebian12 || !help) return skip()
+  const names = help.match(pattern).map((name) => name.replace(/[[\]]/g, '').replace(/^(?!-)/, '--'))
+  expect(names.filter((name) => matchOption(table, name).length !== 1)).toEqual([])
+  expect(names.length).toBeGreaterThan(10)
 })
 
 test.skipIf(!helpOf('busybox'))("the applets' tables have the names and arity of BusyBox's help texts", () => {

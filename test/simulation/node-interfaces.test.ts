@@ -95,6 +95,16 @@ test.each([
 })
 
 test.each([
+  ["python3 -c 'class M(type): pass\nclass A(metaclass=M): pass'", 'a Python metaclass'],
+  [
+    "printf 'FROM alpine\\nHEALTHCHECK CMD true' | docker build -qt checked -; docker run --rm checked true",
+    'HEALTHCHECK',
+  ],
+])('`%s` runs with a note', async (script, feature) => {
+  expect(await ok(script)).toContain(`orrery: ${feature} is not simulated: `)
+})
+
+test.each([
   ['systemctl invented', 'Unknown command verb'],
   ['systemctl start invented', 'not found'],
   ['ping -c1 -W1 192.168.64.99', '100% packet loss'],
@@ -107,6 +117,8 @@ test.each([
   ['ctr images invented', 'No help topic'],
   ['docker invented', 'unknown command: docker invented'],
   ['docker run --pod a alpine', 'unknown flag: --pod'],
+  ['ssh -o ConnectInvented=1 worker-1 true', 'Bad configuration option: connectinvented'],
+  ['crictl pods --all', 'flag provided but not defined: -all'],
   ['ssh -p 2222 worker-1 true', 'port 2222: Connection refused'],
   ["python3 -c 'import invented'", 'ModuleNotFoundError'],
   ["python3 -c '[].upper()'", 'AttributeError'],

@@ -112,7 +112,7 @@ const globalOptions: Command = {
   notSimulated: 'max-retries enable-tracing tracing-sampling-rate-per-million tracing-endpoint profile-cpu profile-mem',
 }
 const formats = 'output|o template'
-const podFilters = 'name namespace state|s label id last|n'
+const podFilters = 'name namespace state|s label last|n'
 const containerFilters = `${podFilters} pod|p image`
 const listFlags = 'quiet|q no-trunc latest|l verbose|v'
 const commands: readonly Command[] = [
@@ -128,7 +128,7 @@ const commands: readonly Command[] = [
     values: 'timeout',
     booleans: 'interactive|i tty|t sync|s quiet|q',
     notSimulated:
-      'transport|r name pod|p image state label latest|l last|n ignore-errors|e parallel|x tls-sni tls-ca tls-cert tls-key',
+      'transport|r name pod|p image state label latest|l last|n ignore-errors|e parallel|x tls-sni|tls-server-name tls-ca tls-cert tls-key',
     operands: 1,
     run: exec,
   },
@@ -177,14 +177,14 @@ const commands: readonly Command[] = [
   {
     names: ['pods'],
     usage: '  List pods',
-    values: `output|o ${podFilters}`,
-    booleans: `all|a ${listFlags}`,
+    values: `output|o id ${podFilters}`,
+    booleans: listFlags,
     run: pods,
   },
   {
     names: ['ps'],
     usage: '  List containers',
-    values: `output|o ${containerFilters}`,
+    values: `output|o id ${containerFilters}`,
     booleans: `all|a resolve-image-path|r ${listFlags}`,
     run: ps,
   },

@@ -28,3 +28,26 @@ export const sshKeygenOptions: OptionTable = {
   exact: true,
   error,
 }
+
+/** The keywords that OpenSSH 9.2 takes after `-o`, including obsolete ones. */
+export const sshKeywords = `
+  AddKeysToAgent AddressFamily BatchMode BindAddress BindInterface CanonicalDomains CanonicalizeFallbackLocal
+  CanonicalizeHostname CanonicalizeMaxDots CanonicalizePermittedCNAMEs CASignatureAlgorithms CertificateFile
+  ChallengeResponseAuthentication CheckHostIP Cipher Ciphers ClearAllForwardings Compression CompressionLevel
+  ConnectionAttempts ConnectTimeout ControlMaster ControlPath ControlPersist DSAAuthentication DynamicForward
+  EnableEscapeCommandline EnableSSHKeysign EscapeChar ExitOnForwardFailure FallBackToRsh FingerprintHash
+  ForkAfterAuthentication ForwardAgent ForwardX11 ForwardX11Timeout ForwardX11Trusted GatewayPorts
+  GlobalKnownHostsFile GlobalKnownHostsFile2 GSSAPIAuthentication GSSAPIClientIdentity GSSAPIDelegateCredentials
+  GSSAPIKexAlgorithms GSSAPIKeyExchange GSSAPIRenewalForcesRekey GSSAPIServerIdentity GSSAPITrustDns HashKnownHosts
+  Host HostbasedAcceptedAlgorithms HostbasedAuthentication HostbasedKeyTypes HostKeyAlgorithms HostKeyAlias Hostname
+  IdentitiesOnly IdentityAgent IdentityFile IdentityFile2 IgnoreUnknown Include IPQoS KbdInteractiveAuthentication
+  KbdInteractiveDevices KeepAlive KerberosAuthentication KexAlgorithms KnownHostsCommand LocalCommand LocalForward
+  LogLevel LogVerbose MACs Match NoHostAuthenticationForLocalhost NumberOfPasswordPrompts PasswordAuthentication
+  PermitLocalCommand PermitRemoteOpen PKCS11Provider Port PreferredAuthentications Protocol ProtocolKeepAlives
+  ProxyCommand ProxyJump ProxyUseFdpass PubkeyAcceptedAlgorithms PubkeyAcceptedKeyTypes PubkeyAuthentication
+  RekeyLimit RemoteCommand RemoteForward RequestTTY RequiredRSASize RevokedHostKeys RhostsAuthentication
+  RhostsRSAAuthentication RSAAuthentication SecurityKeyProvider SendEnv ServerAliveCountMax ServerAliveInterval
+  SessionType SetEnv SetupTimeOut SKeyAuthentication SmartcardDevice StdinNull StreamLocalBindMask
+  StreamLocalBindUnlink StrictHostKeyChecking SyslogFacility TCPKeepAlive TISAuthentication Tunnel TunnelDevice
+  UpdateHostKeys UseBlacklistedKeys UsePrivilegedPort User UserKnownHostsFile UserKnownHostsFile2 UseRoaming UseRsh
+  VerifyHostKeyDNS VisualHostKey XAuthLocation`

@@ -28,7 +28,7 @@ export function scp(host: Host): Program {
     const sources: Location[] = []
     let target!: Location
     for (const [index, operand] of operands.entries()) {
-      checkLogin(context, options.all.get('o'), /^([^/:@]+)@[^/:]+:/.exec(operand)?.[1])
+      await checkLogin(context, options.all.get('o'), /^([^/:@]+)@[^/:]+:/.exec(operand)?.[1])
       const location = locate(context, host, operand, values.get('P') ?? '22')
       if (typeof location === 'string') {
         await context.stderr.write(`${location}\nscp: Connection closed\n`)

@@ -28,7 +28,7 @@ export function ssh(host: Host): Program {
       return 255
     }
     const [, user = values.get('l'), machine = ''] = /^(?:(.*)@)?(.*)$/s.exec(target)!
-    checkLogin(
+    await checkLogin(
       context,
       [before, after].flatMap(({ all }) => all.get('o') ?? []),
       user,

@@ -4,9 +4,9 @@ import { utilLinux } from '../lib/tool-versions.ts'
 export const vimVersion = 'VIM - Vi IMproved 9.0 (2022 Jun 28)'
 
 export const edOptions: OptionTable = {
-  simulated: '-p,--prompt= -s,--quiet,--silent',
+  simulated: '-p,--prompt= -s,--script',
   notSimulated: `-E,--extended-regexp -G,--traditional -l,--loose-exit-status -r,--restricted -v,--verbose
-    --strip-trailing-cr`,
+    -q,--quiet,--silent --strip-trailing-cr`,
   help: '-h,--help',
   version: ['-V,--version', 'GNU ed 1.19'],
   busybox: { simulated: '-p= -s' },

@@ -62,7 +62,8 @@ export const nodeOptions: OptionTable = {
     --report-on-fatalerror --report-on-signal --report-signal= --report-uncaught-exception -r,--require=
     --secure-heap= --secure-heap-min= --snapshot-blob= --test --test-concurrency= --test-force-exit
     --test-name-pattern= --test-only --test-reporter= --test-reporter-destination= --test-shard= --test-timeout=
-    --throw-deprecation --title= --tls-cipher-list= --tls-keylog= --tls-max-v1 --tls-min-v1 --trace-atomics-wait
+    --throw-deprecation --title= --tls-cipher-list= --tls-keylog= --tls-max-v1.2 --tls-max-v1.3 --tls-min-v1.0
+    --tls-min-v1.1 --tls-min-v1.2 --tls-min-v1.3 --trace-atomics-wait
     --trace-event-categories= --trace-event-file-pattern= --trace-exit --trace-promises --trace-require-module=
     --trace-sigint --trace-sync-io --trace-tls --trace-uncaught --track-heap-objects --unhandled-rejections=
     --use-largepages= --v8-options --v8-pool-size= --watch --watch-path= --watch-preserve-output --zero-fill-buffers`,

@@ -23,7 +23,8 @@ export const digQueryOptions: OptionTable = {
     --timeout[=] --tries=`,
   noEffect: `--additional --adflag --authority --besteffort --bufsize[=] --cookie[=] --edns[=] --fail --idnin --idnout
     --ignore --keepopen --recurse,--rdflag`,
-  notSimulated: `--aaflag --aaonly --badcookie --cdflag --class --coflag --crypto --dns64prefix --dnssec --domain=
+  notSimulated: `--aaflag --aaonly --badcookie --cdflag,--cd --class --coflag,--co --crypto --dns64prefix
+    --dnssec,--do --domain= --dscp= --fuzztime[=] --sigchase --topdown --trusted-key=
     --ednsflags= --ednsnegotiation --ednsopt= --expandaaaa --expire --header-only --https[=] --https-get --http-plain[=]
     --http-plain-get --identify --idn --keepalive --multiline --ndots= --nsid --nssearch --onesoa --opcode= --padding=
     --proxy[=] --qid= --qr --raflag --rrcomments --showbadcookie --showsearch --split= --subnet= --tcflag --tls
@@ -59,7 +60,7 @@ export const ipOptions: OptionTable = {
   noEffect: '-c[=],-color[=] -N,-Numeric',
   notSimulated: `-6 -0 -M -B -br,-brief -s,-stats,-statistics -d,-details -r,-resolve -h,-human,-human-readable -iec
     -j,-json -p,-pretty -f,-family= -l,-loops= -t,-timestamp -ts,-tshort -b,-batch= -force -rc,-rcvbuf= -n,-netns=
-    -a,-all -V,-Version`,
+    -a,-all -echo -V,-Version`,
   help: '-help',
   exitCode: 255,
   syntax: 'words',
@@ -95,9 +96,9 @@ export const netstatOptions: OptionTable = {
 
 export const nslookupOptions: OptionTable = {
   simulated: '-type,-querytype,-query,-q,-qu,-ty= -timeout,-t= -retry,-ret=',
-  noEffect: '-search -recurse -vc -novc -nodebug',
+  noEffect: '-search,-defname -recurse -vc -novc -nodebug -sil',
   notSimulated: `-port,-po= -debug,-deb,-d -d2 -nod2 -all -class,-cl= -domain,-do= -ndots= -nosearch -norecurse -fail
-    -nofail -version`,
+    -nofail -nodefname -version`,
   syntax: 'words',
   error: (_, name) => `*** Invalid option: ${name.slice(1)}\n`,
   busybox: {
@@ -142,6 +143,7 @@ export const telnetOptions: OptionTable = {
   notSimulated: `-6,--ipv6 -8,--binary -a,--login -b,--bind= -c,--no-rc -d,--debug -e,--escape= -E,--no-escape
     -K,--no-login -l,--user= -L,--binary-output -n,--trace= -r,--rlogin -x,--encrypt -X,--disable-auth= -k,--realm=
     --usage -V,--version`,
+  help: '-?,--help',
   busybox: { notSimulated: '-a -l=' },
 }
 

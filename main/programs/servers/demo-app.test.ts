@@ -96,3 +96,16 @@ test.each([
   const { containerId } = await start(image)
   expect((await node.exec(containerId, 'sh', '-c', `sleep 6; cat ${path}`)).out).toMatch(text)
 })
+
+test.each([
+  ['gcr.io/kuar-demo/kuard-amd64:blue', ['/kuard', '--address', ':81', '--keygen-enable=true'], ['--keygen-enable']],
+  ['gcr.io/google-samples/hello-app:1.0', ['/hello-app', '-port', '81'], ['-port']],
+  ['nginxdemos/hello', undefined, []],
+  ['stacksimplify/kube-helloworld:1.0.0', undefined, []],
+])('%s notes the options that it ignores', async (image, command, ignored) => {
+  const node = new NodeUnderTest()
+  await node.run(image, command ? { command } : {})
+  await node.kernel.runFor(1_000)
+  const features = node.kernel.notes.list().entries.map(({ feature }) => feature)
+  expect(features.flatMap((feature) => /^the option (\S+)/.exec(feature)?.[1] ?? [])).toEqual(ignored)
+})

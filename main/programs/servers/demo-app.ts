@@ -1,6 +1,7 @@
 import { textResponse, type HttpResponse, type ServerExchange } from '../../kernel/http.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { noteIgnoredOptions } from '../lib/ignored-options.ts'
 import { goFetch, goListen } from '../network/go-http.ts'
 import { splitHostPort } from '../network/bind.ts'
 import { certificateOf } from './placeholder.ts'
@@ -58,6 +59,11 @@ export const demoApp: Program = async (context) => {
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
   context.useMemory(memoryMiB * 1_048_576)
   context.notSimulated(`the whole of ${name}`, 'a simplified version runs', { manual: 'images.md#what-an-image-runs' })
+  noteIgnoredOptions(
+    context,
+    name,
+    listeners.flatMap(({ option }) => option ?? []),
+  )
   const app = new DemoApp(context)
   for (const { listen, option, tls, routes } of listeners) {
     const [host, port] = splitHostPort((option && flagValue(context.argv, option)) || app.expand(listen))

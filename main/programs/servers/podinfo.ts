@@ -6,6 +6,7 @@ import { answerOn } from './placeholder.ts'
 import { flagValue } from './sample-apps.ts'
 import { readOptions } from '../lib/options.ts'
 import { podinfoOptions } from './options.ts'
+import { noteIgnoredOptions } from '../lib/ignored-options.ts'
 
 const json = (value: unknown, status = 200): HttpResponse =>
   textResponse(status, JSON.stringify(value, null, 2), 'application/json; charset=utf-8')
@@ -121,6 +122,7 @@ export const podcli: Program = async (context) => {
     })
     return 1
   }
+  noteIgnoredOptions(context, 'podcli')
   const reply = await goFetch(context, /^https?:/.test(address) ? address : `http://${address}`, { timeoutMs: 5_000 })
   const passed = reply.ok && reply.status < 400
   await context.stderr.write(`check ${passed ? 'succeed' : 'failed'}: ${reply.ok ? reply.status : reply.error}\n`)

@@ -5,6 +5,7 @@ import { logDate } from '../network/http-text.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { redisCommand } from '../databases/redis/redis-client.ts'
 import { bindAll, portNumber, splitHostPort } from '../network/bind.ts'
+import { noteIgnoredOptions } from '../lib/ignored-options.ts'
 import { readOptions } from '../lib/options.ts'
 import { goHttpbinOptions, gunicornOptions, httpEchoOptions, whoamiServerOptions } from './options.ts'
 
@@ -139,6 +140,7 @@ export const whoamiServer: Program = async (context) => {
 
 /** gcr.io/google-samples/hello-app: responds with a greeting, its version and the host name. */
 export const helloApp: Program = async (context) => {
+  noteIgnoredOptions(context, 'hello-app')
   const port = Number(context.env.get('PORT') ?? 8080)
   const { version = '1.0.0' } = settingsOf(context)
   const started = await serve(context, port, (exchange) => {
@@ -152,6 +154,7 @@ export const helloApp: Program = async (context) => {
 
 /** gcr.io/google-samples/node-hello: responds with a fixed greeting on port 8080. */
 export const nodeHello: Program = async (context) => {
+  noteIgnoredOptions(context, 'node-hello')
   if (
     !(await serve(context, 8080, (exchange) => exchange.respond(textResponse(200, 'Hello Kubernetes!', 'text/plain'))))
   )
@@ -161,6 +164,7 @@ export const nodeHello: Program = async (context) => {
 
 /** The kubernetes-bootcamp image from the Kubernetes Basics tutorial. */
 export const bootcamp: Program = async (context) => {
+  noteIgnoredOptions(context, 'kubernetes-bootcamp')
   const startedAt = context.clock.now()
   let requests = 0
   const { version = '1' } = settingsOf(context)
@@ -183,6 +187,7 @@ export const bootcamp: Program = async (context) => {
 
 /** echoserver and kicbase/echo-server, which echo the request in the response. */
 export const echoServer: Program = async (context) => {
+  noteIgnoredOptions(context, 'echoserver')
   const port = Number(context.env.get('PORT') ?? (context.files.find('/bin/busybox') ? 80 : 8080))
   const started = await serve(context, port, (exchange) => {
     const { request } = exchange
@@ -210,6 +215,7 @@ const apacheWorkersMax = 150
 
 /** registry.k8s.io/hpa-example: every request costs CPU time, so that there is something to scale on. */
 export const hpaExample: Program = async (context) => {
+  noteIgnoredOptions(context, 'hpa-example')
   const server = new GracefulServer()
   const handler: HttpHandler = (exchange) => {
     if (server.active < apacheWorkersMax) void server.track(computeThenAnswer(context, exchange))
@@ -231,6 +237,7 @@ async function computeThenAnswer(context: ProcessContext, exchange: ServerExchan
 
 /** The guestbook example's frontend: serves the page, and stores messages in Redis through guestbook.php. */
 export const guestbook: Program = async (context) => {
+  noteIgnoredOptions(context, 'the guestbook')
   const started = await serve(context, 80, (exchange) => void answerGuestbook(context, exchange))
   if (!started) return 1
   await context.untilSignal('WINCH', 'TERM', 'INT')

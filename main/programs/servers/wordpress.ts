@@ -8,6 +8,7 @@ import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import { prepareDataDirectory } from '../databases/data-directory.ts'
 import { bindAll, portNumber, splitHostPort } from '../network/bind.ts'
 import { apacheBindFailure } from './httpd/httpd.ts'
+import { noteIgnoredOptions } from '../lib/ignored-options.ts'
 
 interface WordPressSettings {
   readonly port: number
@@ -23,6 +24,7 @@ interface WordPressSettings {
  * page until a site is set up (POST to /wp-admin/install.php?step=2 with a title), then the front page.
  */
 export const wordpress: Program = async (context) => {
+  noteIgnoredOptions(context, 'WordPress')
   context.useMemory(60 * 1_048_576)
   const stopping = context.untilSignal('WINCH', 'TERM', 'INT')
   if (context.argv[0]?.includes('apache2') && !context.files.exists('/var/www/html/index.php')) {

@@ -41,6 +41,11 @@ function describe({ images }: Engine, image: ImageManifest): ConfigDocument {
 export const imageLabels = (engine: Engine, image: ImageManifest): Readonly<Record<string, string>> =>
   describe(engine, image).config.Labels ?? {}
 
+export function hasHealthcheck(engine: Engine, image: ImageManifest): boolean {
+  const test = describe(engine, image).config.Healthcheck?.Test
+  return Array.isArray(test) && test.length > 0 && test[0] !== 'NONE'
+}
+
 export function imageDetails(engine: Engine, image: ImageManifest): object {
   const { created, author = '', config, rootfs } = describe(engine, image)
   const status = engine.images.store.status(image.id)!

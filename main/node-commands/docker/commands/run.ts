@@ -12,7 +12,7 @@ import {
   type Command,
   type Invocation,
 } from '../engine/invocation.ts'
-import { imageLabels } from './images.ts'
+import { hasHealthcheck, imageLabels } from './images.ts'
 import { pullImage } from '../engine/registry-client.ts'
 import { envFileLines } from '../../../cli/common/file-text.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
@@ -41,6 +41,10 @@ export const run: Command = {
       })
     }
     const local = engine.containers.create(requestOf(invocation, image))
+    if (hasHealthcheck(engine, image))
+      context.notSimulated('HEALTHCHECK', 'the container runs without a health status', {
+        manual: 'building-images.md#build-limits',
+      })
     try {
       await engine.containers.connect(local)
     } catch (error) {

@@ -54,7 +54,7 @@ export const tarOptions: OptionTable = {
 
 export const unzipOptions: OptionTable = {
   simulated: '-d= -j -l -n -o -p -q -x',
-  notSimulated: '-P= -I= -O= -t -v -f -u -z -T -a -U -C -L -X -V -K -M -Z -b -c -B -D -E -F -J -N -s -S -W -Y',
+  notSimulated: '-P= -I= -O= -t -v -f -u -z -T -a -U -C -L -X -V -K -M -Z -b -c -B -D -F -W -: -^',
   exitCode: 10,
   help: '-h',
   busybox: { simulated: '-d= -j -l -n -o -p -q -x', notSimulated: '-t -v -K' },

@@ -19,7 +19,7 @@ import {
   type Value,
 } from './values.ts'
 import { concatenate } from '../../lib/metered-values.ts'
-import { noteMissingModule } from './limits.ts'
+import { noteMetaclass, noteMissingModule } from './limits.ts'
 
 /** How a block exited: `break`, `continue`, a return value, or undefined if it ran to its end. */
 export type Outcome = undefined | 'break' | 'continue' | { readonly value: Value }
@@ -166,6 +166,7 @@ function* define(
 function* classOf(machine: Machine, node: Extract<Statement, { type: 'class' }>, scope: Scope): Steps<PythonClass> {
   const { values, named } = yield* givenTo(machine, node.bases, scope)
   const bases = values.map((base) => (base instanceof PythonClass ? base : raise('TypeError', 'bases must be types')))
+  if (named.has('metaclass')) noteMetaclass(machine.context)
   const made = new PythonClass(node.name, bases.length === 0 ? [object] : bases)
   const inside = new Scope(scope.module, scope, true)
   inside.names.set('__module__', scope.module.name)

@@ -72,6 +72,10 @@ export function noteSyntax(context: ProcessContext, line: string): void {
   if (feature) context.notSimulated(`Python's ${feature}`, 'it raises SyntaxError', { manual })
 }
 
+export function noteMetaclass(context: ProcessContext): void {
+  context.notSimulated('a Python metaclass', 'the class is created without it', { manual })
+}
+
 export function noteMissingModule(context: ProcessContext, name: string): void {
   // A missing submodule is noted only after its package has loaded.
   if (isStandardModule(name) || (name.includes('.') && isBuiltIn(name)))

@@ -11,6 +11,7 @@ import { htpasswdCheck } from './htpasswd.node.ts'
 import { RegistryError } from './registry-error.ts'
 import { RegistryStorage } from './storage.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { noteIgnoredOptions } from '../../lib/ignored-options.ts'
 
 const hashMsPerByte = 1 / 100_000
 
@@ -23,6 +24,7 @@ export const registry: Program = async (context) => {
     })
     return 1
   }
+  noteIgnoredOptions(context, 'registry')
   let configuration: RegistryConfiguration
   try {
     configuration = readConfiguration(context, path)
