@@ -52,8 +52,11 @@ test('loading the table loads no program', () => {
   const loaded = [...loadedWith('main/addons/table.ts')]
   expect(loaded).toContain('main/addons/coredns/manifest.ts')
   expect(loaded.filter((file) => !/\/(table|addon|manifest|catalogue)\.ts$/.test(file)).sort()).toEqual([
+    'main/addons/metrics-server/api-versions.ts',
     'main/addons/registry/private-registry.ts',
     'main/addons/shared/rbac.ts',
+    'main/api/machinery/kubeadm-releases.ts',
+    'main/api/machinery/releases.ts',
     'main/node/network/policy/agent-certificate.ts',
   ])
 })
