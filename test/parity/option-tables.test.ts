@@ -217,6 +217,6 @@ test("a node's commands reject an invented option, and call no real one unknown"
     expect(output.match(/.*(unrecognized|unknown|ambiguous|invalid option).*/g)).toBeNull()
     expect(lines.length).toBeGreaterThan(900)
   } finally {
-    lab.cluster.stop()
+    await lab.cluster.stop()
   }
 })

@@ -21,7 +21,6 @@ export interface YamlNode {
 
 export const standardTagPrefix = 'tag:yaml.org,2002:'
 
-// eslint-disable-next-line no-control-regex
 const controlCharacter = /[\0-\x08\v\f\x0e-\x1f\x7f-\x84\x86-\x9f\ufffe\uffff]/
 
 /** Parses the first document, and ignores the rest, as go-yaml does. Throws DecodeError. */

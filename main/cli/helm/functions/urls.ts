@@ -25,7 +25,6 @@ const userText = (userinfo: string): string =>
 
 /** Like Go's url.Parse, on a URL without its fragment. */
 function urlParts(text: string): Values {
-  // eslint-disable-next-line no-control-regex
   if (/[\0-\x1f\x7f]/.test(text)) throw new Error('net/url: invalid control character in URL')
   if (text.startsWith(':')) throw new Error('missing protocol scheme')
   const [, scheme = '', userinfo = '', authority, path = '', query = ''] =

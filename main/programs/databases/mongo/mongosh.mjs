@@ -283,7 +283,8 @@
     load: (path) => { host('compile', String.fromCharCode(...host('read', path)), path); return true },
     exit: (code = 0) => process.exit(code),
     quit: (code = 0) => process.exit(code),
-    connect: (uri) => new Database(uri.split('/').at(-1).split('?')[0]),
+    connect: (uri) => /^(?:(?:mongodb:\/\/)?(?:localhost|127\.0\.0\.1)(?::27017)?\/)?[\w-]*(?:\?.*)?$/.test(uri)
+      ? new Database(uri.split('/').at(-1).split('?')[0]) : refuse('connect() to another server'),
   })) define(name, value)
 
   const refuse = (name) => { host('refuse', name); throw new Error(`${name} is unavailable`) }
