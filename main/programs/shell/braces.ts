@@ -50,19 +50,24 @@ function close(text: string, start: number): { end: number; parts: string[] } | 
   return undefined
 }
 
-/** Returns the index at which the quoted text starting at `index` ends, or `index` if no quoting starts there. */
-function skip(text: string, index: number): number {
-  const char = text[index]
+const closers: Readonly<Record<string, string>> = { '"': '"', '`': '`', "$'": "'", '${': '}', '$(': ')' }
+
+/** Returns the index after the quoted text or substitution that starts at `index`, or `index` if none starts there. */
+function skip(text: string, index: number, inDoubleQuotes = false): number {
+  const char = text[index]!
   if (char === '\\') return index + 2
-  if (char === "'" || char === '"') {
-    const end = text.indexOf(char, index + 1)
-    return end < 0 ? text.length : end + 1
+  if (char === "'") return inDoubleQuotes ? index : text.indexOf(char, index + 1) + 1 || text.length
+  const opener = char === '$' ? text.slice(index, index + 2) : char
+  const closer = closers[opener]
+  if (closer === undefined || (inDoubleQuotes && opener === "$'")) return index
+  const nests = opener !== '`' && opener !== "$'"
+  let parentheses = 0
+  for (let at = index + opener.length; at < text.length;) {
+    if (text[at] === closer && parentheses === 0) return at + 1
+    if (closer === ')') parentheses += text[at] === '(' ? 1 : text[at] === ')' ? -1 : 0
+    at = Math.max(at + 1, nests || text[at] === '\\' ? skip(text, at, opener === '"') : at)
   }
-  if (char === '$' && text[index + 1] === '{') {
-    const end = text.indexOf('}', index)
-    return end < 0 ? text.length : end + 1
-  }
-  return index
+  return text.length
 }
 
 function sequence(text: string): string[] | undefined {
