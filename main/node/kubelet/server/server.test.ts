@@ -204,7 +204,7 @@ describe('read-only endpoints', () => {
     const resource = (await client.get('/metrics/resource')).text
     expect(resource).toMatch(/^node_memory_working_set_bytes \d+ \d{13}$/m)
     expect(JSON.parse((await client.get('/stats/summary')).text)).toMatchObject({
-      node: { nodeName: 'worker-1' },
+      node: { nodeName: 'worker-1', memory: { usageBytes: expect.any(Number), rssBytes: expect.any(Number) } },
       pods: [{ podRef: { name: 'web' } }],
     })
   })

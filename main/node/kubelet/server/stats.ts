@@ -188,13 +188,15 @@ function nodeUsage(containers: readonly ContainerUsage[], ageMs: number): Omit<C
 export async function statsSummary({ dependencies, registry }: KubeletServerParts): Promise<object> {
   const usage = new Map((await dependencies.runtime.usage()).map((each) => [each.id, each]))
   const time = formatTime(dependencies.process.clock.now())
+  // There is no page cache, so the three sizes are equal.
+  const memory = (bytes: number): object => ({ time, usageBytes: bytes, workingSetBytes: bytes, rssBytes: bytes })
   const of = (parts: readonly Omit<ContainerUsage, 'id'>[]): object => ({
     cpu: {
       time,
       usageNanoCores: Math.round(sum(parts, (each) => each.cpuNanoCores)),
       usageCoreNanoSeconds: Math.round(sum(parts, (each) => each.cpuNanoSeconds)),
     },
-    memory: { time, workingSetBytes: Math.round(sum(parts, (each) => each.memoryWorkingSetBytes)) },
+    memory: memory(Math.round(sum(parts, (each) => each.memoryWorkingSetBytes))),
   })
   const footprint = dependencies.runtime.footprint()
   const left = observe(footprint, dependencies.capacity)
