@@ -2,7 +2,7 @@ import type { ServerExchange } from '../../../kernel/http.ts'
 import { httpDate } from '../../network/http-text.ts'
 import { signatureOf } from './error-page.ts'
 import { logAccess } from './logs.ts'
-import type { Reply, Request, Worker } from './request.ts'
+import { capture, type Reply, type Request, type Worker } from './request.ts'
 import { respond } from './respond.ts'
 import { pickServer } from './site.ts'
 import { wireLength } from './variables.ts'
@@ -12,13 +12,8 @@ export async function answer(worker: Worker, exchange: ServerExchange, port: num
   const { context, counters, site } = worker
   const { method, path, headers: received } = exchange.request
   const variables = new Map<string, string>()
-  let captures: Request['captures'] = []
-  const server = pickServer(site, port, received.host ?? '', (pattern, host) => {
-    const found = pattern.exec(host)
-    captures = [...(found ?? [])]
-    for (const [name, value = ''] of Object.entries(found?.groups ?? {})) variables.set(name, value)
-    return found !== null
-  })
+  const matched = { captures: [], variables }
+  const server = pickServer(site, port, received.host ?? '', (pattern, host) => capture(matched, pattern, host))
   // A connection that outlived its listener in a reload.
   if (!server) return exchange.respond({ status: 400, headers: { connection: 'close' } })
   const question = path.includes('?') ? path.indexOf('?') : path.length
@@ -39,7 +34,7 @@ export async function answer(worker: Worker, exchange: ServerExchange, port: num
     rewrites: 0,
     isErrorPage: false,
     keepsLocation: false,
-    captures,
+    captures: matched.captures,
     variables,
   }
   let reply: Reply

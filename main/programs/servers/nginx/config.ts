@@ -107,7 +107,7 @@ function checkDirective(directive: Directive, context: Context, before: readonly
     throw configError(`"${name}" directive is duplicate`, directive)
   if (syntax.isFlag && !/^(?:on|off)$/i.test(words[0]!))
     throw configError(`invalid value "${words[0]}" in "${name}" directive, it must be "on" or "off"`, directive)
-  requireSupport(directive, context)
+  requireSupport(directive)
 }
 
 /** Backslash escapes in nginx.conf. Before any other character, the backslash is kept literally. */

@@ -80,3 +80,9 @@ test("the entry script runs the user's scripts, and stops if one fails", async (
   expect(node.log(logPath)).toMatch(/40-ok.sh\nfirst\n.* Launching \/docker-entrypoint.d\/50-bad.sh\n$/)
   expect(await node.settle(node.client.containerStatus(containerId))).toMatchObject({ exitCode: 3 })
 })
+
+test('$date_gmt has the form of a cookie date', async () => {
+  const { out } = await sh(`${write('server { listen 85; return 200 $date_gmt; }')}
+    nginx -c /tmp/conf >/dev/null 2>&1; curl -s localhost:85`)
+  expect(out).toMatch(/^Friday, 02-Jan-2026 \d\d:\d\d:\d\d GMT$/)
+})

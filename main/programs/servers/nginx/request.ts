@@ -63,7 +63,7 @@ export interface Reply {
 export type Outcome = Reply | { readonly error: number; readonly headers?: Reply['headers'] } | { readonly go: string }
 
 /** Matches a pattern, and keeps its captures for `$1` and `$name`. */
-export function capture(request: Request, pattern: RegExp, text: string): boolean {
+export function capture(request: Pick<Request, 'captures' | 'variables'>, pattern: RegExp, text: string): boolean {
   const found = pattern.exec(text)
   if (!found) return false
   if (found.length > 1) request.captures = [...found]

@@ -1,5 +1,4 @@
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
-import type { Context } from './directives.ts'
 import type { Directive } from './config.ts'
 
 const names = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))
@@ -96,11 +95,11 @@ const refusedParameters: Readonly<Record<string, RegExp>> = {
 }
 
 /** Throws NotSimulatedError for a directive, or a parameter, that is not simulated. */
-export function requireSupport(directive: Directive, context: Context): void {
+export function requireSupport(directive: Directive): void {
   const { name, words } = directive
   if (supportOf(name) === 'not simulated' && defaults[name] !== words.join(' '))
     throw refusal(`"${name}" directive`, directive)
-  const pattern = context === 'h' && name === 'server' ? undefined : refusedParameters[name]
+  const pattern = refusedParameters[name]
   const parameter = pattern && words.map((word) => pattern.exec(word)?.[0]).find(Boolean)
   if (parameter) throw refusal(`"${name}" directive with "${parameter}"`, directive)
 }

@@ -1,4 +1,5 @@
 import { bodyBytes } from '../../../kernel/http1.ts'
+import { formatDate } from '../../lib/date-text.ts'
 import { logDate } from '../../network/http-text.ts'
 import { lastOf, type Directive } from './config.ts'
 import { capture, type Request } from './request.ts'
@@ -32,8 +33,8 @@ const getters: Readonly<Record<string, Getter>> = {
   connection_requests: () => '1',
   content_length: (request) => header(request, 'content-length'),
   content_type: (request) => header(request, 'content-type'),
-  date_gmt: dateOf.bind(undefined, 'GMT'),
-  date_local: dateOf.bind(undefined, 'UTC'),
+  date_gmt: ({ worker }) => formatDate('%A, %d-%b-%Y %T GMT', worker.context.clock.now()),
+  date_local: ({ worker }) => formatDate('%A, %d-%b-%Y %T UTC', worker.context.clock.now()),
   document_root: documentRoot,
   document_uri: ({ uri }) => uri,
   fastcgi_path_info: unset,
@@ -195,10 +196,4 @@ export function fileOf(request: Request, uri: string): string {
 export function wireLength(headers: Readonly<Record<string, string>>, body: Uint8Array | object | undefined): number {
   const lines = Object.entries(headers).reduce((sum, [name, value]) => sum + name.length + value.length + 4, 0)
   return lines + 2 + bodyBytes(body).length
-}
-
-function dateOf(zone: string, { worker }: Request): string {
-  const date = new Date(worker.context.clock.now())
-  const day = ['Sun', 'Mon', 'Tues', 'Wednes', 'Thurs', 'Fri', 'Satur'][date.getUTCDay()]
-  return `${day}day, ${logDate(date.getTime()).replaceAll('/', '-').replace(':', ' ').replace('+0000', zone)}`
 }
