@@ -1,8 +1,8 @@
 import { spawn, type ChildProcess } from 'node:child_process'
-import { createServer, type AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { chromium, type Page } from 'playwright-core'
 import { vi } from 'vitest'
+import { freePorts } from '../support/free-port.ts'
 import { chromiumPath } from './browser.ts'
 import { root } from './lab-process.ts'
 
@@ -23,7 +23,7 @@ export function standInArguments(product = root): string[] {
 
 /** Starts the app, in real Electron or on the stand-in, and attaches to its window. */
 export async function launchApp(program: string, args: readonly string[], home: string): Promise<DesktopApp> {
-  const port = await freePort()
+  const [port] = await freePorts(1)
   const child = spawn(program, [...args, `--remote-debugging-port=${port}`], {
     cwd: home,
     env: { ...process.env, ORRERY_HOME: home, HOME: home, KUBECONFIG: `${home}/config`, CHROMIUM_PATH: chromiumPath },
@@ -46,13 +46,4 @@ export async function launchApp(program: string, args: readonly string[], home: 
     await stop()
     throw new Error(`The app opened no window:\n${output}`, { cause })
   }
-}
-
-function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as AddressInfo
-      server.close(() => resolve(port))
-    })
-  })
 }
