@@ -16,6 +16,7 @@ const checked = [
   'main/lab',
   'main/lesson-history',
   'main/live-traffic',
+  'main/rehearsal',
   'main/node-commands',
   'main/observer',
   'main/replay',

@@ -5,9 +5,13 @@ import {
   extension,
   issueCertificate,
   type ExtensionToWrite,
+  signerOf as repeatableSigner,
   type Signer,
 } from '../../../api/machinery/x509/issue.ts'
+import { p256 } from '../../../api/machinery/x509/ecdsa.ts'
+import { generateKey, parsePrivateKey, privateKeyPem } from '../../../api/machinery/x509/keys.ts'
 import type { DistinguishedName } from '../../../api/machinery/x509/name.ts'
+import type { Random } from '../../../kernel/random.ts'
 import { generateTokenKey } from './tokens.node.ts'
 
 /** A certificate and its private key, in PEM. */
@@ -33,6 +37,8 @@ export interface PkiOptions {
   readonly addresses?: readonly string[]
   /** The start of the validity period, in ms since the epoch. It is wall-clock time, because real clients check it. */
   readonly now: number
+  /** Makes keys, serial numbers and signatures repeatable, and so not secret. */
+  readonly random?: Random
 }
 
 const yearMs = 365 * 24 * 3600 * 1000
@@ -51,14 +57,14 @@ const serverAddresses = ['127.0.0.1', '::1', '10.96.0.1', '192.168.64.10']
 
 /** Creates a cluster CA and the initial certificates. */
 export function createPki(options: PkiOptions): Pki {
-  const { now } = options
-  const caKey = newKey()
+  const { now, random } = options
+  const caKey = newKey(random)
   const authority: DistinguishedName = [{ type: 'CN', value: 'kubernetes' }]
   const certificate = issueCertificate(
     {
       subject: authority,
       publicKeyInfo: infoOf(caKey),
-      serial: serial(),
+      serial: serial(random),
       notBefore: now - toleranceMs,
       notAfter: now + 10 * yearMs,
       extensions: [
@@ -68,7 +74,7 @@ export function createPki(options: PkiOptions): Pki {
         extension.alternativeNames({ dnsNames: ['kubernetes'] }),
       ],
     },
-    signerOf(caKey),
+    signerOf(caKey, random),
   )
   const ca = { certificate, key: caKey }
   const names = extension.alternativeNames({
@@ -77,7 +83,7 @@ export function createPki(options: PkiOptions): Pki {
   })
   return {
     ca,
-    server: issue(ca, { commonName: 'kube-apiserver', organizations: [], now }, [
+    server: issue(ca, { commonName: 'kube-apiserver', organizations: [], now, random }, [
       extension.extendedKeyUsage(extendedUse.server),
       names,
     ]),
@@ -85,8 +91,9 @@ export function createPki(options: PkiOptions): Pki {
       commonName: 'kubernetes-admin',
       organizations: ['kubeadm:cluster-admins'],
       now,
+      random,
     }),
-    tokenKey: generateTokenKey(),
+    tokenKey: random ? newKey(random) : generateTokenKey(),
   }
 }
 
@@ -96,6 +103,7 @@ export interface ClientCertificateRequest {
   readonly now: number
   /** Defaults to one year. A negative value creates an expired certificate. */
   readonly validMs?: number
+  readonly random?: Random | undefined
 }
 
 /** Issues a client certificate signed by the cluster CA. */
@@ -105,16 +113,16 @@ export function issueClientCertificate(ca: KeyPair, request: ClientCertificateRe
 
 function issue(
   ca: KeyPair,
-  { commonName, organizations, now, validMs = yearMs }: ClientCertificateRequest,
+  { commonName, organizations, now, validMs = yearMs, random }: ClientCertificateRequest,
   extensions: readonly ExtensionToWrite[],
 ): KeyPair {
-  const key = newKey()
+  const key = newKey(random)
   const [authority] = certificatesOf(ca.certificate)
   const certificate = issueCertificate(
     {
       subject: [...organizations.map((value) => ({ type: 'O', value })), { type: 'CN', value: commonName }],
       publicKeyInfo: infoOf(key),
-      serial: serial(),
+      serial: serial(random),
       notBefore: now - toleranceMs + Math.min(0, validMs),
       notAfter: now + validMs,
       extensions: [
@@ -125,14 +133,15 @@ function issue(
         ...extensions.slice(1),
       ],
     },
-    signerOf(ca.key),
+    signerOf(ca.key, random),
     authority!.subject,
   )
   return { certificate, key }
 }
 
 /** Generates a private key in PEM. Keys for real clients use the host's randomness, not the simulation's. */
-function newKey(): string {
+function newKey(random: Random | undefined): string {
+  if (random) return privateKeyPem(generateKey(random, { curve: p256 }))
   return generateKeyPairSync('ec', {
     namedCurve: 'P-256',
     privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
@@ -142,13 +151,15 @@ function newKey(): string {
 
 const infoOf = (key: string): Uint8Array => new Uint8Array(createPublicKey(key).export({ type: 'spki', format: 'der' }))
 
-function signerOf(pem: string): Signer {
+function signerOf(pem: string, random: Random | undefined): Signer {
+  // Node's signatures are random.
+  if (random) return repeatableSigner(parsePrivateKey(pem)!)
   const key = createPrivateKey(pem)
   return { type: 'ec', sign: (bytes) => new Uint8Array(sign('sha256', bytes, key)) }
 }
 
-function serial(): Uint8Array {
-  const bytes = new Uint8Array(randomBytes(8))
+function serial(random: Random | undefined): Uint8Array {
+  const bytes = random ? Uint8Array.from({ length: 8 }, () => random.below(256)) : new Uint8Array(randomBytes(8))
   bytes[0] = (bytes[0]! & 0x7f) | 0x40
   return bytes
 }

@@ -1,0 +1,25 @@
+import type { RehearsalRun } from '../../../preload/contract/rehearsal.ts'
+import { standardSpec, type ClusterSpec } from '../../cluster/spec/spec.ts'
+import { withKubernetesVersion } from '../../cluster/spec/version-spec.ts'
+import { zoneLabel } from './cluster-shape.ts'
+
+/** The start time of a run's cluster, in ms since the Unix epoch. */
+export const epochOf = ({ seed }: Pick<RehearsalRun, 'seed'>): number => Date.UTC(2026, 0, 5, 9) + (seed % 3_600) * 1000
+
+/** The spec of a run's cluster. Its name has no effect on the run. */
+export function specOf({ seed, cluster }: RehearsalRun, name = 'rehearsal'): ClusterSpec {
+  const spec = withKubernetesVersion(standardSpec(name, seed, cluster.nodes), cluster.kubernetesVersion)
+  const machines = spec.machines.map((machine, index) =>
+    machine.role === 'worker'
+      ? {
+          ...machine,
+          cpuMillis: cluster.cpu * 1000,
+          memoryBytes: cluster.memoryGiB * 1024 ** 3,
+          storageBytes: 1024 ** 4,
+          podsMax: 240,
+          labels: { [zoneLabel]: `zone-${String.fromCharCode(97 + ((index - 1) % cluster.zones))}` },
+        }
+      : machine,
+  )
+  return { ...spec, machines }
+}
