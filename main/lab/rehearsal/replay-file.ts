@@ -1,0 +1,182 @@
+import { closeSync, fstatSync, mkdirSync, openSync, readFileSync, constants } from 'node:fs'
+import { dirname } from 'node:path'
+import * as v from 'valibot'
+import {
+  scenarioNames,
+  sigtermBehaviors,
+  type Finding,
+  type RehearsalCell,
+  type RehearsalInput,
+} from '../../../preload/contract/rehearsal.ts'
+import {
+  replayFormat,
+  replayLimits,
+  secretsOf,
+  secretsWarning,
+  type ReplayFile,
+} from '../../../preload/contract/replay-file.ts'
+import { decodeTextStrictly } from '../../kernel/text-file.ts'
+import { checkRun, describeRun } from '../../rehearsal/input/input.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
+import { writePrivate } from '../store/lab-file.ts'
+
+const type = 'orrery-replay'
+const tooLarge = `it is larger than ${replayLimits.bytesMax / 1_048_576} MiB, the limit for a replay file`
+const notReplay = 'it is not a replay file; save one with "orrery rehearse" or in the Rehearse view'
+
+const text = (max: number) => v.pipe(v.string(), v.maxLength(max))
+const name = text(1_000)
+const amount = v.pipe(v.number(), v.finite(), v.minValue(0))
+const object = v.looseObject({ apiVersion: v.string(), kind: v.string(), metadata: v.looseObject({}) })
+const application = v.strictObject({
+  startupSeconds: amount,
+  requestSeconds: amount,
+  sigterm: v.picklist(sigtermBehaviors),
+  shutdownSeconds: amount,
+})
+
+/** Format 1. A release that changes `RehearsalRun` must keep reading this shape. */
+const format1 = v.strictObject({
+  type: v.literal(type),
+  format: v.literal(1),
+  release: v.pipe(v.string(), v.regex(/^[\w.+-]{1,40}$/)),
+  workload: v.strictObject({ kind: name, namespace: name, name }),
+  finding: v.optional(
+    v.strictObject({
+      kind: v.picklist(['lost-requests', 'drain-blocked', 'rollout-stuck', 'unschedulable', 'single-location']),
+      title: text(replayLimits.textMax),
+      cause: text(replayLimits.textMax),
+    }),
+  ),
+  pauseAtMs: amount,
+  run: v.strictObject({
+    objects: v.array(object),
+    from: v.optional(v.array(object)),
+    namespace: name,
+    assumptions: v.strictObject({
+      ...application.entries,
+      propagationSeconds: v.strictObject({ min: amount, max: amount }),
+      workloads: v.record(v.string(), v.partial(application)),
+    }),
+    cluster: v.strictObject({
+      nodes: amount,
+      zones: amount,
+      cpu: amount,
+      memoryGiB: amount,
+      kubernetesVersion: v.optional(text(40)),
+    }),
+    scenario: v.picklist(scenarioNames),
+    seed: amount,
+  }),
+})
+
+/** The replay of a finding, or of a cell that ran. `input` is the one that gave the report. */
+export function replayFileOf(input: RehearsalInput, subject: Finding | RehearsalCell, release: string): ReplayFile {
+  if (!subject.replay) throw new LabUsageError('that scenario did not run, so it has no replay')
+  const { kind, namespace, name } = subject.workload
+  const cut = (words: string): string => words.slice(0, replayLimits.textMax)
+  return {
+    type,
+    format: replayFormat,
+    release,
+    workload: { kind, namespace, name },
+    ...('id' in subject && { finding: { kind: subject.kind, title: cut(subject.title), cause: cut(subject.cause) } }),
+    pauseAtMs: subject.replay.pauseAtMs,
+    run: describeRun(input, subject.replay),
+  }
+}
+
+/** Throws LabUsageError if the file would be too large to open. */
+export function formatReplayFile(file: ReplayFile): string {
+  const content = `${JSON.stringify(file, null, 2)}\n`
+  if (Buffer.byteLength(content) > replayLimits.bytesMax) throw new LabUsageError(`cannot save the replay: ${tooLarge}`)
+  return content
+}
+
+/** Writes a file that only the user can read. Returns a warning to show if it holds Secrets. */
+export function saveReplayFile(path: string, file: ReplayFile): string | undefined {
+  const content = formatReplayFile(file)
+  try {
+    mkdirSync(dirname(path), { recursive: true })
+    writePrivate(path, content)
+  } catch (error) {
+    throw new LabUsageError(`cannot write ${path}: ${(error as NodeJS.ErrnoException).code ?? String(error)}`)
+  }
+  return secretsWarning(secretsOf(file.run))
+}
+
+/** Throws LabUsageError, which names the file and the problem. */
+export function readReplayFile(path: string): ReplayFile {
+  return naming(path, () => {
+    // Opening a FIFO would otherwise wait for a writer.
+    const descriptor = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0))
+    try {
+      const stats = fstatSync(descriptor)
+      if (!stats.isFile()) throw new Error('it is not a file')
+      if (stats.size > replayLimits.bytesMax) throw new Error(tooLarge)
+      return parse(readFileSync(descriptor))
+    } finally {
+      closeSync(descriptor)
+    }
+  })
+}
+
+/** Like `readReplayFile`, for a file's contents. */
+export function parseReplayFile(bytes: Uint8Array, fileName: string): ReplayFile {
+  return naming(fileName, () => parse(bytes))
+}
+
+function naming(fileName: string, read: () => ReplayFile): ReplayFile {
+  try {
+    return read()
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    const reason = code === 'ENOENT' ? 'there is no such file' : code === 'EACCES' ? 'you may not read it' : message
+    // The reason may quote the file, and is printed on a terminal.
+    throw new LabUsageError(`cannot open ${fileName}: ${reason.replace(/\p{C}/gu, ' ').slice(0, 300)}`)
+  }
+}
+
+function parse(bytes: Uint8Array): ReplayFile {
+  if (bytes.length > replayLimits.bytesMax) throw new Error(tooLarge)
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b)
+    throw new Error('it is an archive, not a replay file; to open an exported lab, use Import under Labs')
+  const json = parseJson(decodeTextStrictly(bytes))
+  const header = v.safeParse(v.object({ type: v.literal(type), format: v.unknown() }), json)
+  if (!header.success) throw new Error(notReplay)
+  const { format } = header.output
+  if (typeof format === 'number' && format > replayFormat)
+    throw new Error(`it has format ${format}, and this Orrery reads up to format ${replayFormat}; upgrade to open it`)
+  if (isTooDeep(json, 0)) throw new Error(`its values are nested more than ${replayLimits.depthMax} deep`)
+  const { issues } = v.safeParse(format1, json, { abortEarly: true })
+  if (issues) throw new Error(problemOf(issues[0]))
+  // The parser's output reorders keys, and the run must get the objects exactly as they were saved.
+  const file = json as ReplayFile
+  return { ...file, run: checkRun(file.run) }
+}
+
+function parseJson(content: string): unknown {
+  if (content.trim() === '') throw new Error('it is empty')
+  try {
+    return JSON.parse(content)
+  } catch (cause) {
+    if (!content.slice(0, 200).includes(`"${type}"`)) throw new Error(notReplay, { cause })
+    const { message } = cause as Error
+    const position = Number(/position (\d+)/.exec(message)?.[1] ?? NaN)
+    const isCut = message.includes('end of JSON') || position >= content.trimEnd().length
+    throw new Error(isCut ? 'it is truncated; copy or save it again' : `it is damaged (${message})`, { cause })
+  }
+}
+
+function problemOf(issue: v.BaseIssue<unknown>): string {
+  const field = v.getDotPath(issue) ?? 'it'
+  if (issue.expected === 'never') return `${field} is not a field of format ${replayFormat}`
+  if (issue.received === 'undefined') return `${field} is missing`
+  if (issue.type === 'max_length') return `${field} is longer than ${String(issue.requirement)} characters`
+  return issue.type === 'regex' ? `${field} is not valid` : `${field} must be ${issue.expected}, not ${issue.received}`
+}
+
+function isTooDeep(value: unknown, depth: number): boolean {
+  if (typeof value !== 'object' || value === null) return false
+  return depth >= replayLimits.depthMax || Object.values(value).some((each) => isTooDeep(each, depth + 1))
+}
