@@ -46,7 +46,25 @@ export interface HttpRequest {
 /** What a reverse proxy did with a request. */
 export interface ProxyDecision {
   readonly proxy: string
-  readonly outcome: 'forwarded' | 'no-route' | 'no-endpoints' | 'bad-backend'
+  /** `timeout` and `upstream-failed` follow `forwarded`. `refused` is a rule that the controller found invalid. */
+  readonly outcome:
+    | 'forwarded'
+    | 'no-route'
+    | 'no-endpoints'
+    | 'bad-backend'
+    | 'bad-request'
+    | 'refused'
+    | 'not-simulated'
+    | 'forbidden'
+    | 'unauthorized'
+    | 'rate-limited'
+    | 'too-large'
+    | 'redirect'
+    | 'answered'
+    | 'timeout'
+    | 'upstream-failed'
+  /** The object whose rule matched, such as `Ingress web`. */
+  readonly rule?: string
   /** As `namespace/name`. */
   readonly service?: string
   readonly text: string
@@ -384,6 +402,10 @@ export class HttpClient implements HttpTransport {
 
   stream(request: HttpRequest, options?: RequestOptions): Promise<HttpStream> {
     return this.#open(request, options)
+  }
+
+  get isConnected(): boolean {
+    return this.#established !== undefined
   }
 
   /** Dials before the first request, for a caller that times the dial and the request separately. */

@@ -27,7 +27,7 @@ export function diagnose(trace: RequestTrace, ending: Ending, asked: string): Di
   const hop = trace.hops.at(-1)
   if (ending.type === 'unresolved') return dnsFailure(hop, ending.message, ending.answered)
   const { decision } = trace
-  if (decision && decision.outcome !== 'forwarded' && ending.type === 'status') {
+  if (decision && !['forwarded', 'timeout', 'upstream-failed'].includes(decision.outcome) && ending.type === 'status') {
     if (decision.outcome === 'no-endpoints') return noEndpoints(decision.service ?? '', `${decision.proxy} found`)
     if (decision.outcome === 'bad-backend')
       return {

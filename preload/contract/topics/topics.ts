@@ -3,6 +3,7 @@ import type { CloudView } from './cloud.ts'
 import type { ControllerView, ElectionView, WorkQueueMetrics } from './controllers.ts'
 import type { EtcdView } from './etcd.ts'
 import type { CriView, KubeletPod, ProbeView, ProxyView, WorkerView } from './node.ts'
+import type { RoutesView } from './routing.ts'
 import type { Decision, QueuesView } from './scheduler.ts'
 
 export type ControllerTopic = `controller/${string}`
@@ -25,6 +26,7 @@ export interface Topics {
   probes: readonly ProbeView[]
   cri: CriView
   rules: ProxyView
+  routes: RoutesView
 
   // The inspector shows these as YAML and reads no field. Give one a type before a dashboard uses it.
   autoscaler: object | null

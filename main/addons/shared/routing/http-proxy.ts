@@ -1,0 +1,131 @@
+import type { RouteFilter, RouteListener, RoutesView, RouteTable } from '../../../../preload/contract/topics/routing.ts'
+import type { Machine, Process } from '../../../kernel/machine.ts'
+import type { NetworkStack } from '../../../kernel/network/stack.ts'
+import type { TlsServer } from '../../../kernel/tls.ts'
+import { nameserversOf, resolve } from '../../../node/network/dns/client.ts'
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { matchesHash } from '../../../programs/servers/password-hash.node.ts'
+import { DataPlane } from './data-plane.ts'
+import type { Dialect } from './dialect.ts'
+import type { UpstreamSource } from './endpoints.ts'
+import type { Filters } from './filters.ts'
+import { selectCertificate, selectListener } from './matching.ts'
+import { runningProxies, type RunningProxy } from './running-proxies.ts'
+
+interface Port {
+  readonly protocol: RouteListener['protocol']
+  listeners: readonly RouteListener[]
+  close(): void
+}
+
+/**
+ * The HTTP proxy of a controller's pod. It serves the last table that it was given, until its process exits. Import it
+ * only from a program that `lazyProgram` loads.
+ */
+export class HttpProxy implements RunningProxy {
+  readonly dialect: Dialect
+  readonly upstreams: UpstreamSource
+  readonly filters: Filters
+  readonly stack: NetworkStack
+  readonly hostname: string
+  readonly #context: ProcessContext
+  readonly #plane: DataPlane
+  readonly #process: Process
+  readonly #ports = new Map<number, Port>()
+  #table: RouteTable = { listeners: [] }
+
+  /** `machine` is `AddonNode.machine`. `upstreams` is usually `new ServiceEndpoints(informers).resolve`. */
+  constructor(machine: Machine, context: ProcessContext, dialect: Dialect, upstreams: UpstreamSource) {
+    const { stack, clock, random, scope, hostname } = context
+    const { kernel } = machine
+    this.dialect = dialect
+    this.upstreams = upstreams
+    this.stack = stack
+    this.hostname = hostname
+    this.#context = context
+    this.#plane = new DataPlane({
+      name: context.argv[0]!.split('/').at(-1)!,
+      kernel,
+      stack,
+      clock,
+      random,
+      scope,
+      dialect,
+      upstreams,
+      verifyPassword: (password, hash) => matchesHash(context, password, hash),
+      lookUp: async (name) => {
+        const servers = nameserversOf(context.files.readText('/etc/resolv.conf'))
+        return resolve(stack, { servers, searches: [], options: [] }, name)
+      },
+    })
+    this.filters = this.#plane.filters
+    // A container's process has no topics, so a process of the machine publishes the table.
+    let name = `proxy-${hostname}`
+    for (let count = 2; machine.process(name); count++) name = `proxy-${hostname}-${count}`
+    const process = machine.start(name, () => ({}), { stack })
+    process.expose('routes', () => publishedTable(dialect.name, this.#table))
+    this.#process = process
+    runningProxies(kernel).add(this)
+    scope.onClose(() => {
+      runningProxies(kernel).delete(this)
+      process.crash()
+    })
+  }
+
+  get table(): RouteTable {
+    return this.#table
+  }
+
+  /** Opens the ports of the table's listeners, and closes the others. Throws if a port is in use. */
+  setTable(table: RouteTable): void {
+    this.#table = table
+    this.#process.changed('routes')
+    for (const [number, port] of this.#ports) {
+      if (table.listeners.find((each) => each.port === number)?.protocol === port.protocol) continue
+      port.close()
+      this.#ports.delete(number)
+    }
+    for (const number of new Set(table.listeners.map(({ port }) => port))) {
+      const { protocol } = table.listeners.find(({ port }) => port === number)!
+      const listeners = table.listeners.filter((each) => each.port === number && each.protocol === protocol)
+      const open = this.#ports.get(number)
+      if (open) open.listeners = listeners
+      else this.#open(number, protocol, listeners)
+    }
+  }
+
+  #open(number: number, protocol: Port['protocol'], listeners: Port['listeners']): void {
+    const { protocols, takesPlain, defaultCertificate } = this.dialect.tls ?? {}
+    const tls: TlsServer = {
+      protocols,
+      takesPlain,
+      certificateFor: (serverName) => {
+        const name = serverName.toLowerCase()
+        const listener = selectListener(port.listeners, name)
+        return (listener && selectCertificate(listener, name)) ?? defaultCertificate?.()
+      },
+    }
+    const port: Port = {
+      protocol,
+      listeners,
+      close: this.#context.serveHttp(
+        number,
+        (exchange) => this.#plane.handle(exchange, port.listeners),
+        undefined,
+        protocol === 'HTTPS' ? tls : undefined,
+      ),
+    }
+    this.#ports.set(number, port)
+  }
+}
+
+/** The table without its keys and password hashes. */
+function publishedTable(proxy: string, table: RouteTable): RoutesView {
+  const redact = (key: string, value: unknown): unknown => {
+    if (key === 'key' || key === 'certificate') return ''
+    const filter = value as RouteFilter | undefined
+    if (filter?.type !== 'basic-auth') return value
+    return { ...filter, users: Object.fromEntries(Object.keys(filter.users).map((user) => [user, ''])) }
+  }
+  return JSON.parse(JSON.stringify({ proxy, ...table }, redact)) as RoutesView
+}

@@ -1,0 +1,109 @@
+import type { RouteBackend, UpstreamFailure } from '../../../../preload/contract/topics/routing.ts'
+import { parseIp } from '../../../api/machinery/ip.ts'
+import { insecureClient } from '../../../api/machinery/x509/components.ts'
+import { Clock } from '../../../kernel/clock.ts'
+import { ConnectionLost, HttpClient, HttpTimeout, type ClientHost, type HttpRequest } from '../../../kernel/http.ts'
+import { DialError, type Endpoint } from '../../../kernel/network/connection.ts'
+import { Scope } from '../../../kernel/scope.ts'
+import type { Kernel } from '../../../kernel/kernel.ts'
+import type { Attempt } from './dialect.ts'
+
+const connectionsMax = 500
+
+export interface UpstreamHost extends ClientHost {
+  readonly kernel: Kernel
+  lookUp(name: string): Promise<readonly string[]>
+}
+
+export interface Try {
+  readonly endpoint: Endpoint
+  /** Whether the endpoint's address may be a DNS name. */
+  readonly isExternal: boolean
+  readonly tls: RouteBackend['tls']
+  readonly request: HttpRequest
+  readonly timeoutMs: number
+  readonly connectMs: number | undefined
+}
+
+interface Pooled {
+  readonly client: HttpClient
+  readonly scope: Scope
+}
+
+function failureOf(error: unknown): UpstreamFailure {
+  if (error instanceof DialError) return error.code === 'timeout' ? 'connect-timeout' : 'connect-failure'
+  return error instanceof HttpTimeout ? 'timeout' : error instanceof ConnectionLost ? 'reset' : 'tls'
+}
+
+/** A proxy's connections to its endpoints. */
+export class UpstreamClient {
+  readonly #host: UpstreamHost
+  readonly #keepAlive: boolean
+  readonly #pool = new Map<string, Pooled>()
+  readonly #open = new Set<Scope>()
+
+  constructor(host: UpstreamHost, keepAlive: boolean) {
+    this.#host = host
+    this.#keepAlive = keepAlive
+    host.scope.onClose(() => this.#open.forEach((scope) => scope.close()))
+  }
+
+  /** Calls `done` once, unless the proxy exits first. */
+  send(attempt: Try, done: (result: Attempt) => void): void {
+    const { endpoint } = attempt
+    if (!attempt.isExternal || parseIp(endpoint.address)) return this.#send(attempt, done)
+    const unresolved = (error: Error): void => done({ endpoint, durationMs: 0, failure: 'dns', error })
+    this.#host.lookUp(endpoint.address).then(([address]) => {
+      if (address) this.#send({ ...attempt, endpoint: { address, port: endpoint.port } }, done)
+      else unresolved(new Error(`lookup ${endpoint.address}: no such host`))
+    }, unresolved)
+  }
+
+  #send({ endpoint, tls, request, timeoutMs, connectMs }: Try, done: (result: Attempt) => void): void {
+    const { clock, scope: proxyScope } = this.#host
+    if (proxyScope.closed) return
+    const startedAt = clock.now()
+    const { client, scope } = this.#connection(endpoint, tls)
+    let isOver = false
+    const finish = (response: Attempt['response'], error?: Error): void => {
+      if (isOver) return
+      isOver = true
+      timer?.cancel()
+      if (!this.#keepAlive) this.#close(scope)
+      done({ endpoint, durationMs: clock.now() - startedAt, response, error, failure: error && failureOf(error) })
+    }
+    const timer =
+      connectMs && !client.isConnected
+        ? clock.after(connectMs, () => {
+            if (!client.isConnected) finish(undefined, new DialError('timeout', endpoint))
+          })
+        : undefined
+    client.request(request, { timeoutMs, kind: 'traffic' }).then(finish, (error: Error) => finish(undefined, error))
+  }
+
+  #connection(endpoint: Endpoint, tls: Try['tls']): Pooled {
+    const key = `${endpoint.address} ${endpoint.port}${tls ? ` tls ${tls.serverName ?? ''}` : ''}`
+    const known = this.#pool.get(key)
+    if (known) return known
+    // A scope of its own, so that a closed client leaves nothing in the proxy's.
+    const scope = new Scope()
+    this.#open.add(scope)
+    const { name, stack, kernel } = this.#host
+    const host = { name, stack, kernel, scope, clock: new Clock(kernel, scope) }
+    const security = tls ? insecureClient(tls.serverName ?? endpoint.address) : 'plain'
+    const made = { client: new HttpClient(host, endpoint, undefined, security), scope }
+    if (!this.#keepAlive) return made
+    this.#pool.set(key, made)
+    if (this.#pool.size > connectionsMax) {
+      const [oldest, evicted] = this.#pool.entries().next().value!
+      this.#pool.delete(oldest)
+      this.#close(evicted.scope)
+    }
+    return made
+  }
+
+  #close(scope: Scope): void {
+    this.#open.delete(scope)
+    scope.close()
+  }
+}
