@@ -6,6 +6,6 @@ export const gatewayApi: Addon = {
   catalogue: { 'gateway-api': gatewayApiEntry },
   programs: {
     'gateway-controller': (node) =>
-      node.lazyProgram(async () => (await import('./gateway-controller.ts')).gatewayController),
+      node.lazyProgram(async () => (await import('./gateway-controller.ts')).gatewayController(node.machine)),
   },
 }
