@@ -8,7 +8,7 @@ import { availableViews } from './views.ts'
 
 const ProblemCount = defineAsyncComponent(() => import('../diagnosis/ProblemCount.vue'))
 
-const props = defineProps<{ current: string }>()
+const props = defineProps<{ current: string; countsProblems: boolean }>()
 const navigation = useNavigation()
 const settings = useSettings()
 const terminals = useTerminals()
@@ -30,7 +30,9 @@ const shown = computed(() => (terminals.maximised ? undefined : props.current))
         >
           <component :is="view.icon" :size="16" :stroke-width="1.75" aria-hidden="true" />
           <span v-if="settings.railOpen" class="clip">{{ view.title }}</span>
-          <span v-if="view.name === 'problems'" id="problem-count" class="count"><ProblemCount /></span>
+          <span v-if="view.name === 'problems'" id="problem-count" class="count"
+            ><ProblemCount v-if="countsProblems"
+          /></span>
         </button>
       </li>
     </ul>

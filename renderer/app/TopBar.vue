@@ -4,6 +4,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import StateMark from '../design/StateMark.vue'
 import { counted } from '../format/number.ts'
 import { clockText, dateText, elapsedText } from '../format/time.ts'
+import HelpButton from '../help/HelpButton.vue'
 import { showLabs } from '../labs/labs.ts'
 import { isPast } from '../bridge/past.ts'
 import { useTimeline } from '../timeline/store.ts'
@@ -19,7 +20,6 @@ import { speeds, speedText, useTime } from '../stores/time.ts'
 import { apiOutage } from '../stores/api-server-health.ts'
 
 const RemoteBar = defineAsyncComponent(() => import('../remote/RemoteBar.vue'))
-const HelpMenu = defineAsyncComponent(() => import('../help/HelpMenu.vue'))
 
 const lab = useLab()
 const time = useTime()
@@ -171,7 +171,7 @@ const paletteKeys = keyText('mod+k').join('+')
       >
         <SquareTerminal :size="16" :stroke-width="1.75" />
       </button>
-      <div class="help"><HelpMenu /></div>
+      <HelpButton />
       <button class="palette" aria-label="Command palette" @click="overlay = 'palette'">
         <Command :size="13" aria-hidden="true" /><span class="wide">Commands</span><kbd>{{ paletteKeys }}</kbd>
       </button>
@@ -255,12 +255,6 @@ const paletteKeys = keyText('mod+k').join('+')
 }
 .health:hover {
   background: var(--depth-hover);
-}
-/* Reserves space for the button until it has loaded. */
-.help {
-  display: flex;
-  flex: none;
-  width: 28px;
 }
 .on {
   color: var(--accent-text);

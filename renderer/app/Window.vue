@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, watchEffect } from 'vue'
+import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watchEffect } from 'vue'
 import { useDiscovery } from '../api/discovery.ts'
 import { loadKinds } from '../api/kinds.ts'
 import BranchBar from '../branch/BranchBar.vue'
@@ -63,14 +63,19 @@ if (location.hash === '#/connect') {
   navigation.go('map')
   overlay.value = 'connect'
 }
-/** Preloads the palette after the visible views, because the user types as soon as it opens. */
-const paletteAfterMs = 1_200
-let paletteTimer: ReturnType<typeof setTimeout> | undefined
+/** Background work waits this long, so that it does not compete with the first view. */
+const backgroundAfterMs = 1_200
+const isSettled = ref(false)
+let settleTimer: ReturnType<typeof setTimeout> | undefined
 onMounted(() => {
   void loadKinds()
-  paletteTimer = setTimeout(() => void loadPalette(), paletteAfterMs)
+  settleTimer = setTimeout(() => {
+    isSettled.value = true
+    // The user types as soon as the palette opens.
+    void loadPalette()
+  }, backgroundAfterMs)
 })
-onBeforeUnmount(() => clearTimeout(paletteTimer))
+onBeforeUnmount(() => clearTimeout(settleTimer))
 </script>
 
 <template>
@@ -78,7 +83,7 @@ onBeforeUnmount(() => clearTimeout(paletteTimer))
     <a class="skip" href="#main" @click.prevent="($refs['main'] as HTMLElement).focus()">Skip to the main view</a>
     <TopBar />
     <div class="below">
-      <Rail :current="view.name" />
+      <Rail :current="view.name" :counts-problems="isSettled || view.name === 'problems'" />
       <div class="stage">
         <RemoteBanner v-if="lab.remote" :remote="lab.remote" />
         <Welcome v-else-if="lesson.showWelcome" />

@@ -7,14 +7,11 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui'
-import { useEvents } from '../bridge/stream.ts'
 import { copyDiagnostics, showHelp } from './actions.ts'
-
-useEvents('help.requests', () => null, showHelp)
 </script>
 
 <template>
-  <DropdownMenuRoot :modal="false">
+  <DropdownMenuRoot :modal="false" default-open>
     <DropdownMenuTrigger class="icon-button" aria-label="Help" title="Help">
       <CircleHelp :size="16" :stroke-width="1.75" />
     </DropdownMenuTrigger>

@@ -9,6 +9,7 @@ import { readTextFile } from '../host/read-text-file.ts'
 import { writePrivate } from '../store/lab-file.ts'
 import { lockHolder } from '../store/lock.ts'
 import type { Lesson } from './lesson.ts'
+import { attemptsFolder } from './saved-folders.ts'
 
 const version = 1
 const fileName = 'attempt.json'
@@ -73,7 +74,7 @@ export class SavedAttempts {
   readonly #dropped: string[] = []
 
   constructor(home: string, bytesMax: number = bytesMaxDefault) {
-    this.#root = join(home, 'lesson-labs')
+    this.#root = attemptsFolder(home)
     this.#bytesMax = bytesMax
   }
 

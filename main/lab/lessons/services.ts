@@ -7,6 +7,7 @@ import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { LessonController } from './controller.ts'
 import type { ExamEvidence } from './evidence.ts'
+import { attemptsFolder, holdsNothing } from './saved-folders.ts'
 
 type Overridden = Extract<keyof LabCalls, 'lab.list' | 'lab.restart' | 'lab.reset' | 'lab.switch'>
 
@@ -46,7 +47,8 @@ export function lessonServices(
     calls: {
       'lesson.list': async () => (await load()).list(),
       'lesson.plan': () => ask(async (lessons) => lessons.plan(await examResults())),
-      'lesson.saved': () => ask((lessons) => lessons.saved()),
+      'lesson.saved': () =>
+        !controller && holdsNothing(attemptsFolder(current.lab.options.home)) ? [] : ask((lessons) => lessons.saved()),
       'lesson.next': () => ask((lessons) => lessons.next() ?? null),
       'lesson.open': (from) =>
         act((lessons) =>

@@ -7,6 +7,7 @@ import type { Lab } from '../../lifecycle/lab.ts'
 import type { SimulationServices } from '../../remote/services.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import type { LessonController } from '../controller.ts'
+import { examsFolder, holdsNothing } from '../saved-folders.ts'
 import type { ExamAttempt } from './attempt.ts'
 import type { ExamController } from './controller.ts'
 
@@ -94,7 +95,10 @@ export function withExams(
         lastExam: await ask((exams) => exams.list().results[0]),
       }),
       'lesson.close': (argument) => (controller?.shown ? close() : calls['lesson.close'](argument)),
-      'exam.list': () => ask((exams) => exams.list()),
+      'exam.list': () =>
+        !controller && holdsNothing(examsFolder(current.own.options.home))
+          ? { results: [], unfinished: [], warnings: [] }
+          : ask((exams) => exams.list()),
       'exam.review': ({ id }) => ask((exams) => exams.review(id)),
       'exam.start': (options) => act((exams) => exams.start(options)),
       'exam.resume': ({ id }) => act((exams) => exams.resume(id)),

@@ -6,6 +6,7 @@ import { removePath, renamePathSync } from '../../../kernel/busy-files.node.ts'
 import { privateFolders } from '../../store/folders.ts'
 import { lockHolder, lockLab } from '../../store/lock.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
+import { examsFolder } from '../saved-folders.ts'
 import { planSchema, readExamFile, resultSchema, stateSchema, writeExamFile } from './files.ts'
 import type { AttemptState, StoredResult, TaskState } from './files.ts'
 import type { ExamPlan } from './plan.ts'
@@ -28,7 +29,7 @@ export class ExamStore {
   readonly #folder: string
 
   constructor(home: string) {
-    this.#folder = join(home, 'exams')
+    this.#folder = examsFolder(home)
   }
 
   /** Never throws. Leaves out unfinished exams that are open, here or in another process. */
