@@ -1,5 +1,5 @@
 import type { Kernel, Timer } from './kernel.ts'
-import type { Scope } from './scope.ts'
+import type { HeldTimer, Scope } from './scope.ts'
 
 /**
  * Virtual time for one process. Its timers are cancelled when its scope closes, and run under the span that set them.
@@ -68,8 +68,10 @@ export class Clock {
 const never: Timer = { cancel: () => {} }
 
 /** A timer that its process's scope tracks until it fires. */
-class OwnedTimer implements Timer {
+class OwnedTimer implements Timer, HeldTimer {
   event: Timer = never
+  previous: HeldTimer | undefined
+  next: HeldTimer | undefined
   readonly #scope: Scope
   readonly #fn: () => void
 

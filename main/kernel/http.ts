@@ -1,6 +1,6 @@
 import type { TrafficKind } from './traffic-kind.ts'
 import type { Clock } from './clock.ts'
-import type { Connection, Endpoint } from './network/connection.ts'
+import type { Connection, Endpoint, Message } from './network/connection.ts'
 import type { FlowObserver } from './network/flow.ts'
 import type { NetworkStack } from './network/stack.ts'
 import type { Scope } from './scope.ts'
@@ -207,17 +207,18 @@ export function serveHttp(
 
 /**
  * Serves HTTP on one accepted connection, for listeners that inspect the first message before choosing a protocol.
- * `agreed` is the session of a completed TLS handshake.
+ * `agreed` is the session of a completed TLS handshake, and `first` a message that the listener has already received.
  */
 export function serveConnection(
   connection: Connection,
   handler: HttpHandler,
   tls?: TlsServer,
   agreed?: TlsSession,
+  first?: Message,
 ): void {
   const exchanges = new Map<number, SimulatedExchange>()
   let session = agreed
-  connection.onMessage((message) => {
+  const receive = (message: Message): void => {
     const frame = message.body as HttpFrame
     if (frame.type === 'request') {
       if (tls && !session && frame.plain && !tls.takesPlain) return refusePlain(connection, frame.stream)
@@ -230,7 +231,9 @@ export function serveConnection(
     else if (frame.type === 'cancel') exchanges.get(frame.stream)?.cancelled()
     else if (tls) session = serverHandshake(connection, tls, frame, session) ?? session
     else if (isClientHello(frame)) refuseHandshake(connection)
-  })
+  }
+  if (first) receive(first)
+  connection.onMessage(receive)
   connection.onClose(() => {
     for (const exchange of [...exchanges.values()]) exchange.cancelled()
   })
@@ -544,7 +547,7 @@ export class HttpClient implements HttpTransport {
 
   #lost(dialing: Promise<Connection>, reason: string): void {
     if (this.#connection === dialing) this.#connection = this.#established = undefined
-    if (this.#host.scope.closed) return
+    if (this.#host.scope.closed || this.#pending.size + this.#streams.size === 0) return
     const error = new ConnectionLost(reason === 'timeout' ? 'http2: client connection lost' : 'unexpected EOF')
     for (const { request } of this.#pending.values()) request.observer?.broken()
     for (const id of [...this.#pending.keys()]) this.#fail(id, error)

@@ -1,10 +1,17 @@
+/** A node of a scope's doubly linked list of timers. */
+export interface HeldTimer {
+  cancel(): void
+  previous: HeldTimer | undefined
+  next: HeldTimer | undefined
+}
+
 /**
  * A lifetime. Each resource registers a cleanup function with the scope that owns it. Closing the scope runs them,
  * newest first.
  */
 export class Scope {
   #cleanups: Set<() => void> | undefined = new Set()
-  readonly #timers = new Set<{ cancel(): void }>()
+  #newestTimer: HeldTimer | undefined
 
   get closed(): boolean {
     return this.#cleanups === undefined
@@ -24,12 +31,19 @@ export class Scope {
    * Cancels the timer when the scope closes, before other cleanup. Cheaper than `onClose`, which matters because timers
    * are numerous. Call only while the scope is open.
    */
-  hold(timer: { cancel(): void }): void {
-    this.#timers.add(timer)
+  hold(timer: HeldTimer): void {
+    timer.next = this.#newestTimer
+    if (timer.next) timer.next.previous = timer
+    this.#newestTimer = timer
   }
 
-  release(timer: { cancel(): void }): void {
-    this.#timers.delete(timer)
+  /** Does nothing for a timer that is not held. */
+  release(timer: HeldTimer): void {
+    const { previous, next } = timer
+    if (previous) previous.next = next
+    else if (this.#newestTimer === timer) this.#newestTimer = next
+    if (next) next.previous = previous
+    timer.previous = timer.next = undefined
   }
 
   /** A scope that closes with this one. */
@@ -44,7 +58,10 @@ export class Scope {
     const ends = this.#cleanups
     if (!ends) return
     this.#cleanups = undefined
-    for (const timer of [...this.#timers]) timer.cancel()
+    for (let timer = this.#newestTimer; timer; timer = this.#newestTimer) {
+      this.release(timer)
+      timer.cancel()
+    }
     for (const end of [...ends].reverse()) end()
   }
 }

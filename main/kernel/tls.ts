@@ -121,7 +121,9 @@ const message = (label: string, body: unknown): Message => ({ kind: 'traffic', l
 /** Runs the client's side of the handshake. Resolves when the connection is ready for application data. */
 export function clientHandshake(connection: Connection, client: TlsClient): Promise<ServerHello> {
   return new Promise((resolve, reject) => {
-    connection.onClose(() => reject(new Error('EOF')))
+    let isAgreed = false
+    // An Error captures its stack, which is too slow to do whenever a probe's connection closes.
+    connection.onClose(() => void (isAgreed || reject(new Error('EOF'))))
     connection.onMessage(({ body }) => {
       if (body instanceof Uint8Array) return reject(new NotTls(body))
       if (isTlsAlert(body)) return reject(new RemoteAlert(body.alert))
@@ -141,6 +143,7 @@ export function clientHandshake(connection: Connection, client: TlsClient): Prom
             ...(client.chain === undefined ? {} : { chain: client.chain }),
           } satisfies ClientFinished),
         )
+      isAgreed = true
       resolve(body)
     })
     const { serverName, protocols } = client

@@ -29,8 +29,9 @@ export class Trace {
   /** Each span's root, parallel to `#ring`. It is stored because a chain of parents can be as long as the ring. */
   readonly #roots: Span[] = []
   readonly #capacity: number
-  readonly #listeners = new Set<(span: Span, phase: 'start' | 'end') => void>()
-  readonly #eventListeners = new Set<(spanId: number, event: SpanEvent) => void>()
+  // Replaced, not changed, so that a listener can leave while it is called.
+  #listeners: readonly ((span: Span, phase: 'start' | 'end') => void)[] = []
+  #eventListeners: readonly ((spanId: number, event: SpanEvent) => void)[] = []
   #next = 1
 
   constructor(now: () => number, capacity = 20_000) {
@@ -82,12 +83,12 @@ export class Trace {
   }
 
   onEvent(listener: (spanId: number, event: SpanEvent) => void): () => void {
-    this.#eventListeners.add(listener)
-    return () => this.#eventListeners.delete(listener)
+    this.#eventListeners = [...this.#eventListeners, listener]
+    return () => void (this.#eventListeners = this.#eventListeners.filter((each) => each !== listener))
   }
 
   onSpan(listener: (span: Span, phase: 'start' | 'end') => void): () => void {
-    this.#listeners.add(listener)
-    return () => this.#listeners.delete(listener)
+    this.#listeners = [...this.#listeners, listener]
+    return () => void (this.#listeners = this.#listeners.filter((each) => each !== listener))
   }
 }

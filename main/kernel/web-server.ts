@@ -69,37 +69,9 @@ function acceptWeb(connection: Connection, handler: HttpHandler, tls: TlsServer 
       deliver(body)
     } else if (isClientHello(body)) refuseHandshake(connection)
     // A byte client may half-close and still get its response. Other clients go to the object server, which sets its
-    // own handler and has the first message replayed.
-    else if (!deliver) serveConnection(replaying(connection, first), handler, tls, session)
+    // own handler and is given the first message.
+    else if (!deliver) serveConnection(connection, handler, tls, session, first)
   })
-}
-
-/** Wraps a connection to replay its first message. */
-function replaying(connection: Connection, first: { readonly body: unknown }): Connection {
-  return {
-    get id() {
-      return connection.id
-    },
-    get local() {
-      return connection.local
-    },
-    get remote() {
-      return connection.remote
-    },
-    get dialed() {
-      return connection.dialed
-    },
-    get closed() {
-      return connection.closed
-    },
-    send: (message) => connection.send(message),
-    onMessage: (receive) => {
-      receive(first as Parameters<typeof receive>[0])
-      connection.onMessage(receive)
-    },
-    onClose: (closed) => connection.onClose(closed),
-    close: (reason) => connection.close(reason),
-  }
 }
 
 function serveBytes(

@@ -1,3 +1,4 @@
+import { Queue } from '../kernel/queue.ts'
 import type { Span, Trace } from '../kernel/trace.ts'
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { SpanView, TraceSummary } from '../../preload/contract/observe.ts'
@@ -25,7 +26,7 @@ interface Tree {
 export class TraceFeed {
   readonly #trees = new Map<number, Tree>()
   /** Trees that no user request started, oldest first. */
-  readonly #background = new Set<Tree>()
+  readonly #background = new Queue<Tree>()
   readonly #treeOf = new Map<number, Tree>()
   readonly #pokes = new Set<(tree: Tree) => void>()
   readonly #stops: (() => void)[]
@@ -147,7 +148,7 @@ export class TraceFeed {
       } else tree.partial = true
     }
     tree.lastAt = span.end ?? span.start
-    for (const poke of this.#pokes) poke(tree)
+    if (this.#pokes.size > 0) for (const poke of this.#pokes) poke(tree)
   }
 
   #addTree(root: Span): Tree {
@@ -163,15 +164,14 @@ export class TraceFeed {
       partial: false,
     }
     this.#trees.set(root.id, tree)
-    if (root.attributes.user !== true) this.#background.add(tree)
+    if (root.attributes.user !== true) this.#background.push(tree)
     return tree
   }
 
   /** Evicts the oldest tree. Trees of user requests are evicted last. */
   #evictOldest(): void {
-    const [oldest] = this.#background.size > 0 ? this.#background : this.#trees.values()
+    const oldest = this.#background.shift() ?? this.#trees.values().next().value
     if (!oldest) return
-    this.#background.delete(oldest)
     this.#dropChanges(oldest)
     this.#trees.delete(oldest.root.id)
     for (const span of oldest.spans) this.#treeOf.delete(span.id)

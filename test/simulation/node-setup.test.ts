@@ -14,6 +14,7 @@ const logs = (unit: string, line: RegExp) => lab.eventually(ssh(`journalctl -n 3
 it.each([
   ['rm /etc/cni/net.d/*', /no network config found/],
   ['echo { > /etc/cni/net.d/00-bad.conf', /invalid CNI config file.*00-bad.conf/],
+  ['for file in /etc/cni/net.d/*; do echo { > $file; done', /invalid CNI config file.*conflist/],
 ])('%s makes the node NotReady until it is repaired', async (fault, cause) => {
   await run(fault)
   await nodeIs('NotReady')

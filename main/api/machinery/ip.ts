@@ -21,15 +21,18 @@ export function parseIp(text: string): IpAddress | undefined {
   return bits === undefined ? undefined : { family: 4, bits }
 }
 
+const ipv4 = /^(0|[1-9]\d{0,2})\.(0|[1-9]\d{0,2})\.(0|[1-9]\d{0,2})\.(0|[1-9]\d{0,2})$/
+
 function parseIpv4(text: string): bigint | undefined {
-  const parts = text.split('.')
-  if (parts.length !== 4) return undefined
-  let bits = 0n
-  for (const part of parts) {
-    if (!/^(0|[1-9]\d{0,2})$/.test(part) || Number(part) > 255) return undefined
-    bits = (bits << 8n) | BigInt(part)
+  const match = ipv4.exec(text)
+  if (!match) return undefined
+  let bits = 0
+  for (let index = 1; index <= 4; index++) {
+    const octet = Number(match[index])
+    if (octet > 255) return undefined
+    bits = bits * 256 + octet
   }
-  return bits
+  return BigInt(bits)
 }
 
 function parseIpv6(text: string): bigint | undefined {

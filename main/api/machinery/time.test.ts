@@ -19,6 +19,23 @@ const hour = 60 * minute
 const day = 24 * hour
 
 describe('times', () => {
+  it('agree with Date, within one minute and across days', () => {
+    fc.assert(
+      fc.property(fc.integer({ min: -1e12, max: 1e13 }), fc.nat(90_000), (start, step) => {
+        for (const ms of [start, start + step]) {
+          const text = new Date(ms).toISOString()
+          expect(formatTime(ms)).toBe(`${text.slice(0, 19)}Z`)
+          expect(parseTime(text)).toBeCloseTo(ms, 2)
+        }
+      }),
+    )
+  })
+
+  it.each(['2026-02-29', '2026-04-31', '2026-13-01', '2026-00-01', '2026-01-00', '2026-01-32'])(
+    'do not exist on %s',
+    (date) => expect(parseTime(`${date}T00:00:00Z`)).toBeUndefined(),
+  )
+
   it('are formatted in whole seconds or with six decimals', () => {
     expect(formatTime(1767225600999)).toBe('2026-01-01T00:00:00Z')
     expect(formatMicroTime(1767225600123.456)).toBe('2026-01-01T00:00:00.123456Z')

@@ -6,16 +6,21 @@ export function formatTime(ms: number): string {
   return `${secondsText(Math.floor(ms / 1000))}Z`
 }
 
+let lastMinute = Number.NaN
+let lastMinuteText = ''
 let lastSecond = Number.NaN
 let lastSecondText = ''
 
-/** Cached, because consecutive calls mostly format the same second. */
+/** Cached, because consecutive calls mostly format the same second, or at least the same minute. */
 function secondsText(seconds: number): string {
-  if (seconds !== lastSecond) {
-    lastSecondText = new Date(seconds * 1000).toISOString().slice(0, 19)
-    lastSecond = seconds
+  if (seconds === lastSecond) return lastSecondText
+  const minute = Math.floor(seconds / 60)
+  if (minute !== lastMinute) {
+    lastMinuteText = new Date(minute * 60_000).toISOString().slice(0, 17)
+    lastMinute = minute
   }
-  return lastSecondText
+  lastSecond = seconds
+  return (lastSecondText = lastMinuteText + String(seconds - minute * 60).padStart(2, '0'))
 }
 
 /** metav1.MicroTime: RFC 3339 in UTC with six decimals. */
@@ -26,7 +31,7 @@ export function formatMicroTime(ms: number): string {
   return `${secondsText(seconds)}.${String(micros).padStart(6, '0')}Z`
 }
 
-const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(\.\d+)?(Z|[+-]\d\d:\d\d)$/
+const rfc3339 = /^(\d{4}-\d\d-\d\d)T(\d\d):(\d\d):(\d\d)(\.\d+)?(Z|[+-]\d\d:\d\d)$/
 
 /** Parses RFC 3339 (fractions and offsets allowed) to ms since the epoch, or returns undefined. */
 export function parseTime(text: string | undefined): number | undefined {
@@ -48,24 +53,30 @@ const parsedCountMax = 2_000
 function parseRfc3339(text: string): number | undefined {
   const match = rfc3339.exec(text)
   if (!match) return undefined
-  const [, year, month, day, hour, minute, second, fraction, zone] = match as unknown as [
-    string,
-    string,
-    string,
-    string,
-    string,
-    string,
-    string,
-    string?,
-    string?,
-  ]
-  if (+month < 1 || +month > 12 || +day < 1 || +hour > 23 || +minute > 59 || +second > 59) return undefined
-  const base = Date.parse(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`)
-  if (new Date(base).getUTCDate() !== +day) return undefined
-  const ms = base + (fraction ? Number(`0${fraction}`) * 1000 : 0)
-  if (zone === 'Z' || zone === undefined) return ms
+  const hour = Number(match[2])
+  const minute = Number(match[3])
+  const second = Number(match[4])
+  const midnight = startOfDate(match[1]!)
+  if (Number.isNaN(midnight) || hour > 23 || minute > 59 || second > 59) return undefined
+  const fraction = match[5]
+  const zone = match[6]!
+  const ms = midnight + ((hour * 60 + minute) * 60 + second) * 1000 + (fraction ? Number(fraction) * 1000 : 0)
+  if (zone === 'Z') return ms
   const sign = zone[0] === '-' ? 1 : -1
   return ms + sign * (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(4, 6))) * 60_000
+}
+
+let lastDate = ''
+let lastDateStart = Number.NaN
+
+/** NaN for a date that does not exist. Cached, because most timestamps are of one day. */
+function startOfDate(date: string): number {
+  if (date !== lastDate) {
+    const start = Date.parse(`${date}T00:00:00Z`)
+    lastDateStart = new Date(start).getUTCDate() === Number(date.slice(8)) ? start : Number.NaN
+    lastDate = date
+  }
+  return lastDateStart
 }
 
 /** Like parseTime, but returns 0 for a missing or malformed timestamp. */

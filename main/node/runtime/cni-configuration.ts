@@ -3,6 +3,7 @@ import type { Journal } from '../../kernel/journal.ts'
 import type { ContainerNetwork, PodNetwork, PodNetworkRequest } from '../cni.ts'
 import { ifReadable, readConfigFile } from './files/config-file.ts'
 import type { FileSystem } from './files/file-system.ts'
+import type { FileInode } from './files/inode.ts'
 
 export interface CniPaths {
   readonly confDir: string
@@ -17,17 +18,25 @@ export interface CniPlugin {
   readonly capabilities?: { readonly portMappings?: boolean }
 }
 
+/** The runtime's status reads the file every few seconds. */
+const parsedFiles = new WeakMap<FileInode, { readonly revision: number; readonly name: string; plugins: CniPlugin[] }>()
+
 /** The plugins of the first configuration file by name. Throws if there is none or it is invalid. */
 function readCniPlugins(files: FileSystem, confDir: string): CniPlugin[] {
   const name = ifReadable(() => files.list(confDir))?.find((each) => /\.(?:conf|conflist|json)$/.test(each))
   if (name === undefined) throw new Error(`no network config found in ${confDir}`)
   try {
+    const inode = files.get(`${confDir}/${name}`)
+    const file = inode.kind === 'file' && !inode.generated ? inode : undefined
+    const parsed = file && parsedFiles.get(file)
+    if (parsed && parsed.revision === file.revision && parsed.name === name) return parsed.plugins
     const config: unknown = JSON.parse(readConfigFile(files, `${confDir}/${name}`))
     if (!isObject(config) || !config.name) throw new Error("missing 'name'")
     const plugins: unknown = name.endsWith('.conflist') ? config.plugins : [config]
     if (!Array.isArray(plugins) || plugins.length === 0) throw new Error('no plugins in list')
     if (!plugins.every((plugin) => isObject(plugin) && typeof plugin.type === 'string'))
       throw new Error("missing 'type'")
+    if (file) parsedFiles.set(file, { revision: file.revision, name, plugins: plugins as CniPlugin[] })
     return plugins as CniPlugin[]
   } catch (cause) {
     throw new Error(`invalid CNI config file ${confDir}/${name}: ${(cause as Error).message}`, { cause })
@@ -46,6 +55,7 @@ export class ConfiguredNetwork implements ContainerNetwork {
   readonly message = 'Network plugin returns error: cni plugin not initialized'
   readonly #options: Options
   #reported = ''
+  #loaded: CniPlugin[] | undefined
 
   constructor(options: Options) {
     this.#options = options
@@ -87,7 +97,9 @@ export class ConfiguredNetwork implements ContainerNetwork {
     let plugins: CniPlugin[] = []
     let outcome: string
     try {
-      outcome = JSON.stringify((plugins = readCniPlugins(files, confDir)))
+      plugins = readCniPlugins(files, confDir)
+      if (plugins === this.#loaded) return plugins
+      outcome = JSON.stringify(plugins)
     } catch (error) {
       outcome = (error as Error).message
       plugins = []
@@ -95,6 +107,7 @@ export class ConfiguredNetwork implements ContainerNetwork {
     }
     if (outcome !== this.#reported) onChange(plugins)
     this.#reported = outcome
+    this.#loaded = plugins
     return plugins
   }
 }

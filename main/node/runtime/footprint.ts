@@ -19,16 +19,29 @@ export function footprintOf(state: RuntimeState): MachineFootprint {
       logBytes: container.log.sizeBytes,
     })
   }
-  let volumes: MachineFootprint['volumes'] | undefined
-  return {
-    containers,
-    imageBytes: state.images.usedBytes,
-    fileBytes: state.files.writtenBytes,
-    memoryFileBytes: state.files.memoryBytes,
-    // Costly, and few readers need it.
-    get volumes() {
-      return (volumes ??= volumesOf(state))
-    },
+  return new Footprint(state, containers)
+}
+
+/** A class, because V8 is slow to create an object literal that has a getter. */
+class Footprint implements MachineFootprint {
+  readonly containers: readonly ContainerFootprint[]
+  readonly imageBytes: number
+  readonly fileBytes: number
+  readonly memoryFileBytes: number
+  readonly #state: RuntimeState
+  #volumes: MachineFootprint['volumes'] | undefined
+
+  constructor(state: RuntimeState, containers: readonly ContainerFootprint[]) {
+    this.containers = containers
+    this.imageBytes = state.images.usedBytes
+    this.fileBytes = state.files.writtenBytes
+    this.memoryFileBytes = state.files.memoryBytes
+    this.#state = state
+  }
+
+  /** Costly, and few readers need it. */
+  get volumes(): MachineFootprint['volumes'] {
+    return (this.#volumes ??= volumesOf(this.#state))
   }
 }
 

@@ -1,11 +1,13 @@
 import { entriesOf, inodeAt } from './files/archive.ts'
 import type { DirectoryInode, Inode } from './files/inode.ts'
 
+type Installed = Pick<Inode, 'mode' | 'uid' | 'gid' | 'mtime'> & { readonly inode: Inode }
+
 /** A node's system files are installed again at each start. This tracks which of them were changed or deleted. */
 export class SystemFiles {
   readonly #root: DirectoryInode
   readonly #covers: (path: string) => boolean
-  readonly #installed = new Map<string, { readonly inode: Inode; readonly attributes: string }>()
+  readonly #installed = new Map<string, Installed>()
   /** Every path that an installer might create. */
   readonly #known = new Set<string>()
 
@@ -33,7 +35,9 @@ export class SystemFiles {
 
   isAsInstalled(path: string, inode: Inode): boolean {
     const installed = this.#installed.get(path)
-    return installed?.inode === inode && installed.attributes === attributesOf(inode)
+    if (installed?.inode !== inode) return false
+    const { mode, uid, gid, mtime } = installed
+    return mode === inode.mode && uid === inode.uid && gid === inode.gid && mtime === inode.mtime
   }
 
   deleted(): string[] {
@@ -43,7 +47,8 @@ export class SystemFiles {
   #record(before: ReadonlyMap<string, Inode>): void {
     for (const [path, inode] of entriesOf(this.#root, this.#covers)) {
       if (before.get(path) === inode) continue
-      this.#installed.set(path, { inode, attributes: attributesOf(inode) })
+      const { mode, uid, gid, mtime } = inode
+      this.#installed.set(path, { inode, mode, uid, gid, mtime })
       this.#known.add(path)
     }
   }
@@ -59,5 +64,3 @@ export class SystemFiles {
     }
   }
 }
-
-const attributesOf = ({ mode, uid, gid, mtime }: Inode): string => `${mode} ${uid} ${gid} ${mtime}`

@@ -23,21 +23,36 @@ interface Tally {
   error: number
 }
 
+/** A check on one endpoint. */
+interface Slot {
+  readonly check: HealthCheck
+  readonly endpoint: Endpoint
+  readonly passedLine: string
+  tally: Tally | undefined
+}
+
 /** Runs the checks and records their results. */
 export class HealthChecks {
   readonly checks: readonly HealthCheck[]
   /** The checks that failed when they last ran. */
   readonly failing = new Set<string>()
   onChange: (() => void) | undefined
-  readonly #tallies = new Map<string, Tally>()
+  /** In the order of their first run. */
+  readonly #tallies: Tally[] = []
+  readonly #slots: Readonly<Record<Endpoint, readonly Slot[]>>
 
   constructor(checks: readonly HealthCheck[]) {
     this.checks = checks
+    const slotsOf = (endpoint: Endpoint): Slot[] =>
+      checks
+        .filter(({ endpoints }) => endpoints.includes(endpoint))
+        .map((check) => ({ check, endpoint, passedLine: `[+]${check.name} ok\n`, tally: undefined }))
+    this.#slots = { livez: slotsOf('livez'), readyz: slotsOf('readyz'), healthz: slotsOf('healthz') }
   }
 
   /** The latest result of each check that has run. */
   last(): Iterable<Tally> {
-    return this.#tallies.values()
+    return this.#tallies
   }
 
   totals(): {
@@ -46,7 +61,7 @@ export class HealthChecks {
     readonly status: 'success' | 'error'
     readonly count: number
   }[] {
-    return [...this.#tallies.values()].flatMap(({ name, type, success, error }) => [
+    return this.#tallies.flatMap(({ name, type, success, error }) => [
       ...(success > 0 ? [{ name, type, status: 'success' as const, count: success }] : []),
       ...(error > 0 ? [{ name, type, status: 'error' as const, count: error }] : []),
     ])
@@ -57,19 +72,20 @@ export class HealthChecks {
     const match = /^\/(livez|readyz|healthz)(?:\/(.+))?$/.exec(request.info.path)
     if (!match) return false
     const endpoint = match[1] as Endpoint
-    const selected = this.checks.filter((check) => check.endpoints.includes(endpoint))
-    if (match[2] === undefined) return this.#all(request, endpoint, selected)
-    const check = selected.find(({ name }) => name === match[2])
-    return check ? this.#one(request, endpoint, check) : false
+    const slots = this.#slots[endpoint]
+    if (match[2] === undefined) return this.#all(request, endpoint, slots)
+    const slot = slots.find(({ check }) => check.name === match[2])
+    return slot ? this.#one(request, slot) : false
   }
 
-  async #one(request: ApiRequest, endpoint: Endpoint, check: HealthCheck): Promise<void> {
-    const problem = await this.#runCheck(endpoint, check)
+  async #one(request: ApiRequest, slot: Slot): Promise<void> {
+    const problem = await ask(slot.check)
+    this.#record(slot, problem)
     if (problem === undefined) respondText(request, 200, 'ok')
     else respondText(request, 500, `internal server error: ${problem}\n`)
   }
 
-  async #all(request: ApiRequest, endpoint: Endpoint, checks: readonly HealthCheck[]): Promise<void> {
+  async #all(request: ApiRequest, endpoint: Endpoint, slots: readonly Slot[]): Promise<void> {
     const { query } = request.info
     const excluded = new Set(
       query
@@ -80,13 +96,19 @@ export class HealthChecks {
     let text = ''
     let log = ''
     const failed: string[] = []
-    for (const check of checks) {
-      if (excluded.delete(check.name)) {
+    // Lets the pipeline arm the request's deadline before a check calls etcd.
+    await Promise.resolve()
+    for (const slot of slots) {
+      const { check } = slot
+      if (excluded.size > 0 && excluded.delete(check.name)) {
         text += `[+]${check.name} excluded: ok\n`
         continue
       }
-      const problem = await this.#runCheck(endpoint, check)
-      if (problem === undefined) text += `[+]${check.name} ok\n`
+      // Most checks answer at once, and the kubelet asks for all of them every second.
+      const answer = ask(check)
+      const problem = answer instanceof Promise ? await answer : answer
+      this.#record(slot, problem)
+      if (problem === undefined) text += slot.passedLine
       else {
         failed.push(check.name)
         text += `[-]${check.name} failed: reason withheld\n`
@@ -105,27 +127,32 @@ export class HealthChecks {
     respondText(request, 200, query.has('verbose') ? `${text}${endpoint} check passed\n` : 'ok')
   }
 
-  async #runCheck(endpoint: Endpoint, check: HealthCheck): Promise<string | undefined> {
-    let problem: string | undefined
-    try {
-      problem = await check.problem()
-    } catch (error) {
-      problem = error instanceof Error ? error.message : String(error)
-    }
-    if (this.failing.has(check.name) !== (problem !== undefined)) {
-      if (!this.failing.delete(check.name)) this.failing.add(check.name)
+  #record(slot: Slot, problem: string | undefined): void {
+    const { name } = slot.check
+    if (this.failing.has(name) !== (problem !== undefined)) {
+      if (!this.failing.delete(name)) this.failing.add(name)
       this.onChange?.()
     }
-    const key = `${endpoint} ${check.name}`
-    let tally = this.#tallies.get(key)
-    if (!tally)
-      this.#tallies.set(key, (tally = { name: check.name, type: endpoint, isHealthy: true, success: 0, error: 0 }))
+    if (!slot.tally)
+      this.#tallies.push((slot.tally = { name, type: slot.endpoint, isHealthy: true, success: 0, error: 0 }))
+    const { tally } = slot
     tally.isHealthy = problem === undefined
     if (tally.isHealthy) tally.success++
     else tally.error++
-    return problem
   }
 }
+
+/** The check's problem. An exception counts as one. */
+function ask(check: HealthCheck): ReturnType<HealthCheck['problem']> {
+  try {
+    const answer = check.problem()
+    return answer instanceof Promise ? answer.catch(messageOf) : answer
+  } catch (error) {
+    return messageOf(error)
+  }
+}
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
 const endpointPaths = new Set(['/healthz', '/livez', '/readyz'])
 

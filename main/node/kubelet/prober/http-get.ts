@@ -75,8 +75,10 @@ export async function httpGetFollowing(
   }
 }
 
+const decoder = new TextDecoder()
+
 /** Converts a byte or object body to a string. */
 export function bodyText(body: HttpResponse['body']): string {
   if (body === undefined) return ''
-  return body instanceof Uint8Array ? new TextDecoder().decode(body) : JSON.stringify(body)
+  return body instanceof Uint8Array ? decoder.decode(body) : JSON.stringify(body)
 }

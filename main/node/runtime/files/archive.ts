@@ -39,12 +39,15 @@ export function* entriesOf(
   for (const name of directory.names()) {
     const path = prefix + name
     const inode = directory.get(name)
-    if (!inode || !keeps(path, inode) || inode.kind === 'device' || inode.kind === 'block' || inode.kind === 'socket')
-      continue
-    if (inode.kind === 'file' && (inode.generated || inode.program !== undefined)) continue
+    if (!inode || !keeps(path, inode) || !isArchived(inode)) continue
     yield [path, inode]
     if (inode.kind === 'directory') yield* entriesOf(inode, keeps, `${path}/`)
   }
+}
+
+function isArchived(inode: Inode): boolean {
+  if (inode.kind === 'file') return !inode.generated && inode.program === undefined
+  return inode.kind === 'directory' || inode.kind === 'link'
 }
 
 /** A fingerprint that changes when anything under the directory changes. */
@@ -54,15 +57,24 @@ export function fingerprintOf(root: DirectoryInode, keeps: PathFilter): number {
   const addText = (text: string): void => {
     for (let index = 0; index < text.length; index++) add(text.charCodeAt(index))
   }
-  for (const [path, inode] of entriesOf(root, keeps)) {
-    addText(path)
-    add(inode.mode)
-    add(inode.uid)
-    add(inode.gid)
-    add(inode.mtime)
-    if (inode.kind === 'file') add(inode.size)
-    else if (inode.kind === 'link') addText(inode.target)
+  // Every node does this periodically, and the nested generators of `entriesOf` are slow.
+  const walk = (directory: DirectoryInode, prefix: string): void => {
+    for (const name of directory.names()) {
+      const path = prefix + name
+      const inode = directory.get(name)
+      if (!inode || !keeps(path, inode) || !isArchived(inode)) continue
+      add(prefix.length)
+      addText(name)
+      add(inode.mode)
+      add(inode.uid)
+      add(inode.gid)
+      add(inode.mtime)
+      if (inode.kind === 'file') add(inode.size)
+      else if (inode.kind === 'link') addText(inode.target)
+      else if (inode.kind === 'directory') walk(inode, `${path}/`)
+    }
   }
+  walk(root, '')
   return state
 }
 
