@@ -1,0 +1,1 @@
+kubectl patch poddisruptionbudget web -p '{"spec": {"minAvailable": 0}}'

@@ -1,0 +1,2 @@
+kubectl patch deployment web -p '{"spec": {"template": {"spec": {"containers": [{"name": "web",
+  "lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}]}}}}'
