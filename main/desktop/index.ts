@@ -24,8 +24,9 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 async function main(): Promise<void> {
   if (process.env.ORRERY_HOME) useProfileInHome()
   const argv = appArguments(process.argv, app.isPackaged)
+  if (argv[0] === 'rehearse') return runCommand(argv)
   const flags = await parseServeFlags(['--resume', ...argv])
-  if (flags === 'help' || flags.headless || !flags.open || flags.windowPort !== 0) return runServe(argv)
+  if (flags === 'help' || flags.headless || !flags.open || flags.windowPort !== 0) return runCommand(['serve', ...argv])
   if (app.requestSingleInstanceLock()) return runDesktop(flags)
   if (argv.length > 0) throw new UsageError('Orrery is already running. Quit it first, or switch labs in its window.')
   app.exit(0)
@@ -41,9 +42,9 @@ function useProfileInHome(): void {
   }
 }
 
-/** Flags that ask for no native window are handled by `orrery serve`. */
-function runServe(argv: readonly string[]): void {
-  const child = spawn(process.execPath, [join(product, 'out', 'main', 'orrery.js'), 'serve', ...argv], {
+/** What needs no native window is handled by the `orrery` command. */
+function runCommand(argv: readonly string[]): void {
+  const child = spawn(process.execPath, [join(product, 'out', 'main', 'orrery.js'), ...argv], {
     stdio: 'inherit',
     env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
   })

@@ -1,4 +1,4 @@
-/** Each option is the `orrery serve` flag of the same name. */
+/** Each option but `addons` is the `orrery serve` flag of the same name. */
 export interface StartLabOptions {
   /** `standard`, `single`, `ha` or the path of a spec file. */
   readonly spec?: string
@@ -14,6 +14,8 @@ export interface StartLabOptions {
   readonly mirrors?: Readonly<Record<string, string>>
   /** `'placeholder'` runs images that are neither built in nor downloaded as placeholders. */
   readonly unknownImages?: 'ask' | 'placeholder' | 'fail'
+  /** Add-ons that are available when the lab resolves, such as `'ingress'`. */
+  readonly addons?: readonly string[]
 }
 
 export interface BranchOptions {
@@ -69,6 +71,49 @@ export interface TestTraffic {
   results(id: number, interval?: { readonly from?: number; readonly to?: number }): Promise<TrafficResults>
 }
 
+export interface MachineState {
+  readonly name: string
+  readonly poweredOn: boolean
+  /** The names that `kill` takes, such as `kubelet`. */
+  readonly processes: readonly string[]
+  readonly partitionedFrom: readonly string[]
+}
+
+/** Each call resolves when the fault is in effect, and rejects a name that the lab does not have. */
+export interface TestFaults {
+  machines(): Promise<readonly MachineState[]>
+  /** Cuts a machine's power, without a shutdown. */
+  powerOff(machine: string): Promise<void>
+  powerOn(machine: string): Promise<void>
+  /** Drops all packets between a machine and the given ones. Default: all others. */
+  partition(machine: string, from?: string | readonly string[]): Promise<void>
+  heal(machine: string, from?: string | readonly string[]): Promise<void>
+  /** Sends SIGKILL to a process. Its supervisor restarts it. */
+  kill(machine: string, process: string): Promise<void>
+  /** Terminates a cloud instance for good. To have it back, branch from an earlier time. */
+  terminateInstance(instance: string): Promise<void>
+  /** Delays each call of the cloud's API, by up to 600,000 ms, and fails a share of them, from 0 to 1. */
+  degradeCloudApi(fault: { readonly latencyMs?: number; readonly errorRate?: number }): Promise<void>
+  restoreCloudApi(): Promise<void>
+  /** Powers every machine on, heals every partition and restores the cloud's API. */
+  healAll(): Promise<void>
+}
+
+export interface AddonState {
+  readonly name: string
+  readonly title: string
+  readonly summary: string
+  /** `installed`: from your own manifest or chart. `unavailable`: the summary says why. */
+  readonly status: 'disabled' | 'starting' | 'enabled' | 'installed' | 'unavailable'
+}
+
+export interface TestAddons {
+  list(): Promise<readonly AddonState[]>
+  /** Advances the lab until the add-on's pods are available. */
+  enable(name: string): Promise<void>
+  disable(name: string): Promise<void>
+}
+
 /** A limit of the simulation that a lab has met. */
 export interface NotSimulatedNote {
   readonly feature: string
@@ -83,6 +128,166 @@ export interface NotSimulatedNote {
   /** Times as from `lab.now()`. */
   readonly firstAt: number
   readonly lastAt: number
+}
+
+export type Scenario =
+  'rolling-restart' | 'delete-pod' | 'scale-down' | 'drain' | 'node-failure' | 'zone-failure' | 'upgrade'
+
+/** How the placeholder that stands for an application behaves. */
+export interface AppAssumptions {
+  readonly startupSeconds: number
+  readonly requestSeconds: number
+  readonly sigterm: 'exit' | 'finish' | 'serve' | 'ignore'
+  /** How long it keeps serving with `sigterm: 'serve'`. */
+  readonly shutdownSeconds: number
+}
+
+export interface Assumptions extends AppAssumptions {
+  /** How long an endpoint change takes to reach the proxies. */
+  readonly propagationSeconds: { readonly min: number; readonly max: number }
+  /** By `name`, `Kind/name` or `namespace/Kind/name`. */
+  readonly workloads: Readonly<Record<string, Partial<AppAssumptions>>>
+}
+
+export interface ClusterShape {
+  readonly nodes: number
+  readonly zones: number
+  /** Of each worker. */
+  readonly cpu: number
+  readonly memoryGiB: number
+  readonly kubernetesVersion?: string
+}
+
+export interface RehearseRunOptions {
+  /** Default: all, and `upgrade` only with `from`. */
+  readonly scenarios?: readonly Scenario[]
+  /** Default: 1 to 5. */
+  readonly seeds?: readonly number[]
+  readonly assumptions?: Partial<Assumptions>
+  readonly cluster?: Partial<ClusterShape>
+  /** Whether to run again with the usual fixes. Default true. */
+  readonly fixes?: boolean
+  readonly signal?: AbortSignal
+  readonly onProgress?: (progress: {
+    readonly phase: 'scenarios' | 'fixes'
+    readonly done: number
+    readonly total: number
+  }) => void
+}
+
+export interface RehearseSource {
+  /** Manifest files and folders, kustomizations and charts. */
+  readonly paths?: readonly string[]
+  readonly objects?: readonly object[]
+  /** Files with a chart's values. */
+  readonly values?: readonly string[]
+  /** Such as `'replicaCount=3'`. */
+  readonly set?: readonly string[]
+  readonly setString?: readonly string[]
+}
+
+/** The flags of `orrery rehearse`. */
+export interface RehearseOptions extends RehearseSource, RehearseRunOptions {
+  /** The previous release, for the scenario `upgrade`. */
+  readonly from?: RehearseSource
+  readonly releaseName?: string
+  readonly namespace?: string
+  /** Installs only these, named as in `Assumptions`. */
+  readonly workloads?: readonly string[]
+  readonly assumptionsFile?: string
+  readonly skipUnknownKinds?: boolean
+  readonly ignoreUnknownFields?: boolean
+}
+
+export interface ObjectId {
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+}
+
+/** Sums over a scenario's seeds. */
+export interface RunFigures {
+  readonly runs: number
+  readonly affectedRuns: number
+  readonly requests: number
+  /** Lost requests that a manifest could have prevented. */
+  readonly lost: number
+}
+
+export interface RehearseFinding extends RunFigures {
+  readonly id: string
+  readonly kind: 'lost-requests' | 'drain-blocked' | 'rollout-stuck' | 'unschedulable' | 'single-location'
+  readonly workload: ObjectId
+  readonly scenario: Scenario
+  readonly title: string
+  readonly cause: string
+  /** Of lost requests, most frequent first. */
+  readonly causes: readonly {
+    readonly cause: string
+    readonly count: number
+    readonly text: string
+    readonly trace: readonly string[]
+  }[]
+  /** The seeds on which it occurred. */
+  readonly seeds: readonly number[]
+  /** Present only if the runs were better with it. */
+  readonly fix?: {
+    readonly title: string
+    readonly patches: readonly {
+      readonly target: ObjectId & { readonly apiVersion: string }
+      /** `body` is a strategic merge patch, or a new object. */
+      readonly action: 'patch' | 'create'
+      readonly body: Readonly<Record<string, unknown>>
+    }[]
+    readonly before: RunFigures
+    readonly after: RunFigures
+  }
+}
+
+/** One workload in one scenario, over all seeds. */
+export interface RehearseCell {
+  readonly workload: ObjectId
+  readonly scenario: Scenario
+  readonly status: 'clear' | 'findings' | 'not-tested' | 'skipped'
+  /** Why it was not tested or skipped. */
+  readonly reason?: string
+  readonly runs: number
+  readonly requests: number
+  readonly lost: number
+  /** Lost requests that no manifest can prevent. Not part of `lost`. */
+  readonly unavoidable: number
+  /** Ids of findings. */
+  readonly findings: readonly string[]
+}
+
+/** What `orrery rehearse -o json` prints. */
+export interface RehearseReport {
+  readonly version: 1
+  /** Of Orrery. */
+  readonly release: string
+  readonly outcome: 'clean' | 'findings' | 'not-tested'
+  readonly scenarios: readonly Scenario[]
+  readonly seeds: readonly number[]
+  readonly cluster: ClusterShape
+  readonly assumptions: Assumptions
+  /** What else was assumed for this input. */
+  readonly assumed: readonly string[]
+  /** Objects that the API server refused. */
+  readonly errors: readonly string[]
+  readonly workloads: readonly (ObjectId & {
+    /** Its file and line, inside the path that was given. */
+    readonly source?: string
+    /** The URLs that received traffic. */
+    readonly targets: readonly string[]
+    readonly assumptions: AppAssumptions
+    readonly notTested?: string
+  })[]
+  readonly cells: readonly RehearseCell[]
+  readonly findings: readonly RehearseFinding[]
+  /** What the runs used that is not simulated. */
+  readonly notes: readonly { readonly feature: string; readonly instead: string }[]
+  /** Objects and fields of the input that were left out. */
+  readonly omitted: readonly { readonly object: string; readonly source: string; readonly reason: string }[]
 }
 
 export interface TestLab extends AsyncDisposable {
@@ -101,9 +306,14 @@ export interface TestLab extends AsyncDisposable {
   notSimulated(): Promise<readonly NotSimulatedNote[]>
   /** Sends HTTP requests inside the cluster, and tells why some fail. */
   readonly traffic: TestTraffic
+  readonly faults: TestFaults
+  readonly addons: TestAddons
   /** Stops the cluster and removes its files. */
   stop(): Promise<void>
 }
 
 /** Starts an ephemeral lab. Resolves when every node is Ready. */
 export function startLab(options?: StartLabOptions): Promise<TestLab>
+
+/** Rehearses manifests in clusters of its own. Rejects if they cannot be read, or the API would reject them. */
+export function rehearse(options: RehearseOptions): Promise<RehearseReport>

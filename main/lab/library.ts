@@ -5,7 +5,9 @@ import { parseDuration } from '../api/machinery/time.ts'
 import { branchLab, currentMoment } from './branches/branch.ts'
 import { labOptionsOf, parseServeFlags, type ServeFlags } from './flags.ts'
 import { Lab } from './lifecycle/lab.ts'
-import type { StartLabOptions, TestLab, TestTraffic } from './library-types.d.ts'
+import { testAddons } from './library-addons.ts'
+import { testFaults } from './library-faults.ts'
+import type { RehearseOptions, RehearseReport, StartLabOptions, TestLab, TestTraffic } from './library-types.d.ts'
 
 const optionNames = [
   'spec',
@@ -17,6 +19,7 @@ const optionNames = [
   'allowDownloads',
   'mirrors',
   'unknownImages',
+  'addons',
 ]
 const advanceMsMax = 24 * 3_600_000
 
@@ -24,7 +27,7 @@ const advanceMsMax = 24 * 3_600_000
 export async function startLab(options: StartLabOptions = {}): Promise<TestLab> {
   const argv = Object.entries(options).flatMap(([name, value]) => {
     if (!optionNames.includes(name)) throw new TypeError(`unknown option "${name}"; use ${optionNames.join(', ')}`)
-    if (value === undefined || value === false) return []
+    if (value === undefined || value === false || name === 'addons') return []
     if (name === 'allowDownloads') return [value].flat().map((origin) => `--allow-downloads=${origin}`)
     if (name === 'kubernetesVersion') return `--kubernetes-version=${value}`
     if (name === 'unknownImages') return `--unknown-images=${value}`
@@ -32,27 +35,46 @@ export async function startLab(options: StartLabOptions = {}): Promise<TestLab> 
     return value === true ? `--${name}` : `--${name}=${value}`
   })
   const flags = (await parseServeFlags(['--ephemeral', ...argv])) as ServeFlags
+  const addons = [options.addons ?? []].flat()
+  if (addons.length > 0) addons.forEach((await import('./addons/addons.ts')).addonName)
   const lab = new Lab(labOptionsOf(flags, 'server', Date.now()))
   try {
     const { phase, cause } = await lab.start()
     if (phase !== 'ready') throw new Error(`the lab did not become ready: ${cause}`)
+    const started = testLab(lab)
+    for (const name of addons) await started.addons.enable(name)
+    return started
   } catch (error) {
     await lab.dispose()
     throw error
   }
-  return testLab(lab)
+}
+
+/** Rehearses manifests in clusters of its own, as `orrery rehearse` does. */
+export async function rehearse(options: RehearseOptions): Promise<RehearseReport> {
+  return (await import('./library-rehearse.ts')).rehearseFiles(options)
 }
 
 function testLab(lab: Lab): TestLab {
   const stop = (): Promise<void> => lab.dispose()
-  let previous: Promise<void> = Promise.resolve()
+  let previous: Promise<unknown> = Promise.resolve()
+  // One at a time: the end of one advance would resume the clock under another.
+  const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
+    const done = previous.then(work)
+    previous = done.catch(() => {})
+    return done
+  }
+  const advanceInTurn: TestLab['advance'] = (duration) => inTurn(() => advance(lab, duration))
+  const bridge = (): Bridge => {
+    if (!lab.bridge) throw new Error('the lab has stopped')
+    return lab.bridge
+  }
   // Later inputs may share the time that `now` returned, so its exact moment is kept.
   const moments = new Map<number, ExactMoment>()
   return {
     kubeconfig: lab.state.kubeconfigPath,
     server: lab.state.server,
-    // One at a time: the end of one would resume the clock under another.
-    advance: (duration) => (previous = previous.catch(() => {}).then(() => advance(lab, duration))),
+    advance: advanceInTurn,
     async now() {
       const moment = await currentMoment(lab)
       moments.set(moment.time, moment)
@@ -66,10 +88,11 @@ function testLab(lab: Lab): TestLab {
       return testLab(await branchLab(lab, moments.get(time) ?? { time }, options))
     },
     async notSimulated() {
-      if (!lab.bridge) throw new Error('the lab has stopped')
-      return (await lab.bridge.call('observe.noteList', null)).entries
+      return (await bridge().call('observe.noteList', null)).entries
     },
     traffic: testTraffic(lab),
+    faults: testFaults(bridge, lab.spec.cloud !== undefined, () => advanceInTurn(1)),
+    addons: testAddons(lab, inTurn, advanceInTurn),
     stop,
     [Symbol.asyncDispose]: stop,
   }

@@ -10,7 +10,7 @@ const load = (name: string, rest = externals): string =>
 const entries: Readonly<Record<string, string>> = {
   'index.js': `import * as electron from 'electron'
 ${esmHeader}${load('index', `{ require: (id) => (id === 'electron' ? electron : require(id)), import: (id) => import(id) }`)}`,
-  'library.js': `${esmHeader}export const { startLab } = ${load('library')}`,
+  'library.js': `${esmHeader}export const { startLab, rehearse } = ${load('library')}`,
   'orrery.js': `${esmHeader}require('./orrery.cjs')`,
   'orrery.cjs': `const [, , command, verb] = process.argv
 ${load('orrery', `${externals}, command === 'kubectl' ? command + verb : command`)}`,

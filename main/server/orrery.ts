@@ -6,6 +6,7 @@ const usage = `orrery hosts a working model of a Kubernetes cluster.
 Usage:
   orrery serve [flags]          start a lab and serve its window on 127.0.0.1 (orrery serve --help lists the flags)
   orrery connect [flags]        show a real cluster from your kubeconfig, read-only (orrery connect --help)
+  orrery rehearse PATH…         find out what a rollout, drain or node failure does to manifests (--help)
   orrery lab …                  manage stored labs and their checkpoints (orrery lab help)
   orrery addon …                list, enable and disable the add-ons of a lab (orrery addon help)
   orrery lesson COMMAND         list, create and test lessons, and export results
@@ -23,6 +24,8 @@ async function main(argv: readonly string[]): Promise<number> {
     }
     case 'connect':
       return (await import('./connect.ts')).connect(rest)
+    case 'rehearse':
+      return (await import('./rehearse/command.ts')).rehearseCommand(rest)
     case 'lab':
       return (await import('./lab-command.ts')).labCommand(rest)
     case 'addon':

@@ -6,11 +6,14 @@ import { expect, onTestFinished, test } from 'vitest'
 import { root, run, type CommandOutcome } from './lab-process.ts'
 
 /** Runs a script that has a started `lab`, and lists what it leaves in the temporary folder. */
-async function withLab(script: string): Promise<CommandOutcome & { left: string[] }> {
+async function withLab(
+  script: string,
+  options: object = { spec: 'single' },
+): Promise<CommandOutcome & { left: string[] }> {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-library-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const source = `import { startLab } from '${pathToFileURL(join(root, 'out/main/library.js')).href}'
-    const lab = await startLab({ spec: 'single' })
+    const lab = await startLab(${JSON.stringify(options)})
     ${script}`
   const outcome = await run(process.execPath, ['--input-type=module', '-e', source], { TMPDIR: folder })
   return { ...outcome, left: readdirSync(folder) }
@@ -65,4 +68,52 @@ test('the manual names the client release with which npm-package.test.ts runs it
   const manifest = readFileSync(join(root, 'package.json'), 'utf8')
   const [, client] = /"client-node-1": "npm:(.*?\d+\.\d+)/.exec(manifest)!
   expect(readFileSync(join(root, 'docs/testing.md'), 'utf8')).toContain(`\`${client}\``)
+})
+
+test('faults take effect and are undone, and add-ons come and go', async () => {
+  const outcome = await withLab(
+    `const { faults, addons } = lab
+    const { execFileSync } = await import('node:child_process')
+    const kubectl = [${JSON.stringify(join(root, 'out/main/orrery.js'))}, 'kubectl', '--kubeconfig', lab.kubeconfig]
+    const query = ['get', 'nodes', '-o', 'jsonpath={..conditions[?(@.type=="Ready")].status}']
+    const ready = () => String(execFileSync(process.execPath, [...kubectl, ...query]))
+    const status = async () => (await addons.list()).find(({ name }) => name === 'ingress').status
+    const worker = async (name) => (await faults.machines()).find((machine) => machine.name === name)
+    const seen = [await status()]
+    await addons.disable('ingress')
+    seen.push(await status())
+
+    await faults.powerOff('worker-1')
+    await faults.partition('worker-2')
+    await faults.degradeCloudApi({ latencyMs: 100 })
+    seen.push((await worker('worker-1')).poweredOn, (await worker('worker-2')).partitionedFrom.includes('controlplane'))
+    await lab.advance('1m')
+    seen.push(ready())
+    await faults.healAll()
+    await lab.advance('1m')
+    seen.push(ready())
+
+    await faults.kill('worker-1', 'kubelet')
+    seen.push((await worker('worker-1')).processes.includes('kubelet'))
+    await faults.terminateInstance('worker-2')
+    await lab.advance('1m')
+    seen.push((await worker('worker-1')).processes.includes('kubelet'), await worker('worker-2'))
+    for (const call of [
+      () => faults.partition('worker-1', ['controlplane', 'none']),
+      () => faults.degradeCloudApi({ errorRate: 50 }),
+      () => startLab({ addons: ['none'] }),
+      () => lab.stop().then(() => faults.powerOn('worker-1')),
+    ])
+      seen.push(await call().catch((error) => error.message))
+    console.log(JSON.stringify(seen))`,
+    { nodes: 2, cloud: true, addons: ['ingress'] },
+  )
+  expect(outcome).toMatchObject({ code: 0, stderr: '', left: [] })
+  expect(JSON.parse(outcome.stdout)).toEqual([
+    ...['enabled', 'disabled', false, true, 'True Unknown Unknown', 'True True True', false, true, null],
+    'there is no machine none',
+    'errorRate must be a number from 0 to 1, not 50',
+    expect.stringContaining('unknown add-on "none"'),
+    'the lab has stopped',
+  ])
 })

@@ -123,7 +123,7 @@ function checkObjects(objects: readonly RehearsalObject[], namespace: string, wh
   return JSON.parse(JSON.stringify(objects)) as RehearsalObject[]
 }
 
-function checkAssumptions(given: Partial<Assumptions>, ids: readonly ObjectId[]): Assumptions {
+export function checkAssumptions(given: Partial<Assumptions>, ids: readonly ObjectId[]): Assumptions {
   fields(given, 'the assumptions', [...appFields, 'propagationSeconds', 'workloads'])
   const { propagationSeconds = defaultAssumptions.propagationSeconds, workloads = {} } = given
   fields(propagationSeconds, 'propagationSeconds', ['min', 'max'])

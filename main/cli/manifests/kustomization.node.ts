@@ -1,0 +1,27 @@
+import { join, relative, resolve, sep } from 'node:path'
+import { nativePaths } from '../host-paths.node.ts'
+import { buildKustomization } from '../kubectl/kustomize/build.ts'
+import { documentsIn, renderedManifests, textOf } from './documents.ts'
+import { kindOfPath, readFile } from './files.node.ts'
+import { InputError, type Manifest } from './manifest.ts'
+
+/** Builds the kustomization `name` in `folder`. Remote resources are refused. Throws InputError. */
+export async function readKustomization(folder: string, name: string): Promise<Manifest[]> {
+  const root = resolve(folder)
+  const shown = (path: string): string => join(folder, relative(root, path))
+  let last: { readonly path: string; readonly bytes: Uint8Array } | undefined
+  const read = (path: string): Uint8Array => (last = { path: shown(path), bytes: readFile(shown(path)) }).bytes
+  // With `pace`, the build keeps to its limits on documents and objects.
+  const files = { paths: nativePaths, read, kindOf: kindOfPath, pace: () => undefined }
+  try {
+    return [...renderedManifests(await buildKustomization(files, root, folder, () => {}), join(folder, name))]
+  } catch (error) {
+    if (error instanceof InputError) throw error
+    const { message } = error as Error
+    // Kustomize counts lines from the start of a document, so let our reader name the line.
+    if (last && /yaml: /i.test(message)) Array.from(documentsIn(textOf(last.bytes, last.path), last.path))
+    const missing = /evalsymlink failure on '(.*?)' :/.exec(message)?.[1]
+    const problem = missing ? `${shown(missing)}: no such file or folder` : message.replaceAll(root + sep, '')
+    throw new InputError(`${join(folder, name)}: ${problem.replace(' on a node', '')}`)
+  }
+}

@@ -1,0 +1,89 @@
+import { scenarioTitles, type RehearsalCell } from '../../../../preload/contract/rehearsal.ts'
+import { keyOfId } from '../../../rehearsal/input/objects.ts'
+import { escapeInvisible } from './printable.ts'
+import type { PublishedReport } from './report.ts'
+import { contextLines, findingLines, workloadName } from './text.ts'
+
+interface Case {
+  readonly name: string
+  readonly result?: {
+    readonly element: 'failure' | 'error' | 'skipped'
+    readonly type: string
+    readonly message: string
+    readonly lines: readonly string[]
+  }
+}
+
+interface Suite {
+  readonly name: string
+  readonly cases: readonly Case[]
+  readonly output?: readonly string[]
+}
+
+const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
+const escaped = (text: string): string => escapeInvisible(text).replace(/[&<>"]/g, (found) => entities[found]!)
+const body = (lines: readonly string[]): string => lines.map(escaped).join('\n')
+
+/** One suite for each workload, and one case for each scenario. A scenario that was not tested is an error. */
+export function junitReport(report: PublishedReport): string {
+  const output = contextLines(report).slice(1)
+  return document([
+    ...(report.errors.length > 0 ? [inputSuite(report.errors)] : []),
+    ...report.workloads.map((workload, index) => ({
+      name: workloadName(workload),
+      cases: report.cells
+        .filter((cell) => keyOfId(cell.workload) === keyOfId(workload))
+        .map((cell) => caseOf(cell, report)),
+      ...(index === 0 && { output }),
+    })),
+  ])
+}
+
+/** For input that could not be rehearsed at all. */
+export const junitFailure = (errors: readonly string[]): string => document([inputSuite(errors)])
+
+const inputSuite = (lines: readonly string[]): Suite => ({
+  name: 'Input',
+  cases: [{ name: 'Manifests', result: { element: 'error', type: 'invalid-input', message: lines[0]!, lines } }],
+})
+
+function caseOf({ scenario, status, reason = '', findings: ids }: RehearsalCell, report: PublishedReport): Case {
+  const name = scenarioTitles[scenario]
+  if (status === 'clear') return { name }
+  if (status !== 'findings')
+    return {
+      name,
+      result: { element: status === 'skipped' ? 'skipped' : 'error', type: status, message: reason, lines: [] },
+    }
+  const findings = report.findings.filter(({ id }) => ids.includes(id))
+  const message = findings.map(({ title }) => title).join('; ')
+  const lines = findings.flatMap((finding) => [...findingLines(finding), ''])
+  return { name, result: { element: 'failure', type: findings[0]!.kind, message, lines } }
+}
+
+function document(suites: readonly Suite[]): string {
+  const count = (cases: readonly Case[], element: string): number =>
+    cases.filter(({ result }) => result?.element === element).length
+  const totals = (cases: readonly Case[]): string =>
+    `tests="${cases.length}" failures="${count(cases, 'failure')}" errors="${count(cases, 'error')}"`
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites name="orrery rehearse" ${totals(suites.flatMap(({ cases }) => cases))}>`,
+    ...suites.flatMap(({ name: suite, cases, output }) => [
+      `  <testsuite name="${escaped(suite)}" ${totals(cases)} skipped="${count(cases, 'skipped')}">`,
+      ...cases.flatMap(({ name, result }) => {
+        const start = `    <testcase classname="${escaped(suite)}" name="${name}"`
+        if (!result) return `${start}/>`
+        const { element, type, message, lines } = result
+        return [
+          `${start}>`,
+          `      <${element} type="${type}" message="${escaped(message)}">${body(lines)}</${element}>`,
+          '    </testcase>',
+        ]
+      }),
+      ...(output ? [`    <system-out>${body(output)}</system-out>`] : []),
+      '  </testsuite>',
+    ]),
+    '</testsuites>\n',
+  ].join('\n')
+}

@@ -1,0 +1,44 @@
+import type { RehearsalReport, RehearsedWorkload } from '../../../../preload/contract/rehearsal.ts'
+import { keyOfId } from '../../../rehearsal/input/objects.ts'
+import type { Prepared } from '../request/request.ts'
+import type { Omission } from '../request/validate.ts'
+import { escapeInvisible } from './printable.ts'
+
+/** Fields may be added without a new version. */
+const version = 1
+
+/** The JSON report, and the result of the package's `rehearse`. */
+export interface PublishedReport extends RehearsalReport {
+  readonly version: typeof version
+  /** Of Orrery. */
+  readonly release: string
+  readonly workloads: readonly (RehearsedWorkload & { readonly source?: string })[]
+  readonly omitted: readonly Omission[]
+}
+
+export function publishedReport(
+  report: RehearsalReport,
+  { omitted, notes, sources }: Omit<Prepared, 'input'>,
+  release: string,
+): PublishedReport {
+  return {
+    version,
+    release,
+    ...report,
+    workloads: report.workloads.map((workload) => {
+      const source = sources.get(keyOfId(workload))
+      return source === undefined ? workload : { ...workload, source }
+    }),
+    notes: [...notes, ...report.notes],
+    omitted,
+  }
+}
+
+const json = (value: object): string =>
+  `${JSON.stringify(value, null, 2).split('\n').map(escapeInvisible).join('\n')}\n`
+
+export const jsonReport = (report: PublishedReport): string => json(report)
+
+/** For input that could not be rehearsed at all. */
+export const jsonFailure = (errors: readonly string[], release: string): string =>
+  json({ version, release, outcome: 'not-tested', errors, workloads: [], cells: [], findings: [] })
