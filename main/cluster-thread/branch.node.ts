@@ -5,6 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import type { PublishPort } from '../node-commands/clients/listening.ts'
 import { RecordReader } from '../replay/record-file.node.ts'
 import type { ReplayPlan, ReplayRefusal } from '../replay/recording.ts'
+import type { InputHandlers } from '../replay/replay.ts'
 import { MemoryDisks, type DiskRecord } from '../replay/starting-disks.ts'
 import { VerifiedReplay } from '../replay/verified-replay.ts'
 import type { WorkspaceHistory, WorkspaceRecord } from '../replay/workspace-history.node.ts'
@@ -52,12 +53,17 @@ export class BranchStart {
     boot: () => void,
     workspace: WorkspaceHistory,
     { tell: post, isCancelled }: { tell: (message: FromThread) => void; isCancelled: () => boolean },
+    handlers?: InputHandlers,
   ): Promise<ExactMoment | ReplayRefusal> {
-    const replay = new VerifiedReplay(cluster, {
-      inputs: this.#inputs,
-      readings: this.#readings,
-      digests: this.#digests,
-    })
+    const replay = new VerifiedReplay(
+      cluster,
+      {
+        inputs: this.#inputs,
+        readings: this.#readings,
+        digests: this.#digests,
+      },
+      handlers,
+    )
     boot()
     let toldAt = -Infinity
     const reached = await replay.runTo(this.#plan.moment, this.#plan.eventsMax, (progress) => {

@@ -14,10 +14,11 @@ import type { FromThread, ThreadOptions } from './thread.ts'
 
 /** Wraps the transport to external webhooks, so that an untrusted lab's calls are refused. */
 export function guardedTransport(
-  { folder, disks, untrustedLesson }: ThreadOptions,
+  { folder, disks, untrustedLesson, isReplay }: ThreadOptions,
   perform: OutboundTransport,
 ): OutboundTransport {
   const refuse = (problem: string): ReturnType<OutboundTransport> => Promise.resolve({ problem })
+  if (isReplay) return () => refuse('a replay makes no outside calls; run the webhook as a Service in the lab')
   if (untrustedLesson)
     return () => refuse('a lesson from a folder makes no outside calls; run the webhook as a Service in the lab')
   const problem =

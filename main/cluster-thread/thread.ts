@@ -1,10 +1,17 @@
 import type { LabFrame, WindowFrame } from '../../preload/contract/frames.ts'
 import type { BranchProgress, ExactMoment } from '../../preload/contract/moment.ts'
+import type { RehearsalRun } from '../../preload/contract/rehearsal.ts'
 import type { Pki } from '../control-plane/apiserver/pki/pki.node.ts'
 import type { DownloadRequest, DownloadResult } from '../kernel/downloads.ts'
 import type { UnknownImagePolicy } from '../node/runtime/images/remote/lab-registries.ts'
 import type { ReplayPlan, ReplayRefusal } from '../replay/recording.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
+
+export interface RehearsalStart {
+  readonly run: RehearsalRun
+  /** Virtual ms after the run's start time. */
+  readonly pauseAtMs: number
+}
 
 /** A cluster thread's options, sent as its first message. */
 export interface ThreadOptions {
@@ -14,6 +21,8 @@ export interface ThreadOptions {
   readonly unknownImages: UnknownImagePolicy
   /** The lab runs a lesson from a folder, so it may not call external webhooks. */
   readonly untrustedLesson?: boolean
+  /** The lab is a rehearsal's replay or a branch of one: it is untrusted too, and its cluster's keys are not secret. */
+  readonly isReplay?: boolean
   /** The API server's port on 127.0.0.1. 0 means any free port. */
   readonly port: number
   /** The lab's folder. */
@@ -26,6 +35,8 @@ export interface ThreadOptions {
   readonly recording: { readonly folder: string; readonly bytesMax?: number }
   /** Starts as a branch, by replaying another thread's run. */
   readonly branch?: { readonly plan: ReplayPlan; readonly paused: boolean }
+  /** Starts as a replay, by performing a rehearsal's run up to its pause. */
+  readonly rehearsal?: RehearsalStart
   /** Virtual ms per wall ms. 0 means unlimited. */
   readonly speed: number
   /** Certificates and keys, kept with the lab so that a kubeconfig stays valid over restarts. */
@@ -69,7 +80,7 @@ export type FromThread =
   | { readonly type: 'download'; readonly id: number; readonly request: DownloadRequest }
   | { readonly type: 'download-cancel'; readonly id: number }
   | { readonly type: 'replaying'; readonly progress: BranchProgress }
-  /** The branch is live. */
+  /** The branch or replay is live. */
   | { readonly type: 'branched'; readonly moment: ExactMoment }
   | ({ readonly type: 'branch-refused' } & ReplayRefusal)
   | { readonly type: 'heartbeat' }

@@ -83,7 +83,9 @@ async function run(): Promise<void> {
   limitHeapGrowth()
   useNativeCurves(nativeCurves)
   usePrimalityTest(checkPrimeSync)
-  const start = options.branch?.plan.start ?? newRun(options)
+  const rehearsals = options.isReplay ? await import('./rehearsal-start.node.ts') : undefined
+  const { rehearsal } = options
+  const start = options.branch?.plan.start ?? (rehearsal && rehearsals?.runStartOf(rehearsal)) ?? newRun(options)
   const { epoch, pki, revisionFloor } = start
   const branch = options.branch && new BranchStart(options.branch)
   const disks = branch?.disks ?? store
@@ -114,16 +116,27 @@ async function run(): Promise<void> {
   reportFaults(cluster, post)
   sendHeartbeats(cluster, post)
   const isCancelled = (): boolean => early.some((message) => (message as ToThread).type === 'stop')
-  const reached = await branch?.replay(cluster, () => boot(cluster), recording.workspace, { tell: post, isCancelled })
+  if (rehearsal) boot(cluster)
+  const reached = await (rehearsal
+    ? rehearsals?.runToPause(cluster, rehearsal, { post, isCancelled })
+    : branch?.replay(
+        cluster,
+        () => boot(cluster),
+        recording.workspace,
+        { tell: post, isCancelled },
+        rehearsals?.rehearsalHandlers(cluster, post),
+      ))
   if (reached && 'refusal' in reached) {
     recording.close()
     post({ type: 'branch-refused', ...reached })
     return port.close()
   }
+  // Anyone can compute a replay's keys from its seed, so its sockets get keys of their own.
+  const socketPki = options.isReplay ? createPki({ now: Date.now() }) : pki
   let apiListener: ApiListener
   let etcdEndpoints: EtcdEndpoints | undefined
   try {
-    apiListener = await openApiListener(cluster, pki, options.port)
+    apiListener = await openApiListener(cluster, socketPki, options.port, options.isReplay)
   } catch (error) {
     const inUse =
       (error as NodeJS.ErrnoException).code === 'EADDRINUSE' || (error as NodeJS.ErrnoException).code === 'EACCES'
@@ -159,6 +172,7 @@ async function run(): Promise<void> {
   }
   recording.goLive()
   if (branch) branch.goLive(cluster, options.speed)
+  else if (rehearsal) cluster.pacer.startPaused()
   else {
     boot(cluster)
     startClock(cluster, options)
@@ -177,7 +191,7 @@ async function run(): Promise<void> {
   let opening: Promise<void> | undefined
   const openEtcd = (): Promise<void> =>
     (opening ??= import('./listeners/etcd-listener.node.ts').then(async ({ openEtcdEndpoints }) => {
-      etcdEndpoints = await openEtcdEndpoints(cluster, pki)
+      etcdEndpoints = await openEtcdEndpoints(cluster, socketPki)
       post({ type: 'etcd', access: etcdEndpoints.access })
     }))
   const late = setTimeout(() => void openEtcd(), etcdOpenTimeoutMs)

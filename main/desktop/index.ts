@@ -75,6 +75,8 @@ async function runDesktop(flags: ServeFlags): Promise<void> {
   // On failure the lab's state says why, and the window shows it.
   const started = lab.start().catch(() => undefined)
 
+  if (flags.replay) void open.openReplay(flags.replay)
+
   await app.whenReady()
   preventAppNap(process.platform)
   const icon = join(product, 'resources', 'icons', 'icon.png')

@@ -3,6 +3,7 @@ import type { HelpTopic } from '../../preload/contract/help.ts'
 
 export interface MenuActions {
   readonly openWorkspace: () => void
+  readonly openReplay: () => void
   readonly showLog: () => void
   readonly showHelp: (topic: HelpTopic) => void
   readonly copyDiagnostics: () => void
@@ -13,6 +14,7 @@ const separator: MenuItem = { type: 'separator' }
 /** Outside macOS the roles' default shortcuts Ctrl+W, Ctrl+Q, Ctrl+R and Ctrl+M are shell keys, so none is bound. */
 export function applicationMenu(platform: NodeJS.Platform, actions: MenuActions): MenuItem[] {
   const workspace: MenuItem = { label: 'Open Workspace Folder', click: actions.openWorkspace }
+  const replay: MenuItem = { label: 'Open Replay…', click: actions.openReplay }
   const help: MenuItem[] = [
     // The page handles F1, and leaves it to a program in the terminal.
     { label: 'Manual', accelerator: 'F1', registerAccelerator: false, click: () => actions.showHelp('manual') },
@@ -38,7 +40,7 @@ export function applicationMenu(platform: NodeJS.Platform, actions: MenuActions)
   if (platform === 'darwin') {
     return [
       { role: 'appMenu' },
-      { label: 'File', submenu: [workspace, separator, { role: 'close' }] },
+      { label: 'File', submenu: [workspace, replay, separator, { role: 'close' }] },
       { role: 'editMenu' },
       view,
       { role: 'windowMenu' },
@@ -46,7 +48,7 @@ export function applicationMenu(platform: NodeJS.Platform, actions: MenuActions)
     ]
   }
   return [
-    { label: 'File', submenu: [workspace, separator, { role: 'quit', accelerator: 'Ctrl+Shift+Q' }] },
+    { label: 'File', submenu: [workspace, replay, separator, { role: 'quit', accelerator: 'Ctrl+Shift+Q' }] },
     { role: 'editMenu' },
     view,
     { role: 'help', submenu: [...help, separator, { role: 'about', label: 'About Orrery' }] },

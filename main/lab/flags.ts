@@ -39,6 +39,8 @@ export interface ServeFlags {
   readonly windowPort: number
   readonly speed: number
   readonly open: boolean
+  /** The path of a replay file to open beside the lab. */
+  readonly replay?: string
   readonly downloads: DownloadFlags
   readonly unknownImages: (typeof unknownImagePolicies)[number]
 }
@@ -78,6 +80,7 @@ ${downloadFlagsUsage}
   --unknown-images ask|placeholder|fail
                        an image outside the catalogue that cannot be downloaded: fail and offer remedies (default),
                        run a placeholder, or fail as a missing image does and never download
+  --replay FILE        also open a rehearsal's replay file in the window
   --no-open            do not open a browser
   --help               show this help
 `
@@ -111,6 +114,7 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
         'container-runtime': { type: 'string' },
         ...downloadFlagOptions,
         'unknown-images': { type: 'string' },
+        replay: { type: 'string' },
         'no-open': { type: 'boolean' },
         help: { type: 'boolean', short: 'h' },
       },
@@ -135,6 +139,8 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
     specValue(versionNamed, 'kubernetes-version', text('kubernetes-version')),
   )
   if (spec.bare && values.cloud) throw new UsageError('--cloud cannot be used with a bare lab')
+  const replay = text('replay')
+  if (replay !== undefined) await checkReplay(replay, values.headless === true)
   return {
     headless: values.headless === true,
     ephemeral: values.ephemeral === true,
@@ -150,6 +156,7 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
     windowPort: whole(text('window-port'), 'window-port', 0, 65_535) ?? 0,
     speed: speedOf(text('speed')),
     open: values['no-open'] !== true,
+    ...(replay !== undefined && { replay }),
     downloads,
     unknownImages: unknownImagesOf(text('unknown-images')),
   }
@@ -177,6 +184,17 @@ export function labOptionsOf(flags: ServeFlags, host: LabOptions['host'], launch
     host,
     launchedAt,
     ...(flags.kubeconfig === undefined ? {} : { kubeconfigPath: flags.kubeconfig }),
+  }
+}
+
+/** Refuses a bad file before a lab starts. */
+async function checkReplay(path: string, headless: boolean): Promise<void> {
+  if (headless) throw new UsageError('a replay opens in the window, so it cannot be used with --headless')
+  const { readReplayFile } = await import('./rehearsal/replay-file.ts')
+  try {
+    readReplayFile(path)
+  } catch (error) {
+    throw new UsageError((error as Error).message)
   }
 }
 

@@ -7,6 +7,7 @@ import { CurrentLab } from './lifecycle/current-lab.ts'
 import { MemoryLog } from './help/app-log.ts'
 import { helpServices, type Help } from './help/services.ts'
 import { Lab, type LabOptions } from './lifecycle/lab.ts'
+import { rehearsalServices } from './rehearsal/services.ts'
 import { withRemoteClusters, type RemoteOptions } from './remote/services.ts'
 import { labServices, type ShellFacts } from './services.ts'
 import { SettingsFile } from './store/settings-file.ts'
@@ -19,6 +20,8 @@ export interface OpenLab {
   readonly services: LabServices
   readonly terminals: Terminals
   readonly help: Pick<Help, 'show' | 'diagnostics'>
+  /** Opens a replay file. The window shows the progress, and a failure. Resolves with whether the replay is shown. */
+  openReplay(path: string): Promise<boolean>
   /** Follows the user's lab across switches, but not into lessons. */
   onChange(listener: (state: LabState) => void): () => void
   close(): Promise<void>
@@ -32,14 +35,14 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
   const settings = new SettingsFile(join(options.home, 'settings.json'), (message) => current.lab.warn(message))
   const closeControl = serveControl(current)
   const terminals = terminalsOf(() => current.own)
-  // A lesson or a branch has its own terminals, so that nothing typed in it reaches the user's lab.
+  // A lesson, a branch or a replay has its own terminals, so that nothing typed in it reaches the user's lab.
   const otherTerminals = new WeakMap<Lab, Terminals>()
   const shownTerminals = (): Terminals => {
     const { lab, own, state } = current
     if (lab === own) return terminals
     if (!otherTerminals.has(lab)) {
       const options =
-        lab === current.branch
+        lab === current.branch || lab === current.replay
           ? { idPrefix: `branch${state.generation}-` }
           : { idPrefix: `lesson${state.generation}-`, directory: '/root', jumpHost: lab.options.exam }
       otherTerminals.set(
@@ -50,7 +53,8 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     return otherTerminals.get(lab)!
   }
   const branches = new BranchController(current)
-  const simulation = labServices(current, shownTerminals, settings, shell, branches)
+  const rehearsals = rehearsalServices(current, branches)
+  const simulation = labServices(current, shownTerminals, settings, shell, branches, rehearsals)
   const remotes = withRemoteClusters(simulation, current, remoteOptions)
   const { log = new MemoryLog() } = shell
   const help = helpServices(current, remotes.connection, log)
@@ -65,10 +69,14 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     },
     help,
     terminals,
+    async openReplay(path) {
+      if (remotes.connection()) throw new Error('disconnect from the real cluster to open a replay')
+      return rehearsals.openFile(path)
+    },
     onChange: (listener) => current.onOwnChange(listener),
     async close() {
       closeControl()
-      await branches.cancel()
+      await Promise.all([branches.cancel(), rehearsals.cancel()])
       await remotes.close()
       await terminals.closeAll()
       await current.close()

@@ -24,6 +24,7 @@ import { withExams, type OtherServices } from './lessons/exam/services.ts'
 import { resultCalls } from './lessons/results/calls.ts'
 import { lessonServices } from './lessons/services.ts'
 import { PortForwards } from './port-forwards.ts'
+import type { RehearsalServices } from './rehearsal/services.ts'
 import type { SimulationServices } from './remote/services.ts'
 import type { SettingsFile } from './store/settings-file.ts'
 import type { Terminals } from './terminals/terminals.ts'
@@ -49,6 +50,7 @@ export function labServices(
   settings: SettingsFile,
   shell: ShellFacts,
   branches: BranchController,
+  rehearsals: RehearsalServices,
 ): SimulationServices {
   const thread = (): Bridge => {
     const { lab } = current
@@ -128,6 +130,7 @@ export function labServices(
       ...workspaceCalls(() => current.lab.workspace),
       ...labs,
       ...branch.calls,
+      ...rehearsals.calls,
       ...lessons.calls,
       ...resultCalls(current.own.options.home),
       ...downloads.calls,
@@ -141,6 +144,7 @@ export function labServices(
     },
     streams: {
       ...branch.streams,
+      ...rehearsals.streams,
       ...lessons.streams,
       ...downloads.streams,
       'api.watch': relayStream('api.watch'),

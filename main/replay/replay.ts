@@ -20,11 +20,14 @@ export const saveFilesLabel = 'save-files'
 /** A branch's first input, which disconnects all clients of the original run. */
 export const disconnectLabel = 'disconnect'
 
+/** Applies inputs that this folder does not know, by label. */
+export type InputHandlers = Readonly<Record<string, (data: unknown) => void>>
+
 /**
  * Prepares a new cluster to replay another run. Each recorded input is applied at its original event, and responses are
  * discarded. The cluster must have the same spec, epoch and token key.
  */
-export function replayRun(cluster: Cluster, inputs: Iterable<RecordedInput, void>): void {
+export function replayRun(cluster: Cluster, inputs: Iterable<RecordedInput, void>, others: InputHandlers = {}): void {
   const api = replayEdge(cluster.apiServers.handler)
   const etcd = replayEtcd(externalEtcdClient(cluster))
   const consoles = new ConsoleSessions(cluster)
@@ -49,6 +52,7 @@ export function replayRun(cluster: Cluster, inputs: Iterable<RecordedInput, void
     else if (label === consoleLabel) consoles.apply(data as ConsoleInput)
     else if (label === saveFilesLabel) cluster.saveFiles()
     else if (label === disconnectLabel) for (const each of clients) each.disconnect()
+    else if (Object.hasOwn(others, label)) others[label]!(data)
     else if (label !== momentLabel) throw new Error(`input ${label} cannot be replayed: it has no handler`)
   })
   cluster.replay(inputs)

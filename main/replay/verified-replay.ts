@@ -3,7 +3,7 @@ import type { HostReading } from '../kernel/host-readings.ts'
 import type { RecordedInput } from '../kernel/input-log.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { digestSample, timeText, type ReplayRefusal } from './recording.ts'
-import { disconnectLabel, replayRun } from './replay.ts'
+import { disconnectLabel, replayRun, type InputHandlers } from './replay.ts'
 
 export interface RecordedRun {
   readonly inputs: Iterable<RecordedInput, void>
@@ -22,11 +22,11 @@ export class VerifiedReplay {
   #chunkStart = 0
 
   /** Call before the cluster boots. */
-  constructor(cluster: Cluster, run: RecordedRun) {
+  constructor(cluster: Cluster, run: RecordedRun, handlers?: InputHandlers) {
     this.#cluster = cluster
     this.#chunks = run.digests[Symbol.iterator]()
     cluster.kernel.readings.startReplay(run.readings)
-    replayRun(cluster, run.inputs)
+    replayRun(cluster, run.inputs, handlers)
   }
 
   /** Runs to `moment`, which lies within `eventsMax` events. `onProgress` returns false to cancel. */

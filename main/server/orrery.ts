@@ -7,6 +7,7 @@ Usage:
   orrery serve [flags]          start a lab and serve its window on 127.0.0.1 (orrery serve --help lists the flags)
   orrery connect [flags]        show a real cluster from your kubeconfig, read-only (orrery connect --help)
   orrery rehearse PATH…         find out what a rollout, drain or node failure does to manifests (--help)
+  orrery replay FILE            open a rehearsal's replay file in the window
   orrery lab …                  manage stored labs and their checkpoints (orrery lab help)
   orrery addon …                list, enable and disable the add-ons of a lab (orrery addon help)
   orrery lesson COMMAND         list, create and test lessons, and export results
@@ -22,6 +23,8 @@ async function main(argv: readonly string[]): Promise<number> {
       preloadThread(productFolder(), 'server')
       return (await import('./serve.ts')).serve(rest)
     }
+    case 'replay':
+      return (await import('./serve.ts')).replay(rest)
     case 'connect':
       return (await import('./connect.ts')).connect(rest)
     case 'rehearse':

@@ -15,14 +15,14 @@ import { stateReporter } from './state-reporter.ts'
 import { startWindowServer, type WindowServer } from './window-server.ts'
 
 /** `orrery serve`. Exit codes: 0 stopped by a signal, 1 the lab broke, 2 it was asked for wrongly. */
-export async function serve(argv: readonly string[]): Promise<number> {
+export async function serve(argv: readonly string[], command = 'serve'): Promise<number> {
   const launchedAt = Date.now() - Math.round(process.uptime() * 1000)
   let flags: ServeFlags | 'help'
   try {
     flags = await parseServeFlags(argv)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    process.stderr.write(`orrery serve: ${error.message}\n`)
+    process.stderr.write(`orrery ${command}: ${error.message}\n`)
     return 2
   }
   if (flags === 'help') {
@@ -30,6 +30,22 @@ export async function serve(argv: readonly string[]): Promise<number> {
     return 0
   }
   return run(flags, launchedAt)
+}
+
+const replayUsage = `Open a rehearsal's replay file in the window, paused just before its finding.
+
+Usage:
+  orrery replay FILE [flags]
+
+The flags are those of "orrery serve". Your stored labs are not opened.
+`
+
+/** `orrery replay`: `serve` with a throwaway lab behind the replay. */
+export function replay([file, ...flags]: readonly string[]): Promise<number> {
+  if (file !== undefined && !file.startsWith('-')) return serve(['--ephemeral', `--replay=${file}`, ...flags], 'replay')
+  const isHelp = file === '--help' || file === '-h'
+  ;(isHelp ? process.stdout : process.stderr).write(replayUsage)
+  return Promise.resolve(isHelp ? 0 : 2)
 }
 
 async function run(flags: ServeFlags, launchedAt: number): Promise<number> {
@@ -66,6 +82,7 @@ async function run(flags: ServeFlags, launchedAt: number): Promise<number> {
     open.onChange(onState)
     // A failure arrives as a state.
     open.lab.start().catch(() => {})
+    if (flags.replay) void open.openReplay(flags.replay)
   } catch (error) {
     print((error as Error).message)
     exit((error as NodeJS.ErrnoException).code === 'EADDRINUSE' ? 2 : 1)

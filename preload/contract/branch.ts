@@ -19,8 +19,10 @@ export interface BranchRequest {
 }
 
 export interface OpenBranch {
-  /** The name of the user's lab. */
+  /** The name of the user's lab, or of the replay. */
   readonly original: string
+  /** The original is a rehearsal's replay, so the branch cannot be kept. */
+  readonly ofReplay?: boolean
   /** The original is not stored, so opening another lab would discard it. */
   readonly originalIsEphemeral: boolean
   /** The lab time up to which the branch and the original share their history. */

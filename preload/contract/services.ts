@@ -13,6 +13,7 @@ import type { LessonCalls, LessonStreams } from './lessons.ts'
 import type { ObserveCalls, ObserveStreams } from './observe.ts'
 import type { PacketCalls } from './packet.ts'
 import type { ForwardCalls, ForwardStreams } from './port-forward.ts'
+import type { RehearsalCalls, RehearsalStreams } from './rehearsal-window.ts'
 import type { RemoteCalls } from './remote.ts'
 import type { ResultCalls } from './results.ts'
 import type { SettingsCalls, SettingsStreams } from './settings.ts'
@@ -43,6 +44,7 @@ export interface Calls
     ImageCalls,
     ForwardCalls,
     WorkspaceCalls,
+    RehearsalCalls,
     RemoteCalls,
     ResultCalls,
     PacketCalls {}
@@ -58,6 +60,7 @@ export interface Streams
     HelpStreams,
     ImageStreams,
     ObserveStreams,
+    RehearsalStreams,
     TimeStreams,
     TrafficStreams,
     TerminalStreams,

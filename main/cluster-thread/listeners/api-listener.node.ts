@@ -10,10 +10,16 @@ export interface ApiListener {
 }
 
 /** Opens the HTTPS endpoint on 127.0.0.1. Rejects if the port cannot be bound. */
-export async function openApiListener(cluster: Cluster, pki: Pki, port: number): Promise<ApiListener> {
+export async function openApiListener(
+  cluster: Cluster,
+  pki: Pki,
+  port: number,
+  requireCertificate = false,
+): Promise<ApiListener> {
   const listener = await listenHttps({
     handler: cluster.apiServers.handler,
     tls: { key: pki.server.key, cert: pki.server.certificate, ca: pki.ca.certificate },
+    requireCertificate,
     port,
     gate: cluster.options.outputGate,
     commandGate: cluster.options.commandGate,

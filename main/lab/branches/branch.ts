@@ -62,6 +62,8 @@ export async function branchLab(original: Lab, moment: Moment, options: BranchOp
 /** Saves a running branch as the stored lab `name`. Like any stored lab, that restarts its containers when it opens. */
 export async function keepBranch(branch: Lab, name: string): Promise<void> {
   if (!branch.origin) throw new LabUsageError('only a running branch can be kept')
+  if (branch.options.replay)
+    throw new LabUsageError("a replay's branch cannot be kept as a lab, because anyone can compute its keys")
   const { home, product } = branch.options
   await new LabStore(home).build(name, async (folder) => {
     const to = join(folder, 'disks')

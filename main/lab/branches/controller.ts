@@ -21,7 +21,7 @@ interface Replay {
   done?: Promise<unknown>
 }
 
-/** The window's branch of the user's lab: makes, shows, compares, keeps and discards it. */
+/** The window's branch of the user's lab or of a replay: makes, shows, compares, keeps and discards it. */
 export class BranchController {
   readonly #current: CurrentLab<Lab>
   readonly #listeners = new Set<() => void>()
@@ -36,11 +36,12 @@ export class BranchController {
   get state(): BranchState {
     const { lab, own, branch } = this.#current
     return {
-      allowed: lab === own || lab === branch,
+      allowed: !this.#current.isTemporaryShown,
       replay: this.#replay?.progress,
       branch: branch && {
         ...this.#splits.get(branch)!,
-        original: own.state.name,
+        original: this.#originalOf(branch).state.name,
+        ofReplay: branch.options.replay,
         originalIsEphemeral: own.state.ephemeral,
         shown: lab === branch,
         kubeconfigPath: branch.state.kubeconfigPath,
@@ -81,7 +82,7 @@ export class BranchController {
 
   show(side: 'branch' | 'original'): Promise<void> {
     if (side !== 'branch' && side !== 'original') throw new LabUsageError('the side must be "branch" or "original"')
-    return this.#change(() => this.#current.showBranch(side === 'branch'))
+    return this.#change((branch) => this.#current.showBranch(side === 'branch', branch.options.replay))
   }
 
   keep(name: string): Promise<void> {
@@ -98,17 +99,18 @@ export class BranchController {
 
   compare(at?: number): Promise<Comparison> {
     const branch = this.#branch()
-    const labs = { original: threadOf(this.#current.own, 'original'), branch: threadOf(branch, 'branch') }
+    const labs = { original: threadOf(this.#originalOf(branch), 'original'), branch: threadOf(branch, 'branch') }
     return compareLabs(labs, this.#splits.get(branch)!.splitAt, at)
   }
 
   async #open({ point, label, paused }: BranchRequest, replay: Replay): Promise<void> {
-    const { lab: source, own } = this.#current
+    const source = this.#current.lab
+    const original = this.#originalOf(source)
     const { signal } = replay.abort
     const branch = await branchLab(source, await momentOf(source, point), {
       signal,
       paused: paused === true,
-      name: `${own.state.name}-branch`,
+      name: `${original.state.name}-branch`,
       onProgress: (progress) => {
         replay.progress = progress
         this.#notify()
@@ -121,12 +123,16 @@ export class BranchController {
     try {
       await this.#current.exclusive(async () => {
         if (signal.aborted) return
-        if (this.#current.own !== own) throw new LabUsageError(`lab "${own.state.name}" was closed`)
+        if (this.#originalOf(source) !== original) throw new LabUsageError(`lab "${original.state.name}" was closed`)
         await this.#current.setBranch(branch)
       })
     } finally {
       if (this.#current.branch !== branch) await branch.dispose()
     }
+  }
+
+  #originalOf({ options }: Lab): Lab {
+    return (options.replay && this.#current.replay) || this.#current.own
   }
 
   #change(work: (branch: Lab) => Promise<void> | void): Promise<void> {

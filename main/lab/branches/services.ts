@@ -36,23 +36,27 @@ export function branchServices(branches: BranchController): BranchServices {
   }
 }
 
-/** Refuses the lab calls that would lose a branch. */
+/** Refuses the lab calls that would lose a branch or a replay. */
 export function protectingBranch(
   labs: ManagingCalls,
   current: CurrentLab<Lab>,
   branches: BranchController,
 ): ManagingCalls {
-  const isShown = (): boolean => current.lab === current.branch
+  const isShown = (): boolean => current.lab === current.branch || current.lab === current.replay
   const isOwn = (name: string): boolean => !current.own.state.ephemeral && current.own.state.name === name
   const refuse = (message: string): never => rethrow(new LabUsageError(message))
   const beforeLeaving = (): void => {
     if (branches.state.replay) refuse('a branch is being created; wait for it or cancel it')
+    if (current.branch?.options.replay) refuse('the replay has a branch; discard it first')
     if (current.branch) refuse(`lab "${current.own.state.name}" has a branch; keep or discard it first`)
   }
   const beforeRestart = (): void => {
+    if (current.lab.options.replay) refuse('a replay cannot be restarted; open it again, or switch to your lab')
     if (isShown()) refuse('a restart would erase the branch; keep it as a lab first, or discard it')
   }
   const beforeChanging = (name: string): void => {
+    if (current.lab.options.replay && isOwn(name))
+      refuse(`lab "${name}" is open behind this replay; switch to it first`)
     if (isShown() && isOwn(name)) refuse(`lab "${name}" is the original of this branch; switch to it first`)
   }
   return {
@@ -65,10 +69,14 @@ export function protectingBranch(
     'lab.create': (request) => (beforeLeaving(), labs['lab.create'](request)),
     'lab.switch': async (request) => {
       if (!isOwn(request.name)) beforeLeaving()
-      else if (isShown()) await act(() => branches.show('original'))
+      else if (isShown()) await act(() => current.exclusive(() => Promise.resolve(current.showReplay(false))))
       return labs['lab.switch'](request)
     },
-    'lab.rename': (request) => (isOwn(request.name) && beforeLeaving(), labs['lab.rename'](request)),
+    'lab.rename': (request) => (
+      isOwn(request.name) && beforeLeaving(),
+      beforeChanging(request.name),
+      labs['lab.rename'](request)
+    ),
     'lab.duplicate': (request) => (beforeChanging(request.name), labs['lab.duplicate'](request)),
     'lab.delete': (request) => (beforeChanging(request.name), labs['lab.delete'](request)),
     'lab.restart': (argument) => (beforeRestart(), labs['lab.restart'](argument)),

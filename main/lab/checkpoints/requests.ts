@@ -28,6 +28,7 @@ export async function performOnCurrent(
 ): Promise<string[]> {
   let skipped: string[] = []
   await current.exclusive(async (lab) => {
+    if (lab.options.replay) throw new LabUsageError('switch from the replay to your lab to use checkpoints')
     if (lab === current.branch) throw new LabUsageError('switch from the branch to the original to use checkpoints')
     if (lab !== current.own) throw new LabUsageError('leave the lesson to use checkpoints')
     if (lab.state.ephemeral) throw new LabUsageError('an ephemeral lab has no checkpoints')

@@ -26,6 +26,8 @@ export class CurrentLab<T extends Switchable> {
   #temporary: Temporary<T> | undefined
   #branch: T | undefined
   #branchShown = false
+  #replay: T | undefined
+  #replayShown = false
   #generation = 0
   #unsubscribe: () => void
   #queue: Promise<unknown> = Promise.resolve()
@@ -39,7 +41,19 @@ export class CurrentLab<T extends Switchable> {
   }
 
   get lab(): T {
-    return this.#temporary?.lab ?? ((this.#branchShown && this.#branch) || this.#lab)
+    return (
+      this.#temporary?.lab ?? ((this.#branchShown && this.#branch) || (this.#replayShown && this.#replay) || this.#lab)
+    )
+  }
+
+  /** Whether the window shows a lesson's or an exam's lab. */
+  get isTemporaryShown(): boolean {
+    return this.#temporary !== undefined
+  }
+
+  /** A rehearsal's replay. Like a branch, it runs beside the user's lab. */
+  get replay(): T | undefined {
+    return this.#replay
   }
 
   /** Runs beside the user's lab, whichever of the two is shown. */
@@ -128,9 +142,30 @@ export class CurrentLab<T extends Switchable> {
     if (previous) await this.dispose(previous)
   }
 
-  /** Shows the branch or the user's lab; both keep running. Call inside `exclusive`. */
-  showBranch(shown: boolean): void {
-    this.#changeShown(() => (this.#branchShown = shown))
+  /** Shows the branch or its original; both keep running. Call inside `exclusive`. */
+  showBranch(shown: boolean, ofReplay = false): void {
+    this.#changeShown(() => {
+      this.#branchShown = shown
+      this.#replayShown = ofReplay
+    })
+  }
+
+  /** Like `setBranch`, for a replay. */
+  async setReplay(next: T | undefined): Promise<void> {
+    const previous = this.#replay
+    if (previous === next) return
+    next?.onChange(() => this.lab === next && this.#emit())
+    this.#changeShown(() => {
+      this.#replay = next
+      this.#replayShown = next !== undefined
+      if (next) this.#branchShown = false
+    })
+    if (previous) await this.dispose(previous)
+  }
+
+  /** Shows the replay or the user's lab, and not the branch. Call inside `exclusive`. */
+  showReplay(shown: boolean): void {
+    this.showBranch(false, shown)
   }
 
   /** Starts the lab without waiting for it. */
@@ -141,6 +176,7 @@ export class CurrentLab<T extends Switchable> {
   async leave(): Promise<void> {
     await this.closeTemporary()
     await this.setBranch(undefined)
+    await this.setReplay(undefined)
     await this.dispose(this.#lab)
   }
 

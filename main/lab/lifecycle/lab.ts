@@ -6,7 +6,7 @@ import type { ReplayPlan } from '../../replay/recording.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { versionOfSpec } from '../../cluster/spec/version-spec.ts'
 import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
-import type { FromThread, ThreadOptions, ToThread } from '../../cluster-thread/thread.ts'
+import type { FromThread, RehearsalStart, ThreadOptions, ToThread } from '../../cluster-thread/thread.ts'
 import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
 import type { FramePort, LabFrame, PortState, WindowFrame } from '../../../preload/contract/frames.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
@@ -54,6 +54,8 @@ export interface LabOptions {
   readonly downloads?: DownloadFlags & { readonly temporaryCache?: boolean }
   /** Runs a lesson from a folder, which is trusted as little as an imported lab. */
   readonly untrustedLesson?: boolean
+  /** Holds a rehearsal's replay or a branch of one, which is untrusted too. */
+  readonly replay?: boolean
   /** Holds an exam task: its workspace gets no samples, and its terminals start on the jump host. */
   readonly exam?: boolean
   readonly host: LabState['host']
@@ -68,6 +70,11 @@ interface BranchSource {
   readonly plan: ReplayPlan
   readonly paused: boolean
   readonly onProgress?: (progress: BranchProgress) => void
+}
+
+/** How a lab reaches its first moment by running at full speed. */
+interface FastForward extends Pick<BranchSource, 'lab' | 'onProgress'> {
+  readonly start: Pick<ThreadOptions, 'branch' | 'rehearsal'>
 }
 
 /** One cluster and its files: starts it in a thread of its own, keeps what has to outlive it, tells how it is. */
@@ -100,7 +107,8 @@ export class Lab {
       ...options.downloads,
       cacheFolder: join(isCacheTemporary ? this.folder : options.home, 'cache', 'downloads'),
       settingsPath: join(options.home, 'settings.json'),
-      isUntrusted: () => options.untrustedLesson === true || existsSync(join(this.folder, untrustedFile)),
+      isUntrusted: () =>
+        options.untrustedLesson === true || options.replay === true || existsSync(join(this.folder, untrustedFile)),
     })
     this.#state = {
       name: options.name,
@@ -126,7 +134,7 @@ export class Lab {
     return this.#error
   }
 
-  /** Where a running branch split off. Undefined for any other lab. */
+  /** Where a running branch split off, or a replay paused. Undefined for any other lab. */
   get origin(): { readonly lab: string; readonly moment: ExactMoment } | undefined {
     return this.#worker && this.#origin
   }
@@ -199,11 +207,21 @@ export class Lab {
   }
 
   /** Starts a new ephemeral lab by replaying another's run. Rejects with BranchError if that is not reproduced. */
-  startAsBranch(source: BranchSource): Promise<LabState> {
-    return this.#startThread(this.options.launchedAt, false, source)
+  startAsBranch({ lab, onProgress, ...branch }: BranchSource): Promise<LabState> {
+    return this.#startThread(this.options.launchedAt, false, { lab, onProgress, start: { branch } })
   }
 
-  #startThread(launchedAt: number, reusePort: boolean, branch?: BranchSource): Promise<LabState> {
+  /** Starts a new ephemeral lab with a rehearsal's run. Resolves when it has paused. */
+  startAsReplay(rehearsal: RehearsalStart, onProgress?: BranchSource['onProgress']): Promise<LabState> {
+    mkdirSync(this.workspace, { recursive: true })
+    return this.#startThread(this.options.launchedAt, false, {
+      lab: this.#state.name,
+      onProgress,
+      start: { rehearsal },
+    })
+  }
+
+  #startThread(launchedAt: number, reusePort: boolean, branch?: FastForward): Promise<LabState> {
     const kept = readLabFile(this.folder)
     const spec = kept?.spec ?? this.options.spec
     const options: ThreadOptions = {
@@ -211,13 +229,14 @@ export class Lab {
       safe: this.safe,
       unknownImages: this.options.unknownImages ?? 'ask',
       untrustedLesson: this.options.untrustedLesson,
+      isReplay: this.options.replay,
       port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),
       speed: this.options.speed,
       launchedAt,
       folder: this.folder,
       workspace: this.workspace,
       recording: { folder: join(this.folder, recordingFolder), bytesMax: this.options.recordingBytesMax },
-      ...(branch && { branch: { plan: branch.plan, paused: branch.paused } }),
+      ...branch?.start,
       ...(this.#isStored ? { disks: join(this.folder, 'disks') } : {}),
       ...(kept?.pki ? { pki: kept.pki } : {}),
     }

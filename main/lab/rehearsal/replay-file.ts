@@ -17,6 +17,7 @@ import {
 } from '../../../preload/contract/replay-file.ts'
 import { decodeTextStrictly } from '../../kernel/text-file.ts'
 import { checkRun, describeRun } from '../../rehearsal/input/input.ts'
+import { idOf, isWorkload, keyOfId } from '../../rehearsal/input/objects.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { writePrivate } from '../store/lab-file.ts'
 
@@ -152,7 +153,11 @@ function parse(bytes: Uint8Array): ReplayFile {
   if (issues) throw new Error(problemOf(issues[0]))
   // The parser's output reorders keys, and the run must get the objects exactly as they were saved.
   const file = json as ReplayFile
-  return { ...file, run: checkRun(file.run) }
+  const run = checkRun(file.run)
+  const { kind, namespace, name } = file.workload
+  if (!run.objects.some((each) => isWorkload(each) && keyOfId(idOf(each, run.namespace)) === keyOfId(file.workload)))
+    throw new Error(`its run has no ${kind} ${namespace}/${name}`)
+  return { ...file, run }
 }
 
 function parseJson(content: string): unknown {

@@ -23,6 +23,8 @@ import { acceptUpgrades } from './upgrade.node.ts'
 export interface HttpsOptions {
   readonly handler: HttpHandler
   readonly tls: { readonly key: string; readonly cert: string; readonly ca: string }
+  /** Refuses connections without a client certificate from `tls.ca`, and so any other credential. */
+  readonly requireCertificate?: boolean
   /** 0 picks any free port. */
   readonly port: number
   /** Default 127.0.0.1. */
@@ -171,7 +173,7 @@ export async function listenHttps(options: HttpsOptions): Promise<HttpsListener>
     cert: tls.cert,
     ca: tls.ca,
     requestCert: true,
-    rejectUnauthorized: false,
+    rejectUnauthorized: options.requireCertificate === true,
     ALPNProtocols: ['h2', 'http/1.1'],
     minVersion: 'TLSv1.2',
     sigalgs: signatureSchemes,

@@ -55,8 +55,7 @@ export function withExams(
   }
   // A finished exam gives way to a lesson.
   current.onChange(() => {
-    const { lab, own, branch } = current
-    if (lab !== own && lab !== branch && !lab.options.exam) controller?.dismiss()
+    if (current.isTemporaryShown && !current.lab.options.exam) controller?.dismiss()
   })
 
   const refuse = (): Promise<null> => act((exams) => exams.refuseDuringExam())
