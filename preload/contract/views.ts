@@ -29,6 +29,7 @@ const declared = [
   { name: 'objects', title: 'Objects', key: 'o', folder: 'objects', inLessons: true },
   { name: 'editor', title: 'Editor', key: 'y', folder: 'editor', needs: 'write' },
   { name: 'traces', title: 'Traces', key: 't', folder: 'traces', needs: 'simulation', inLessons: true },
+  { name: 'rehearse', title: 'Rehearse', key: 'x', folder: 'rehearsal', needs: 'simulation', inLessons: true },
   { name: 'compare', title: 'Compare', key: 'b', folder: 'branch', needs: 'simulation' },
   { name: 'lessons', title: 'Lessons', key: 'u', folder: 'lessons', needs: 'simulation' },
   { name: 'settings', title: 'Settings', key: ',', folder: 'settings' },

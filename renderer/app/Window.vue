@@ -8,6 +8,8 @@ import DownloadPrompt from '../downloads/DownloadPrompt.vue'
 import ResumeBanner from '../exam/ResumeBanner.vue'
 import ContinueBanner from '../lessons/ContinueBanner.vue'
 import { useLesson } from '../stores/lessons.ts'
+import { useReplay } from '../rehearsal/replay-store.ts'
+import { rehearseMenu } from '../stores/rehearsal.ts'
 import Welcome from '../lessons/Welcome.vue'
 import TimeBanner from '../timeline/TimeBanner.vue'
 import { useTraffic } from '../traffic/store.ts'
@@ -37,6 +39,9 @@ const ConnectDialog = defineAsyncComponent(() => import('../remote/ConnectDialog
 const RemoteBanner = defineAsyncComponent(() => import('../remote/RemoteBanner.vue'))
 const TrafficStrip = defineAsyncComponent(() => import('../traffic/TrafficStrip.vue'))
 const TrafficDialog = defineAsyncComponent(() => import('../traffic/TrafficDialog.vue'))
+const RehearseDialog = defineAsyncComponent(() => import('../rehearsal/RehearseDialog.vue'))
+const RehearseMenu = defineAsyncComponent(() => import('../rehearsal/RehearseMenu.vue'))
+const ReplayBar = defineAsyncComponent(() => import('../rehearsal/ReplayBar.vue'))
 const NotesDialog = defineAsyncComponent(() => import('./NotesDialog.vue'))
 const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 
@@ -46,6 +51,7 @@ const lab = useLab()
 const lesson = useLesson()
 const terminals = useTerminals()
 const traffic = useTraffic()
+const replay = useReplay()
 useDiscovery()
 /** An open overlay handles its own keys: Escape closes the overlay, not the inspector. */
 useShortcuts(() => (overlay.value ? windowShortcuts().filter((shortcut) => shortcut.always) : windowShortcuts()))
@@ -86,9 +92,10 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
       <Rail :current="view.name" :counts-problems="isSettled || view.name === 'problems'" />
       <div class="stage">
         <RemoteBanner v-if="lab.remote" :remote="lab.remote" />
-        <Welcome v-else-if="lesson.showWelcome" />
+        <Welcome v-else-if="lesson.showWelcome && !replay.exists" />
         <ContinueBanner />
         <ResumeBanner v-if="lab.state && !lab.remote && lesson.state === null" />
+        <ReplayBar v-if="replay.exists" />
         <BranchBar />
         <LabBanner />
         <SettingWarnings />
@@ -143,6 +150,8 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
     <LabsDialog v-if="overlay === 'labs'" @close="overlay = undefined" />
     <ConnectDialog v-if="overlay === 'connect'" />
     <TrafficDialog v-if="overlay === 'traffic'" />
+    <RehearseDialog v-if="overlay === 'rehearse'" />
+    <RehearseMenu v-if="rehearseMenu" :key="`${rehearseMenu.x},${rehearseMenu.y}`" v-bind="rehearseMenu" />
     <NotesDialog v-if="overlay === 'notes'" @close="overlay = undefined" />
     <ShortcutList v-if="overlay === 'shortcuts'" @close="overlay = undefined" />
   </div>

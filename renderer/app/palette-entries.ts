@@ -7,6 +7,7 @@ import { call } from '../bridge/bridge.ts'
 import type { PaletteEntry } from '../design/palette-entry.ts'
 import { useHelpEntries } from '../help/palette-entries.ts'
 import { showLabs } from '../labs/labs.ts'
+import { useRehearsalEntries } from '../rehearsal/palette-entries.ts'
 import { useTrafficEntries } from '../traffic/palette-entries.ts'
 import { useCluster } from '../stores/cluster.ts'
 import { useLab } from '../stores/lab.ts'
@@ -47,6 +48,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
   const toasts = useToasts()
   const shortcuts = windowShortcuts()
   const traffic = useTrafficEntries()
+  const rehearsals = useRehearsalEntries()
   const help = useHelpEntries()
   const branches = useBranchEntries()
 
@@ -180,6 +182,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
       : []),
     ...traffic.value,
     ...branches.value,
+    ...rehearsals.value,
     ...help.value,
     ...discovery.listable.map((resource): PaletteEntry => ({
       id: `kind ${resourceName(resource)}`,

@@ -28,19 +28,32 @@ const split = computed(() => {
   </section>
   <section v-else-if="branches.branch" class="branch-bar" :class="{ shown: branches.branch.shown }" aria-label="Branch">
     <GitBranch :size="15" aria-hidden="true" />
-    <div class="sides" role="group" aria-label="Lab in the window">
+    <div class="lab-switch" role="group" aria-label="Lab in the window">
       <button class="button" :aria-pressed="branches.branch.shown" @click="branches.show('branch')">Branch</button>
       <button class="button" :aria-pressed="!branches.branch.shown" @click="branches.show('original')">Original</button>
     </div>
-    <p class="clip" :title="`The branch ${split}. It is discarded when Orrery quits, unless you keep it.`">
+    <p
+      class="clip"
+      :title="`The branch ${split}. It is discarded when Orrery quits${branches.branch.ofReplay ? '' : ', unless you keep it'}.`"
+    >
       <template v-if="branches.branch.shown"><strong>Temporary branch</strong>, {{ split }}</template>
-      <template v-else><strong>Original lab.</strong> Its branch {{ split }}</template>
+      <template v-else
+        ><strong>{{ branches.branch.ofReplay ? 'The replay is the original.' : 'Original lab.' }}</strong> Its branch
+        {{ split }}</template
+      >
     </p>
     <button class="button" @click="navigation.go('compare')"><GitCompareArrows :size="13" />Compare</button>
     <button class="button" title="Use kubectl on the branch" @click="branches.dialog = { type: 'kubeconfig' }">
       Kubeconfig
     </button>
-    <button class="button" title="Save the branch as a lab" @click="branches.dialog = { type: 'keep' }">Keep…</button>
+    <button
+      v-if="!branches.branch.ofReplay"
+      class="button"
+      title="Save the branch as a lab"
+      @click="branches.dialog = { type: 'keep' }"
+    >
+      Keep…
+    </button>
     <button class="button" title="Discard the branch" @click="branches.dialog = { type: 'discard' }">Discard…</button>
   </section>
   <section v-else-if="keptAs && branches.allowed" class="branch-bar" aria-label="Kept branch">
@@ -77,23 +90,5 @@ p {
 progress {
   width: 240px;
   accent-color: var(--accent);
-}
-.sides {
-  display: flex;
-}
-.sides :first-child {
-  border-radius: var(--radius) 0 0 var(--radius);
-}
-.sides :last-child {
-  margin-left: -1px;
-  border-radius: 0 var(--radius) var(--radius) 0;
-}
-.sides .button[aria-pressed='true'],
-.sides .button[aria-pressed='true']:hover {
-  z-index: 1;
-  border-color: var(--accent);
-  background: var(--accent);
-  color: var(--on-accent);
-  font-weight: 600;
 }
 </style>

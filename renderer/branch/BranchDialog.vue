@@ -103,7 +103,9 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
     </div>
     <div v-else-if="dialog.type === 'replace'" class="row">
       <button class="button" @click="close">Cancel</button>
-      <button class="button" @click="branches.dialog = { type: 'keep' }">Keep it first…</button>
+      <button v-if="!branches.branch?.ofReplay" class="button" @click="branches.dialog = { type: 'keep' }">
+        Keep it first…
+      </button>
       <button class="button danger" @click="branches.create(dialog.request)">Replace</button>
     </div>
     <template v-else-if="dialog.type === 'refused'">

@@ -30,7 +30,7 @@ export function useBranchEntries(): ComputedRef<readonly PaletteEntry[]> {
       ...entries,
       entry(`Switch to the ${other}`, () => branches.show(other)),
       entry('Compare the branch with the original', () => navigation.go('compare')),
-      entry('Keep the branch as a lab', () => (branches.dialog = { type: 'keep' })),
+      ...(branch.ofReplay ? [] : [entry('Keep the branch as a lab', () => (branches.dialog = { type: 'keep' }))]),
       entry('Discard the branch', () => (branches.dialog = { type: 'discard' })),
       entry("Show the branch's kubeconfig", () => (branches.dialog = { type: 'kubeconfig' })),
     ]

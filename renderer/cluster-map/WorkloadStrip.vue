@@ -4,6 +4,7 @@ import { usePath } from '../api/collection.ts'
 import { referenceTo, type ApiObject } from '../api/object.ts'
 import { useCluster } from '../stores/cluster.ts'
 import { useNavigation } from '../stores/navigation.ts'
+import { showRehearseMenu } from '../stores/rehearsal.ts'
 import CommandHint from '../components/CommandHint.vue'
 import ScrollRow from '../design/ScrollRow.vue'
 import StateMark from '../design/StateMark.vue'
@@ -41,6 +42,7 @@ const empty = computed(() => workloads.value.length === 0 && collections.every((
       class="button"
       :title="`${item.metadata.namespace}/${item.metadata.name}: ${cluster.health(item).sentence}`"
       @click="navigation.selectObject(referenceTo(item))"
+      @contextmenu="showRehearseMenu($event, referenceTo(item))"
       @pointerenter="emit('point', item)"
       @focus="emit('point', item)"
       @pointerleave="emit('point', undefined)"

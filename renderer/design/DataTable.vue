@@ -13,7 +13,7 @@ const props = defineProps<{
   /** Start sorted by this column. */
   initialSort?: Sorting
 }>()
-const emit = defineEmits<{ choose: [row: T] }>()
+const emit = defineEmits<{ choose: [row: T]; menu: [row: T, event: MouseEvent] }>()
 /** Keys of the checked rows. Rows have checkboxes only if this is given. */
 const checked = defineModel<ReadonlySet<string> | undefined>('checked')
 
@@ -134,6 +134,12 @@ function choose(row: T, index: number): void {
   emit('choose', row)
 }
 
+/** The menu key sends its event to the table, and means the cursor's row. */
+function cursorMenu(event: MouseEvent): void {
+  const row = ordered.value[cursor.value]
+  if (row !== undefined) emit('menu', row, event)
+}
+
 const rulerCharacters = 100
 function measure(): void {
   if (!scroller.value) return
@@ -162,6 +168,7 @@ watch(scroller, (element, before) => {
       :aria-activedescendant="cursor >= first && cursor < last ? `row-${label}-${cursor}` : undefined"
       @scroll.passive="onScroll"
       @keydown="keydown"
+      @contextmenu.self="cursorMenu"
     >
       <i ref="ruler" class="ruler" aria-hidden="true" />
       <div
@@ -202,6 +209,7 @@ watch(scroller, (element, before) => {
           :aria-selected="entry.key === chosen"
           :style="{ gridTemplateColumns: grid.template, transform: `translateY(${entry.index * rowHeight}px)` }"
           @click="choose(entry.row, entry.index)"
+          @contextmenu="emit('menu', entry.row, $event)"
         >
           <div
             v-for="(column, position) in columns"

@@ -4,6 +4,7 @@ import { computed, type Component } from 'vue'
 import { referenceTo, type ApiObject, type ObjectReference } from '../api/object.ts'
 import { useCluster } from '../stores/cluster.ts'
 import { useNavigation } from '../stores/navigation.ts'
+import { showRehearseMenu } from '../stores/rehearsal.ts'
 import StateMark from '../design/StateMark.vue'
 import { condition, type Diagnosis } from '../diagnosis/diagnosis.ts'
 import { isKind, keyOf } from '../diagnosis/snapshot.ts'
@@ -103,6 +104,7 @@ const mark = computed(() => {
       :aria-description="links"
       :title="`${kind} ${node.reference.name}\n${summary}`"
       @click="navigation.selectObject(target)"
+      @contextmenu="showRehearseMenu($event, target)"
     >
       <span class="kind">
         <component :is="icons[kind] ?? Layers" :size="12" aria-hidden="true" />

@@ -8,6 +8,8 @@ import type { ObjectReference } from '../api/object.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { buildCommand } from '../commands/build-command.ts'
 import CommandHint from '../components/CommandHint.vue'
+import RehearseButton from '../components/RehearseButton.vue'
+import { showRehearseMenu } from '../stores/rehearsal.ts'
 import Dashboard from '../design/Dashboard.vue'
 import type { DataColumn } from '../design/data-table.ts'
 import DataTable from '../design/DataTable.vue'
@@ -73,6 +75,9 @@ const objectColumns: readonly DataColumn<ObjectReference>[] = [
     title="Helm"
     sentence="A release is an installed chart. Each install, upgrade and rollback adds a revision."
   >
+    <template #tools
+      ><RehearseButton :target="release && { type: 'release', namespace: release.namespace, name: release.name }"
+    /></template>
     <EmptyState v-if="secrets.error.value && !release" title="Releases could not be read">{{
       secrets.error.value.message
     }}</EmptyState>
@@ -91,6 +96,7 @@ const objectColumns: readonly DataColumn<ObjectReference>[] = [
             :row-key="({ key }) => key"
             :chosen="release.key"
             @choose="({ namespace, name }) => navigation.go('helm', namespace, name)"
+            @menu="({ namespace, name }, event) => showRehearseMenu(event, { type: 'release', namespace, name })"
           />
         </Panel>
         <Panel title="Revisions" :note="release.name" fill>

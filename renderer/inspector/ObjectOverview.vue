@@ -12,6 +12,8 @@ import { counted } from '../format/number.ts'
 import { ageSince } from '../format/time.ts'
 import { isPast } from '../bridge/past.ts'
 import SendTraffic from '../traffic/SendTraffic.vue'
+import RehearseButton from '../components/RehearseButton.vue'
+import { rehearsalTargetOf } from '../stores/rehearsal.ts'
 import ActionList from './ActionList.vue'
 import { containerStatesOf, selectedBy } from './facts.ts'
 import ObjectLink from '../components/ObjectLink.vue'
@@ -42,6 +44,8 @@ const pods = computed(() => {
   return selects ? cluster.pods.filter(selects) : []
 })
 const labels = computed(() => Object.entries(props.object.metadata.labels ?? {}))
+/** A pod or ReplicaSet is rehearsed as a part of its workload. */
+const isManager = ({ apiVersion }: { apiVersion: string }): boolean => /^(apps\/|batch\/|v1$)/.test(apiVersion)
 /** Negative conditions, such as MemoryPressure, are healthy when False. */
 const isGood = (type: string | undefined, status: string | undefined): boolean =>
   /Pressure|Unavailable|Failure|Failed/.test(type ?? '') ? status === 'False' : status === 'True'
@@ -51,6 +55,11 @@ const isGood = (type: string | undefined, status: string | undefined): boolean =
   <div class="overview">
     <ObjectDiagnosis v-if="!gone" :object="object" />
     <SendTraffic v-if="!gone" :reference="referenceTo(object)" class="send" />
+    <RehearseButton
+      v-if="!gone && !object.metadata.ownerReferences?.some(isManager)"
+      :target="rehearsalTargetOf(referenceTo(object))"
+      class="send"
+    />
     <PodPlaceholders v-if="object.kind === 'Pod' && resource.group === ''" :pod="object" />
     <PodSettingWarnings v-if="lab.can('simulation') && object.kind === 'Pod' && resource.group === ''" :pod="object" />
     <section v-if="containers.length" aria-label="Containers">

@@ -9,6 +9,7 @@ import { identityOf, referenceTo, type ApiObject } from '../api/object.ts'
 import { rowIdentity, type TableRow } from '../api/table.ts'
 import { useShortcuts } from '../design/keys.ts'
 import { useNavigation } from '../stores/navigation.ts'
+import { showRehearseMenu } from '../stores/rehearsal.ts'
 import { useTime } from '../stores/time.ts'
 import { buildCommand } from '../commands/build-command.ts'
 import Dashboard from '../design/Dashboard.vue'
@@ -199,6 +200,7 @@ useShortcuts(() => [{ keys: '/', description: 'Search', group: 'Tables and map',
           :chosen="chosen"
           @update:checked="checked = $event!"
           @choose="(row) => navigation.selectObject(referenceOf(row))"
+          @menu="(row, event) => showRehearseMenu(event, referenceOf(row))"
         >
           <template #empty>
             <EmptyState v-if="labelFilter.error" title="The label selector is not valid">{{

@@ -2,5 +2,5 @@ import { ref } from 'vue'
 
 /** The open dialog or palette, if any. */
 export const overlay = ref<
-  'palette' | 'shortcuts' | 'labs' | 'connect' | 'traffic' | 'allow-changes' | 'copy' | 'branch' | 'notes'
+  'palette' | 'shortcuts' | 'labs' | 'connect' | 'traffic' | 'allow-changes' | 'copy' | 'branch' | 'notes' | 'rehearse'
 >()
