@@ -6,6 +6,7 @@ import type { ObserveCalls, ObserveStreams } from '../../preload/contract/observ
 import type { PacketCalls } from '../../preload/contract/packet.ts'
 import type { ArgumentOf, EventOf, ResultOf } from '../../preload/contract/services.ts'
 import type { TimeCalls, TimeStreams } from '../../preload/contract/time.ts'
+import type { RoutingCalls, RoutingStreams } from '../../preload/contract/routing.ts'
 import type { TrafficCalls, TrafficStreams } from '../../preload/contract/traffic.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { tracePacket } from '../external-input/packet-trace.ts'
@@ -14,7 +15,7 @@ import { sendOnce, stream, watch } from './api-service.node.ts'
 import { readEtcd, readHistory } from './etcd-service.node.ts'
 import { listenImages } from './images-service.node.ts'
 import { listenTime, listenTimeline, timeCalls } from './time-service.node.ts'
-import { listenTraffic, trafficCalls } from './traffic-service.node.ts'
+import { listenRouting, listenTraffic, trafficCalls } from './traffic-service.node.ts'
 
 type ThreadCalls = ApiCalls &
   EtcdCalls &
@@ -23,8 +24,9 @@ type ThreadCalls = ApiCalls &
   FaultCalls &
   ImageCalls &
   PacketCalls &
-  TrafficCalls
-type ThreadStreams = ApiStreams & ImageStreams & ObserveStreams & TimeStreams & TrafficStreams
+  TrafficCalls &
+  RoutingCalls
+type ThreadStreams = ApiStreams & ImageStreams & ObserveStreams & TimeStreams & TrafficStreams & RoutingStreams
 
 /** The calls and streams of the window's contract that the cluster thread serves. */
 export interface ThreadServices {
@@ -55,6 +57,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'images.setPlaceholder': (choice) => (cluster.images.choose(choice), null),
       ...timeCalls(cluster),
       ...trafficCalls(cluster),
+      'routing.test': (request) => cluster.load.testRoute(request),
       'faults.powerOff': ({ machine }) => (cluster.fault({ type: 'powerOff', machine }), null),
       'faults.powerOn': ({ machine }) => (cluster.fault({ type: 'powerOn', machine }), null),
       'faults.partition': ({ a, b }) => (cluster.fault({ type: 'partition', a, b }), null),
@@ -87,6 +90,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'images.state': (_, emit) => listenImages(cluster, emit),
       'time.timeline': (_, emit) => listenTimeline(cluster, emit),
       'traffic.state': (_, emit) => listenTraffic(cluster, emit),
+      'routing.state': (_, emit) => listenRouting(cluster, emit),
       'time.state': (_, emit) => listenTime(cluster, emit),
     },
   }

@@ -1,8 +1,10 @@
+import type { RoutingState } from '../../preload/contract/routing.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { TrafficCalls, TrafficState } from '../../preload/contract/traffic.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 
 const pollMs = 500
+const routingPollMs = 1_000
 
 export function trafficCalls({ load }: Cluster): Pick<LabServices['calls'], keyof TrafficCalls> {
   return {
@@ -33,5 +35,18 @@ export function listenTraffic({ load }: Cluster, emit: (state: TrafficState) => 
   }
   poll()
   const timer = setInterval(poll, pollMs).unref()
+  return () => clearInterval(timer)
+}
+
+export function listenRouting({ load }: Cluster, emit: (state: RoutingState) => void): () => void {
+  let sent: string | undefined
+  const poll = (): void => {
+    const state = load.routing()
+    const version = JSON.stringify(state)
+    if (version !== sent) emit(state)
+    sent = version
+  }
+  poll()
+  const timer = setInterval(poll, routingPollMs).unref()
   return () => clearInterval(timer)
 }

@@ -1,6 +1,6 @@
 import type { TrafficKind } from './traffic-kind.ts'
 import type { Clock } from './clock.ts'
-import type { Connection, Endpoint, Message } from './network/connection.ts'
+import { DialError, type Connection, type Endpoint, type Message } from './network/connection.ts'
 import type { FlowObserver } from './network/flow.ts'
 import type { NetworkStack } from './network/stack.ts'
 import type { Scope } from './scope.ts'
@@ -63,8 +63,8 @@ export interface ProxyDecision {
     | 'answered'
     | 'timeout'
     | 'upstream-failed'
-  /** The object whose rule matched, such as `Ingress web`. */
-  readonly rule?: string
+  /** The object whose rule or backend took the request. */
+  readonly source?: { readonly kind: string; readonly namespace: string; readonly name: string }
   /** As `namespace/name`. */
   readonly service?: string
   readonly text: string
@@ -98,6 +98,8 @@ export interface RequestOptions {
    * The time until the request fails with HttpTimeout. For a stream, the time until the response head. Default 30,000.
    */
   readonly timeoutMs?: number
+  /** The time until the request fails with a DialError, if the connection is still not established. */
+  readonly connectTimeoutMs?: number
 }
 
 /** A streaming response, such as a watch, a followed log or an exec session. */
@@ -407,10 +409,6 @@ export class HttpClient implements HttpTransport {
     return this.#open(request, options)
   }
 
-  get isConnected(): boolean {
-    return this.#established !== undefined
-  }
-
   /** Dials before the first request, for a caller that times the dial and the request separately. */
   async connect(): Promise<void> {
     await this.#connect()
@@ -455,8 +453,15 @@ export class HttpClient implements HttpTransport {
         if (!this.#connection) this.#dialLog = observer && new DialLog()
         if (observer) this.#dialLog?.follow(observer)
       }
-      if (this.#established) transmit(this.#established)
-      else this.#connect().then(transmit, (error: Error) => this.#fail(id, error))
+      if (this.#established) return transmit(this.#established)
+      const dialing = this.#connect()
+      dialing.then(transmit, (error: Error) => this.#fail(id, error))
+      if (!options.connectTimeoutMs) return
+      const limit = clock.after(options.connectTimeoutMs, () =>
+        this.#fail(id, new DialError('timeout', this.#server())),
+      )
+      const cancel = (): void => limit.cancel()
+      dialing.then(cancel, cancel)
     })
   }
 

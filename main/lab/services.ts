@@ -110,6 +110,7 @@ export function labServices(
       'traffic.remove': relayCall('traffic.remove'),
       'traffic.stateAt': relayCall('traffic.stateAt'),
       'traffic.results': relayCall('traffic.results'),
+      'routing.test': relayCall('routing.test'),
       'faults.powerOff': relayCall('faults.powerOff'),
       'faults.powerOn': relayCall('faults.powerOn'),
       'faults.partition': relayCall('faults.partition'),
@@ -165,6 +166,7 @@ export function labServices(
       'time.timeline': relayStream('time.timeline'),
       'time.state': relayStream('time.state'),
       'traffic.state': relayStream('traffic.state'),
+      'routing.state': relayStream('routing.state'),
       'terminal.output': ({ id, viewer }, emit, end) => terminals().listen(id, emit, end, viewer),
       'forward.state': (_, emit) => forwards().listen(emit),
       'lab.state': (_, emit) => {

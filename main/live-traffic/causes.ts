@@ -2,6 +2,7 @@ import type { TrafficCause } from '../../preload/contract/traffic.ts'
 import type { HttpResponse } from '../kernel/http.ts'
 import { hostPort } from '../kernel/network/connection.ts'
 import type { Backend } from './backends.ts'
+import { proxyCause } from './proxy-causes.ts'
 import type { Hop, RequestTrace } from './request-trace.ts'
 
 /** How a request ended for its client. */
@@ -27,25 +28,18 @@ export function diagnose(trace: RequestTrace, ending: Ending, asked: string): Di
   const hop = trace.hops.at(-1)
   if (ending.type === 'unresolved') return dnsFailure(hop, ending.message, ending.answered)
   const { decision } = trace
-  if (decision && !['forwarded', 'timeout', 'upstream-failed'].includes(decision.outcome) && ending.type === 'status') {
-    if (decision.outcome === 'no-endpoints') return noEndpoints(decision.service ?? '', `${decision.proxy} found`)
-    if (decision.outcome === 'bad-backend')
-      return {
-        cause: 'proxy-error',
-        reason: `${decision.proxy} could not use the route's backend (${decision.text})`,
-        fix: "Correct the Service's name and port in the route.",
-      }
-    return {
-      cause: 'no-route',
-      reason: `${decision.proxy} has no rule for ${asked}`,
-      fix: "Check the route's host and path, and its ingressClassName or parentRefs.",
-    }
-  }
+  const isProxys = decision !== undefined && ending.type === 'status'
+  if (isProxys && decision.outcome === 'no-endpoints')
+    return noEndpoints(decision.service ?? '', `${decision.proxy} found`)
+  const byProxy = isProxys ? proxyCause(decision, asked) : undefined
+  const wasSent = decision?.outcome === 'timeout' || decision?.outcome === 'upstream-failed'
+  if (byProxy && (!wasSent || hop?.role !== 'proxy')) return byProxy
   // A response proves that the first hop worked. Without one, the proxy itself may have failed, not its backend.
   const failed = ending.type === 'status' ? hop : (trace.hops.findLast(isBrokenProxy) ?? hop)
   const found = failed && connectionFailure(failed, decision?.proxy)
   if (found) return found
   const pod = hop?.backend
+  if (byProxy) return { ...byProxy, pod }
   const name = pod?.name ?? (hop?.destination ? hostPort(hop.destination) : 'the server')
   if (ending.type === 'status')
     return {

@@ -1,4 +1,5 @@
 import { BridgeError } from '../../preload/contract/bridge.ts'
+import type { RouteTestRequest, RouteTestResult, RoutingState } from '../../preload/contract/routing.ts'
 import {
   trafficLimits,
   type TrafficQuery,
@@ -19,6 +20,9 @@ import { OutsideClients, PodClients, type ClientNode } from './clients.ts'
 import { ClusterObjects } from './cluster-objects.ts'
 import { checkId, checkRate, checkRequest, checkTime, loadLabel, type LoadInput, type ScoreCommand } from './inputs.ts'
 import { secondOf } from './results.ts'
+import { findEntries, type Entry } from './routes/entries.ts'
+import { routingState } from './routes/route-index.ts'
+import { testRoute } from './routes/route-test.ts'
 import { Run } from './run.ts'
 import type { Scoring } from './score.ts'
 import { invalid, planFor } from './targets.ts'
@@ -127,6 +131,18 @@ export class LiveTraffic {
         }
       }),
     }
+  }
+
+  routing(): RoutingState {
+    return routingState(this.#entries(), this.#objects)
+  }
+
+  testRoute(request: RouteTestRequest): RouteTestResult {
+    return testRoute(request, this.#entries(), this.#objects, this.#outside.addresses[0]!)
+  }
+
+  #entries(): Entry[] {
+    return findEntries(this.#cluster.kernel, this.#objects)
   }
 
   #enter(input: LoadInput): Promise<TrafficRun> {

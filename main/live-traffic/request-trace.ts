@@ -51,6 +51,9 @@ export class RequestTrace implements RequestObserver {
   }
 
   proxied(decision: ProxyDecision): void {
+    const hop = this.hops.at(-1)
+    // A node may have gone down under the proxy's open connection.
+    if (decision.outcome === 'timeout' && hop?.role === 'proxy' && !hop.obstacle) this.inspect(hop)
     this.decision = decision
     this.#next = 'proxy'
     this.steps.push(`${decision.proxy}: ${decision.text}`)

@@ -1,6 +1,6 @@
 import { trafficLimits, type TrafficSecond, type TrafficSummary } from '../../preload/contract/traffic.ts'
 import { latencyBin, percentiles } from './latency.ts'
-import { shares, summarize, type Outcome, type Tally } from './summary.ts'
+import { routeKey, shares, summarize, type Outcome, type Tally } from './summary.ts'
 
 /** The most distinct paths and causes that a run tracks. Further ones are counted without their pod. */
 const outcomesMax = 5_000
@@ -132,8 +132,9 @@ export class Results {
   }
 }
 
-function keyOf({ from, proxy, service, pod, failure }: Outcome): string {
-  const path = `${from} ${proxy?.uid} ${service} ${pod?.uid} ${pod?.version}`
+function keyOf(outcome: Outcome): string {
+  const { from, proxy, service, pod, failure } = outcome
+  const path = `${from} ${proxy?.uid} ${service} ${pod?.uid} ${pod?.version} ${routeKey(outcome)}`
   return failure ? `${path} ${failure.verb} ${failure.cause} ${failure.chosenOn} ${failure.reason}` : path
 }
 

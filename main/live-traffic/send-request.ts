@@ -1,4 +1,4 @@
-import { trafficLimits } from '../../preload/contract/traffic.ts'
+import { trafficLimits, type TrafficTarget } from '../../preload/contract/traffic.ts'
 import { insecureClient } from '../api/machinery/x509/components.ts'
 import { Clock } from '../kernel/clock.ts'
 import { ConnectionLost, HttpClient } from '../kernel/http.ts'
@@ -80,19 +80,30 @@ function timedOut(trace: RequestTrace): Ending {
   return { type: 'timed out', message }
 }
 
+function otherRoute({ decision }: RequestTrace, { target }: Plan): TrafficTarget | undefined {
+  const { kind, namespace = '', name = '' } = decision?.source ?? {}
+  if (kind !== 'Ingress' && kind !== 'HTTPRoute') return undefined
+  const isTarget = kind === target?.kind && namespace === target.namespace && name === target.name
+  return isTarget ? undefined : { kind, namespace, name }
+}
+
 function outcomeOf(trace: RequestTrace, ending: Ending, { node, entry }: Client, { plan, scoring }: Sender): Outcome {
   const first = trace.hops.find(({ role }) => role === 'client')
   const last = entry ? trace.hops.findLast(({ role }) => role === 'proxy') : first
   const path = {
     from: node,
     proxy: entry && first?.backend,
+    route: entry && otherRoute(trace, plan),
     service: entry ? trace.decision?.service : plan.lookup?.name.split('.', 2).reverse().join('/'),
     pod: last?.backend,
   }
   const answered = ending.type === 'status' && ending.status < 400
   const unexpected = answered && scoring && mismatch(scoring.expect, ending, path.pod)
   if (answered && !unexpected) return path
-  const diagnosis = unexpected ? wrongAnswer(path.pod, unexpected) : diagnose(trace, ending, plan.host + plan.path)
+  const diagnosis =
+    unexpected && trace.decision?.outcome !== 'redirect'
+      ? wrongAnswer(path.pod, unexpected)
+      : diagnose(trace, ending, plan.host + plan.path)
   const verb = ending.type === 'status' ? `got HTTP ${ending.status}` : ending.type
   const steps = [...trace.steps, `client: ${ending.type === 'status' ? `HTTP ${ending.status}` : ending.message}`]
   return { ...path, failure: { ...diagnosis, verb, trace: steps } }

@@ -1,4 +1,10 @@
-import type { TrafficCounts, TrafficFailure, TrafficShare, TrafficSummary } from '../../preload/contract/traffic.ts'
+import type {
+  TrafficCounts,
+  TrafficFailure,
+  TrafficShare,
+  TrafficSummary,
+  TrafficTarget,
+} from '../../preload/contract/traffic.ts'
 import type { Backend } from './backends.ts'
 import type { Diagnosis } from './causes.ts'
 import { percentiles } from './latency.ts'
@@ -13,6 +19,7 @@ export interface Failure extends Diagnosis {
 export interface Outcome {
   readonly from: string
   readonly proxy?: Backend | undefined
+  readonly route?: TrafficTarget | undefined
   readonly service?: string | undefined
   readonly pod?: Backend | undefined
   readonly failure?: Failure
@@ -30,6 +37,8 @@ export interface Tally extends Counted {
 }
 
 const namedNodesMax = 4
+
+export const routeKey = ({ route }: Outcome): string => (route ? `${route.kind}/${route.namespace}/${route.name}` : '')
 
 export function summarize(
   from: number,
@@ -51,18 +60,20 @@ export function summarize(
     }),
     versions: shares(tallies, ({ version }) => version),
     nodes: shares(tallies, ({ node }) => node),
-    paths: groups(tallies, (each) => `${each.from} ${podKey(each.proxy)} ${each.service} ${podKey(each.pod)}`).map(
-      ([, group]) => {
-        const { from: client, proxy, service, pod } = group[0]!.outcome
-        return {
-          from: client,
-          ...(proxy && { proxy: place(proxy) }),
-          ...(service && { service }),
-          ...(pod && { pod: place(pod) }),
-          ...countsOf(group),
-        }
-      },
-    ),
+    paths: groups(
+      tallies,
+      (each) => `${each.from} ${podKey(each.proxy)} ${each.service} ${podKey(each.pod)} ${routeKey(each)}`,
+    ).map(([, group]) => {
+      const { from: client, proxy, route, service, pod } = group[0]!.outcome
+      return {
+        from: client,
+        ...(proxy && { proxy: place(proxy) }),
+        ...(route && { route }),
+        ...(service && { service }),
+        ...(pod && { pod: place(pod) }),
+        ...countsOf(group),
+      }
+    }),
     failures: groups(tallies, ({ failure }) => failure && `${failure.cause}: ${failure.reason}`)
       .map(([key, group]) => failureOf(key, group))
       .sort((a, b) => b.count - a.count),

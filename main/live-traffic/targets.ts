@@ -1,5 +1,5 @@
 import { BridgeError } from '../../preload/contract/bridge.ts'
-import type { TrafficRequest } from '../../preload/contract/traffic.ts'
+import type { TrafficRequest, TrafficTarget } from '../../preload/contract/traffic.ts'
 import type { Ingress, Service } from '../api/generated/types.ts'
 import { serviceKind } from '../api/kinds/core/service.ts'
 import { ingressKind } from '../api/kinds/networking/ingress.ts'
@@ -23,6 +23,8 @@ export interface Plan {
   readonly secure: boolean
   /** Clients in the cluster look this name up. */
   readonly lookup?: { readonly name: string; readonly type: 'A' | 'AAAA' }
+  /** The Ingress or HTTPRoute. */
+  readonly target?: TrafficTarget
   /** External clients enter through a controller's Service, which may be replaced during the run. */
   readonly entry?: () => Service | undefined
 }

@@ -16,6 +16,7 @@ import type { ForwardCalls, ForwardStreams } from './port-forward.ts'
 import type { RehearsalCalls, RehearsalStreams } from './rehearsal-window.ts'
 import type { RemoteCalls } from './remote.ts'
 import type { ResultCalls } from './results.ts'
+import type { RoutingCalls, RoutingStreams } from './routing.ts'
 import type { SettingsCalls, SettingsStreams } from './settings.ts'
 import type { TerminalCalls, TerminalStreams } from './terminal.ts'
 import type { TimeCalls, TimeStreams } from './time.ts'
@@ -34,6 +35,7 @@ export interface Calls
     ObserveCalls,
     TimeCalls,
     TrafficCalls,
+    RoutingCalls,
     TerminalCalls,
     LabCalls,
     CheckpointCalls,
@@ -63,6 +65,7 @@ export interface Streams
     RehearsalStreams,
     TimeStreams,
     TrafficStreams,
+    RoutingStreams,
     TerminalStreams,
     LabStreams,
     LessonStreams,

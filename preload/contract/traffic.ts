@@ -98,6 +98,8 @@ export interface TrafficPath extends TrafficCounts {
   readonly from: string
   /** The ingress or Gateway pod that proxied them. */
   readonly proxy?: { readonly namespace: string; readonly name: string; readonly node: string }
+  /** The Ingress or HTTPRoute that routed them, if it is not the run's target: a canary, or a closer match. */
+  readonly route?: TrafficTarget
   /** The backend Service, as `namespace/name`. */
   readonly service?: string
   readonly pod?: { readonly namespace: string; readonly name: string; readonly node: string }
@@ -115,7 +117,14 @@ export type TrafficCause =
   | 'wrong-port'
   | 'app-error'
   | 'proxy-error'
+  | 'proxy-timeout'
   | 'no-route'
+  | 'forbidden'
+  | 'unauthorized'
+  | 'rate-limited'
+  | 'body-too-large'
+  | 'redirect'
+  | 'not-simulated'
   | 'slow'
   | 'wrong-answer'
   | 'unknown'

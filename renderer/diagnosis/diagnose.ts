@@ -13,6 +13,7 @@ import { diagnoseLease, diagnoseNode } from './rules/cluster.ts'
 import { diagnoseDeletion } from './rules/deletion.ts'
 import { diagnoseIngress, diagnoseService } from './rules/network.ts'
 import { diagnosePod } from './rules/pod.ts'
+import { diagnoseHttpRoute, isHttpRoute } from './rules/route.ts'
 import { diagnoseCronJob, diagnoseJob, diagnoseReplicated } from './rules/workload.ts'
 import { isKind, type KindName, type Snapshot, type Stored } from './snapshot.ts'
 
@@ -50,6 +51,7 @@ export function createDiagnoser(snapshot: Snapshot): Context['diagnose'] {
 
 function applyRule<K extends KindName>(kind: K, object: ApiObject, context: Context): RuleResult {
   if (Object.hasOwn(rules, kind) && isKind(object, kind)) return rules[kind]?.(object, context)
+  if (isHttpRoute(object)) return diagnoseHttpRoute(object, context)
   const [failing] = ['Ready', 'Available', 'AbleToScale', 'ScalingActive'].flatMap(
     (type) => condition(object, type, 'False') ?? [],
   )

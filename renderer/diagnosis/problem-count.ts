@@ -61,10 +61,14 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
     const expired = items.flatMap((lease) => (diagnose(lease) ? lease.metadata.name : [])).join()
     return before?.expired === expired ? before : { expired, items }
   })
-  const snapshot = new Snapshot((kind) => {
-    if (kind === 'Lease') return leases.value.items
-    return live.snapshot.knows(kind) ? live.snapshot.list(kind) : undefined
-  }, live.snapshot.now)
+  const snapshot = new Snapshot(
+    (kind) => {
+      if (kind === 'Lease') return leases.value.items
+      return live.snapshot.knows(kind) ? live.snapshot.list(kind) : undefined
+    },
+    live.snapshot.now,
+    live.snapshot.refusalOf,
+  )
 
   const effect = new ReactiveEffect(() => {
     const problems = live.loading.value ? [] : findProblems(snapshot)

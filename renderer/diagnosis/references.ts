@@ -1,4 +1,5 @@
 import type { IngressServiceBackend } from '../../main/api/generated/types.ts'
+import type { ApiObject } from '../api/object.ts'
 import type { Stored } from './snapshot.ts'
 
 export interface Dependency {
@@ -48,4 +49,20 @@ export function backendsOf({ spec }: Stored<'Ingress'>): IngressServiceBackend[]
 export function servesBackend({ spec }: Stored<'Service'>, { port }: IngressServiceBackend): boolean {
   if (spec?.type === 'ExternalName') return true
   return (spec?.ports ?? []).some((each) => (port?.name ? each.name === port.name : each.port === port?.number))
+}
+
+/** The spec of an HTTPRoute. */
+export interface RouteSpec {
+  readonly hostnames?: readonly string[]
+  readonly rules?: readonly {
+    readonly backendRefs?: readonly { group?: string; kind?: string; namespace?: string; name: string; port?: number }[]
+  }[]
+}
+
+/** The Services that an HTTPRoute routes to. */
+export function routeBackendsOf({ metadata, spec }: ApiObject): { name: string; namespace: string; port?: number }[] {
+  return ((spec as RouteSpec | undefined)?.rules ?? [])
+    .flatMap(({ backendRefs = [] }) => backendRefs)
+    .filter(({ group, kind = 'Service' }) => !group && kind === 'Service')
+    .map(({ name, namespace = metadata.namespace ?? '', port }) => ({ name, namespace, port }))
 }

@@ -1,4 +1,5 @@
 import type * as Api from '../../main/api/generated/types.ts'
+import type { RouteState } from '../../preload/contract/routing.ts'
 import { groupOf, type ApiObject, type ObjectReference } from '../api/object.ts'
 import { sortEvents } from '../api/events.ts'
 
@@ -69,12 +70,17 @@ const indexes = new WeakMap<readonly ApiObject[], Partial<Record<IndexName, Map<
 /** Returns `undefined` for a kind that is still loading or cannot be listed. */
 export type ListSource = (kind: KindName) => readonly ApiObject[] | undefined
 
+type RefusalSource = (route: ApiObject) => RouteState['refusal']
+
 /** Indexed read access to a cluster's objects. */
 export class Snapshot {
   readonly #source: ListSource
   readonly now: () => number
+  /** Why a proxy fails a rule of an Ingress or HTTPRoute, by its route table. */
+  readonly refusalOf: RefusalSource
 
-  constructor(source: ListSource, now: () => number) {
+  constructor(source: ListSource, now: () => number, refusalOf: RefusalSource = () => undefined) {
+    this.refusalOf = refusalOf
     this.#source = source
     this.now = now
   }

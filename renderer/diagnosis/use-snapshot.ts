@@ -2,6 +2,8 @@ import { computed, shallowReactive, type ComputedRef } from 'vue'
 import { ApiError } from '../api/client.ts'
 import { usePath } from '../api/collection.ts'
 import { resourcePath } from '../api/discovery.ts'
+import { referenceTo } from '../api/object.ts'
+import { useRouting } from '../stores/routing.ts'
 import { useTime } from '../stores/time.ts'
 import { Snapshot, snapshotKinds, type KindName } from './snapshot.ts'
 
@@ -27,6 +29,7 @@ export function useSnapshot(
   namespaces: Partial<Record<KindName, string>> = {},
 ): LiveSnapshot {
   const time = useTime()
+  const routing = useRouting()
   const now = computed(() => Math.floor(time.now / clockStepMs) * clockStepMs)
   const requested = new Set(preload)
   const watched = shallowReactive(new Set(preload))
@@ -46,6 +49,7 @@ export function useSnapshot(
       return state.value === 'live' || items.value.length > 0 ? items.value : undefined
     },
     () => now.value,
+    (route) => routing.routeOf(referenceTo(route))?.refusal,
   )
   return {
     snapshot,

@@ -17,8 +17,8 @@ export function loadOf({ nodes }: Graph, flows: readonly TrafficFlow[]): Load {
     ),
   )
   const load = new Map<string, TrafficCounts>()
-  for (const { target, service, pod, ok, failed } of flows) {
-    const hops = new Set([keyOf(referenceOf(target))])
+  for (const { target, route, service, pod, ok, failed } of flows) {
+    const hops = new Set([keyOf(referenceOf(route ?? target))])
     if (service) hops.add(`/Service/${service}`)
     if (pod) hops.add(keyOf({ group: '', kind: 'Pod', ...pod }))
     const cards = [...hops].map((key) => cardOf.get(key))

@@ -1,6 +1,7 @@
+import type { IngressServiceBackend } from '../../main/api/generated/types.ts'
 import { groupOf, referenceTo, type ApiObject, type ObjectReference } from '../api/object.ts'
 import { condition, labelText } from '../diagnosis/diagnosis.ts'
-import { backendsOf, dependenciesOf, servesBackend } from '../diagnosis/references.ts'
+import { backendsOf, dependenciesOf, routeBackendsOf, servesBackend } from '../diagnosis/references.ts'
 import { hasSelector, targetPortMismatch } from '../diagnosis/rules/network.ts'
 import { groupBy, keyOf, snapshotKinds, type KindName, type Snapshot } from '../diagnosis/snapshot.ts'
 
@@ -25,14 +26,6 @@ export interface GraphEdge {
 export interface Graph {
   readonly nodes: readonly GraphNode[]
   readonly edges: readonly GraphEdge[]
-}
-
-/** The spec of an HTTPRoute. */
-export interface RouteSpec {
-  readonly hostnames?: readonly string[]
-  readonly rules?: readonly {
-    readonly backendRefs?: readonly { group?: string; kind?: string; namespace?: string; name: string }[]
-  }[]
 }
 
 const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const
@@ -142,12 +135,7 @@ class GraphBuilder {
     for (const ingress of this.#snapshot.list('Ingress', this.#namespace)) {
       const from = this.#add(ingress)
       const { namespace } = ingress.metadata
-      for (const backend of backendsOf(ingress)) {
-        const to = this.#refer(from, 'traffic', 'Service', backend.name, namespace)
-        const service = this.#snapshot.get('Service', backend.name, namespace)
-        if (service && !servesBackend(service, backend))
-          this.#link({ from, to, type: 'traffic', broken: 'Port not found' })
-      }
+      for (const backend of backendsOf(ingress)) this.#route(from, backend, namespace)
       for (const { secretName } of ingress.spec?.tls ?? [])
         if (secretName) this.#refer(from, 'uses', 'Secret', secretName, namespace)
     }
@@ -158,10 +146,8 @@ class GraphBuilder {
       const { namespace } = route.metadata
       if (this.#namespace && namespace !== this.#namespace) continue
       const from = this.#add(route)
-      const { rules = [] } = (route.spec ?? {}) as RouteSpec
-      for (const backend of rules.flatMap(({ backendRefs }) => backendRefs ?? []))
-        if (!backend.group && (backend.kind ?? 'Service') === 'Service')
-          this.#refer(from, 'traffic', 'Service', backend.name, backend.namespace ?? namespace)
+      for (const { name, namespace: within, port } of routeBackendsOf(route))
+        this.#route(from, { name, port: { number: port } }, within)
     }
   }
 
@@ -173,6 +159,12 @@ class GraphBuilder {
       else if (storageClassName && this.#snapshot.lacks('StorageClass', storageClassName))
         this.#refer(from, 'uses', 'StorageClass', storageClassName)
     }
+  }
+
+  #route(from: string, backend: IngressServiceBackend, namespace: string | undefined): void {
+    const to = this.#refer(from, 'traffic', 'Service', backend.name, namespace)
+    const service = this.#snapshot.get('Service', backend.name, namespace)
+    if (service && !servesBackend(service, backend)) this.#link({ from, to, type: 'traffic', broken: 'Port not found' })
   }
 
   #add(object: ApiObject): string {

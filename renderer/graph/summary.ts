@@ -1,8 +1,8 @@
 import type { ApiObject } from '../api/object.ts'
+import type { RouteSpec } from '../diagnosis/references.ts'
 import { isReplicated, replicasOf, revisionOf } from '../diagnosis/rules/workload.ts'
 import { isKind } from '../diagnosis/snapshot.ts'
 import { counted } from '../format/number.ts'
-import type { RouteSpec } from './model.ts'
 
 /** The line under a card's name. */
 export function summaryOf(object: ApiObject): string {

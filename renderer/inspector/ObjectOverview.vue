@@ -11,6 +11,7 @@ import ObjectDiagnosis from '../diagnosis/ObjectDiagnosis.vue'
 import { counted } from '../format/number.ts'
 import { ageSince } from '../format/time.ts'
 import { isPast } from '../bridge/past.ts'
+import TestRoute from '../network/TestRoute.vue'
 import SendTraffic from '../traffic/SendTraffic.vue'
 import RehearseButton from '../components/RehearseButton.vue'
 import { rehearsalTargetOf } from '../stores/rehearsal.ts'
@@ -54,12 +55,14 @@ const isGood = (type: string | undefined, status: string | undefined): boolean =
 <template>
   <div class="overview">
     <ObjectDiagnosis v-if="!gone" :object="object" />
-    <SendTraffic v-if="!gone" :reference="referenceTo(object)" class="send" />
-    <RehearseButton
-      v-if="!gone && !object.metadata.ownerReferences?.some(isManager)"
-      :target="rehearsalTargetOf(referenceTo(object))"
-      class="send"
-    />
+    <div v-if="!gone" class="requests">
+      <SendTraffic :reference="referenceTo(object)" />
+      <TestRoute :reference="referenceTo(object)" />
+      <RehearseButton
+        v-if="!object.metadata.ownerReferences?.some(isManager)"
+        :target="rehearsalTargetOf(referenceTo(object))"
+      />
+    </div>
     <PodPlaceholders v-if="object.kind === 'Pod' && resource.group === ''" :pod="object" />
     <PodSettingWarnings v-if="lab.can('simulation') && object.kind === 'Pod' && resource.group === ''" :pod="object" />
     <section v-if="containers.length" aria-label="Containers">
@@ -216,7 +219,11 @@ h2 {
   font-size: var(--size-1);
   overflow-wrap: anywhere;
 }
-.send {
-  width: fit-content;
+.requests {
+  display: flex;
+  gap: var(--space-2);
+}
+.requests:empty {
+  display: none;
 }
 </style>

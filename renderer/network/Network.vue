@@ -17,6 +17,8 @@ import PacketTrace from './PacketTrace.vue'
 import { serviceRows, type EndpointRow, type ServiceRow } from './services.ts'
 import NetworkOverview from './NetworkOverview.vue'
 import ReachabilityMatrix from './ReachabilityMatrix.vue'
+import RouteTest from './RouteTest.vue'
+import SendTraffic from '../traffic/SendTraffic.vue'
 import { useLab } from '../stores/lab.ts'
 
 const lab = useLab()
@@ -25,17 +27,22 @@ const services = useCore('services')
 const slices = useCore('endpointSlices')
 const search = ref('')
 
-const tabTitles = ['Services', 'Trace a packet', 'Reachability'] as const
+const tabTitles = ['Services', 'Trace a packet', 'Test a route', 'Reachability'] as const
 /** The trace route is `network/trace/host/port/protocol`. A path of two segments is a Service's namespace and name. */
 const tracing = computed(
   () => lab.can('simulation') && navigation.place.path[0] === 'trace' && navigation.place.path.length !== 2,
 )
+const routeTest = computed(
+  () => lab.can('simulation') && navigation.place.path[0] === 'routes' && navigation.place.path.length !== 2,
+)
+const tabs = computed(() => (lab.can('simulation') ? tabTitles : [tabTitles[0], tabTitles[3]]))
 const reachability = computed(() => navigation.place.path.join('/') === 'reachability')
 const tab = computed<string>({
-  get: () => tabTitles[tracing.value ? 1 : reachability.value ? 2 : 0],
+  get: () => tabTitles[tracing.value ? 1 : routeTest.value ? 2 : reachability.value ? 3 : 0],
   set: (title) => {
     if (title === 'Services') navigation.go('network')
     else if (title === 'Reachability') navigation.go('network', 'reachability')
+    else if (title === 'Test a route') navigation.go('network', 'routes')
     else traceTo(chosen.value)
   },
 })
@@ -120,7 +127,7 @@ const command = computed(
     title="Network"
     sentence="A Service gives a set of pods a stable name and address. NetworkPolicies limit which pods can connect."
   >
-    <template v-if="!tracing" #tools
+    <template v-if="!tracing && !routeTest" #tools
       ><input
         v-model="search"
         class="field"
@@ -128,17 +135,13 @@ const command = computed(
         placeholder="Search"
         :aria-label="reachability ? 'Search workloads' : 'Search services'"
     /></template>
-    <TabRow
-      v-model="tab"
-      :tabs="tabTitles.filter((title) => title !== 'Trace a packet' || lab.can('simulation'))"
-      label="Network sections"
-      class="tabs"
-    />
+    <TabRow v-model="tab" :tabs="tabs" label="Network sections" class="tabs" />
     <NetworkOverview v-if="tab === 'Services' && lab.can('simulation')" :rows="rows" />
     <p v-if="reachability && lab.remote" class="second">
       Computed from NetworkPolicies. The cluster's network plugin may ignore them or add rules of its own.
     </p>
     <PacketTrace v-if="tracing" :services="services.items.value" />
+    <RouteTest v-else-if="routeTest" />
     <ReachabilityMatrix v-else-if="reachability" :search="search" />
     <EmptyState v-else-if="services.error.value && rows.length === 0" title="Services could not be read"
       ><span class="fact">{{ services.error.value.message }}</span></EmptyState
@@ -163,7 +166,12 @@ const command = computed(
       </Panel>
       <Panel v-if="chosen" :title="chosen.service.metadata.name" fill class="behind">
         <template #tools
-          ><button v-if="lab.can('simulation')" class="button" @click="traceTo(chosen)">Trace</button
+          ><SendTraffic :reference="referenceTo(chosen.service)" /><button
+            v-if="lab.can('simulation')"
+            class="button"
+            @click="traceTo(chosen)"
+          >
+            Trace</button
           ><button class="button" @click="navigation.selectObject(referenceTo(chosen.service))">
             Inspect
           </button></template

@@ -304,6 +304,13 @@ export function fakeLab(
       'traffic.remove': unsupported,
       'traffic.stateAt': ({ at }) => ({ now: at, runs: [] }),
       'traffic.results': () => [],
+      'routing.test': () => ({
+        client: '192.168.0.1',
+        filters: [],
+        end: { type: 'no-proxy' },
+        others: [],
+        moreOthers: 0,
+      }),
       'settings.set': (change) => {
         settings = { ...settings, ...(change as Settings) }
         for (const listener of settingsListeners) listener(settings)
@@ -406,6 +413,7 @@ export function fakeLab(
       'lab.state': once(labState),
       'downloads.state': once({ prompts: [], rules: [], untrusted: false }),
       'traffic.state': once({ now: 0, runs: [] }),
+      'routing.state': once({ entries: [], routes: [] }),
       'images.state': once({ missing: [], placeholders: [] }),
       'help.requests': () => () => {},
       'settings.state': (_, emit) => {

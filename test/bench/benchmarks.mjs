@@ -64,7 +64,12 @@ export const benchmarks = [
     args: '[PODS [NODES [RUNS]]]',
   },
   { name: 'probes', file: 'pods.ts', measures: 'CPU per probe and per request through a Service', args: '[REQUESTS]' },
-  { name: 'traffic', file: 'traffic.ts', measures: 'CPU of live traffic, against idle', args: '[RATE [SECONDS]]' },
+  {
+    name: 'traffic',
+    file: 'traffic.ts',
+    measures: 'CPU of live traffic to a Service, an Ingress and an HTTPRoute, against idle',
+    args: '[RATE [SECONDS [KIND…]]]',
+  },
   { name: 'runaway', file: 'runaway.ts', measures: '/readyz latency and memory with ten runaway pods' },
   {
     name: 'map',

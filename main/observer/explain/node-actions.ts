@@ -22,7 +22,24 @@ const criCalls: Readonly<Record<string, readonly [title: string, sentence: (grou
   ],
 }
 
-/** Work on a node that writes no object: CRI calls and kube-proxy's rules. */
+function routeAction(span: Span): Action {
+  const isRemoved = span.attributes.removed === true
+  return {
+    span,
+    actor: attribute(span, 'proxy').replace(/^the /, ''),
+    title: isRemoved ? 'Routes removed' : 'Routes loaded',
+    subject: attribute(span, 'about'),
+    detail: attribute(span, 'about'),
+    sentence: ({ details }) =>
+      isRemoved
+        ? `The proxy drops the rules of ${details} from its route table.`
+        : `The proxy loads the rules of ${details} into its route table, and matches new requests against them.`,
+    hops: [],
+    settles: true,
+  }
+}
+
+/** Work on a node that writes no object: CRI calls, kube-proxy's rules and an HTTP proxy's routes. */
 export function nodeActions(index: TraceIndex, span: Span): Action[] {
   const node = machineOf(span.where)
   if (span.name === 'sync proxy rules')
@@ -38,6 +55,7 @@ export function nodeActions(index: TraceIndex, span: Span): Action[] {
         settles: true,
       },
     ]
+  if (span.name === 'load routes') return [routeAction(span)]
   const known = criCalls[span.name]
   if (!known || span.end === undefined) return []
   const call = span.name.slice('CRI '.length)

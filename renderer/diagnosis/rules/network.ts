@@ -14,6 +14,7 @@ import {
 } from '../diagnosis.ts'
 import { backendsOf, servesBackend } from '../references.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
+import { diagnoseRefusal } from './route.ts'
 
 type Service = Stored<'Service'>
 
@@ -187,11 +188,13 @@ export function diagnoseIngress(ingress: Stored<'Ingress'>, context: Context): R
   const tls = ingress.spec?.tls?.find(({ secretName }) => secretName && snapshot.lacks('Secret', secretName, namespace))
   if (!tls)
     return (
+      diagnoseRefusal(ingress, context) ??
       causedBy(
         context,
         backends.map(({ service }) => service),
         'A backend of the Ingress has a problem.',
-      ) ?? noAddress(ingress, snapshot)
+      ) ??
+      noAddress(ingress, snapshot)
     )
   return {
     reason: 'Secret not found',

@@ -93,11 +93,13 @@ export class DataPlane {
     const { path, query, headers } = call.upstream
     const request: HttpRequest = { method, path: path + query, headers, body, observer }
     const service = serviceOf(backend)
+    const source = backend.source ?? rule.source
     observer?.proxied({
       proxy: dialect.name,
       outcome: 'forwarded',
       service,
-      text: `${sourceText(backend.source ?? rule.source)} routes to ${service}`,
+      source,
+      text: `${sourceText(source)} routes to ${service}`,
     })
     for (const mirror of mirrorsOf(call, (share) => random.chance(share))) this.#mirror(mirror, request)
     const requestMs = rule.timeouts?.requestMs ?? dialect.timeouts?.requestMs
@@ -155,7 +157,7 @@ export class DataPlane {
       proxy: dialect.name,
       outcome,
       service: call.backend && serviceOf(call.backend),
-      rule: call.rule && sourceText(call.rule.source),
+      source: call.backend?.source ?? call.rule?.source,
       text,
     })
     const page =

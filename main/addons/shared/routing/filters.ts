@@ -9,7 +9,8 @@ import type { HttpResponse } from '../../../kernel/http.ts'
 import { checkBodySize, checkCredentials, checkSource, RateLimits } from './access.ts'
 import { corsHeaders, isPreflight } from './cors.ts'
 import type { Answer, Call, Dialect } from './dialect.ts'
-import { mismatchOf, patternOf, splitTarget } from './matching.ts'
+import { patternOf, splitTarget } from './matching.ts'
+import { applies } from './router.ts'
 
 export interface FilterHost {
   readonly dialect: Dialect
@@ -17,8 +18,6 @@ export interface FilterHost {
 }
 
 type Result = Answer | undefined | Promise<Answer | undefined>
-
-export const applies = ({ when }: RouteFilter, call: Call): boolean => !when || !mismatchOf(when, call)
 
 /** Runs the filters of one proxy. */
 export class Filters {

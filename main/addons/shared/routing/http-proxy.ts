@@ -1,4 +1,5 @@
 import type { RouteFilter, RouteListener, RoutesView, RouteTable } from '../../../../preload/contract/topics/routing.ts'
+import { fnv32a } from '../../../api/machinery/hash.ts'
 import type { Machine, Process } from '../../../kernel/machine.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
@@ -27,12 +28,13 @@ export class HttpProxy implements RunningProxy {
   readonly upstreams: UpstreamSource
   readonly filters: Filters
   readonly stack: NetworkStack
-  readonly hostname: string
+  readonly image: string
   readonly #context: ProcessContext
   readonly #plane: DataPlane
   readonly #process: Process
   readonly #ports = new Map<number, Port>()
   #table: RouteTable = { listeners: [] }
+  #fingerprints = new Map<string, string>()
 
   /** `machine` is `AddonNode.machine`. `upstreams` is usually `new ServiceEndpoints(informers).resolve`. */
   constructor(machine: Machine, context: ProcessContext, dialect: Dialect, upstreams: UpstreamSource) {
@@ -41,7 +43,7 @@ export class HttpProxy implements RunningProxy {
     this.dialect = dialect
     this.upstreams = upstreams
     this.stack = stack
-    this.hostname = hostname
+    this.image = context.image
     this.#context = context
     this.#plane = new DataPlane({
       name: context.argv[0]!.split('/').at(-1)!,
@@ -79,7 +81,7 @@ export class HttpProxy implements RunningProxy {
   /** Opens the ports of the table's listeners, and closes the others. Throws if a port is in use. */
   setTable(table: RouteTable): void {
     this.#table = table
-    this.#process.changed('routes')
+    this.#announce()
     for (const [number, port] of this.#ports) {
       if (table.listeners.find((each) => each.port === number)?.protocol === port.protocol) continue
       port.close()
@@ -92,6 +94,21 @@ export class HttpProxy implements RunningProxy {
       if (open) open.listeners = listeners
       else this.#open(number, protocol, listeners)
     }
+  }
+
+  /** Leaves a span for each object whose rules changed, which Explain shows. */
+  #announce(): void {
+    const process = this.#process
+    const before = this.#fingerprints
+    const after = (this.#fingerprints = fingerprintsOf(this.#table))
+    for (const key of new Set([...before.keys(), ...after.keys()])) {
+      if (before.get(key) === after.get(key)) continue
+      const { trace } = process.kernel
+      const cause = trace.current
+      process.endSpan(process.span('load routes', { proxy: this.dialect.name, about: key, removed: !after.has(key) }))
+      trace.current = cause
+    }
+    process.changed('routes')
   }
 
   #open(number: number, protocol: Port['protocol'], listeners: Port['listeners']): void {
@@ -117,6 +134,21 @@ export class HttpProxy implements RunningProxy {
     }
     this.#ports.set(number, port)
   }
+}
+
+/** The rules of each object, as text, by `Kind namespace/name`. */
+function fingerprintsOf({ listeners }: RouteTable): Map<string, string> {
+  const found = new Map<string, string>()
+  for (const { port, hosts } of listeners)
+    for (const { hostname, rules } of hosts)
+      for (const rule of rules) {
+        const text = `${port} ${hostname} ${fnv32a(JSON.stringify(rule))} `
+        for (const { kind, namespace, name } of [rule.source, ...rule.backends.flatMap(({ source }) => source ?? [])]) {
+          const key = `${kind} ${namespace}/${name}`
+          found.set(key, (found.get(key) ?? '') + text)
+        }
+      }
+  return found
 }
 
 /** The table without its keys and password hashes. */

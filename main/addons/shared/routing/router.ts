@@ -1,5 +1,6 @@
 import type {
   RouteBackend,
+  RouteFilter,
   RouteListener,
   RouteRefusal,
   RouteRule,
@@ -9,12 +10,14 @@ import type { HttpRequest } from '../../../kernel/http.ts'
 import { endpointsOf } from './balancer.ts'
 import type { Answer, Call, Dialect } from './dialect.ts'
 import type { Upstream, UpstreamSource } from './endpoints.ts'
-import { hostOf, selectListener, selectRule, splitTarget } from './matching.ts'
+import { hostOf, mismatchOf, selectListener, selectRule, splitTarget } from './matching.ts'
 
 /** The steps of routing that keep no state. The proxy and the window's route test share them. */
 
 export const sourceText = ({ kind, name }: RouteSource): string => `${kind} ${name}`
 export const serviceOf = ({ service }: RouteBackend): string => `${service.namespace}/${service.name}`
+
+export const applies = ({ when }: RouteFilter, call: Call): boolean => !when || !mismatchOf(when, call)
 
 /** Chooses the listener and rule. `listeners` are those of one port. */
 export function startCall(

@@ -13,7 +13,8 @@ export interface RunningProxy {
   readonly filters: Filters
   /** Its pod's network. */
   readonly stack: NetworkStack
-  readonly hostname: string
+  /** Its container's image. */
+  readonly image: string
 }
 
 const proxies = new WeakMap<Kernel, Set<RunningProxy>>()

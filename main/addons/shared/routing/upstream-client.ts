@@ -28,6 +28,8 @@ export interface Try {
 interface Pooled {
   readonly client: HttpClient
   readonly scope: Scope
+  inFlight: number
+  isKept: boolean
 }
 
 function failureOf(error: unknown): UpstreamFailure {
@@ -63,22 +65,16 @@ export class UpstreamClient {
     const { clock, scope: proxyScope } = this.#host
     if (proxyScope.closed) return
     const startedAt = clock.now()
-    const { client, scope } = this.#connection(endpoint, tls)
-    let isOver = false
+    const pooled = this.#connection(endpoint, tls)
+    pooled.inFlight++
     const finish = (response: Attempt['response'], error?: Error): void => {
-      if (isOver) return
-      isOver = true
-      timer?.cancel()
-      if (!this.#keepAlive) this.#close(scope)
+      pooled.inFlight--
+      this.#closeIfDone(pooled)
       done({ endpoint, durationMs: clock.now() - startedAt, response, error, failure: error && failureOf(error) })
     }
-    const timer =
-      connectMs && !client.isConnected
-        ? clock.after(connectMs, () => {
-            if (!client.isConnected) finish(undefined, new DialError('timeout', endpoint))
-          })
-        : undefined
-    client.request(request, { timeoutMs, kind: 'traffic' }).then(finish, (error: Error) => finish(undefined, error))
+    pooled.client
+      .request(request, { timeoutMs, connectTimeoutMs: connectMs, kind: 'traffic' })
+      .then(finish, (error: Error) => finish(undefined, error))
   }
 
   #connection(endpoint: Endpoint, tls: Try['tls']): Pooled {
@@ -91,18 +87,25 @@ export class UpstreamClient {
     const { name, stack, kernel } = this.#host
     const host = { name, stack, kernel, scope, clock: new Clock(kernel, scope) }
     const security = tls ? insecureClient(tls.serverName ?? endpoint.address) : 'plain'
-    const made = { client: new HttpClient(host, endpoint, undefined, security), scope }
+    const made = {
+      client: new HttpClient(host, endpoint, undefined, security),
+      scope,
+      inFlight: 0,
+      isKept: this.#keepAlive,
+    }
     if (!this.#keepAlive) return made
     this.#pool.set(key, made)
     if (this.#pool.size > connectionsMax) {
       const [oldest, evicted] = this.#pool.entries().next().value!
       this.#pool.delete(oldest)
-      this.#close(evicted.scope)
+      evicted.isKept = false
+      this.#closeIfDone(evicted)
     }
     return made
   }
 
-  #close(scope: Scope): void {
+  #closeIfDone({ isKept, inFlight, scope }: Pooled): void {
+    if (isKept || inFlight > 0) return
     this.#open.delete(scope)
     scope.close()
   }
