@@ -80,10 +80,7 @@ const encoder = new TextEncoder()
 
 /** len(string): UTF-8 bytes. */
 export function byteLength(text: string): number {
-  for (let i = 0; i < text.length; i++) {
-    if (text.charCodeAt(i) > 127) return encoder.encode(text).length
-  }
-  return text.length
+  return /[\u0080-\uffff]/.test(text) ? encoder.encode(text).length : text.length
 }
 
 /** Joins messages like utilerrors.Aggregate: deduplicated, and in brackets if there are several. */

@@ -122,14 +122,17 @@ export function isWildcardDns1123Subdomain(value: string): string[] {
 const labelKeyMessage =
   "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character"
 
+const labelKeyError = (): string => regexError(labelKeyMessage, labelKeyName, 'MyName', 'my.name', '123-abc')
+
 /** Label keys, annotation keys (in lower case), finalizers, resource names: `[prefix/]name`. */
 export function isQualifiedName(value: string): string[] {
   if (value.length <= 63 && labelKeyPattern.test(value)) return []
   const errors: string[] = []
   const parts = value.split('/')
-  const explained = regexError(labelKeyMessage, labelKeyName, 'MyName', 'my.name', '123-abc')
   if (parts.length > 2)
-    return [`a valid label key ${explained} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`]
+    return [
+      `a valid label key ${labelKeyError()} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
+    ]
   const name = parts[parts.length - 1] as string
   if (parts.length === 2) {
     const prefix = parts[0] as string
@@ -142,7 +145,7 @@ export function isQualifiedName(value: string): string[] {
   }
   if (name === '') errors.push('name part must be non-empty')
   else if (byteLength(name) > 63) errors.push(`name part ${byteLengthError(63)}`)
-  if (!labelKeyPattern.test(name)) errors.push(`name part ${explained}`)
+  if (!labelKeyPattern.test(name)) errors.push(`name part ${labelKeyError()}`)
   return errors
 }
 
@@ -165,6 +168,7 @@ export function isLabelValue(value: string): string[] {
 /** The loosest name rule (used for roles and cluster roles): the name must be one URL path segment. */
 export function isPathSegmentName(value: string): string[] {
   if (value === '.' || value === '..') return [`may not be '${value}'`]
+  if (!/[/%]/.test(value)) return []
   return ['/', '%'].filter((piece) => value.includes(piece)).map((piece) => `may not contain '${piece}'`)
 }
 

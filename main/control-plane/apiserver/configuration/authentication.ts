@@ -61,7 +61,7 @@ export function authenticationSettings(line: CommandLine, readText: (path: strin
   const webhook = line.text('authentication-token-webhook-config-file')
   const configured =
     path === undefined
-      ? { ...(hasOidcFlags ? { jwt: fromFlags(line, readText) } : {}), admitsAnonymous: () => admitsAnonymous(line) }
+      ? { ...(hasOidcFlags ? { jwt: fromFlags(line, readText) } : {}), admitsAnonymous: anonymousByFlags(line) }
       : fromFile(path, line, readText)
   return {
     ...configured,
@@ -77,6 +77,12 @@ export function authenticationSettings(line: CommandLine, readText: (path: strin
         }
       : {}),
   }
+}
+
+/** Reads the flags at the first request, not at every probe. */
+function anonymousByFlags(line: CommandLine): () => boolean {
+  let admits: boolean | undefined
+  return () => (admits ??= admitsAnonymous(line))
 }
 
 /** AlwaysAllow authorization disables anonymous authentication. */
@@ -141,7 +147,7 @@ function fromFile(
     )
   }
   return {
-    admitsAnonymous: anonymous ? anonymousOf(anonymous) : () => admitsAnonymous(line),
+    admitsAnonymous: anonymous ? anonymousOf(anonymous) : anonymousByFlags(line),
     jwt: { authenticators, algorithms: allAlgorithms, file: { path, text, reread } },
   }
 }

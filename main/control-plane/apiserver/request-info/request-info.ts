@@ -35,8 +35,23 @@ const verbs: Readonly<Record<string, string>> = {
 const namespaceSubresources = new Set(['status', 'finalize'])
 const legacyVerbs = new Set(['proxy', 'watch'])
 
-/** Parses the method and request target. A path that cannot be unescaped is used as it is. */
+/** Probes and lease renewals repeat a few targets, and are most of an idle cluster's requests. */
+const recent = new Map<string, { readonly method: string; readonly info: RequestInfo }>()
+const recentMax = 256
+const cachedLengthMax = 200
+
+/** Parses the method and request target. A path that cannot be unescaped is used as it is. The result is shared. */
 export function requestInfoOf(method: string, target: string): RequestInfo {
+  if (target.length > cachedLengthMax) return parse(method, target)
+  const known = recent.get(target)
+  if (known?.method === method) return known.info
+  const info = parse(method, target)
+  if (recent.size >= recentMax) recent.clear()
+  recent.set(target, { method, info })
+  return info
+}
+
+function parse(method: string, target: string): RequestInfo {
   const question = target.indexOf('?')
   const path = question < 0 ? target : target.slice(0, question)
   const query = new Query(question < 0 ? '' : target.slice(question + 1))
