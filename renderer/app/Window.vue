@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watchEffect } from 'vue'
 import { useDiscovery } from '../api/discovery.ts'
-import { loadKinds } from '../api/kinds.ts'
 import BranchBar from '../branch/BranchBar.vue'
 import EmptyState from '../design/EmptyState.vue'
 import DownloadPrompt from '../downloads/DownloadPrompt.vue'
@@ -74,7 +73,6 @@ const backgroundAfterMs = 1_200
 const isSettled = ref(false)
 let settleTimer: ReturnType<typeof setTimeout> | undefined
 onMounted(() => {
-  void loadKinds()
   settleTimer = setTimeout(() => {
     isSettled.value = true
     // The user types as soon as the palette opens.

@@ -2,7 +2,6 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { show, withLab } from '../testing/mount.ts'
 import Window from './Window.vue'
 
-vi.mock('../api/kinds.ts', async (original) => ({ ...(await original<object>()), loadKinds: async () => {} }))
 vi.mock('../cluster-map/ClusterMap.vue', () => ({ default: { render: () => null } }))
 vi.mock('../terminal/TerminalPanel.vue', () => ({ __esModule: true, default: { render: () => null } }))
 vi.mock('./CommandPalette.vue', () => ({}))

@@ -4,6 +4,7 @@ import { createPinia, disposePinia } from 'pinia'
 import { createApp, watch } from 'vue'
 import { bridgeOver, type Bridge } from '../../preload/contract/bridge.ts'
 import type { FramePort } from '../../preload/contract/frames.ts'
+import { loadKinds } from '../api/kinds.ts'
 import { useBridge } from '../bridge/bridge.ts'
 import App from './App.vue'
 import { useLab } from '../stores/lab.ts'
@@ -12,6 +13,8 @@ import { overlay } from '../stores/overlay.ts'
 /** Mounts the app, connected to a lab through `port`. */
 export function startWindow(port: FramePort, selector: string): void {
   const bridge = bridgeOver(port)
+  // Most views need these large chunks, which can load while the port opens.
+  void loadKinds()
   whenConnected(bridge, () => mount(bridge, selector))
 }
 
