@@ -12,12 +12,15 @@ const spansPerTreeMax = 2_000
 /** Stored size of the object versions kept for explanations. */
 const changeBytesMax = 16 * 1024 * 1024
 
+/** Shared by the trees that keep no changes, which are nearly all. */
+const noChanges = new Map<number, ObjectChange[]>()
+
 interface Tree {
   readonly root: Span
   readonly spans: Span[]
   lastAt: number
   count: number
-  readonly changes: Map<number, ObjectChange[]>
+  changes: Map<number, ObjectChange[]>
   changeBytes: number
   partial: boolean
 }
@@ -117,6 +120,7 @@ export class TraceFeed {
   #keepChange(spanId: number, change: ObjectChange): void {
     const tree = this.#treeOf.get(spanId)
     if (tree?.root.attributes.user !== true) return
+    if (tree.changes === noChanges) tree.changes = new Map()
     const known = tree.changes.get(spanId)
     if (known) known.push(change)
     else tree.changes.set(spanId, [change])
@@ -159,7 +163,7 @@ export class TraceFeed {
       spans: [],
       lastAt: root.start,
       count: 0,
-      changes: new Map(),
+      changes: noChanges,
       changeBytes: 0,
       partial: false,
     }

@@ -64,7 +64,7 @@ export class WriteLog {
 
   #requestAbove(span: Span): Span | undefined {
     let at: Span | undefined = span
-    while (at && !(requestName.test(at.name) && at.where.startsWith('kube-apiserver@'))) at = this.#trace.get(at.parent)
+    while (at && !(at.where.startsWith('kube-apiserver@') && requestName.test(at.name))) at = this.#trace.get(at.parent)
     return at
   }
 }

@@ -1,3 +1,5 @@
+import { memoize } from './memoize.ts'
+
 /** The simulated minor releases of Kubernetes, oldest first. */
 export const releases = ['1.35', '1.36', '1.37'] as const
 export type Release = (typeof releases)[number]
@@ -59,10 +61,10 @@ export function releaseOf(version: string): Release | undefined {
 }
 
 /** The simulated release that behaves most like a version. */
-export function nearestRelease(version: string): Release {
+export const nearestRelease: (version: string) => Release = memoize((version): Release => {
   if (!parseVersion(version)) return defaultRelease
   return releases.findLast((release) => compareVersions(release, version) <= 0) ?? releases[0]
-}
+}, 100)
 
 /** The releases that have a kind, field, flag or behaviour. Both ends are inclusive, and a missing end is open. */
 export interface Lifetime {

@@ -41,7 +41,19 @@ export class SystemFiles {
   }
 
   deleted(): string[] {
-    return [...this.#known].filter((path) => !inodeAt(this.#root, path))
+    const deleted: string[] = []
+    let folder = ''
+    let parent: Inode | undefined = this.#root
+    for (const path of this.#known) {
+      // Consecutive paths are mostly in one directory, which is then looked up once.
+      const nameAt = path.lastIndexOf('/') + 1
+      if (nameAt !== folder.length || !path.startsWith(folder)) {
+        folder = path.slice(0, nameAt)
+        parent = nameAt === 0 ? this.#root : inodeAt(this.#root, folder.slice(0, -1))
+      }
+      if (parent?.kind !== 'directory' || !parent.get(path.slice(nameAt))) deleted.push(path)
+    }
+    return deleted
   }
 
   #record(before: ReadonlyMap<string, Inode>): void {

@@ -67,11 +67,11 @@ function subjectsMatcher(subjects: readonly FlowcontrolSubject[]): (user: User) 
     }
   }
   const matchesAll = users.has('*') || groups.has('*')
-  return (user) =>
-    matchesAll ||
-    users.has(user.name) ||
-    user.groups.some((group) => groups.has(group)) ||
-    namespaces.some((prefix) => user.name.startsWith(prefix))
+  return (user) => {
+    if (matchesAll || users.has(user.name)) return true
+    if (groups.size > 0) for (const group of user.groups) if (groups.has(group)) return true
+    return namespaces.length > 0 && namespaces.some((prefix) => user.name.startsWith(prefix))
+  }
 }
 
 function takes(wanted: readonly string[], value: string): boolean {

@@ -2,6 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { requestInfoOf } from './request-info.ts'
 
 describe('requestInfoOf', () => {
+  it('tells the methods of one repeated target apart', () => {
+    const verbs = ['GET', 'GET', 'DELETE', 'GET'].map((method) => requestInfoOf(method, '/api/v1/nodes/a').verb)
+    expect(verbs).toEqual(['get', 'get', 'delete', 'get'])
+  })
+
   it.each([
     ['GET', '/api/v1/namespaces', { verb: 'list', resource: 'namespaces', namespace: '', name: '' }],
     ['GET', '/api/v1/namespaces/other', { verb: 'get', resource: 'namespaces', namespace: 'other', name: 'other' }],
