@@ -29,6 +29,7 @@ export default defineConfig({
           orrery: at('main/server/orrery.ts'),
           library: at('main/lab/library.ts'),
           loader: at('main/loader/loader.ts'),
+          rehearsal: at('main/rehearsal/run/worker.node.ts'),
           worker: at('main/cluster-thread/worker.node.ts'),
         },
         output: {

@@ -359,10 +359,11 @@ export class Cluster {
   /** Injects a fault as a recorded input. Throws BridgeError for an unknown target. */
   fault(fault: Fault): void {
     this.#faultAction(fault)
-    this.kernel.input('fault', fault, () => this.#applyFault(fault), this.pacer.stamp())
+    this.kernel.input('fault', fault, () => this.applyFault(fault), this.pacer.stamp())
   }
 
-  #applyFault(fault: Fault): void {
+  /** Call inside an event. */
+  applyFault(fault: Fault): void {
     let run: () => void
     try {
       run = this.#faultAction(fault)
@@ -382,7 +383,7 @@ export class Cluster {
    */
   replay(inputs: Iterable<RecordedInput, void>): void {
     this.kernel.replay(inputs, (input) =>
-      input.label === 'fault' ? this.#applyFault(input.data as Fault) : this.inputs.replay(input),
+      input.label === 'fault' ? this.applyFault(input.data as Fault) : this.inputs.replay(input),
     )
   }
 

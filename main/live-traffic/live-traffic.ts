@@ -43,9 +43,9 @@ const shownMs = 120_000
 /** Simulated clients and their results. All state derives from recorded inputs, so a branch reproduces it. */
 export class LiveTraffic {
   readonly #cluster: TrafficCluster
-  readonly #outside: NetworkStack
-  readonly #objects: ClusterObjects
-  readonly #backends: Backends
+  readonly outside: NetworkStack
+  readonly objects: ClusterObjects
+  readonly backends: Backends
   readonly #runs = new Map<number, Run>()
   #lastId = 0
   #scored: Run | undefined
@@ -53,9 +53,9 @@ export class LiveTraffic {
   /** `outside` is the network stack of clients that are not in the cluster. */
   constructor(cluster: TrafficCluster, outside: NetworkStack) {
     this.#cluster = cluster
-    this.#outside = outside
-    this.#objects = new ClusterObjects(cluster.kernel)
-    this.#backends = new Backends(cluster.network, cluster.machines, this.#objects)
+    this.outside = outside
+    this.objects = new ClusterObjects(cluster.kernel)
+    this.backends = new Backends(cluster.network, cluster.machines, this.objects)
   }
 
   async start(request: TrafficRequest): Promise<TrafficRun> {
@@ -134,15 +134,22 @@ export class LiveTraffic {
   }
 
   routing(): RoutingState {
-    return routingState(this.#entries(), this.#objects)
+    return routingState(this.#entries(), this.objects)
   }
 
   testRoute(request: RouteTestRequest): RouteTestResult {
-    return testRoute(request, this.#entries(), this.#objects, this.#outside.addresses[0]!)
+    return testRoute(request, this.#entries(), this.objects, this.outside.addresses[0]!)
   }
 
   #entries(): Entry[] {
-    return findEntries(this.#cluster.kernel, this.#objects)
+    return findEntries(this.#cluster.kernel, this.objects)
+  }
+
+  /** Lists a run that other simulation code sends, whatever the limits. Call inside an event. */
+  adopt(create: (id: number) => Run): Run {
+    const run = create(++this.#lastId)
+    this.#runs.set(run.id, run)
+    return run
   }
 
   #enter(input: LoadInput): Promise<TrafficRun> {
@@ -157,7 +164,7 @@ export class LiveTraffic {
 
   #start(request: TrafficRequest, scoring: Scoring | undefined): Run {
     const { kernel, nodes, options } = this.#cluster
-    const objects = this.#objects
+    const objects = this.objects
     const plan = planFor(request, objects, options.spec.clusterDomain)
     const namespace = request.client?.namespace
     if (namespace && !objects.get(namespaceKind, undefined, namespace))
@@ -171,9 +178,9 @@ export class LiveTraffic {
     const id = ++this.#lastId
     const random = kernel.random.stream(`traffic/${id}`)
     const clients = plan.entry
-      ? new OutsideClients(nodes, objects, this.#outside, plan, random)
+      ? new OutsideClients(nodes, objects, this.outside, plan, random)
       : new PodClients(nodes, objects, id, request)
-    const sender = { plan, backends: this.#backends, dnsAddress: options.spec.dnsAddress, random, scoring }
+    const sender = { plan, backends: this.backends, dnsAddress: options.spec.dnsAddress, random, scoring }
     const run = new Run(kernel, id, request.target, request.rate, sender, clients)
     this.#runs.set(id, run)
     if (scoring) this.#scored = run

@@ -27,6 +27,7 @@ export class Run {
   readonly results: Results
   readonly startedAt: number
   stoppedAt: number | undefined
+  inFlight = 0
   readonly #kernel: Kernel
   readonly #target: TrafficTarget
   readonly #sender: Sender
@@ -72,7 +73,7 @@ export class Run {
     this.stoppedAt = this.#kernel.now()
     this.#timer?.cancel()
     // Requests in flight still need their client's address.
-    this.#after(trafficLimits.timeoutMs + 1, () => this.#clients.close())
+    this.#after((this.#sender.timeoutMs ?? trafficLimits.timeoutMs) + 1, () => this.#clients.close())
   }
 
   view(at = Infinity): TrafficRun {
@@ -101,7 +102,9 @@ export class Run {
     this.#after(1000 / this.rate, () => this.#tick())
     const client = this.#clients.next()
     if (!client) return this.#count(noClient, 0)
+    this.inFlight++
     void sendRequest(this.#sender, client).then((outcome) => {
+      this.inFlight--
       // A client that went down with its node saw no result.
       if (client.node && (this.#sender.backends.isDown(client.node) || client.stack.addresses.length === 0)) return
       this.#count(outcome, this.#kernel.now() - now)
@@ -110,6 +113,7 @@ export class Run {
 
   #count(outcome: Outcome, latencyMs: number): void {
     this.results.add(this.#kernel.now(), outcome, latencyMs)
+    this.#sender.onOutcome?.(outcome, this.#kernel.now() - latencyMs)
     this.#score?.add(this.#kernel.now(), outcome.failure !== undefined)
   }
 }

@@ -20,6 +20,10 @@ export interface Sender {
   readonly dnsAddress: string
   readonly random: Random
   readonly scoring?: Scoring | undefined
+  /** Default: `trafficLimits.timeoutMs`. */
+  readonly timeoutMs?: number
+  /** Is told of each request that a run counts. */
+  readonly onOutcome?: (outcome: Outcome, sentAt: number) => void
 }
 
 const userAgent = 'orrery-traffic'
@@ -32,7 +36,8 @@ export async function sendRequest(sender: Sender, client: Client): Promise<Outco
   const clock = new Clock(kernel, scope)
   const trace = new RequestTrace(sender.backends)
   const ending = await new Promise<Ending>((resolve, reject) => {
-    clock.after(trafficLimits.timeoutMs, () => resolve(timedOut(trace)))
+    const { timeoutMs = trafficLimits.timeoutMs } = sender
+    clock.after(timeoutMs, () => resolve(timedOut(trace, timeoutMs)))
     exchange(sender, client, trace, scope, clock).then(resolve, reject)
   })
   scope.close()
@@ -46,7 +51,7 @@ async function exchange(
   scope: Scope,
   clock: Clock,
 ): Promise<Ending> {
-  let server = entry
+  let server = entry ?? (plan.address === undefined ? undefined : { address: plan.address, port: plan.port })
   if (!server) {
     const question = plan.lookup!
     try {
@@ -72,8 +77,8 @@ async function exchange(
   }
 }
 
-function timedOut(trace: RequestTrace): Ending {
-  const message = `no answer within ${trafficLimits.timeoutMs / 1000} s`
+function timedOut(trace: RequestTrace, timeoutMs: number): Ending {
+  const message = `no answer within ${timeoutMs / 1000} s`
   if (trace.hops.at(-1)?.role === 'dns') return { type: 'unresolved', message, answered: false }
   // A node may have gone down under an open connection.
   for (const hop of trace.hops) if (hop.role !== 'dns' && !hop.obstacle && !hop.broken) trace.inspect(hop)

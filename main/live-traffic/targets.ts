@@ -25,6 +25,8 @@ export interface Plan {
   readonly lookup?: { readonly name: string; readonly type: 'A' | 'AAAA' }
   /** The Ingress or HTTPRoute. */
   readonly target?: TrafficTarget
+  /** The result of `lookup`, for clients that have it cached. */
+  readonly address?: string
   /** External clients enter through a controller's Service, which may be replaced during the run. */
   readonly entry?: () => Service | undefined
 }

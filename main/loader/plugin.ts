@@ -14,6 +14,7 @@ ${esmHeader}${load('index', `{ require: (id) => (id === 'electron' ? electron : 
   'orrery.js': `${esmHeader}require('./orrery.cjs')`,
   'orrery.cjs': `const [, , command, verb] = process.argv
 ${load('orrery', `${externals}, command === 'kubectl' ? command + verb : command`)}`,
+  'rehearsal.cjs': load('rehearsal'),
   'worker.js': `${esmHeader}require('./worker.cjs')`,
   'worker.cjs': load('worker'),
 }

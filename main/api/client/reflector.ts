@@ -1,14 +1,18 @@
 import type { Clock } from '../../kernel/clock.ts'
 import type { Journal } from '../../kernel/journal.ts'
+
 import type { Random } from '../../kernel/random.ts'
 import type { Kind } from '../kinds/kind.ts'
 import type { KubeObject, WatchEvent } from '../machinery/object.ts'
 import { isExpired } from '../machinery/status-error.ts'
 import { Backoff } from './backoff.ts'
 import type { ApiClient, ListOptions, WatchHandle } from './contract.ts'
+import { endpointDelayOf } from './endpoint-delay.ts'
 
 /** The dependencies of informers and recorders. Process implements it. */
 export interface ClientHost {
+  readonly name?: string
+  readonly kernel?: object
   readonly clock: Clock
   readonly random: Random
   readonly journal: Journal
@@ -41,6 +45,8 @@ export class Reflector<T extends KubeObject> {
   #watchStartedAt = 0
   #receivedEvent = false
   #stopped = false
+  #lists = 0
+  #delayMs: number | undefined
 
   constructor(host: ClientHost, client: ApiClient, kind: Kind<T>, options: ListOptions, store: ReflectorStore<T>) {
     this.#host = host
@@ -74,6 +80,7 @@ export class Reflector<T extends KubeObject> {
       })
       if (this.#isStopped()) return
       this.#resourceVersion = list.metadata.resourceVersion ?? ''
+      this.#lists++
       this.#store.replace(list.items, this.#resourceVersion)
       this.#watchOn()
     } catch (error) {
@@ -104,7 +111,18 @@ export class Reflector<T extends KubeObject> {
     if (this.#isStopped() || events.length === 0) return
     this.#receivedEvent = true
     this.#resourceVersion = events[events.length - 1]!.object.metadata.resourceVersion ?? this.#resourceVersion
-    this.#store.apply(events)
+    const delayMs = this.#kind.kind === 'EndpointSlice' ? this.#endpointDelayMs() : 0
+    if (delayMs === 0) return this.#store.apply(events)
+    const lists = this.#lists
+    this.#host.clock.after(delayMs, () => {
+      // A list that arrived meanwhile is newer.
+      if (lists === this.#lists && !this.#isStopped()) this.#store.apply(events)
+    })
+  }
+
+  #endpointDelayMs(): number {
+    const { kernel, name = '' } = this.#host
+    return (this.#delayMs ??= kernel && endpointDelayOf(kernel)?.(name)) ?? 0
   }
 
   #ended(error: Error | undefined): void {

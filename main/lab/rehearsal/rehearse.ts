@@ -1,5 +1,7 @@
 import type { RehearsalInput, RehearsalProgress, RehearsalReport } from '../../../preload/contract/rehearsal.ts'
-import { checkInput } from '../../rehearsal/input/input.ts'
+import { checkInput, RehearsalError } from '../../rehearsal/input/input.ts'
+import { rehearseWith } from '../../rehearsal/report/rehearsal.ts'
+import { defaultWorkers, WorkerPool } from './worker-pool.ts'
 
 export interface RehearseOptions {
   /** The folder that has `out/` and `resources/`. */
@@ -12,8 +14,19 @@ export interface RehearseOptions {
 }
 
 /** Runs every scenario on every seed. Rejects with RehearsalError if the input cannot be rehearsed. */
-export async function rehearse(input: RehearsalInput, { signal }: RehearseOptions): Promise<RehearsalReport> {
-  checkInput(input)
+export async function rehearse(input: RehearsalInput, options: RehearseOptions): Promise<RehearsalReport> {
+  const { product, signal, onProgress, workers = defaultWorkers() } = options
+  const checked = checkInput(input)
+  if (!Number.isInteger(workers) || workers < 1 || workers > 64)
+    throw new RehearsalError(`the number of workers must be a whole number from 1 to 64, not ${workers}`)
   signal?.throwIfAborted()
-  return Promise.reject(new Error('rehearsals are not implemented'))
+  const pool = new WorkerPool(product, workers)
+  const cancel = (): void => void pool.close(signal?.reason)
+  signal?.addEventListener('abort', cancel)
+  try {
+    return await rehearseWith(checked, (run) => pool.execute(run), onProgress)
+  } finally {
+    signal?.removeEventListener('abort', cancel)
+    await pool.close(new Error('the rehearsal has ended'))
+  }
 }

@@ -31,6 +31,9 @@ export class ContainerSessions {
     const output: Record<'stdout' | 'stderr', Uint8Array[]> = { stdout: [], stderr: [] }
     const sizes = { stdout: 0, stderr: 0 }
     await this.#spend()
+    const { substitute, state } = this.#container(containerId)
+    const assumed = state === 'running' ? substitute?.exitCodeOf(command) : undefined
+    if (assumed !== undefined) return { exitCode: assumed, stdout: new Uint8Array(), stderr: new Uint8Array() }
     const started = this.#startExec(containerId, command, {
       tty: false,
       stdin: nullFile,

@@ -8,6 +8,7 @@ import { asOutput, NoteOutput } from './processes/note-output.ts'
 import type { Pipe } from './processes/pipe.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import type { Terminal } from './processes/terminal.ts'
+import type { Substitute } from './substitution.ts'
 
 export type OutputListener = (stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string) => void
 
@@ -45,6 +46,7 @@ export class Container {
   placeholderReason: string | undefined
   /** Whether the main process is or was the placeholder itself. */
   ranPlaceholder = false
+  substitute: Substitute | undefined
   /** The last CPU sample, for computing the usage rate. */
   lastUsage: { readonly time: number; readonly cpuMs: number; readonly nanoCores: number } | undefined
   endedCpuMs = 0

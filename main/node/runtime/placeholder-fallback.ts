@@ -21,6 +21,7 @@ export function initialReason({ image }: Container): string | undefined {
 
 /** Adapts the placeholder program to one container. */
 export function placeholderFor(container: Container, placeholder: Program): Program {
+  if (container.substitute) return container.substitute.program
   return (context) => {
     const { image, runsToCompletion } = container.config
     container.ranPlaceholder ||= context.isMain

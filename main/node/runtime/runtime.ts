@@ -39,6 +39,7 @@ import { Sandbox } from './sandbox.ts'
 import type { CallFrame } from './socket.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 import { ContainerLauncher } from './container-launcher.ts'
+import { substitutionOf } from './substitution.ts'
 import { serveCall } from './cri-server.ts'
 import { InitError, memoryProblem } from './container-init.ts'
 import { requireProfiles } from './security/profiles.ts'
@@ -272,7 +273,8 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
         'Unknown',
         `failed to get sandbox container task: no running task found: task ${sandboxId} not found`,
       )
-    const image = this.#state.images.find(config.imageId) ?? this.#state.images.find(config.image)
+    const substitute = substitutionOf(this.#process.kernel)?.substituteFor(sandbox.config, config)
+    const image = substitute?.image ?? this.#state.images.find(config.imageId) ?? this.#state.images.find(config.image)
     if (!image) throw new CriError('NotFound', `failed to resolve image "${config.imageId || config.image}": not found`)
     if (
       config.command.length === 0 &&
@@ -310,6 +312,8 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
       this.#now(),
       this.#state.log(logPath, now),
     )
+    container.substitute = substitute
+    container.ranPlaceholder = substitute !== undefined
     if (this.identity.checksCommandOnCreate && sandbox.stack)
       this.#launcher.checkCommand(container, sandbox, sandbox.stack)
     this.#state.containers.set(container.id, container)
@@ -519,7 +523,8 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     const { registries } = this.#options
     const name = canonicalReference(reference)
     await this.#spend(registries.resolveMs)
-    const image = await this.#resolve(reference, requested, auth)
+    const substitute = substitutionOf(this.#process.kernel)?.imageFor(requested)
+    const image = substitute ?? (await this.#resolve(reference, requested, auth))
     const missing = this.#state.images.missingBytes(image)
     if (missing > 0) await this.#spend((missing / registries.bytesPerSecond) * 1000 + 60)
     this.#state.images.add(image, name)

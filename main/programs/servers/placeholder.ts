@@ -113,7 +113,7 @@ function keyPairPaths(argv: readonly string[]): [certificate: string, key: strin
   return certificate?.startsWith('/') && key?.startsWith('/') ? [[certificate, key], ...usualPairs] : usualPairs
 }
 
-function answer(context: ProcessContext, request: HttpRequest): HttpResponse {
+export function answer(context: ProcessContext, request: HttpRequest): HttpResponse {
   if (request.path === '/grpc.health.v1.Health/Check')
     return {
       status: 200,

@@ -19,7 +19,7 @@ export function specOf({ seed, cluster }: RehearsalRun, name = 'rehearsal'): Clu
           podsMax: 240,
           labels: { [zoneLabel]: `zone-${String.fromCharCode(97 + ((index - 1) % cluster.zones))}` },
         }
-      : machine,
+      : { ...machine, cpuMillis: 16_000, memoryBytes: 64 * 1024 ** 3 },
   )
   return { ...spec, machines }
 }

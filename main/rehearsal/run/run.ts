@@ -1,5 +1,32 @@
-import type { RehearsalRun } from '../../../preload/contract/rehearsal.ts'
+import type { RehearsalRun, ScenarioName } from '../../../preload/contract/rehearsal.ts'
+import { isPodReady } from '../../api/machinery/pod.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
+import { targetsOf } from '../input/targets.ts'
+import { workloadsOf } from '../input/workloads.ts'
+import type { RunResult } from '../report/run-result.ts'
+import { Stage } from './observe/stage.ts'
+import { sentence, Subject, whileProgressing } from './observe/subject.ts'
+import { requestRate, Traffic } from './observe/traffic.ts'
+import { deletePod } from './scenarios/delete-pod.ts'
+import { drain } from './scenarios/drain.ts'
+import { nodeFailure, zoneFailure } from './scenarios/failure.ts'
+import { rollingRestart } from './scenarios/rolling-restart.ts'
+import { scaleDown } from './scenarios/scale-down.ts'
+import type { Scenario } from './scenarios/scenario.ts'
+import { upgrade } from './scenarios/upgrade.ts'
+import { adapt } from './setup/adapt.ts'
+import { installInfrastructure } from './setup/infrastructure.ts'
+import { Installer } from './setup/installer.ts'
+import { delayEndpoints, usePlaceholders } from './setup/placeholders.ts'
+
+const scenarios: Readonly<Record<Exclude<ScenarioName, 'upgrade'>, Scenario>> = {
+  'rolling-restart': rollingRestart,
+  'delete-pod': deletePod,
+  'scale-down': scaleDown,
+  drain,
+  'node-failure': nodeFailure,
+  'zone-failure': zoneFailure,
+}
 
 /** The label of the recorded input that starts a run. Its data is the `RehearsalRun`. */
 export const rehearsalLabel = 'rehearsal'
@@ -12,7 +39,60 @@ export const rehearsalLabel = 'rehearsal'
  *
  * Everything else happens on the virtual clock. A `ReplayPoint` is at `epochOf(run) + pauseAtMs`.
  */
-export async function performRun(cluster: Cluster, run: RehearsalRun): Promise<unknown> {
+export async function performRun(cluster: Cluster, run: RehearsalRun): Promise<RunResult> {
+  const stage = new Stage(cluster, run)
+  const objects = adapt(run.objects, run.namespace, stage.assume)
+  const from = run.from && adapt(run.from, run.namespace, stage.assume)
+  const all = [...objects, ...(from ?? [])]
+  usePlaceholders(stage, all)
   await cluster.ready
-  throw new Error(`the scenario ${run.scenario} is not implemented`)
+  await installInfrastructure(stage, all)
+  delayEndpoints(stage)
+  const installer = new Installer(stage)
+  await installer.release(from ?? objects)
+  for (const [key, message] of installer.refused)
+    stage.errors.add(`${key.replace(/^\//, '')}${from ? ' of the previous release' : ''} was refused: ${message}`)
+
+  const workloads = workloadsOf(objects, run.namespace)
+  const subjects = workloads.map((workload) => new Subject(stage, workload))
+  const scenario = run.scenario === 'upgrade' ? upgrade(objects, from!) : scenarios[run.scenario]
+  await stage.sleep()
+  await Promise.all(subjects.map((subject) => awaitInstall(stage, subject, installer.refused.get(subject.key))))
+  for (const subject of subjects) {
+    const reason = subject.isActive ? scenario.skips?.(subject, stage) : undefined
+    if (reason) subject.result.skipped = reason
+  }
+
+  const before = from && targetsOf(from, run.namespace, workloadsOf(from, run.namespace))
+  const targets = targetsOf(objects, run.namespace, workloads).filter(
+    ({ url, service }) => before?.some((each) => each.url === url && each.service === service) ?? true,
+  )
+  if (targets.length > 0)
+    stage.assume(`Clients send ${requestRate} requests a second to each target, on new connections, and do not retry.`)
+  if (subjects.some(({ isActive }) => isActive)) {
+    await stage.sleep(Math.max(stage.propagationMs, stage.listeningAt - stage.elapsedMs))
+    await scenario.perform({ stage, traffic: new Traffic(stage, targets), subjects })
+  }
+  return {
+    workloads: subjects.map(({ result }) => result),
+    assumed: [...stage.assumed],
+    errors: [...stage.errors],
+    notes: cluster.kernel.notes.list().entries.map(({ feature, instead }) => ({ feature, instead })),
+  }
+}
+
+/** Waits until a workload is Ready, or records why it cannot be tested. */
+async function awaitInstall(stage: Stage, subject: Subject, refusal: string | undefined): Promise<void> {
+  const { result } = subject
+  const it = stage.run.from ? 'The previous release' : 'It'
+  if (refusal) result.notTested = `${it} could not be installed: ${refusal.replace(/\.$/, '')}.`
+  else if (!subject.live) result.skipped = 'The previous release does not have it.'
+  else if (!(await whileProgressing(stage, [subject], () => subject.isSettled()))) {
+    const { text, isUnschedulable } = subject.obstacle()
+    // With some replicas running, the cluster suits the pod, and the workload's own rules keep the others out.
+    if (isUnschedulable && !stage.run.from && subject.pods().some(isPodReady))
+      subject.report('unschedulable', 'Not every replica can be scheduled', sentence(text))
+    result.notTested ??= `${it} never became ready: ${text}.`
+  } else if (subject.desired === 0)
+    result.notTested = subject.id.kind === 'DaemonSet' ? 'It selects no node.' : `${it} has no replicas.`
 }

@@ -1,0 +1,117 @@
+import type {
+  Finding,
+  RehearsalCell,
+  RehearsalProgress,
+  RehearsalReport,
+  RehearsedWorkload,
+  ScenarioName,
+} from '../../../preload/contract/rehearsal.ts'
+import { assumptionsFor, runOf, type CheckedInput } from '../input/input.ts'
+import { workloadsOf } from '../input/workloads.ts'
+import { cellOf, findingsOf, type SeedResult } from './findings.ts'
+import { bestFix, searchFixes, type ScenarioResults, type Trial } from './fix-search.ts'
+import type { Execute, RunResult } from './run-result.ts'
+
+const unique = <T>(items: readonly T[]): T[] => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()]
+
+/** Runs every scenario on every seed, then the fixes. The order in which `execute` finishes runs has no effect. */
+export async function rehearseWith(
+  input: CheckedInput,
+  execute: Execute,
+  onProgress: (progress: RehearsalProgress) => void = () => {},
+): Promise<RehearsalReport> {
+  const { scenarios, seeds } = input
+  const runner = (phase: RehearsalProgress['phase'], planned: number) => {
+    let [done, queued] = [0, 0]
+    const tell = (): void => onProgress({ phase, done, total: Math.max(planned, queued) })
+    return (given: CheckedInput, scenario: ScenarioName): Promise<RunResult[]> => {
+      queued += seeds.length
+      if (queued === seeds.length) tell()
+      return Promise.all(
+        seeds.map(async (seed) => {
+          const result = await execute(runOf(given, scenario, seed))
+          done++
+          tell()
+          return result
+        }),
+      )
+    }
+  }
+  const byWorkload = (runs: readonly RunResult[]): ScenarioResults =>
+    new Map(
+      runs[0]!.workloads.map(({ key }, index): [string, SeedResult[]] => [
+        key,
+        runs.map(({ workloads }, run) => ({ ...workloads[index]!, seed: seeds[run]! })),
+      ]),
+    )
+
+  const runScenario = runner('scenarios', scenarios.length * seeds.length)
+  const runs = await Promise.all(scenarios.map((scenario) => runScenario(input, scenario)))
+  const results = withoutRepeats(runs.map(byWorkload))
+  const runFix = runner('fixes', 0)
+  const trials = await Promise.all(
+    scenarios.map(async (scenario, index) =>
+      input.fixes
+        ? searchFixes(input, scenario, results[index]!, async (fixed) => byWorkload(await runFix(fixed, scenario)))
+        : undefined,
+    ),
+  )
+  return reportOf(input, runs.flat(), results, trials)
+}
+
+/** A problem of the installation is the same in every scenario, so only the first one reports it. */
+function withoutRepeats(results: readonly ScenarioResults[]): ScenarioResults[] {
+  const withoutInstall = (result: SeedResult): SeedResult =>
+    result.startedAtMs === undefined ? { ...result, problems: [] } : result
+  return results.map((each, index) =>
+    index === 0 ? each : new Map([...each].map(([key, seeds]) => [key, seeds.map(withoutInstall)])),
+  )
+}
+
+function reportOf(
+  { objects, namespace, scenarios, seeds, cluster, assumptions }: CheckedInput,
+  runs: readonly RunResult[],
+  results: readonly ScenarioResults[],
+  trials: readonly (ReadonlyMap<string, readonly Trial[]> | undefined)[],
+): RehearsalReport {
+  const cells: RehearsalCell[] = []
+  const findings: Finding[] = []
+  const workloads = workloadsOf(objects, namespace).map(({ id, key }): RehearsedWorkload => {
+    const own = scenarios.map((scenario, index) => {
+      const [seen, tried] = [results[index]!.get(key)!, trials[index]?.get(key)]
+      const found = findingsOf(id, scenario, seen).map((finding) => {
+        const fix = tried && bestFix(tried, finding.kind)
+        return fix ? { ...finding, fix } : finding
+      })
+      findings.push(...found)
+      return cellOf(id, scenario, seen, found)
+    })
+    cells.push(...own)
+    const all = results.flatMap((each) => each.get(key)!)
+    const notTested = own.every((cell) => cell.runs === 0) ? all.find((each) => each.notTested)?.notTested : undefined
+    return {
+      ...id,
+      targets: unique(all.flatMap(({ targets }) => targets)),
+      assumptions: assumptionsFor(assumptions, id),
+      ...(notTested !== undefined && { notTested }),
+    }
+  })
+  const errors = unique(runs.flatMap((run) => run.errors))
+  const isComplete =
+    errors.length === 0 &&
+    cells.some(({ status }) => status === 'clear') &&
+    cells.every(({ status }) => status !== 'not-tested')
+  return {
+    outcome: findings.length > 0 ? 'findings' : isComplete ? 'clean' : 'not-tested',
+    scenarios,
+    seeds,
+    cluster,
+    assumptions,
+    assumed: unique(runs.flatMap((run) => run.assumed)),
+    errors,
+    workloads,
+    cells,
+    findings,
+    notes: unique(runs.flatMap((run) => run.notes)),
+  }
+}

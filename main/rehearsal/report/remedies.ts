@@ -1,0 +1,213 @@
+import type { ObjectPatch, RehearsalObject, ScenarioName } from '../../../preload/contract/rehearsal.ts'
+import type { Container, DeploymentSpec } from '../../api/generated/types.ts'
+import { hostnameLabel, zoneLabel } from '../input/cluster-shape.ts'
+import { assumptionsFor, type CheckedInput } from '../input/input.ts'
+import { autoscalerOf, idOf, listOf, replicasOf, templateOf } from '../input/objects.ts'
+import { targetPortOf, targetsOf } from '../input/targets.ts'
+import { containerOnPort, type Workload } from '../input/workloads.ts'
+import type { SeedResult } from './findings.ts'
+
+/** One of the usual fixes. */
+export interface Remedy {
+  /** A clause such as `add a readiness probe`. */
+  readonly title: string
+  readonly patches: readonly ObjectPatch[]
+}
+
+type Spec = Partial<DeploymentSpec>
+
+/** The fixes that suit what the runs observed. `input` has the fixes of earlier rounds applied. */
+export function remediesFor(
+  input: CheckedInput,
+  workload: Workload,
+  scenario: ScenarioName,
+  results: readonly SeedResult[],
+): Remedy[] {
+  const fixes = new Remedies(input, workload)
+  const causes = new Set(results.flatMap((result) => result.causes.map(({ cause }) => cause)))
+  const problems = results.flatMap((result) => result.problems)
+  const has = (kind: string, cause = /^/): boolean =>
+    problems.some((each) => each.kind === kind && cause.test(each.cause))
+  const isRollout = scenario === 'rolling-restart' || scenario === 'upgrade'
+  const outage = (): Remedy | undefined => {
+    if (isRollout) return fixes.surge() ?? fixes.replicas()
+    return fixes.replicas() ?? (scenario === 'drain' ? fixes.budget() : undefined)
+  }
+  return [
+    causes.has('not-listening') && fixes.readinessProbe(),
+    (causes.has('exited') || causes.has('killed-in-flight')) && fixes.preStop(),
+    causes.has('no-endpoints') && !has('single-location') && outage(),
+    has('single-location') && fixes.spread(scenario === 'zone-failure' ? zoneLabel : hostnameLabel),
+    has('drain-blocked') && (fixes.relaxedBudget() ?? fixes.preferredAntiAffinity()),
+    has('rollout-stuck', /anti-affinity|free ports|topology spread|Insufficient|exceeded quota|Multi-Attach/) &&
+      fixes.noSurge(),
+    has('unschedulable', /anti-affinity/) && fixes.preferredAntiAffinity(),
+  ].filter((remedy) => remedy !== undefined && remedy !== false)
+}
+
+/** Each method returns undefined if the workload has that fix already, or cannot take it. */
+class Remedies {
+  readonly #input: CheckedInput
+  readonly #workload: Workload
+  readonly #spec: Spec
+  readonly #replicas: number
+
+  constructor(input: CheckedInput, workload: Workload) {
+    this.#input = input
+    this.#workload = workload
+    this.#spec = workload.object.spec ?? {}
+    this.#replicas = replicasOf(workload.object, input.objects, input.namespace)
+  }
+
+  readinessProbe(): Remedy | undefined {
+    const servers = this.#servers().filter(([container]) => !container.readinessProbe)
+    if (servers.length === 0) return undefined
+    const changes = servers.map(
+      ([container, port]) => [container, { readinessProbe: { tcpSocket: { port } } }] as const,
+    )
+    return { title: 'add a readiness probe', patches: [this.#podPatch(this.#containers(changes))] }
+  }
+
+  preStop(): Remedy | undefined {
+    const { assumptions } = this.#input
+    const { requestSeconds } = assumptionsFor(assumptions, this.#workload.id)
+    // Proxies batch changes for up to a second more.
+    const seconds = Math.max(5, Math.ceil(assumptions.propagationSeconds.max + 1.5 + requestSeconds))
+    const servers = this.#servers().filter(([{ lifecycle }]) => (lifecycle?.preStop?.sleep?.seconds ?? 0) < seconds)
+    const grace = this.#workload.spec.terminationGracePeriodSeconds ?? 30
+    const needsGrace = grace < seconds + 2
+    if (servers.length === 0 && !needsGrace) return undefined
+    const changes = servers.map(([container]) => {
+      const { exec, httpGet } = container.lifecycle?.preStop ?? {}
+      const preStop = { ...(exec && { exec: null }), ...(httpGet && { httpGet: null }), sleep: { seconds } }
+      return [container, { lifecycle: { preStop } }] as const
+    })
+    const hadHook = servers.some(([{ lifecycle }]) => lifecycle?.preStop)
+    const titles = [
+      ...(servers.length > 0 ? [`${hadHook ? 'make the preStop hook a' : 'add a preStop'} sleep of ${seconds} s`] : []),
+      ...(needsGrace ? [`raise the grace period to ${seconds + 25} s`] : []),
+    ]
+    const spec = { ...(needsGrace && { terminationGracePeriodSeconds: seconds + 25 }), ...this.#containers(changes) }
+    return { title: titles.join(', '), patches: [this.#podPatch(spec)] }
+  }
+
+  surge(): Remedy | undefined {
+    const { strategy } = this.#spec
+    if (this.#workload.id.kind !== 'Deployment') return undefined
+    if (/^0%?$/.test(String(strategy?.rollingUpdate?.maxUnavailable))) return undefined
+    return this.#strategy('start each new pod before an old one stops', { maxSurge: 1, maxUnavailable: 0 })
+  }
+
+  noSurge(): Remedy | undefined {
+    const title = 'stop an old pod before its replacement starts'
+    const rollingUpdate = { maxSurge: 0, maxUnavailable: 1 }
+    if (this.#workload.id.kind === 'Deployment') return this.#strategy(title, rollingUpdate)
+    if (this.#workload.id.kind !== 'DaemonSet') return undefined
+    return { title, patches: [this.#patch(this.#workload.object, { updateStrategy: { rollingUpdate } })] }
+  }
+
+  replicas(): Remedy | undefined {
+    const { id, object } = this.#workload
+    if (this.#replicas > 1 || id.kind === 'Pod' || id.kind === 'DaemonSet') return undefined
+    const autoscaler = autoscalerOf(id, this.#input.objects, this.#input.namespace)
+    const { maxReplicas = 0 } = (autoscaler?.spec ?? {}) as { maxReplicas?: number }
+    const patch = autoscaler
+      ? this.#patch(autoscaler, { minReplicas: 2, ...(maxReplicas < 2 && { maxReplicas: 2 }) })
+      : this.#patch(object, { replicas: 2 })
+    return { title: 'run 2 replicas', patches: [patch] }
+  }
+
+  budget(): Remedy | undefined {
+    const { id, budgets } = this.#workload
+    if (budgets.length > 0) return this.#setBudget('tighten')
+    if (!this.#spec.selector) return undefined
+    const { name, namespace } = id
+    const target = { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', namespace, name }
+    const body = {
+      apiVersion: target.apiVersion,
+      kind: target.kind,
+      metadata: { name, namespace },
+      spec: { maxUnavailable: 1, selector: this.#spec.selector },
+    }
+    return { title: 'add a disruption budget', patches: [{ target, action: 'create', body }] }
+  }
+
+  relaxedBudget(): Remedy | undefined {
+    return this.#setBudget('relax')
+  }
+
+  spread(topologyKey: string): Remedy | undefined {
+    const matchLabels = this.#spec.selector?.matchLabels ?? templateOf(this.#workload.object).metadata?.labels
+    const constraint = { maxSkew: 1, topologyKey, whenUnsatisfiable: 'DoNotSchedule', labelSelector: { matchLabels } }
+    return {
+      title: `spread the replicas over ${topologyKey === zoneLabel ? 'zones' : 'nodes'}`,
+      patches: [this.#podPatch({ topologySpreadConstraints: [{ ...constraint, nodeTaintsPolicy: 'Honor' }] })],
+    }
+  }
+
+  preferredAntiAffinity(): Remedy | undefined {
+    const rules = this.#workload.spec.affinity?.podAntiAffinity
+    const required = listOf(rules?.requiredDuringSchedulingIgnoredDuringExecution)
+    if (required.length === 0) return undefined
+    const podAntiAffinity = {
+      requiredDuringSchedulingIgnoredDuringExecution: null,
+      preferredDuringSchedulingIgnoredDuringExecution: [
+        ...listOf(rules?.preferredDuringSchedulingIgnoredDuringExecution),
+        ...required.map((podAffinityTerm) => ({ weight: 100, podAffinityTerm })),
+      ],
+    }
+    return { title: 'make the anti-affinity preferred', patches: [this.#podPatch({ affinity: { podAntiAffinity } })] }
+  }
+
+  #setBudget(verb: string): Remedy | undefined {
+    const budgets = this.#workload.budgets.filter(({ spec }) => spec?.maxUnavailable !== 1)
+    if (budgets.length === 0) return undefined
+    return {
+      title: `${verb} the disruption budget to maxUnavailable 1`,
+      patches: budgets.map((budget) =>
+        this.#patch(budget as unknown as RehearsalObject, {
+          ...(budget.spec?.minAvailable !== undefined && { minAvailable: null }),
+          maxUnavailable: 1,
+        }),
+      ),
+    }
+  }
+
+  #strategy(title: string, rollingUpdate: object): Remedy {
+    return {
+      title,
+      patches: [this.#patch(this.#workload.object, { strategy: { type: 'RollingUpdate', rollingUpdate } })],
+    }
+  }
+
+  /** The containers that get requests, each with a port. */
+  #servers(): [Container, number | string][] {
+    const { objects, namespace } = this.#input
+    const servers = new Map<Container, number | string>()
+    for (const target of targetsOf(objects, namespace, [this.#workload])) {
+      const port = targetPortOf(target.port)
+      const container = containerOnPort(this.#workload.spec, port)
+      if (container && !servers.has(container)) servers.set(container, port)
+    }
+    return [...servers]
+  }
+
+  #containers(changes: readonly (readonly [Container, object])[]): object {
+    const lists: Record<string, object[]> = {}
+    for (const [container, change] of changes) {
+      const field = listOf(this.#workload.spec.containers).includes(container) ? 'containers' : 'initContainers'
+      ;(lists[field] ??= []).push({ name: container.name, ...change })
+    }
+    return lists
+  }
+
+  #podPatch(spec: object): ObjectPatch {
+    const { object } = this.#workload
+    return this.#patch(object, object.kind === 'Pod' ? spec : { template: { spec } })
+  }
+
+  #patch(object: RehearsalObject, spec: object): ObjectPatch {
+    const target = { apiVersion: object.apiVersion, ...idOf(object, this.#input.namespace) }
+    return { target, action: 'patch', body: { spec } }
+  }
+}

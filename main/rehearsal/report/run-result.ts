@@ -1,0 +1,38 @@
+import type { FindingCause, FindingKind, RehearsalNote, RehearsalRun } from '../../../preload/contract/rehearsal.ts'
+
+/** Times are virtual ms after the run's start time. */
+export interface Problem {
+  readonly kind: Exclude<FindingKind, 'lost-requests'>
+  readonly title: string
+  readonly cause: string
+  readonly atMs: number
+}
+
+/** What happened to one workload in one run. */
+export interface WorkloadResult {
+  readonly key: string
+  skipped?: string
+  notTested?: string
+  /** When the scenario first acted on it. */
+  startedAtMs?: number
+  requests: number
+  lost: number
+  unavoidable: number
+  /** When the first lost request was sent. */
+  firstLostAtMs?: number
+  readonly causes: FindingCause[]
+  readonly problems: Problem[]
+  readonly targets: string[]
+}
+
+export interface RunResult {
+  readonly workloads: readonly WorkloadResult[]
+  readonly assumed: readonly string[]
+  readonly errors: readonly string[]
+  readonly notes: readonly RehearsalNote[]
+}
+
+/** The messages of a worker thread, which answers each `RehearsalRun` that it is sent. */
+export type WorkerAnswer = { readonly result: RunResult } | { readonly failure: string }
+
+export type Execute = (run: RehearsalRun) => Promise<RunResult>

@@ -1,0 +1,27 @@
+import { checkPrimeSync } from 'node:crypto'
+import { parentPort } from 'node:worker_threads'
+import type { RehearsalRun } from '../../../preload/contract/rehearsal.ts'
+import { useNativeCurves } from '../../api/machinery/x509/ecdsa.ts'
+import { nativeCurves } from '../../api/machinery/x509/native-curves.node.ts'
+import { usePrimalityTest } from '../../api/machinery/x509/rsa.ts'
+import type { WorkerAnswer } from '../report/run-result.ts'
+import { performHeadless } from './headless.node.ts'
+
+/** A thread of the pool. It performs one run at a time. */
+const port = parentPort!
+const post = (answer: WorkerAnswer): void => port.postMessage(answer)
+
+useNativeCurves(nativeCurves)
+usePrimalityTest(checkPrimeSync)
+
+/** The loader saves this thread's bytecode once this resolves. */
+export const started = new Promise<void>((resolve) =>
+  port.on('message', (run: RehearsalRun) => {
+    void performHeadless(run)
+      .then(
+        (result) => post({ result }),
+        (error: unknown) => post({ failure: error instanceof Error ? error.message : String(error) }),
+      )
+      .then(resolve)
+  }),
+)
