@@ -51,7 +51,9 @@ export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: 
       workload,
       scenario,
       title: problem?.title ?? `Lost ${grouped(figures.lost)} of ${grouped(figures.requests)} requests`,
-      cause: problem?.cause ?? main!,
+      cause:
+        problem?.cause ??
+        `${affected.some(({ hadOutage }) => hadOutage) ? 'For a time, no replica was Ready. ' : ''}${main}`,
       causes,
       ...figures,
       seeds: affected.map(({ seed }) => seed),

@@ -99,6 +99,7 @@ export function bestFix(trials: readonly Trial[], kind: FindingKind): RehearsalF
     .map((remedy) => remedy.title)
     .join(', ')
     .replace(/, (?!.*, )/, ' and ')
+    .replace(/\b(add .*(?:,| and)) add /g, '$1 ')
   return {
     title: title[0]!.toUpperCase() + title.slice(1),
     patches: combined(best.remedies.flatMap(({ patches }) => patches)),

@@ -28,6 +28,7 @@ export function remediesFor(
   const problems = results.flatMap((result) => result.problems)
   const has = (kind: string, cause = /^/): boolean =>
     problems.some((each) => each.kind === kind && cause.test(each.cause))
+  const hadOutage = results.some((result) => result.hadOutage && result.lost > 0) || causes.has('no-endpoints')
   const isRollout = scenario === 'rolling-restart' || scenario === 'upgrade'
   const outage = (): Remedy | undefined => {
     if (isRollout) return fixes.surge() ?? fixes.replicas()
@@ -36,7 +37,7 @@ export function remediesFor(
   return [
     causes.has('not-listening') && fixes.readinessProbe(),
     (causes.has('exited') || causes.has('killed-in-flight')) && fixes.preStop(),
-    causes.has('no-endpoints') && !has('single-location') && outage(),
+    hadOutage && !has('single-location') && outage(),
     has('single-location') && fixes.spread(scenario === 'zone-failure' ? zoneLabel : hostnameLabel),
     has('drain-blocked') && (fixes.relaxedBudget() ?? fixes.preferredAntiAffinity()),
     has('rollout-stuck', /anti-affinity|free ports|topology spread|Insufficient|exceeded quota|Multi-Attach/) &&

@@ -20,6 +20,8 @@ export interface WorkloadResult {
   unavoidable: number
   /** When the first lost request was sent. */
   firstLostAtMs?: number
+  /** At some time during the scenario, it had no Ready pod that was not terminating. */
+  hadOutage?: boolean
   readonly causes: FindingCause[]
   readonly problems: Problem[]
   readonly targets: string[]

@@ -127,6 +127,11 @@ export class Subject {
       )
   }
 
+  checkOutage(): void {
+    if (this.result.startedAtMs === undefined) return
+    if (!this.pods().some((pod) => isPodReady(pod) && !pod.metadata.deletionTimestamp)) this.result.hadOutage = true
+  }
+
   begin(): void {
     this.result.startedAtMs ??= this.#stage.elapsedMs
   }
@@ -182,7 +187,10 @@ export async function whileProgressing(
     // A state that a pod has been in before, as in a crash loop, is no progress.
     for (const pod of subjects.flatMap((subject) => subject.pods()))
       seen.add(`${pod.metadata.uid} ${pod.spec?.nodeName} ${isPodReady(pod)} ${pod.metadata.deletionTimestamp}`)
-    if (seen.size > size) changedAt = now
+    if (seen.size > size) {
+      changedAt = now
+      for (const subject of subjects) subject.checkOutage()
+    }
     if (now - changedAt > idleMs && subjects.every((subject) => now - changedAt > subject.patienceMs())) return false
     if (now - start > waitMaxMs) {
       for (const { result } of subjects) result.notTested ??= 'It was still changing after an hour of simulated time.'

@@ -6,7 +6,7 @@ import { serviceKind } from '../../../api/kinds/core/service.ts'
 import { matchesLabels } from '../../../api/machinery/labels.ts'
 import { bundledCatalogue } from '../../../node/runtime/images/bundled-catalogue.ts'
 import type { ImageManifest } from '../../../node/runtime/images/image.ts'
-import { parseReference } from '../../../node/runtime/images/reference.ts'
+import { canonicalReference, parseReference } from '../../../node/runtime/images/reference.ts'
 import { placeholderImage } from '../../../node/runtime/images/remote/foreign-image.ts'
 import { setSubstitution, type Substitute } from '../../../node/runtime/substitution.ts'
 import { refuseCommand } from '../../../programs/servers/placeholder.ts'
@@ -34,17 +34,18 @@ export function usePlaceholders(stage: Stage, objects: readonly RehearsalObject[
     const { metadata, spec } = templateOf(job ?? object)
     return spec ? [{ namespace: object.metadata.namespace, labels: metadata?.labels, spec }] : []
   })
-  const names = new Set(pods.flatMap(({ spec }) => containersOf(spec).map(({ image }) => image)))
+  const names = new Set(pods.flatMap(({ spec }) => containersOf(spec).map(({ image }) => canonical(image))))
   const images = new Map<string, ImageManifest>()
-  const imageOf = (name: string): ImageManifest | undefined => {
+  const imageOf = (given: string): ImageManifest | undefined => {
+    const name = canonical(given)
     const reference = names.has(name) && !images.has(name) && parseReference(name)
     if (reference) images.set(name, placeholderImage(bundledCatalogue(), reference))
     return images.get(name)
   }
-  const { registries } = stage.cluster.images
+  const preloaded = stage.cluster.images.registries.preloaded.map(canonical)
   setSubstitution(stage.cluster.kernel, {
     // The cluster's own pods still need the real one.
-    imageFor: (name) => (registries.preloaded.includes(name) ? undefined : imageOf(name)),
+    imageFor: (name) => (preloaded.includes(canonical(name)) ? undefined : imageOf(name)),
     substituteFor({ namespace, name, uid }, config) {
       const pod = stage.objects.get<Pod>(podKind, namespace, name)
       if (!pod?.spec) return undefined
@@ -58,6 +59,12 @@ export function usePlaceholders(stage: Stage, objects: readonly RehearsalObject[
       return substituteOf(stage, pod, container, image, config.runsToCompletion === true)
     },
   })
+}
+
+/** Returns '' for an invalid name. */
+function canonical(image: unknown): string {
+  const reference = typeof image === 'string' && parseReference(image)
+  return reference ? canonicalReference(reference) : ''
 }
 
 function substituteOf(stage: Stage, pod: Pod, container: Container, image: ImageManifest, isTask: boolean): Substitute {
