@@ -82,7 +82,7 @@ test.each([
   ['stat -c %C /', 'stat with the format %C', 1],
   ['ps -o wchan', 'ps with the column wchan', 1],
   ['dig +trace web', 'dig +trace', 1],
-  ['openssl passwd x', 'openssl passwd', 1],
+  ['openssl passwd -6 x', 'openssl passwd -6', 1],
   ['openssl genrsa -aes256', 'openssl genrsa -aes256', 1],
 ])('%s is refused by name', async (script, feature, code) => {
   expect(await sh('ubuntu', script)).toBe(`exit ${code}`)

@@ -48,6 +48,7 @@ import { gzip } from './coreutils/archives/gzip-command.ts'
 import * as ends from './coreutils/text/head-tail.ts'
 import { demoApp } from './servers/demo-app.ts'
 import { podcli, podinfo } from './servers/podinfo.ts'
+import { htpasswd } from './servers/htpasswd.ts'
 import { httpd } from './servers/httpd/httpd.ts'
 import * as identity from './coreutils/system/identity-tools.ts'
 import * as launch from './coreutils/processes/launch-tools.ts'
@@ -201,6 +202,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['hpa-example', servers.hpaExample],
   ['http-echo', servers.httpEcho],
   ['httpbin', servers.httpbin],
+  ['htpasswd', htpasswd],
   ['httpd', httpd],
   ['id', identity.id],
   ['ifconfig', net.ifconfig],

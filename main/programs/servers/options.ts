@@ -66,3 +66,9 @@ export const smallHttpdOptions: OptionTable = {
   noEffect: '-r=',
   notSimulated: '-i -u= -d= -e= -m=',
 }
+
+export const htpasswdOptions: OptionTable = {
+  simulated: '-c -n -b -i -m -B -C= -s -p -D -v',
+  notSimulated: '-2 -5 -r= -d',
+  exitCode: 2,
+}

@@ -1,6 +1,8 @@
-import { md5, sha1 } from '@noble/hashes/legacy.js'
-import { compareSync } from 'bcryptjs'
+import { sha1 } from '@noble/hashes/legacy.js'
+import { compareSync, hashSync } from 'bcryptjs'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { cryptSalt, md5Crypt } from '../lib/md5-crypt.ts'
 
 /** Maximum bcrypt cost. A comparison blocks the whole simulation, and each increment doubles its duration. */
 const costMax = 12
@@ -40,30 +42,27 @@ async function compare(context: ProcessContext, password: string, hash: string):
     await context.work(0.3, 3)
     return md5Crypt(password, magic, salt!) === hash
   }
-  if (hash.startsWith('{SHA}')) return btoa(String.fromCharCode(...sha1(encoder.encode(password)))) === hash.slice(5)
+  if (hash.startsWith('{SHA}')) return sha1Hash(password) === hash
   if (hash.startsWith('{PLAIN}')) return password === hash.slice(7)
   const scheme = /^(?:\$[56y]\$|\{SSHA\})/.exec(hash)?.[0] ?? (/^[./\w]{13}$/.test(hash) ? 'DES' : undefined)
   return scheme === undefined ? false : `a password hash of type ${scheme}`
 }
 
-const alphabet = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
-
-function md5Crypt(password: string, magic: string, salt: string): string {
-  const hash = (...parts: Uint8Array[]): Uint8Array =>
-    parts.reduce((sum, part) => sum.update(part), md5.create()).digest()
-  const key = encoder.encode(password)
-  const seed = encoder.encode(salt)
-  const none = new Uint8Array()
-  const alternate = hash(key, seed, key)
-  const parts = [key, encoder.encode(magic), seed, key.map((_, index) => alternate[index % 16]!)]
-  for (let bits = key.length; bits > 0; bits >>= 1) parts.push(bits & 1 ? new Uint8Array(1) : key.subarray(0, 1))
-  let sum = hash(...parts)
-  for (let round = 0; round < 1000; round++)
-    sum = hash(round % 2 ? key : sum, round % 3 ? seed : none, round % 7 ? key : none, round % 2 ? sum : key)
-  let text = ''
-  for (const group of [[0, 6, 12], [1, 7, 13], [2, 8, 14], [3, 9, 15], [4, 10, 5], [11]]) {
-    const value = group.reduce((bits, index) => (bits << 8) | sum[index]!, 0)
-    for (let digit = 0; digit <= group.length; digit++) text += alphabet[(value >> (6 * digit)) & 63]
+/** Hashes a password for an htpasswd entry. `cost` is bcrypt's. */
+export async function hashPassword(
+  context: ProcessContext,
+  password: string,
+  scheme: 'md5' | 'sha1' | 'bcrypt',
+  cost: number,
+): Promise<string> {
+  if (scheme === 'sha1') return sha1Hash(password)
+  if (scheme === 'md5') {
+    await context.work(0.3, 3)
+    return md5Crypt(password, '$apr1$', cryptSalt(context.random, 8))
   }
-  return `${magic}${salt}$${text}`
+  if (cost > costMax) throw new NotSimulatedError(`a bcrypt cost above ${costMax}`, 'the command fails')
+  await context.work(2 ** cost * hostMsPerRound)
+  return hashSync(password, `$2y$${String(cost).padStart(2, '0')}$${cryptSalt(context.random, 22)}`)
 }
+
+const sha1Hash = (password: string): string => `{SHA}${btoa(String.fromCharCode(...sha1(encoder.encode(password))))}`

@@ -9,7 +9,7 @@ import { portToDial } from './startup.ts'
 import { refusal } from '../../lib/option-scan.ts'
 import type { OptionTable } from '../../lib/option-table.ts'
 import { readOptions } from '../../lib/options.ts'
-import { askPassword } from '../ask-password.ts'
+import { askPassword } from '../../lib/ask-password.ts'
 import { isListed } from '../missing-command.ts'
 import { missingAdminCommands, mysqladminOptions, mysqlOptions } from './options.ts'
 

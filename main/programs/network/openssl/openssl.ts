@@ -11,6 +11,7 @@ import { sha384Bytes, sha512Bytes } from '../../../api/machinery/sha512.ts'
 import { md5, sha1 } from '../../lib/digest.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { input, isAlgorithm, modulusLine, OpenSslError, output, readArguments, textInput } from './arguments.ts'
+import { passwd } from './passwd.ts'
 import { makeKey, request } from './request.ts'
 import { sClient } from './s-client.ts'
 import { verify, x509 } from './x509.ts'
@@ -42,6 +43,7 @@ const commands: Readonly<Record<string, Command>> = {
   ec: (context, words) => convertKey(context, 'ec', words),
   pkey: (context, words) => convertKey(context, 'pkey', words),
   dgst: digest,
+  passwd,
   rand: random,
   base64: (context, words) => encode(context, ['-base64', ...words]),
   enc: encode,
@@ -53,7 +55,7 @@ const commands: Readonly<Record<string, Command>> = {
 }
 
 const otherCommands = `asn1parse ca ciphers cmp cms crl crl2pkcs7 dhparam dsa dsaparam engine errstr fipsinstall gendsa
-  info kdf list mac nseq ocsp passwd pkcs12 pkcs7 pkcs8 pkeyparam pkeyutl prime rehash rsautl s_server s_time sess_id smime
+  info kdf list mac nseq ocsp pkcs12 pkcs7 pkcs8 pkeyparam pkeyutl prime rehash rsautl s_server s_time sess_id smime
   speed spkac srp storeutl ts`
 
 /** The certificate and key commands of OpenSSL. */

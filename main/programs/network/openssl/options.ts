@@ -138,6 +138,15 @@ export const dgstOptions: OptionTable = {
   error,
 }
 
+export const passwdOptions: OptionTable = {
+  simulated: '-in= -stdin -noverify -table -reverse -salt= -apr1 -1',
+  noEffect: '-quiet',
+  notSimulated: '-5 -6 -aixmd5 -rand= -writerand= -provider-path= -provider= -propquery=',
+  help: '-help',
+  syntax: 'words',
+  error,
+}
+
 export const randOptions: OptionTable = {
   simulated: '-out= -hex -base64',
   notSimulated: '-engine= -rand= -writerand= -provider-path= -provider= -propquery=',
