@@ -16,7 +16,7 @@ metadata:
   name: ingress-nginx
 rules:
   - apiGroups: [""]
-    resources: [pods, services, namespaces, secrets]
+    resources: [pods, services, namespaces, secrets, configmaps]
     verbs: [list, watch]
   - apiGroups: [""]
     resources: [events]
@@ -50,6 +50,12 @@ metadata:
   name: nginx
 spec:
   controller: k8s.io/ingress-nginx
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: ingress-nginx-controller
+  namespace: ingress-nginx
 ---
 apiVersion: v1
 kind: Service
@@ -90,6 +96,7 @@ spec:
             - /nginx-ingress-controller
             - --controller-class=k8s.io/ingress-nginx
             - --ingress-class=nginx
+            - --configmap=$(POD_NAMESPACE)/ingress-nginx-controller
           env:
             - name: POD_NAME
               valueFrom:

@@ -76,6 +76,7 @@ test('an Ingress routes requests to Services by host and path', async () => {
       (await lab.client.list(podKind, {})).items.filter(
         (pod) => pod.metadata.labels?.['app'] === 'coffee' && isPodReady(pod),
       ).length === 2 &&
+      (await lab.client.get(deploymentKind, 'ingress-nginx-controller', 'ingress-nginx')).status?.readyReplicas === 1 &&
       ((await lab.client.get(ingressKind, 'cafe', 'default')).status?.loadBalancer?.ingress?.length ?? 0) > 0,
     120_000,
     'the Ingress to have an address',

@@ -34,7 +34,7 @@ export function hosted(context: ContainerProcess, name: string): DaemonHost {
 }
 
 /** klog's header: severity, month and day, time. */
-function klogHeader(level: 'info' | 'warning' | 'error', time: number): string {
+export function klogHeader(level: 'info' | 'warning' | 'error', time: number): string {
   const iso = new Date(time).toISOString()
   return `${{ info: 'I', warning: 'W', error: 'E' }[level]}${iso.slice(5, 7)}${iso.slice(8, 10)} ${iso.slice(11, 23)}000       1`
 }

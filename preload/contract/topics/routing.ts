@@ -46,7 +46,7 @@ export interface RouteCertificate {
   readonly hostnames?: readonly string[]
   /** As `namespace/name`. */
   readonly secret: string
-  /** PEM. Both are empty in a published table. */
+  /** PEM. Both are empty in a published table, and in an entry that selects the dialect's default. */
   readonly certificate: string
   readonly key: string
 }
@@ -135,6 +135,8 @@ export interface RouteBackend {
   readonly viaClusterIp?: boolean
   /** Takes the requests while the Service has no ready endpoints. */
   readonly fallback?: RouteBackend
+  /** The rule's affinity does not apply to it. */
+  readonly noAffinity?: boolean
   /** Its share of the requests fails. */
   readonly refusal?: RouteRefusal
 }
@@ -147,6 +149,10 @@ export interface CookieAffinity {
   readonly expiresSeconds?: number
   /** Whether the cookie also outranks overrides and weights. */
   readonly pinsBackend?: boolean
+  /** The cookie is a key for consistent hashing, so that a new endpoint takes over a share of the sessions. */
+  readonly rebalances?: boolean
+  /** A retry goes to the session's endpoint again. */
+  readonly staysOnFailure?: boolean
 }
 
 /** 0 is no limit. */
@@ -163,6 +169,8 @@ export type UpstreamFailure = 'connect-failure' | 'connect-timeout' | 'reset' | 
 export interface RouteRetry {
   /** Including the first. */
   readonly tries: number
+  /** No try starts later than this after the request. */
+  readonly withinMs?: number
   readonly on: readonly UpstreamFailure[]
   readonly statuses?: readonly number[]
   /** Whether POST, PATCH and LOCK are repeated after they were sent. */
@@ -204,7 +212,7 @@ export interface CorsFilter {
   readonly exposeHeaders?: string
   readonly credentials?: boolean
   readonly maxAgeSeconds?: number
-  /** As ingress-nginx: every OPTIONS request is a preflight, every response has all headers, and `*` is sent as is. */
+  /** As ingress-nginx: an allowed origin's OPTIONS is a preflight, all headers are always sent, and `*` stays `*`. */
   readonly unconditional?: boolean
 }
 
@@ -231,7 +239,13 @@ export type RouteFilter = (
   /** Addresses and CIDRs. `deny` is read first. With `allow`, all others are denied. */
   | { readonly type: 'source'; readonly allow?: readonly string[]; readonly deny?: readonly string[] }
   /** `users` has the htpasswd hash of each user. The hashes are empty in a published table. */
-  | { readonly type: 'basic-auth'; readonly realm: string; readonly users: Readonly<Record<string, string>> }
+  | {
+      readonly type: 'basic-auth'
+      readonly realm: string
+      readonly users: Readonly<Record<string, string>>
+      /** Clients that pass these lists need no password. */
+      readonly waivedFor?: { readonly allow?: readonly string[]; readonly deny?: readonly string[] }
+    }
   | { readonly type: 'body-size'; readonly maxBytes: number }
   | RateLimitFilter
   | {

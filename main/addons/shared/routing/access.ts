@@ -7,7 +7,7 @@ type FilterOf<T> = Extract<RouteFilter, { type: T }>
 const bucketsMax = 10_000
 const networks = new WeakMap<readonly string[], IpNetwork[]>()
 
-function inRanges(ranges: readonly string[], address: string): boolean {
+export function inRanges(ranges: readonly string[], address: string): boolean {
   let parsed = networks.get(ranges)
   if (!parsed) {
     parsed = ranges.flatMap((range) => {
@@ -35,7 +35,7 @@ export function checkBodySize({ maxBytes }: FilterOf<'body-size'>, { request }: 
   return { outcome: 'too-large', status: 413, text, detail: { type: 'body-size', bytes } }
 }
 
-function credentialsOf(header = ''): [user: string, password: string] | undefined {
+export function credentialsOf(header = ''): [user: string, password: string] | undefined {
   const encoded = /^Basic +(\S+)$/i.exec(header)?.[1]
   try {
     const text = new TextDecoder().decode(Uint8Array.from(atob(encoded ?? ''), (each) => each.charCodeAt(0)))
@@ -48,10 +48,11 @@ function credentialsOf(header = ''): [user: string, password: string] | undefine
 
 /** A preview does not verify the password, because that takes the proxy's CPU time. */
 export function checkCredentials(
-  { realm, users }: FilterOf<'basic-auth'>,
+  { realm, users, waivedFor }: FilterOf<'basic-auth'>,
   call: Call,
   verify: (password: string, hash: string) => Promise<boolean>,
 ): Answer | undefined | Promise<Answer | undefined> {
+  if (waivedFor && !checkSource({ type: 'source', ...waivedFor }, call)) return undefined
   const refuse = (type: 'no-credentials' | 'unknown-user' | 'wrong-password', text: string): Answer => ({
     outcome: 'unauthorized',
     status: 401,

@@ -1,38 +1,25 @@
-import type { CookieAffinity, RouteBackend, RouteRule } from '../../../../preload/contract/topics/routing.ts'
-import { fnv64 } from '../../../api/machinery/hash.ts'
-import { hostPort, type Endpoint } from '../../../kernel/network/connection.ts'
+import type { RouteBackend, RouteRule } from '../../../../preload/contract/topics/routing.ts'
+import type { Endpoint } from '../../../kernel/network/connection.ts'
 import type { Random } from '../../../kernel/random.ts'
+import { isSessionOf } from './affinity.ts'
 import type { Call, Dialect } from './dialect.ts'
 import type { Upstream, UpstreamSource } from './endpoints.ts'
-import { cookieValue, mismatchOf } from './matching.ts'
+import { mismatchOf } from './matching.ts'
 
 const turnsMax = 10_000
-
-const affinityValue = (endpoint: Endpoint): string => fnv64(hostPort(endpoint)).toString(16).padStart(16, '0')
 
 export function endpointsOf({ viaClusterIp }: RouteBackend, upstream: Upstream | undefined): readonly Endpoint[] {
   const single = upstream?.externalName ?? (viaClusterIp ? upstream?.clusterIp : undefined)
   return single ? [single] : (upstream?.endpoints ?? [])
 }
 
-/** The endpoint that the request's affinity cookie names. */
-export function pinnedEndpoint(call: Call, endpoints: readonly Endpoint[]): Endpoint | undefined {
-  const affinity = call.rule?.affinity
-  const value = affinity && cookieValue(call.headers, affinity.cookie)
-  return value ? endpoints.find((endpoint) => affinityValue(endpoint) === value) : undefined
-}
-
-export function affinityCookie(affinity: CookieAffinity, endpoint: Endpoint, now: number): string {
-  const { cookie, attributes, expiresSeconds } = affinity
-  const expires = expiresSeconds && `Expires=${new Date(now + expiresSeconds * 1000).toUTCString()}`
-  return [`${cookie}=${affinityValue(endpoint)}`, expires, attributes].filter(Boolean).join('; ')
-}
-
 /** The backend that a cookie or an override chooses, whatever the weights. */
 export function forcedBackend(call: Call, rule: RouteRule, upstreams: UpstreamSource): RouteBackend | undefined {
   const pinned =
     rule.affinity?.pinsBackend &&
-    rule.backends.find((each) => pinnedEndpoint(call, endpointsOf(each, upstreams(each.service, call.preview))))
+    rule.backends.find(
+      (each) => isSessionOf(call, each) && endpointsOf(each, upstreams(each.service, call.preview)).length > 0,
+    )
   if (pinned) return pinned
   const override = rule.overrides?.find(({ match }) => !mismatchOf(match, call))
   return override && rule.backends[override.backend]

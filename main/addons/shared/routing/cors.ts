@@ -1,9 +1,11 @@
 import type { CorsFilter } from '../../../../preload/contract/topics/routing.ts'
 import type { MatchInput } from './matching.ts'
 
-export function isPreflight({ unconditional }: CorsFilter, { method, headers }: MatchInput): boolean {
+export function isPreflight({ unconditional, origins }: CorsFilter, { method, headers }: MatchInput): boolean {
   if (method !== 'OPTIONS') return false
-  return unconditional === true || (headers.origin !== undefined && 'access-control-request-method' in headers)
+  if (unconditional)
+    return origins.some((each) => each === '*' || originMatches(each, headers.origin?.toLowerCase() ?? ''))
+  return headers.origin !== undefined && 'access-control-request-method' in headers
 }
 
 function originMatches(pattern: string, origin: string): boolean {

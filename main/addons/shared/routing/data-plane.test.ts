@@ -195,9 +195,9 @@ test('an affinity cookie keeps a client on its endpoint', async () => {
   const { send, texts } = proxyFor([rule({ backends: [to('pair')], affinity: { cookie: 'id', attributes: 'Path=/' } })])
   const [cookie, attributes] = (await send()).headers['set-cookie'].split('; ')
   expect(attributes).toBe('Path=/')
-  expect(await texts(3, { headers: { cookie } })).toBe('a a a')
+  expect(await texts(3, { headers: { cookie } })).toMatch(/^(\w) \1 \1$/)
   expect((await send('/', { headers: { cookie } })).headers['set-cookie']).toBeUndefined()
-  expect(await texts(2, { headers: { cookie: 'id=stale' } })).toBe('b a')
+  expect((await send('/', { headers: { cookie: 'id=stale' } })).headers['set-cookie']).toMatch(/^id=\w{32}\|/)
 })
 
 test('a rate limit passes its burst, then leaks, and previews do not count', async () => {

@@ -2,7 +2,8 @@ import type { RouteBackend, RouteListener, RouteRetry } from '../../../../preloa
 import { textResponse, type HttpRequest, type HttpResponse, type ServerExchange } from '../../../kernel/http.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
 import type { Random } from '../../../kernel/random.ts'
-import { affinityCookie, Balancer, endpointsOf, forcedBackend, pinnedEndpoint } from './balancer.ts'
+import { sessionOf } from './affinity.ts'
+import { Balancer, endpointsOf, forcedBackend } from './balancer.ts'
 import type { Answer, Attempt, Call } from './dialect.ts'
 import type { Upstream, UpstreamSource } from './endpoints.ts'
 import { Filters, mirrorsOf, type FilterHost } from './filters.ts'
@@ -107,23 +108,25 @@ export class DataPlane {
     const connectMs = rule.timeouts?.connectMs ?? dialect.timeouts?.connectMs
     const deadline = clock.now() + (requestMs || Infinity)
     const isExternal = upstream.externalName !== undefined
-    const pinned = pinnedEndpoint(call, endpointsOf(backend, upstream))
-    const attempt = (endpoints: readonly Endpoint[], preferred?: Endpoint): void => {
-      const endpoint = preferred ?? this.#balancer.nextEndpoint(service, endpoints)
+    const retry = rule.retry ?? dialect.retry
+    const retryUntil = Math.min(deadline, clock.now() + (retry?.withinMs ?? Infinity))
+    const attempt = (endpoints: readonly Endpoint[]): void => {
+      const session = sessionOf(call, endpoints, random, clock.now())
+      const endpoint = session?.endpoint ?? this.#balancer.nextEndpoint(service, endpoints)
       const timeoutMs = Math.min(tryMs, deadline - clock.now())
       this.#client.send({ endpoint, isExternal, tls: backend.tls, request, timeoutMs, connectMs }, (result) => {
         call.attempts.push(result)
         if (result.failure) dialect.logFailure?.(call, result)
-        if (clock.now() < deadline && mayRetry(rule.retry ?? dialect.retry, call, result)) {
+        if (clock.now() < retryUntil && mayRetry(retry, call, result)) {
           const current = endpointsOf(backend, upstreams(backend.service))
           return attempt(current.length > 0 ? current : endpoints)
         }
         if (!result.response) return this.#answer(exchange, call, this.#failed(result, timeoutMs))
-        const cookie = rule.affinity && endpoint !== pinned && affinityCookie(rule.affinity, endpoint, clock.now())
+        const cookie = session?.cookie
         this.#respond(exchange, call, cookie ? withCookie(result.response, cookie) : result.response)
       })
     }
-    attempt(endpointsOf(backend, upstream), pinned)
+    attempt(endpointsOf(backend, upstream))
   }
 
   #mirror(backend: RouteBackend, { method, path, headers, body }: HttpRequest): void {

@@ -97,6 +97,8 @@ export interface Call extends MatchInput {
   readonly request: HttpRequest
   /** The client's address. */
   readonly client: string
+  /** The address that the connection comes from. */
+  readonly peer: string
   readonly scheme: 'http' | 'https'
   /** The listener's public port. */
   readonly port: number

@@ -31,9 +31,13 @@ export class ServiceEndpoints {
   #timer: { cancel(): void } | undefined
 
   /** With `sync`, changes to endpoints in use take effect at the next multiple of its interval, as in ingress-nginx. */
-  constructor(informers: Informers, sync?: { readonly clock: Clock; readonly intervalMs: number }) {
-    this.#services = informers.of(serviceKind)
-    this.#slices = informers.of(endpointSliceKind)
+  constructor(
+    informers: Informers,
+    sync?: { readonly clock: Clock; readonly intervalMs: number },
+    watched?: { readonly namespace?: string },
+  ) {
+    this.#services = informers.of(serviceKind, watched)
+    this.#slices = informers.of(endpointSliceKind, watched)
     this.#slices.addIndex(sliceIndex, ({ metadata }: EndpointSlice) => [
       objectKey(metadata.namespace, metadata.labels?.[serviceNameLabel] ?? ''),
     ])
@@ -54,7 +58,7 @@ export class ServiceEndpoints {
     const key = upstreamKey(ref)
     const known = this.#known.get(key)
     if (known) return known
-    const found = this.#read(ref)
+    const found = this.current(ref)
     if (found?.endpoints.length && !preview) this.#known.set(key, found)
     return found
   }
@@ -69,7 +73,8 @@ export class ServiceEndpoints {
     return upstreams
   }
 
-  #read({ namespace, name, port: wanted }: ServicePortRef): Upstream | undefined {
+  /** What the informers have now, which `resolve` may not return until the next sync. */
+  current({ namespace, name, port: wanted }: ServicePortRef): Upstream | undefined {
     const spec = this.#services.get(namespace, name)?.spec
     const port = spec?.ports?.find((each) => (typeof wanted === 'number' ? each.port : each.name) === wanted)
     if (spec?.type === 'ExternalName') {

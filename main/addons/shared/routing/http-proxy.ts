@@ -119,7 +119,8 @@ export class HttpProxy implements RunningProxy {
       certificateFor: (serverName) => {
         const name = serverName.toLowerCase()
         const listener = selectListener(port.listeners, name)
-        return (listener && selectCertificate(listener, name)) ?? defaultCertificate?.()
+        const found = listener && selectCertificate(listener, name)
+        return found?.key ? found : defaultCertificate?.()
       },
     }
     const port: Port = {

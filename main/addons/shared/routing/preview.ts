@@ -1,7 +1,8 @@
 import type { RouteBackend, RouteFilter, RouteListener } from '../../../../preload/contract/topics/routing.ts'
 import type { HttpRequest } from '../../../kernel/http.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
-import { endpointsOf, forcedBackend, pinnedEndpoint } from './balancer.ts'
+import { pinnedEndpoint } from './affinity.ts'
+import { endpointsOf, forcedBackend } from './balancer.ts'
 import type { Answer, Call } from './dialect.ts'
 import { applies, noBackend, resolveBackend, ruleProblem, startCall } from './router.ts'
 import type { RunningProxy } from './running-proxies.ts'
@@ -54,7 +55,7 @@ export function previewRequest(
   const backends = rule.backends.map((given): PreviewedBackend => {
     const { backend, upstream, answer: problem } = resolveBackend(dialect, upstreams, given, true)
     const all = endpointsOf(backend, upstream)
-    const pinned = pinnedEndpoint(call, all)
+    const pinned = pinnedEndpoint(call, backend, all)
     const copy = { ...call, upstream: { ...call.upstream, headers: { ...call.upstream.headers } } }
     return {
       backend,

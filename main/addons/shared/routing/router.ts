@@ -41,6 +41,7 @@ export function startCall(
     query,
     headers,
     client: dialect.clientAddress?.(request, peer) ?? peer,
+    peer,
     scheme: protocol === 'HTTPS' ? 'https' : 'http',
     port: publicPort ?? port,
     startedAt,

@@ -1,6 +1,7 @@
 import type { ConfigMap } from '../../generated/types.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
 import { ageColumn, column, nameColumn } from '../columns.ts'
+import { isControllerConfigMap, keyNotes, unknownKeyWarnings } from '../ingress-nginx-support.ts'
 import { defineKind } from '../kind.ts'
 import { validateConfigMap, validateConfigMapUpdate } from './config-map-validation.ts'
 
@@ -27,6 +28,8 @@ export const configMapKind = defineKind<ConfigMap>({
     },
     validate: validateConfigMap,
     validateUpdate: validateConfigMapUpdate,
+    warnings: (map) => (isControllerConfigMap(map) ? unknownKeyWarnings(map) : []),
+    notSimulated: (map) => (isControllerConfigMap(map) ? keyNotes(map) : []),
   },
   columns: [nameColumn(), column('Data', ['io.k8s.api.core.v1.ConfigMap', 'data'], entryCount), ageColumn()],
   health(map) {

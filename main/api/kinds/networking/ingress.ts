@@ -2,6 +2,7 @@ import type { Ingress, IngressBackend } from '../../generated/types.ts'
 import { compareBytes, quote } from '../../machinery/go-text.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
 import { ageColumn, column, nameColumn } from '../columns.ts'
+import { annotationNotes, unknownAnnotationWarnings } from '../ingress-nginx-support.ts'
 import { defineKind } from '../kind.ts'
 import type { Relation } from '../kind.ts'
 import { keepStatus, statusSubresource } from '../spec-and-status.ts'
@@ -55,10 +56,13 @@ export const ingressKind = defineKind<Ingress>({
     prepareForUpdate: keepStatus,
     validate: validateNewIngress,
     validateUpdate: validateIngress,
-    warnings: ({ metadata, spec: wanted }, old) =>
-      !old && metadata.annotations?.[ingressClassAnnotation] !== undefined && wanted?.ingressClassName === undefined
+    warnings: ({ metadata, spec: wanted }, old) => [
+      ...(!old && metadata.annotations?.[ingressClassAnnotation] !== undefined && wanted?.ingressClassName === undefined
         ? [`annotation ${quote(ingressClassAnnotation)} is deprecated, please use 'spec.ingressClassName' instead`]
-        : [],
+        : []),
+      ...unknownAnnotationWarnings(metadata.annotations),
+    ],
+    notSimulated: ({ metadata }) => annotationNotes(metadata.annotations),
   },
   subresources: [statusSubresource(validateIngressStatus)],
   columns: [

@@ -191,7 +191,10 @@ function authorityName({ subject, serial }: Certificate): string {
   return name ?? `serial:${BigInt(`0x${Array.from(serial, (byte) => byte.toString(16).padStart(2, '0')).join('')}`)}`
 }
 
-function goNameError({ alternativeNames: { dnsNames, ipAddresses }, subject }: Certificate, wanted: string): string {
+export function goNameError(
+  { alternativeNames: { dnsNames, ipAddresses }, subject }: Certificate,
+  wanted: string,
+): string {
   if (parseIp(wanted))
     return ipAddresses.length === 0
       ? `cannot validate certificate for ${wanted} because it doesn't contain any IP SANs`

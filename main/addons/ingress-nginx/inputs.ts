@@ -1,0 +1,28 @@
+import type { Secret, Service } from '../../api/generated/types.ts'
+import { decodeBase64 } from '../../api/machinery/codec/base64.ts'
+import type { Note } from '../../kernel/not-simulated.ts'
+import type { Flags } from './flags.ts'
+import type { Settings } from './settings.ts'
+
+/** Receives the controller's log lines and notes. */
+export interface Report {
+  warning(text: string): void
+  error(text: string): void
+  note(note: Note): void
+}
+
+/** What the configuration is built from, besides the Ingresses. Keys are `namespace/name`. */
+export interface Inputs {
+  readonly flags: Flags
+  readonly settings: Settings
+  readonly now: number
+  readonly report: Report
+  secret(key: string): Secret | undefined
+  service(key: string): Service | undefined
+}
+
+export const silentReport: Report = { warning() {}, error() {}, note() {} }
+
+export const notInStore = (key: string): string => `no object matching key "${key}" in local store`
+
+export const secretText = (base64: string): string => new TextDecoder().decode(decodeBase64(base64))

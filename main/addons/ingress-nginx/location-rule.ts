@@ -1,0 +1,276 @@
+import type {
+  CookieAffinity,
+  PathMatch,
+  RouteBackend,
+  RouteFilter,
+  RouteRefusal,
+  RouteRetry,
+  RouteRule,
+  ServicePortRef,
+} from '../../../preload/contract/topics/routing.ts'
+import type { Annotations } from './annotations.ts'
+import { splitWithCanary } from './canary.ts'
+import { customFilter, redirectTo } from './custom-filters.ts'
+import type { LoadedIngress } from './ingresses.ts'
+import { notInStore, type Inputs } from './inputs.ts'
+import { labelBackend, labelRule } from './logs.ts'
+import { rewrites, type Location } from './servers.ts'
+import { bodyBytesMax } from './values.ts'
+import { unknownVariable } from './variables.ts'
+
+export type Scheme = 'http' | 'https'
+
+/** Where a location stands. */
+export interface Place {
+  readonly server: string
+  readonly scheme: Scheme
+  readonly hasTls: boolean
+  readonly refusal: RouteRefusal | undefined
+  /** The rule is nginx's redirect from `/path` to a proxied location `/path/`. */
+  readonly addsSlash: boolean
+}
+
+/** Stands for the unlimited tries of `proxy-next-upstream-tries: 0`. */
+const triesMax = 20
+const defaultUpstream = 'upstream-default-backend'
+
+/** Undefined for a catch-all location that only answers 404. */
+export function locationRule(location: Location, path: PathMatch, place: Place, inputs: Inputs): RouteRule | undefined {
+  const { ingress, upstream } = location
+  const { settings } = inputs
+  if (!ingress) return catchAllRule(path, inputs)
+  const { annotations, object } = ingress
+  const label = {
+    server: place.server,
+    upstream: upstream?.name ?? defaultUpstream,
+    logsAccess: annotations.accessLog,
+    isLocation: true,
+    passwordFile: `/etc/ingress-controller/auth/${object.metadata.namespace}-${object.metadata.uid}-${annotations.auth?.secretUid}.passwd`,
+  }
+  const base = { source: location.source!, match: { path }, backends: [] }
+  const refusal = place.refusal ?? ingress.refusal ?? ownRefusal(annotations, inputs)
+  if (refusal) return labelRule({ ...base, refusal }, label)
+  if (place.addsSlash) {
+    const filters = [redirectTo(301, `$scheme://$host${location.path}$is_args$args`, `redirects to ${location.path}`)]
+    return labelRule({ ...base, filters }, label)
+  }
+  const isTls = annotations.protocol === 'HTTPS' || (annotations.protocol === 'AUTO_HTTP' && place.scheme === 'https')
+  const tls = isTls ? {} : undefined
+  const main = upstream
+    ? { service: upstream.service, weight: 1, tls, fallback: fallbackBackend(ingress, upstream.service, tls, inputs) }
+    : defaultBackend(inputs)
+  const access = accessFilters(location, ingress, inputs)
+  // The Lua balancer answers 503 before nginx checks access, and before it considers the canary.
+  const checksEndpoints = upstream && (access.length > 0 || upstream.canary)
+  const filters = [
+    ...bodyLimit(annotations.bodyBytesMax),
+    ...rewriteFilters(location, annotations, place, inputs),
+    ...(checksEndpoints
+      ? [customFilter('endpoints', 'answers 503 while the main backend has no endpoints', main!)]
+      : []),
+    ...access,
+    ...proxyFilters(annotations),
+    ...(upstream ? [] : [notFound(main)]),
+  ]
+  const on = annotations.nextUpstream.includes('off') ? [] : annotations.nextUpstream
+  const retry: RouteRetry = {
+    tries: annotations.tries > 0 ? Math.min(annotations.tries, triesMax) : triesMax,
+    withinMs: annotations.nextUpstreamMs || undefined,
+    on: [
+      ...(on.includes('error') ? (['connect-failure', 'reset', 'tls'] as const) : []),
+      ...(on.includes('timeout') ? (['connect-timeout', 'timeout'] as const) : []),
+    ],
+    statuses: on.filter((each) => each.startsWith('http_')).map((each) => Number(each.slice(5))),
+    nonIdempotent: on.includes('non_idempotent') || settings['retry-non-idempotent'],
+  }
+  return labelRule(
+    {
+      ...base,
+      ...(main && upstream?.canary ? splitWithCanary(main, upstream.canary) : { backends: main ? [main] : [] }),
+      filters,
+      affinity: location.isDefault ? undefined : cookieAffinity(location, annotations, place, inputs),
+      timeouts: { connectMs: annotations.connectMs, tryMs: annotations.readMs },
+      retry,
+    },
+    label,
+  )
+}
+
+function ownRefusal(
+  { denied, rewriteTarget, forwardedPrefix, upstreamHost, appRoot }: Annotations,
+  { report }: Inputs,
+): RouteRefusal | undefined {
+  if (denied !== undefined) return { reason: denied }
+  const variable = unknownVariable([rewriteTarget, forwardedPrefix, upstreamHost, appRoot].join(' '))
+  if (variable === undefined) return undefined
+  const feature = `the nginx variable ${variable} in an annotation`
+  report.note({ feature, instead: 'ingress-nginx answers 503 for this Ingress' })
+  return { reason: `${feature} is not simulated`, notSimulated: true }
+}
+
+const bodyLimit = (maxBytes: number): RouteFilter[] => (maxBytes > 0 ? [{ type: 'body-size', maxBytes }] : [])
+
+const notFound = (backend: RouteBackend | undefined): RouteFilter =>
+  customFilter(
+    'default-backend',
+    backend ? 'answers 404 while the default backend has no endpoints' : 'answers 404',
+    backend,
+  )
+
+function catchAllRule(path: PathMatch, inputs: Inputs): RouteRule | undefined {
+  const { settings } = inputs
+  const backend = defaultBackend(inputs)
+  if (!backend) return undefined
+  const { namespace, name } = backend.service
+  const rule: RouteRule = {
+    source: { kind: 'Service', namespace, name },
+    match: { path },
+    filters: [
+      ...bodyLimit(bodyBytesMax(settings['proxy-body-size'])),
+      { type: 'source', deny: settings['block-cidrs'] },
+      notFound(backend),
+    ],
+    backends: [backend],
+    timeouts: { connectMs: settings['proxy-connect-timeout'] * 1000, tryMs: settings['proxy-read-timeout'] * 1000 },
+  }
+  const logsAccess = settings['enable-access-log-for-default-backend']
+  return labelRule(rule, { server: '_', upstream: defaultUpstream, logsAccess, isLocation: true })
+}
+
+function firstPort(key: string, inputs: Inputs): ServicePortRef | undefined {
+  const { metadata, spec } = inputs.service(key) ?? {}
+  const port = spec?.ports?.[0]?.port
+  return port === undefined ? undefined : { namespace: metadata!.namespace!, name: metadata!.name, port }
+}
+
+function defaultBackend(inputs: Inputs): RouteBackend | undefined {
+  const key = inputs.flags.defaultBackend
+  const service = key ? firstPort(key, inputs) : undefined
+  if (key && !service) inputs.report.warning(`Error getting default backend "${key}": ${notInStore(key)}`)
+  return service && { service, weight: 1 }
+}
+
+/** The Service of the default-backend annotation, with the headers that tell it what failed. */
+function fallbackBackend(
+  { object: { metadata }, annotations }: LoadedIngress,
+  failed: ServicePortRef,
+  tls: RouteBackend['tls'],
+  inputs: Inputs,
+): RouteBackend | undefined {
+  const service = annotations.defaultBackend && firstPort(`${metadata.namespace}/${annotations.defaultBackend}`, inputs)
+  if (!service) return undefined
+  const headers = {
+    'x-code': '503',
+    'x-format': '$http_accept',
+    'x-namespace': service.namespace,
+    'x-ingress-name': metadata.name,
+    'x-service-name': failed.name,
+    'x-service-port': String(failed.port),
+  }
+  const filters = [customFilter('headers', 'sets X-Code: 503 and the names of the Ingress and Service', headers)]
+  const name = `custom-default-backend-${service.namespace}-${service.name}`
+  return labelBackend({ service, weight: 1, tls, filters }, { upstream: name })
+}
+
+/** nginx's rewrite phase, which comes before any access check. */
+function rewriteFilters(
+  location: Location,
+  annotations: Annotations,
+  place: Place,
+  { settings }: Inputs,
+): RouteFilter[] {
+  const { cors, redirect, rewriteTarget, forwardedPrefix, forceSslRedirect, sslRedirect } = annotations
+  const filters: RouteFilter[] = []
+  if (cors) filters.push(cors)
+  if (redirect) {
+    const { status, to } = redirect
+    if (![301, 302, 303, 307, 308].includes(status)) filters.push({ type: 'respond', status, body: to })
+    else if (to.startsWith('/')) filters.push(redirectTo(status, `$scheme://$host${to}`, `redirects to ${to}`))
+    else filters.push({ type: 'redirect', status, location: to })
+  }
+  if (rewrites(location)) {
+    const rewrite = { pattern: location.path, ignoreCase: true, target: rewriteTarget!, forwardedPrefix }
+    filters.push(customFilter('rewrite', `rewrites the path to ${rewriteTarget}`, rewrite))
+  }
+  const mayBePlain = place.scheme === 'http' || settings['use-forwarded-headers']
+  const isExempt = settings['no-tls-redirect-locations'].some((prefix) => location.path.startsWith(prefix))
+  if (mayBePlain && !isExempt && (forceSslRedirect || (sslRedirect && place.hasTls))) {
+    const to = `https://$redirect_host${annotations.preserveTrailingSlash ? '$request_uri' : '$trimmed_request_uri'}`
+    filters.push(
+      customFilter('ssl-redirect', 'redirects HTTP to HTTPS', { status: settings['http-redirect-code'], to }),
+    )
+  }
+  return filters
+}
+
+function accessFilters(
+  { path }: Location,
+  { object, annotations }: LoadedIngress,
+  { settings }: Inputs,
+): RouteFilter[] {
+  const { limits, allow, satisfyAny } = annotations
+  const { exempt, connections } = limits
+  const zone = `${object.metadata.namespace}_${object.metadata.name}_${object.metadata.uid}`
+  const filters: RouteFilter[] = []
+  for (const [unit, requests, perSeconds] of [
+    ['rps', limits.perSecond, 1],
+    ['rpm', limits.perMinute, 60],
+  ] as const) {
+    const [burst, status] = [requests * limits.burstMultiplier, settings['limit-req-status-code']]
+    if (requests > 0)
+      filters.push({ type: 'rate-limit', zone: `${zone}_${unit}`, requests, perSeconds, burst, status, exempt })
+  }
+  if (connections > 0) {
+    const limit = { zone: `${zone}_conn`, connections, exempt, status: settings['limit-conn-status-code'] }
+    filters.push(customFilter('limit-connections', `allows each client ${connections} requests at a time`, limit))
+  }
+  // A location inherits block-cidrs only if it has no rule of its own.
+  const deny = allow.length + annotations.deny.length > 0 ? annotations.deny : settings['block-cidrs']
+  const source = { allow: allow.length > 0 ? allow : undefined, deny: deny.length > 0 ? deny : undefined }
+  const isPublic = settings['no-auth-locations'].some((prefix) => path.startsWith(prefix))
+  const auth = isPublic || annotations.auth?.realm === 'off' ? undefined : annotations.auth
+  if ((source.allow || source.deny) && !(auth && satisfyAny)) filters.push({ type: 'source', ...source })
+  if (auth) {
+    const waivedFor = satisfyAny && source.allow ? source : undefined
+    filters.push(
+      { type: 'basic-auth', realm: auth.realm, users: auth.users, waivedFor },
+      { type: 'request-headers', remove: ['Authorization'] },
+    )
+  }
+  return filters
+}
+
+function proxyFilters({ upstreamHost, affinity }: Annotations): RouteFilter[] {
+  const filters: RouteFilter[] = []
+  if (upstreamHost) filters.push(customFilter('headers', `sets Host: ${upstreamHost}`, { host: upstreamHost }))
+  if (affinity?.conditionalSameSite)
+    filters.push(customFilter('same-site', 'omits SameSite=None for browsers that reject it', affinity.cookie))
+  return filters
+}
+
+function cookieAffinity(
+  { ingressPath }: Location,
+  { affinity, useRegex }: Annotations,
+  { scheme }: Place,
+  { report }: Inputs,
+): CookieAffinity | undefined {
+  if (!affinity) return undefined
+  const { cookie, maxAge, domain, path, secure, sameSite } = affinity
+  if (useRegex && !path) report.warning('session-cookie-path should be set when use-regex is true')
+  const attributes = [
+    maxAge !== undefined && `Max-Age=${maxAge}`,
+    domain && `Domain=${domain}`,
+    `Path=${path ?? ingressPath}`,
+    (secure || scheme === 'https') && 'Secure',
+    'HttpOnly',
+    sameSite && `SameSite=${sameSite}`,
+  ]
+  return {
+    cookie,
+    attributes: attributes.filter(Boolean).join('; '),
+    expiresSeconds: affinity.expires,
+    pinsBackend: true,
+    rebalances: !affinity.persistent,
+    staysOnFailure: !affinity.changeOnFailure,
+  }
+}
