@@ -50,13 +50,14 @@ export function keyText(keys: string): readonly string[] {
     ])
 }
 
+/** An open menu counts too: it has type-ahead, and Escape closes it. */
 function isTyping(target: EventTarget | null): boolean {
   const element = target as HTMLElement | null
   return (
     !!element &&
     (element.isContentEditable ||
       /^(INPUT|TEXTAREA|SELECT)$/.test(element.tagName) ||
-      !!element.closest('.xterm, .cm-editor'))
+      !!element.closest('.xterm, .cm-editor, [role="menu"]'))
   )
 }
 
