@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { button, playBranchStory, region, skip, typeCommand } from './branch-story.ts'
+import { button, playBranchStory, region, runInPalette, skip, typeCommand } from './branch-story.ts'
 import { connectBridge } from './bridge-client.ts'
 import { launchBrowser } from './browser.ts'
 import { examPage } from './exam-page.ts'
@@ -179,6 +179,35 @@ const branch = (lab: LabProcess, page: Page): Promise<void> =>
     }),
   )
 
+async function rehearse(lab: LabProcess, page: Page): Promise<void> {
+  const { click, kubectl } = await openWindow(lab, page)
+  await click(/^Hide the terminal/)
+  await kubectl('create', 'namespace', 'shop')
+  for (const name of ['cart', 'checkout', 'web']) {
+    const replicas = name === 'checkout' ? 2 : 3
+    await kubectl('-n', 'shop', 'create', 'deployment', name, '--image=nginx', '--port=80', `--replicas=${replicas}`)
+    await kubectl('-n', 'shop', 'expose', 'deployment', name, '--port=80')
+  }
+  const probed = {
+    name: 'nginx',
+    readinessProbe: { httpGet: { port: 80 } },
+    lifecycle: { preStop: { sleep: { seconds: 5 } } },
+  }
+  const patch = JSON.stringify({ spec: { template: { spec: { containers: [probed] } } } })
+  await kubectl('-n', 'shop', 'patch', 'deployment', 'web', '-p', patch)
+  await runInPalette(page, 'Rehearse namespace shop')
+  await page.getByLabel('Seeds').fill('2')
+  await page.getByText(/^Copies/).waitFor()
+  if (isReview) await picture(page, 'rehearse-dialog')
+  await click('Start')
+  await page.getByRole('grid', { name: 'Results' }).waitFor({ timeout: 600_000 })
+  await picture(page, 'rehearse')
+  if (!isReview) return
+  await click('Open replay')
+  await region(page, 'Traffic').waitFor()
+  await picture(page, 'replay')
+}
+
 async function lessons(lab: LabProcess, page: Page): Promise<void> {
   await page.goto(lab.facts.window!)
   const click = (name: string | RegExp): Promise<void> => button(page, name).click()
@@ -252,6 +281,7 @@ const scenes: Record<string, { play: (lab: LabProcess, page: Page) => Promise<vo
   diagnosis: { play: diagnosis },
   raft: { play: raft, flags: ['--spec', 'ha'] },
   branch: { play: branch },
+  rehearse: { play: rehearse },
   lessons: { play: lessons },
   exam: { play: exam },
   ...(isReview && {
