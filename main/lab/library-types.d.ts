@@ -199,6 +199,16 @@ export interface RehearseOptions extends RehearseSource, RehearseRunOptions {
   readonly ignoreUnknownFields?: boolean
 }
 
+/** Without `workload` or `release`, every workload of the namespace. */
+export interface LabRehearseOptions extends RehearseRunOptions {
+  /** Default `default`. */
+  readonly namespace?: string
+  /** Such as `'Deployment/web'`. */
+  readonly workload?: string
+  /** The name of a Helm release. */
+  readonly release?: string
+}
+
 export interface ObjectId {
   readonly kind: string
   readonly namespace: string
@@ -308,6 +318,8 @@ export interface TestLab extends AsyncDisposable {
   readonly traffic: TestTraffic
   readonly faults: TestFaults
   readonly addons: TestAddons
+  /** Rehearses copies of this lab's workloads, with what they need. This lab is not changed. */
+  rehearse(options?: LabRehearseOptions): Promise<RehearseReport>
   /** Stops the cluster and removes its files. */
   stop(): Promise<void>
 }

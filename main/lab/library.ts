@@ -90,6 +90,7 @@ function testLab(lab: Lab): TestLab {
     async notSimulated() {
       return (await bridge().call('observe.noteList', null)).entries
     },
+    rehearse: async (options = {}) => (await import('./library-rehearse.ts')).rehearseLab(lab, options),
     traffic: testTraffic(lab),
     faults: testFaults(bridge, lab.spec.cloud !== undefined, () => advanceInTurn(1)),
     addons: testAddons(lab, inTurn, advanceInTurn),

@@ -55,6 +55,13 @@ describe('the Electron shell', () => {
     expect(app.output()).toBe('')
   })
 
+  test('runs "rehearse" beside the open window, with its exit code', async () => {
+    expect(await runAgain('rehearse', join(home, 'none.yaml'))).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining('none.yaml: no such file or folder'),
+    })
+  })
+
   test("the page has the preload's port and no Node APIs", async () => {
     expect(await app.page.evaluate('Object.keys(orrery).sort()')).toEqual(['onFrame', 'onState', 'send'])
     const names = ['require', 'process', 'module', 'Buffer']

@@ -117,3 +117,21 @@ test('faults take effect and are undone, and add-ons come and go', async () => {
     'the lab has stopped',
   ])
 })
+
+test("rehearses a lab's workload, and leaves it as it is", async () => {
+  const outcome = await withLab(`
+    const { execFileSync } = await import('node:child_process')
+    const command = [${JSON.stringify(join(root, 'out/main/orrery.js'))}, 'kubectl', '--kubeconfig', lab.kubeconfig]
+    const kubectl = (...args) => String(execFileSync(process.execPath, [...command, ...args]))
+    kubectl('apply', '-f', ${JSON.stringify(join(root, 'resources/lessons/tasks/rehearse/assets/web.yaml'))})
+    const options = { workload: 'Deployment/web', scenarios: ['rolling-restart'], seeds: [1], fixes: false }
+    const { findings } = await lab.rehearse(options)
+    const refusals = [{ workload: 'web' }, { seeds: 5 }, { signal: AbortSignal.abort(new Error('cancelled')) }]
+    for (const each of refusals) console.log(await lab.rehearse(each).catch((error) => error.message))
+    console.log(findings[0].kind, kubectl('get', 'deployment/web', '-o', 'jsonpath={.metadata.generation}'))
+    await lab.stop()`)
+  expect(outcome).toMatchObject({ code: 0, left: [] })
+  expect(outcome.stdout).toMatch(
+    /^a workload is such as .*\n.*an array of numbers, not 5\ncancelled\nlost-requests 1\n$/,
+  )
+})

@@ -72,6 +72,10 @@ test('npm pack builds unbuilt sources without warnings, and the package runs a l
   await viewerExited
   expect(greeting).toMatch(/^Connected to .*read-only/)
 
+  const sample = join(folder, 'package/resources/lessons/tasks/rehearse/assets/web.yaml')
+  const rehearse = [orrery, 'rehearse', sample, '--scenario=delete-pod', '--seeds=1', '--no-fixes']
+  expect(await run(process.execPath, rehearse, { ORRERY_HOME: folder })).toMatchObject({ code: 1, stderr: '' })
+
   symlinkSync(join(folder, 'package'), join(folder, 'node_modules/orrery'))
   mkdirSync(join(folder, 'node_modules/@kubernetes'))
   symlinkSync(join(root, 'node_modules/client-node-1'), join(folder, 'node_modules/@kubernetes/client-node'))

@@ -50,11 +50,13 @@ export function* documentsIn(
     if (current === undefined) line = 1 + lineBreaks(text, 0, text.search(/^---[^\S\n]*[^\s#]/m))
     else if (error instanceof YamlSyntaxError)
       line += lineBreaks(current, 0, Math.min(error.offset, current.trimEnd().length))
+    const hasTab = current !== undefined && /^ *\t/.test(text.split('\n', line)[line - 1] ?? '')
+    const hint = hasTab ? '; indent with spaces, not tabs' : pasteHint(text).replace('\n', '; ') || templateHint(text)
     const problem =
       error instanceof YamlSyntaxError
         ? `invalid YAML: ${error.problem}`
         : error.message.replace(/^error converting YAML to JSON: (yaml: )?/, 'invalid YAML: ')
-    throw new InputError(`${file}:${line}: ${problem}${pasteHint(text).replace('\n', '; ') || templateHint(text)}`)
+    throw new InputError(`${file}:${line}: ${problem}${hint}`)
   }
 }
 

@@ -15,7 +15,7 @@ export interface Rehearsed {
 /** Reads the user's files, and rehearses them. Rejects with InputError if they cannot be rehearsed. */
 export async function rehearseRequest(request: RehearsalRequest, options: RehearseOptions): Promise<Rehearsed> {
   try {
-    const prepared = await prepare(request, options.product)
+    const prepared = await prepare(request)
     const report = await rehearse(prepared.input, options)
     return { input: prepared.input, report: publishedReport(report, prepared, releaseOf(options.product)) }
   } catch (error) {

@@ -22,7 +22,7 @@ function reportWith(name: string) {
   const finding = (scenario: string) => ({
     ...{ ...figures, id: scenario, kind: 'lost-requests', workload, scenario, seeds: [1, 3], fix },
     ...{ title: 'Lost 57 of 1,200 requests', cause: `${name} had exited.` },
-    causes: [{ cause: 'refused', count: 57, text: 'refused', trace: ['sent', 'refused'] }],
+    causes: [{ cause: 'refused', count: 57, text: `${name} had exited.`, trace: ['sent', 'refused'] }],
   })
   const cell = (scenario: string, status: string, more = {}) => ({
     ...{ workload, scenario, status, runs: 3, requests: 1_200, lost: 0, unavoidable: 0 },
@@ -52,11 +52,11 @@ test('the text has the grid, each finding, one copy of a patch, and what the res
   const text = textReport(reportWith('web'))
   expect(text).toContain(`
 Workload        Rolling restart  Deleted pod  Scale-down  Drain       Node failure
-Deployment/web  57 LOST          57 LOST      skipped     NOT TESTED  clear
+Deployment/web  57 LOST          57 LOST      n/a         NOT TESTED  measured loss
 
 Finding 1: Deployment shop/web (web.yaml:1), rolling restart
   Lost 57 of 1,200 requests, in 2 of 3 runs (seeds 1, 3).
-  Cause: web had exited.
+  Cause, for 57 requests: web had exited.
 `)
   expect(parse(/^ {4}# Strategic.*?\n\n/ms.exec(text)[0])).toEqual({
     apiVersion: 'apps/v1',
@@ -81,7 +81,7 @@ test('control characters in names stay text', () => {
   const report = reportWith(markup)
   for (const output of [textReport(report), jsonReport(report), junitReport(report)])
     expect(output.replaceAll('\n', '')).toMatch(/^[ -~]+$/)
-  expect(textReport(report)).toContain(`Cause: ${shown} had exited.`)
+  expect(textReport(report)).toContain(`Cause, for 57 requests: ${shown} had exited.`)
   expect(JSON.parse(jsonReport(report))).toEqual(report)
 })
 
@@ -92,7 +92,7 @@ test.skipIf(xmllint('<a/>', '/a').error)('libxml2 reads the JUnit report, with m
   const xml = junitReport(reportWith(markup))
   const value = (path: string, from = xml): string => xmllint(from, `string(${path})`).stdout.trim()
   expect(value('//testsuite/@name')).toBe(`Deployment shop/${shown}`)
-  expect(value('//failure')).toContain(`Cause: ${shown} had exited.`)
+  expect(value('//failure')).toContain(`Cause, for 57 requests: ${shown} had exited.`)
   for (const [attribute, element, count] of [
     ['tests', 'testcase', '5'],
     ['failures', 'failure', '2'],

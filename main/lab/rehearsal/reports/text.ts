@@ -46,9 +46,8 @@ export function textReport(report: PublishedReport): string {
       if (finding.fix && !earlier) shownFixes.set(patches, index + 1)
       const source = report.workloads.find((each) => keyOfId(each) === keyOfId(finding.workload))?.source
       const place = `${workloadName(finding.workload)}${source ? ` (${source})` : ''}`
-      return section(`Finding ${index + 1}: ${place}, ${scenarioTitles[finding.scenario].toLowerCase()}`, [
-        ...findingLines(finding, earlier),
-      ])
+      const title = `Finding ${index + 1}: ${place}, ${scenarioTitles[finding.scenario].toLowerCase()}`
+      return section(title, findingLines(finding, earlier))
     }),
     ...section('Not tested', reasons(report, 'not-tested')),
     ...contextLines(report),
@@ -61,7 +60,7 @@ export function textReport(report: PublishedReport): string {
 export function contextLines(report: PublishedReport): string[] {
   const silent = report.workloads.filter(({ targets, notTested }) => targets.length === 0 && !notTested)
   return [
-    ...section('Skipped', reasons(report, 'skipped')),
+    ...section('Does not apply', reasons(report, 'skipped')),
     ...section(
       'No HTTP traffic, so only drains, rollouts and placement were tested',
       silent.map((each) => workloadName(each)),
@@ -97,8 +96,9 @@ function seedsText(seeds: readonly number[]): string {
 function grid({ workloads, scenarios, cells, findings }: PublishedReport): string[] {
   const hasNamespaces = new Set(workloads.map(({ namespace }) => namespace)).size > 1
   const mark = (cell: RehearsalCell | undefined): string => {
-    if (!cell || cell.status === 'skipped') return 'skipped'
-    if (cell.status !== 'findings') return cell.status === 'clear' ? 'clear' : 'NOT TESTED'
+    if (!cell || cell.status === 'skipped') return 'n/a'
+    if (cell.status === 'clear') return cell.unavoidable > 0 ? 'measured loss' : 'passed'
+    if (cell.status === 'not-tested') return 'NOT TESTED'
     const [first, ...more] = findings.filter(({ id }) => cell.findings.includes(id))
     const text = first!.kind === 'lost-requests' ? `${figure(first!.lost)} lost` : marks[first!.kind]
     return `${text.toUpperCase()}${more.length > 0 ? ` +${more.length}` : ''}`
@@ -127,7 +127,9 @@ export function findingLines(finding: Finding, earlier?: number): string[] {
   const [main, ...others] = causes
   const lines = [
     `${title}, in ${affectedRuns} of ${counted(runs, 'run')} (${seedsText(seeds)}).`,
-    `Cause: ${cause}`,
+    main && finding.kind === 'lost-requests'
+      ? `Cause, for ${counted(main.count, 'request')}: ${main.text}`
+      : `Cause: ${cause}`,
     ...indented(main?.trace ?? []),
     ...others.map(({ count, text }) => `Also, for ${counted(count, 'request')}: ${text}`),
   ]

@@ -40,6 +40,7 @@ spec:
 const chart = {
   'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
   'chart/values.yaml': 'replicas: 1\n',
+  'chart/templates/test.yaml': monitor.replace('web}', 'web, annotations: {helm.sh/hook: test}}'),
   'chart/templates/web.yaml': deployment('{{ .Release.Name }}').replace(': 2', ': {{ .Values.replicas }}'),
   'chart/templates/secret.yaml': `apiVersion: v1
 kind: Secret
@@ -69,7 +70,7 @@ function folderWith(files: Files): string {
 function read(files: Files, request: RehearsalRequest = {}) {
   const folder = folderWith(files)
   const placed = JSON.stringify({ paths: ['@'], ...request }).replaceAll('"@', JSON.stringify(folder).slice(0, -1))
-  return prepare(JSON.parse(placed), product).catch((error) => {
+  return prepare(JSON.parse(placed)).catch((error) => {
     throw new Error(error.message.replaceAll(`${folder}/`, '').replaceAll(folder, '.'))
   })
 }
@@ -93,13 +94,13 @@ describe('manifests', () => {
   test('reads a folder that links to itself once', async () => {
     const folder = folderWith({ 'web.yaml': deployment() })
     symlinkSync(folder, join(folder, 'loop'), 'junction')
-    expect(names(await prepare({ paths: [folder] }, product))).toEqual(['Deployment web'])
+    expect(names(await prepare({ paths: [folder] }))).toEqual(['Deployment web'])
   })
 
   test('reads UTF-16 with CRLF from standard input, and objects from a program', async () => {
     const standardInput = async () => Buffer.from(`\ufeff${deployment().replaceAll('\n', '\r\n')}`, 'utf16le')
     const objects = [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'given' } }]
-    expect(names(await prepare({ paths: ['-'], standardInput, objects }, product))).toEqual([
+    expect(names(await prepare({ paths: ['-'], standardInput, objects }))).toEqual([
       'Deployment web',
       'ConfigMap given',
     ])
@@ -111,7 +112,7 @@ describe('manifests', () => {
   })
 
   test.each([
-    [`${service}---\n${deployment().replace('  replicas', '\treplicas')}`, /^app.yaml:12: invalid YAML: found char/],
+    [`${service}---\n${deployment().replace('  replicas', '\treplicas')}`, /^app.yaml:12: invalid YAML: .*not tabs$/],
     [`${service}--- text\n`, /^app.yaml:6: invalid Yaml document separator/],
     [deployment().replace('image:', 'imagee:'), /^app.yaml:15: Deployment web: unknown field ".*\[0\].imagee"/],
     [deployment().replace('8080', '"8080"'), /^app.yaml:17: Deployment web: cannot unmarshal string/],

@@ -7,17 +7,15 @@ import {
   type RehearsalNote,
   type RehearsalObject,
 } from '../../../../preload/contract/rehearsal.ts'
-import type { Unstructured } from '../../../api/machinery/object.ts'
 import { defaultRelease, initialVersion, nearestRelease } from '../../../api/machinery/releases.ts'
 import { givenManifests } from '../../../cli/manifests/documents.ts'
-import { definedKinds, InputError, placeOf } from '../../../cli/manifests/manifest.ts'
+import { InputError, placeOf } from '../../../cli/manifests/manifest.ts'
 import { readPaths, type Contents, type ReadManifest } from '../../../cli/manifests/read-paths.node.ts'
 import { SpecError } from '../../../cluster/spec/spec-error.ts'
 import { versionNamed } from '../../../cluster/spec/version-spec.ts'
 import { epochOf } from '../../../rehearsal/input/cluster-spec.ts'
 import { assumptionsFor, checkAssumptions } from '../../../rehearsal/input/input.ts'
 import { idOf, isWorkload, keyOfId } from '../../../rehearsal/input/objects.ts'
-import { addonObjects } from '../../addons/addons.ts'
 import { mergeAssumptions, readAssumptions } from './assumptions.ts'
 import { omissionOf, validateManifests, type Omission } from './validate.ts'
 
@@ -53,15 +51,16 @@ export interface Prepared {
   readonly sources: ReadonlyMap<string, string>
 }
 
+/** What a chart's `.Capabilities` has besides the built-in kinds, since a rehearsal serves HTTPRoutes. */
+const customKinds = ['GatewayClass', 'Gateway', 'HTTPRoute'].map((kind) => `gateway.networking.k8s.io/v1/${kind}`)
+
 const objectOf = ({ object }: ReadManifest): RehearsalObject => object as RehearsalObject
 const namesOf = (id: ObjectId): string[] => [id.name, `${id.kind}/${id.name}`, keyOfId(id)]
 
 /** Reads, renders and validates a request's files. Throws InputError or RehearsalError. */
-export async function prepare(request: RehearsalRequest, product: string): Promise<Prepared> {
+export async function prepare(request: RehearsalRequest): Promise<Prepared> {
   const { namespace = 'default', seeds, scenarios, cluster, fixes } = request
   const version = versionOf(cluster?.kubernetesVersion)
-  // A rehearsal enables this add-on for the input's routes.
-  const customKinds = addonObjects('gateway-api', product).flatMap((object) => definedKinds(object as Unstructured))
   const seed = Math.min(...(seeds?.length ? seeds : defaultSeeds).slice(0, rehearsalLimits.seedsMax))
   const read = async ({ paths = [], objects = [], values = [], set = [], setString = [] }: Source, name: string) => {
     const contents = await readPaths(paths, {
@@ -94,7 +93,7 @@ export async function prepare(request: RehearsalRequest, product: string): Promi
     )
   const accept = ({ manifests }: Contents): { accepted: ReadManifest[]; omitted: Omission[] } => {
     const others = new Set(manifests.filter((each) => !idsOf([each]).every(isChosen)))
-    const options = { ...request, release: nearestRelease(version), namespace, customKinds }
+    const options = { ...request, release: nearestRelease(version), namespace }
     const { accepted, omitted } = validateManifests(
       manifests.filter((each) => !others.has(each)),
       options,

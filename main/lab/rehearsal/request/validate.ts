@@ -1,3 +1,4 @@
+import type { RehearsalObject } from '../../../../preload/contract/rehearsal.ts'
 import { apiVersionOf, type Kind } from '../../../api/kinds/kind.ts'
 import { kindsOf } from '../../../api/kinds/registry.ts'
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
@@ -11,8 +12,11 @@ import { schemaOf } from '../../../api/machinery/schema.ts'
 import { definedKinds, InputError, placeOf } from '../../../cli/manifests/manifest.ts'
 import type { ReadManifest } from '../../../cli/manifests/read-paths.node.ts'
 import { validateMetadata } from '../../../control-plane/apiserver/registry/metadata-validation.ts'
+import { hooksOf } from '../../../rehearsal/input/objects.ts'
 
 const problemsMax = 20
+/** A rehearsal installs these CRDs itself. */
+const gatewayGroup = 'gateway.networking.k8s.io'
 
 /** An object or field of the input that the rehearsal left out. */
 export interface Omission {
@@ -25,8 +29,6 @@ export interface Omission {
 export interface ValidateOptions {
   readonly release: Release
   readonly namespace: string
-  /** What the rehearsal's cluster serves besides the built-in kinds, as `GROUP/VERSION/KIND`. */
-  readonly customKinds: readonly string[]
   readonly skipUnknownKinds?: boolean | undefined
   readonly ignoreUnknownFields?: boolean | undefined
 }
@@ -48,7 +50,7 @@ export function validateManifests(
   options: ValidateOptions,
 ): { accepted: ReadManifest[]; omitted: Omission[] } {
   const kinds = kindsOf(options.release)
-  const custom = new Set([...options.customKinds, ...manifests.flatMap(({ object }) => definedKinds(object))])
+  const custom = new Set(manifests.flatMap(({ object }) => definedKinds(object)))
   const accepted: ReadManifest[] = []
   const omitted: Omission[] = []
   const problems: string[] = []
@@ -56,12 +58,15 @@ export function validateManifests(
   const seen = new Map<string, ReadManifest>()
   for (const manifest of manifests) {
     let { object } = manifest
+    const hooks = hooksOf(object as RehearsalObject)
+    // An install or upgrade never creates a chart's tests or its other hooks.
+    if (hooks.length > 0 && !hooks.some((hook) => /-(install|upgrade)$/.test(hook))) continue
     const { apiVersion = '', metadata } = object
     const { group } = parseGroupVersion(apiVersion)
     const problem = (text: string, field?: string): void =>
       void problems.push(`${placeOf(manifest, field)}: ${labelOf(object)}: ${text}`)
     const kind = kinds.find((each) => each.kind === object.kind && apiVersionOf(each) === apiVersion)
-    if (!kind && !custom.has(`${apiVersion}/${object.kind}`)) {
+    if (!kind && group !== gatewayGroup && !custom.has(`${apiVersion}/${object.kind}`)) {
       const builtIn = builtInProblem(object, kinds, options.release)
       if (options.skipUnknownKinds)
         omitted.push(omissionOf(manifest, builtIn ?? `no CustomResourceDefinition for ${apiVersion}`))
@@ -73,7 +78,7 @@ export function validateManifests(
       continue
     }
     const namespace = kind?.namespaced === false ? '' : metadata.namespace || options.namespace
-    const key = [group, object.kind, namespace, metadata.name, metadata.annotations?.['helm.sh/hook']].join('/')
+    const key = [group, object.kind, namespace, metadata.name, ...hooks].join('/')
     const earlier = metadata.name ? seen.get(key) : undefined
     if (earlier) {
       if (!jsonEqual(earlier.object, object)) problem(`is also defined at ${placeOf(earlier)}, differently`)
