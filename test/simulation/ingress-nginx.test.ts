@@ -252,6 +252,7 @@ test('default backends: of the annotation, the Ingress and the flag', async () =
   await it.sh(`kubectl -n ingress-nginx patch deployment ingress-nginx-controller --type=json -p '${JSON.stringify(patch)}'
     kubectl -n ingress-nginx rollout status deployment/ingress-nginx-controller; sleep 5`)
   expect(await backends('other', {}, 1)).toBe('green')
+  expect(await it.get('other/healthz')).toMatchObject({ status: 200, text: '' })
   expect(await it.sh(`curl -s --cacert c --resolve shop:443:${it.address} https://shop`)).toContain('Hostname: green')
   expect(await it.logs()).toContain('flag --enable-metrics is not simulated')
 })

@@ -25,6 +25,7 @@ import { nodeAddresses, serviceAddresses, withAddresses } from './status.ts'
 const syncMs = 1_000
 /** How often nginx's workers read the list of endpoints: BACKENDS_SYNC_INTERVAL. */
 const backendsSyncMs = 1_000
+const secretsWaitMs = 2_000
 
 /** Unlike `splitKey`, it takes any text, because users write these keys. */
 function nameParts(key: string): { namespace: string; name: string } {
@@ -95,7 +96,8 @@ export class IngressController {
     )
     optional.start()
     informers.start()
-    void informers.whenSynced().then(() => {
+    const secretsListed = Promise.race([optional.whenSynced(), host.clock.sleep(secretsWaitMs)])
+    void Promise.all([informers.whenSynced(), secretsListed]).then(() => {
       this.#sync()
       this.ready = true
     })

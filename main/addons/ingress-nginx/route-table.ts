@@ -93,6 +93,18 @@ function serverRules(server: Server, scheme: Scheme, hasTls: boolean, inputs: In
   for (const each of locations.filter(({ exact }) => !exact).sort((one, other) => other.path.length - one.path.length))
     if (each.path === '/' || isPair(each)) add(each, { type: 'prefix', value: each.ingressPath })
     else add(each, { type: 'text-prefix', value: each.path })
+  // The catch-all server has a location for health checks, which is longer than the root.
+  const last = rules.at(-1)
+  if (host === '' && last?.match.path?.type === 'prefix' && last.match.path.value === '/') {
+    const match = { path: { type: 'text-prefix', value: inputs.flags.healthPath } } as const
+    const health: RouteRule = {
+      source: last.source,
+      match,
+      filters: [{ type: 'respond', status: 200, body: '' }],
+      backends: [],
+    }
+    rules.splice(-1, 0, labelRule(health, { ...label, logsAccess: false }))
+  }
   return rules
 }
 

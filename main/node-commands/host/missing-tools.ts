@@ -33,6 +33,7 @@ const advice: Readonly<Record<string, string>> = {
   'emacs code gedit nvim pico': 'use vim or nano',
   'htop btop': 'use top, or kubectl top',
   python: 'use python3',
+  htpasswd: 'run apt-get install apache2-utils, or use openssl passwd -apr1',
   'pip pip3': 'nodes have only the standard library; run a python image with kubectl run',
   'go java node npm make gcc': 'nodes have no build tools; use a "This computer" tab',
   'socat ncat nmap': 'use nc',
@@ -52,7 +53,7 @@ export function adviceFor(tool: string): string | undefined {
 
 /** Tools that a real node lacks too, where the advice is about the machine and not about a limit of the simulation. */
 const foreignTools =
-  /^(?:minikube|kind|k3[ds]|microk8s|k0s|kops|eksctl|vagrant|multipass|brew|yum|dnf|apk|zypper|pacman|rpm|choco|winget|scoop|python|[gs]etenforce|open|xdg-open)$/
+  /^(?:minikube|kind|k3[ds]|microk8s|k0s|kops|eksctl|vagrant|multipass|brew|yum|dnf|apk|zypper|pacman|rpm|choco|winget|scoop|python|htpasswd|[gs]etenforce|open|xdg-open)$/
 
 /** Runs in place of a missing command. It has no file, so `command -v` still reports it as missing. */
 export function missingTool(command: string): Program | undefined {

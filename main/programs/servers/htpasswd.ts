@@ -1,3 +1,4 @@
+import { decodeBytes, encodeBytes } from '../../kernel/byte-text.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
@@ -93,7 +94,7 @@ async function readPassword(context: ProcessContext, fromInput: boolean, once: b
 function linesOf(context: ProcessContext, path: string): string[] {
   let lines: string[]
   try {
-    lines = context.files.readText(context.path(path)).split('\n')
+    lines = decodeBytes(context.files.read(context.path(path))).split('\n')
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     throw new Failure(
@@ -111,7 +112,7 @@ function linesOf(context: ProcessContext, path: string): string[] {
 
 async function save(context: ProcessContext, path: string, lines: readonly string[]): Promise<void> {
   try {
-    await openPath(context, path, 'write').write(new TextEncoder().encode(lines.map((line) => `${line}\n`).join('')))
+    await openPath(context, path, 'write').write(encodeBytes(lines.map((line) => `${line}\n`).join('')))
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     throw new Failure(1, `htpasswd: cannot create file ${path}`)
