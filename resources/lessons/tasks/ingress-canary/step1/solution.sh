@@ -1,0 +1,4 @@
+# The host, path and path type are those of the main Ingress.
+kubectl create ingress shop-canary --class=nginx --rule='shop.example/*=shop-v2:80' \
+  --annotation=nginx.ingress.kubernetes.io/canary=true \
+  --annotation=nginx.ingress.kubernetes.io/canary-weight=20

@@ -1,0 +1,5 @@
+# A total below 100 is ignored, so this is 1%.
+kubectl create ingress shop-canary --class=nginx --rule='shop.example/*=shop-v2:80' \
+  --annotation=nginx.ingress.kubernetes.io/canary=true \
+  --annotation=nginx.ingress.kubernetes.io/canary-weight=1 \
+  --annotation=nginx.ingress.kubernetes.io/canary-weight-total=5

@@ -1,0 +1,8 @@
+. /opt/orrery/lesson.sh
+address=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx)
+get() { curl -si -m 1 -H 'Host: shop.example' "${@:2}" "http://$address$1"; }
+challenges() { prints '^HTTP.* 401' get /admin && prints '^HTTP.* 401' get /admin/users -u ada:guess; }
+admits() { challenges && prints 'admin page' get /admin/users -u ada:practice; }
+check '/admin answers 401 without the password' challenges
+check 'ada reaches the admin page' admits
+guard 'The rest of the shop is public' prints 'shop page' get /cart
