@@ -47,6 +47,7 @@ import { grep } from './coreutils/text/grep.ts'
 import { gzip } from './coreutils/archives/gzip-command.ts'
 import * as ends from './coreutils/text/head-tail.ts'
 import { demoApp } from './servers/demo-app.ts'
+import { echoBasic } from './servers/echo-basic.ts'
 import { podcli, podinfo } from './servers/podinfo.ts'
 import { htpasswd } from './servers/htpasswd.ts'
 import { httpd } from './servers/httpd/httpd.ts'
@@ -172,6 +173,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['dpkg', dpkg],
   ['du', du],
   ['echo', echo],
+  ['echo-basic', echoBasic],
   ['echoserver', servers.echoServer],
   ['ed', ed],
   ['effective-user', effectiveUser],
