@@ -3,7 +3,6 @@ import { textResponse } from '../../kernel/http.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
-import type { DataPlaneState } from '../shared/gateway/implementation.ts'
 import { GatewayReconciler } from '../shared/gateway/reconciler.ts'
 import { ServiceEndpoints } from '../shared/routing/endpoints.ts'
 import { HttpProxy } from '../shared/routing/http-proxy.ts'
@@ -14,7 +13,6 @@ const supportedFeatures = [
   'Gateway',
   'GatewayAddressEmpty',
   'GatewayHTTPListenerIsolation',
-  'GatewayHTTPSListenerDetectMisdirectedRequests',
   'GatewayPort8080',
   'HTTPRoute',
   'HTTPRoute303RedirectStatusCode',
@@ -54,16 +52,13 @@ export function gatewayController(machine: Machine): Program {
       controllerName: 'orrery.example/gateway-controller',
       supportedFeatures,
       async provision(gateways, tableOf) {
-        const services = await syncServices(client, namespace, reconciler.resources.services.list(namespace), gateways)
+        const exposed = await syncServices(client, namespace, reconciler.resources.services.list(namespace), gateways)
         const table = tableOf(gateways, (listener, { gateway }) =>
-          targetPortOf(services.get(gateway.metadata.uid!), listener),
+          targetPortOf(exposed.get(gateway.metadata.uid!)?.service, listener),
         )
         if (table !== proxy.table) proxy.setTable(table)
         isReady = true
-        const states = new Map<string, DataPlaneState>()
-        for (const [uid, { spec }] of services)
-          states.set(uid, { addresses: [{ type: 'IPAddress', value: spec!.clusterIP }] })
-        return states
+        return exposed
       },
     })
     context.serveHttp(8081, (exchange) =>

@@ -74,19 +74,19 @@ export class GatewayReconciler {
   /** Asks for a reconcile, as after a change to a data plane's Deployment. */
   enqueue(): void {
     this.#isDirty = true
-    if (this.#isStarted && !this.#isRunning) void this.#run(true)
+    if (this.#isStarted && !this.#isRunning) void this.#run(batchMs)
   }
 
   #poll(): void {
     this.#host.clock.after(discoveryIntervalMs, () => {
-      if (!this.#isRunning) void this.#run(false)
+      if (!this.#isRunning) void this.#run(0)
       this.#poll()
     })
   }
 
-  async #run(waits: boolean): Promise<void> {
+  async #run(firstDelayMs: number): Promise<void> {
     this.#isRunning = true
-    let delayMs = waits ? batchMs : 0
+    let delayMs = firstDelayMs
     do {
       await this.#host.clock.sleep(delayMs)
       try {
@@ -98,7 +98,7 @@ export class GatewayReconciler {
         }
         delayMs = batchMs
       } catch (err) {
-        if (this.#isDirty || waits) this.#host.journal.error('Reconcile failed', { err })
+        this.#host.journal.error('Reconcile failed', { err })
         this.#isDirty = true
         delayMs = Math.min(2 * delayMs + batchMs, retryMaxMs)
       }
