@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseAllDocuments } from 'yaml'
 import type { AddonName, AddonState, AddonStatus } from '../../../preload/contract/addons.ts'
 import type { CatalogueEntry } from '../../addons/shared/addon.ts'
 import { catalogue } from '../../addons/table.ts'
 import type { DaemonSet, Deployment } from '../../api/generated/types.ts'
+import { parseYamlDocuments } from '../../api/machinery/codec/yaml.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
@@ -29,11 +29,11 @@ export function catalogueEntry(name: AddonName): CatalogueEntry {
   throw new LabUsageError(`unknown add-on ${JSON.stringify(name)}; the add-ons are ${names.join(', ')}`)
 }
 
-/** What enabling the add-on creates, in order. CRDs are slow to parse, so a caller can leave them out. */
-export function addonObjects(name: AddonName, product: string, { crds = true } = {}): KubeObject[] {
+/** What enabling the add-on creates, in order. */
+export function addonObjects(name: AddonName, product: string): KubeObject[] {
   const addon = catalogueEntry(name)
   return addon.manifests
-    .flatMap((manifest) => readManifest(manifest, product, crds))
+    .flatMap((manifest) => readManifest(manifest, product))
     .map((object) => addon.adjust?.(object) ?? object)
     .map((object) => {
       const labels = { ...object.metadata.labels, [ownerLabel]: name }
@@ -87,9 +87,7 @@ export class Addons {
 
   async #status(name: AddonName): Promise<AddonStatus> {
     if (catalogueEntry(name).unavailable?.(this.#spec)) return 'unavailable'
-    const wanted = addonObjects(name, this.#product, { crds: false }).filter(
-      ({ kind }) => kind === 'Deployment' || kind === 'DaemonSet',
-    )
+    const wanted = this.#objects(name).filter(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')
     const found = (await Promise.all(wanted.map((object) => this.#client.get(object)))).filter((each) => !!each)
     if (found.length < wanted.length) return 'disabled'
     if (!found.some(({ metadata }) => metadata.labels?.[ownerLabel] === name && !metadata.annotations?.[applied]))
@@ -106,20 +104,11 @@ function isAvailable(workload: KubeObject): boolean {
   return Boolean((workload as Deployment).status?.availableReplicas ?? (workload as DaemonSet).status?.numberAvailable)
 }
 
-function readManifest(
-  manifest: CatalogueEntry['manifests'][number],
-  product: string,
-  crds: boolean,
-): readonly KubeObject[] {
+function readManifest(manifest: CatalogueEntry['manifests'][number], product: string): readonly KubeObject[] {
   const source = 'sample' in manifest ? join(product, 'resources', 'manifests', manifest.sample) : manifest.yaml
-  const key = `${crds} ${source}`
-  if (!manifests.has(key)) {
+  if (!manifests.has(source)) {
     const text = 'sample' in manifest ? readFileSync(source, 'utf8') : source
-    const documents = text.split(/^(?=---$)/m).filter((each) => crds || !/^kind: CustomResourceDefinition$/m.test(each))
-    manifests.set(
-      key,
-      parseAllDocuments(documents.join('')).map((document) => document.toJS() as KubeObject),
-    )
+    manifests.set(source, parseYamlDocuments(text) as KubeObject[])
   }
-  return manifests.get(key)!
+  return manifests.get(source)!
 }
