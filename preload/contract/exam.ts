@@ -1,4 +1,7 @@
 export const examLengths = { short: { tasks: 5, minutes: 30 }, full: { tasks: 16, minutes: 120 } } as const
+/** A standard task has about four points, and a hard one about six. */
+export const examLevels = ['standard', 'hard'] as const
+export type ExamLevel = (typeof examLevels)[number]
 /** In percent. */
 export const passMark = 66
 /** In characters. */
@@ -10,6 +13,10 @@ export interface ExamOptions {
   readonly curriculum: 'cka' | 'ckad'
   readonly length: keyof typeof examLengths
   readonly seed: number
+  /** Default: `hard`. */
+  readonly level?: ExamLevel
+  /** Draws the tasks that this learner has seen least, so the seed alone does not give the same exam again. */
+  readonly preferUnseen?: boolean
 }
 
 interface Score {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { examLengths, passMark, type ExamOptions } from '../../preload/contract/exam.ts'
+import { examLengths, passMark, type ExamLevel, type ExamOptions } from '../../preload/contract/exam.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { randomSeed } from '../stores/seed.ts'
 import ConfirmDialog from './ConfirmDialog.vue'
@@ -15,10 +15,18 @@ const navigation = useNavigation()
 const { list, refresh } = useExamList()
 const curriculum = ref<ExamOptions['curriculum']>('cka')
 const length = ref<ExamOptions['length']>('short')
+const level = ref<ExamLevel>('standard')
 const seed = ref<number | ''>('')
 const reviewed = computed(() => navigation.place.path[1])
 
-const start = () => exam.start({ curriculum: curriculum.value, length: length.value, seed: seed.value || randomSeed() })
+const start = () =>
+  exam.start({
+    curriculum: curriculum.value,
+    length: length.value,
+    level: level.value,
+    seed: seed.value || randomSeed(),
+    preferUnseen: !seed.value,
+  })
 const discard = (id: string) => exam.discard(id).then(refresh)
 </script>
 
@@ -30,7 +38,7 @@ const discard = (id: string) => exam.discard(id).then(refresh)
   <div v-else class="home">
     <p>
       You see only the tasks and a terminal. Do them in any order, and flag those to return to. Everything is graded at
-      the end, with partial credit; the pass mark is {{ passMark }}%. The same seed gives the same exam.
+      the end, with partial credit; the pass mark is {{ passMark }}%.
     </p>
     <form @submit.prevent="start">
       <label>
@@ -49,11 +57,22 @@ const discard = (id: string) => exam.discard(id).then(refresh)
         </select>
       </label>
       <label>
+        <span class="label">Level</span>
+        <select v-model="level" class="field">
+          <option value="standard">Standard</option>
+          <option value="hard">Hard</option>
+        </select>
+      </label>
+      <label>
         <span class="label">Seed</span>
-        <input v-model="seed" class="field" type="number" min="1" max="999999" placeholder="Random" />
+        <input v-model="seed" class="field" type="number" min="1" max="999999" placeholder="Optional" />
       </label>
       <button class="button primary">Start the exam</button>
     </form>
+    <p class="second">
+      A Standard task has about four scored points, and a Hard one about six. Neither level was calibrated against the
+      real exam. Without a seed you get the tasks that you have seen least; a seed gives everyone the same exam.
+    </p>
     <p v-for="warning in list?.warnings" :key="warning" class="warning selectable" role="alert">{{ warning }}</p>
     <section v-if="list?.unfinished.length" aria-label="Unfinished exams">
       <h2>Unfinished</h2>
@@ -101,7 +120,7 @@ const discard = (id: string) => exam.discard(id).then(refresh)
 .past {
   display: grid;
   gap: var(--space-4);
-  max-width: 640px;
+  max-width: 720px;
 }
 .past {
   gap: var(--space-3);

@@ -9,9 +9,8 @@ const partCount = 4
 /** `orrery lesson test`, in parts that can run side by side. */
 export function testEachLesson(part) {
   const all = [...builtInIds(), ...examTaskIds()]
-  const sample = process.env.ORRERY_SAMPLE_LESSONS
-    ? sampleLessons(all, readHistory(join(import.meta.dirname, '../..')))
-    : all
+  const history = process.env.ORRERY_SAMPLE_LESSONS ? readHistory(join(import.meta.dirname, '../..')) : undefined
+  const sample = sampleLessons(all, history)
   // Each part takes an equal share of both kinds of test.
   const inPart = (ids) => ids.filter((_, index) => index % partCount === part - 1)
 
@@ -25,7 +24,7 @@ export function testEachLesson(part) {
   test.each(inPart(all.filter((id) => !sample.includes(id))))(
     '%s: its checks fail before the solution and pass after it',
     async (id) => {
-      const { accepted } = await testLesson(builtInLesson(id), { only: 'solution' })
+      const { accepted } = await testLesson(builtInLesson(id), { only: 'solution', variant: history.commitCount })
       expect(accepted).toBeGreaterThan(0)
     },
   )

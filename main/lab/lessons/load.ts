@@ -6,6 +6,7 @@ import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { checkRequest } from '../../live-traffic/inputs.ts'
 import { productFolder } from '../host/paths.ts'
 import { addonAsset } from './addon-assets.ts'
+import { atLevel } from './exam-levels.ts'
 import { readIndex, type IndexFile, type IndexPage, type IndexTraffic } from './index-file.ts'
 import { LessonFolder } from './lesson-folder.ts'
 import { lessonSpec, type Asset, type Lesson, type Page, type Step, type StepTraffic } from './lesson.ts'
@@ -70,6 +71,7 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
     finish,
   }
   folder.inField('parameters', () => variantsOf(lesson))
+  folder.inField('details', () => atLevel(lesson, 'hard'))
   return lesson
 }
 

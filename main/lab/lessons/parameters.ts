@@ -19,14 +19,18 @@ export function withParameters(lesson: Lesson, choose: (count: number, name: str
       if (outer.length > 1) throw new Error(`${whole} is nested more than once`)
       return fill(value, [...outer, name])
     })
-  const fillPage = <T extends Page>(page: T): T =>
-    JSON.parse(JSON.stringify(page), (_, value: unknown) => (typeof value === 'string' ? fill(value) : value)) as T
+  return { ...mapTexts(lesson, fill), parameters: undefined }
+}
+
+/** Changes every text and script of a lesson's pages. */
+export function mapTexts(lesson: Lesson, change: (text: string) => string): Lesson {
+  const changePage = <T extends Page>(page: T): T =>
+    JSON.parse(JSON.stringify(page), (_, value: unknown) => (typeof value === 'string' ? change(value) : value)) as T
   return {
     ...lesson,
-    parameters: undefined,
-    intro: lesson.intro && fillPage(lesson.intro),
-    steps: lesson.steps.map(fillPage),
-    finish: lesson.finish && fillPage(lesson.finish),
+    intro: lesson.intro && changePage(lesson.intro),
+    steps: lesson.steps.map(changePage),
+    finish: lesson.finish && changePage(lesson.finish),
   }
 }
 

@@ -2,10 +2,10 @@ import type { CheckResult } from '../../../preload/contract/lessons.ts'
 import { withHeadlessCluster } from '../../console/headless-cluster.node.ts'
 import type { Downloader } from '../../kernel/downloads.ts'
 import type { NoteEntry } from '../../kernel/not-simulated.ts'
+import { testedVariants } from './tested-variants.ts'
 import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
 import type { Lesson, Page, Step } from './lesson.ts'
 import { checkNotes } from './expected-notes.ts'
-import { variantsOf } from './parameters.ts'
 import { LessonRunner } from './runner.ts'
 
 /** Virtual seconds before each attempt of a check. A solution gets longer than the longest restart back-off. */
@@ -25,6 +25,8 @@ export interface TestOptions {
   readonly onNote?: (note: NoteEntry) => void
   readonly download?: Downloader
   readonly only?: (typeof answerKinds)[number]
+  /** Runs the solution in one variant, chosen by this number, instead of all. */
+  readonly variant?: number
 }
 
 export interface AnswerCounts {
@@ -35,14 +37,15 @@ export interface AnswerCounts {
 /** Resolves if each check fails before its solution, accepts the right answers and rejects the wrong ones. Otherwise
  *  rejects, naming the field. Solutions run in every variant; the other answers take the variants in turn. */
 export async function testLesson(lesson: Lesson, options: TestOptions = {}): Promise<AnswerCounts> {
-  const variants = variantsOf(lesson)
+  const { full, standard } = testedVariants(lesson)
+  const variants = [...full, ...standard]
   const wanted = (kind: TestOptions['only']): boolean => (options.only ?? kind) === kind
   const inVariant = async (
     index: number,
     kind: TestOptions['only'],
     work: (test: ClusterTest) => Promise<void>,
   ): Promise<void> => {
-    const variant = variants[index % variants.length]!
+    const variant = variants[index]!
     try {
       await withHeadlessCluster(
         variant.spec,
@@ -59,21 +62,24 @@ export async function testLesson(lesson: Lesson, options: TestOptions = {}): Pro
       )
     } catch (cause) {
       if (variants.length === 1) throw cause
-      throw new Error(`variant ${index % variants.length}: ${(cause as Error).message}`, { cause })
+      const name = index < full.length ? `variant ${index}` : 'standard level'
+      throw new Error(`${name}: ${(cause as Error).message}`, { cause })
     }
   }
   let [accepted, rejected] = [0, 0]
-  for (const index of wanted('solution') ? variants.keys() : []) {
+  const solved = options.variant === undefined ? variants.keys() : [options.variant % variants.length]
+  for (const index of wanted('solution') ? solved : []) {
     await inVariant(index, 'solution', (test) => test.acceptAll('solution'))
     accepted += lesson.steps.filter(({ verify }) => verify).length
   }
   const alternatives = lesson.steps.filter(({ alternative }) => alternative).length
   if (wanted('alternative') && alternatives > 0) {
-    await inVariant(variants.length - 1, 'alternative', (test) => test.acceptAll('alternative'))
+    await inVariant(full.length - 1, 'alternative', (test) => test.acceptAll('alternative'))
     accepted += alternatives
   }
   for (const [step, { wrong = [] }] of wanted('wrong') ? lesson.steps.entries() : []) {
-    for (const answer of wrong.keys()) await inVariant(answer, 'wrong', (test) => test.reject(step, answer))
+    for (const answer of wrong.keys())
+      await inVariant(answer % full.length, 'wrong', (test) => test.reject(step, answer))
     rejected += wrong.length
   }
   return { accepted, rejected }

@@ -1,6 +1,7 @@
 import { Random } from '../../kernel/random.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
-import { lessonSpec, type Lesson, type Page } from './lesson.ts'
+import { lessonSpec, type Lesson } from './lesson.ts'
+import { mapTexts } from './parameters.ts'
 
 const namespaces = 'billing catalog media payments search shipping support travel weather warehouse'.split(' ')
 const applications = 'portal checkout gallery ledger planner tracker viewer booking reports inbox'.split(' ')
@@ -28,10 +29,6 @@ export function vary(repairs: readonly Lesson[], random: Random): Lesson[] {
       8080: random.pick(['3000', '5000', '8000', '8081', '8888', '9090']),
     }
     const pattern = new RegExp(`\\b(${Object.keys(words).join('|')})\\b`, 'g')
-    const rename = <T extends Page>(page: T): T =>
-      JSON.parse(JSON.stringify(page), (_, value: unknown) =>
-        typeof value === 'string' ? value.replace(pattern, (word) => words[word]!) : value,
-      ) as T
-    return { ...repair, spec, steps: repair.steps.map(rename), finish: repair.finish && rename(repair.finish) }
+    return { ...mapTexts(repair, (text) => text.replace(pattern, (word) => words[word]!)), spec }
   })
 }

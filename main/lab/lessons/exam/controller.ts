@@ -69,7 +69,7 @@ export class ExamController {
 
   start(options: ExamOptions): Promise<void> {
     this.refuseDuringExam()
-    return this.resume(this.#store.create(planExam(options, examPool())))
+    return this.resume(this.#store.create(planExam(options, examPool(), this.#store.seen())))
   }
 
   async resume(id: string): Promise<void> {
@@ -101,11 +101,11 @@ export class ExamController {
   /** A task of a finished exam as a lesson. */
   taskLesson(id: string, number: number): Lesson {
     this.refuseDuringExam()
-    const { tasks } = this.#store.result(id)
+    const { tasks, level } = this.#store.result(id)
     const task = tasks.find((each) => each.number === number)
     if (!task) throw new LabUsageError(`the task number must be from 1 to ${tasks.length}`)
     if (!examTaskIds().includes(task.id)) throw new LabUsageError('this release of Orrery does not have that task')
-    const lesson = withChoice(builtInLesson(task.id), task.parameters)
+    const lesson = withChoice(builtInLesson(task.id), task.parameters, level)
     const host = hostOf(lesson)
     const where = host === lesson.spec.machines[0]!.name ? '' : `Solve this task on \`${host}\`: \`ssh ${host}\`.\n\n`
     return { ...lesson, kind: 'task', steps: lesson.steps.map((step) => ({ ...step, text: where + step.text })) }

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import * as v from 'valibot'
-import { notesMax } from '../../../../preload/contract/exam.ts'
+import { examLevels, notesMax } from '../../../../preload/contract/exam.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
 import { decodeTextStrictly } from '../../../kernel/text-file.ts'
 import { writePrivate } from '../../store/lab-file.ts'
@@ -23,6 +23,8 @@ const exam = {
   curriculum: v.picklist(['cka', 'ckad']),
   length: v.picklist(['short', 'full']),
   seed: count,
+  level: v.optional(v.picklist(examLevels)),
+  preferUnseen: v.optional(v.boolean()),
 }
 const task = {
   id: v.pipe(v.string(), v.regex(/^exam\/[\w-]+$/)),

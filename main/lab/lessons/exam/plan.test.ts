@@ -62,6 +62,7 @@ test.each([
   [{ seed: 0 }, 'from 1 to 999999'],
   [{ curriculum: 'cks' }, 'cka or ckad'],
   [{ length: 'toString' }, 'short or full'],
+  [{ level: 'easy' }, 'standard or hard'],
 ])('%o is refused', (options, message) => {
   expect(() => planExam({ curriculum: 'cka', length: 'full', seed: 1, ...(options as object) }, pool)).toThrow(message)
 })
@@ -82,7 +83,7 @@ test.each([[[]], [[3]], [[2, 3]], [[3, 3, 3, 3]], [[2, 3, 2, 3, 3]]])(
 )
 
 test('many seeds test each combination once', () => {
-  const keys = drawnTasks(seeds, pool).map(({ task }) => `${task.id} ${task.question}`)
+  const keys = drawnTasks(seeds, pool).map(({ name, task }) => `${task.id} ${name.split(' ')[1]} ${task.question}`)
   expect(new Set(keys).size).toBe(keys.length)
   expect(keys.length).toBeGreaterThan(0.9 * pool.length * combinationsOf(parameters).length)
 })

@@ -1,4 +1,4 @@
-import { examLengths, type ExamOptions } from '../../../../preload/contract/exam.ts'
+import { examLengths, examLevels, type ExamLevel, type ExamOptions } from '../../../../preload/contract/exam.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import { builtInLesson, examTaskIds } from '../catalogue.ts'
@@ -7,6 +7,9 @@ import type { Lesson } from '../lesson.ts'
 import { withParameters } from '../parameters.ts'
 import { seeded } from '../variation.ts'
 import { combinationsOf, type Choice } from './combinations.ts'
+import { clusterNames, inCluster } from '../exam-hosts.ts'
+import { atLevel } from '../exam-levels.ts'
+import { leastSeen, type SeenExam } from './unseen.ts'
 
 /** A task with its parameters filled in. It is plain JSON, so that a stored exam does not depend on the pool. */
 export interface PlannedTask {
@@ -39,7 +42,9 @@ export function examPool(): Lesson[] {
 }
 
 /** Draws one task for each domain, and the rest in proportion to the domains' weights. No task is drawn twice. */
-export function planExam({ curriculum, length, seed }: ExamOptions, pool: readonly Lesson[]): ExamPlan {
+export function planExam(options: ExamOptions, pool: readonly Lesson[], seen: readonly SeenExam[] = []): ExamPlan {
+  const { curriculum, length, seed, level = 'hard' } = options
+  const preferUnseen = options.preferUnseen === true
   const random = seeded(seed)
   const topicOf = ({ topics }: Lesson): string => topics.find((topic) => topic.startsWith(`${curriculum}/`)) ?? ''
   const shares = domains
@@ -47,6 +52,7 @@ export function planExam({ curriculum, length, seed }: ExamOptions, pool: readon
     .map((domain) => ({ domain, drawn: 0, unused: pool.filter((task) => topicOf(task) in domain.topics) }))
   if (shares.length === 0) throw new LabUsageError('the curriculum must be cka or ckad')
   if (!Object.hasOwn(examLengths, length)) throw new LabUsageError('the length must be short or full')
+  if (!examLevels.includes(level)) throw new LabUsageError('the level must be standard or hard')
   const { tasks: count, minutes } = examLengths[length]
   const deficit = ({ domain, drawn }: (typeof shares)[number]): number =>
     (count * domain.weight) / 100 - drawn + (drawn === 0 ? count : 0)
@@ -55,21 +61,28 @@ export function planExam({ curriculum, length, seed }: ExamOptions, pool: readon
     const [share] = shares.filter(({ unused }) => unused.length > 0).sort((a, b) => deficit(b) - deficit(a))
     if (!share) throw new Error(`the exam needs ${count} tasks, and the pool has ${drawn.length}`)
     share.drawn++
-    const [lesson] = share.unused.splice(random.below(share.unused.length), 1)
-    drawn.splice(random.below(drawn.length + 1), 0, { lesson: lesson!, domain: share.domain.title })
+    const drawnIds = drawn.map(({ lesson }) => lesson.id)
+    const lesson = random.pick(preferUnseen ? leastSeen(share.unused, drawnIds, curriculum, seen) : share.unused)
+    share.unused = share.unused.filter((other) => other !== lesson)
+    drawn.splice(random.below(drawn.length + 1), 0, { lesson, domain: share.domain.title })
   }
   const weights = percentages(drawn.map(({ lesson }) => lesson.weight ?? 1))
-  const tasks = drawn.map(({ lesson, domain }, index) => ({
-    ...planTask(lesson, random.pick(combinationsOf(lesson.parameters))),
-    domain,
-    weight: weights[index]!,
-  }))
-  return { curriculum, length, seed, title: `${curriculum.toUpperCase()} mock exam ${seed}`, minutes, tasks }
+  const unusedNames = [...clusterNames]
+  const tasks = drawn.map(({ lesson, domain }, index) => {
+    const parameters = random.pick(combinationsOf(lesson.parameters))
+    const [cluster] = unusedNames.splice(random.below(unusedNames.length), 1)
+    const task = planTask(inCluster(withChoice(lesson, parameters, level), cluster!))
+    return { ...task, parameters, domain, weight: weights[index]! }
+  })
+  // A seed in the title would promise the same exam to others.
+  const details = `${preferUnseen ? '' : ` ${seed}`}${level === 'standard' ? ' (standard)' : ''}`
+  const title = `${curriculum.toUpperCase()} mock exam${details}`
+  return { curriculum, length, seed, level, preferUnseen, title, minutes, tasks }
 }
 
 /** A later release may have given the task more parameters or fewer values; those take the first value. */
-export function withChoice(lesson: Lesson, choice: Choice): Lesson {
-  return withParameters(lesson, (count, name) => ((choice[name] ?? count) < count ? choice[name]! : 0))
+export function withChoice(lesson: Lesson, choice: Choice, level: ExamLevel = 'hard'): Lesson {
+  return withParameters(atLevel(lesson, level), (count, name) => ((choice[name] ?? count) < count ? choice[name]! : 0))
 }
 
 export function hostOf({ host, spec }: Lesson): string {
@@ -82,13 +95,12 @@ export function lessonOf({ id, spec, assets }: PlannedTask): Lesson {
   return { id, title: '', description: '', kind: 'exam', topics: [], spec, assets: files, steps: [] }
 }
 
-function planTask(lesson: Lesson, parameters: Choice): Omit<PlannedTask, 'domain' | 'weight'> {
-  const { id, title, topics, spec, assets, steps, finish } = withChoice(lesson, parameters)
+function planTask(lesson: Lesson): Omit<PlannedTask, 'parameters' | 'domain' | 'weight'> {
+  const { id, title, topics, spec, assets, steps, finish } = lesson
   const { text, background, foreground, verify, solution = '' } = steps[0]!
   if (!verify) throw new Error(`${id} has no check`)
   return {
     id,
-    parameters,
     title,
     topics,
     host: hostOf(lesson),

@@ -33,13 +33,15 @@ export function scoreExam(plan: ExamPlan, state: AttemptState, grades: readonly 
       }),
     }
   })
-  const { title, curriculum, length, seed } = plan
+  const { title, curriculum, length, seed, level, preferUnseen } = plan
   const percent = Math.round(weightedPercent(tasks))
   return {
     title,
     curriculum,
     length,
     seed,
+    level,
+    preferUnseen,
     percent,
     passed: percent >= passMark,
     startedAt: state.startedAt,

@@ -6,22 +6,24 @@ import { checkTask, gradeTask, listedPoints, settleSeconds, type Grade } from '.
 import { examPool, lessonOf, planExam, type PlannedTask } from './plan.ts'
 
 export interface DrawnTask {
-  /** Such as `exam/team-access ns=0,verbs=2 (first in the full CKA exam 7)`. */
+  /** Such as `exam/team-access hard ns=0,verbs=2 (first in the full CKA exam 7)`. */
   readonly name: string
   readonly task: PlannedTask
 }
 
-/** Each task and combination of parameters in the short and full CKA and CKAD exams of these seeds, once. */
+/** Each task and combination of parameters in the short and full CKA and CKAD exams of these seeds, once at
+ *  each level. Odd seeds are hard. */
 export function drawnTasks(seeds: readonly number[], pool: readonly Lesson[] = examPool()): DrawnTask[] {
   const drawn = new Map<string, DrawnTask>()
   const exams = (['full', 'short'] as const).flatMap((length) =>
     (['cka', 'ckad'] as const).map((curriculum) => ({ curriculum, length })),
   )
   for (const seed of seeds) {
+    const level = seed % 2 === 0 ? 'standard' : 'hard'
     for (const { curriculum, length } of exams) {
-      for (const task of planExam({ curriculum, length, seed }, pool).tasks) {
+      for (const task of planExam({ curriculum, length, seed, level }, pool).tasks) {
         const values = Object.entries(task.parameters).map(([name, index]) => `${name}=${index}`)
-        const key = `${task.id} ${values.join()}`.trim()
+        const key = `${task.id} ${level} ${values.join()}`.trim()
         const name = `${key} (first in the ${length} ${curriculum.toUpperCase()} exam ${seed})`
         if (!drawn.has(key)) drawn.set(key, { name, task })
       }

@@ -10,6 +10,7 @@ import { examsFolder } from '../saved-folders.ts'
 import { planSchema, readExamFile, resultSchema, stateSchema, writeExamFile } from './files.ts'
 import type { AttemptState, StoredResult, TaskState } from './files.ts'
 import type { ExamPlan } from './plan.ts'
+import type { SeenExam } from './unseen.ts'
 
 const idPattern = /^\d{8}-\d{6}-[0-9a-f]{6}$/
 
@@ -53,6 +54,19 @@ export class ExamStore {
       .filter((id) => idPattern.test(id) && !ids.includes(id))
       .flatMap((id) => orWarn(() => (lockHolder(this.#folder, id) ? [] : [this.#unfinished(id)])))
     return { results, unfinished, warnings }
+  }
+
+  /** A review shows every task of its exam; an unfinished exam has shown only those that were opened. */
+  seen(): SeenExam[] {
+    const { results, unfinished } = this.list()
+    return [
+      ...results.map(({ curriculum, tasks }) => ({ curriculum, taskIds: tasks.map(({ id }) => id) })),
+      ...unfinished.map(({ id }) => {
+        const { plan, state } = this.read(id)
+        const opened = plan.tasks.filter((_, index) => state.tasks[index]!.opened)
+        return { curriculum: plan.curriculum, taskIds: opened.map(({ id }) => id) }
+      }),
+    ]
   }
 
   result(id: string): StoredResult & { readonly id: string } {
@@ -142,10 +156,12 @@ export class ExamStore {
 }
 
 function summaryOf(result: StoredResult & { readonly id: string }): ExamSummary {
-  const { id, title, curriculum, length, seed, percent, passed, domains, startedAt, finishedAt, seconds } = result
+  const { curriculum, length, seed, level, preferUnseen } = result
+  const { id, title, percent, passed, domains, startedAt, finishedAt, seconds } = result
   const tasks = result.tasks.map((task) => {
     const { number, id, title, domain, topics, weight, percent, opened, flagged, seconds, points, pointsMax } = task
     return { number, id, title, domain, topics, weight, percent, opened, flagged, seconds, points, pointsMax }
   })
-  return { id, title, curriculum, length, seed, percent, passed, domains, startedAt, finishedAt, seconds, tasks }
+  const options = { curriculum, length, seed, level, preferUnseen }
+  return { id, title, ...options, percent, passed, domains, startedAt, finishedAt, seconds, tasks }
 }

@@ -55,9 +55,9 @@ function lessonResults(progress: Progress, warn: (message: string) => void) {
 }
 
 function examResult(exam: ExamSummary) {
-  const { id, title, curriculum, length, seed, seconds, percent, passed } = exam
+  const { id, title, curriculum, length, seed, level = 'hard', preferUnseen = false, seconds, percent, passed } = exam
   return {
-    ...{ id, title, curriculum, length, seed },
+    ...{ id, title, curriculum, length, seed, level, preferUnseen },
     startedAt: isoDate(exam.startedAt),
     finishedAt: isoDate(exam.finishedAt),
     ...{ seconds, percent, passed },
