@@ -4,6 +4,7 @@ import type { CurrentLab } from '../../lifecycle/current-lab.ts'
 import type { Lab } from '../../lifecycle/lab.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import { builtInLesson, examTaskIds } from '../catalogue.ts'
+import { clusterNames, inCluster } from '../exam-hosts.ts'
 import type { Lesson } from '../lesson.ts'
 import { ExamAttempt } from './attempt.ts'
 import { examPool, hostOf, planExam, withChoice } from './plan.ts'
@@ -105,7 +106,10 @@ export class ExamController {
     const task = tasks.find((each) => each.number === number)
     if (!task) throw new LabUsageError(`the task number must be from 1 to ${tasks.length}`)
     if (!examTaskIds().includes(task.id)) throw new LabUsageError('this release of Orrery does not have that task')
-    const lesson = withChoice(builtInLesson(task.id), task.parameters, level)
+    const chosen = withChoice(builtInLesson(task.id), task.parameters, level)
+    // An earlier release's results have the default host names.
+    const cluster = clusterNames.find((name) => task.host.startsWith(`${name}-`))
+    const lesson = cluster ? inCluster(chosen, cluster) : chosen
     const host = hostOf(lesson)
     const where = host === lesson.spec.machines[0]!.name ? '' : `Solve this task on \`${host}\`: \`ssh ${host}\`.\n\n`
     return { ...lesson, kind: 'task', steps: lesson.steps.map((step) => ({ ...step, text: where + step.text })) }
