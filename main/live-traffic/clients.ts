@@ -125,7 +125,7 @@ export class PodClients implements Clients {
 }
 
 /**
- * A client outside the cluster. It uses the controller's load balancer address, or else a node port of a Ready node.
+ * A client outside the cluster. It uses the proxy's load balancer address, a node port of a Ready node, or a host port.
  */
 export class OutsideClients implements Clients {
   readonly #choice: NodeChoice
@@ -134,6 +134,7 @@ export class OutsideClients implements Clients {
   readonly #random: Random
   #balancer: string | undefined
   #nodePort = 0
+  #hostPort: Endpoint | undefined
 
   constructor(nodes: Nodes, objects: ClusterObjects, stack: NetworkStack, plan: Plan, random: Random) {
     this.#choice = new NodeChoice(nodes, objects)
@@ -143,7 +144,8 @@ export class OutsideClients implements Clients {
   }
 
   refresh(): void {
-    const service = this.#plan.entry?.()
+    const { service, hostPort } = this.#plan.entry?.() ?? {}
+    if (service ?? hostPort) this.#hostPort = hostPort
     if (!service) return this.#choice.refresh()
     const { metadata, spec, status } = service
     this.#balancer = status?.loadBalancer?.ingress?.find(({ ip }) => ip && this.#stack.network.stackAt(ip))?.ip
@@ -160,6 +162,7 @@ export class OutsideClients implements Clients {
 
   next(): Client | undefined {
     const outside = { stack: this.#stack, node: '' }
+    if (this.#hostPort) return { ...outside, entry: this.#hostPort }
     if (this.#balancer) return { ...outside, entry: { address: this.#balancer, port: this.#plan.port } }
     const running = this.#choice.chosen.filter(({ machine }) => machine.poweredOn)
     if (running.length === 0) return undefined

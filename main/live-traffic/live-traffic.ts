@@ -134,14 +134,15 @@ export class LiveTraffic {
   }
 
   routing(): RoutingState {
-    return routingState(this.#entries(), this.objects)
+    return routingState(this.entries(), this.objects)
   }
 
   testRoute(request: RouteTestRequest): RouteTestResult {
-    return testRoute(request, this.#entries(), this.objects, this.outside.addresses[0]!)
+    return testRoute(request, this.entries(), this.objects, this.outside.addresses[0]!)
   }
 
-  #entries(): Entry[] {
+  /** The ports of the running proxies. */
+  entries(): Entry[] {
     return findEntries(this.#cluster.kernel, this.objects)
   }
 
@@ -165,7 +166,7 @@ export class LiveTraffic {
   #start(request: TrafficRequest, scoring: Scoring | undefined): Run {
     const { kernel, nodes, options } = this.#cluster
     const objects = this.objects
-    const plan = planFor(request, objects, options.spec.clusterDomain)
+    const plan = planFor(request, objects, options.spec.clusterDomain, () => this.entries())
     const namespace = request.client?.namespace
     if (namespace && !objects.get(namespaceKind, undefined, namespace))
       throw new BridgeError({ code: 'not-found', message: `There is no namespace ${namespace} for the clients.` })

@@ -1,19 +1,13 @@
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { TrafficRequest, TrafficTarget } from '../../preload/contract/traffic.ts'
-import type { Ingress, Service } from '../api/generated/types.ts'
+import type { Service } from '../api/generated/types.ts'
 import { serviceKind } from '../api/kinds/core/service.ts'
-import { ingressKind } from '../api/kinds/networking/ingress.ts'
 import type { KubeObject } from '../api/machinery/object.ts'
-import {
-  gatewayKind,
-  httpRouteKind,
-  ownerLabel,
-  type Gateway,
-  type HttpRoute,
-} from '../addons/shared/routing/gateway-api-kinds.ts'
-import { hostMatches } from '../addons/shared/routing/http-route-matching.ts'
-import { redirectsToTls } from '../addons/shared/routing/ingress-tls.ts'
+import type { Endpoint } from '../kernel/network/connection.ts'
 import type { ClusterObjects } from './cluster-objects.ts'
+import type { Entry } from './routes/entries.ts'
+import { RouteIndex } from './routes/route-index.ts'
+import { routeKinds, whyUnserved } from './routes/route-objects.ts'
 
 /** What the clients request. It is fixed at the start, like a real client's URL. */
 export interface Plan {
@@ -27,8 +21,8 @@ export interface Plan {
   readonly target?: TrafficTarget
   /** The result of `lookup`, for clients that have it cached. */
   readonly address?: string
-  /** External clients enter through a controller's Service, which may be replaced during the run. */
-  readonly entry?: () => Service | undefined
+  /** External clients enter through a proxy's Service, which may be replaced during the run, or a port of its node. */
+  readonly entry?: () => { readonly service?: Service; readonly hostPort?: Endpoint } | undefined
 }
 
 export const invalid = (message: string): BridgeError => new BridgeError({ code: 'invalid', message })
@@ -38,18 +32,17 @@ export function urlOf({ secure, host, port, path }: Plan): string {
 }
 
 /** Throws a BridgeError that explains why the target cannot receive traffic. */
-export function planFor(request: TrafficRequest, objects: ClusterObjects, clusterDomain: string): Plan {
+export function planFor(
+  request: TrafficRequest,
+  objects: ClusterObjects,
+  clusterDomain: string,
+  entries: () => Entry[],
+): Plan {
   const { kind, namespace, name } = request.target
-  const found = objects.get(
-    { Service: serviceKind, Ingress: ingressKind, HTTPRoute: httpRouteKind }[kind],
-    namespace,
-    name,
-  )
+  const found = objects.get({ Service: serviceKind, ...routeKinds }[kind], namespace, name)
   if (!found) throw new BridgeError({ code: 'not-found', message: `There is no ${kind} ${namespace}/${name}.` })
   if (kind === 'Service') return servicePlan(request, found as Service, clusterDomain)
-  return kind === 'Ingress'
-    ? ingressPlan(request, found as Ingress, objects)
-    : routePlan(request, found as HttpRoute, objects)
+  return routePlan(request, found, objects, entries)
 }
 
 function servicePlan(request: TrafficRequest, { metadata, spec = {} }: Service, clusterDomain: string): Plan {
@@ -73,69 +66,35 @@ function servicePlan(request: TrafficRequest, { metadata, spec = {} }: Service, 
   }
 }
 
-function ingressPlan(request: TrafficRequest, ingress: Ingress, objects: ClusterObjects): Plan {
-  const rules = ingress.spec?.rules ?? []
-  const rule = rules.find(({ host }) => host === request.host) ?? rules[0]
-  const host = request.host ?? concreteHost(rule?.host)
-  const secure = redirectsToTls([ingress], host)
-  const port = secure ? 443 : 80
-  const published = (ingress.status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip)
-  const entry = (): Service | undefined => {
-    const services = objects
-      .list<Service>(serviceKind)
-      .filter((each) => each.spec?.selector?.['app.kubernetes.io/name'] === 'ingress-nginx' && hasNodePort(each, port))
-    return (
-      services.find(({ status }) => status?.loadBalancer?.ingress?.some(({ ip }) => published.includes(ip))) ??
-      services[0]
-    )
-  }
-  if (!entry())
+function routePlan(request: TrafficRequest, route: KubeObject, objects: ClusterObjects, entries: () => Entry[]): Plan {
+  const { kind, name } = request.target
+  const { entry, host, path } = new RouteIndex(entries()).requestFor(route, request)
+  if (!entry)
     throw invalid(
-      `No ingress controller has a NodePort or LoadBalancer Service with port ${port}. ` +
-        'Install the ingress-nginx add-on.',
+      `No proxy serves ${kind} ${name}: ${whyUnserved(route, objects)}. Install or start a controller for it.`,
     )
-  // For a regular expression, use the text before its first operator.
-  const path = request.path ?? (rule?.http?.paths[0]?.path?.replace(/\.?[(*[$?+].*$/, '') || '/')
-  return { host, port, path, secure, entry: cached(entry, objects) }
-}
-
-function routePlan(request: TrafficRequest, { metadata, spec }: HttpRoute, objects: ClusterObjects): Plan {
-  const parent = spec.parentRefs?.find(({ kind }) => kind === 'Gateway')
-  if (!parent) throw invalid(`HTTPRoute ${metadata.name} names no Gateway in its parentRefs.`)
-  const gateway = (): Gateway | undefined =>
-    objects.get(gatewayKind, parent.namespace ?? metadata.namespace, parent.name)
-  const wanted = request.host ?? spec.hostnames?.[0]
-  const listeners = (gateway()?.spec.listeners ?? []).filter(
-    ({ name, port }) => (parent.sectionName ?? name) === name && (parent.port ?? port) === port,
-  )
-  const listener = listeners.find(({ hostname = '' }) => !wanted || hostMatches(hostname, wanted)) ?? listeners[0]
-  if (!listener) throw invalid(`There is no Gateway ${parent.name} with a listener for HTTPRoute ${metadata.name}.`)
-  const entry = (): Service | undefined => {
-    const uid = gateway()?.metadata.uid
-    return objects
-      .list<Service>(serviceKind)
-      .find((each) => uid && each.metadata.labels?.[ownerLabel] === uid && hasNodePort(each, listener.port))
+  const { proxy, protocol, port } = entry.view
+  if (!entry.nodePort && !entry.hostPort)
+    throw invalid(
+      `The clients are outside the cluster, and cannot reach port ${port} of ${proxy}. ` +
+        'Give it a NodePort or LoadBalancer Service.',
+    )
+  let last = entry
+  const find = (): ReturnType<NonNullable<Plan['entry']>> => {
+    const metadata = last.nodePort ? last.service?.metadata : undefined
+    const service = metadata && objects.get<Service>(serviceKind, metadata.namespace, metadata.name)
+    if (service) return { service }
+    const now = new RouteIndex(entries()).requestFor(route, { host, path }).entry
+    if (now?.view.protocol !== protocol || now.view.port !== port) return undefined
+    last = now
+    return now.nodePort ? { service: now.service } : { hostPort: now.hostPort }
   }
-  if (!entry()) throw invalid(`Gateway ${parent.name} is not programmed yet. See its status.`)
-  const matches = (spec.rules ?? []).flatMap((rule) => rule.matches ?? [])
-  const match = matches.find(({ headers, queryParams, method = 'GET' }) => !headers && !queryParams && method === 'GET')
   return {
-    host: concreteHost(wanted ?? listener.hostname),
-    port: listener.port,
-    path: request.path ?? (match ?? matches[0])?.path.value ?? '/',
-    secure: listener.protocol === 'HTTPS',
-    entry: cached(entry, objects),
+    host,
+    port: entry.nodePort ? port : entry.hostPort!.port,
+    path,
+    secure: protocol === 'HTTPS',
+    target: request.target,
+    entry: find,
   }
-}
-
-const concreteHost = (host = 'example.com'): string => host.replace(/^\*/, 'www')
-
-function hasNodePort({ spec }: Service, wanted: number): boolean {
-  return spec?.ports?.some(({ port, nodePort }) => port === wanted && nodePort) ?? false
-}
-
-/** Searches again only when the Service that was found is gone. */
-function cached<T extends KubeObject>(find: () => T | undefined, objects: ClusterObjects): () => T | undefined {
-  let last: T | undefined
-  return () => (last = (last && objects.get<T>(serviceKind, last.metadata.namespace, last.metadata.name)) ?? find())
 }

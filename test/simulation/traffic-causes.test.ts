@@ -32,7 +32,17 @@ describe('live traffic', { timeout: 120_000 }, () => {
         kubectl -n gateway-system rollout status deployment/gateway-controller
         kubectl wait --for=condition=Programmed gateway/web
         for to in nginx-service wrong empty missing; do
-          kubectl create ingress $to --class nginx --rule "$to.test/*=$to:80"; done; sleep 3`,
+          kubectl create ingress $to --class nginx --rule "$to.test/*=$to:80"; done
+        annotated() { kubectl create ingress $1 --class nginx --rule "$1.test/*=$2:80" --annotation nginx.ingress.kubernetes.io/$3; }
+        annotated closed bin whitelist-source-range=203.0.113.0/24
+        annotated hasty bin proxy-read-timeout=1
+        annotated moved bin permanent-redirect=https://example.com/
+        kubectl create ingress other --class other --rule 'bin.test/*=bin:80'
+        kubectl create ingress bin --class nginx --rule 'bin.test/*=bin:80' --rule 'bin.test/api*=empty:80'
+        kubectl expose service nginx-service --name next
+        kubectl create ingress canary --class nginx --rule 'bin.test/*=next:80' \\
+          --annotation nginx.ingress.kubernetes.io/canary=true --annotation nginx.ingress.kubernetes.io/canary-weight=25
+        sleep 3`,
     )
   }, 120_000)
 
@@ -58,12 +68,72 @@ describe('live traffic', { timeout: 120_000 }, () => {
     ['Ingress/empty', {}, 'no-endpoints', /HTTP 503: ingress-nginx found no ready endpoint/],
     ['Ingress/wrong', {}, 'wrong-port', /HTTP 502: sent to port 8080/],
     ['Ingress/missing', {}, 'proxy-error', /HTTP 503: .*no Service default\/missing has port 80/],
+    ['Ingress/hasty', { path: '/delay/3', rate: 2 }, 'proxy-timeout', /HTTP 504: .*no response within 1 s/],
     ['Ingress/wrong', { host: 'other.test' }, 'no-route', /HTTP 404: ingress-nginx has no rule for other.test/],
     ['HTTPRoute/www', { host: 'other.test' }, 'no-route', /HTTP 404: the gateway has no rule/],
   ])('%s with %o fails with %s', async (target, options, cause, text) => {
     const summary = await lab.during(target, undefined, options)
     expectCause(summary, cause, text)
     expect([summary.ok, summary.failures.length]).toEqual([0, 1])
+  })
+
+  test('an allow list refuses the address of each node that the clients enter through', async () => {
+    const summary = await lab.during('Ingress/closed')
+    expectCause(summary, 'forbidden', /HTTP 403: ingress-nginx refused it for Ingress closed .*not in the allow list/)
+    expect([summary.ok, causesOf(summary)]).toEqual([0, ['forbidden']])
+  })
+
+  test("a canary's requests are counted for its own Ingress", async () => {
+    const { paths } = await lab.during('Ingress/bin', () => lab.cluster.kernel.runFor(1_000))
+    expect(new Set(paths.map(({ route, service }) => `${route?.name} ${service}`))).toEqual(
+      new Set(['undefined default/bin', 'canary default/next']),
+    )
+  })
+
+  test('a route test names the rule, the shares and why other rules lose', () => {
+    const { entry, matched, end, others } = lab.cluster.load.testRoute({ host: 'bin.test', path: '/apis' })
+    expect([entry.proxy, entry.port, matched.source.name]).toEqual(['ingress-nginx', 80, 'bin'])
+    expect(end.backends.map(({ service, share, endpointCount }) => [service.name, share, endpointCount])).toEqual([
+      ['bin', 0.75, 1],
+      ['next', 0.25, 2],
+    ])
+    expect(others.map(({ source, why }) => `${source.name}: ${why}`)).toEqual(
+      expect.arrayContaining([
+        'bin: a prefix matches whole segments, and /apis is not under /api/',
+        'closed: the host is not closed.test',
+        expect.stringMatching(/^other: .*other/),
+        'www: it is served at another entry point: Gateway web, HTTP port 80',
+      ]),
+    )
+  })
+
+  test.each([
+    [{ host: 'closed.test' }, { type: 'answer', status: 403 }],
+    [{ host: 'closed.test', client: '203.0.113.9' }, { type: 'backends' }],
+    [{ host: 'moved.test' }, { status: 301, location: 'https://example.com/' }],
+    [{ host: 'bin.test', path: '/api/x' }, { backends: [{ failure: { status: 503 } }] }],
+    [{ host: 'www.example.com' }, { backends: [{ service: { name: 'nginx-service' }, endpointCount: 2 }] }],
+    [{ host: 'none.test' }, { type: 'answer', status: 404 }],
+  ])('a route test of %j ends with %j', (request, end) =>
+    expect(lab.cluster.load.testRoute({ path: '/', ...request }).end).toMatchObject(end),
+  )
+
+  test.each([
+    [{ host: 'http://a' }, 'The host must be'],
+    [{ path: 'a' }, 'The path must start'],
+    [{ client: '10.0.0' }, 'must be an IP address'],
+    [{ headers: { 'a b': '' } }, 'A header needs'],
+    [{ entry: 'gone' }, 'is not running'],
+  ])('a route test of %j is refused', (request, message) =>
+    expect(() => lab.cluster.load.testRoute({ host: 'a', path: '/', ...request })).toThrow(message),
+  )
+
+  test('each proxy publishes its table', () => {
+    const views = [...lab.cluster.machines.values()]
+      .flatMap((machine) => machine.processes())
+      .flatMap((process) => process.view('routes') ?? [])
+    expect(views.map(({ proxy }) => proxy).sort()).toEqual(['ingress-nginx', 'the gateway'])
+    expect(JSON.stringify(views)).toContain('closed.test')
   })
 
   test('requests in flight are lost only when the grace period is too short', async () => {

@@ -3,6 +3,7 @@ import { trafficLimits } from '../../../../preload/contract/traffic.ts'
 import type { Service } from '../../../api/generated/types.ts'
 import { serviceKind } from '../../../api/kinds/core/service.ts'
 import { PodClients, type Clients } from '../../../live-traffic/clients.ts'
+import type { Entry } from '../../../live-traffic/routes/entries.ts'
 import { Run } from '../../../live-traffic/run.ts'
 import { sendRequest, type Sender } from '../../../live-traffic/send-request.ts'
 import type { Failure, Outcome } from '../../../live-traffic/summary.ts'
@@ -109,14 +110,15 @@ export class Traffic {
     const { kind, namespace, name, host, path } = target
     const request = { target: { kind, namespace, name }, rate: requestRate, host, path }
     const { clusterDomain } = cluster.options.spec
+    const entries = (): Entry[] => cluster.load.entries()
     if (kind !== 'Service') {
-      const plan = planFor(request, objects, clusterDomain)
-      const port = plan.entry?.()?.spec?.ports?.find((each) => each.port === plan.port)?.nodePort ?? 0
+      const plan = planFor(request, objects, clusterDomain, entries)
+      const port = plan.entry?.()?.service?.spec?.ports?.find((each) => each.port === plan.port)?.nodePort ?? 0
       // The proxy is on the control-plane node, so that no scenario disturbs it.
       const client = { stack: cluster.load.outside, node: '', entry: { address: controlPlane.address, port } }
       return { plan, clients: { refresh: () => {}, next: () => client, close: () => {} } }
     }
-    const plan = { ...planFor({ ...request, port: target.port.port }, objects, clusterDomain), secure: false }
+    const plan = { ...planFor({ ...request, port: target.port.port }, objects, clusterDomain, entries), secure: false }
     const clients = new PodClients(cluster.nodes, objects, clientIds + stream, request)
     const address = objects.get<Service>(serviceKind, namespace, name)?.spec?.clusterIP
     if (address && address !== 'None') return { plan: { ...plan, address }, clients }
