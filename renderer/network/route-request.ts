@@ -5,6 +5,7 @@ import type { ObjectReference } from '../api/object.ts'
 import { buildCommand } from '../commands/build-command.ts'
 import { counted } from '../format/number.ts'
 
+const namedMax = 3
 const gatewayGroup = 'gateway.networking.k8s.io'
 const groups: Readonly<Record<string, string>> = {
   Ingress: 'networking.k8s.io',
@@ -22,8 +23,9 @@ export function referenceOfSource({ kind, namespace, name }: RouteSource): Objec
 }
 
 export function entryLabel({ proxy, gateway, service, pod, protocol, port }: RouteEntry): string {
-  const name = gateway ? `Gateway ${gateway.namespace}/${gateway.name}` : `${proxy} in ${(service ?? pod).namespace}`
-  return `${name}, ${protocol} port ${port}`
+  const { namespace } = service ?? pod
+  const own = namespace === proxy.toLowerCase() ? proxy : `${proxy} in ${namespace}`
+  return `${protocol} ${port}, ${gateway ? `Gateway ${gateway.namespace}/${gateway.name}` : own}`
 }
 
 /** A request to start with: one for the object, or else for the first route. */
@@ -68,8 +70,9 @@ export function outcomeOf({ end }: RouteTestResult): { readonly mark: HealthMark
   const { service, failure } = used[0]!
   if (failure && failing.length === used.length)
     return { mark: 'failed', sentence: `The proxy answers ${failure.status}: ${failure.text}.` }
-  const where =
-    used.length === 1 ? `goes to Service ${service.name}` : `goes to one of ${counted(used.length, 'Service')}`
+  const named = used.map((each) => `${each.service.name} (${percent(each.share)})`).join(' or ')
+  const several = used.length > namedMax ? `one of ${counted(used.length, 'Service')}` : `Service ${named}`
+  const where = `goes to ${used.length === 1 ? `Service ${service.name}` : several}`
   const lost = failing.reduce((sum, { share }) => sum + share, 0)
   return lost > 0
     ? { mark: 'pending', sentence: `The request ${where}, and ${percent(lost)} of such requests fail.` }

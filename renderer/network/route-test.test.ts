@@ -81,7 +81,9 @@ async function open(...path) {
 it('tests the first route, and shows the rule, the shares and why others do not match', async () => {
   const { view, asked, click } = await open('routes')
   expect(asked.at(-1)).toEqual({ host: 'shop.test', path: '/', method: 'GET', headers: {} })
-  expect(view.get('.outcome').text()).toBe('The request goes to one of 2 Services, and 20% of such requests fail.')
+  expect(view.get('.outcome').text()).toBe(
+    'The request goes to Service web (80%) or next (20%), and 20% of such requests fail.',
+  )
   expect(view.get('[aria-label=Steps]').text()).toContain('Sets X-A: <b>1</b> in the request')
   expect(view.findAll('.backend').map((each) => each.text())).toEqual([
     expect.stringMatching(/^80%.*default\/web.*1 ready endpoint:\s*web-1$/),
