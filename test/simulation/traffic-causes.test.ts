@@ -101,7 +101,7 @@ describe('live traffic', { timeout: 120_000 }, () => {
       expect.arrayContaining([
         'bin: a prefix matches whole segments, and /apis is not under /api/',
         'closed: the host is not closed.test',
-        expect.stringMatching(/^other: .*other/),
+        expect.stringMatching(/^other: left out by ingress-nginx: its class/),
         'www: it is served at another entry point: Gateway web, HTTP port 80',
       ]),
     )
