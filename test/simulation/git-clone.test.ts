@@ -96,7 +96,14 @@ test.each([
   ['kubectl kustomize https://github.com/course/renamed//app', /pod.yaml: \|\n +new\n/],
   [`kubectl kustomize '${url}/app?ref=none'`, /Remote branch none not found.*\nerror: failed to run 'git clone/],
   [`kubectl kustomize ${url}//../..`, /remote kustomization is not simulated: write https/],
-  [`echo 'resources: ["${url}/app"]' > kustomization.yaml; kubectl kustomize`, /remote resource .* is not simulated/],
+  [
+    `echo '{namePrefix: a-, resources: ["${url}/app?timeout=9&ref=v1"]}' > kustomization.yaml; kubectl kustomize`,
+    /pod.yaml: \|\n +old\n[^]*name: a-c\n$/,
+  ],
+  [
+    `echo 'resources: ["${url}/a.yaml"]' > kustomization.yaml; kubectl kustomize`,
+    /remote resource .* is not simulated/,
+  ],
   ['git push; echo $?', /^1\norrery: git push is not simulated/],
 ])('%s', async (command, expected) => {
   const output = await run(command)

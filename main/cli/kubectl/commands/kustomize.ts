@@ -56,6 +56,23 @@ export async function kustomizeText(
   if (!restrictors.includes(restrictor))
     throw new CliError(`illegal flag value --load-restrictor ${restrictor}; legal values: [${restrictors.join(' ')}]`)
   const paths = restrictor === restrictors[0] ? pathsOf(environment) : { ...pathsOf(environment), contains: () => true }
+  const remote = async <T>(target: string, use: (folder: string) => Promise<T>): Promise<T> => {
+    const parsed = parseRemote(target)
+    if (!parsed)
+      throw new NotSimulatedError('this form of remote kustomization', 'write https://HOST/OWNER/REPO/DIR?ref=TAG', {
+        manual: 'differences.md#built-in-kubectl',
+      })
+    if (!connector.machine.clone)
+      throw new NotSimulatedError('a remote kustomization outside a node', 'clone the repository first', {
+        manual: 'differences.md#built-in-kubectl',
+      })
+    const clone = await connector.machine.clone(parsed.url, parsed.ref)
+    try {
+      return await use(paths.resolve(clone.path, `./${parsed.directory}`))
+    } finally {
+      clone.remove()
+    }
+  }
   const build = (path: string): Promise<string> =>
     buildKustomization(
       {
@@ -63,26 +80,12 @@ export async function kustomizeText(
         read: (file) => connector.readFileNow(file),
         kindOf: (file) => connector.kindOfPath(file),
         pace: environment.pace,
+        remote,
       },
       path,
       folder,
       (line) => streams.err(line),
     )
   const local = paths.resolve(environment.workingFolder, folder)
-  if (!isRemote(folder) || connector.kindOfPath(local)) return build(local)
-  const remote = parseRemote(folder)
-  if (!remote)
-    throw new NotSimulatedError('this form of remote kustomization', 'write https://HOST/OWNER/REPO/DIR?ref=TAG', {
-      manual: 'differences.md#built-in-kubectl',
-    })
-  if (!connector.machine.clone)
-    throw new NotSimulatedError('a remote kustomization outside a node', 'clone the repository first', {
-      manual: 'differences.md#built-in-kubectl',
-    })
-  const clone = await connector.machine.clone(remote.url, remote.ref)
-  try {
-    return await build(paths.resolve(clone.path, `./${remote.directory}`))
-  } finally {
-    clone.remove()
-  }
+  return !isRemote(folder) || connector.kindOfPath(local) ? build(local) : remote(folder, build)
 }

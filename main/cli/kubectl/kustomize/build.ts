@@ -29,14 +29,18 @@ export interface BuildFiles {
   read(path: string): Uint8Array
   kindOf(path: string): 'file' | 'folder' | undefined
   readonly pace?: Pace
+  /** Clones a remote kustomization, and calls `build` with its folder. */
+  remote?<T>(target: string, build: (folder: string) => Promise<T>): Promise<T>
 }
 
 /** On a node. Name references and patches are matched against every object, without yielding. */
 const objectsMax = 2_000
+/** Each clone has a new path, so a cycle among repositories shows only as depth. */
+const remoteDepthMax = 5
 
 /**
  * Builds a folder into one YAML stream, like `kustomize build` in kustomize 5. Replacements, plugins, functions, Helm
- * charts and remote resources are not supported.
+ * charts and remote files are not supported.
  */
 export async function buildKustomization(
   files: BuildFiles,
@@ -91,6 +95,7 @@ class Builder {
   readonly vars = new Vars()
   readonly #files: BuildFiles
   readonly #warn: (line: string) => void
+  #remoteDepth = 0
 
   constructor(files: BuildFiles, warn: (line: string) => void) {
     this.#files = files
@@ -152,6 +157,15 @@ class Builder {
             )
           : error
       }
+      for (const resource of inner) await this.#add(resources, resource)
+      return
+    }
+    if (kind === undefined && isRemote(path) && !/\.(?:ya?ml|json)(?:\?|$)/.test(path) && this.#files.remote) {
+      if (++this.#remoteDepth > remoteDepthMax)
+        throw new Error(`remote kustomizations nest more than ${remoteDepthMax} deep, which is Orrery's limit`)
+      const inner: Resource[] = []
+      await this.#files.remote(path, (clone) => this.folder(clone, inner, within))
+      this.#remoteDepth--
       for (const resource of inner) await this.#add(resources, resource)
       return
     }
