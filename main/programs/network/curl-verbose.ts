@@ -15,7 +15,8 @@ export function requestLines(
   headers: Readonly<Record<string, string>>,
 ): string {
   const shown = port === defaultPort[scheme] ? host : `${host}:${port}`
-  return `> ${method} ${path} HTTP/1.1\n> Host: ${shown}\n${Object.entries(headers)
+  return `> ${method} ${path} HTTP/1.1\n> Host: ${headers.host ?? shown}\n${Object.entries(headers)
+    .filter(([name]) => name !== 'host')
     .map(([name, value]) => `> ${canonicalHeader(name)}: ${value}\n`)
     .join('')}> \n* Request completely sent off\n`
 }

@@ -428,7 +428,8 @@ function pinnedAddress(
     if ((name === '' || name === host) && (at === '' || Number(at) === port) && address && isAddress(address))
       return { address, port: toPort ? Number(toPort) : port }
   }
-  return undefined
+  // curl asks no name server about these (RFC 6761).
+  return /\.localhost\.?$/i.test(host) ? { address: '127.0.0.1', port } : undefined
 }
 
 function describe(

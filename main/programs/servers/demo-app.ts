@@ -3,6 +3,7 @@ import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { noteIgnoredOptions } from '../lib/ignored-options.ts'
 import { goFetch, goListen } from '../network/go-http.ts'
+import { logDate } from '../network/http-text.ts'
 import { splitHostPort } from '../network/bind.ts'
 import { certificateOf } from './placeholder.ts'
 import { flagValue, pathAndQuery } from './sample-apps.ts'
@@ -10,7 +11,7 @@ import { flagValue, pathAndQuery } from './sample-apps.ts'
 /**
  * One route of a demo app. In its strings, `${NAME}` and `${NAME:-default}` expand to an environment variable or one of
  * `hostname`, `image`, `namespace`, `podIP`, `prefix` (the host name up to its first dash), `port`, `client`, `method`,
- * `path` and `random`.
+ * `path`, `random`, and `requestId`, with which comes `date`.
  */
 export interface DemoRoute {
   readonly body?: string
@@ -113,6 +114,10 @@ class DemoApp {
       ['path', request.path],
       ['random', String(Math.floor(this.#context.random.float() * 100))],
     ])
+    if (route?.body?.includes('${requestId}')) {
+      values.set('requestId', this.#context.random.uuid().replaceAll('-', ''))
+      values.set('date', logDate(this.#context.clock.now()))
+    }
     const response = route ? await this.#respond(route, values) : textResponse(404, `${path} not found\n`)
     exchange.respond(response)
     await this.#context.stdout.write(`${source.address} ${request.method} ${request.path} ${response.status}\n`)

@@ -123,12 +123,15 @@ export const whoamiServer: Program = async (context) => {
       ...(name === undefined ? [] : [`Name: ${name}`]),
       `Hostname: ${context.hostname}`,
       'IP: 127.0.0.1',
+      'IP: ::1',
       ...context.stack.addresses.map((address) => `IP: ${address}`),
       `RemoteAddr: ${exchange.source.address}:${exchange.source.port}`,
       `${request.method} ${request.path} HTTP/1.1`,
       `Host: ${request.headers.host ?? ''}`,
       ...Object.entries(request.headers)
         .filter(([header]) => header !== 'host')
+        // Go writes User-Agent first, and sorts the rest.
+        .sort(([a], [b]) => Number(b === 'user-agent') - Number(a === 'user-agent') || (a < b ? -1 : 1))
         .map(([header, value]) => `${canonicalHeader(header)}: ${value}`),
     ]
     exchange.respond(textResponse(200, `${lines.join('\n')}\n\n`))
