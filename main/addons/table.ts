@@ -7,6 +7,7 @@ import { clusterAutoscaler } from './cluster-autoscaler/addon.ts'
 import { coreDns } from './coredns/addon.ts'
 import { csi } from './csi/addon.ts'
 import { draExampleDriver } from './dra-example-driver/addon.ts'
+import { envoyGateway } from './envoy-gateway/addon.ts'
 import { flannel } from './flannel/addon.ts'
 import { gatewayApi } from './gateway-api/addon.ts'
 import { ingressNginx } from './ingress-nginx/addon.ts'
@@ -15,9 +16,11 @@ import { localPathProvisioner } from './local-path-provisioner/addon.ts'
 import { metallb } from './metallb/addon.ts'
 import { metricsServer } from './metrics-server/addon.ts'
 import { networkPolicies } from './network-policies/addon.ts'
+import { nginxGatewayFabric } from './nginx-gateway-fabric/addon.ts'
 import { registry } from './registry/addon.ts'
 import { sampleApiServer } from './sample-apiserver/addon.ts'
 import { sampleDevicePlugin } from './sample-device-plugin/addon.ts'
+import { traefik } from './traefik/addon.ts'
 import { webhookCertgen } from './webhook-certgen/addon.ts'
 
 /** Every add-on. Bootstrap objects are created, and the catalogue is listed, in this order. */
@@ -37,9 +40,12 @@ export const addons: readonly Addon[] = [
   calico,
   certManager,
   draExampleDriver,
+  envoyGateway,
   flannel,
+  nginxGatewayFabric,
   sampleApiServer,
   sampleDevicePlugin,
+  traefik,
   webhookCertgen,
 ]
 

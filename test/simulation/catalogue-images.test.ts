@@ -94,6 +94,8 @@ const ending: readonly (readonly [names: string, outcome: string, text: string |
   ['calico/cni', 'exits 1', '/host/opt/cni/bin'],
   ['calico/node cert-manager-startupapicheck', 'exits 1', 'is forbidden'],
   ['flannel', 'exits 1', 'Error registering network'],
+  ['envoyproxy/gateway(-dev)? nginx-gateway-fabric', 'exits 0', 'Available Commands'],
+  ['nginx-gateway-fabric/nginx', 'exits 1', 'names no command server'],
   ['kube-webhook-certgen', 'exits 1', 'unknown command'],
   ['cert-manager-webhook', 'exits 1', '--dynamic-serving-ca-secret-name'],
   ['kube-apiserver', 'exits 1', '--service-account-issuer are required flags'],

@@ -22,6 +22,10 @@ export interface GatewayImplementation {
   provision(gateways: readonly ResolvedGateway[], tableOf: TableOf): Promise<ReadonlyMap<string, DataPlaneState>>
   /** The controller's own policy kinds. A request that one of them would affect gets status 500. */
   readonly policies?: readonly OptionalKind[]
+  /** Other kinds of its own, such as its parameters. A change starts a reconcile. */
+  readonly watches?: readonly OptionalKind[]
+  /** Only the leader writes statuses. */
+  isLeader?(): boolean
   /** Filter types that the real controller refuses. */
   readonly unsupportedFilters?: readonly string[]
   /** Narrows the GatewayClasses that name `controllerName`. */

@@ -174,7 +174,11 @@ export interface Policy extends KubeObject {
   readonly spec?: {
     readonly targetRef?: Reference
     readonly targetRefs?: readonly Reference[]
-    readonly targetSelectors?: readonly (LabelSelector & { readonly group?: string; readonly kind: string })[]
+    readonly targetSelectors?: readonly (LabelSelector & {
+      readonly group?: string
+      readonly kind: string
+      readonly namespaces?: { readonly from: string }
+    })[]
   }
   readonly status?: { readonly ancestors?: readonly AncestorStatus[] }
 }

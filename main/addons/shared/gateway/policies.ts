@@ -67,7 +67,14 @@ export class Policies {
             ref.name === metadata.name &&
             isIn(ref.namespace) &&
             (ref.sectionName ?? section) === section,
-        ) || targetSelectors.some((each) => each.kind === kind && isIn() && selects(each, metadata.labels))
+        ) ||
+        targetSelectors.some(
+          // A selector that can reach other namespaces counts in all of them.
+          (each) =>
+            each.kind === kind &&
+            ((each.namespaces?.from ?? 'Same') !== 'Same' || isIn()) &&
+            selects(each, metadata.labels),
+        )
       )
     })
   }

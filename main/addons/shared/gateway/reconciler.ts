@@ -1,5 +1,5 @@
 import type { RouteTable } from '../../../../preload/contract/topics/routing.ts'
-import type { ApiClient } from '../../../api/client/contract.ts'
+import type { ApiClient, Informer } from '../../../api/client/contract.ts'
 import type { InformerSet } from '../../../api/client/informer.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { canonicalJson } from '../../../api/machinery/hash.ts'
@@ -57,7 +57,7 @@ export class GatewayReconciler {
     this.#implementation = implementation
     this.resources = new GatewayResources(informers)
     this.#policyKinds = [...backendPolicyKinds, ...(implementation.policies ?? [])]
-    const optional = [...otherRouteKinds, ...listenerSetKinds, ...this.#policyKinds]
+    const optional = [...otherRouteKinds, ...listenerSetKinds, ...this.#policyKinds, ...(implementation.watches ?? [])]
     this.#optional = new OptionalKinds(client, informers, optional, () => this.enqueue())
   }
 
@@ -75,6 +75,11 @@ export class GatewayReconciler {
   enqueue(): void {
     this.#isDirty = true
     if (this.#isStarted && !this.#isRunning) void this.#run(batchMs)
+  }
+
+  /** The informer of a kind in `watches`, if the cluster serves it. */
+  informerOf<T extends KubeObject>(kind: OptionalKind): Informer<T> | undefined {
+    return this.#optional.informers<T>([kind])[0]
   }
 
   #poll(): void {
@@ -121,7 +126,8 @@ export class GatewayReconciler {
       tables.set(key, tables.get(key) ?? previous.get(key) ?? table)
       return tables.get(key)!
     }
-    await this.#writeStatuses(model, await this.#implementation.provision(model.gateways, tableOf))
+    const planes = await this.#implementation.provision(model.gateways, tableOf)
+    if (this.#implementation.isLeader?.() ?? true) await this.#writeStatuses(model, planes)
   }
 
   async #writeStatuses(model: GatewayModel, planes: ReadonlyMap<string, DataPlaneState>): Promise<void> {

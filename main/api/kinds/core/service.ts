@@ -1,5 +1,6 @@
 import type { Service } from '../../generated/types.ts'
 import { defineKind, unsupportedField } from '../kind.ts'
+import { traefikAnnotationNotes } from '../routing-extensions.ts'
 import { dropStatus, keepStatus, statusSubresource } from '../spec-and-status.ts'
 import { serviceColumns } from './service-columns.ts'
 import {
@@ -42,6 +43,7 @@ export const serviceKind = defineKind<Service>({
     validate: validateService,
     validateUpdate: validateServiceUpdate,
     warnings: serviceWarnings,
+    notSimulated: traefikAnnotationNotes,
   },
   subresources: [
     statusSubresource(validateServiceStatusUpdate),

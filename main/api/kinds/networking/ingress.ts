@@ -5,6 +5,7 @@ import { ageColumn, column, nameColumn } from '../columns.ts'
 import { annotationNotes, unknownAnnotationWarnings } from '../ingress-nginx-support.ts'
 import { defineKind } from '../kind.ts'
 import type { Relation } from '../kind.ts'
+import { traefikAnnotationNotes } from '../routing-extensions.ts'
 import { keepStatus, statusSubresource } from '../spec-and-status.ts'
 import {
   ingressClassAnnotation,
@@ -62,7 +63,10 @@ export const ingressKind = defineKind<Ingress>({
         : []),
       ...unknownAnnotationWarnings(metadata.annotations),
     ],
-    notSimulated: ({ metadata }) => annotationNotes(metadata.annotations),
+    notSimulated: (ingress, old) => [
+      ...annotationNotes(ingress.metadata.annotations),
+      ...traefikAnnotationNotes(ingress, old),
+    ],
   },
   subresources: [statusSubresource(validateIngressStatus)],
   columns: [

@@ -21,6 +21,8 @@ import type { Schema } from '../../../api/kinds/apiextensions/schema/structural.
 import { validateValue } from '../../../api/kinds/apiextensions/schema/value-validation.ts'
 import { defineKind } from '../../../api/kinds/kind.ts'
 import type { Kind, Strategy, Subresource, Verb } from '../../../api/kinds/kind.ts'
+import { extensionNotes, isExtensionGroup } from '../../../api/kinds/routing-extensions.ts'
+import { isRewritten } from '../../../api/kinds/spec-and-status.ts'
 import { goText } from '../../../api/machinery/codec/unstructured.ts'
 import { fieldInvalid } from '../../../api/machinery/field-error.ts'
 import type { FieldError } from '../../../api/machinery/field-error.ts'
@@ -71,7 +73,15 @@ export function customKind(
     schema: customDefinitionName({ group, version: version.name, kind: names.kind }),
     storagePrefix: storagePrefixOf(crd),
     verbs,
-    strategy: strategyOf(schema, hasStatus, version),
+    strategy: {
+      ...strategyOf(schema, hasStatus, version),
+      ...(isExtensionGroup(group)
+        ? {
+            notSimulated: (object, old) =>
+              isRewritten(object, old) ? extensionNotes(group, names.kind, object.spec) : [],
+          }
+        : {}),
+    },
     subresources: subresourcesOf(schema, version),
     columns: customColumns(version.additionalPrinterColumns),
     selectableFields: Object.fromEntries(

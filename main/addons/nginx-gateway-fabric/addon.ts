@@ -1,0 +1,10 @@
+import type { Addon } from '../shared/addon.ts'
+
+/** NGINX Gateway Fabric and its proxies. Users install it from its published chart or manifest. */
+export const nginxGatewayFabric: Addon = {
+  programs: {
+    'nginx-gateway': (node) => node.lazyProgram(async () => (await import('./commands.ts')).gatewayProgram(node)),
+    'nginx-gateway-cli': (node) => node.lazyProgram(async () => (await import('./nginx.ts')).nginxCommand),
+    'nginx-gateway-proxy': (node) => node.lazyProgram(async () => (await import('./nginx.ts')).nginxProgram(node)),
+  },
+}

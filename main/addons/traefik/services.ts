@@ -1,0 +1,89 @@
+import type { RouteBackend, ServicePortRef } from '../../../preload/contract/topics/routing.ts'
+import type { Informer, Informers } from '../../api/client/contract.ts'
+import type { Secret, Service } from '../../api/generated/types.ts'
+import { secretKind } from '../../api/kinds/core/secret.ts'
+import { serviceKind } from '../../api/kinds/core/service.ts'
+import { endpointSliceKind } from '../../api/kinds/discovery/endpoint-slice.ts'
+import { unsimulatedAnnotations } from '../../api/kinds/routing-extensions.ts'
+import { keyPairProblem } from '../../api/machinery/x509/key-pair.ts'
+import { onAnyChange } from '../shared/published/sync-loop.ts'
+import { ServiceEndpoints, type UpstreamSource } from '../shared/routing/endpoints.ts'
+import type { DynamicConfiguration } from './routers.ts'
+import type { StaticConfiguration } from './static-configuration.ts'
+
+interface Watched {
+  readonly services: Informer<Service>
+  readonly secrets: Informer<Secret>
+  readonly endpoints: ServiceEndpoints
+}
+
+/** The Services and Secrets that one provider watches, in all namespaces or in those of its option. */
+export class ProviderResources {
+  /** `undefined` stands for all. */
+  readonly namespaces: readonly (string | undefined)[]
+  readonly #options: StaticConfiguration
+  readonly #provider: string
+  readonly #watched = new Map<string | undefined, Watched>()
+  /** Checking a key pair is slow. */
+  readonly #problems = new WeakMap<Secret, string | undefined>()
+
+  constructor(informers: Informers, options: StaticConfiguration, provider: string, changed: () => void) {
+    const named = options.list(`${provider}.namespaces`)
+    this.namespaces = named.length > 0 ? named : [undefined]
+    this.#options = options
+    this.#provider = provider
+    for (const namespace of this.namespaces) {
+      const [services, secrets] = [informers.of(serviceKind, { namespace }), informers.of(secretKind, { namespace })]
+      this.#watched.set(namespace, {
+        services,
+        secrets,
+        endpoints: new ServiceEndpoints(informers, undefined, { namespace }),
+      })
+      onAnyChange([services, secrets, informers.of(endpointSliceKind, { namespace })], changed)
+    }
+  }
+
+  readonly upstreams: UpstreamSource = (ref, preview) => this.#in(ref.namespace)?.endpoints.resolve(ref, preview)
+
+  service(namespace: string, name: string): Service | undefined {
+    return this.#in(namespace)?.services.get(namespace, name)
+  }
+
+  /** Returns the reason if Traefik drops the router. */
+  backend(found: DynamicConfiguration, ref: ServicePortRef, weight: number): RouteBackend | string {
+    const service = this.service(ref.namespace, ref.name)
+    if (!service) return 'service not found'
+    const isExternal = service.spec?.type === 'ExternalName'
+    if (isExternal && !this.#options.isOn(`${this.#provider}.allowexternalnameservices`))
+      return `externalName services not allowed: ${ref.namespace}/${ref.name}`
+    const upstream = this.upstreams(ref)
+    if (!upstream) return 'service port not found'
+    const failing = unsimulatedAnnotations(service).find(({ failsRoutes }) => failsRoutes)
+    if (failing && this.#provider.endsWith('ingress'))
+      return { service: ref, weight, refusal: found.refusal(`the annotation ${failing.path}`) }
+    if (!isExternal && upstream.endpoints.length === 0 && !this.#options.isOn(`${this.#provider}.allowemptyservices`))
+      return 'no endpoints found'
+    const port = service.spec?.ports?.find(({ name, port }) => name === ref.port || port === ref.port)
+    if (port?.port !== 443 && !port?.name?.startsWith('https')) return { service: ref, weight }
+    if (this.#options.isOn('serverstransport.insecureskipverify')) return { service: ref, weight, tls: {} }
+    return { service: ref, weight, refusal: found.refusal("Traefik's verification of an HTTPS backend") }
+  }
+
+  /** Returns the error, if there is one. */
+  addCertificate(found: DynamicConfiguration, namespace: string, name: string): string | undefined {
+    const secret = this.#in(namespace)?.secrets.get(namespace, name)
+    if (!secret) return `secret ${namespace}/${name} does not exist`
+    const missing = ['tls.crt', 'tls.key'].filter((key) => !secret.data?.[key])
+    if (missing.length > 0)
+      return `secret ${namespace}/${name} is missing the following TLS data entries: ${missing.join(', ')}`
+    const [certificate, key] = [atob(secret.data!['tls.crt']!), atob(secret.data!['tls.key']!)]
+    if (!this.#problems.has(secret)) this.#problems.set(secret, keyPairProblem(certificate, key))
+    const problem = this.#problems.get(secret)
+    if (problem === undefined) found.addCertificate({ secret: `${namespace}/${name}`, certificate, key })
+    return problem
+  }
+
+  #in(namespace: string): Watched | undefined {
+    return this.#watched.get(undefined) ?? this.#watched.get(namespace)
+  }
+}

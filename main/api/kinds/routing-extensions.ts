@@ -1,0 +1,149 @@
+/**
+ * What is simulated of the custom resources and annotations of Traefik, Envoy Gateway and NGINX Gateway Fabric. These
+ * controllers have no validating webhook, so the API server gives the warnings. The controllers read the same table.
+ */
+import type { Note } from '../../kernel/not-simulated.ts'
+import { isObject } from '../machinery/json-value.ts'
+import type { KubeObject } from '../machinery/object.ts'
+
+export const extensionsManual = 'routing.md#published-controllers'
+export const traefikAnnotationPrefix = 'traefik.ingress.kubernetes.io/'
+
+const products = new Map([
+  ['traefik.io', 'Traefik'],
+  ['traefik.containo.us', 'Traefik'],
+  ['hub.traefik.io', 'Traefik Hub'],
+  ['gateway.envoyproxy.io', 'Envoy Gateway'],
+  ['gateway.nginx.org', 'NGINX Gateway Fabric'],
+])
+
+/** Kinds that no HTTP route depends on. */
+const unusedKinds = ['IngressRouteTCP', 'IngressRouteUDP', 'MiddlewareTCP', 'ServersTransportTCP', 'TLSStore']
+
+interface PartlySimulated {
+  /** Paths below `spec`, without list indexes. Each includes what is below it. */
+  readonly simulated: readonly string[]
+  /** Other fields below these cannot protect a route, and are ignored. Any other field fails the routes. */
+  readonly harmless: readonly string[]
+}
+
+const below = (parent: string, names: string): string[] => names.split(' ').map((name) => `${parent}.${name}`)
+
+const partlySimulated = new Map<string, PartlySimulated>([
+  [
+    'IngressRoute',
+    {
+      simulated: [
+        'entryPoints',
+        'ingressClassName',
+        'tls.secretName',
+        ...below('routes', 'kind match priority syntax'),
+        ...below('routes.services', 'kind name namespace port weight'),
+      ],
+      harmless: ['routes.observability', 'tls.certResolver', 'tls.domains'],
+    },
+  ],
+  [
+    'EnvoyProxy',
+    {
+      simulated: [
+        'provider.type',
+        ...below('provider.kubernetes.envoyService', 'annotations externalTrafficPolicy labels name type'),
+        ...below('provider.kubernetes.envoyService', 'loadBalancerClass loadBalancerIP loadBalancerSourceRanges'),
+        ...below('provider.kubernetes.envoyDeployment', 'container.image container.resources name replicas'),
+      ],
+      harmless: ['concurrency', 'logging', 'provider.kubernetes', 'shutdown', 'telemetry'],
+    },
+  ],
+  [
+    'NginxProxy',
+    {
+      simulated: [
+        ...below('kubernetes.service', 'externalTrafficPolicy nodePorts type'),
+        ...below('kubernetes.service', 'loadBalancerClass loadBalancerIP loadBalancerSourceRanges'),
+        ...below('kubernetes.deployment', 'container.image container.resources replicas'),
+      ],
+      harmless: ['ipFamily', 'kubernetes', 'logging', 'metrics', 'telemetry', 'workerConnections'],
+    },
+  ],
+  ['NginxGateway', { simulated: [], harmless: ['logging'] }],
+])
+
+/** What the CRDs and charts fill in, and the simulation does anyway. */
+const defaults = new Set([
+  'EnvoyProxy logging.level.default=warn',
+  'EnvoyProxy mergeType=Replace',
+  'NginxGateway logging.level=info',
+  'NginxProxy ipFamily=dual',
+  'NginxProxy logging.agentLevel=info',
+  'NginxProxy logging.errorLevel=info',
+])
+
+export interface UnsimulatedField {
+  /** Below `spec`, without list indexes. */
+  readonly path: string
+  readonly failsRoutes: boolean
+}
+
+const isWithin = (path: string, parent: string): boolean => path === parent || path.startsWith(`${parent}.`)
+
+/** The fields that are set and not simulated, in an IngressRoute, EnvoyProxy, NginxProxy or NginxGateway. */
+export function unsimulatedFields(kind: string, spec: unknown): UnsimulatedField[] {
+  const { simulated, harmless } = partlySimulated.get(kind)!
+  const parents = [...simulated, ...harmless]
+  const visit = (value: unknown, path: string): string[] => {
+    if (simulated.includes(path)) return []
+    if (Array.isArray(value)) return value.flatMap((item) => visit(item, path))
+    if (!isObject(value)) return defaults.has(`${kind} ${path}=${String(value)}`) ? [] : [path]
+    const inner = Object.entries(value).flatMap(([name, each]) => visit(each, path ? `${path}.${name}` : name))
+    if (!path || parents.some((each) => each !== path && isWithin(each, path))) return inner
+    return inner.length > 0 || (Object.keys(value).length === 0 && !harmless.includes(path)) ? [path] : []
+  }
+  return [...new Set(visit(spec ?? {}, ''))].map((path) => ({
+    path,
+    failsRoutes: !harmless.some((parent) => isWithin(path, parent)),
+  }))
+}
+
+const note = (feature: string, failsRoutes: boolean): Note => ({
+  feature,
+  instead: failsRoutes ? 'routes that depend on it fail' : 'it has no effect',
+  manual: extensionsManual,
+})
+
+export function isExtensionGroup(group: string): boolean {
+  return products.has(group)
+}
+
+/** The notes for a custom resource of a group that `isExtensionGroup` accepts. */
+export function extensionNotes(group: string, kind: string, spec: unknown): Note[] {
+  const product = products.get(group)!
+  if (!partlySimulated.has(kind))
+    return [note(`${product}'s ${kind}`, !unusedKinds.includes(kind) && product !== 'Traefik Hub')]
+  return unsimulatedFields(kind, spec).map(({ path, failsRoutes }) =>
+    note(`spec.${path} of ${product}'s ${kind}`, failsRoutes),
+  )
+}
+
+const simulatedAnnotations = /^router\.(?:entrypoints|pathmatcher|priority|tls)$/
+const harmlessAnnotations =
+  /^(?:router\.(?:observability|tls\.certresolver|tls\.domains)|service\.(?:nativelb|nodeportlb|sticky))(?:\.|$)/
+/** Traefik 2 and later read no other annotation. */
+const readAnnotations = /^(?:router|service)\./
+
+/** Traefik's annotations on an Ingress or Service that are not simulated. Traefik ignores the case of their names. */
+export function unsimulatedAnnotations({ metadata }: KubeObject): UnsimulatedField[] {
+  return Object.keys(metadata.annotations ?? {}).flatMap((path) => {
+    if (!path.startsWith(traefikAnnotationPrefix)) return []
+    const name = path.slice(traefikAnnotationPrefix.length).toLowerCase()
+    if (simulatedAnnotations.test(name)) return []
+    return { path, failsRoutes: readAnnotations.test(name) && !harmlessAnnotations.test(name) }
+  })
+}
+
+/** The notes for the annotations that a write adds or changes. */
+export function traefikAnnotationNotes(object: KubeObject, old: KubeObject | undefined): Note[] {
+  return unsimulatedAnnotations(object)
+    .filter(({ path }) => object.metadata.annotations![path] !== old?.metadata.annotations?.[path])
+    .map(({ path, failsRoutes }) => note(`the annotation ${path}`, failsRoutes))
+}
