@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue'
+import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { useCollection } from '../api/collection.ts'
 import { useDiscovery } from '../api/discovery.ts'
 import { useNavigation } from '../stores/navigation.ts'
@@ -37,6 +37,12 @@ const systemNamespace = /^(kube-.*|local-path-storage)$/
 const pageSize = 30
 const limit = ref(pageSize)
 const filter = ref('')
+// `graph/NAMESPACE/NAME` opens with that filter.
+watch(
+  () => navigation.place.path[1],
+  (name) => name && (filter.value = name),
+  { immediate: true },
+)
 const applications = computed(() =>
   loading.value
     ? []

@@ -7,7 +7,7 @@ import { secretsWarning } from '../../preload/contract/replay-file.ts'
 import Panel from '../design/Panel.vue'
 import { counted, countText } from '../format/number.ts'
 import { useBranches } from '../stores/branches.ts'
-import { findingsOf } from './cells.ts'
+import { findingsOf, leadOf } from './cells.ts'
 import FixPanel from './FixPanel.vue'
 import { openReplay, saveReplay } from './replay-actions.ts'
 
@@ -64,9 +64,9 @@ defineExpose({ open })
             {{ finding.title }}
             <span class="second">in {{ finding.affectedRuns }} of {{ counted(finding.runs, 'run') }}</span>
           </h3>
-          <p>{{ finding.cause }}</p>
+          <p v-if="leadOf(finding)">{{ leadOf(finding) }}</p>
           <details v-for="cause in finding.causes" :key="cause.text">
-            <summary class="second">{{ countText(cause.count) }} {{ cause.text }}</summary>
+            <summary>{{ countText(cause.count) }} {{ cause.text }}</summary>
             <ol class="second">
               <li v-for="(step, at) in cause.trace" :key="at">{{ step }}</li>
             </ol>
@@ -124,13 +124,11 @@ h3 {
 h3 span {
   font-weight: 400;
 }
-details {
-  font-size: var(--size-2);
-}
 summary {
   cursor: default;
 }
 ol {
+  font-size: var(--size-2);
   margin: var(--space-1) 0;
 }
 select {

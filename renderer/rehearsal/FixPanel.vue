@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { formatYaml } from '../../main/api/machinery/codec/yaml-format.ts'
 import type { RehearsalFix, RunFigures } from '../../preload/contract/rehearsal.ts'
 import { buildCommand } from '../commands/build-command.ts'
-import { countText } from '../format/number.ts'
+import { counted, countText } from '../format/number.ts'
 import { useLab } from '../stores/lab.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { reportFailure } from '../stores/report-failure.ts'
@@ -23,7 +23,7 @@ const text = computed(() =>
     .join('---\n'),
 )
 const figures = ({ affectedRuns, runs, lost }: RunFigures): string =>
-  `${affectedRuns} of ${runs} runs${props.fix.before.lost > 0 ? `, ${countText(lost)} lost` : ''}`
+  `${affectedRuns} of ${counted(runs, 'run')}${props.fix.before.lost > 0 ? `, ${countText(lost)} lost` : ''}`
 
 function copy(): void {
   navigator.clipboard.writeText(text.value).then(() => toasts.note('Patch copied'), reportFailure('Copy failed'))

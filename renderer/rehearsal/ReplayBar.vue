@@ -10,7 +10,7 @@ import { reportFailure } from '../stores/report-failure.ts'
 import { useSettings } from '../stores/settings.ts'
 import { useTime } from '../stores/time.ts'
 import { useTraffic } from '../traffic/store.ts'
-import { arrangedReplay } from './memory.ts'
+import { arrangedReplay, dismissedReplay } from './memory.ts'
 import { useReplay } from './replay-store.ts'
 
 const store = useReplay()
@@ -23,6 +23,7 @@ const traffic = useTraffic()
 /** A branch that is shown has a bar of its own, and a lesson hides both. */
 const replay = computed(() => (branches.allowed && !branches.branch?.shown ? store.replay : undefined))
 const isAtMoment = computed(() => time.paused && time.present <= (replay.value?.moment.time ?? 0))
+const warning = computed(() => [replay.value?.moment.difference, replay.value?.warning].join(' ').trim())
 const confirming = ref(false)
 
 watch(
@@ -31,7 +32,7 @@ watch(
     if (!id || id === arrangedReplay.value) return
     arrangedReplay.value = id
     settings.trafficOpen = true
-    navigation.go('graph')
+    showWorkload()
   },
   { immediate: true },
 )
@@ -48,9 +49,15 @@ watch(
   { immediate: true },
 )
 
+function showWorkload(): void {
+  const { namespace, name } = replay.value!.workload
+  navigation.go('graph', namespace, name)
+}
+
 function show(shown: boolean): void {
   if (replay.value?.shown === shown) return
-  navigation.go(shown ? 'graph' : 'rehearse')
+  if (shown) showWorkload()
+  else navigation.go('rehearse')
   call('replay.show', { shown }).catch(reportFailure('The lab was not shown'))
 }
 
@@ -90,25 +97,17 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
       </div>
       <div class="words">
         <p class="clip" :title="replay.finding?.cause">
-          <strong>{{ scenarioTitles[replay.scenario] }}</strong> of {{ replay.workload.kind }}
+          <strong>{{ scenarioTitles[replay.scenario] }}:</strong> {{ replay.workload.kind }}
           <span class="fact">{{ replay.workload.name }}</span>, seed {{ replay.seed }}.
           <span v-if="replay.finding" class="second">Reported over all seeds: {{ replay.finding.title }}</span>
         </p>
         <p v-if="replay.shown" class="selectable" role="status">
-          <strong>{{ isAtMoment ? 'Paused.' : `At ${clockText(replay.moment.time)}:` }}</strong>
+          <span v-if="!isAtMoment" class="second">At {{ clockText(replay.moment.time) }}:</span>
           {{ replay.moment.text }}
         </p>
       </div>
       <button v-if="replay.shown && time.paused" class="button" title="Resume (Space)" @click="time.toggle()">
         Play
-      </button>
-      <button
-        v-if="replay.shown"
-        class="button"
-        title="Try a change on a copy of this moment"
-        @click="branches.branchHere()"
-      >
-        Branch
       </button>
       <button
         class="button"
@@ -120,10 +119,11 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
         {{ confirming ? 'Close with its branch' : 'Close' }}
       </button>
     </div>
-    <p v-if="replay.shown && (replay.moment.difference || replay.warning)" class="bar warning" role="alert">
+    <div v-if="replay.shown && warning && dismissedReplay !== replay.id" class="bar warning" role="alert">
       <TriangleAlert :size="15" aria-hidden="true" />
-      <span class="words selectable">{{ replay.moment.difference }} {{ replay.warning }}</span>
-    </p>
+      <p class="words selectable">{{ warning }}</p>
+      <button class="button" @click="dismissedReplay = replay.id">Dismiss</button>
+    </div>
   </section>
 </template>
 

@@ -21,6 +21,11 @@ export function findingsOf(cell: RehearsalCell, report: RehearsalReport): Findin
   return report.findings.filter(({ id }) => cell.findings.includes(id))
 }
 
+/** A finding's cause, without the sentence that its list of causes starts with. */
+export function leadOf({ cause, causes: [first] }: Finding): string {
+  return first ? cause.replace(`${first.count.toLocaleString('en-US')} ${first.text}.`, '').trim() : cause
+}
+
 export function lookOf(cell: RehearsalCell, report: RehearsalReport): CellLook {
   if (cell.status === 'skipped') return { mark: undefined, title: 'Does not apply', detail: '' }
   if (cell.status === 'not-tested') return { mark: 'unknown', title: 'Not tested', detail: '' }

@@ -9,3 +9,5 @@ export const chosenCell = ref<{ readonly result: number; readonly cell: number }
 export const lastRequest = shallowRef<RehearsalRequest>()
 /** The replay that the window has been arranged for. */
 export const arrangedReplay = ref<number>()
+/** The replay whose warning the user has dismissed. */
+export const dismissedReplay = ref<number>()

@@ -106,6 +106,11 @@ describe('the Electron shell', () => {
     await expectShown({ message: 'The folder could not be opened', detail: expect.stringContaining('workspace') })
   })
 
+  test('the File menu asks for a replay file', async () => {
+    await raise('menu', 'Open Replay…')
+    await expectShown({ openDialog: 'modal' })
+  })
+
   test('offers a context menu in text fields', async () => {
     await raise('contextMenu', { isEditable: true, editFlags: {} })
     await expectShown({ menu: 'cut copy paste - selectAll' })

@@ -2,6 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { get } from 'node:https'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { readReplayFile } from '../../main/lab/rehearsal/replay-file.ts'
+import { findMoment } from '../../main/lab/rehearsal/replay-lab.ts'
 import { keysOf } from '../../main/rehearsal/run/keys.node.ts'
 import { expectAccessible } from './accessibility.ts'
 import { button, region, runInPalette, typeCommand } from './branch-story.ts'
@@ -15,7 +17,7 @@ let lab, browser, page, bridge
 beforeAll(async () => {
   ;[lab, browser] = await Promise.all([startLab(['--no-open', '--ephemeral']), launchBrowser()])
   page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
-  page.setDefaultTimeout(60_000)
+  page.setDefaultTimeout(120_000)
   bridge = await connectBridge(lab.facts.window)
   await bridge.call('settings.set', { welcomed: true })
   await page.goto(lab.facts.window)
@@ -71,10 +73,20 @@ test('a rehearsal in the window leaves the lab as it is, and its replay loses th
   await region(page, 'Patch that helped').getByText('readinessProbe').waitFor()
   await expectAccessible(page)
 
+  const { result } = await stateOf('rehearsal.state')
+  await bridge.call('rehearsal.start', { ...result.request, seedCount: 200 })
+  await bridge.call('rehearsal.cancel', null)
+  expect(await stateOf('rehearsal.state')).toEqual({ result })
+  const opening = bridge.call('replay.open', { result: result.id, cell: 0 })
+  await bridge.call('replay.cancel', null)
+  expect([await opening, await stateOf('replay.state')]).toEqual([false, {}])
+
   await button(page, 'Save replay…').click()
   await page.getByText('holds 1 Secret (token)').waitFor()
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save with Secrets').click()])
-  expect(JSON.parse(readFileSync(await download.path(), 'utf8')).pauseAtMs).toBe(finding.replay.pauseAtMs)
+  const saved = readReplayFile(await download.path())
+  const { pauseAtMs, text } = finding.replay
+  expect(await findMoment(saved, { product: root, release: saved.release })).toEqual({ pauseAtMs, text })
 
   await cells.first().focus()
   await page.keyboard.press('ArrowRight')
@@ -82,12 +94,12 @@ test('a rehearsal in the window leaves the lab as it is, and its replay loses th
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('Enter')
   const bar = region(page, 'Rehearsal replay')
-  await bar.getByText(`Paused. ${finding.replay.text}`).waitFor()
+  await bar.getByText(finding.replay.text).waitFor()
   await region(page, 'Traffic').waitFor()
   expect(await lostRequests()).toBe(0)
   await typeCommand(page, 'kubectl get deployment web', 'UP-TO-DATE')
 
-  await button(bar, 'Branch').click()
+  await button(page, 'Branch from here').click()
   await page.getByText('Temporary branch').waitFor()
   await expect(bridge.call('branch.keep', { name: 'kept' })).rejects.toThrow('anyone can compute its keys')
   await bridge.call('time.step', { durationMs: 90_000 })

@@ -183,7 +183,7 @@ async function rehearse(lab: LabProcess, page: Page): Promise<void> {
   const { click, kubectl } = await openWindow(lab, page)
   await click(/^Hide the terminal/)
   await kubectl('create', 'namespace', 'shop')
-  for (const name of ['cart', 'checkout', 'web']) {
+  for (const name of ['checkout', 'web']) {
     const replicas = name === 'checkout' ? 2 : 3
     await kubectl('-n', 'shop', 'create', 'deployment', name, '--image=nginx', '--port=80', `--replicas=${replicas}`)
     await kubectl('-n', 'shop', 'expose', 'deployment', name, '--port=80')
@@ -196,7 +196,7 @@ async function rehearse(lab: LabProcess, page: Page): Promise<void> {
   const patch = JSON.stringify({ spec: { template: { spec: { containers: [probed] } } } })
   await kubectl('-n', 'shop', 'patch', 'deployment', 'web', '-p', patch)
   await runInPalette(page, 'Rehearse namespace shop')
-  await page.getByLabel('Seeds').fill('2')
+  await page.getByLabel('Seeds').fill('1')
   await page.getByText(/^Copies/).waitFor()
   if (isReview) await picture(page, 'rehearse-dialog')
   await click('Start')

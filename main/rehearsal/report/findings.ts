@@ -61,10 +61,16 @@ export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: 
         scenario,
         seed: first.seed,
         pauseAtMs: justBefore(problem?.atMs ?? first.firstLostAtMs!),
-        text: problem?.cause ?? 'A request is about to be sent that will fail.',
+        text: problem?.cause ?? lossAhead(first),
       },
     }
   })
+}
+
+function lossAhead(result: SeedResult): string {
+  const { count, text } = causesOf([result])[0]!
+  const loss = `This run loses ${grouped(result.lost)} of ${grouped(result.requests)}`
+  return `A request is about to fail. ${loss}, ${count === result.lost ? 'all' : `among them ${grouped(count)}`} ${text}.`
 }
 
 const justBefore = (timeMs: number): number => Math.ceil(timeMs) - 1
