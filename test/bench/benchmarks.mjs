@@ -86,6 +86,12 @@ export const benchmarks = [
     args: '[PODS]',
   },
   { name: 'restore', file: 'restore.ts', measures: 'Restoring a checkpoint, against a start' },
+  {
+    name: 'rehearse',
+    file: 'rehearse.ts',
+    measures: 'Rehearsals of one and ten workloads, against a start',
+    args: '[WORKLOADS…]',
+  },
   { name: 'lessons', file: 'lessons.ts', measures: 'Opening each lesson, against a start', args: '[ID_PREFIX…]' },
   {
     name: 'exam',
