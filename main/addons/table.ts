@@ -58,7 +58,8 @@ export function bootstrapObjects(
   step: Bootstrap['stage'] | NonNullable<Bootstrap['kubeadmPhase']>,
   cluster: BootstrapCluster,
 ): KubeObject[] {
-  return addons.flatMap(({ bootstrap }) =>
-    bootstrap && (bootstrap.stage === step || bootstrap.kubeadmPhase === step) ? bootstrap.objects(cluster) : [],
-  )
+  return addons.flatMap(({ bootstrap }) => {
+    if (!bootstrap || cluster.spec.omitAddons?.includes(bootstrap.optionalAs ?? '')) return []
+    return bootstrap.stage === step || bootstrap.kubeadmPhase === step ? bootstrap.objects(cluster) : []
+  })
 }

@@ -4,6 +4,6 @@ import { provisionerProgram } from './programs.ts'
 
 /** The default StorageClass and its provisioner. */
 export const localPathProvisioner: Addon = {
-  bootstrap: { stage: 'early', objects: localStorage },
+  bootstrap: { stage: 'early', optionalAs: 'local-path-provisioner', objects: localStorage },
   programs: { 'local-path-provisioner': provisionerProgram },
 }

@@ -4,6 +4,6 @@ import { metricsServerProgram } from './programs.ts'
 
 /** Serves metrics.k8s.io, for `kubectl top` and the HorizontalPodAutoscaler. */
 export const metricsServer: Addon = {
-  bootstrap: { stage: 'late', objects: metricsServerObjects },
+  bootstrap: { stage: 'late', optionalAs: 'metrics-server', objects: metricsServerObjects },
   programs: { 'metrics-server': metricsServerProgram },
 }

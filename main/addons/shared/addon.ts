@@ -21,6 +21,7 @@ export interface AddonSpec {
   readonly podCidr: string
   readonly dnsAddress: string
   readonly clusterDomain: string
+  readonly omitAddons?: readonly string[]
   readonly machines: readonly { readonly name: string }[]
   readonly cloud?: { readonly nodeGroups?: readonly NodeGroup[] }
 }
@@ -32,6 +33,8 @@ export interface NodeGroup {
 }
 
 export interface Bootstrap {
+  /** Set if a cluster works without the add-on: the name by which a spec's `omitAddons` leaves it out. */
+  readonly optionalAs?: string
   /** When a preinstalled cluster creates the objects: `early` once its API server is up, `late` once it is ready. */
   readonly stage: 'early' | 'late'
   /** The phase of `kubeadm init` that creates them in a bare lab. Without one, a bare lab does not get them. */

@@ -34,6 +34,8 @@ export interface ClusterSpec {
   readonly images?: readonly ImageSpec[]
   /** The machines have the packages but no cluster: the user runs kubeadm. */
   readonly bare?: boolean
+  /** Preinstalled add-ons to leave out. Only rehearsals set it, and their clusters are not stored. */
+  readonly omitAddons?: readonly string[]
   /** Client rate limits in place of the components' defaults. */
   readonly rateLimits?: RateLimitsSpec
 }

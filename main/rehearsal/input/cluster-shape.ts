@@ -5,6 +5,9 @@ import { containersOf, isWorkload, listOf, podSpecOf, replicasOf } from './objec
 export const hostnameLabel = 'kubernetes.io/hostname'
 export const zoneLabel = 'topology.kubernetes.io/zone'
 
+/** A zone failure is then the same run as a node failure. */
+export const hasOneNodePerZone = ({ nodes, zones }: ClusterShape): boolean => nodes === zones
+
 /** A larger request is not an ordinary one, and gets no room. */
 const podCpuMax = 64
 const podMemoryMaxGiB = 512

@@ -7,7 +7,7 @@ import { zoneLabel } from './cluster-shape.ts'
 export const epochOf = ({ seed }: Pick<RehearsalRun, 'seed'>): number => Date.UTC(2026, 0, 5, 9) + (seed % 3_600) * 1000
 
 /** The spec of a run's cluster. Its name has no effect on the run. */
-export function specOf({ seed, cluster }: RehearsalRun, name = 'rehearsal'): ClusterSpec {
+export function specOf({ seed, cluster, objects, from = [] }: RehearsalRun, name = 'rehearsal'): ClusterSpec {
   const spec = withKubernetesVersion(standardSpec(name, seed, cluster.nodes), cluster.kubernetesVersion)
   const machines = spec.machines.map((machine, index) =>
     machine.role === 'worker'
@@ -21,5 +21,7 @@ export function specOf({ seed, cluster }: RehearsalRun, name = 'rehearsal'): Clu
         }
       : { ...machine, cpuMillis: 16_000, memoryBytes: 64 * 1024 ** 3 },
   )
-  return { ...spec, machines }
+  const needsMetrics = [...objects, ...from].some(({ kind }) => kind === 'HorizontalPodAutoscaler')
+  // A run installs its own storage.
+  return { ...spec, machines, omitAddons: ['local-path-provisioner', ...(needsMetrics ? [] : ['metrics-server'])] }
 }

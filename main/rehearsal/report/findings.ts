@@ -42,7 +42,6 @@ export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: 
     const figures = figuresOf(results, kind)
     const problem = first.problems.find((each) => each.kind === kind)
     const causes = problem && kind !== 'single-location' ? [] : causesOf(affected)
-    const main = causes[0] && `${grouped(causes[0].count)} ${causes[0].text}.`
     return {
       id: [workload.namespace, workload.kind.toLowerCase(), workload.name, scenario, kind]
         .join('.')
@@ -51,9 +50,7 @@ export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: 
       workload,
       scenario,
       title: problem?.title ?? `Lost ${grouped(figures.lost)} of ${grouped(figures.requests)} requests`,
-      cause:
-        problem?.cause ??
-        `${affected.some(({ hadOutage }) => hadOutage) ? 'For a time, no replica was Ready. ' : ''}${main}`,
+      cause: problem?.cause ?? explainLoss(scenario, causes[0]!, affected),
       causes,
       ...figures,
       seeds: affected.map(({ seed }) => seed),
@@ -71,6 +68,15 @@ function lossAhead(result: SeedResult): string {
   const { count, text } = causesOf([result])[0]!
   const loss = `This run loses ${grouped(result.lost)} of ${grouped(result.requests)}`
   return `A request is about to fail. ${loss}, ${count === result.lost ? 'all' : `among them ${grouped(count)}`} ${text}.`
+}
+
+function explainLoss(scenario: ScenarioName, main: FindingCause, results: readonly SeedResult[]): string {
+  const isAtStop = main.cause === 'exited' || main.cause === 'killed-in-flight'
+  return [
+    ...(results.some(({ hadOutage }) => hadOutage) ? ['For a time, no replica was Ready.'] : []),
+    `${grouped(main.count)} ${main.text}.`,
+    ...(scenario === 'upgrade' && isAtStop ? ["The previous release's spec decides how its pods stop."] : []),
+  ].join(' ')
 }
 
 const justBefore = (timeMs: number): number => Math.ceil(timeMs) - 1

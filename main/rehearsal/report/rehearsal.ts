@@ -6,6 +6,7 @@ import type {
   RehearsedWorkload,
   ScenarioName,
 } from '../../../preload/contract/rehearsal.ts'
+import { hasOneNodePerZone } from '../input/cluster-shape.ts'
 import { assumptionsFor, runOf, type CheckedInput } from '../input/input.ts'
 import { workloadsOf } from '../input/workloads.ts'
 import { cellOf, findingsOf, type SeedResult } from './findings.ts'
@@ -45,8 +46,12 @@ export async function rehearseWith(
       ]),
     )
 
-  const runScenario = runner('scenarios', scenarios.length * seeds.length)
-  const runs = await Promise.all(scenarios.map((scenario) => runScenario(input, scenario)))
+  const performed = scenarios.map((scenario) =>
+    scenario === 'zone-failure' && hasOneNodePerZone(input.cluster) ? 'node-failure' : scenario,
+  )
+  const runScenario = runner('scenarios', new Set(performed).size * seeds.length)
+  const started = new Map([...new Set(performed)].map((scenario) => [scenario, runScenario(input, scenario)]))
+  const runs = await Promise.all(performed.map((scenario) => started.get(scenario)!))
   const results = withoutRepeats(runs.map(byWorkload))
   const runFix = runner('fixes', 0)
   const trials = await Promise.all(
@@ -107,7 +112,12 @@ function reportOf(
     seeds,
     cluster,
     assumptions,
-    assumed: unique(runs.flatMap((run) => run.assumed)),
+    assumed: [
+      ...unique(runs.flatMap((run) => run.assumed)),
+      ...(scenarios.includes('zone-failure') && hasOneNodePerZone(cluster)
+        ? ['Each zone has one node, so replicas on different nodes are also in different zones.']
+        : []),
+    ],
     errors,
     workloads,
     cells,

@@ -36,7 +36,8 @@ export function remediesFor(
   }
   return [
     causes.has('not-listening') && fixes.readinessProbe(),
-    (causes.has('exited') || causes.has('killed-in-flight')) && fixes.preStop(),
+    // In an upgrade, the pods that stop have the previous release's hooks.
+    scenario !== 'upgrade' && (causes.has('exited') || causes.has('killed-in-flight')) && fixes.preStop(),
     hadOutage && !has('single-location') && outage(),
     has('single-location') && fixes.spread(scenario === 'zone-failure' ? zoneLabel : hostnameLabel),
     has('drain-blocked') && (fixes.relaxedBudget() ?? fixes.preferredAntiAffinity()),

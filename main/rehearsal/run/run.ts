@@ -67,6 +67,9 @@ export async function performRun(cluster: Cluster, run: RehearsalRun): Promise<R
   const targets = targetsOf(objects, run.namespace, workloads).filter(
     ({ url, service }) => before?.some((each) => each.url === url && each.service === service) ?? true,
   )
+  for (const { id, key, services } of workloads)
+    if (!from && services.length > 0 && !targets.some((target) => target.workloads.includes(key)))
+      stage.assume(`${id.kind} ${id.name} gets no requests: none of its Service ports seems to serve HTTP to clients.`)
   if (targets.length > 0)
     stage.assume(`Clients send ${requestRate} requests a second to each target, on new connections, and do not retry.`)
   if (subjects.some(({ isActive }) => isActive)) {
@@ -86,7 +89,8 @@ async function awaitInstall(stage: Stage, subject: Subject, refusal: string | un
   const { result } = subject
   const it = stage.run.from ? 'The previous release' : 'It'
   if (refusal) result.notTested = `${it} could not be installed: ${refusal.replace(/\.$/, '')}.`
-  else if (!subject.live) result.skipped = 'The previous release does not have it.'
+  // An upgrade adds it.
+  else if (!subject.live) return
   else if (!(await whileProgressing(stage, [subject], () => subject.isSettled()))) {
     const { text, isUnschedulable } = subject.obstacle()
     // With some replicas running, the cluster suits the pod, and the workload's own rules keep the others out.

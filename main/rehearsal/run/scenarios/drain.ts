@@ -46,7 +46,7 @@ async function drainNode(stage: Stage, node: string, subjects: readonly Subject[
   await cordon(stage, node, true)
   // The scheduler may have bound a pod just before it saw the cordon.
   await stage.sleep()
-  const title = `The drain of a node never ends`
+  const title = 'The drain of a node never ends'
   const refusals = new Map<Subject, string>()
   let isOver = false
   const evict = async (subject: Subject, { metadata: { name, namespace, uid } }: Pod): Promise<void> => {
@@ -57,9 +57,11 @@ async function drainNode(stage: Stage, node: string, subjects: readonly Subject[
         return
       } catch (error) {
         if (isNotFound(error)) return
-        if (!(error instanceof StatusError)) throw error
-        refusals.set(subject, `pod ${name} cannot be evicted from ${node}: ${error.message.replace(/\.$/, '')}`)
-        if (error.code !== 429) return
+        refusals.set(
+          subject,
+          `pod ${name} cannot be evicted from ${node}: ${(error as Error).message.replace(/\.$/, '')}`,
+        )
+        if (!(error instanceof StatusError) || error.code !== 429) return
         await stage.sleep(retryMs)
       }
   }

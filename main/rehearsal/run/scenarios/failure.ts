@@ -1,6 +1,6 @@
 import type { Node } from '../../../api/generated/types.ts'
 import { nodeKind } from '../../../api/kinds/core/node.ts'
-import { zoneLabel } from '../../input/cluster-shape.ts'
+import { hasOneNodePerZone, zoneLabel } from '../../input/cluster-shape.ts'
 import type { Stage } from '../observe/stage.ts'
 import { whileProgressing, type Subject } from '../observe/subject.ts'
 import type { Scenario, Scene } from './scenario.ts'
@@ -32,8 +32,7 @@ export const zoneFailure: Scenario = {
     const { stage } = scene
     const zoneOf = (node: string): string => stage.cluster.nodes.get(node)!.spec.labels[zoneLabel]!
     const zones = [...new Set(stage.workers.map(zoneOf))]
-    if (zones.length === stage.workers.length)
-      stage.assume('Each zone has one node, so replicas on different nodes are also in different zones.')
+    if (hasOneNodePerZone(stage.run.cluster)) return nodeFailure.perform(scene)
     const domains = zones.map((name) => ({ name, nodes: stage.workers.filter((node) => zoneOf(node) === name) }))
     return failEach(scene, 'zone', domains)
   },
@@ -59,7 +58,7 @@ async function failEach({ stage, traffic, subjects }: Scene, noun: string, domai
         if (count > 1 && count === subject.pods().length && subject.id.kind !== 'DaemonSet')
           subject.report(
             'single-location',
-            `All replicas are in one ${noun}`.replace('in one node', 'on one node'),
+            noun === 'node' ? 'All replicas are on one node' : 'All replicas are in one zone',
             `All ${count} replicas ran ${noun === 'node' ? 'on' : 'in'} ${domain.name}, and were lost with it.`,
           )
       }

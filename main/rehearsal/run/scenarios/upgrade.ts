@@ -1,5 +1,5 @@
 import type { RehearsalObject } from '../../../../preload/contract/rehearsal.ts'
-import { expectSettled, sentence } from '../observe/subject.ts'
+import { expectSettled, sentence, whileProgressing } from '../observe/subject.ts'
 import { Installer } from '../setup/installer.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -11,6 +11,7 @@ export function upgrade(objects: readonly RehearsalObject[], from: readonly Rehe
         subjects.filter(({ isActive }) => isActive),
         async (tested) => {
           for (const subject of tested) subject.begin()
+          const added = tested.filter(({ live }) => !live)
           stage.mark('Upgrade the release')
           const installer = new Installer(stage)
           await installer.release(objects, from)
@@ -22,7 +23,9 @@ export function upgrade(objects: readonly RehearsalObject[], from: readonly Rehe
             tested.map(async (subject) => {
               const refusal = installer.refused.get(subject.key)
               if (refusal) subject.report('rollout-stuck', 'The API server refuses the upgrade', sentence(refusal))
-              else await expectSettled(stage, subject, 'rollout')
+              else if (!added.includes(subject)) await expectSettled(stage, subject, 'rollout')
+              else if (!(await whileProgressing(stage, [subject], () => subject.isSettled())))
+                subject.result.notTested ??= `It never became ready: ${subject.obstacle().text}.`
             }),
           )
         },

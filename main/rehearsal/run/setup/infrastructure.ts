@@ -4,7 +4,7 @@ import csiManifest from '../../../../resources/manifests/csi-disk.yaml?raw'
 import gatewayManifest from '../../../../resources/manifests/gateway-api.yaml?raw'
 import ingressManifest from '../../../../resources/manifests/ingress-nginx.yaml?raw'
 import { catalogue } from '../../../addons/table.ts'
-import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/generated/types.ts'
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, ServiceSpec } from '../../../api/generated/types.ts'
 import { nodeKind } from '../../../api/kinds/core/node.ts'
 import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
 import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
@@ -56,44 +56,52 @@ export async function cordon({ client }: Stage, node: string, isCordoned: boolea
   await client.patch(nodeKind, node, undefined, 'merge', { spec: { unschedulable: isCordoned || null } })
 }
 
-/**
- * Installs the proxies and storage that `objects` need. They and the cluster's own Deployments run on the control-plane
- * node, so that a scenario disturbs only the user's workloads.
- */
+/** Installs the proxies and storage that `objects` need, and labels the workers for them. */
 export async function installInfrastructure(stage: Stage, objects: readonly RehearsalObject[]): Promise<void> {
-  const { client, workers, controlPlane } = stage
   const classes = objects.flatMap(claimsOf).map(({ storageClassName }) => storageClassName)
   const needed = [
     ...(objects.some(isIngress) ? objectsOf(ingressManifest) : []),
     ...(objects.some(isHttpRoute) ? gateway() : []),
     ...(classes.includes(diskClass) ? storage() : []),
   ]
+  const needsDns = objects.some(({ spec }) => (spec as ServiceSpec | undefined)?.clusterIP === 'None')
+  if (needed.length > 0 || needsDns) await installOnControlPlane(stage, needed)
+  await labelWorkers(stage, objects)
+  // The scheduler would put every pod on the first node that loses its start-up taints.
+  const isOpen = (node: string): boolean => !stage.objects.get<Node>(nodeKind, undefined, node)?.spec?.taints?.length
+  await stage.until(() => stage.workers.every(isOpen), startLimitMs)
+  if (classes.includes(sharedClass)) void provisionSharedVolumes(stage)
+}
+
+/** Also moves the cluster's own Deployments there, so that a scenario disturbs only the user's workloads. */
+async function installOnControlPlane(stage: Stage, objects: readonly RehearsalObject[]): Promise<void> {
+  const { client, workers, controlPlane } = stage
   const taint = (taints: readonly object[]): Promise<Node> =>
     client.patch(nodeKind, controlPlane.name, undefined, 'merge', { spec: { taints } })
   await Promise.all([taint([]), ...workers.map((node) => cordon(stage, node, true))])
   const installer = new Installer(stage)
-  await installer.release(needed)
+  await installer.release(objects)
   const [refusal] = installer.refused
   if (refusal) throw new Error(`${refusal[0]} could not be installed: ${refusal[1]}`)
   const movable = (): Pod[] =>
     stage.objects.list<Pod>(podKind).filter((pod) => controllerOf(pod)?.kind === 'ReplicaSet')
-  const isMisplaced = ({ spec }: Pod): boolean => workers.includes(spec?.nodeName ?? '')
   await stage.sleep(1_000)
-  for (const { metadata } of movable().filter(isMisplaced))
-    await client.delete(podKind, metadata.name, metadata.namespace, { gracePeriodSeconds: 0 })
+  for (const { metadata, spec } of movable())
+    if (workers.includes(spec?.nodeName ?? ''))
+      await client.delete(podKind, metadata.name, metadata.namespace, { gracePeriodSeconds: 0 })
   await stage.sleep(500)
+  // No scenario waits for metrics.
   const hasStarted = (pod: Pod): boolean =>
-    needed.length > 0 && !pod.metadata.name.startsWith('metrics-server')
-      ? isPodReady(pod)
-      : pod.spec?.nodeName !== undefined
-  if (!(await stage.until(() => movable().every(hasStarted), startLimitMs)))
-    throw new Error(`the add-on pod ${movable().find((pod) => !hasStarted(pod))?.metadata.name} did not start`)
+    pod.metadata.name.startsWith('metrics-server') ? pod.spec?.nodeName !== undefined : isPodReady(pod)
+  const haveStarted = (): boolean => movable().every(hasStarted)
+  // A controller may start a proxy of its own once it runs.
+  for (const pauseMs of [0, 2_000]) {
+    await stage.sleep(pauseMs)
+    if (!(await stage.until(haveStarted, startLimitMs)))
+      throw new Error(`the add-on pod ${movable().find((pod) => !hasStarted(pod))?.metadata.name} did not start`)
+  }
   await taint([{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }])
-  await labelWorkers(stage, objects)
   await Promise.all(workers.map((node) => cordon(stage, node, false)))
-  const isOpen = (node: string): boolean => !stage.objects.get<Node>(nodeKind, undefined, node)?.spec?.taints?.length
-  await stage.until(() => workers.every(isOpen), startLimitMs)
-  if (classes.includes(sharedClass)) void provisionSharedVolumes(stage)
 }
 
 /** Gives the workers the labels that pods require of their nodes, where they have no such label yet. */

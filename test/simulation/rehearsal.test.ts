@@ -1,0 +1,208 @@
+import { beforeAll, describe, expect, test } from 'vitest'
+import { describeRun, checkInput } from '../../main/rehearsal/input/input.ts'
+import { rehearseWith } from '../../main/rehearsal/report/rehearsal.ts'
+import { clusterOf, performHeadless, performIn } from '../../main/rehearsal/run/headless.node.ts'
+import { bareApp, soundApp } from '../../main/rehearsal/testing/app.ts'
+import type { RehearsalInput, RehearsalReport } from '../../preload/contract/rehearsal.ts'
+
+const rehearse = (input: RehearsalInput) => rehearseWith(checkInput({ seeds: [1], ...input }), performHeadless)
+const two = { replicas: 2 }
+const term = (app: string) => ({ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app } } })
+
+function reader(input: RehearsalInput) {
+  const read = {
+    report: undefined as unknown as RehearsalReport,
+    cell: (name: string) => read.report.cells.find(({ workload }) => workload.name === name)!,
+    findings: (name: string) => read.report.findings.filter(({ workload }) => workload.name === name),
+  }
+  beforeAll(async () => void (read.report = await rehearse(input)))
+  return read
+}
+
+describe('a rolling restart', () => {
+  const antiAffinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term('apart')] } }
+  const backend = { service: { name: 'chart', port: { number: 80 } } }
+  const read = reader({
+    scenarios: ['rolling-restart'],
+    assumptions: { workloads: { patient: { sigterm: 'serve' }, stubborn: { sigterm: 'ignore' } } },
+    objects: [
+      ...bareApp('bare', { spec: two }),
+      ...soundApp('apart', { pod: { affinity: antiAffinity } }),
+      ...soundApp('patient', { spec: two, container: { lifecycle: {} } }),
+      ...soundApp('stubborn', { spec: two, container: { lifecycle: {} }, pod: { terminationGracePeriodSeconds: 6 } }),
+      ...soundApp('gpu', { spec: two, container: { resources: { limits: { 'nvidia.com/gpu': 1 } } } }),
+      ...soundApp('chart', {
+        spec: two,
+        pod: {
+          securityContext: { runAsNonRoot: true },
+          nodeSelector: { pool: 'web' },
+          initContainers: [
+            { name: 'wait', image: 'busybox', command: ['sh', '-c', 'until nc db 5432; do sleep 1; done'] },
+            { name: 'proxy', image: 'envoy', restartPolicy: 'Always', readinessProbe: { grpc: { port: 9901 } } },
+          ],
+        },
+        container: {
+          image: 'nginx:1.27',
+          env: [
+            { name: 'DELAY', value: '5' },
+            { name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'db', key: 'password' } } },
+          ],
+          readinessProbe: { exec: { command: ['healthcheck'] }, periodSeconds: 2 },
+          lifecycle: { preStop: { exec: { command: ['sh', '-c', 'sleep $DELAY && app stop'] } } },
+        },
+      }),
+      {
+        apiVersion: 'networking.k8s.io/v1',
+        kind: 'Ingress',
+        metadata: { name: 'chart' },
+        spec: {
+          ingressClassName: 'alb',
+          rules: [{ host: 'a.test', http: { paths: [{ path: '/*', pathType: 'ImplementationSpecific', backend }] } }],
+        },
+      },
+      {
+        apiVersion: 'gateway.networking.k8s.io/v1',
+        kind: 'HTTPRoute',
+        metadata: { name: 'chart' },
+        spec: {
+          parentRefs: [{ name: 'elsewhere' }],
+          hostnames: ['b.test'],
+          rules: [{ backendRefs: [{ name: 'chart', port: 80 }] }],
+        },
+      },
+    ],
+  })
+
+  test('loses requests of a bare Deployment, and none with the patch', () => {
+    const [finding] = read.findings('bare')
+    expect(finding!.causes.map(({ cause }) => cause)).toEqual(expect.arrayContaining(['exited', 'not-listening']))
+    expect(finding!.fix).toMatchObject({
+      title: 'Add a readiness probe and a preStop sleep of 5 s',
+      before: { lost: finding!.lost, affectedRuns: 1 },
+      after: { lost: 0, affectedRuns: 0 },
+    })
+  })
+
+  test('never ends where anti-affinity leaves no node for the surge', () => {
+    expect(read.findings('apart')).toMatchObject([
+      { kind: 'rollout-stuck', cause: expect.stringContaining('anti-affinity'), fix: { after: { affectedRuns: 0 } } },
+    ])
+  })
+
+  test.each(['patient', 'stubborn', 'chart'])('is clear for %s, beside workloads with faults', (name) => {
+    expect(read.cell(name)).toMatchObject({ status: 'clear', lost: 0 })
+    expect(read.cell(name).requests).toBeGreaterThan(100)
+  })
+
+  test('reaches routes of any class, and states what it assumed', () => {
+    expect(read.report.workloads.at(-1)!.targets.toSorted()).toEqual([
+      'http://a.test/',
+      'http://b.test/',
+      'http://chart.default:80/',
+    ])
+    expect(read.report.assumed).toContain('Secret db is not in the input, and is assumed to exist.')
+    expect(read.report.assumed).toContain('Every worker has the label pool=web, which a pod requires.')
+  })
+
+  test('does not test a workload that never became ready', () => {
+    expect(read.cell('gpu')).toMatchObject({ status: 'not-tested', reason: expect.stringContaining('nvidia.com/gpu') })
+  })
+})
+
+describe('a drain', () => {
+  const claim = { accessModes: ['ReadWriteOnce'], storageClassName: 'gp3', resources: { requests: { storage: '1Gi' } } }
+  const read = reader({
+    scenarios: ['drain'],
+    objects: [
+      ...soundApp('blocked', { spec: two, budget: { minAvailable: 2 } }),
+      ...soundApp('unguarded', {
+        spec: two,
+        budget: undefined,
+        container: { readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 20 } },
+      }),
+      ...soundApp('stateful', {
+        kind: 'StatefulSet',
+        spec: { ...two, volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] },
+        container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+      }),
+    ],
+  })
+
+  test('is blocked by a budget that allows no disruption', () => {
+    const [finding] = read.findings('blocked')
+    expect(finding).toMatchObject({
+      kind: 'drain-blocked',
+      cause: expect.stringContaining('needs 2 healthy pods, and has 2'),
+    })
+    expect(finding!.fix!.patches.map(({ body }) => body)).toEqual([{ spec: { minAvailable: null, maxUnavailable: 1 } }])
+  })
+
+  test("shows another workload's outage all the same", () => {
+    expect(read.findings('unguarded')).toMatchObject([
+      { kind: 'lost-requests', fix: { title: 'Add a disruption budget', after: { lost: 0 } } },
+    ])
+  })
+
+  test('moves volumes with their pods', () => {
+    expect(read.cell('stateful')).toMatchObject({ status: 'clear', lost: 0 })
+  })
+})
+
+test('a node failure is a finding only for replicas that share the node', async () => {
+  const preferred = [{ weight: 100, podAffinityTerm: term('together') }]
+  const affinity = { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferred } }
+  const { cells, findings } = await rehearse({
+    scenarios: ['node-failure'],
+    objects: [...soundApp('spread'), ...soundApp('together', { spec: two, pod: { affinity } })],
+  })
+  expect(cells[0]).toMatchObject({ status: 'clear', lost: 0 })
+  expect(cells[0]!.unavoidable).toBeGreaterThan(50)
+  expect(findings).toMatchObject([
+    { workload: { name: 'together' }, kind: 'single-location', fix: { after: { affectedRuns: 0, lost: 0 } } },
+  ])
+})
+
+test('an upgrade runs hooks, and reports a refused change and a gap between workloads', async () => {
+  const hook = {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name: 'migrate', annotations: { 'helm.sh/hook': 'pre-upgrade' } },
+    spec: {
+      template: { spec: { restartPolicy: 'Never', containers: [{ name: 'job', image: 'example.com/migrate' }] } },
+    },
+  }
+  const selector = { matchExpressions: [{ key: 'app', operator: 'Exists' }] }
+  const [renamed, ...rest] = soundApp('old')
+  const { cells, findings, assumed } = await rehearse({
+    scenarios: ['upgrade'],
+    fixes: false,
+    from: [...soundApp('web'), ...soundApp('selector'), ...soundApp('old')],
+    objects: [
+      ...soundApp('web', { container: { image: 'example.com/web:2' } }),
+      ...soundApp('selector', { spec: { selector } }),
+      { ...renamed!, metadata: { name: 'renamed' } },
+      ...rest,
+      hook,
+    ],
+  })
+  expect(cells[0]).toMatchObject({ status: 'clear', lost: 0 })
+  expect(findings).toMatchObject([
+    { workload: { name: 'selector' }, kind: 'rollout-stuck', cause: expect.stringContaining('field is immutable') },
+    { workload: { name: 'renamed' }, kind: 'lost-requests' },
+  ])
+  expect(assumed).toContain('Init containers and Jobs succeed at once.')
+})
+
+test('a run has the same events with and without a window, and its seed changes them', async () => {
+  const perform = async (seed: number, isObserved: boolean) => {
+    const run = describeRun({ objects: bareApp('web') }, { scenario: 'delete-pod', seed })
+    const cluster = clusterOf(run)
+    if (!isObserved) for (const part of [cluster.observer, cluster.timeline]) part.close()
+    const result = await performIn(cluster, run)
+    cluster.observer.close()
+    return JSON.stringify([result, cluster.kernel.executed, cluster.kernel.now(), cluster.options.keyPairs])
+  }
+  const first = await perform(1, false)
+  expect(await perform(1, true)).toBe(first)
+  expect(await perform(2, false)).not.toBe(first)
+})
