@@ -27,6 +27,10 @@ export interface Diagnosis {
 export function diagnose(trace: RequestTrace, ending: Ending, asked: string): Diagnosis {
   const hop = trace.hops.at(-1)
   if (ending.type === 'unresolved') return dnsFailure(hop, ending.message, ending.answered)
+  // A proxy's retry may come too late for the client. The cause is then the node that it waited for.
+  const waitedFor = ending.type === 'timed out' && trace.hops.find((each) => each.role === 'proxy' && isDown(each))
+  const down = waitedFor && connectionFailure(waitedFor, trace.decision?.proxy)
+  if (down) return down
   const { decision } = trace
   const isProxys = decision !== undefined && ending.type === 'status'
   if (isProxys && decision.outcome === 'no-endpoints')
@@ -74,6 +78,7 @@ export function wrongAnswer(pod: Backend | undefined, how: string): Diagnosis {
   return { cause: 'wrong-answer', reason, fix: 'Send the requests to the application itself.', pod }
 }
 
+const isDown = (hop: Hop): boolean => hop.obstacle === 'down' || hop.condition?.type === 'node-down'
 const isBrokenProxy = (hop: Hop): boolean => hop.role === 'client' && hop.condition?.type === 'node-down'
 
 function connectionFailure(hop: Hop, proxy: string | undefined): Diagnosis | undefined {
@@ -81,7 +86,7 @@ function connectionFailure(hop: Hop, proxy: string | undefined): Diagnosis | und
   if (blockedBy) return blocked(hop, blockedBy)
   if (!destination) return undefined
   const name = pod?.name ?? hostPort(destination)
-  if (obstacle === 'down' || hop.condition?.type === 'node-down')
+  if (isDown(hop))
     return {
       cause: 'node-down',
       reason: pod ? `sent to ${name} on ${pod.node}, which was down` : `sent to ${name}, whose node was down`,

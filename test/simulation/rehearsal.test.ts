@@ -156,7 +156,7 @@ test('a node failure is a finding only for replicas that share the node', async 
     objects: [...soundApp('spread'), ...soundApp('together', { spec: two, pod: { affinity } })],
   })
   expect(cells[0]).toMatchObject({ status: 'clear', lost: 0 })
-  expect(cells[0]!.unavoidable).toBeGreaterThan(50)
+  expect(cells[0]!.unavoidable).toBeGreaterThan(10)
   expect(findings).toMatchObject([
     { workload: { name: 'together' }, kind: 'single-location', fix: { after: { affectedRuns: 0, lost: 0 } } },
   ])

@@ -38,7 +38,10 @@ export class Traffic {
   }
 
   /** `action` gets those of the subjects whose Services answer beforehand. The others are not tested. */
-  async during(given: readonly Subject[], action: (subjects: Subject[]) => Promise<unknown>): Promise<void> {
+  async during(
+    given: readonly Subject[],
+    action: (subjects: Subject[], runs: readonly Run[]) => Promise<unknown>,
+  ): Promise<void> {
     const stage = this.#stage
     const started = await Promise.all(
       this.#targets
@@ -49,7 +52,7 @@ export class Traffic {
     const runs = started.filter((run) => run !== undefined)
     await stage.sleep(1_000 + stage.random.float() * 1_000)
     const subjects = given.filter(({ isActive }) => isActive)
-    if (subjects.length > 0) await action(subjects)
+    if (subjects.length > 0) await action(subjects, runs)
     if (runs.length === 0) return
     // Covers a pod that is Ready before it listens, and proxies that still have old endpoints.
     await stage.sleep(stage.propagationMs)

@@ -3,6 +3,7 @@ import { nodeKind } from '../../../api/kinds/core/node.ts'
 import { hasOneNodePerZone, zoneLabel } from '../../input/cluster-shape.ts'
 import type { Stage } from '../observe/stage.ts'
 import { whileProgressing, type Subject } from '../observe/subject.ts'
+import { requestRate } from '../observe/traffic.ts'
 import type { Scenario, Scene } from './scenario.ts'
 
 /** Nodes that fail together. */
@@ -11,6 +12,9 @@ interface Domain {
   readonly nodes: readonly string[]
 }
 
+/** Nothing changes between a failure's first seconds and its detection, so few requests measure that time. */
+const fullRateMs = 3_000
+const waitingRate = 1
 const detectionLimitMs = 180_000
 /** How long requests continue once every proxy knows of the failure. */
 const afterwardsMs = 3_000
@@ -51,7 +55,7 @@ async function failEach({ stage, traffic, subjects }: Scene, noun: string, domai
     const most = Math.max(...choices.map(({ hit }) => hit.length))
     const { domain, hit } = stage.random.pick(choices.filter((choice) => choice.hit.length === most))
     let isOff = false
-    await traffic.during(hit, async (tested) => {
+    await traffic.during(hit, async (tested, runs) => {
       for (const subject of tested) {
         subject.begin()
         const count = countIn(subject, domain)
@@ -65,7 +69,12 @@ async function failEach({ stage, traffic, subjects }: Scene, noun: string, domai
       traffic.failedNodes = domain.nodes
       setPower(stage, domain, 'powerOff')
       isOff = true
+      await stage.sleep(fullRateMs)
+      if (runs.length > 0)
+        stage.assume(`While a failed node is still Ready, the clients slow to ${waitingRate} request a second.`)
+      for (const run of runs) run.setRate(waitingRate)
       await stage.until(() => domain.nodes.every((node) => !isReady(stage, node)), detectionLimitMs)
+      for (const run of runs) run.setRate(requestRate)
       await stage.sleep(afterwardsMs)
     })
     if (isOff) setPower(stage, domain, 'powerOn')
