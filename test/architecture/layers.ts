@@ -256,6 +256,12 @@ export const layers: readonly Layer[] = [
     instead: 'an aggregated API server uses only the extension server and an etcd client',
   },
   {
+    path: 'main/addons/traefik',
+    may: addons,
+    packages: ['smol-toml'],
+    instead: 'like any add-on, Traefik is below main/cluster and main/lab',
+  },
+  {
     path: 'main/addons',
     may: addons,
     packages: [],
