@@ -56,6 +56,7 @@ test('loading the table loads no program', () => {
     'main/addons/registry/private-registry.ts',
     'main/addons/shared/rbac.ts',
     'main/api/machinery/kubeadm-releases.ts',
+    'main/api/machinery/memoize.ts',
     'main/api/machinery/releases.ts',
     'main/node/network/policy/agent-certificate.ts',
   ])

@@ -43,7 +43,7 @@ const practice: Readonly<Record<Topic, Readonly<Record<string, RegExp>>>> = {
     'tasks/expose-deployment': /node-?[pP]ort/,
     'tour/09-cloud': /type=LoadBalancer/,
   },
-  'cka/gateway': { 'tasks/gateway-routes': /kind: HTTPRoute/ },
+  'cka/gateway': { 'tasks/gateway-routes': /kind: HTTPRoute/, 'tasks/migrate-to-gateway': /kind: HTTPRoute/ },
   'cka/ingress': { 'tasks/ingress-routes': /create ingress/ },
   'cka/coredns': { 'tasks/custom-dns': /Corefile/ },
   'cka/storage-classes': { 'tasks/dynamic-volume': /kind: StorageClass/ },
