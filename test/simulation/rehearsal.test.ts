@@ -120,6 +120,12 @@ describe('a drain', () => {
         budget: undefined,
         container: { readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 20 } },
       }),
+      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'only' }, spec: claim },
+      ...soundApp('exclusive', {
+        spec: { replicas: 1 },
+        pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'only' } }] },
+        container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+      }),
       ...soundApp('stateful', {
         kind: 'StatefulSet',
         spec: { ...two, volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] },
@@ -141,6 +147,11 @@ describe('a drain', () => {
     expect(read.findings('unguarded')).toMatchObject([
       { kind: 'lost-requests', fix: { title: 'Add a disruption budget', after: { lost: 0 } } },
     ])
+  })
+
+  test('measures the outage of one replica on a ReadWriteOnce claim, which is no finding', () => {
+    expect(read.cell('exclusive')).toMatchObject({ status: 'clear', lost: 0 })
+    expect(read.cell('exclusive').unavoidable).toBeGreaterThan(0)
   })
 
   test('moves volumes with their pods', () => {

@@ -57,6 +57,7 @@ test.each([
   ],
   [[{ name: 'http-metrics', port: 9090 }], []],
   [[{ name: 'tcp-postgresql', port: 15432 }, { port: 6379 }], []],
+  [[{ name: 'mountd', port: 892 }, { port: 2049 }], []],
   [[{ port: 53, protocol: 'UDP' }], []],
   [[{ port: 5432, appProtocol: 'http' }], [5432]],
 ])('of the Service ports %j, %j get requests', (ports, expected) => {

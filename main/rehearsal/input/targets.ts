@@ -26,8 +26,11 @@ export interface HttpRouteSpec {
 const httpName = /(?:^|[-/.])(?:https?|http2|h2c|grpc|wss?|web|ui|api|rest)(?:$|-)/i
 const monitoringName = /metric|prom(?:etheus)?$|monitor|telemetry|pprof|health|probe|debug/i
 const otherName =
-  /(?:^|-)(?:postgres(?:ql)?|pg|mysql|mariadb|sql|db|redis|valkey|sentinel|mongo(?:db)?|memcached?|amqps?|epmd|kafka|nats|mqtts?|dns|smtps?|imaps?|ldaps?|ssh|ftp|gossip|memberlist|peer|raft|cql|syslog)(?:$|-)/i
-const otherPorts = [21, 22, 25, 53, 389, 1433, 1883, 2181, 3306, 4222, 5432, 5672, 6379, 7946, 9042, 9092, 11211, 27017]
+  /(?:^|-)(?:postgres(?:ql)?|pg|mysql|mariadb|sql|db|redis|valkey|sentinel|mongo(?:db)?|memcached?|amqps?|epmd|kafka|nats|mqtts?|dns|smtps?|imaps?|ldaps?|ssh|ftp|gossip|memberlist|peer|raft|cql|syslog|nfs|mountd|rpcbind|portmap(?:per)?|smb|cifs|iscsi|sftp|tftp|pop3s?|submission|ntp|snmp|sip|rtmp|rtsp|stun|turn|vnc|rdp|statsd|carbon|zookeeper|thrift|stomp|bolt|(?:bit)?torrent|wireguard|openvpn)(?:$|-)/i
+const otherPorts = [
+  21, 22, 23, 25, 53, 110, 111, 139, 143, 389, 445, 465, 587, 636, 993, 2049, 20048, 1433, 1883, 2181, 3306, 4222, 5432,
+  5672, 6379, 7946, 9042, 9092, 11211, 27017,
+]
 
 /** 2 for a port that says that it speaks HTTP, 1 for one that may, and 0 for one that serves no users over HTTP. */
 function httpRank({ name, port, targetPort, protocol, appProtocol }: ServicePort): number {

@@ -4,6 +4,7 @@ import type {
   Deployment,
   CoreEvent,
   HorizontalPodAutoscaler,
+  PersistentVolumeClaim,
   Pod,
   PodDisruptionBudget,
   PodSpec,
@@ -73,6 +74,18 @@ export class Subject {
     if (this.id.kind === 'DaemonSet') return live?.status?.desiredNumberScheduled ?? 0
     const replicas = live?.spec?.replicas ?? 1
     return replicas === 0 ? 0 : Math.max(replicas, this.autoscaler?.spec?.minReplicas ?? 1)
+  }
+
+  /** The ReadWriteOnce claim of a workload with one replica. Its next pod can start only when the last has stopped. */
+  get exclusiveClaim(): string | undefined {
+    if (this.desired !== 1 || this.id.kind === 'DaemonSet') return undefined
+    const isExclusive = (name: string): boolean =>
+      this.#stage.objects
+        .get<PersistentVolumeClaim>({ group: '', kind: 'PersistentVolumeClaim' }, this.id.namespace, name)
+        ?.spec?.accessModes?.every((mode) => mode.startsWith('ReadWriteOnce')) ?? false
+    return this.live?.spec?.template?.spec?.volumes
+      ?.flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
+      .find(isExclusive)
   }
 
   /** Its pods that have not ended. */

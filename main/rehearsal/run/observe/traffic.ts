@@ -135,10 +135,16 @@ export class Traffic {
     const isUnavoidable = failure?.cause === 'node-down' || (pod !== undefined && this.failedNodes.includes(pod.node))
     // A pod of a workload that is not under test, as one that an upgrade removes, is charged to those that are.
     const own = behind.filter(({ key }) => key === owner)
-    for (const { result } of own.length > 0 ? own : behind) {
+    for (const subject of own.length > 0 ? own : behind) {
+      const { id, result } = subject
       result.requests++
       if (!failure) continue
-      if (isUnavoidable) {
+      const claim = subject.exclusiveClaim
+      if (claim)
+        this.#stage.assume(
+          `${id.kind} ${id.name} has one replica on the ReadWriteOnce claim ${claim}, so its outages cannot be prevented.`,
+        )
+      if (isUnavoidable || claim) {
         result.unavoidable++
         continue
       }
