@@ -28,6 +28,19 @@ const curl = (host: string, rest = '/') => `curl -sS -H 'Host: ${host}' ${addres
 const status = (host: string, rest = '/') => curl(host, `${rest} -o /dev/null -w '%{http_code}'`)
 const code = (host: string, rest?: string) => ok(status(host, rest))
 
+/** Two seconds of live traffic to a route, and the route test's answer for its host. */
+async function observe(kind: string, name: string, host = `${name}.test`) {
+  const { load, kernel } = lab.cluster
+  const { id } = await lab.settle(load.start({ target: { kind, namespace: 'default', name }, rate: 5 }))
+  await kernel.runFor(2_000)
+  await lab.settle(load.stop(id))
+  await kernel.runFor(1_000)
+  const { summary } = load.results({ id })[0]
+  const { entry, matched, end } = load.testRoute({ host, path: '/' })
+  const causes = summary.failures.map(({ cause }) => cause)
+  return { served: summary.ok > 0, causes, proxy: entry.proxy, rule: matched.source.name, end: end.status ?? end.type }
+}
+
 beforeAll(async () => {
   lab = await bootedLab({ workers: 0, freeze: false })
   await ok(
@@ -139,6 +152,14 @@ describe('Traefik', { timeout: 120_000 }, () => {
     expect(await get('gateway t80', '.status..reason')).toContain('PortUnavailable')
   })
 
+  test('live traffic and the route test follow its table', async () => {
+    await ok(`kubectl -n traefik patch service traefik -p '{"spec": {"type": "NodePort"}}'; sleep 2`)
+    const served = { served: true, causes: [], proxy: 'Traefik', end: 'backends' }
+    expect(await observe('Ingress', 'shop')).toEqual({ ...served, rule: 'shop' })
+    expect(await observe('HTTPRoute', 'open')).toEqual({ ...served, rule: 'open' })
+    expect(await observe('HTTPRoute', 'guarded')).toMatchObject({ served: false, causes: ['not-simulated'], end: 500 })
+  })
+
   test('fails TLS routes under a default TLSOption', async () => {
     await ok(own('TLSOption', 'default', 'clientAuth: {clientAuthType: RequireAndVerifyClientCert}'))
     expect(await ok(`curl -sk -H 'Host: shop.test' https://${address}`)).toContain(
@@ -169,6 +190,10 @@ describe('Envoy Gateway', { timeout: 120_000 }, () => {
       ${api('GatewayClass', 'eg', 'controllerName: gateway.envoyproxy.io/gatewayclass-controller') + gateway('eg', 'eg') + route('e', 'eg') + rolledOut(system, proxy)}`)
     address = await get(`-n ${system} svc -l gateway.envoyproxy.io/owning-gateway-name=eg`, '..clusterIP')
   }, 120_000)
+
+  test('live traffic and the route test follow its table', async () => {
+    expect(await observe('HTTPRoute', 'e')).toMatchObject({ served: true, causes: [], rule: 'e', end: 'backends' })
+  })
 
   test('runs a proxy for the Gateway, which is Programmed once it has an address', async () => {
     expect(await ok(curl('e.test'))).toContain('X-Envoy-External-Address: ')
@@ -242,6 +267,10 @@ describe('NGINX Gateway Fabric', { timeout: 120_000 }, () => {
     expect(await ok(curl('other.test'))).toContain('<center><h1>404 Not Found</h1></center>')
     expect(await ok(`head -c 1048577 /dev/zero | ${status('tea.test', '/ --data-binary @-')}`)).toBe('413')
     expect(await ok('kubectl logs deploy/cafe-nginx -c nginx')).toMatch(/"GET \/ HTTP\/1.1" 404 146 "-" "curl/)
+  })
+
+  test('live traffic and the route test follow its table', async () => {
+    expect(await observe('HTTPRoute', 'tea')).toMatchObject({ served: true, causes: [], rule: 'tea', end: 'backends' })
   })
 
   test('restores a deleted Deployment', async () => {

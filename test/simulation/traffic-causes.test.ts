@@ -36,6 +36,11 @@ describe('live traffic', { timeout: 120_000 }, () => {
         annotated() { kubectl create ingress $1 --class nginx --rule "$1.test/*=$2:80" --annotation nginx.ingress.kubernetes.io/$3; }
         annotated closed bin whitelist-source-range=203.0.113.0/24
         annotated hasty bin proxy-read-timeout=1
+        annotated limited bin limit-rpm=1
+        kubectl create secret generic users --from-literal=auth="ada:$(openssl passwd -apr1 secret)"
+        annotated locked bin auth-type=basic
+        kubectl annotate ingress locked nginx.ingress.kubernetes.io/auth-secret=users
+        annotated external bin auth-url=http://auth.test/
         annotated moved bin permanent-redirect=https://example.com/
         kubectl create ingress other --class other --rule 'bin.test/*=bin:80'
         kubectl create ingress bin --class nginx --rule 'bin.test/*=bin:80' --rule 'bin.test/api*=empty:80'
@@ -69,6 +74,8 @@ describe('live traffic', { timeout: 120_000 }, () => {
     ['Ingress/wrong', {}, 'wrong-port', /HTTP 502: sent to port 8080/],
     ['Ingress/missing', {}, 'proxy-error', /HTTP 503: .*no Service default\/missing has port 80/],
     ['Ingress/hasty', { path: '/delay/3', rate: 2 }, 'proxy-timeout', /HTTP 504: .*no response within 1 s/],
+    ['Ingress/locked', {}, 'unauthorized', /HTTP 401/],
+    ['Ingress/external', {}, 'not-simulated', /HTTP 503: .*auth-url/],
     ['Ingress/wrong', { host: 'other.test' }, 'no-route', /HTTP 404: ingress-nginx has no rule for other.test/],
     ['HTTPRoute/www', { host: 'other.test' }, 'no-route', /HTTP 404: the gateway has no rule/],
   ])('%s with %o fails with %s', async (target, options, cause, text) => {
@@ -81,6 +88,12 @@ describe('live traffic', { timeout: 120_000 }, () => {
     const summary = await lab.during('Ingress/closed')
     expectCause(summary, 'forbidden', /HTTP 403: ingress-nginx refused it for Ingress closed .*not in the allow list/)
     expect([summary.ok, causesOf(summary)]).toEqual([0, ['forbidden']])
+  })
+
+  test('a rate limit lets its burst through, and refuses the rest', async () => {
+    const summary = await lab.during('Ingress/limited')
+    expectCause(summary, 'rate-limited', /HTTP 503/)
+    expect(summary.ok).toBeGreaterThan(0)
   })
 
   test("a canary's requests are counted for its own Ingress", async () => {
