@@ -22,11 +22,13 @@ spec:
         volumeMounts:
         - {name: data, mountPath: /data}
         - {name: cache, mountPath: /cache}
+{{#hard}}
         - {name: scratch, mountPath: /scratch}
         - {name: info, mountPath: /etc/pod}
+{{/hard}}
       volumes:
       - {name: data, emptyDir: null, persistentVolumeClaim: {claimName: photos-data}}
-      - {name: cache, emptyDir: {medium: Memory, sizeLimit: {{param.cache}}}}
+      - {name: cache, emptyDir: {medium: Memory, sizeLimit: {{param.cache}}}}{{#hard}}
       - name: scratch
         ephemeral:
           volumeClaimTemplate:
@@ -38,6 +40,6 @@ spec:
       - name: info
         downwardAPI:
           items:
-          - {path: info, fieldRef: {fieldPath: {{param.info.path}}}}'
+          - {path: info, fieldRef: {fieldPath: {{param.info.path}}}}{{/hard}}'
 $k rollout status deployment/photos
 $k exec -i deployment/photos -- sh -c 'cat > /data/catalog.db' < catalog.db

@@ -31,5 +31,7 @@ check 'photos-data has the size, class and access mode, and is mounted at /data'
 check 'catalog.db is on the claim, with its content' kept
 check 'An update stops the old pod first' equals Recreate deployment/photos .spec.strategy.type $ns
 check '/cache is in memory, and limited to {{param.cache}}' in_memory
+{{#hard}}
 check '/scratch is a generic ephemeral volume of 1Gi' per_pod
 check "/etc/pod/info holds the pod's {{param.info.text}}" has_info
+{{/hard}}

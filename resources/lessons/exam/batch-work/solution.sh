@@ -21,6 +21,7 @@ spec:
           - {name: digest, image: busybox, command: [echo, digest, sent]}
 EOF
 $k create job digest-manual --from=cronjob/digest
+{{#hard}}
 # An Indexed Job gives each pod its number in JOB_COMPLETION_INDEX.
 $k apply -f - <<'EOF'
 apiVersion: batch/v1
@@ -62,3 +63,4 @@ spec:
       - {name: logs, hostPath: {path: /var/log}}
 EOF
 $k delete pod node-stats --ignore-not-found
+{{/hard}}

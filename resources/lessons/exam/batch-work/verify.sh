@@ -33,5 +33,7 @@ check 'Each run has {{param.deadline}} seconds, and one retry in a new pod' \
   satisfies cronjob/digest '.spec.jobTemplate.spec |
   .activeDeadlineSeconds == {{param.deadline}} and .backoffLimit == 1 and .template.spec.restartPolicy == "Never"' $ns
 check 'digest-manual ran the command of digest' ran_once
+{{#hard}}
 check 'reindex completed {{param.shards}} numbered pods, 2 at a time' reindexed
 check 'A DaemonSet that tolerates every taint has replaced node-stats' replaced
+{{/hard}}

@@ -16,7 +16,9 @@ same_rules() {
 }
 check 'Deployments get their pods again' rolled_out deployment/canary 1
 check 'The pod template of billing passes admission' admitted
+{{#hard}}
 check 'failure.log holds the line with the cause' has_line
+{{/hard}}
 check 'billing has 2 ready replicas' rolled_out deployment/billing 2 -n $ns
 guard "The namespace's rules are unchanged" same_rules
 guard 'The image, command and probe are unchanged' \

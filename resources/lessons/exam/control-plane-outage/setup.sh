@@ -6,7 +6,9 @@ kubectl -n {{param.ns}} rollout status deployment/dispatch
 remember deployment/dispatch .metadata.uid -n {{param.ns}}
 remember deployment/dispatch .spec.template.spec -n {{param.ns}}
 cd /etc/kubernetes
+{{#hard}}
 sed -i 's|{{param.scheduler.good}}|{{param.scheduler.bad}}|' manifests/kube-scheduler.yaml
+{{/hard}}
 sed -i 's|{{param.manager.good}}|{{param.manager.bad}}|' {{param.manager.file}}
 crictl ps -q --name kube-controller-manager | xargs -r crictl stop || true
 sleep 5

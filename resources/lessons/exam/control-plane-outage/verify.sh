@@ -11,7 +11,9 @@ works() { prints . crictl ps -q --label "io.kubernetes.pod.name=$1-controlplane"
 same_template() { ! has_data || unchanged deployment/dispatch .spec.template.spec -n {{param.ns}}; }
 check 'The API server is ready, with its earlier data' has_data
 check 'The controller manager works, as a static pod' works kube-controller-manager
+{{#hard}}
 check 'The scheduler works, as a static pod' works kube-scheduler
+{{/hard}}
 check 'dispatch has {{param.replicas}} ready replicas' rolled_out deployment/dispatch {{param.replicas}} -n {{param.ns}}
 guard 'The pod template of dispatch is unchanged' same_template
 guard 'The API server still authorizes with Node and RBAC' \

@@ -18,8 +18,10 @@ EOF
 kubectl get rpt -A -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,OWNER:.spec.owner
 $k patch rpt quarterly --type=merge -p '{"spec": {"suspended": true}}'
 kubectl -n sales patch rpt leads --type=merge -p '{"spec": {"suspended": true}}'
+{{#hard}}
 $k create serviceaccount report-runner
 $k create role report-runner --verb=get,list,{{param.verb}} --resource={{param.api.plural}}.{{param.api.group}}
 $k create rolebinding report-runner --role=report-runner --serviceaccount={{param.ns}}:report-runner
 # A pod's ServiceAccount is fixed, so this replaces the pod.
 $k set serviceaccount deployment/runner report-runner
+{{/hard}}

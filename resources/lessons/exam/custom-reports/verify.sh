@@ -21,7 +21,11 @@ check 'weekly has both recipients' satisfies $crd/weekly \
 check 'Only the objects of the owner legacy are suspended' satisfies $crd \
   '[.items[] | select(.metadata.name != "weekly") | "\(.metadata.name) \(.spec.suspended)"] | sort ==
     ["daily false", "leads true", "legacy-deals false", "quarterly true"]' -A
+{{#hard}}
 check 'report-runner has exactly the three rights, in one namespace' is_narrow
 check 'runner lists the objects as report-runner' runner_works
+{{/hard}}
 guard 'The definition is unchanged' unchanged crd/$crd .metadata.generation
+{{#hard}}
 guard 'The default ServiceAccount has no rights' only_rights '' system:serviceaccount:{{param.ns}}:default {{param.ns}}
+{{/hard}}

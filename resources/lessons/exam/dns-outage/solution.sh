@@ -5,9 +5,11 @@ kubectl -n kube-system get {{param.server.object}} -o yaml |
 kubectl -n kube-system get service kube-dns -o yaml |
   sed 's|{{param.service.bad}}|{{param.service.fixed}}|' | kubectl replace -f -
 
+{{#hard}}
 # A stub domain is a server block of its own.
 kubectl -n kube-system get configmap coredns -o json |
   jq '.data.Corefile += "{{param.zone.name}}:53 {\n    forward . {{param.zone.server}}\n}\n"' | kubectl replace -f -
+{{/hard}}
 kubectl -n kube-system rollout restart deployment/coredns
 
 # {{param.kubelet.cause}}.

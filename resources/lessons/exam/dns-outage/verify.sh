@@ -19,5 +19,7 @@ check 'CoreDNS has 2 ready replicas' rolled_out deployment/coredns 2 -n kube-sys
 check 'The Service kube-dns leads to them, on UDP and TCP' service_has_pods
 check 'The kubelet on node01 gives pods the right DNS settings' kubelet_is_right
 check 'sender reaches http://relay' prints nginx sender wget -q -T 2 -O - http://relay
+{{#hard}}
 check 'Only queries for {{param.zone.name}} go to its own server' forwards
+{{/hard}}
 guard 'The pod template of sender is unchanged' unchanged deployment/sender .spec.template.spec -n {{param.ns}}

@@ -8,7 +8,9 @@ spec:
       containers:
       - name: app
         livenessProbe: { {{param.probe.yaml}}, periodSeconds: 5, failureThreshold: 2 }'
+{{#hard}}
 k delete pod sessions
+{{/hard}}
 k apply -f - <<'EOF'
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -23,6 +25,7 @@ spec:
   behavior:
     {{param.rate.direction}}:
       policies: [{type: Pods, value: {{param.rate.pods}}, periodSeconds: 60}]
+{{#hard}}
 ---
 # The labels and the port's name are what the Service looks for.
 apiVersion: apps/v1
@@ -39,4 +42,5 @@ spec:
         image: redis:7.4
         args: [--maxmemory, 48mb]
         ports: [{name: redis, containerPort: 6379}]
+{{/hard}}
 EOF

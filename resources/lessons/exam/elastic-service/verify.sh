@@ -24,6 +24,8 @@ check 'It computes the CPU utilization of at least 2 replicas' has_metrics
 check 'app has the liveness probe' satisfies deployment/search '.spec.template.spec.containers[]
   | select(.name == "app").livenessProbe | .periodSeconds == 5 and .failureThreshold == 2
   and ({{param.probe.test}}.port | . == 80 or . == "http")' -n $ns
+{{#hard}}
 check 'A Deployment has replaced the pod behind the Service sessions' replaced
 check 'Its updates stop the old pod first' equals Recreate deployment/sessions .spec.strategy.type -n $ns
 guard 'The Service sessions is unchanged' unchanged service/sessions .spec -n $ns
+{{/hard}}

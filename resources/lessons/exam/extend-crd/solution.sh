@@ -24,6 +24,7 @@ kubectl patch crd queues.messaging.example.com --type=json -p '
 - op: add
   path: /spec/versions/1/schema/openAPIV3Schema/properties/spec/properties/{{param.default.field}}/default
   value: {{param.default.json}}'
+{{#hard}}
 sleep 2
 kubectl -n messaging create -f - <<'EOF'
 apiVersion: messaging.example.com/v1
@@ -34,3 +35,4 @@ EOF
 # The operator's log says that it may not {{param.missing.text}}.
 kubectl -n messaging patch role queue-operator --type=json -p '
 - {op: add, path: /rules/-, value: {{param.missing.rule}}}'
+{{/hard}}

@@ -24,7 +24,11 @@ check 'v1 fills in {{param.default.field}}' prints '"{{param.default.field}}":{{
 check 'kubectl get qu shows the partitions' crd '(.spec.names.shortNames | index("qu")) and any(.spec.versions[]
   | select(.name == "v1").additionalPrinterColumns[];
     (.name | ascii_downcase) == "partitions" and .jsonPath == ".spec.partitions")'
+{{#hard}}
 check 'The Queue {{param.queue}} has 3 partitions' equals 3 queue/{{param.queue}} .spec.partitions -n messaging
 check 'The operator works, without broad rights' operator_works
+{{/hard}}
 guard 'The Queue orders is intact' unchanged queue/orders '.metadata.uid} {.spec' -n messaging
+{{#hard}}
 guard "The operator's Deployment is unchanged" unchanged deployment/queue-operator .spec.template.spec -n messaging
+{{/hard}}

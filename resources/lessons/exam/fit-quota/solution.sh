@@ -16,6 +16,11 @@ kubectl -n {{param.ns}}-dev create quota team \
 kubectl -n {{param.ns}}-dev rollout restart deployment/sandbox
 # The maximum is {{param.memory.max}}, and timetable leaves {{param.cpu.total}} of CPU for 3 replicas.
 kubectl -n {{param.ns}} describe limitrange,quota
+{{#hard}}
 # Guaranteed means that requests equal limits, for both CPU and memory.
 size=cpu={{param.cpu.share}},memory={{param.memory.half}}
 kubectl -n {{param.ns}} set resources deployment/grades --requests=$size --limits=$size
+{{/hard}}
+{{#standard}}
+kubectl -n {{param.ns}} set resources deployment/grades --requests=cpu=100m --limits=memory={{param.memory.half}}
+{{/standard}}

@@ -34,6 +34,8 @@ check 'The quota team has the three limits' has_quota
 check 'The pods of sandbox run with the defaults' sandbox_has_defaults
 check 'grades has 3 replicas with a memory limit of {{param.memory.half}}' \
   running_with {{param.memory.half}} limits.memory
+{{#hard}}
 check 'Each reserves {{param.cpu.share}} of CPU' running_with {{param.cpu.share}} requests.cpu
 check 'They have the QoS class Guaranteed' guaranteed
+{{/hard}}
 guard 'The existing policies and timetable are unchanged' kept

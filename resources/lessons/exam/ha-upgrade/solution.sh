@@ -1,5 +1,7 @@
 node={{param.node.behind}}
+{{#hard}}
 etcdctl snapshot save /root/{{param.file}} # /etc/profile sets the certificates here.
+{{/hard}}
 
 # Each minor version has its own repository. Only the first control-plane node runs "upgrade apply".
 ssh $node sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
@@ -10,7 +12,7 @@ ssh $node kubeadm upgrade node
 kubectl cordon $node
 kubectl -n store scale deployment checkout --replicas=3
 kubectl drain $node --ignore-daemonsets --delete-emptydir-data
-ssh $node apt-get install -y kubelet=1.37.0-1.1 kubectl={{param.packages.kubectl}}-1.1
+ssh $node apt-get install -y kubelet=1.37.0-1.1{{#hard}} kubectl={{param.packages.kubectl}}-1.1{{/hard}}
 ssh $node 'systemctl daemon-reload && systemctl restart kubelet'
 ssh $node apt-mark hold kubeadm kubelet kubectl
 kubectl uncordon $node

@@ -31,10 +31,14 @@ budget_respected() {
     not happened '^api \S+ delete pods store/checkout' &&
     not happened ' deployments(/scale)? store/checkout .*spec\.replicas=[01]( |$)'
 }
+{{#hard}}
 check 'A snapshot from before the upgrade exists' has_snapshot
+{{/hard}}
 check 'kubeadm upgraded the components on {{param.node.behind}}' components_upgraded
 check 'Its kubelet is v1.37.0' kubelet_upgraded
 check 'The new kubelet started while the node was drained' while_drained $node "^start $node kubelet v1.37.0"
+{{#hard}}
 check 'Its packages have the right versions, and are held' packages_right
+{{/hard}}
 check 'The upgraded node is in service, and checkout has 2 replicas' in_service
 guard 'The disruption budget was respected' budget_respected

@@ -30,6 +30,7 @@ spec:
       - {name: www, emptyDir: {}}
       - {name: logs, emptyDir: {}}
 EOF
+{{#hard}}
 # A Job waits for its regular containers, and not for sidecars. Its template is immutable, so replace it.
 $k delete job export
 $k create -f - <<'EOF'
@@ -51,3 +52,4 @@ spec:
         image: busybox
         command: [sh, -c, 'until wget -qO- localhost:9000; do sleep 2; done']
 EOF
+{{/hard}}

@@ -31,6 +31,8 @@ check "render fills in the pod's {{param.value.text}}, and app serves the page" 
 check 'The log of shipper follows {{param.stream.file}} alone' follows
 check 'shipper is a sidecar container' equals Always $pod '.spec.initContainers[?(@.name=="shipper")].restartPolicy' $ns
 check 'shipper mounts the logs read-only' read_only
+{{#hard}}
 check 'The Job export has completed, with its proxy' exported
+{{/hard}}
 guard 'The command of app is unchanged' \
   unchanged deployment/tracker '.spec.template.spec.containers[?(@.name=="app")].command' $ns

@@ -7,7 +7,9 @@ kubectl -n {{param.ns}} create secret tls site-tls --cert=/root/tls/site.crt --k
 kubectl -n {{param.ns}} create ingress site \
   --rule='{{param.host}}/*=site:80,tls=site-tls' \
   --rule='{{param.host}}{{param.prefix}}*=api:8080' \
-  --rule='{{param.host}}/status{{param.status.star}}=status:9000' \
-  --rule='*.{{param.host}}/*=preview:80'
+  --rule='{{param.host}}/status{{param.status.star}}=status:9000'{{#hard}} \
+  --rule='*.{{param.host}}/*=preview:80'{{/hard}}
+{{#hard}}
 # An Ingress with a default backend and no rules takes what nothing else matches.
 kubectl -n {{param.ns}} create ingress parked --default-backend=parked:80
+{{/hard}}

@@ -16,5 +16,7 @@ check '{{param.prefix}} goes to api, and other paths to site' api_and_site
 check '/status has the right path type' status_path
 check 'The host presents site.crt' \
   curl -s -m 1 --cacert /opt/orrery/site.crt --resolve "$host:443:$address" "https://$host/"
+{{#hard}}
 check 'Any subdomain goes to preview' subdomains
 check 'Other hosts go to parked' other_hosts
+{{/hard}}

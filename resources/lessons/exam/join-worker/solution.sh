@@ -8,8 +8,12 @@ sed -i '/swap/s/^/#/' /etc/fstab
 systemctl enable --now crio
 systemctl enable kubelet
 EOF
+{{#hard}}
 kubeadm token delete {{param.token}}
+{{/hard}}
 ssh node02 "$(kubeadm token create --print-join-command)"
+{{#hard}}
 kubectl wait --for=create node/node02
 kubectl label node node02 pool={{param.pool}}
 kubectl taint node node02 pool={{param.pool}}:{{param.taint.effect}}
+{{/hard}}

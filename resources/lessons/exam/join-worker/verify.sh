@@ -19,9 +19,13 @@ joined() {
 check 'node02 forwards IPv4 packets, now and after a reboot' forwards
 check 'Swap is off, now and after a reboot' no_swap
 check 'CRI-O and the kubelet run, and start at boot' services_run
+{{#hard}}
 check 'No token is left that never expires' satisfies secrets 'all(.items[]; .data.expiration)' \
   --field-selector type=bootstrap.kubernetes.io/token -n kube-system
+{{/hard}}
 check 'node02 joined with a new token, and is Ready' joined
+{{#hard}}
 check 'It has the label and the taint' satisfies node/node02 '.metadata.labels.pool == "{{param.pool}}"
   and [.spec.taints[] | select(.key == "pool") | .value, .effect] == ["{{param.pool}}", "{{param.taint.effect}}"]'
 guard "The autoscaler's token still exists" field secret/bootstrap-token-a5c0le .type -n kube-system
+{{/hard}}

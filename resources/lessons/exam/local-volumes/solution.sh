@@ -36,9 +36,11 @@ spec:
     spec:
       volumes:
       - {name: site, persistentVolumeClaim: {claimName: tiles}}
+{{#hard}}
       - {name: scratch, emptyDir: { {{param.scratch.yaml}}sizeLimit: 64Mi }}
+{{/hard}}
       containers:
       - name: nginx
         volumeMounts:
-        - {name: site, mountPath: /usr/share/nginx/html, subPath: public, readOnly: true}
-        - {name: scratch, mountPath: /scratch}'
+        - {name: site, mountPath: /usr/share/nginx/html, subPath: public, readOnly: true}{{#hard}}
+        - {name: scratch, mountPath: /scratch}{{/hard}}'

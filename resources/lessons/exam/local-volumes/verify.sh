@@ -18,10 +18,12 @@ check 'The volume has the requested settings, on {{param.node}}' satisfies pv/ti
   | .storageClassName == "local-disk" and .capacity.storage == "{{param.size}}Gi"
   and .accessModes == ["{{param.access.mode}}"] and .persistentVolumeReclaimPolicy == "Retain"
   and (.local.path | rtrimstr("/")) == "/mnt/disks/tiles"
-  and ([.nodeAffinity | .. | strings | select(startswith("node0"))] | unique) == ["{{param.node}}"]'
+  and ([.nodeAffinity | .. | strings | select(contains("node0"))] | unique) == ["{{param.node}}"]'
 check 'The claim asks for 2Gi, and is bound to that volume' equals '2Gi tiles Bound' pvc/tiles \
   '.spec.resources.requests.storage} {.spec.volumeName} {.status.phase' -n $ns
 check 'The Deployment serves the site read-only, placed by its volume' serves
+{{#hard}}
 check "/scratch is a limited emptyDir {{param.scratch.text}}" \
   mount /scratch '.emptyDir | .sizeLimit == "64Mi" and (.medium // "") == "{{param.scratch.medium}}"'
+{{/hard}}
 guard 'The volume spare is unchanged' unchanged pv/spare .spec

@@ -22,9 +22,11 @@ check 'The namespace has the modes enforce and {{param.mode.label}} at the level
   '[.metadata.labels["pod-security.kubernetes.io/" + ("enforce", "{{param.mode.label}}")]] | all(. == "restricted")'
 check 'Both replicas meet the standard and respond' restricted
 check 'They run as user {{param.user}}, and their files belong to group {{param.group}}' identity
+{{#hard}}
 check 'Their root file system is read-only' container .readOnlyRootFilesystem
 check 'They are given the required capabilities, and no others' container \
   '(.privileged | not) and any(.capabilities.drop[]?; . == "ALL") and
   (.capabilities.add // []) == {{param.extra.added}}'
+{{/hard}}
 check 'They run as the ServiceAccount receipts, without a token' tokenless
 guard 'The command is unchanged' unchanged deployment/receipts '.spec.template.spec.containers[0].command' $ns

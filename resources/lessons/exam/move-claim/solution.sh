@@ -21,5 +21,7 @@ kubectl -n {{param.ns}} create -f wiki.json
 kubectl -n {{param.ns}} rollout status deployment/wiki --timeout=90s
 kubectl patch pv $volume -p 'spec: {persistentVolumeReclaimPolicy: {{param.reclaim.policy}}}'
 
+{{#hard}}
 # The CLAIM column of "kubectl get pv" shows the former owners.
 kubectl delete pv archive-1 archive-3
+{{/hard}}

@@ -12,5 +12,7 @@ check 'The claim pages is bound to the original volume, as {{param.access.mode}}
 check 'wiki serves the old page from that claim' serves
 check 'The Deployment and the claim are gone from legacy' satisfies deployments,pvc '.items == []' -n legacy
 check 'The moved volume has the reclaim policy {{param.reclaim.policy}}' has_policy
+{{#hard}}
 check 'The volumes of pilot are deleted' satisfies pv 'all(.items[].metadata.name; test("^archive-[13]$") | not)'
 guard 'The released volume of audit still exists' field pv/archive-2 .metadata.name
+{{/hard}}

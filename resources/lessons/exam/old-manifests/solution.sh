@@ -11,7 +11,7 @@ spec:
     metadata:
       labels: {app: news}
     spec:
-      nodeSelector: {kubernetes.io/os: linux}
+      nodeSelector: {{{#hard}}kubernetes.io/os{{/hard}}{{#standard}}beta.kubernetes.io/os{{/standard}}: linux}
       containers:
       - name: news
         image: nginx
@@ -20,9 +20,11 @@ spec:
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: news}
+metadata: {name: news{{#standard}}, annotations: {kubernetes.io/ingress.class: public}{{/standard}}}
 spec:
+{{#hard}}
   ingressClassName: public
+{{/hard}}
   rules:
   - host: news.example
     http:
@@ -54,5 +56,7 @@ spec:
     matchLabels: {app: news}
 EOF
 kubectl -n {{param.ns}} apply -f news/app.yaml
+{{#hard}}
 # api-resources lists each kind with its preferred version.
 kubectl api-resources | awk '$NF == "{{param.lookup.kind}}" { print $(NF - 2) }' > answers/version.txt
+{{/hard}}

@@ -14,6 +14,7 @@ configMapGenerator:
 - name: settings
   behavior: merge
   literals: [LOG_LEVEL={{param.level}}]
+{{#hard}}
 # commonLabels would change the selectors too.
 labels:
 - pairs: {stage: {{param.ns}}}
@@ -35,5 +36,6 @@ patches:
     apiVersion: v1
     kind: Pod
     metadata: {name: debug}
+{{/hard}}
 EOF
 kubectl apply -k .

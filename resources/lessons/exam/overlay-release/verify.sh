@@ -19,14 +19,18 @@ check 'The overlay builds the base, with the namespace and prefix' built \
 check 'It sets the replicas and the image' built \
   'the("Deployment").spec | .replicas == {{param.replicas}} and
   .template.spec.containers[0].image == "nginx:{{param.tag}}"'
+{{#hard}}
 check 'It gives the container {{param.change.text}}' built \
   'the("Deployment").spec.template.spec.containers | length == 1 and (.[0] | {{param.change.test}})'
+{{/hard}}
 check 'It changes LOG_LEVEL in the generated ConfigMap' built \
   'the("ConfigMap") | .data == {LOG_LEVEL: "{{param.level}}", PAGE_SIZE: "20"} and
     (.metadata.name | test("settings-.{10}$"))'
+{{#hard}}
 check 'It labels the objects and pods, and no selector' built \
   'all(.[], the("Deployment").spec.template; .metadata.labels.stage == "{{param.ns}}") and
     all(.spec.selector | tostring | contains("stage") | not)'
 check 'It leaves out the pod debug' built 'all(.kind != "Pod")'
+{{/hard}}
 check 'The cluster runs what the overlay builds' applied
 guard 'The base is unchanged' sha256sum -c /opt/orrery/base.sha256

@@ -5,6 +5,7 @@ helm uninstall preview -n trials
 
 cd /root/docs
 helm template docs orrery/httpd --skip-tests --set serviceAccount.create=false > base/chart.yaml
+{{#hard}}
 mkdir live
 cat > live/kustomization.yaml <<'EOF'
 resources: [../base]
@@ -23,3 +24,4 @@ patches:
             {{param.patch.yaml}}
 EOF
 kubectl apply -k live
+{{/hard}}

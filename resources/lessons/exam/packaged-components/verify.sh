@@ -35,7 +35,9 @@ check 'portal runs chart version 1.1.0' upgraded
 check 'It has {{param.change.text}}, and its earlier values' has_values
 check 'The failed release is uninstalled' failed_is_gone
 check 'chart.yaml holds only the Deployment and the Service' rendered
+{{#hard}}
 check 'The overlay makes the three changes' overlay_is_right
 check 'Its objects run in {{param.target}}' applied
+{{/hard}}
 guard 'The working release preview is still installed' \
   listed 'any(.[]; .namespace == "staging" and .status == "deployed")'

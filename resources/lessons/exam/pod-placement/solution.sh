@@ -12,7 +12,9 @@ patch deployment/cache "tolerations: [$spot], affinity: { {{param.cache.kind}}: 
   requiredDuringSchedulingIgnoredDuringExecution: [
     {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {role: database}}}]}}"
 
+{{#hard}}
 patch daemonset/agent "tolerations: [$spot, {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]"
 
 kubectl -n {{param.ns}} run beacon --image=nginx --dry-run=client -o yaml |
   ssh {{param.static}} 'mkdir -p /etc/kubernetes/manifests && cat > /etc/kubernetes/manifests/beacon.yaml'
+{{/hard}}

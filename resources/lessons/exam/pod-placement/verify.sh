@@ -32,6 +32,8 @@ check 'api has a strict spread constraint over zones' spreads
 check 'Its 4 replicas run in both zones' in_both_zones
 check 'It has the PriorityClass' has_priority
 check 'cache runs {{param.cache.text}} database, by a required rule' follows_database
+{{#hard}}
 check 'agent runs on all nodes, with named tolerations' runs_everywhere
 check 'The static pod beacon runs on {{param.static}}' static_pod_runs
+{{/hard}}
 guard "The nodes' labels and taints are unchanged" same_nodes

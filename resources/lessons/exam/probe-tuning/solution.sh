@@ -18,6 +18,8 @@ spec:
           periodSeconds: 3
           failureThreshold: 1
           successThreshold: 2'
+{{#hard}}
 # This nginx serves only /, over plain HTTP.
 kubectl -n {{param.ns}} patch deployment tiles --type=json -p '
 - {op: replace, path: /spec/template/spec/containers/0/livenessProbe/httpGet, value: {path: /, port: 80}}'
+{{/hard}}

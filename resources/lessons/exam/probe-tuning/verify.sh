@@ -26,5 +26,7 @@ check 'The liveness probe makes {{param.live.text}}, with the given timing' prob
 check 'The readiness probe requests /ready, with the given thresholds' probe readinessProbe \
   '.httpGet.path == "/ready" and (.httpGet.port | own) and .failureThreshold == 1 and .successThreshold == 2'
 check 'Both replicas of maps pass a readiness probe' maps_is_ready
+{{#hard}}
 check 'The liveness probe of tiles succeeds' tiles_is_fixed
+{{/hard}}
 guard 'The command of maps is unchanged' unchanged deployment/maps '.spec.template.spec.containers[0].command' $ns

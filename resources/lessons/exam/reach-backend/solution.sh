@@ -27,6 +27,8 @@ spec:
     - {port: 53, protocol: UDP}
     - {port: 53, protocol: TCP}
 EOF
+{{#hard}}
 # This command selects app=portal, and can set the node port.
 $k create service nodeport portal --tcp=80:80 --node-port={{param.nodePort}}
 $k patch service portal -p '{"spec": {"sessionAffinity": "ClientIP"}}'
+{{/hard}}

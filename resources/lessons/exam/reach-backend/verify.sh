@@ -32,7 +32,9 @@ check 'Service records leads to its pods' serves '12 records' records {{param.po
 check 'The pods of portal have what the policy of records asks for' admitted
 check 'portal-egress blocks other pods and ports, for portal alone' confined
 check 'With that policy, portal reaches records by name' works_by_name
+{{#hard}}
 check 'Service portal responds on node port {{param.nodePort}}' published
 check 'It keeps each client on one pod' equals ClientIP service/portal .spec.sessionAffinity $ns
+{{/hard}}
 guard 'The ingress policies are unchanged' policies_kept
 guard 'scanner is locked out of records' prints 'timed out' fetch scanner $records:8000

@@ -25,8 +25,10 @@ check 'feed-v2 is immutable and has the right data' satisfies configmap/feed-v2 
   {LOG_LEVEL: "info", CACHE_SECONDS: "60", REGION: "north"} + {"{{param.setting.key}}": "{{param.setting.value}}"}' \
   -n $ns
 check 'The pods get their variables from feed-v2' uses_new_config
+{{#hard}}
 check 'The pods have the key from the Secret, with mode 0400' has_key
 check 'The final revision has the change cause' satisfies replicasets '.items | map(.metadata.annotations)
   | max_by(."deployment.kubernetes.io/revision" | tonumber)."kubernetes.io/change-cause" == "restore stable build"' \
   -l app=feed -n $ns
+{{/hard}}
 guard 'feed was not deleted' unchanged deployment/feed .metadata.uid -n $ns

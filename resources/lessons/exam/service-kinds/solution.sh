@@ -36,6 +36,7 @@ metadata:
 addressType: IPv4
 ports: [{name: http, port: 7070}]
 endpoints: [{addresses: [192.168.64.11]}]
+{{#hard}}
 ---
 # A CNAME is not completed with search domains, so it needs the full name.
 apiVersion: v1
@@ -44,4 +45,5 @@ metadata: {name: accounts}
 spec:
   type: ExternalName
   externalName: ledger.{{param.ns}}.svc.cluster.local
+{{/hard}}
 EOF

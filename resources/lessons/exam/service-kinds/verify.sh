@@ -28,5 +28,7 @@ check 'web leads to both ports of the right pods' web_routes
 check 'It has the node port and the traffic setting' web_is_published
 check 'Both pods of store have DNS names' pods_have_names
 check 'ledger leads to the outside server' prints ledger responds ledger 80 -n $ns
+{{#hard}}
 check 'accounts is an alias of ledger' is_alias
+{{/hard}}
 guard 'The workloads are unchanged' same_workloads

@@ -23,9 +23,11 @@ spec:
 EOF
 kubectl -n {{param.ns}} rollout status deployment/quotes
 kubectl -n portal wait --for=condition=Ready pods --all
+{{#hard}}
 kubectl -n kube-system get {{param.proxy.object}} -o yaml |
   sed 's|{{param.proxy.good}}|{{param.proxy.bad}}|' | kubectl replace -f -
 kubectl -n kube-system delete pods -l k8s-app=kube-proxy
+{{/hard}}
 kubectl -n {{param.ns}} create -f - <<'EOF'
 apiVersion: v1
 kind: Service

@@ -10,7 +10,9 @@ spec:
       podSelector: {matchLabels: {role: client}}
     ports: [{port: 8080}]'
 
+{{#hard}}
 # {{param.proxy.cause}}.
 kubectl -n kube-system get {{param.proxy.object}} -o yaml |
   sed 's|{{param.proxy.bad}}|{{param.proxy.good}}|' | kubectl replace -f -
 kubectl -n kube-system rollout restart daemonset/kube-proxy
+{{/hard}}

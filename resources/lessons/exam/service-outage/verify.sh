@@ -26,6 +26,8 @@ untouched() {
 }
 check 'The Service sends TCP port 80 to both replicas' has_endpoints
 check 'The policy admits the client on port 8080, and nothing else' admits_only_client
+{{#hard}}
 check 'kube-proxy works on every node' proxies_work
+{{/hard}}
 check 'The client gets an answer from the Service' prints ^quotes- request portal client quotes.$ns
 guard 'The Deployment and the labels are unchanged' untouched

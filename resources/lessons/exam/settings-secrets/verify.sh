@@ -32,7 +32,9 @@ check 'ledger-env holds the three settings and is immutable' satisfies configmap
 check 'The container has them as variables that start with {{param.prefix}}' has_settings
 check 'DB_PASS has the same value, from the Secret ledger-db' has_password
 check '/etc/{{param.file}} comes from the ConfigMap, and hides nothing' has_file
+{{#hard}}
 check 'ledger-api has the new token and its other key' satisfies secret/ledger-api \
   '.data | map_values(@base64d) == {token: "{{param.token}}", account: "ledger-01"}' $ns
 check 'Only the token is mounted, with the mode {{param.mode.octal}}' has_token
+{{/hard}}
 guard 'The container still has DB_HOST' container 'any(.env[]; .name == "DB_HOST")'

@@ -45,7 +45,9 @@ spec:
   - matches: [{path: {type: PathPrefix, value: /api}}]
     filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplacePrefixMatch, replacePrefixMatch: /}}}]
     backendRefs: [{name: api, port: 8080}]
+{{#hard}}
   - matches: [{ {{param.preview.match}} }]
     backendRefs: [{name: preview, port: 80}]
   - backendRefs: [{name: site, port: 80}]
+{{/hard}}
 EOF

@@ -25,4 +25,6 @@ check 'The Gateway has both listeners, open to the labelled namespaces only' sat
 check 'It presents site-tls, and may use no other Secret' uses_certificate
 check 'HTTP redirects to HTTPS with {{param.code}}' redirects
 check '/api goes to api, without the prefix' api_is_rewritten
+{{#hard}}
 check 'Other requests go to site or preview' pages_are_split
+{{/hard}}

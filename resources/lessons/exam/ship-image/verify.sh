@@ -25,7 +25,11 @@ deployed() {
 check 'The registry has the image, built for release {{param.version}}' released
 check 'It runs as user {{param.uid}}' configured '.User | test("^{{param.uid}}(:|$)")'
 check 'It has {{param.mark.plain}}' configured '{{param.mark.test}}'
+{{#hard}}
 check 'No layer contains deploy.key' keyless
 check 'The archive holds the same image' archived
+{{/hard}}
 check 'Both replicas run it and respond' deployed
+{{#hard}}
 guard 'deploy.key is still in the source directory' grep -x example-only kiosk/deploy.key
+{{/hard}}

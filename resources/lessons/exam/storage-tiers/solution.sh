@@ -11,8 +11,10 @@ volumeBindingMode: WaitForFirstConsumer
 reclaimPolicy: {{param.reclaim.policy}}
 EOF
 kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class=false --overwrite
+{{#hard}}
 kubectl -n {{param.ns}} create quota storage \
   --hard={{param.class}}.storageclass.storage.k8s.io/requests.storage={{param.quota}}Gi
+{{/hard}}
 kubectl -n {{param.ns}} apply -f - <<'EOF'
 apiVersion: apps/v1
 kind: StatefulSet
@@ -20,9 +22,11 @@ metadata: {name: journal}
 spec:
   replicas: 2
   selector: {matchLabels: {app: journal}}
+{{#hard}}
   persistentVolumeClaimRetentionPolicy:
     whenScaled: {{param.claims.scaled}}
     whenDeleted: {{param.claims.deleted}}
+{{/hard}}
   template:
     metadata: {labels: {app: journal}}
     spec:

@@ -16,11 +16,15 @@ check 'The class has the requested driver and settings' \
   '.provisioner} {.allowVolumeExpansion} {.volumeBindingMode} {.reclaimPolicy'
 check 'It is the only default class' satisfies storageclasses '[.items[].metadata
   | select(.annotations."storageclass.kubernetes.io/is-default-class" == "true").name] == ["{{param.class}}"]'
+{{#hard}}
 check 'A quota limits this class alone to {{param.quota}}Gi' satisfies resourcequotas '[.items[].spec.hard] | add
   | ."{{param.class}}.storageclass.storage.k8s.io/requests.storage" == "{{param.quota}}Gi"
   and (has("requests.storage") | not)' -n $ns
+{{/hard}}
 check 'journal has 2 ready replicas, each on its own claim' runs_on_claims
+{{#hard}}
 check 'Its claims have the requested retention' equals '{{param.claims.scaled}} {{param.claims.deleted}}' \
   statefulset/journal '.spec.persistentVolumeClaimRetentionPolicy["whenScaled", "whenDeleted"]' -n $ns
+{{/hard}}
 check 'Only the volume of journal-0 has grown to 3Gi' grown
 guard 'The class standard still exists' field storageclass/standard .metadata.name

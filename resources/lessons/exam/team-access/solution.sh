@@ -14,6 +14,8 @@ kubectl -n $prod create rolebinding publisher --role=publisher --serviceaccount=
 kubectl -n $prod patch rolebinding support -p '{"subjects": [{"kind": "User", "name": "on-call"}]}'
 kubectl patch clusterrolebinding inventory -p '{"subjects": [{"kind": "User", "name": "auditor"}]}'
 
+{{#hard}}
 # view collects the rules of all ClusterRoles with this label.
 kubectl create clusterrole view-extra --verb=get,list,watch --resource={{param.extra.resource}}.{{param.extra.group}}
 kubectl label clusterrole view-extra rbac.authorization.k8s.io/aggregate-to-view=true
+{{/hard}}

@@ -40,5 +40,7 @@ check 'workload-operator allows exactly what was asked' same "$operator" "$(rule
 check 'The group has it in the two namespaces, and nothing else' group_is_bound
 check 'publisher can get and {{param.verb}} the ConfigMap release, and nothing else' publisher_is_narrow
 check 'contractor can list pods, and cannot read Secrets' contractor_is_out
+{{#hard}}
 check 'view also allows reading {{param.extra.kind}}' view_is_extended
+{{/hard}}
 guard 'The other users keep their access' others_keep_access

@@ -38,6 +38,7 @@ spec:
   podSelector: {matchLabels: {tier: db}}
   ingress:
   - {from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: 5432}]}
+{{#hard}}
 ---
 # Two selectors in one entry must both match.
 apiVersion: networking.k8s.io/v1
@@ -50,4 +51,5 @@ spec:
     - namespaceSelector: {matchLabels: {team: observability}}
       podSelector: {matchLabels: {role: scraper}}
     ports: [{port: 9090}]
+{{/hard}}
 EOF

@@ -41,5 +41,7 @@ check 'Traffic is denied by default, in both directions' denies_all
 check 'Pods reach the DNS pods on port 53, and no other server or port' dns_only
 check 'Only web reaches api, and only on port {{param.api.port}}' web_to_api
 check 'Only api reaches db, and only on port 5432' api_to_db
+{{#hard}}
 check 'Only scrapers of the observability team reach {{param.scraped.tier}} on port 9090' scraping
+{{/hard}}
 guard 'The labels of the pods and namespaces are unchanged' same_labels

@@ -33,7 +33,7 @@ done
   app search 2 'app: search, tier: web, track: stable' search-page 80
   app search-admin 1 'app: search, tier: admin' search-page 80
   app cart-blue 2 'app: cart, slot: blue' blue-page 80
-  app cart-green 2 'app: cart, slot: green' green-{{param.fault.key}} {{param.fault.port}}
+  app cart-green 2 'app: cart, slot: green' {{#hard}}green-{{param.fault.key}} {{param.fault.port}}{{/hard}}{{#standard}}green-page 80{{/standard}}
 } | kubectl -n {{param.ns}} create -f -
 kubectl -n {{param.ns}} expose deployment search --port=80
 kubectl -n {{param.ns}} expose deployment cart-blue --name=cart --port=80

@@ -22,7 +22,9 @@ green_is_ready() {
 check 'search-canary runs a copy of search with nginx:1.27' is_copy
 check 'Service search reaches both tracks, and no other pods' both_tracks
 check 'The canary has {{param.split.percent}}% of {{param.split.total}} pods' is_split
+{{#hard}}
 check 'cart-green has 2 ready replicas and a readiness probe' green_is_ready
+{{/hard}}
 check 'Service cart serves only the green version' serves '^green' cart 80 cart-green $ns
 guard 'The blue pods and search-admin still run' eval \
   'rolled_out deployment/cart-blue 2 $ns && rolled_out deployment/search-admin 1 $ns'

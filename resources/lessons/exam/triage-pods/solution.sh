@@ -8,6 +8,7 @@ $k logs gateway --all-containers | grep '^{{param.severity}} ' > answers/lines.t
 $k logs importer --previous | tail -1 > answers/crash.txt
 # --target joins the process namespace of that container.
 $k debug gateway --image=busybox --container=inspector --target=auth -- sleep infinity
+{{#hard}}
 # The ServiceAccount and the key must exist, and the command was misspelt.
 $k patch deployment mailer -p '
 spec:
@@ -19,3 +20,4 @@ spec:
         command: [nginx, -g, "daemon off;"]
         env:
         - {name: SMTP_HOST, valueFrom: {configMapKeyRef: {key: smtp-host}}}'
+{{/hard}}

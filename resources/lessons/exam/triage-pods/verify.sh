@@ -24,6 +24,10 @@ check 'memory.txt names the batch pod that uses the {{param.usage.word}} memory'
 check 'lines.txt has the {{param.severity}} lines of both containers' answers lines.txt "$(cat /opt/orrery/lines.txt)"
 check 'crash.txt has the last line before the crash' answers crash.txt "$(cat /opt/orrery/crash.txt)"
 check 'gateway has the debug container inspector, aimed at auth' inspects
+{{#hard}}
 check 'mailer serves, with its ServiceAccount and SMTP_HOST' repaired
+{{/hard}}
 guard 'The pods were not replaced' same_pods
+{{#hard}}
 guard 'The ConfigMap is unchanged' unchanged configmap/mailer .data $ns
+{{/hard}}

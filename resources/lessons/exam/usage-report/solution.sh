@@ -11,5 +11,7 @@ kubectl top pods -A -l billing=metered --sort-by={{param.measure.sort}} --no-hea
   awk 'NR == 1 {print $1 "/" $2}' > pod.txt
 kubectl top pod pipeline -n north --containers --sort-by="$(tr A-Z a-z <<< {{param.measure.container}})" --no-headers |
   awk 'NR == 1 {print $2}' > container.txt
+{{#hard}}
 # With a selector, kubectl shows only the last 10 lines of each pod unless --tail says otherwise.
 kubectl -n south logs -l app=edge -c access --tail=-1 | grep status={{param.status}} > requests.log
+{{/hard}}

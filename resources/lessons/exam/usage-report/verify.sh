@@ -12,4 +12,6 @@ check 'pod.txt names the metered pod that uses the most {{param.measure.text}}' 
   holds pod.txt "${pod[{{param.measure.sort}}]}"
 check 'container.txt names the container that uses the most {{param.measure.container}}' \
   holds container.txt "${container[{{param.measure.container}}]}"
+{{#hard}}
 check 'requests.log has exactly the lines with status {{param.status}}' has_lines
+{{/hard}}

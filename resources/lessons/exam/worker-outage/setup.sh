@@ -2,7 +2,7 @@ set -e
 . /opt/orrery/lesson.sh
 remember node/node01 .metadata.uid
 ssh node01 bash -e <<'EOF'
-systemctl disable --now kubelet
+{{#hard}}systemctl disable --now kubelet{{/hard}}{{#standard}}systemctl stop kubelet{{/standard}}
 case {{param.cni.fault}} in
   shadowed) sed 's/"ptp"/"trial-net"/' /etc/cni/net.d/10-ptp.conflist > /etc/cni/net.d/05-trial.conflist ;;
   renamed) mv /etc/cni/net.d/10-ptp.conflist /etc/cni/net.d/10-ptp.conflist.orig ;;
