@@ -46,6 +46,8 @@ export interface ExamPoint {
   readonly passed: boolean
   /** A condition that had to stay true. It is listed only when broken, and costs a point. */
   readonly guard?: boolean
+  /** What a missed point's check found instead. */
+  readonly found?: string
 }
 
 export interface ExamCommand {

@@ -47,6 +47,8 @@ export interface CheckLine {
   readonly text: string
   /** A condition that was true from the start. It is listed only when broken. */
   readonly guard?: true
+  /** What a failed line found instead. Untrusted plain text. */
+  readonly found?: string
 }
 
 export interface CheckResult {

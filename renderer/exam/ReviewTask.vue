@@ -28,7 +28,10 @@ defineProps<{ task: TaskReview }>()
           <li v-for="(point, index) in task.checks" :key="index" class="point">
             <CircleCheck v-if="point.passed" class="earned" :size="15" role="img" aria-label="Earned" />
             <CircleX v-else class="missed" :size="15" role="img" aria-label="Missed" />
-            <span><strong v-if="point.guard">Broken, costs a point: </strong>{{ point.text }}</span>
+            <div>
+              <strong v-if="point.guard">Broken, costs a point: </strong>{{ point.text }}
+              <p v-if="point.found" class="second">{{ point.found }}</p>
+            </div>
           </li>
         </ul>
         <p v-if="task.error" class="missed">{{ task.error }}</p>

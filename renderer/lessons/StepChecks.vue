@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Circle, CircleCheck } from '@lucide/vue'
-import { computed, onBeforeUnmount, ref } from 'vue'
-import type { LessonPage } from '../../preload/contract/lessons.ts'
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import type { CheckLine, LessonPage } from '../../preload/contract/lessons.ts'
 import { reportFailure } from '../stores/report-failure.ts'
 import { useTime } from '../stores/time.ts'
 import { call } from '../bridge/bridge.ts'
@@ -13,12 +13,26 @@ const time = useTime()
 const intervalMs = 2_000
 const checking = ref(false)
 
-const lines = computed(() => {
+const lines = computed((): readonly CheckLine[] => {
   const { result } = props.page
   if (!result) return []
   const explained = result.checks.some(({ passed }) => passed === result.passed)
   const outcome = { passed: result.passed, text: result.passed ? 'The check passes' : 'The check does not pass yet' }
   return explained ? result.checks : [...result.checks, outcome]
+})
+
+// A finding may alternate or count up from check to check, so screen readers announce each one once.
+const announced = new Set<string>()
+const announcement = ref('')
+watch(lines, (current) => {
+  const news = current.flatMap(({ found }) => {
+    const key = found?.replace(/\d+/g, '')
+    if (key === undefined || announced.has(key)) return []
+    announced.add(key)
+    return [found]
+  })
+  if (news.length > 0) announcement.value = news.join(' ')
+  else if (!current.some(({ found }) => found)) announcement.value = ''
 })
 
 // Ignores the errors caused by the lesson or its lab closing during a check.
@@ -54,15 +68,20 @@ poll()
       <li v-for="(line, index) in lines" :key="index">
         <CircleCheck v-if="line.passed" class="passed" :size="15" role="img" aria-label="Done" />
         <Circle v-else class="third" :size="15" role="img" aria-label="Not yet" />
-        {{ line.text }}
+        <div>
+          {{ line.text }}
+          <p aria-live="off" class="found second selectable">{{ line.found }}</p>
+        </div>
       </li>
     </ul>
+    <p class="visually-hidden">{{ announcement }}</p>
     <pre v-if="page.result?.output && !page.result.passed" class="fact second selectable">{{ page.result.output }}</pre>
   </section>
 </template>
 
 <style scoped>
 .checks {
+  position: relative;
   flex: none;
   max-height: 30%;
   padding: var(--space-2) var(--space-4);

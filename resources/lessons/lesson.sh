@@ -2,52 +2,127 @@
 
 # check TEXT COMMAND...: one line of the checklist. The step passes only if every line does.
 check() {
-  local text=$1
+  local text=$1 _finding=''
   shift
-  if "$@" >/dev/null 2>&1; then echo "ok - $text"; else echo "not ok - $text"; fi
+  if _attempt "$@"; then echo "ok - $text"; else echo "not ok - $text$_finding"; fi
 }
 
 # guard TEXT COMMAND...: something that holds from the start and must stay so. Listed only when broken.
 guard() {
-  local text=$1
+  local text=$1 _finding=''
   shift
-  "$@" >/dev/null 2>&1 || echo "not ok - $text # guard"
+  _attempt "$@" || echo "not ok - $text$_finding # guard"
+}
+
+# found SENTENCE: fails, and shows the sentence under the line that is being checked.
+found() {
+  _note _say "$*"
+  return 1
+}
+
+# saying SENTENCE COMMAND...: if the command fails, shows this sentence instead of its own, unless an object is missing
+# or the API server is down. \(FILTER) inserts a jq result from the object that it read, or from the text of `prints`.
+saying() {
+  local _sentence=$1
+  shift
+  _forget_all
+  "$@" && return
+  _note _reworded "$_sentence" "$(_noted)"
+  return 1
+}
+
+# A failing helper only notes which function of findings.sh can explain it. That runs if the whole line fails. The
+# notes are files, because helpers run in subshells. _notes is set only while a line is checked.
+_attempt() {
+  local _notes=''
+  # The limit keeps explanations from using up the time that later lines need.
+  if [ -z "${ORRERY_EXPLAIN-}" ] || ((SECONDS > 30)) || ! { : > /run/orrery-check.errors; } 2>/dev/null; then
+    "$@" >/dev/null 2>&1
+    return
+  fi
+  local _result=0
+  _notes=/run/orrery-check
+  _forget_all
+  if ! "$@" >/dev/null 2>>"$_notes.errors"; then
+    _result=1
+    _finding=$({ set +eu && . /opt/orrery/findings.sh && _explain "$@"; } 2>/dev/null </dev/null) || true
+  fi
+  _forget_all
+  return $_result
+}
+
+# _note FUNCTION ARGS...: keeps the exit code of the command before it.
+_note() {
+  local _code=$?
+  [ -z "${_notes-}" ] || printf '%q ' "$@" > "$_notes.note"
+  return $_code
+}
+_noted() { [ -z "${_notes-}" ] || echo "$(< "$_notes.note")"; }
+_forget() { [ -z "${_notes-}" ] || : > "$_notes.note" > "$_notes.errors"; }
+_forget_all() { [ -z "${_notes-}" ] || : > "$_notes.note" > "$_notes.errors" > "$_notes.output"; }
+
+# _or_note FUNCTION ARGS...: like _note, but an earlier note of this helper is closer to the cause.
+_or_note() {
+  local _code=$?
+  [ -z "${_notes-}" ] || [ -s "$_notes.note" ] || _note "$@"
+  return $_code
 }
 
 # not COMMAND...
-not() { ! "$@"; }
+not() {
+  if "$@"; then
+    _note _unwanted "$@"
+    return 1
+  fi
+  _forget
+  return 0
+}
 
 # prints REGEX COMMAND...: the command's stdout matches.
 prints() {
   local pattern=$1
   shift
-  "$@" | grep -Eq -- "$pattern"
+  _forget_all
+  if [ -z "${_notes-}" ]; then
+    "$@" | grep -Eq -- "$pattern"
+  else
+    "$@" | tee -a "$_notes.output" | grep -Eq -- "$pattern" || _or_note _printed "$@"
+  fi
 }
 
 # field OBJECT JSONPATH [KUBECTL FLAGS]
-field() { kubectl get "$1" -o "jsonpath={$2}" --request-timeout=3s "${@:3}"; }
+field() {
+  _forget
+  kubectl get "$1" -o "jsonpath={$2}" --request-timeout=3s "${@:3}" || _note _unreadable "$1" "${@:3}"
+}
 
 # equals VALUE OBJECT JSONPATH [KUBECTL FLAGS]
 equals() {
   local value
-  value=$(field "${@:2}") && [ "$value" = "$1" ]
+  value=$(field "${@:2}") && { [ "$value" = "$1" ] || _note _has_value "$value" "${@:2}"; }
 }
 
 # ready OBJECT [KUBECTL FLAGS]: a pod or node is Ready.
-ready() { equals True "$1" '.status.conditions[?(@.type=="Ready")].status' "${@:2}"; }
+ready() {
+  local value
+  value=$(field "$1" '.status.conditions[?(@.type=="Ready")].status' "${@:2}") &&
+    { [ "$value" = True ] || _note _not_ready "$@"; }
+}
 
 # rolled_out OBJECT COUNT [KUBECTL FLAGS]: a Deployment or StatefulSet has COUNT replicas, all updated and ready.
 rolled_out() {
-  local generation
+  local generation value
   generation=$(field "$1" .metadata.generation "${@:3}") &&
-    equals "$generation $2 $2 $2" "$1" \
-      '.status.observedGeneration} {.status.replicas} {.status.updatedReplicas} {.status.readyReplicas' "${@:3}"
+    value=$(field "$1" \
+      '.status.observedGeneration} {.status.replicas} {.status.updatedReplicas} {.status.readyReplicas' "${@:3}") &&
+    { [ "$value" = "$generation $2 $2 $2" ] || _note _not_rolled_out "$@"; }
 }
 
 # responds SERVICE PORT[/PATH] [KUBECTL FLAGS]: prints the HTTP response of a Service's cluster IP.
 responds() {
   local address
-  address=$(field "service/$1" .spec.clusterIP "${@:3}") && curl -fsS -m 1 "http://$address:$2"
+  address=$(field "service/$1" .spec.clusterIP "${@:3}") &&
+    { curl -fsS -m 1 "http://$address:$2" || _note _no_response "$@"; }
 }
 
 # eventually COMMAND...: for setup and solutions; retries every 2 seconds, 150 times.
@@ -64,12 +139,18 @@ eventually() {
 # satisfies OBJECT FILTER [KUBECTL FLAGS]: the jq filter is true of the object, or of the list if OBJECT is a kind.
 satisfies() {
   local json
-  json=$(kubectl get "$1" -o json --request-timeout=3s "${@:3}") && jq -e "$2" <<< "$json"
+  _forget
+  json=$(kubectl get "$1" -o json --request-timeout=3s "${@:3}") || _note _unreadable "$1" "${@:3}" || return
+  jq -e "$2" <<< "$json" || _note _unsatisfied "$@"
 }
 
 # remember OBJECT JSONPATH [KUBECTL FLAGS]: for setup. `unchanged`, with the same arguments, compares with that value.
 remember() { field "$@" > "$(remembered_file "$@")"; }
-unchanged() { equals "$(cat "$(remembered_file "$@")")" "$@"; }
+unchanged() {
+  local before value
+  before=$(cat "$(remembered_file "$@")") || true
+  value=$(field "$@") && { [ "$value" = "$before" ] || _note _changed "$@"; }
+}
 remembered_file() { echo "/opt/orrery/remembered-$(md5sum <<< "$*" | cut -c1-16)"; }
 
 # happened REGEX...: lines of the cluster's history match, in this order. docs/writing-lessons.md describes the lines.
@@ -77,7 +158,7 @@ happened() {
   local pattern found seen=0
   for pattern in "$@"; do
     found=$(tail -n "+$((seen + 1))" /opt/orrery/history | grep -Enm1 -- "$pattern")
-    [ -n "$found" ] || return 1
+    [ -n "$found" ] || _note _not_in_history "$seen" "$pattern" || return 1
     seen=$((seen + ${found%%:*}))
   done
 }
@@ -88,7 +169,7 @@ while_drained() {
     $4 == "nodes" && $5 == ENVIRON["node"] && / spec\.unschedulable=/ { cordoned = / spec\.unschedulable=true/ }
     cordoned && $4 ~ /^pods(\/eviction)?$/ && $6 == "spec.nodeName=" ENVIRON["node"] { evicted = 1 }
     cordoned && evicted && $0 ~ ENVIRON["pattern"] { found = 1 }
-    END { exit !found }' /opt/orrery/history
+    END { exit !found }' /opt/orrery/history || _note _say "This has not happened while $1 was drained"
 }
 
 # forget_history: for the end of a setup whose own commands must not count.
@@ -97,11 +178,13 @@ forget_history() { : > /opt/orrery/history; }
 # backs DEPLOYMENT SERVICE [KUBECTL FLAGS]: the Service has ready endpoints, and each is a pod of the Deployment.
 backs() {
   local pods owners
+  _forget
   pods=$(kubectl get endpointslices -l "kubernetes.io/service-name=$2" --request-timeout=3s "${@:3}" \
     -o 'jsonpath={range .items[*].endpoints[?(@.conditions.ready==true)]}pod/{.targetRef.name} {end}')
-  [ -n "$pods" ] || return 1
+  [ -n "$pods" ] || _note _no_endpoints "${@:2}" || return 1
   owners=$(kubectl get $pods --no-headers -o 'custom-columns=:.metadata.ownerReferences[0].name' "${@:3}") &&
-    not grep -Evq -- "^$1-[a-z0-9]+\$" <<< "$owners"
+    not grep -Evq -- "^$1-[a-z0-9]+\$" <<< "$owners" ||
+    _note _say "Service $2 sends requests to something other than the pods of Deployment $1"
 }
 
 # serves REGEX SERVICE PORT[/PATH] DEPLOYMENT [KUBECTL FLAGS]: the response matches, and comes from that Deployment.
@@ -113,14 +196,15 @@ between() {
     { unit = 1 } /m$/ { unit = 1e-3 } /k$/ { unit = 1e3 } /M$/ { unit = 1e6 } /G$/ { unit = 1e9 } /T$/ { unit = 1e12 }
     /Ki$/ { unit = 2^10 } /Mi$/ { unit = 2^20 } /Gi$/ { unit = 2^30 } /Ti$/ { unit = 2^40 } /[PE]i?$/ { unit = 1e15 }
     /^[0-9.]/ { value[++count] = int($0 * unit * 1000 + 0.5) }
-    END { exit !(count == 3 && value[1] <= value[3] && value[3] <= value[2]) }'
+    END { exit !(count == 3 && value[1] <= value[3] && value[3] <= value[2]) }' || _note _quantity "${3-}"
 }
 
 # mounted_claim PATH OBJECT [KUBECTL FLAGS]: prints the claim that a workload's first container mounts at PATH.
 mounted_claim() {
   local volume
   volume=$(field "$2" ".spec.template.spec.containers[0].volumeMounts[?(@.mountPath==\"$1\")].name" "${@:3}")
-  field "$2" ".spec.template.spec.volumes[?(@.name==\"$volume\")].persistentVolumeClaim.claimName" "${@:3}" | grep .
+  field "$2" ".spec.template.spec.volumes[?(@.name==\"$volume\")].persistentVolumeClaim.claimName" "${@:3}" |
+    grep . || _or_note _say "No PersistentVolumeClaim is mounted at $1"
 }
 
 # probes_server PROBE SECONDS OBJECT [KUBECTL FLAGS]: a workload has one container, whose PROBE connects to it and
@@ -131,18 +215,20 @@ probes_server() {
     "$probe.periodSeconds} {$probe.failureThreshold} {.spec.template.spec.containers[*].name" "${@:4}")"
   [[ $names =~ ^[a-z0-9-]+$ ]] && ((period * failures <= $2)) && not prints '"host":' field "$3" "$probe" "${@:4}" &&
     prints '^\{|^((/bin/)?(ba)?sh -c )?(curl|wget) [^;|&]*$' \
-      field "$3" "$probe.httpGet}{$probe.tcpSocket}{$probe.exec.command[*]" "${@:4}"
+      field "$3" "$probe.httpGet}{$probe.tcpSocket}{$probe.exec.command[*]" "${@:4}" || _note _weak_probe "$@"
 }
 
 # only_rights REGEX USER NAMESPACE: each right of the user there, as "VERB RESOURCE[.GROUP][/SUBRESOURCE]", matches.
 # What every authenticated user may do does not count.
 only_rights() {
-  local rules
+  local rules rights
+  _forget
   rules=$(kubectl auth can-i --list --no-headers --as="$2" -n "$3" --request-timeout=3s) || return 1
-  awk '/^[^ ]/ && !/^(selfsubject|clustertrustbundles)/ {
+  rights=$(awk '/^[^ ]/ && !/^(selfsubject|clustertrustbundles)/ {
     resource = $1; sub(/.*\[/, ""); sub(/\].*/, "")
     for (i = 1; i <= NF; i++) print $i, resource
-  }' <<< "$rules" | not grep -Evq -- "^($1)\$"
+  }' <<< "$rules")
+  [ -z "$rights" ] || not grep -Evq -- "^($1)\$" <<< "$rights" || _note _more_rights "$rights" "$@"
 }
 
 # pods_of DEPLOYMENT [KUBECTL FLAGS]: prints the names of its pods that are not terminating. It follows owner

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 
 const lessonsFolder = 'resources/lessons'
 /** Every lesson's checks use these shell helpers. */
-const sharedFile = `${lessonsFolder}/lesson.sh`
+const sharedFiles = [`${lessonsFolder}/lesson.sh`, `${lessonsFolder}/findings.sh`]
 const recentSeconds = 6 * 3600
 export const shareCount = 8
 
@@ -14,7 +14,7 @@ export interface History {
 
 /** The changed lessons, and a share of the others that moves on with each commit. Without a history, all of them. */
 export function sampleLessons(ids: readonly string[], history: History | undefined): string[] {
-  if (!history || history.changed.includes(sharedFile)) return [...ids]
+  if (!history || sharedFiles.some((file) => history.changed.includes(file))) return [...ids]
   return ids.filter(
     (id, index) =>
       (index + history.commitCount) % shareCount === 0 ||

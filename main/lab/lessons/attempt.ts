@@ -89,6 +89,8 @@ export class Attempt {
         cause,
       })
     })
+    // On a full disk, the stored helpers have to do.
+    await runner.installHelpers().catch(() => {})
     // A learner may have switched off the control plane's node, which runs the command.
     if (await restoreOutages(lab, this.#outages)) await runner.skip(settleSeconds).catch(() => {})
   }

@@ -1,17 +1,19 @@
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
-import type { CheckLine, CheckResult } from '../../../preload/contract/lessons.ts'
+import type { CheckResult } from '../../../preload/contract/lessons.ts'
 import type { CommandResult, RunCommand } from '../../console/run-command.ts'
 import type { ScoreTraffic } from '../../live-traffic/inputs.ts'
 import { installAddons, isAddonAsset } from './addon-assets.ts'
 import { builtInFolder } from './catalogue.ts'
+import { parseCheckOutput } from './check-lines.ts'
 import { Incident } from './incident.ts'
 import type { Asset, Lesson, Step } from './lesson.ts'
 
 /** Virtual seconds. */
 const scriptLimit = 600
 const verifyLimit = 60
+const helperFiles = ['lesson.sh', 'findings.sh']
 const timedOut = [124, 137]
 const noTraffic: ScoreTraffic = () => Promise.reject(new Error('this cluster cannot score traffic'))
 
@@ -33,9 +35,8 @@ export class LessonRunner {
 
   /** Copies the assets and the shell helpers, and waits for the cluster's DNS and the lesson's add-ons. */
   async install(lesson: Lesson): Promise<void> {
-    const content = readFileSync(join(builtInFolder(), 'lesson.sh'))
-    const assets = [{ machine: '', path: '/opt/orrery/lesson.sh', content }, ...lesson.assets]
-    for (const asset of assets) await this.#copy(asset)
+    await this.installHelpers()
+    for (const asset of lesson.assets) await this.#copy(asset)
     await this.script('kubectl -n kube-system rollout status deployment/coredns --timeout=60s')
     if (lesson.assets.some(isAddonAsset)) {
       const { exitCode, output } = await this.script(installAddons)
@@ -44,6 +45,14 @@ export class LessonRunner {
     if (!lesson.isScenario) return
     const { exitCode, output } = await this.script(readFileSync(join(builtInFolder(), 'killercoda.sh'), 'utf8'))
     if (exitCode !== 0) throw new Error(`the cluster could not be prepared for a Killercoda scenario\n${output}`)
+  }
+
+  /** Also for a stored cluster: it has the helpers of the release that made it, and today's checks may need more. */
+  async installHelpers(): Promise<void> {
+    for (const name of helperFiles) {
+      const content = readFileSync(join(builtInFolder(), name))
+      await this.#copy({ machine: '', path: `/opt/orrery/${name}`, content })
+    }
   }
 
   /** Runs a page's two scripts side by side, since one often waits for the other, and then starts its traffic. */
@@ -58,29 +67,26 @@ export class LessonRunner {
     return { output: foreground.output, error: background.error ?? foreground.error ?? (await incident?.start()) }
   }
 
-  /** Without `fast`, the clock keeps the user's speed. */
-  verify(script: string, fast: boolean = true): Promise<CheckResult> {
-    const check = (): Promise<CheckResult> => this.#check(script, fast)
+  /** Without `fast`, the clock keeps the user's speed. Without `explain`, the helpers do not say what they found. */
+  verify(script: string, fast: boolean = true, explain: boolean = true): Promise<CheckResult> {
+    const check = async (): Promise<CheckResult> => {
+      const { exitCode, output } = await this.script(script, verifyLimit, fast, explain ? ['ORRERY_EXPLAIN=1'] : [])
+      return parseCheckOutput(exitCode, output)
+    }
     return this.#incident ? this.#incident.verify(check) : check()
   }
 
-  async #check(script: string, fast: boolean): Promise<CheckResult> {
-    const { exitCode, output } = await this.script(script, verifyLimit, fast)
-    const line = /^(not )?ok - (.*?)( # guard)?$\n?/gm
-    const checks = [...output.matchAll(line)].map(([, not, text, guard]): CheckLine => ({
-      passed: !not,
-      text: text!,
-      ...(guard && { guard: true }),
-    }))
-    const passed = exitCode === 0 && checks.every((check) => check.passed)
-    return { passed, checks, output: output.replace(line, '').trim() }
-  }
-
-  async script(text: string, seconds: number = scriptLimit, fast: boolean = true): Promise<CommandResult> {
+  async script(
+    text: string,
+    seconds: number = scriptLimit,
+    fast: boolean = true,
+    variables: readonly string[] = [],
+  ): Promise<CommandResult> {
     const options = /^#!\S*sh +(-[eux]+) *$/.exec(text.split('\n', 1)[0]!)?.slice(1) ?? []
     // On the first line, so that errors keep their line numbers.
     const source = `. /etc/profile; ${text}`
-    const argv = ['env', 'ORRERY_UNTRACED=1', 'timeout', '-k', '5', `${seconds}`, 'bash', ...options, '-c', source]
+    const env = ['env', 'ORRERY_UNTRACED=1', ...variables]
+    const argv = [...env, 'timeout', '-k', '5', `${seconds}`, 'bash', ...options, '-c', source]
     const { exitCode, output } = await this.#run({ machine: '', argv, fast })
     const note = timedOut.includes(exitCode) ? `\nTimed out. The script's limit is ${seconds} seconds.` : ''
     return { exitCode, output: (stripVTControlCharacters(output) + note).trim() }

@@ -23,7 +23,14 @@ const page = v.object({
   result: v.optional(
     v.object({
       passed: v.boolean(),
-      checks: v.array(v.object({ passed: v.boolean(), text: v.string(), guard: v.optional(v.literal(true)) })),
+      checks: v.array(
+        v.object({
+          passed: v.boolean(),
+          text: v.string(),
+          guard: v.optional(v.literal(true)),
+          found: v.optional(v.string()),
+        }),
+      ),
       output: v.string(),
     }),
   ),

@@ -2,6 +2,7 @@ import type { CheckResult } from '../../../preload/contract/lessons.ts'
 import { withHeadlessCluster } from '../../console/headless-cluster.node.ts'
 import type { Downloader } from '../../kernel/downloads.ts'
 import type { NoteEntry } from '../../kernel/not-simulated.ts'
+import { formatCheckLine } from './check-lines.ts'
 import { testedVariants } from './tested-variants.ts'
 import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
 import type { Lesson, Page, Step } from './lesson.ts'
@@ -167,10 +168,10 @@ class ClusterTest {
     return `${transcript}\n${await expectNoMoreLoss(this.#runner, step.traffic, field, kind)}`
   }
 
-  /** The first result that passes, or the last one. */
+  /** The first result that passes, or the last one. Only that one says what it found, which takes time. */
   async #poll(script: string, [wait, ...rest]: readonly number[]): Promise<CheckResult> {
     if (wait) await this.#runner.skip(wait)
-    const result = await this.#runner.verify(script)
+    const result = await this.#runner.verify(script, true, rest.length === 0)
     return result.passed || rest.length === 0 ? result : this.#poll(script, rest)
   }
 }
@@ -180,5 +181,5 @@ function fieldOf(index: number): string {
 }
 
 function format({ checks, output }: CheckResult): string {
-  return [...checks.map(({ passed, text }) => `${passed ? 'ok' : 'not ok'} - ${text}`), output].join('\n').trim()
+  return [...checks.map(formatCheckLine), output].join('\n').trim()
 }

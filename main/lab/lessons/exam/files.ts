@@ -14,7 +14,9 @@ const time = v.pipe(count, v.maxValue(8.64e15))
 const list = <T extends v.GenericSchema>(item: T) => v.pipe(v.array(item), v.readonly())
 const someOf = <T extends v.GenericSchema>(item: T) => v.pipe(v.array(item), v.nonEmpty(), v.readonly())
 
-const checks = list(v.object({ text: v.string(), passed: v.boolean(), guard: v.optional(v.boolean()) }))
+const checks = list(
+  v.object({ text: v.string(), passed: v.boolean(), guard: v.optional(v.boolean()), found: v.optional(v.string()) }),
+)
 const grade = v.object({ checks, error: v.optional(v.string()) })
 const commands = v.array(v.object({ host: v.string(), command: v.string() }))
 const notes = v.pipe(v.string(), v.maxLength(notesMax))

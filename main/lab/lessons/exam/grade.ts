@@ -17,14 +17,15 @@ export async function gradeTask(runner: LessonRunner, verify: string, signal?: A
     signal?.throwIfAborted()
     await runner.skip(seconds)
     signal?.throwIfAborted()
-    grade = await checkTask(runner, verify)
+    grade = await checkTask(runner, verify, seconds === settleSeconds.at(-1))
     if (grade.checks.every(({ passed }) => passed)) break
   }
   return grade
 }
 
-export async function checkTask(runner: LessonRunner, verify: string): Promise<Grade> {
-  const { passed, checks, output } = await runner.verify(verify)
+/** With `explain`, missed points say what they found, for the review. */
+export async function checkTask(runner: LessonRunner, verify: string, explain: boolean = false): Promise<Grade> {
+  const { passed, checks, output } = await runner.verify(verify, true, explain)
   const count = checks.filter(({ guard }) => !guard).length
   const listed = listedPoints(verify)
   const isComplete = listed
@@ -64,7 +65,7 @@ export function withoutRestartLosses(final: Grade, stopped: Grade, restarted: Gr
   const restored = lostSince(stopped, final).filter((line) => !holds(restarted, line))
   const checks = final.checks.flatMap((line) => {
     if (!restored.includes(line)) return [line]
-    return line.guard ? [] : [{ ...line, passed: true }]
+    return line.guard ? [] : [{ text: line.text, passed: true }]
   })
   return { ...final, checks }
 }

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { withHeadlessCluster } from '../../../console/headless-cluster.node.ts'
 import type { Lesson } from '../lesson.ts'
 import { LessonRunner } from '../runner.ts'
+import { formatCheckLine } from '../check-lines.ts'
 import { checkTask, gradeTask, listedPoints, settleSeconds, type Grade } from './grade.ts'
 import { examPool, lessonOf, planExam, type PlannedTask } from './plan.ts'
 
@@ -58,5 +59,5 @@ export function testExamTask(task: PlannedTask, log: (text: string) => void = ()
 }
 
 function format({ checks, error = '' }: Grade): string {
-  return [...checks.map(({ passed, text }) => `${passed ? 'ok' : 'not ok'} - ${text}`), error].join('\n').trim()
+  return [...checks.map(formatCheckLine), error].join('\n').trim()
 }

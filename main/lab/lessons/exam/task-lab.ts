@@ -180,7 +180,10 @@ export class TaskLab {
 
   async #boot(lab: Lab): Promise<void> {
     await this.#start(lab, ({ server }) => server !== '')
-    await runnerOf(lab).skip(bootSeconds)
+    const runner = runnerOf(lab)
+    await runner.skip(bootSeconds)
+    // On a full disk, the stored helpers have to do.
+    await runner.installHelpers().catch(() => {})
   }
 
   #start(lab: Lab, isStarted: (state: LabState) => boolean): Promise<void> {

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { foundLengthMax, parseCheckOutput } from './check-lines.ts'
+
+test('only a failed line has a finding, and lines without one are read as before', () => {
+  const output = 'ok - a # found: x\nnot ok - b # 1\nnoise\nnot ok - c # guard\nnot ok - d # found: <b>\ty # guard'
+  expect(parseCheckOutput(0, output)).toEqual({
+    passed: false,
+    output: 'noise',
+    checks: [
+      { text: 'a', passed: true },
+      { text: 'b # 1', passed: false },
+      { text: 'c', passed: false, guard: true },
+      { text: 'd', passed: false, guard: true, found: '<b> y' },
+    ],
+  })
+})
+
+test('a long finding is cut between characters', () => {
+  const { checks } = parseCheckOutput(0, `not ok - a # found: ${'🙂'.repeat(1_000)}`)
+  expect(checks[0].found).toBe(`${'🙂'.repeat(foundLengthMax - 1)}…`)
+})

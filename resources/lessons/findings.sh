@@ -1,0 +1,393 @@
+# Says why a line of the checklist failed. lesson.sh loads this in a subshell, and only after a failure. Each function
+# prints what is there, and never what was expected, so that repairs can use it too. Nothing here changes the cluster.
+
+# _explain COMMAND...: prints the " # found: …" part of the failed command's line.
+_explain() {
+  local note errors output sentence
+  note=$(< "$_notes.note") errors=$(< "$_notes.errors") output=$(< "$_notes.output")
+  _notes=''
+  if [ -n "$note" ]; then sentence=$(eval "$note"); else sentence=$(_failed "$@"); fi
+  sentence=${sentence//[$'\n\r']/ }
+  sentence=${sentence//' # '/' '}
+  [[ -z $sentence || $sentence == *[.?!] ]] || sentence+=.
+  [ -z "$sentence" ] || printf ' # found: %s' "${sentence:0:400}"
+}
+
+_say() { printf '%s\n' "$1"; }
+_get() { kubectl get --request-timeout=1s "$@"; }
+
+# _quote TEXT: its start on one line, or the heading of a web page.
+_quote() {
+  local text=${1:0:2000} heading='<(title|h1)>([^<]+)<'
+  [[ $text =~ $heading ]] && text=${BASH_REMATCH[2]}
+  text=${text//[$'\n\r\t']/ }
+  ((${#text} <= 100)) || text="${text:0:100}…"
+  printf '"%s"' "$text"
+}
+
+# _name KIND/NAME: such as "Deployment web".
+_name() {
+  local kind=${1%%/*}
+  case $kind in
+    po | pod | pods) kind=pod ;;
+    no | node | nodes) kind=node ;;
+    ns | namespace | namespaces) kind=namespace ;;
+    svc) kind=Service ;;
+    deploy) kind=Deployment ;;
+    cm | configmap) kind=ConfigMap ;;
+    sa | serviceaccount) kind=ServiceAccount ;;
+    pv) kind=PersistentVolume ;;
+    pvc) kind=PersistentVolumeClaim ;;
+    hpa) kind=HorizontalPodAutoscaler ;;
+    pdb) kind=PodDisruptionBudget ;;
+    crd) kind=CustomResourceDefinition ;;
+    quota | resourcequota) kind=ResourceQuota ;;
+    httproute) kind=HTTPRoute ;;
+    *.*) ;;
+    *)
+      local word
+      for word in set job class policy role binding range slice; do kind=${kind/$word/${word^}}; done
+      kind=${kind^}
+      ;;
+  esac
+  if [[ $1 == */* ]]; then echo "$kind ${1#*/}"; else echo "The list of $1"; fi
+}
+
+# _namespace KUBECTL FLAGS
+_namespace() {
+  local pattern=' (-n|--namespace)[ =]([^ ]+)'
+  if [[ " $*" =~ $pattern ]]; then echo "${BASH_REMATCH[2]}"; else echo default; fi
+}
+
+# Fails unless the check's errors show a problem with the API server itself.
+_api_problem() {
+  case $errors in
+    *'Unable to connect to the server'*x509*) echo "kubectl does not accept the API server's certificate" ;;
+    *'must be logged in'*) echo "The API server does not accept kubectl's credentials" ;;
+    *'The connection to the server'* | *'Unable to connect to the server'* | *'context deadline exceeded'* | \
+      *'(ServiceUnavailable)'* | *'(Timeout)'* | *'cluster unreachable'*) echo 'The API server does not answer' ;;
+    *) return 1 ;;
+  esac
+}
+
+# Fails unless the check's errors name something that does not exist.
+_absent() {
+  local object='\(NotFound\): ([a-z0-9.]+) "([^"]+)" not found' type='have a resource type "([^"]+)"'
+  local file="([^ :'\"]+)['\"]?: [Nn]o such file" kind
+  if [[ $errors =~ $object ]]; then
+    local name=${BASH_REMATCH[2]}
+    kind=${BASH_REMATCH[1]%%.*}
+    case $kind in *ies) kind=${kind%ies}y ;; *sses) kind=${kind%es} ;; *) kind=${kind%s} ;; esac
+    echo "There is no $(_name "$kind/$name")"
+  elif [[ $errors =~ $type ]]; then echo "The cluster has no resource type ${BASH_REMATCH[1]}"
+  elif [[ $errors =~ $file ]]; then echo "The file ${BASH_REMATCH[1]} does not exist"
+  else return 1; fi
+}
+
+# _request_problem SUBJECT TEXT: fails unless the text has an error of curl or wget.
+_request_problem() {
+  local status='(returned error: |HTTP/1\.[01] )([45][0-9][0-9])'
+  case $2 in
+    *'curl: (6)'* | *'bad address'* | *'Resolving timed out'*) echo "$1 fails: the name does not resolve" ;;
+    *'curl: (7)'* | *'Connection refused'*) echo "$1 is refused" ;;
+    *'curl: (28)'* | *'download timed out'*) echo "$1 times out" ;;
+    *'curl: (60)'*) echo "$1 fails: the server's certificate is not accepted" ;;
+    *) [[ $2 =~ $status ]] && echo "$1 gets the HTTP status ${BASH_REMATCH[2]}" ;;
+  esac
+}
+
+# Fails if the check printed no error.
+_error() {
+  _api_problem || _absent || _request_problem 'The request' "$errors" && return
+  local line
+  line=$(grep -Ev '^(command terminated|Defaulted container|Warning:|jq: |$)' <<< "$errors" | tail -1)
+  case $line in
+    '') return 1 ;;
+    *'container not found'* | *'does not have a host assigned'* | *'is waiting to start'*)
+      echo 'The container is not running' ;;
+    *) echo "The check got this error: ${line:0:240}" ;;
+  esac
+}
+
+_file() {
+  if [ -d "$1" ]; then echo "$1 is a directory"
+  elif [ ! -e "$1" ]; then echo "The file $1 does not exist"
+  elif [ ! -s "$1" ]; then echo "The file $1 is empty"
+  else echo "The file $1 holds $(_quote "$(head -c 200 "$1")")"; fi
+}
+
+# _failed COMMAND...: for a command that is no helper.
+_failed() {
+  case "$1 $2" in
+    'test -'[efsrx] | '[ -'[efsrx]) _file "$3" ;;
+    'test -d' | '[ -d') echo "There is no directory $3" ;;
+    'grep '*) if (($# > 2)) && [ -f "${*: -1}" ]; then _file "${*: -1}"; else _error; fi ;;
+    *) _error || { [[ " $* " == *' auth can-i '* ]] && echo 'The API server says that this is not allowed'; } ;;
+  esac
+}
+
+# _unreadable OBJECT [KUBECTL FLAGS]
+_unreadable() {
+  [[ $1 == */* && $errors == *'(NotFound)'* ]] || { _error; return; }
+  _get "${1%%/*}" -A --no-headers -o custom-columns=:.metadata.namespace,:.metadata.name |
+    awk -v what="$(_name "$1")" -v name="${1#*/}" -v namespace="$(_namespace "${@:2}")" '
+      function distance(a, b,  i, j, d, best) {
+        for (i = 0; i <= length(a); i++) for (j = 0; j <= length(b); j++) {
+          if (i == 0 || j == 0) { d[i, j] = i + j; continue }
+          best = d[i - 1, j - 1] + (substr(a, i, 1) != substr(b, j, 1))
+          if (d[i - 1, j] < best) best = d[i - 1, j] + 1
+          if (d[i, j - 1] < best) best = d[i, j - 1] + 1
+          if (i > 1 && j > 1 && substr(a, i - 1, 2) == substr(b, j, 1) substr(b, j - 1, 1) && d[i - 2, j - 2] < best)
+            best = d[i - 2, j - 2] + 1
+          d[i, j] = best
+        }
+        return d[length(a), length(b)]
+      }
+      BEGIN { limit = length(name) < 6 ? 1 : 2 }
+      $2 == name { elsewhere = $1; next }
+      $1 != namespace && $1 != "<none>" { next }
+      index("-" $2 "-", "-" name "-") { similar = $2 }
+      (length($2) - length(name)) ^ 2 <= limit ^ 2 && distance($2, name) <= limit { similar = $2 }
+      END {
+        place = elsewhere || namespace != "default" ? " in the namespace " namespace : ""
+        other = elsewhere ? ", but there is one in " elsewhere : similar ? ", but there is one named " similar : ""
+        print "There is no " what place other
+      }'
+}
+
+# _fields JSONPATH: the last key of each path in it, such as "image" or "phase and volumeName".
+_fields() {
+  sed -E 's/\[\?\(@\.type=="([A-Za-z]+)"\)\]\.status/.\1/g; s/\[[^]]*\]//g; s/\\\./\x01/g; s/\}[^{]*\{/ /g
+    s/[^ ]*\.//g; s/ /, /g; s/(.*), /\1 and /; s/\x01/./g' <<< "$1"
+}
+
+# _has_value VALUE OBJECT JSONPATH [KUBECTL FLAGS]
+_has_value() {
+  local name fields
+  name=$(_name "$2") fields=$(_fields "$3")
+  if [[ $2 != */* ]]; then
+    if [ -z "${1// /}" ]; then echo "The check found no such $2"; else echo "The check found $(_quote "$1")"; fi
+  elif [ -z "${1// /}" ]; then echo "${name^} has no value for $fields"
+  elif [[ $name == Secret* && $3 == .data* ]]; then echo "$name holds something else"
+  else echo "${name^} has $fields $(_quote "$1")"; fi
+}
+
+# _changed OBJECT JSONPATH [KUBECTL FLAGS]
+_changed() {
+  local name
+  name=$(_name "$1")
+  if [ "$2" = .metadata.uid ]; then echo "${name^} was deleted and created again"
+  else echo "${name^} has changed since the start, in $(_fields "$2")"; fi
+}
+
+# _unsatisfied OBJECT FILTER [KUBECTL FLAGS]: shows the first values that the filter names.
+_unsatisfied() {
+  local name
+  name=$(_name "$1")
+  _get "$1" -o json "${@:3}" | jq -r --arg name "${name^}" --arg kind "$1" --arg filter "$2" '
+    ([$filter | scan("\\.\"?([A-Za-z]\\w*)")[0]] - ["name", "type", "status", "key", "kind", "namespace"]) as $keys
+    | if .items == [] then "There are no \($kind) here" else
+        [(.items[]? // .) | select(.kind != "Secret") | del(.metadata.managedFields, .metadata.annotations)
+          | if $filter | contains(".status") then . else del(.status) end
+          | .. | objects | to_entries[] | select(.key | IN($keys[]))
+          | select(.value | type != "object" and (type != "array" or all(type == "string")))
+          | "\(.key): \(.value | tostring | .[:60])"] | unique
+        | if length == 0 or length > 5 then "\($name) exists, but does not meet this yet"
+          else "\($name) has \(join(", "))" end
+      end' | sed -E 's/^The list of ([^ ]+) exists, but does not/The \1 here do not/; s/^The list of ([^ ]+) has/The \1 here have/'
+}
+
+# Why a pod is not ready, as the end of a sentence. Null if it is only starting.
+_pod_problem='
+  def stopped: if .reason == "OOMKilled" then "was killed for using too much memory"
+    elif .reason == "StartError" then "cannot start its command"
+    elif .exitCode == 0 then "has ended with exit code 0"
+    elif .exitCode == 137 or .exitCode == 143 then "was killed, with exit code \(.exitCode)"
+    else "crashed with exit code \(.exitCode)" end;
+  def container($spec; $init): (.state.waiting.reason // "") as $reason
+    | (.state.terminated // (.lastState.terminated | select(.reason != "Unknown")) // null) as $last
+    | if $reason | test("Image") then "uses the image \($spec.image), which cannot be pulled"
+      elif $reason | test("^CreateContainer") then "cannot start: \(.state.waiting.message | sub(" \\(pod: .*"; ""))"
+      elif $last then (if $init then "has an init container, \(.name), that " else "" end) + ($last | stopped)
+      elif .state.running | not then empty
+      elif $init then "is waiting for its init container \(.name)"
+      elif .started == false and $spec.startupProbe then "is running, but has not passed its startup probe"
+      elif $spec.readinessProbe then "is running, but does not pass its readiness probe"
+      else empty end;
+  def problem: . as $pod | (.status.conditions // [] | map({(.type): .}) | add) as $is
+    | if .metadata.deletionTimestamp then "is being deleted"
+      elif .spec.nodeName == null then "has not been given a node"
+        + ($is.PodScheduled.message // "" | sub("\\.? (preemption:|no new claims).*"; "") | if . == "" then . else ": " + . end)
+      elif .status.reason then "has stopped (\(.status.reason))"
+      else first(
+        (.status.initContainerStatuses[]? | select(.ready | not) | .name as $name
+          | container($pod.spec.initContainers[] | select(.name == $name); true)),
+        (.status.containerStatuses[]? | select(.ready | not) | .name as $name
+          | container($pod.spec.containers[] | select(.name == $name); false)),
+        (select(.status.containerStatuses == null) | "has not been started by its node"),
+        (select(all(.status.containerStatuses[]?; .ready) and .spec.readinessGates == null)
+          | "is on a node that has stopped reporting"),
+        null) end;'
+
+# _pods_problem SUBJECT NAMESPACE KUBECTL ARGS...: the first problem of these pods. Nothing if all are ready.
+_pods_problem() {
+  local pod problem
+  read -r pod problem <<< "$(_get -n "$2" -o json "${@:3}" | jq -r "$_pod_problem"'
+    [if .items then .items[] | select(.metadata.deletionTimestamp == null) else . end
+      | select(any(.status.conditions[]?; .type == "Ready" and .status == "True") | not)]
+    | sort_by(.metadata.creationTimestamp) | reverse | map([.metadata.name, problem])
+    | (map(select(.[1])) + .)[0] // empty | "\(.[0]) \(.[1] // "")"')"
+  [ -n "$pod" ] || return 0
+  # Only an event tells of a volume that cannot be mounted.
+  [ -n "$problem" ] || problem=$(_get events -n "$2" --field-selector "involvedObject.name=$pod,reason=FailedMount" \
+    -o json | jq -r '.items[-1].message // empty | "cannot mount a volume: " + sub("^MountVolume[^:]*: "; "")')
+  echo "$1 ${problem:-is still starting}"
+}
+
+# _not_ready OBJECT [KUBECTL FLAGS]
+_not_ready() {
+  local name
+  name=$(_name "$1")
+  if [[ $name == 'pod '* ]]; then
+    _pods_problem "${1#*/}" "$(_namespace "${@:2}")" "$1"
+  else
+    _get "$1" -o json "${@:2}" | jq -r --arg name "${name^}" '
+      (first(.status.conditions[]? | select(.type == "Ready")) // {}) as $ready
+      | if .kind == "Node" and $ready.status == "Unknown" then "\($name) has stopped reporting its status"
+        else "\($name) is not ready" + if $ready.message then ": \($ready.message)" else "" end end'
+  fi
+}
+
+# _not_rolled_out OBJECT COUNT [KUBECTL FLAGS]
+_not_rolled_out() {
+  local selector summary
+  { read -r selector && read -r summary; } <<< "$(_get "$1" -o json "${@:3}" | jq -r --arg count "$2" '
+    def replicas: "\(.) replica\(if . == 1 then "" else "s" end)";
+    .spec.replicas as $wanted | (.status.readyReplicas // 0) as $ready | "\(.kind) \(.metadata.name)" as $name
+    | (.spec.selector.matchLabels // {} | to_entries | map("\(.key)=\(.value)") | join(",")),
+      if "\($wanted)" != $count then "\($name) is set to \($wanted | replicas)."
+      elif .status.observedGeneration != .metadata.generation then "Nothing has acted on the latest change to \($name)."
+      elif .spec.paused then "The rollout of \($name) is paused."
+      elif $ready >= $wanted then "The rollout of \($name) has not finished."
+      else "\($name) has \($ready) of \($wanted | replicas) ready." end
+      + (first(.status.conditions[]? | select(.type == "ReplicaFailure")
+        | " New pods are refused: \(.message | sub("^pods \"[^\"]*\" is forbidden: "; ""))") // "")')"
+  local problem=''
+  [[ -z $selector || $summary == *refused:* ]] ||
+    problem=$(_pods_problem "A pod of ${1#*/}" "$(_namespace "${@:3}")" pods -l "$selector")
+  echo "$summary${problem:+ $problem}"
+}
+
+# _no_endpoints SERVICE [KUBECTL FLAGS]: fails if it has a ready one.
+_no_endpoints() {
+  local states
+  _api_problem && return
+  if ! errors=$(_get "service/$1" -o name "${@:2}" 2>&1); then
+    _unreadable "service/$1" "${@:2}"
+    return 0
+  fi
+  states=$(_get endpointslices -l "kubernetes.io/service-name=$1" "${@:2}" \
+    -o 'jsonpath={.items[*].endpoints[*].conditions.ready}')
+  case $states in
+    *true*) return 1 ;;
+    *false*) echo "Service $1 has no ready endpoints: none of its pods is ready" ;;
+    *) echo "Service $1 has no endpoints, so no pod gets its requests" ;;
+  esac
+}
+
+# _no_response SERVICE PORT[/PATH] [KUBECTL FLAGS]
+_no_response() {
+  local port=${2%%/*} ports request=$errors
+  ports=$(_get "service/$1" -o 'jsonpath={.spec.ports[*].port}' "${@:3}")
+  if [[ -n $ports && " $ports " != *" $port "* ]]; then echo "Service $1 has no port $port, only ${ports// /, }"
+  else
+    _no_endpoints "$1" "${@:3}" || _request_problem "A request to port $port of Service $1" "$request" ||
+      echo "Service $1 does not answer on port $port"
+  fi
+}
+
+# _printed COMMAND...: its output did not match.
+_printed() {
+  case $1 in
+    field) _has_value "$output" "${@:2}" ;;
+    responds) echo "Service $2 answers with $(_quote "$output")" ;;
+    *)
+      if [[ $1 == cat && $# == 2 ]]; then _file "$2"
+      elif [ -z "$output" ]; then _error || echo 'The check got an empty result'
+      else _request_problem 'The request' "$output" || echo "The check got $(_quote "$output")"; fi
+      ;;
+  esac
+}
+
+# _unwanted COMMAND...: it succeeded under `not`.
+_unwanted() {
+  local name
+  case "$1 $2" in
+    'equals '*) _has_value "${@:2}" ;;
+    'satisfies '*) _unsatisfied "${@:2}" ;;
+    'prints '*) echo "The check found $(_quote "$(grep -Eo -m1 -- "$2" <<< "$output" | head -1)")" ;;
+    'responds '*) echo "Service $2 answers on port ${3%%/*}" ;;
+    'ready '*) name=$(_name "$2") && echo "${name^} is ready" ;;
+    'happened '*) echo "The cluster's history shows that this was done" ;;
+    'field '*/*) name=$(_name "$2") && echo "${name^} exists" ;;
+    'kubectl get') [[ $3 == [a-z]*/* ]] && name=$(_name "$3") && echo "${name^} exists" ;;
+    'test -'[efsd]) echo "$3 exists" ;;
+    *) [[ " $* " == *' auth can-i '* ]] && echo 'The API server says that this is allowed' ;;
+  esac
+}
+
+# _reworded SENTENCE NOTE: for `saying`.
+_reworded() {
+  local sentence=$1 note=$2 object=()
+  eval "set -- $note"
+  _api_problem && return
+  case $1 in
+    _unreadable) eval "$note"; return ;;
+    '' | _printed) [[ $errors == *'(NotFound)'* ]] && _absent && return ;;
+  esac
+  [[ $sentence == *'\('* ]] || { _say "$sentence"; return; }
+  [ "$1" = _unwanted ] && shift
+  case $1 in
+    _unsatisfied | satisfies | _changed) object=("$2" "${@:4}") ;;
+    _has_value | equals) object=("$3" "${@:5}") ;;
+    _not_ready) object=("${@:2}") ;;
+    _not_rolled_out) object=("$2" "${@:4}") ;;
+    _quantity) output=$2 ;;
+  esac
+  local words='def words: if type == "array" then map(select(. != null) | words) | join(", ") | if . == "" then "none" end
+    elif type == "object" then to_entries | map("\(.key)=\(.value)") | words elif . == null or . == "" then "none"
+    else tostring end;'
+  if ((${#object[@]})); then _get -o json "${object[@]}" | jq -er "$words \"$sentence\""
+  else [ -n "$output" ] && jq -ner --arg text "${output:0:200}" "$words \$text | \"$sentence\""; fi ||
+    if [ -n "$note" ]; then eval "$note"; else _error; fi
+}
+
+_quantity() { if [ -n "$1" ]; then echo "The value is $1"; else echo 'No value is set'; fi; }
+
+# _not_in_history LINES REGEX: the pattern is not among the lines after these.
+_not_in_history() {
+  if (($1 == 0)); then echo "The cluster's history does not show this yet"
+  elif grep -Eq -- "$2" /opt/orrery/history; then echo "The cluster's history shows these steps in another order"
+  else echo "The cluster's history shows only the first part of this"; fi
+}
+
+# _weak_probe PROBE SECONDS OBJECT [KUBECTL FLAGS]
+_weak_probe() {
+  local json
+  json=$(_get "$3" -o json "${@:4}" 2>&1) || { errors=$json; _unreadable "${@:3}"; return; }
+  jq -r --arg probe "$1" --argjson limit "$2" '.spec.template.spec.containers | length as $count | .[0][$probe]
+    | ($probe | sub("Probe"; " probe")) as $name
+    | if $count > 1 then "The pods have \($count) containers" elif . == null then "The container has no \($name)"
+      elif .periodSeconds * .failureThreshold > $limit
+      then "The \($name) takes \(.periodSeconds * .failureThreshold) seconds to notice a failure"
+      else "The \($name) can pass while the server in the container is down" end' <<< "$json"
+}
+
+# _more_rights RIGHTS REGEX USER NAMESPACE
+_more_rights() {
+  local extra who=$3
+  [[ $who == system:serviceaccount:* ]] && who="ServiceAccount ${who##*:}"
+  extra=$(grep -Ev -- "^($2)\$" <<< "$1" | sort -u |
+    awk 'NR <= 3 { printf "%s%s", (NR > 1 ? ", " : ""), $0 } END { if (NR > 3) printf " and %d more", NR - 3 }')
+  echo "In the namespace $4, $who has these rights too: $extra"
+}
