@@ -105,7 +105,8 @@ _error() {
     '') return 1 ;;
     *'container not found'* | *'does not have a host assigned'* | *'is waiting to start'*)
       echo 'The container is not running' ;;
-    *) echo "The check got this error: ${line:0:240}" ;;
+    *'executable file not found'*) echo 'The container lacks the program that the check runs in it' ;;
+    *) echo "The check got this error: ${line#[Ee]rror: }" ;;
   esac
 }
 
