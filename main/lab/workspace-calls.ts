@@ -3,6 +3,7 @@ import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { WorkspaceCalls } from '../../preload/contract/workspace.ts'
 import { WorkspaceFolder, workspaceLimits } from '../console/workspace-folder.node.ts'
+import { editableText, type EditableText } from './editable-text.ts'
 
 const bytesMax = 3 * 1_048_576
 const tooLarge = 'the editor handles files up to 3 MiB'
@@ -39,23 +40,10 @@ function list(folder: WorkspaceFolder): string[] {
   return files
 }
 
-function read(folder: WorkspaceFolder, path: string[]): { text: string; encode(text: string): Buffer } {
+function read(folder: WorkspaceFolder, path: string[]): EditableText {
   const bytes = Buffer.from(folder.read(path, 0, bytesMax + 1))
   if (bytes.length > bytesMax) throw new Error(tooLarge)
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)] ?? 'utf-8'
-  const toBytes = (text: string): Buffer => {
-    const encoded = Buffer.from(text, encoding === 'utf-8' ? 'utf8' : 'utf16le')
-    return encoding === 'utf-16be' ? encoded.swap16() : encoded
-  }
-  const raw = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes)
-  // Saving would corrupt a file that does not survive the round trip.
-  if (raw.includes('\0') || !toBytes(raw).equals(bytes)) throw new Error('not a UTF-8 or UTF-16 text file')
-  const mark = raw.startsWith('\ufeff') ? '\ufeff' : ''
-  const newline = /\r\n?|\n/.exec(raw)?.[0] ?? '\n'
-  return {
-    text: raw.slice(mark.length).replace(/\r\n?/g, '\n'),
-    encode: (text) => toBytes(mark + text.replaceAll('\n', newline)),
-  }
+  return editableText(bytes)
 }
 
 function write(folder: WorkspaceFolder, path: string[], text: string, base: string | undefined): void {

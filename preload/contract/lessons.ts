@@ -70,6 +70,8 @@ export interface LessonPage {
   readonly hints: readonly string[]
   readonly solution?: string
   readonly view?: string
+  /** A file on the first node, which the Editor opens. */
+  readonly open?: string
   /** `live` checks may be repeated automatically. */
   readonly check: 'none' | 'manual' | 'live'
   readonly hintsShown?: number
@@ -89,6 +91,8 @@ export interface LessonState {
   readonly error?: string
   /** How the cluster differs from the one that the lesson was written for. */
   readonly notes?: readonly string[]
+  /** The `open` files of the pages that have been set up. */
+  readonly files?: readonly string[]
   readonly pageIndex: number
   readonly pageCount: number
   readonly page: LessonPage
@@ -143,6 +147,10 @@ export interface LessonCalls {
   'lesson.reveal': Action<{ readonly help: 'hint' | 'solution' }>
   /** A picture that the open page names, as a `data:` URL. */
   'lesson.picture': { readonly argument: { readonly source: string }; readonly result: string }
+  /** One of the lesson's `files`. It is empty if it does not exist. */
+  'lesson.readFile': { readonly argument: { readonly path: string }; readonly result: string }
+  /** Refused if the file no longer holds `base`. */
+  'lesson.writeFile': Action<{ readonly path: string; readonly text: string; readonly base: string }>
   /** Publishes a port of the lesson's node number `host` (from 1) on this computer. */
   'lesson.trafficUrl': { readonly argument: { readonly host: number; readonly port: number }; readonly result: string }
   'lesson.openDrill': Action<{ readonly seed: number }>

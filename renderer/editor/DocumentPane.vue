@@ -3,6 +3,7 @@ import { computed, nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef } f
 import { resourceName, useDiscovery } from '../api/discovery.ts'
 import { referenceTo, type ApiObject } from '../api/object.ts'
 import { useLab } from '../stores/lab.ts'
+import { useLesson } from '../stores/lessons.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { useToasts } from '../stores/toasts.ts'
 import { call } from '../bridge/bridge.ts'
@@ -13,29 +14,32 @@ import { vFocus } from '../labs/labs.ts'
 import DraftEditor from './DraftEditor.vue'
 import { draftKey, drafts, setDraft, shortName, type DraftSource } from './drafts.ts'
 
-/** Edits one workspace file or draft. Use the source as the Vue `key`. */
+/** Edits one workspace file, lesson file or draft. Use the source as the Vue `key`. */
 const props = defineProps<{ source: DraftSource }>()
 const [lab, navigation, toasts, discovery] = [useLab(), useNavigation(), useToasts(), useDiscovery()]
 const editor = useTemplateRef('editor')
 
 const draft = computed(() => drafts.get(draftKey(props.source)))
 const foreign = props.source.lab !== '' && props.source.lab !== lab.state?.name
-const isFile = props.source.type === 'file' && !foreign
+const onNode = props.source.type === 'node-file' && useLesson().state?.files?.includes(props.source.name) === true
+const isFile = onNode || (props.source.type === 'file' && !foreign)
 const saved = ref(draft.value?.base)
 const readError = ref('')
 const saveError = ref('')
 /** Set while the Save as form is open. */
 const newPath = ref<string>()
-const command = buildCommand('kubectl apply', [], { '-f': isFile ? `/root/workspace/${props.source.name}` : '-' })
+const nodePath = onNode ? props.source.name : `/root/workspace/${props.source.name}`
+const command = buildCommand('kubectl apply', [], { '-f': isFile ? nodePath : '-' })
 const sentence = computed(() => {
   if (lab.remote) return `Draft. Applying it changes the real cluster ${lab.remote.context}.`
   if (foreign) return `Draft from lab ${props.source.lab}. Applying or saving it changes lab ${lab.state?.name}.`
-  return isFile ? `~/workspace · ${draft.value ? 'unsaved changes' : 'saved'}` : 'Draft, not applied yet'
+  const place = onNode ? `On ${lab.state?.nodes[0]}` : '~/workspace'
+  return isFile ? `${place} · ${draft.value ? 'unsaved changes' : 'saved'}` : 'Draft, not applied yet'
 })
 
 async function read(): Promise<void> {
   try {
-    if (isFile) saved.value = await call('workspace.read', { path: props.source.name })
+    if (isFile) saved.value = await call(onNode ? 'lesson.readFile' : 'workspace.read', { path: props.source.name })
   } catch (error) {
     readError.value = (error as Error).message
   }
@@ -46,7 +50,8 @@ async function write(path: string): Promise<void> {
   const { text, base } = draft.value ?? { text: saved.value ?? '', base: saved.value ?? '' }
   const inPlace = isFile && path === props.source.name
   try {
-    await call('workspace.write', { path, text, ...(inPlace && { base }) })
+    if (onNode) await call('lesson.writeFile', { path, text, base })
+    else await call('workspace.write', { path, text, ...(inPlace && { base }) })
   } catch (error) {
     saveError.value = `Not saved. ${(error as Error).message}`
     return
@@ -57,6 +62,7 @@ async function write(path: string): Promise<void> {
   // Keeps any edits typed while the save was in progress.
   if (!draft.value || draft.value.text === text) setDraft(props.source)
   else if (inPlace) setDraft(props.source, { base: text, text: draft.value.text })
+  if (onNode) return
   if (!inPlace) toasts.note('Saved', path)
   navigation.go('editor', 'file', path)
 }
@@ -79,6 +85,8 @@ function discarded(): void {
 }
 
 function showApplied(objects: readonly ApiObject[]): void {
+  // A lesson checks the file as well as the object.
+  if (onNode && draft.value) save()
   if (isFile || draft.value) return
   const reference = referenceTo(objects.at(-1)!)
   const resource = discovery.forKind(reference)
@@ -105,7 +113,9 @@ onBeforeUnmount(() => window.removeEventListener('focus', refresh))
       </form>
       <template v-else>
         <button v-if="isFile" class="button" :disabled="!draft" @click="save">Save</button>
-        <button class="button" @click="newPath = isFile ? source.name : 'manifest.yaml'">Save as…</button>
+        <button v-if="!onNode" class="button" @click="newPath = isFile ? source.name : 'manifest.yaml'">
+          Save as…
+        </button>
       </template>
     </template>
     <p v-if="saveError" class="failure selectable" role="alert">{{ saveError }}</p>
@@ -116,7 +126,7 @@ onBeforeUnmount(() => window.removeEventListener('focus', refresh))
       :source="source"
       :saved="saved"
       :command="command"
-      :plain="source.type === 'file' && !/\.(ya?ml|json)$/i.test(source.name)"
+      :plain="source.type.endsWith('file') && !/\.(ya?ml|json)$/i.test(source.name)"
       @save="save"
       @applied="showApplied"
       @discarded="discarded"

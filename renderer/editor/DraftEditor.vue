@@ -31,7 +31,7 @@ let closed = false
 const offline = computed(() => !lab.connected || !['ready', 'degraded'].includes(lab.state?.phase ?? ''))
 const editsObject = computed(() => props.source.type === 'object' && props.source.lab === lab.state?.name)
 const base = computed(() => (editsObject.value ? drafts.get(key)?.base : undefined))
-const canReview = computed(() => !props.plain && (drafts.has(key) || props.source.type === 'file'))
+const canReview = computed(() => !props.plain && (drafts.has(key) || props.source.type.endsWith('file')))
 const status = computed(() => {
   if (memoryOnly.value.has(key)) return 'This draft could not be stored. Apply or save it before closing the window.'
   if (offline.value && drafts.has(key)) return 'The lab is not running. Your draft is kept.'

@@ -2,6 +2,7 @@
 import { Plus } from '@lucide/vue'
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useLab } from '../stores/lab.ts'
+import { useLesson } from '../stores/lessons.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { call } from '../bridge/bridge.ts'
 import EmptyState from '../design/EmptyState.vue'
@@ -10,28 +11,35 @@ import { draftKey, drafts, shortName, type DraftSource } from './drafts.ts'
 import { openNewManifest } from './new-manifest.ts'
 
 const lab = useLab()
+const lesson = useLesson()
 const navigation = useNavigation()
 const files = shallowRef<readonly string[]>([])
 const error = ref('')
 
 const fileSource = (name: string): DraftSource => ({ type: 'file', lab: lab.state?.name ?? '', name })
+const nodeFileSource = (name: string): DraftSource => ({ ...fileSource(name), type: 'node-file' })
+const lessonFiles = computed(() => lesson.state?.files ?? [])
+const isLessonFile = ({ type, name }: DraftSource): boolean => type === 'node-file' && lessonFiles.value.includes(name)
 const source = computed<DraftSource | undefined>((previous) => {
   const [type, name] = navigation.place.path
   if (!lab.state || !name) return undefined
   if (type === 'file') return fileSource(name)
+  if (type === 'node-file') return lessonFiles.value.includes(name) ? nodeFileSource(name) : undefined
   // Undoing every change removes the draft, and must not close its editor.
   return previous && draftKey(previous) === name ? previous : drafts.get(name)
 })
 const openKey = computed(() => source.value && draftKey(source.value))
 const groups = computed(() =>
   [
-    { title: 'Drafts', sources: [...drafts.values()] },
+    { title: 'Lesson files', sources: lessonFiles.value.map(nodeFileSource) },
+    { title: 'Drafts', sources: [...drafts.values()].filter((draft) => !isLessonFile(draft)) },
     { title: 'Workspace files', sources: files.value.map(fileSource) },
   ].filter(({ sources }) => sources.length > 0),
 )
 
 function open(next: DraftSource): void {
   if (next.type === 'file' && next.lab === lab.state?.name) navigation.go('editor', 'file', next.name)
+  else if (isLessonFile(next)) navigation.go('editor', 'node-file', next.name)
   else navigation.go('editor', 'draft', draftKey(next))
 }
 

@@ -3,7 +3,8 @@ import type { ObjectReference } from '../api/object.ts'
 
 /** The object, file or new manifest that a draft edits. */
 export interface DraftSource {
-  readonly type: 'object' | 'file' | 'new'
+  /** A `file` is in the workspace, and a `node-file` on a lesson's first node. */
+  readonly type: 'object' | 'file' | 'node-file' | 'new'
   /** '' for a new manifest, which belongs to no lab. */
   readonly lab: string
   readonly name: string

@@ -10,6 +10,7 @@ import IncidentScore from './IncidentScore.vue'
 import { useLessonLayout } from './layout.ts'
 import LessonFinish from './LessonFinish.vue'
 import LessonText from '../lesson-text/LessonText.vue'
+import PageFile from './PageFile.vue'
 import StepChecks from './StepChecks.vue'
 import StepHelp from './StepHelp.vue'
 import { useLesson } from '../stores/lessons.ts'
@@ -72,6 +73,7 @@ async function skipMinute(): Promise<void> {
 Setup is incomplete: {{ page.setup.error }}</pre>
       <p v-for="note in state.notes" :key="note" class="note" role="note">{{ note }}</p>
       <h3 v-if="page.title">{{ page.title }}</h3>
+      <PageFile v-if="ready && page.open" :path="page.open" :has-view="page.view !== undefined" />
       <Debrief v-if="isDebrief" :markdown="page.text" :inert="!ready" />
       <LessonText v-else :markdown="page.text" :inert="!ready" />
       <details v-if="page.setup?.output">

@@ -290,6 +290,8 @@ export function fakeLab(
       'lesson.goTo': () => null,
       'lesson.check': () => null,
       'lesson.skipTime': () => null,
+      'lesson.readFile': unsupported,
+      'lesson.writeFile': unsupported,
       'lab.openExternal': () => null,
       'help.diagnostics': unsupported,
       'downloads.answer': unsupported,

@@ -1,5 +1,6 @@
 import type { LessonState } from '../../../preload/contract/lessons.ts'
 import type { Lab } from '../lifecycle/lab.ts'
+import { storeLesson } from './continuation.ts'
 import { runnerOf } from './lesson-lab.ts'
 import type { Lesson } from './lesson.ts'
 import { noOutages, restoreOutages, watchOutages, type Outages } from './outages.ts'
@@ -34,11 +35,12 @@ export class Attempt {
   #outages: Outages
   #note: string | undefined
   #discarded = false
+  #isLessonStored = false
 
   constructor(options: AttemptOptions) {
     const { lesson, lab, saved, onChange } = options
     this.options = options
-    this.#fingerprint = fingerprintOf(lesson)
+    this.#fingerprint = saved?.fingerprint ?? fingerprintOf(lesson)
     this.#outages = saved?.outages ?? noOutages
     this.#note = options.note
     const onProgress = this.#save.bind(this)
@@ -93,6 +95,8 @@ export class Attempt {
     await runner.installHelpers().catch(() => {})
     // A learner may have switched off the control plane's node, which runs the command.
     if (await restoreOutages(lab, this.#outages)) await runner.skip(settleSeconds).catch(() => {})
+    // A node that the learner has broken must not keep the lesson from opening.
+    await runner.addMissingAssets(this.options.lesson).catch(() => {})
   }
 
   #save(record: AttemptRecord, session: SessionSnapshot): void {
@@ -100,6 +104,8 @@ export class Attempt {
     const { page, pageIndex, pageCount } = this.session.state
     try {
       if (!lab.options.keptIn || this.#discarded) return
+      if (!this.#isLessonStored) storeLesson(lab.options.keptIn, this.#fingerprint, lesson)
+      this.#isLessonStored = true
       store.write(lab.options.keptIn, {
         id: lesson.id,
         title: lesson.title,

@@ -7,23 +7,20 @@ import type { Lab, LabOptions } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { Attempt } from './attempt.ts'
 import { builtInIds, builtInLesson } from './catalogue.ts'
+import { continuationOf, type Continuation } from './continuation.ts'
 import { readCourse } from './course.ts'
 import { drill } from './drill.ts'
 import type { ExamEvidence } from './evidence.ts'
-import { consoleOf, lessonLab } from './lesson-lab.ts'
+import { commandsOf, consoleOf, lessonLab } from './lesson-lab.ts'
 import type { Lesson } from './lesson.ts'
 import { loadLesson } from './load.ts'
+import { NodeFiles } from './node-files.ts'
 import { emptyProgress, ProgressFile, type Progress } from './progress-file.ts'
-import { fingerprintOf, SavedAttempts, type SavedAttempt } from './saved-attempts.ts'
+import { SavedAttempts, type SavedAttempt } from './saved-attempts.ts'
 import type { LessonSession } from './session.ts'
 import { nextLesson } from './study-paths.ts'
 import { allPaths, studyPlan } from './study-plan.ts'
 import { listLessons } from './summaries.ts'
-
-const notes = {
-  resumed: 'Continued where you stopped. The containers have restarted; objects and node files are as you left them.',
-  changed: 'This lesson has changed since you left it, so it starts again.',
-}
 
 interface OpenOptions {
   /** Whether the lesson can be loaded again by its id, and so be continued. */
@@ -131,9 +128,10 @@ export class LessonController {
       const lesson = load()
       // An incident's traffic ends with its lab, and its score would be void.
       const isKept = resumable && lesson.kind !== 'incident'
-      const { lab, saved, note } = isKept ? this.#keptLab(lesson, options) : { lab: lessonLab(lesson, options) }
+      const kept = isKept ? this.#keptLab(lesson, options) : { lab: lessonLab(lesson, options) }
+      const { lab, saved, note } = kept
       const attempt = new Attempt({
-        ...{ lesson, load, resumable, lab, saved, note, path: path ?? saved?.path },
+        ...{ lesson: kept.lesson ?? lesson, load, resumable, lab, saved, note, path: path ?? saved?.path },
         progress: this.#progress,
         store: this.#store,
         bestScore: this.#readProgress().lessons[lesson.id]?.bestScore,
@@ -182,6 +180,12 @@ export class LessonController {
     return this.#attempt().session.picture(String(source))
   }
 
+  /** For the files that the lesson's pages open. */
+  nodeFiles(path: string): NodeFiles {
+    if (!this.#attempt().state.files?.includes(path)) throw new LabUsageError('this lesson does not open that file')
+    return new NodeFiles(commandsOf(this.#current.lab))
+  }
+
   /** The URL on this computer of a port of the lesson's first, second, … node. */
   async trafficUrl(host: number, port: number): Promise<string> {
     const machine = this.#attempt().session.lesson.spec.machines[host - 1]?.name
@@ -192,14 +196,13 @@ export class LessonController {
   }
 
   /** The lesson's saved lab, or else a new one that will be saved. */
-  #keptLab(lesson: Lesson, options: LabOptions): { lab: Lab; saved?: SavedAttempt; note?: string } {
+  #keptLab(lesson: Lesson, options: LabOptions): { lab: Lab } & Partial<Continuation> {
     try {
       const found = this.#savedAttempt(lesson.id)
-      const saved = found?.fingerprint === fingerprintOf(lesson) ? found : undefined
-      if (found && !saved) this.#store.remove(found.folder)
-      const lab = lessonLab(lesson, options, { keptIn: saved?.folder ?? this.#store.newFolder() })
+      const continuation = found && continuationOf(found, lesson)
+      const lab = lessonLab(lesson, options, { keptIn: found?.folder ?? this.#store.newFolder() })
       lab.acquire()
-      return { lab, saved, note: saved ? notes.resumed : found && notes.changed }
+      return { lab, ...continuation }
     } catch (error) {
       return { lab: lessonLab(lesson, options), note: `This attempt cannot be saved: ${(error as Error).message}` }
     }

@@ -8,6 +8,15 @@ export function builtInRepairs(): Lesson[] {
     .map(builtInLesson)
 }
 
+/** The repairs of release 0.3.0, whose saved drills name only their seed. */
+export function repairsOfRelease030(): Lesson[] {
+  return `api-server controller-manager coredns cpu-requests crash-loop expired-certificate helm-upgrade image-tag ingress
+    init-container kubelet-config memory-limit network-policy node-maintenance quota read-only-root readiness-probe
+    released-volume role-binding role-rules scheduler secret-key service-selector slow-start storage-class target-port`
+    .split(/\s+/)
+    .map((name) => builtInLesson(`repairs/${name}`))
+}
+
 function breaksCluster({ topics }: Lesson): boolean {
   return topics.includes('cka/debug-nodes') || topics.includes('cka/debug-components')
 }

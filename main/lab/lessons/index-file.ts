@@ -40,6 +40,7 @@ const page = v.object({
   courseData: optionalString,
   code: optionalString,
   view: v.optional(view),
+  open: v.optional(v.pipe(string, v.regex(/^[^\0]*[^\0/]$/, 'must be the path of a file'))),
 })
 const count = 'must be a whole number of requests'
 // `checkRequest` validates the other keys, as for any traffic.

@@ -15,6 +15,8 @@ export interface Page {
   readonly foreground?: string
   /** A view and its path, such as `nodes/node01`. */
   readonly view?: string
+  /** The absolute path of a file on the first node, for the Editor. */
+  readonly open?: string
 }
 
 /** The scored traffic of an incident. */

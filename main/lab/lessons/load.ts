@@ -22,6 +22,7 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
   const pageOf = (page: IndexPage, field: string): Page => ({
     title: page.title,
     view: page.view,
+    open: page.open && nodePath(page.open),
     file: page.text,
     text: read(page, field, 'text') ?? '',
     background: read(page, field, 'background') ?? read(page, field, 'courseData'),
@@ -75,6 +76,10 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
   return lesson
 }
 
+function nodePath(path: string, name: string = '.'): string {
+  return posix.resolve('/root', path.replace(/^~(?=\/|$)/, '/root'), name)
+}
+
 function trafficOf({ hold = 30, reference, expect, ...request }: IndexTraffic): StepTraffic {
   return { request: checkRequest(request as unknown as TrafficRequest), hold, reference, expect }
 }
@@ -104,7 +109,7 @@ function assetsOf(folder: LessonFolder, hosts: IndexFile['details']['assets'], s
         const source = `assets/${name}`
         // A script saved on Windows has to run; other assets stay byte for byte.
         const content = name.endsWith('.sh') ? Buffer.from(folder.text(source, field)) : folder.bytes(source, field)
-        return { machine, path: posix.resolve('/root', target.replace(/^~(?=\/|$)/, '/root'), name), content, chmod }
+        return { machine, path: nodePath(target, name), content, chmod }
       })
     })
   })

@@ -33,6 +33,14 @@ export class LessonRunner {
     return this.#incident
   }
 
+  /** For a saved cluster whose lesson has changed. The learner's files stay as they are. */
+  async addMissingAssets({ assets }: Lesson): Promise<void> {
+    for (const asset of assets) {
+      const { exitCode } = await this.#run({ machine: asset.machine, argv: ['test', '-e', asset.path], fast: true })
+      if (exitCode === 1) await this.#copy(asset)
+    }
+  }
+
   /** Copies the assets and the shell helpers, and waits for the cluster's DNS and the lesson's add-ons. */
   async install(lesson: Lesson): Promise<void> {
     await this.installHelpers()

@@ -60,6 +60,8 @@ export function lessonServices(
       'lesson.removeCourse': ({ id }) => act((lessons) => lessons.removeCourse(id)),
       'lesson.reveal': ({ help }) => act((lessons) => lessons.reveal(help)),
       'lesson.picture': ({ source }) => ask((lessons) => lessons.picture(source)),
+      'lesson.readFile': ({ path }) => ask((lessons) => lessons.nodeFiles(path).read(path)),
+      'lesson.writeFile': ({ path, text, base }) => act((lessons) => lessons.nodeFiles(path).write(path, text, base)),
       'lesson.trafficUrl': ({ host, port }) => ask((lessons) => lessons.trafficUrl(host, port)),
       'lesson.openDrill': ({ seed }) => act((lessons) => lessons.openDrill(seed)),
       'lesson.chooseFolder': () => {

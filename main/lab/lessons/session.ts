@@ -73,7 +73,7 @@ export class LessonSession {
 
   get state(): LessonState {
     const { id, kind } = this.lesson
-    const { label, title, text, hints = [], hintsShown, solution, view, result, setup, verify, live } = this.#page
+    const { label, title, text, hints = [], hintsShown, solution, view, open, result, setup, verify, live } = this.#page
     const check = !verify ? 'none' : (live ?? kind !== undefined) ? 'live' : 'manual'
     return {
       id,
@@ -82,9 +82,23 @@ export class LessonSession {
       phase: this.#phase,
       error: this.#error,
       notes: this.lesson.notes,
+      files: [...new Set(this.#pages.flatMap(({ open, setup }) => (setup && open) ?? []))],
       pageIndex: this.#index,
       pageCount: this.#pages.length,
-      page: { label, title, text, hints, hintsShown, solution, view, result, setup, check, settled: this.#isSettled },
+      page: {
+        label,
+        title,
+        text,
+        hints,
+        hintsShown,
+        solution,
+        view,
+        open,
+        result,
+        setup,
+        check,
+        settled: this.#isSettled,
+      },
       completed: this.#record().completed,
       incident: incidentState(this.lesson, this.#record().score),
     }
