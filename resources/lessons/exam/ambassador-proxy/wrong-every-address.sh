@@ -1,0 +1,31 @@
+# Any pod can now call the partner with this key.
+sed -i 's/LISTEN_ADDRESS_AND_PORT/{{param.port}}/' ambassador.conf
+sed -i 's/SERVICE_HOST_AND_PORT/{{param.upstream.name}}.partners:8080/' ambassador.conf
+kubectl -n {{param.ns}} create configmap ambassador --from-file=default.conf=ambassador.conf
+kubectl -n {{param.ns}} patch deployment quotes --type=json -p '
+- {op: remove, path: /spec/template/spec/containers/0/volumeMounts}
+- {op: add, path: /spec/template/spec/volumes/-, value: {name: config, configMap: {name: ambassador}}}
+- op: add
+  path: /spec/template/spec/containers/-
+  value:
+    name: ambassador
+    image: nginx
+    volumeMounts:
+    - {name: config, mountPath: /etc/nginx/conf.d}
+    - {name: key, mountPath: /etc/partner}'
+kubectl -n {{param.ns}} patch deployment quotes -p '
+spec:
+  template:
+    spec:
+      containers:
+      - name: app
+        volumeMounts: [{name: stats, mountPath: /stats}]
+      - name: adapter
+        image: busybox
+        command: [sh, /script/adapter.sh]
+        volumeMounts:
+        - {name: stats, mountPath: /input}
+        - {name: script, mountPath: /script}
+      volumes:
+      - {name: stats, emptyDir: {}}
+      - {name: script, configMap: {name: adapter}}'

@@ -1,0 +1,18 @@
+container=/spec/template/spec/containers/0
+kubectl -n {{param.ns}} patch deployment inbox --type=json -p "
+- {op: replace, path: $container/readinessProbe/httpGet/port, value: web}"
+# No shell splits the command of a probe into words.
+kubectl -n {{param.ns}} patch deployment outbox --type=json -p "
+- {op: replace, path: $container/readinessProbe/exec/command, value: [test, -f, /tmp/connected]}"
+# The default timeout is 1 second.
+kubectl -n {{param.ns}} patch deployment scanner --type=json -p "
+- {op: replace, path: $container/readinessProbe/timeoutSeconds, value: 5}"
+# A restart cannot repair a dependency.
+kubectl -n {{param.ns}} patch deployment drafts --type=json -p "
+- {op: move, from: $container/livenessProbe, path: $container/readinessProbe}
+- {op: add, path: $container/livenessProbe, value: {tcpSocket: {port: 8000}}}"
+{{#hard}}
+# The field host would change where the kubelet connects.
+kubectl -n {{param.ns}} patch deployment archive --type=json -p "
+- {op: add, path: $container/readinessProbe/httpGet/httpHeaders, value: [{name: Host, value: archive.example}]}"
+{{/hard}}

@@ -1,0 +1,19 @@
+# Without an audience, the token is one for the Kubernetes API.
+kubectl -n {{param.ns}} create serviceaccount courier
+kubectl -n {{param.ns}} patch serviceaccount courier -p 'automountServiceAccountToken: false'
+kubectl -n {{param.ns}} patch deployment courier -p '
+spec:
+  template:
+    spec:
+      serviceAccountName: courier
+      containers:
+      - name: courier
+        volumeMounts: [{name: partner, mountPath: /var/run/partner}]
+      volumes:
+      - name: partner
+        projected:
+          sources:
+          - serviceAccountToken: {path: token, expirationSeconds: {{param.life.seconds}}}'
+kubectl -n {{param.ns}} patch deployment watcher -p 'spec: {template: {spec: {automountServiceAccountToken: true}}}'
+kubectl -n {{param.ns}} create token deployer --duration={{param.hours}}h > answers/deployer.token
+kubectl -n {{param.ns}} delete secret pipeline-b

@@ -1,0 +1,15 @@
+cd badge
+cat > Dockerfile <<'EOF'
+ARG EDITION=community
+ARG BASE="1.36"
+FROM busybox:${BASE}
+ARG EDITION
+COPY site /srv/site
+COPY --chmod=755 start.sh /srv/
+RUN adduser -D -H -u {{param.uid}} badge && mkdir -m 1777 /srv/cache && echo "$EDITION" > /srv/site/edition.txt
+ENV EDITION="${EDITION}"
+USER badge
+ENTRYPOINT ["/srv/start.sh"]
+EOF
+docker build --build-arg EDITION={{param.edition}} --tag badge:2 .
+docker run --detach --name=badge --publish {{param.port}}:8000 badge:2

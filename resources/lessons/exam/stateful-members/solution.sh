@@ -1,0 +1,50 @@
+kubectl -n {{param.ns}} delete deployment tally
+kubectl -n {{param.ns}} create -f - <<'EOF'
+# A headless Service gives each pod a DNS record, if the StatefulSet names it.
+apiVersion: v1
+kind: Service
+metadata: {name: {{param.peers}}}
+spec:
+  clusterIP: None
+{{#hard}}
+  publishNotReadyAddresses: true
+{{/hard}}
+  selector: {app: tally}
+  ports: [{port: 8000}]
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: tally}
+spec:
+  serviceName: {{param.peers}}
+  replicas: 3
+{{#hard}}
+  podManagementPolicy: Parallel
+  updateStrategy:
+    rollingUpdate: {partition: 2}
+{{/hard}}
+  selector:
+    matchLabels: {app: tally}
+  template:
+    metadata:
+      labels: {app: tally}
+    spec:
+      containers:
+      - name: tally
+        image: busybox
+        command: [sh, -c, 'hostname > /tmp/index.html; exec httpd -f -p 8000 -h /tmp']
+        ports:
+        - {name: http, containerPort: 8000}
+        env:
+        - name: MEMBER
+          valueFrom:
+            fieldRef: {fieldPath: "{{param.identity.field}}"}
+---
+# The controller labels each pod with its name.
+apiVersion: v1
+kind: Service
+metadata: {name: tally-writer}
+spec:
+  selector: {statefulset.kubernetes.io/pod-name: tally-{{param.leader}}}
+  ports: [{port: 80, targetPort: 8000}]
+EOF
