@@ -46,6 +46,14 @@ it('needs the CRI plugin of containerd', async () => {
   await nodeIs('Ready')
 })
 
+it('fallocate takes disk space, and truncate does not', async () => {
+  const usedGiB = async (script: string) => Number(/vda1 +\d+ +(\d+)/.exec(await run(`${script}; df -m /`))![1]) / 1024
+  const before = await usedGiB('truncate -s 5G /srv/sparse')
+  expect(await usedGiB('fallocate -l 2G /srv/full')).toBeCloseTo(before + 2, 1)
+  expect(await run('fallocate -l 900G /srv/full 2>&1')).toContain('No space left on device')
+  expect(await usedGiB('rm /srv/sparse /srv/full')).toBeCloseTo(before, 1)
+})
+
 it('swap from fstab stops the kubelet unless it is allowed', async () => {
   expect(await run('fallocate -l 1G /swap; swapon /swap')).toContain('run mkswap')
   expect(await run('mkswap /swap; swapon /swap; free -m; swapoff -a; free -m')).toMatch(/Swap: +1023[^]*Swap: +0/)

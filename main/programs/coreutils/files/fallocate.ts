@@ -16,7 +16,7 @@ export const fallocate: Program = async (context) => {
     (operand, error) => `${operand}: ${error.message}`,
     (operand) => {
       const inode = context.files.fileForWriting(context.path(operand), { create: true })
-      if (inode.size < length) inode.truncate(length)
+      inode.allocate(length)
     },
   )
 }
