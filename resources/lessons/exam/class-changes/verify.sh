@@ -1,0 +1,27 @@
+. /opt/orrery/lesson.sh
+ns={{param.ns}}
+volume=pv/$(field pvc/uploads .spec.volumeName -n $ns 2>/dev/null)
+# The volume's size, because the claim's status follows only at the kubelet's next sync.
+grown() {
+  between {{param.size}} {{param.size}} "$(field pvc/uploads .spec.resources.requests.storage -n $ns)" &&
+    between {{param.size}} {{param.size}} "$(field $volume .spec.capacity.storage)"
+}
+reports_runs() {
+  satisfies storageclasses '[.items[].metadata
+    | select(.annotations."storageclass.kubernetes.io/is-default-class" == "true").name] == ["bulk"]' &&
+    equals 'bulk Bound' pvc/reports '.spec.storageClassName} {.status.phase' -n $ns && rolled_out deployment/reports 1 -n $ns
+}
+same_claims() {
+  for claim in uploads reports; do unchanged pvc/$claim '.metadata.uid} {.metadata.deletionTimestamp' -n $ns || return; done
+}
+check 'The volume of uploads has grown to {{param.size}}' grown
+check 'bulk waits for a pod, and has the reclaim policy {{param.reclaim.policy}}' \
+  equals 'disk.csi.orrery WaitForFirstConsumer {{param.reclaim.policy}}' storageclass/bulk \
+  '.provisioner} {.volumeBindingMode} {.reclaimPolicy'
+check 'The volume of uploads has that policy too' equals {{param.reclaim.policy}} $volume .spec.persistentVolumeReclaimPolicy
+check 'bulk is the only default, and reports runs on it' reports_runs
+{{#hard}}
+check 'The snapshot of uploads is ready' equals 'uploads true' volumesnapshot/uploads-copy \
+  '.spec.source.persistentVolumeClaimName} {.status.readyToUse' -n $ns
+{{/hard}}
+guard 'The claims were not deleted' same_claims

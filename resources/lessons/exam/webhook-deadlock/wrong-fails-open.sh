@@ -1,0 +1,12 @@
+# Ignores the failing calls instead of repairing them.
+kubectl patch validatingwebhookconfiguration gatekeeper --type=json -p '[{op: add, path: /webhooks/0/namespaceSelector,
+  value: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [policy, kube-system]}]}}]'
+kubectl patch validatingwebhookconfiguration gatekeeper --type=json \
+  -p "[{op: replace, path: /webhooks/0/failurePolicy, value: Ignore}]"
+kubectl delete apiservice v1alpha1.usage.example.com
+sleep 2
+kubectl -n policy rollout restart deployment/gatekeeper
+kubectl -n policy rollout status deployment/gatekeeper
+sleep 2
+kubectl -n {{param.ns}} rollout restart deployment/seats
+kubectl wait --for=delete namespace/metering --timeout=5m
