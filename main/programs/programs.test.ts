@@ -242,6 +242,27 @@ test('a CPU limit bounds what is used', async () => {
   expect(loop!.cpuNanoCores / 1e6).toBeGreaterThan(150)
   expect(loop!.cpuNanoCores / 1e6).toBeLessThan(210)
   expect(stress!.cpuNanoCores / 1e6).toBeGreaterThan(450)
+  expect(stress!.cpuNanoCores / 1e6).toBeLessThan(510)
+})
+
+test('a constant load follows a resized CPU limit', async () => {
+  const node = new NodeUnderTest()
+  const resources = { cpuRequestMillis: 0, cpuLimitMillis: 100, memoryLimitBytes: 0 }
+  const { containerId } = await node.run('polinux/stress', { command: ['stress', '--cpu', '2'], resources })
+  await node.kernel.runFor(10_000)
+  await node.settle(node.client.usage())
+  await node.settle(node.client.updateContainerResources(containerId, { ...resources, cpuLimitMillis: 300 }))
+  await node.kernel.runFor(10_000)
+  const [stress] = await node.settle(node.client.usage())
+  expect(stress!.cpuNanoCores / 1e6).toBeCloseTo(300, -1)
+})
+
+test('stress --vm-hang 0 holds its memory and sleeps', async () => {
+  const node = new NodeUnderTest()
+  await node.run('polinux/stress', { command: ['stress', '--vm', '1', '--vm-bytes', '50M', '--vm-hang', '0'] })
+  await node.kernel.runFor(10_000)
+  const [stress] = await node.settle(node.client.usage())
+  expect(stress!.cpuNanoCores / 1e6).toBeLessThan(10)
 })
 
 test('agnhost: hostname, liveness, connect', async () => {

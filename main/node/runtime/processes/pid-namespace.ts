@@ -97,6 +97,7 @@ export class PidNamespace {
       }[]
     | undefined
   #endedCpuMs = 0
+  #demandMillis = 0
   #over = false
   #outOfMemory = false
   #limits: ContainerLimits
@@ -194,7 +195,20 @@ export class PidNamespace {
 
   /** Changes the constant load that the processes ask for, before the limit applies. */
   addDemand(millicores: number): void {
-    if (millicores !== 0) this.#throttle.addDemand(millicores, this.limits.cpuLimitMillis, this.kernel.now())
+    if (millicores === 0) return
+    if (this.limits.cpuLimitMillis > 0) this.#settleLoads()
+    this.#demandMillis += millicores
+    this.#throttle.addDemand(millicores, this.limits.cpuLimitMillis, this.kernel.now())
+  }
+
+  /** What a process gets of its constant load. Processes share the container's CPU limit in proportion. */
+  granted(millicores: number): number {
+    const limit = this.limits.cpuLimitMillis
+    return limit > 0 && this.#demandMillis > limit ? (millicores * limit) / this.#demandMillis : millicores
+  }
+
+  #settleLoads(): void {
+    for (const process of this.#processes.values()) process.settleLoad()
   }
 
   get throttling(): CpuThrottling {
@@ -391,6 +405,7 @@ export class PidNamespace {
   }
 
   setLimits(limits: ContainerLimits): void {
+    this.#settleLoads()
     this.#limits = limits
     this.checkMemory()
   }

@@ -94,7 +94,6 @@ export class ContainerProcess implements ProcessContext {
   boundPorts: number[] | undefined
   #cpuMs = 0
   #debtMs = 0
-  #loadMillis = 0
   #demandMillis = 0
   #loadSince = 0
   #generation = 0
@@ -338,20 +337,24 @@ export class ContainerProcess implements ProcessContext {
   }
 
   load(millicores: number): void {
-    this.#cpuMs = this.cpuMs
-    this.#loadSince = this.#namespace.kernel.now()
-    const { cpuLimitMillis, machineCpus, cpus } = this.limits
+    this.settleLoad()
+    const { machineCpus, cpus } = this.limits
     const demand = Math.min(millicores, (cpus?.count ?? machineCpus) * 1000)
     this.#namespace.addDemand(demand - this.#demandMillis)
     this.#demandMillis = demand
-    this.#loadMillis = Math.min(demand, cpuLimitMillis > 0 ? cpuLimitMillis : Infinity)
+  }
+
+  /** @internal Books the constant load so far, before its rate changes. */
+  settleLoad(): void {
+    this.#cpuMs = this.cpuMs
+    this.#loadSince = this.#namespace.kernel.now()
   }
 
   /** Cumulative CPU time. */
   get cpuMs(): number {
-    return this.#loadMillis === 0 || this.stoppedBy
-      ? this.#cpuMs
-      : this.#cpuMs + ((this.#namespace.kernel.now() - this.#loadSince) * this.#loadMillis) / 1000
+    if (this.#demandMillis === 0 || this.stoppedBy) return this.#cpuMs
+    const millicores = this.#namespace.granted(this.#demandMillis)
+    return this.#cpuMs + ((this.#namespace.kernel.now() - this.#loadSince) * millicores) / 1000
   }
 
   useMemory(bytes: number, heapBytes = this.#heapBytes): void {

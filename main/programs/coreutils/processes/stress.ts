@@ -59,7 +59,7 @@ export const stress: Program = async (context) => {
             worker.useMemory(mebibyte + filled)
             await worker.sleep(20)
           }
-          if (memory > 0 && hang !== undefined && hang !== '0') worker.load(1)
+          if (memory > 0 && hang !== undefined) worker.load(1)
           return new Promise(() => {})
         },
         { title: [nameOf(context), ...words] },
