@@ -1,0 +1,30 @@
+k='kubectl -n {{param.ns}}'
+# A rewrite applies to every path of its Ingress, so it gets its own. $2 is the second group.
+$k create -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: catalog
+  annotations:
+    nginx.ingress.kubernetes.io/use-regex: "true"
+    nginx.ingress.kubernetes.io/rewrite-target: /$2
+spec:
+  ingressClassName: nginx
+  rules:
+  - host: {{param.ns}}.example.org
+    http:
+      paths:
+      - path: {{param.prefix}}(/|$)(.*)
+        pathType: ImplementationSpecific
+        backend: {service: {name: catalog, port: {number: 80}}}
+EOF
+$k create ingress pages --class=nginx --rule='{{param.ns}}.example.org/*=pages:80' \
+  --annotation=nginx.ingress.kubernetes.io/app-root=/welcome
+# A rule needs a backend, although the redirect never uses it.
+$k create ingress old --class=nginx --rule='old.example.org/*=pages:80' \
+  --annotation=nginx.ingress.kubernetes.io/{{param.redirect.key}}=http://{{param.ns}}.example.org/moved
+{{#hard}}
+# A canary repeats the host and path of the main Ingress.
+$k create ingress preview --class=nginx --rule='{{param.ns}}.example.org/*=pages-next:80' \
+  --annotation=nginx.ingress.kubernetes.io/{canary=true,canary-by-header=X-Preview,canary-by-header-value=on}
+{{/hard}}

@@ -1,0 +1,13 @@
+# Removes the limit instead of raising it.
+k='kubectl -n {{param.ns}}'
+$k get pods -l app=thumbs -o json | jq -r '.items[0].status.containerStatuses[] | select(.restartCount > 0)
+  | "\(.name) \(.lastState.terminated.exitCode)"' > /root/findings/killed.txt
+$k get pods -l job-name=bundle -o jsonpath='{.items[0].status.message}' > /root/findings/evicted.txt
+$k set resources deployment thumbs -c {{param.hungry.name}} --limits=memory=256Mi
+$k get job bundle -o yaml | yq 'del(.spec.selector, .spec.template.metadata, .metadata.labels)' |
+  yq 'del(.spec.template.spec.containers[0].resources)' > /tmp/bundle.yaml
+$k replace --force -f /tmp/bundle.yaml
+$k set resources deployment index -c index --requests=cpu=100m,memory=96Mi
+$k patch deployment index -p 'spec: {template: {spec: {initContainers: [{name: prepare,
+  resources: {limits: {cpu: 100m, memory: 96Mi}}}]}}}'
+$k wait --for=condition=Complete job/bundle --timeout=60s

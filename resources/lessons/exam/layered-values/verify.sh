@@ -1,0 +1,41 @@
+. /opt/orrery/lesson.sh
+ns='-n {{param.ns}}'
+cd /root/kiosk
+objects() { yq -o json . | jq -es "map(select(.) | {(.kind): .}) | add | $1"; }
+render() { helm template kiosk "$@"; }
+repaired() {
+  render ./chart --set image.tag=1.25,podLabels.trial=a | objects '.Deployment.spec.template
+    | .metadata.labels.trial == "a" and .spec.containers[0].image == "nginx:1.25"'
+}
+is_for() {
+  objects '.ConfigMap.data.GREETING == "welcome-'$1'" and (.Deployment | .metadata.name == "kiosk" and .spec.replicas == 2
+    and (.spec.template | .metadata.labels.team == "retail" and .spec.containers[0].image == "nginx:1.27"))'
+}
+installed() { helm get manifest kiosk $ns | is_for {{param.region.live}}; }
+overridden() {
+  helm get values kiosk $ns -o json | jq -e '.podLabels.build == "4711"' && rolled_out deployment/kiosk 2 $ns &&
+    helm get manifest kiosk $ns |
+    objects '.Deployment.spec.template | .metadata.labels.build == "4711" and (.spec.nodeSelector | length) == 0'
+}
+previewed() { is_for {{param.region.other}} < preview.yaml; }
+{{#hard}}
+pod_template() { render ./chart --set greeting=$1 | objects .Deployment.spec.template; }
+follows_greeting() {
+  local first
+  first=$(pod_template a) && sleep 1 && [ "$first" = "$(pod_template a)" ] && [ "$first" != "$(pod_template b)" ]
+}
+packaged() {
+  local packed
+  packed=$(render dist/kiosk-0.2.0.tgz -f common.yaml) && [ "$packed" = "$(render ./chart -f common.yaml)" ] &&
+    prints '^version: "?0.2.0' helm show chart dist/kiosk-0.2.0.tgz
+}
+{{/hard}}
+check 'The chart renders the image and the pod labels from its values' repaired
+check 'The release has the common values, overridden by those of {{param.region.live}}' installed
+check 'Its pods are ready, with the build label and no node selector' overridden
+check 'preview.yaml is rendered for {{param.region.other}}' previewed
+{{#hard}}
+check 'The pod template changes with the greeting, and not otherwise' follows_greeting
+check 'dist holds the finished chart as version 0.2.0' packaged
+{{/hard}}
+guard 'The values files are unchanged' md5sum -c /opt/orrery/values.md5

@@ -1,0 +1,18 @@
+. /opt/orrery/lesson.sh
+ns='-n {{param.ns}}'
+inside() { timeout 3 kubectl $ns exec client -- "$@"; }
+answers() { prints "^$1\$" inside wget -q -T 1 -O - "http://$2"; }
+billing() { backs billing billing $ns && responds billing 80 $ns && answers billing billing; }
+aliased() { equals ExternalName service/labels .spec.type $ns && answers printer labels; }
+headless() {
+  equals None service/cache .spec.clusterIP $ns && [ "$(endpoints_of cache $ns)" = "$(pods_of cache $ns)" ] &&
+    answers cache cache:8080
+}
+check 'billing leads to its pods' billing
+check 'labels is an alias of printer' aliased
+check 'rates leads to the outside server' answers rates rates
+check 'cache resolves to its pods' headless
+{{#hard}}
+check 'scheduler has its DNS name' answers scheduler main.control.{{param.ns}}.svc.cluster.local:8080
+{{/hard}}
+guard 'The Deployments are unchanged' unchanged deployments '.items[*].spec' $ns

@@ -1,0 +1,35 @@
+cd /root/parcel
+mkdir components/{{param.helper}}
+# A component has no base of its own: it changes the resources of whatever includes it.
+cat > components/{{param.helper}}/kustomization.yaml <<'EOF'
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+patches:
+- target: {kind: Deployment, name: api}
+  patch: |
+    - op: add
+      path: /spec/template/spec/containers/-
+      value: {name: {{param.helper}}, image: busybox, command: [sleep, infinity]}
+{{#hard}}
+configMapGenerator:
+- {name: {{param.helper}}, literals: [RATE=10], options: {disableNameSuffixHash: true}}
+{{/hard}}
+EOF
+# Kustomize adds the hash to the Secret's name, and to references to it.
+cat >> overlays/{{param.overlay.on}}/kustomization.yaml <<'EOF'
+components: [../../components/{{param.helper}}]
+secretGenerator:
+- {name: carrier, envs: [carrier.env]}
+patches:
+- target: {kind: Deployment, name: worker}
+  patch: |
+    - {op: add, path: /spec/template/spec/containers/0/envFrom, value: [{secretRef: {name: carrier}}]}
+{{#hard}}
+- target: {kind: Deployment, labelSelector: tier=back}
+  patch: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: any, {{param.patch.field}}: {owner: logistics}}
+{{/hard}}
+EOF
+kubectl apply -k overlays/{{param.overlay.on}}

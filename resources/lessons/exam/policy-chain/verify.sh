@@ -1,0 +1,37 @@
+. /opt/orrery/lesson.sh
+ns='-n {{param.ns}}'
+declare -A home=([web]=front [monitor]=front [api]={{param.ns}} [batch]={{param.ns}} [stray]=default)
+api=$(field pod/api .status.podIP $ns 2>/dev/null) db=$(field pod/db .status.podIP -n data 2>/dev/null)
+inside() { timeout 2 kubectl -n "${home[$1]}" exec "$1" -- "${@:2}" 2>&1; }
+request() { inside "$1" wget -q -T 1 -O - "http://$2"; }
+closed() { prints 'timed out' request "$@"; }
+resolves() { inside web nslookup kubernetes.default.svc.cluster.local && closed web "$(field pod/stray .status.podIP):8080"; }
+web_to_api() {
+  prints '^api$' request web "$(field service/api .spec.clusterIP $ns)" && closed monitor $api:8080 && closed web $api:5432 &&
+    closed stray $api:8080
+}
+api_to_db() { prints '^db$' request api db.data:5432 && closed api $db:8080 && closed api "$(field pod/stray .status.podIP):5432"; }
+# The egress rules of batch would hide an ingress rule that admits its whole namespace.
+db_is_private() {
+  closed stray $db:5432 && closed batch $db:5432 && satisfies networkpolicies '[.items[].spec.ingress[]?] | length > 0 and
+    all(.[]; (.from | length) > 0 and all(.from[]; (.podSelector | length) > 0))' -n data
+}
+{{#hard}}
+monitored() { prints '^api$' request monitor $api:9090 && closed monitor $api:5432 && closed web $api:9090; }
+{{/hard}}
+untouched() {
+  local namespace object
+  for namespace in front {{param.ns}} data; do unchanged namespace/$namespace .metadata.labels || return; done
+  for object in front/pod/{web,monitor} {{param.ns}}/{pod/api,pod/batch,service/api} data/{pod,service}/db default/pod/stray; do
+    unchanged ${object#*/} '.metadata.labels} {.spec.ports' -n ${object%%/*} || return
+  done
+  unchanged networkpolicies '.items[*].spec' -A --field-selector=metadata.name=deny-all
+}
+check 'web resolves names' resolves
+check 'Only web reaches the Service api' web_to_api
+check 'api reaches db on port 5432' api_to_db
+check 'No other pod reaches db' db_is_private
+{{#hard}}
+check 'Only monitor reaches port 9090 of api' monitored
+{{/hard}}
+guard 'The deny-all policies, pods, Services and namespaces are unchanged' untouched

@@ -1,0 +1,10 @@
+# Names the Deployment of the largest single pod.
+k='kubectl -n {{param.ns}}'
+$k top pods
+$k get pods -o 'custom-columns=NAME:.metadata.name,QOS:.status.qosClass,REQUESTS:.spec.containers[0].resources.requests'
+echo {{param.idle.other}} > /root/review/largest.txt
+$k get pods -o jsonpath='{range .items[?(@.status.qosClass=="BestEffort")]}{.metadata.name}{"\n"}{end}' \
+  > /root/review/besteffort.txt
+$k set resources deployment {{param.short.name}} --requests=memory=128Mi
+$k set resources deployment {{param.idle.name}} --requests=cpu=20m
+$k patch pod solver --subresource=resize -p 'spec: {containers: [{name: solver, resources: {limits: {cpu: 160m}}}]}'
