@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { lessonKinds, lessonLevels } from '../../../preload/contract/lessons.ts'
 import { lessonViews } from '../../../preload/contract/views.ts'
+import { concepts } from './concepts.ts'
 import { topicTitles, type Topic } from './curriculum.ts'
 import type { LessonFolder } from './lesson-folder.ts'
 
@@ -89,6 +90,8 @@ const index = v.object({
   minutes: wholeNumber(600),
   prerequisites: list(string),
   keywords: list(string),
+  teaches: list(oneOf(concepts)),
+  uses: list(oneOf(concepts)),
   notSimulated: list(string),
   weight: wholeNumber(100),
   host: optionalString,

@@ -2,6 +2,7 @@ import type { lessonKinds, lessonLevels } from '../../../preload/contract/lesson
 import type { TrafficRequest } from '../../../preload/contract/traffic.ts'
 import { parseSpec, type ClusterSpec } from '../../cluster/spec/spec.ts'
 import type { Scoring } from '../../live-traffic/score.ts'
+import type { LessonConcepts } from './concepts.ts'
 import type { Topic } from './curriculum.ts'
 
 /** An intro, step or finish. Fields hold contents, not file names, so code can build lessons too. */
@@ -51,7 +52,7 @@ export interface Asset {
 /** The values of each parameter. A value is a text, or several named texts that belong together. */
 export type Parameters = Readonly<Record<string, readonly (string | Readonly<Record<string, string>>)[]>>
 
-export interface Lesson {
+export interface Lesson extends Partial<LessonConcepts> {
   /** The key of its progress: `tasks/expose-deployment` for a built-in lesson, otherwise its folder. */
   readonly id: string
   readonly title: string

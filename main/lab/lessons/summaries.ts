@@ -14,10 +14,11 @@ export function topicLabel(topic: Topic): string {
 /** Reads only the lesson's `index.json`. */
 export function summarize(folder: string, id: string, progress: Progress): LessonSummary {
   const index = readIndex(new LessonFolder(folder))
-  const { title, description, kind, level, minutes, prerequisites, keywords } = index
+  const { title, description, kind, level, minutes, prerequisites } = index
   const { passedSteps = 0, completed = false, bestScore } = progress.lessons[id] ?? {}
   return {
-    ...{ id, title, description, kind, level, minutes, prerequisites, keywords },
+    ...{ id, title, description, kind, level, minutes, prerequisites },
+    keywords: [...index.keywords, ...index.teaches],
     topics: index.topics.map(topicLabel),
     checkedSteps: index.details.steps.filter(({ verify }) => verify).length,
     passedSteps,

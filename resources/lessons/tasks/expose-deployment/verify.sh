@@ -1,12 +1,26 @@
 . /opt/orrery/lesson.sh
+endpoints() {
+  field service/web .metadata.name || return
+  local endpoints=$(endpoints_of web)
+  [ "$endpoints" = "$(pods_of web)" ] ||
+    found "Its selector is $(field service/web .spec.selector), and its endpoints are: $(xargs <<< "${endpoints:-none}")."
+}
+cluster_ip() {
+  prints nginx responds web 8080 && return
+  local target
+  target=$(field service/web '.spec.ports[?(@.port==8080)].targetPort') || return
+  [[ $target =~ ^[0-9]+$ && $target != 80 ]] || { prints nginx responds web 8080; return; }
+  found "It sends requests to port $target of the pods, where nothing listens."
+}
 node_port() {
   local address
-  equals 30080 service/web '.spec.ports[?(@.port==8080)].nodePort' || return
+  saying 'It has the type \(.spec.type), and its node ports are: \([.spec.ports[].nodePort] | words)' \
+    equals 30080 service/web '.spec.ports[?(@.port==8080)].nodePort' || return
   for address in $(field nodes '.items[*].status.addresses[?(@.type=="InternalIP")].address'); do
     prints nginx curl -fsS -m 1 "http://$address:30080" || return
   done
 }
 check 'Deployment web has 3 ready replicas' rolled_out deployment/web 3
-check 'They are the endpoints of Service web' test "$(endpoints_of web)" = "$(pods_of web)"
-check 'It responds on port 8080' prints nginx responds web 8080
+check 'They are the endpoints of Service web' endpoints
+check 'It responds on port 8080' cluster_ip
 check 'It responds on port 30080 of every node' node_port

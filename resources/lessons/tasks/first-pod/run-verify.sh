@@ -1,4 +1,15 @@
 . /opt/orrery/lesson.sh
-check 'The pod web uses the image nginx:1.27' prints '(^|/)nginx:1\.27$' field pod/web '.spec.containers[0].image'
-check 'It is ready' ready pod/web
-check 'It answers on port 80' prints nginx curl -fsS -m 1 "http://$(field pod/web .status.podIP 2>/dev/null)"
+image() {
+  local image
+  image=$(field pod/web '.spec.containers[0].image') || return
+  [[ $image =~ (^|/)nginx:1\.27$ ]] && return
+  [[ $image == *:* ]] || image+=', without a tag'
+  found "web uses the image $image. Delete the pod, and run it again."
+}
+answers() {
+  ready pod/web || return
+  saying 'web runs, but no web server answers in it. Delete the pod, and run it with only a name and an image.' \
+    prints nginx curl -fsS -m 1 "http://$(field pod/web .status.podIP)"
+}
+check 'The pod web uses the image nginx:1.27' image
+check 'Its web server is running' answers

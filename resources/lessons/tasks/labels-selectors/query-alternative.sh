@@ -1,1 +1,1 @@
-echo 'env notin (prod), app in (shop)' > /root/selector.txt
+echo "-l 'env notin (prod), app in (shop)'" > /root/selector.txt

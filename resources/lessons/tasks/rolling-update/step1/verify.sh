@@ -16,11 +16,18 @@ rolled_safely() {
       if (pending && !paused) { strategy = unavailable " " surge; pending = 0 }
     }
     END { print strategy }' /opt/orrery/history)
-  [ $# = 2 ] && keeps_all "$1" && adds_two "$2"
+  [ $# = 2 ] || found 'No rollout of nginx:1.27 has begun.' || return
+  keeps_all "$1" && adds_two "$2" ||
+    found "It began with maxUnavailable $1 and maxSurge $2. Set the strategy, go back to nginx:1.26, and update again."
 }
-strategy=.spec.strategy.rollingUpdate
-check 'Rollouts keep every replica available' keeps_all "$(field deployment/web $strategy.maxUnavailable)"
-check 'Rollouts add at most 2 pods' adds_two "$(field deployment/web $strategy.maxSurge)"
+# allows TEST FIELD
+allows() {
+  local value
+  value=$(field deployment/web ".spec.strategy.rollingUpdate.$2") || return
+  "$1" "$value" || found "$2 is ${value:-not set}."
+}
+check 'Rollouts keep every replica available' allows keeps_all maxUnavailable
+check 'Rollouts add at most 2 pods' allows adds_two maxSurge
 check 'The image is nginx:1.27' equals nginx:1.27 deployment/web '.spec.template.spec.containers[0].image'
 check 'Its rollout used that strategy' rolled_safely
 check 'All 3 replicas are updated and ready' rolled_out deployment/web 3

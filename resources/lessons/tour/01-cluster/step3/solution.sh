@@ -1,2 +1,2 @@
-kubectl get pod hello -o yaml
+kubectl describe pod hello
 kubectl delete pod hello

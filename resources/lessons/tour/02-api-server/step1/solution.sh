@@ -1,3 +1,3 @@
 kubectl get --raw /api/v1/namespaces/default
 kubectl api-resources --api-group=apps
-kubectl get --raw /api/v1/namespaces/default/services/web:80/proxy/ | tee page.html
+kubectl get --raw /api/v1/namespaces/default/services/web:80/proxy/ > page.html

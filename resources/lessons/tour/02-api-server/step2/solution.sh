@@ -1,1 +1,2 @@
 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/
+crictl ps

@@ -1,2 +1,4 @@
 . /opt/orrery/lesson.sh
-check 'No nginx pod is left' equals '' pods '.items[*].metadata.name' -l app=nginx
+check 'No nginx pod is left' \
+  saying 'These pods exist: \([.items[].metadata.name] | words)' \
+  equals '' pods '.items[*].metadata.name' -l app=nginx

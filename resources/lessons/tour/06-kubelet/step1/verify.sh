@@ -1,2 +1,4 @@
 . /opt/orrery/lesson.sh
-check '/tmp/hello exists in pod web' kubectl exec web -- test -f /tmp/hello
+check '/tmp/hello exists in pod web' \
+  saying 'The container of web has no /tmp/hello yet' \
+  kubectl exec web -- test -f /tmp/hello

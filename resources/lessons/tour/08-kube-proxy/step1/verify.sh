@@ -1,2 +1,6 @@
 . /opt/orrery/lesson.sh
-check 'Service web responds' curl -fs -m 1 10.96.0.80
+answers() {
+  saying 'Its ClusterIP is \(.spec.clusterIP), and the next steps use 10.96.0.80. Delete it, and expose web again' \
+    equals 10.96.0.80 service/web .spec.clusterIP && responds web 80
+}
+check 'Service web responds' answers

@@ -1,2 +1,4 @@
 . /opt/orrery/lesson.sh
-check 'No kube-proxy pod is left' equals '' pods '.items[*].metadata.name' -n kube-system -l k8s-app=kube-proxy
+check 'No kube-proxy pod is left' \
+  saying 'These pods exist: \([.items[].metadata.name] | words)' \
+  equals '' pods '.items[*].metadata.name' -n kube-system -l k8s-app=kube-proxy

@@ -1,2 +1,8 @@
 . /opt/orrery/lesson.sh
-check 'cloud-controller-manager has stopped' not prints . crictl ps -q --name cloud-controller-manager
+stopped() {
+  not prints . crictl ps -q --name cloud-controller-manager && return
+  if [ -e /etc/kubernetes/manifests/cloud-controller-manager.yaml ]; then
+    found 'It is running, and its manifest is still in /etc/kubernetes/manifests.'
+  else found 'It is still running. The node stops it a few seconds after its manifest has left the directory.'; fi
+}
+check 'cloud-controller-manager has stopped' stopped

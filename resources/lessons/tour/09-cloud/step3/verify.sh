@@ -1,2 +1,4 @@
 . /opt/orrery/lesson.sh
-check 'Service second exists without an external IP' equals '' service/second .status.loadBalancer.ingress
+check 'Service second exists without an external IP' \
+  saying 'It has one, so cloud-controller-manager was running when it was created' \
+  equals '' service/second .status.loadBalancer.ingress

@@ -1,3 +1,6 @@
 . /opt/orrery/lesson.sh
-check 'Pod web serves the page' prints Welcome curl -fs -m 1 "$(field pod/web .status.podIP -n shop 2>/dev/null)"
-check 'Its container has the password' kubectl -n shop exec web -- printenv PASSWORD
+page() { ready pod/web -n shop && prints Welcome curl -fsS -m 1 "$(field pod/web .status.podIP -n shop)"; }
+check 'Pod web serves the page' page
+check 'Its container has the password' \
+  saying 'The container is not running, or has no variable PASSWORD' \
+  kubectl -n shop exec web -- printenv PASSWORD

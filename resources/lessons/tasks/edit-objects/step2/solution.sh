@@ -1,0 +1,2 @@
+# A number has no quotes.
+kubectl patch deployment web -p '{"spec": {"revisionHistoryLimit": 4}}'

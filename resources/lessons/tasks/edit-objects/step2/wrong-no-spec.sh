@@ -1,0 +1,1 @@
+kubectl patch deployment web -p '{"revisionHistoryLimit": 4}'

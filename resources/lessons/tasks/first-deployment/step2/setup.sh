@@ -1,0 +1,2 @@
+. /opt/orrery/lesson.sh
+forget_history

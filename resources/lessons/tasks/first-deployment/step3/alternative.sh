@@ -1,0 +1,2 @@
+kubectl patch deployment api -p '{"spec":{"replicas":1}}'
+kubectl delete deployments -l app=web

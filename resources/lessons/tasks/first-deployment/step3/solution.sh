@@ -1,0 +1,3 @@
+kubectl scale deployment api --replicas=1
+# Its ReplicaSet and pods go with it.
+kubectl delete deployment web

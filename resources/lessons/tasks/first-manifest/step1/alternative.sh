@@ -1,0 +1,1 @@
+kubectl create -f hello.yaml -f site.yaml

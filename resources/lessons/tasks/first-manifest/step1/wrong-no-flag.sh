@@ -1,0 +1,2 @@
+kubectl apply -f hello.yaml
+kubectl apply site.yaml || true

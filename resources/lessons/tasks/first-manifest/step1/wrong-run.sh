@@ -1,0 +1,2 @@
+kubectl apply -f hello.yaml
+kubectl run front --image=httpd:2.4

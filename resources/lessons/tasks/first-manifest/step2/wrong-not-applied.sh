@@ -1,0 +1,1 @@
+sed -i s/1.26/1.27/ hello.yaml

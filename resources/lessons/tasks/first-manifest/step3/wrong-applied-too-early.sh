@@ -1,0 +1,3 @@
+kubectl apply -f cache.yaml
+printf '      env:\n        - name: MODE\n          value: practice\n' >> cache.yaml
+kubectl apply -f cache.yaml || true

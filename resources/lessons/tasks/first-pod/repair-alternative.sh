@@ -1,0 +1,2 @@
+kubectl run cache --image=redsi:7
+kubectl set image pod/cache cache=redis:7

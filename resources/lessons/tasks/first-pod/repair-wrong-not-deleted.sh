@@ -1,0 +1,2 @@
+kubectl run cache --image=redsi:7
+kubectl run cache --image=redis:7 || true

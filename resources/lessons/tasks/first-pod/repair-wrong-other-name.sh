@@ -1,0 +1,2 @@
+kubectl run cache --image=redsi:7
+kubectl run cache2 --image=redis:7

@@ -1,0 +1,1 @@
+kubectl run web --image=ngnix:1.27

@@ -1,0 +1,1 @@
+kubectl patch pod reports -p '{"metadata":{"labels":{"team":"green"}}}'

@@ -1,0 +1,1 @@
+kubectl label pod notes reports team=green

@@ -1,0 +1,2 @@
+kubectl label pod reports team=blue
+kubectl label pod reports team=green || true

@@ -1,0 +1,3 @@
+# The first column is the namespace.
+kubectl get pods -A | grep leftover
+kubectl delete pod leftover -n search

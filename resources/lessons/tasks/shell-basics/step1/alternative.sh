@@ -1,0 +1,1 @@
+kubectl get pods -o name | tee /root/pods.txt

@@ -1,0 +1,1 @@
+echo kubectl get pods > pods.txt

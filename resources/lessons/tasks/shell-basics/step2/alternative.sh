@@ -1,0 +1,1 @@
+wget -qO lunch.txt "http://$(kubectl get pod web -o jsonpath='{.status.podIP}')/menu.txt"

@@ -1,0 +1,2 @@
+# You can type the address in place of $(...).
+curl $(kubectl exec web -- hostname -i)/menu.txt > lunch.txt

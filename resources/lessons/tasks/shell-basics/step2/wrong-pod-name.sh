@@ -1,0 +1,1 @@
+curl web/menu.txt > lunch.txt || true

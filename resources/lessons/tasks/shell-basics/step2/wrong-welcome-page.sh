@@ -1,0 +1,1 @@
+curl $(kubectl exec web -- hostname -i) > lunch.txt

@@ -1,0 +1,2 @@
+kubectl logs orders > all.txt
+grep -v INFO all.txt > errors.txt

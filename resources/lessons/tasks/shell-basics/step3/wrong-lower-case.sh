@@ -1,0 +1,1 @@
+kubectl logs orders | grep error > errors.txt || true

@@ -1,0 +1,1 @@
+kubectl exec web -- sh -c 'echo open > hours.txt'

@@ -1,0 +1,1 @@
+kubectl exec web -- echo open > /usr/share/nginx/html/hours.txt || true

@@ -1,0 +1,1 @@
+kubectl run helo --image=nginx
