@@ -33,18 +33,18 @@ const knownVerbs = new Set([
   'deletecollection',
   'use',
   'bind',
-  'approve',
-  'sign',
   'escalate',
   'impersonate',
   '*',
 ])
-const specialVerbs: Readonly<Record<string, readonly string[]>> = {
-  use: [],
-  bind: ['roles', 'clusterroles'],
-  escalate: ['roles', 'clusterroles'],
-  impersonate: ['users', 'serviceaccounts', 'groups', 'userextras'],
-}
+const roleKinds = ['roles.rbac.authorization.k8s.io', 'clusterroles.rbac.authorization.k8s.io']
+/** The only resources that these verbs apply to, as `resource.group`. The server need not serve them. */
+const specialVerbs: ReadonlyMap<string, readonly string[]> = new Map([
+  ['use', ['podsecuritypolicies.policy', 'podsecuritypolicies.extensions']],
+  ['bind', roleKinds],
+  ['escalate', roleKinds],
+  ['impersonate', ['users.', 'serviceaccounts.', 'groups.', 'userextras.authentication.k8s.io']],
+])
 
 /** Returns the --verb values without duplicates, or only `*` if that is among them. */
 export function verbsOf(context: CommandContext): string[] {
@@ -52,49 +52,47 @@ export function verbsOf(context: CommandContext): string[] {
   return verbs.includes('*') ? ['*'] : verbs
 }
 
+function validateResource(verbs: readonly string[], plural: string, group: string, isServed: boolean): void {
+  const special = verbs.filter((verb) => specialVerbs.has(verb))
+  const misplaced = special.find((verb) => !specialVerbs.get(verb)!.includes(`${plural}.${group}`))
+  if (misplaced) throw new CliError(`can not perform '${misplaced}' on '${plural}' in group '${group}'`)
+  if (isServed || special.length > 0) return
+  throw new CliError(`the server doesn't have a resource type "${plural}"${group && ` in group "${group}"`}`, {
+    prefixed: false,
+  })
+}
+
 /** Builds one rule per API group from --verb, --resource and --resource-name. */
 export async function resourceRules(context: CommandContext): Promise<PolicyRule[]> {
   const { flags, factory, streams } = context
   const verbs = verbsOf(context)
-  const names = flags.list('resource-name')
-  const wanted: { group: string; resource: string }[] = []
-  for (const text of flags.list('resource')) {
-    if (text === '*') {
-      wanted.push({ group: '*', resource: '*' })
-      continue
-    }
-    const [type, subresource, ...more] = text.split('/') as [string, string?, ...string[]]
-    if (more.length > 0)
-      throw new CliError(`resource with subresource must be in the form resource/subresource, got ${text}`)
-    wanted.push({ group: type, resource: subresource ?? '' })
-  }
+  const names = [...new Set(flags.list('resource-name'))]
+  const wanted = flags.list('resource').includes('*') ? ['*'] : flags.list('resource')
   if (verbs.length === 0) throw new CliError('at least one verb must be specified')
   for (const verb of verbs)
-    if (!knownVerbs.has(verb) && !(verb in specialVerbs))
-      streams.err(`Warning: '${verb}' is not a standard resource verb\n`)
+    if (!knownVerbs.has(verb)) streams.err(`Warning: '${verb}' is not a standard resource verb\n`)
   if (wanted.length === 0) throw new CliError('at least one resource must be specified')
   const groups = new Map<string, string[]>()
-  for (const { group: type, resource: subresource } of wanted) {
-    let found = { group: '*', plural: '*' }
-    if (type !== '*') {
-      try {
-        const resource = await factory.mapper().byName(type)
-        found = { group: resource.group, plural: resource.plural }
-      } catch (error) {
+  // As in kubectl, nothing is validated from the first wildcard on.
+  let validates = true
+  for (const text of wanted) {
+    const [type = '', ...subresource] = text.split('/')
+    const [name = '', ...groupParts] = type.split('.')
+    if (name === '') throw new CliError('resource must be specified if apiGroup/subresource specified')
+    if (name === '*') validates = false
+    const served = await factory
+      .mapper()
+      .byName(type)
+      .catch((error: unknown) => {
         if (!(error instanceof CliError)) throw error
-        const [plural, ...group] = type.split('.')
-        throw new CliError(
-          group.length > 0
-            ? `the server doesn't have a resource type "${plural}" in group "${group.join('.')}"`
-            : `the server doesn't have a resource type "${type}"`,
-          { prefixed: false },
-        )
-      }
-    }
-    const resource = subresource === '' || type === '*' ? found.plural : `${found.plural}/${subresource}`
-    const known = groups.get(found.group) ?? []
+        return undefined
+      })
+    const { group, plural } = served ?? { group: groupParts.join('.'), plural: name }
+    if (validates) validateResource(verbs, plural, group, served !== undefined)
+    const resource = [plural, ...subresource].join('/')
+    const known = groups.get(group) ?? []
     if (!known.includes(resource)) known.push(resource)
-    groups.set(found.group, known)
+    groups.set(group, known)
   }
   return [...groups]
     .sort(([a], [b]) => (a < b ? -1 : 1))
