@@ -157,6 +157,13 @@ export function bodyBytes(body: Uint8Array | object | undefined): Uint8Array {
   return body instanceof Uint8Array ? body : encoder.encode(JSON.stringify(body))
 }
 
+/** A request's headers and body as a server on a real socket gets them. Clients that send objects omit the length. */
+export function receivedContent({ headers, body }: HttpRequest): { headers: HttpRequest['headers']; body: Uint8Array } {
+  const bytes = bodyBytes(body)
+  const needsLength = bytes.length > 0 && headers['transfer-encoding'] === undefined
+  return { headers: needsLength ? { 'content-length': String(bytes.length), ...headers } : headers, body: bytes }
+}
+
 export function requestBytes(request: HttpRequest, host: string): Uint8Array {
   const body = bodyBytes(request.body)
   const headers: Record<string, string> = { host, ...request.headers }

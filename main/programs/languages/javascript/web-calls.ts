@@ -1,5 +1,5 @@
 import type { ServerExchange } from '../../../kernel/http.ts'
-import { bodyBytes } from '../../../kernel/http1.ts'
+import { receivedContent } from '../../../kernel/http1.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { nodeTlsError } from '../../network/tls/error-texts.ts'
 import { fetchWeb, parseWebAddress, type WebFailure } from '../../network/http-client.ts'
@@ -50,14 +50,15 @@ export function webCalls(
           const id = ++last
           exchanges.set(id, exchange)
           exchange.onCancel(() => exchanges.delete(id))
-          const { method, path, headers, body } = exchange.request
+          const { method, path } = exchange.request
+          const { headers, body } = receivedContent(exchange.request)
           later('requested', {
             server,
             id,
             method,
             url: path,
             headers,
-            body: [...bodyBytes(body)],
+            body: [...body],
             from: exchange.source,
           })
         },

@@ -1,7 +1,7 @@
 import type { ServerExchange } from '../../../kernel/http.ts'
 import { DialError } from '../../../kernel/network/connection.ts'
 import { dialBytes, listenBytes, type ByteStream } from '../../network/byte-stream.ts'
-import { bodyBytes } from '../../../kernel/http1.ts'
+import { receivedContent } from '../../../kernel/http1.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { pythonTlsError } from '../../network/tls/error-texts.ts'
 import { fetchWeb, parseWebAddress, type WebFailure } from '../../network/http-client.ts'
@@ -150,13 +150,14 @@ function failed(failure: WebFailure): Value {
 }
 
 async function serveOne(machine: Machine, exchange: ServerExchange, answer: Value): Promise<void> {
-  const { method, path, headers, body } = exchange.request
+  const { method, path } = exchange.request
+  const { headers, body } = receivedContent(exchange.request)
   try {
     const given = [
       method,
       path,
       Dict.of(Object.entries(headers)),
-      bodyBytes(body).slice(),
+      body.slice(),
       new Tuple([exchange.source.address, BigInt(exchange.source.port)]),
     ]
     const [status, sent, bytes] = ((await machine.drive(machine.call(answer, given))) as Tuple).items

@@ -220,6 +220,9 @@ test('a server with modules beside it answers, asks others and stops in order', 
   }
   expect(await ask('GET', '/x?y=1')).toEqual([201, '{"hello": "hello pod", "path": "/x?y=1"}'])
   expect(await ask('POST', '/', 'abc')).toEqual([200, 'ABC'])
+  // The API server sends webhook reviews as objects.
+  const review = await node.settle(http.request({ method: 'POST', path: '/', headers: {}, body: { a: 'b' } }))
+  expect(text(review.body)).toBe('{"A":"B"}')
   expect(await ask('GET', '/peer')).toEqual([200, '<urlopen error [Errno -2] Name or service not known>'])
   expect((await ask('GET', '/boom'))[0]).toBe(500)
   await node.settle(node.client.stopContainer(app.containerId, 30))
