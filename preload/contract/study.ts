@@ -11,6 +11,21 @@ export interface PathSection {
   readonly lessons: readonly LessonSummary[]
 }
 
+/** A competency of a curriculum that a path covers only in part. */
+export interface CoveredCompetency {
+  readonly title: string
+  /** The path's lessons that practise it. */
+  readonly lessons: readonly Pick<LessonSummary, 'id' | 'title'>[]
+  /** What they leave out, and why. */
+  readonly gap?: string
+}
+
+export interface Coverage {
+  /** Such as `CKS`. */
+  readonly curriculum: string
+  readonly domains: readonly { readonly title: string; readonly competencies: readonly CoveredCompetency[] }[]
+}
+
 /** Lessons in teaching order: a built-in path, or a course folder. */
 export interface StudyPath {
   /** A course's id is its folder. */
@@ -21,6 +36,7 @@ export interface StudyPath {
   /** The exam that it prepares for. */
   readonly exam?: Curriculum
   readonly sections: readonly PathSection[]
+  readonly coverage?: Coverage
   /** Why a course cannot be read. */
   readonly error?: string
 }

@@ -39,6 +39,9 @@ call('lesson.next', null).then(
   <template v-else-if="next && !next.path.isCourse">
     <button class="button primary" @click="navigation.go('lessons', 'ckad')">CKAD path</button>
     <button class="button primary" @click="navigation.go('lessons', 'cka')">CKA path</button>
+    <button v-if="next.path.id !== 'security'" class="button" @click="navigation.go('lessons', 'security')">
+      Security path
+    </button>
   </template>
   <button v-if="state.id.startsWith('drills/')" class="button primary" @click="lesson.openDrill()">
     Another drill

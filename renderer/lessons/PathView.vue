@@ -5,6 +5,7 @@ import { useNavigation } from '../stores/navigation.ts'
 import { duration, lessonsOn, tally } from './format.ts'
 import LessonRow from './LessonRow.vue'
 import OpenFolder from './OpenFolder.vue'
+import PathCoverage from './PathCoverage.vue'
 import { useStudyPlan } from './plan.ts'
 import { useLesson } from '../stores/lessons.ts'
 import SuggestionCard from './SuggestionCard.vue'
@@ -63,6 +64,7 @@ async function remove(): Promise<void> {
     </header>
     <OpenFolder v-if="locating && path.error" :moved-from="path.id" />
     <SuggestionCard v-if="suggestion" :suggestion="suggestion" :path="path.id" />
+    <PathCoverage v-if="path.coverage" :coverage="path.coverage" :path="path.id" />
     <section v-for="(section, index) in path.sections" :key="index" class="section">
       <h2 v-if="section.title">
         {{ section.title }} <span class="third">{{ tally(section.lessons) }}</span>

@@ -89,6 +89,11 @@ test('the paths show the progress of an earlier release, and search matches shor
   await button(/^CKA 0\//).click()
   await button(/^\d+\. Autoscale a Deployment/).waitFor()
   await review('cka', 'main')
+  await button(/^Security 0\//).click()
+  await page.getByText('CKS competencies').click()
+  await page.getByRole('listitem').filter({ hasText: 'AppArmor and seccomp' }).getByText('Not covered').waitFor()
+  await button('Encrypt Secrets in etcd').waitFor()
+  await review('security', 'main')
   const results = page.getByRole('list', { name: 'Search results' })
   for (const [query, title] of [
     ['netpol', 'Isolate a back end'],

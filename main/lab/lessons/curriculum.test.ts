@@ -4,7 +4,7 @@ import { builtInLesson } from './catalogue.ts'
 import { domains, topicTitles, type Topic } from './curriculum.ts'
 
 /** For each competency, the lessons that practise it, and the work that their solutions must contain. */
-const practice: Readonly<Record<Topic, Readonly<Record<string, RegExp>>>> = {
+const practice: Readonly<Record<Exclude<Topic, `cks/${string}`>, Readonly<Record<string, RegExp>>>> = {
   'cka/rbac': { 'tasks/user-access': /create rolebinding/, 'repairs/role-rules': /deployments\/scale/ },
   'cka/infrastructure': { 'tasks/kubeadm-install': /ip_forward/ },
   'cka/kubeadm': { 'tasks/kubeadm-install': /kubeadm init/ },
@@ -93,7 +93,9 @@ const practice: Readonly<Record<Topic, Readonly<Record<string, RegExp>>>> = {
   'ckad/ingress': { 'tasks/ingress-routes': /create ingress/ },
 }
 
-test.each(Object.keys(topicTitles) as Topic[])('%s is done in a checked step, not only tagged', (topic) => {
+const examTopics = domains.flatMap(({ topics }) => Object.keys(topics) as (keyof typeof practice)[])
+
+test.each(examTopics)('%s is done in a checked step, not only tagged', (topic) => {
   const lessons = Object.keys(practice[topic]).map((id) => builtInLesson(id))
   expect(lessons.filter(({ kind }) => kind === 'task' || kind === 'repair')).not.toEqual([])
   for (const { id, kind, topics, steps } of lessons) {
@@ -106,8 +108,6 @@ test.each(Object.keys(topicTitles) as Topic[])('%s is done in a checked step, no
 test('docs/lessons.md lists the same lessons for each competency', () => {
   const page = readFileSync(new URL('../../../docs/lessons.md', import.meta.url), 'utf8')
   const listed = [...page.matchAll(/^\|[^|]*\| ([^|]+) \| (`.*`) \|\r?$/gm)].map(([, title, ids]) => `${title}: ${ids}`)
-  const wanted = domains
-    .flatMap(({ topics }) => Object.keys(topics) as Topic[])
-    .map((topic) => `${topicTitles[topic]}: \`${Object.keys(practice[topic]).join('`, `')}\``)
+  const wanted = examTopics.map((topic) => `${topicTitles[topic]}: \`${Object.keys(practice[topic]).join('`, `')}\``)
   expect(listed).toEqual(wanted)
 })

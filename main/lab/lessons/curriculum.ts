@@ -1,3 +1,5 @@
+import { cksDomains } from './cks-curriculum.ts'
+
 /** The domains of the CKA and CKAD curricula, with their weight in percent and one topic for each competency. */
 export const domains = [
   {
@@ -124,9 +126,8 @@ export const domains = [
 ] as const
 
 type KeysOf<T> = T extends unknown ? keyof T : never
-export type Topic = KeysOf<(typeof domains)[number]['topics']>
+export type Topic = KeysOf<(typeof domains | typeof cksDomains)[number]['topics']>
 
-export const topicTitles = Object.fromEntries(domains.flatMap(({ topics }) => Object.entries(topics))) as Record<
-  Topic,
-  string
->
+export const topicTitles = Object.fromEntries(
+  [...domains, ...cksDomains].flatMap(({ topics }) => Object.entries(topics)),
+) as Record<Topic, string>

@@ -2,10 +2,12 @@ import { builtInIds, builtInLesson } from './catalogue.ts'
 import type { Lesson } from './lesson.ts'
 import { seeded, vary } from './variation.ts'
 
+/** Drills practise for the CKA and CKAD, so repairs with only CKS topics stay out. */
 export function builtInRepairs(): Lesson[] {
   return builtInIds()
     .filter((id) => id.startsWith('repairs/'))
     .map(builtInLesson)
+    .filter(({ topics }) => topics.some((topic) => !topic.startsWith('cks/')))
 }
 
 /** The repairs of release 0.3.0, whose saved drills name only their seed. */

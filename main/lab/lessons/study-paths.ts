@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import type { LessonSummary } from '../../../preload/contract/lessons.ts'
 import type { NextLesson, StudyPath } from '../../../preload/contract/study.ts'
 import { builtInFolder } from './catalogue.ts'
+import { cksCoverage } from './cks-coverage.ts'
 import { LessonFolder } from './lesson-folder.ts'
 
 const schema = v.array(
@@ -10,6 +11,7 @@ const schema = v.array(
     title: v.string(),
     description: v.string(),
     exam: v.optional(v.picklist(['cka', 'ckad'])),
+    coverage: v.optional(v.literal('cks')),
     sections: v.array(v.object({ title: v.string(), lessons: v.array(v.string()) })),
   }),
 )
@@ -22,14 +24,17 @@ export function readPathsFile(): v.InferOutput<typeof schema> {
 /** The built-in paths, made of those `lessons` that they name. */
 export function builtInPaths(lessons: readonly LessonSummary[]): StudyPath[] {
   const byId = new Map(lessons.map((lesson) => [lesson.id, lesson]))
-  return readPathsFile().map((path) => ({
-    ...path,
-    isCourse: false,
-    sections: path.sections.map(({ title, lessons }) => ({
-      title,
-      lessons: lessons.flatMap((id) => byId.get(id) ?? []),
-    })),
-  }))
+  return readPathsFile().map(({ coverage, ...entry }) => {
+    const path = {
+      ...entry,
+      isCourse: false,
+      sections: entry.sections.map(({ title, lessons }) => ({
+        title,
+        lessons: lessons.flatMap((id) => byId.get(id) ?? []),
+      })),
+    }
+    return coverage ? { ...path, coverage: cksCoverage(lessonsOn(path)) } : path
+  })
 }
 
 export function lessonsOn({ sections }: StudyPath): LessonSummary[] {

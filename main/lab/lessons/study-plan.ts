@@ -21,7 +21,9 @@ export function studyPlan(
   const paths = allPaths(lessons, progress)
   const evidence = [...lessonEvidence(progress, lessons, inProgress), ...examEvidence(exams)]
   const progressIn = (exam: Curriculum) => {
-    const inOrder = paths.filter((path) => !path.isCourse && (path.exam ?? exam) === exam).flatMap(lessonsOn)
+    const inOrder = paths
+      .filter((path) => !path.isCourse && !path.coverage && (path.exam ?? exam) === exam)
+      .flatMap(lessonsOn)
     return curriculumProgress(exam, [...new Set([...inOrder, ...lessons])], evidence, now)
   }
   return { paths, currentPath: progress.path, progress: { cka: progressIn('cka'), ckad: progressIn('ckad') } }

@@ -1,0 +1,2 @@
+sed -i 's|/ca.crt|/scanner.crt|' /etc/kubernetes/pki/admission/scanner.conf
+crictl stop $(crictl ps -q --name kube-apiserver)

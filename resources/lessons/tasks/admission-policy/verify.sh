@@ -1,0 +1,30 @@
+. /opt/orrery/lesson.sh
+# create NAMESPACE FIELDS
+create() {
+  kubectl -n "$1" create --dry-run=server -f - 2>&1 <<EOF
+{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "orrery-check"}, "spec": {"ports": [{"port": 80}], $2}}
+EOF
+}
+denied() { [[ $("$@" 2>&1) == *ValidatingAdmissionPolicy*'denied request'* ]]; }
+no_type() {
+  denied create finance '"type": "NodePort"' || found 'finance accepts a NodePort Service' || return
+  denied create people '"type": "LoadBalancer"' || found 'people accepts a LoadBalancer Service'
+}
+no_address() { denied create finance '"externalIPs": ["192.0.2.7"]' || found 'finance accepts a Service with externalIPs'; }
+no_change() {
+  denied kubectl -n people patch service directory -p '{"spec": {"type": "NodePort"}}' --dry-run=server ||
+    found 'The Service directory in people can be changed to NodePort'
+}
+closed() { not curl -s -m 1 controlplane:30432 && equals ClusterIP service/ledger .spec.type -n finance || found 'ledger still has a node port'; }
+accepts() {
+  local said
+  said=$(create "$@") || found "$1 answers: ${said##*denied request: }"
+}
+others_free() { accepts edge '"type": "NodePort"' && accepts default '"type": "NodePort"'; }
+check 'NodePort and LoadBalancer Services are rejected' no_type
+check 'externalIPs are rejected' no_address
+check 'An existing Service cannot be opened' no_change
+check 'The open port is closed' closed
+guard 'ClusterIP Services are accepted' accepts finance '"type": "ClusterIP"'
+guard 'Other namespaces are free' others_free
+guard 'ledger works inside the cluster' prints balances responds ledger 80 -n finance

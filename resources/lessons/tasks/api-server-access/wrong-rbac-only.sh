@@ -1,0 +1,2 @@
+kubectl delete clusterrolebinding wallboard
+sed -i '/--token-auth-file=/d' /etc/kubernetes/manifests/kube-apiserver.yaml

@@ -1,0 +1,28 @@
+. /opt/orrery/lesson.sh
+log=/var/log/kubernetes/audit.log
+name=orrery-check-$(date +%s)
+try() { kubectl -n shop --request-timeout=2s "$@" >/dev/null 2>&1; }
+if try get --raw /readyz; then
+  is_up=1
+  try get secret $name
+  try create secret generic $name --from-literal=key=value --dry-run=server
+  try create rolebinding $name --clusterrole=view --user=nobody --dry-run=server
+  try get configmap $name
+  sleep 0.2
+fi
+events=$(tail -n 200 $log 2>/dev/null | grep -F $name)
+logging() {
+  [ -n "$is_up" ] || found 'The API server does not answer' || return
+  [ -e $log ] || found "The node has no file $log"
+}
+has() { grep "\"resource\":\"$1\"" <<< "$events" | grep -q "$2"; }
+secrets() {
+  logging || return
+  has secrets '"verb":"get"' && has secrets '"verb":"create"' || found 'A request for a Secret left no event' || return
+  not has secrets '"re[a-z]*Object"' || found 'An event for a Secret has the body of the request or response'
+}
+bindings() { logging && { has rolebindings '"requestObject"' || found 'A new RoleBinding left no event with its body'; }; }
+nothing_else() { logging && { not has configmaps . || found 'A request for a ConfigMap is in the log'; }; }
+check 'Secrets are logged without their contents' secrets
+check 'RoleBindings are logged with their body' bindings
+check 'Other resources are not logged' nothing_else

@@ -1,0 +1,2 @@
+echo ben > /root/reader.txt
+echo eli > /root/granter.txt

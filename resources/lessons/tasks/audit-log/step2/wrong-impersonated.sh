@@ -1,0 +1,2 @@
+echo dev > /root/reader.txt
+echo ana > /root/granter.txt

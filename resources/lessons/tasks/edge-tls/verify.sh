@@ -1,0 +1,22 @@
+. /opt/orrery/lesson.sh
+edge=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx)
+trusted() {
+  local said
+  said=$(curl -sS -m 2 --resolve "shop.example:443:$edge" --cacert /opt/orrery/ca.crt https://shop.example/ 2>&1)
+  [[ $said == *'your card number'* ]] || found "A customer gets: ${said%%$'\n'*}"
+}
+limited() {
+  local served=$(openssl s_client -connect "$edge:443" -servername shop.example < /dev/null | openssl x509)
+  [ -n "$served" ] || found 'Port 443 serves no certificate' || return
+  not openssl x509 -noout -checkend $((91 * 86400)) <<< "$served" ||
+    found "The served certificate has $(openssl x509 -noout -enddate <<< "$served")" || return
+  [ "$(openssl x509 -noout -pubkey <<< "$served")" != "$(openssl x509 -noout -pubkey -in /opt/orrery/ca.crt)" ] ||
+    found "The controller has the authority's own key"
+}
+redirects() {
+  local answer=$(curl -si -m 2 -H Host:shop.example "http://$edge/cart")
+  grep -iq '^location: https://shop.example/' <<< "$answer" || found "HTTP answers with: $(head -n 1 <<< "$answer" | tr -d '\r')"
+}
+check 'Customers can verify the shop over HTTPS' trusted
+check 'The certificate has its own key, and at most 90 days' limited
+check 'HTTP redirects to HTTPS' redirects

@@ -1,0 +1,14 @@
+. /opt/orrery/lesson.sh
+stored() { etcdctl get "$1" --print-value-only | head -c 40 | grep -aEq '^k8s:enc:[a-z]+:v1:key1:'; }
+all_encrypted() {
+  local key keys
+  keys=$(etcdctl get /registry/secrets/ --prefix --keys-only) || found 'etcd does not answer' || return
+  for key in $keys; do stored "$key" || found "$key is not encrypted with key1" || return; done
+}
+readable() {
+  kubectl get --raw /version --request-timeout=2s || found 'The API server does not answer' || return
+  [ "$(field secret/payment-key .data.key -n shop | base64 -d)$(field secret/mail-key .data.key | base64 -d)" = \
+    practice-4471practice-9024 ] || found 'payment-key or mail-key cannot be read, or has changed'
+}
+check 'Every Secret in etcd is encrypted with key1' all_encrypted
+check 'The API server returns their values' readable

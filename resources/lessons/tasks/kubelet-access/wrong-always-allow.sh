@@ -1,0 +1,3 @@
+yq -i '.authentication.anonymous.enabled = false' /var/lib/kubelet/config.yaml
+: > /etc/default/kubelet
+systemctl restart kubelet

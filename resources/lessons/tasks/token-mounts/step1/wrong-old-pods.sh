@@ -1,0 +1,1 @@
+kubectl -n shop patch serviceaccount default -p 'automountServiceAccountToken: false'

@@ -1,0 +1,1 @@
+kubectl -n shop patch deployment web -p '{"spec": {"template": {"spec": {"automountServiceAccountToken": false}}}}'

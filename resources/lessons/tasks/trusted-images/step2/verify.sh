@@ -1,0 +1,22 @@
+. /opt/orrery/lesson.sh
+digest=$(cat /opt/orrery/digest)
+pinned=registry.example/shop/api@$digest
+run() { kubectl -n shop run orrery-check --dry-run=server --image="$@" 2>&1; }
+denied() { [[ $(run "$@") == *ValidatingAdmissionPolicy*'denied request'* ]] || found "shop accepts a pod with $1${2:+ and a tagged init container}"; }
+no_tags() {
+  denied registry.example/shop/api:1.0 &&
+    denied "$pinned" --overrides='{"spec": {"initContainers": [{"name": "first", "image": "registry.example/shop/api:1.0"}]}}'
+}
+is_pinned() {
+  local image=$(field deployment/api '.spec.template.spec.containers[0].image' -n shop)
+  [[ $image == *"@$digest" ]] || found "api uses the image $image" || return
+  rolled_out deployment/api 1 -n shop
+}
+accepts() {
+  local said
+  said=$(run "$pinned") || found "shop answers: ${said##*denied request: }"
+}
+check 'api runs from its digest' is_pinned
+check 'Images without a digest are rejected' no_tags
+guard 'A digest from registry.example is accepted' accepts
+guard 'A digest from another registry is rejected' denied "docker.io/library/nginx@$digest"
