@@ -2,6 +2,7 @@ import type { ExactMoment } from '../../preload/contract/moment.ts'
 import type { HostReading } from '../kernel/host-readings.ts'
 import type { RecordedInput } from '../kernel/input-log.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import type { StoredDisks } from '../disk-storage/stored-disks.node.ts'
 import type { PublishPort } from '../node-commands/clients/listening.ts'
 import { RecordReader } from '../replay/record-file.node.ts'
 import type { ReplayPlan, ReplayRefusal } from '../replay/recording.ts'
@@ -35,6 +36,15 @@ export class BranchStart {
     const disks = new RecordReader<DiskRecord>(files.disks)
     this.disks = new MemoryDisks(disks)
     disks.close()
+  }
+
+  /** For a branch that is stored. It then replays on those disks, so it can be opened again like any stored lab. */
+  copyDisksTo(stored: StoredDisks): Promise<void> {
+    for (const name of this.disks.names()) {
+      const backing = stored.backingOf(name)
+      for (const [path, bytes] of this.disks.backingOf(name).load()) backing.write?.(path, bytes)
+    }
+    return stored.settle()
   }
 
   /** Defers publishing until the branch is live, so that a replay opens no port on the host. */

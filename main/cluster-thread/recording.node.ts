@@ -11,6 +11,7 @@ import { Recorder } from '../replay/recorder.node.ts'
 import type { ReplayPlan, ReplayRefusal, RunStart } from '../replay/recording.ts'
 import { momentLabel } from '../replay/replay.ts'
 import { MemoryDisks, StartingDisks, type DiskStore } from '../replay/starting-disks.ts'
+import { TypedCommands } from '../replay/typed-commands.ts'
 import { WorkspaceHistory, type Stamp } from '../replay/workspace-history.node.ts'
 import { clockDisk, clockPath } from '../disk-storage/redo-log.node.ts'
 import { withSavedFiles } from './storage.node.ts'
@@ -28,6 +29,7 @@ export class RunRecording {
   readonly #disks: StartingDisks
   #cluster!: Cluster
   #commands!: CommandStarts
+  #typed!: TypedCommands
   #isLive = false
 
   constructor({ recording, workspace }: ThreadOptions, start: RunStart, store: DiskStore) {
@@ -54,6 +56,7 @@ export class RunRecording {
   follow(cluster: Cluster): void {
     this.#cluster = cluster
     this.#commands = new CommandStarts(cluster.kernel)
+    this.#typed = new TypedCommands(cluster.kernel)
     if (this.#recorder.isRecording) digestObjects(cluster.kernel)
     this.#recorder.follow(cluster.kernel, (input) => this.#commands.noteInput(input))
   }
@@ -74,6 +77,7 @@ export class RunRecording {
     const calls = {
       'recording.now': () => this.#atPresent((moment) => moment),
       'recording.before': ({ rootIds }: { rootIds: number[] }) => this.#commands.before(rootIds) ?? null,
+      'recording.commands': () => this.#typed.list(),
       'recording.plan': (moment: Moment) => this.#atPresent(() => this.#plan(moment)),
       'recording.saveDisks': ({ to }: { to: string }) => withSavedFiles(this.#cluster, () => this.#saveDisks(to)),
     }

@@ -88,7 +88,8 @@ async function run(): Promise<void> {
   const start = options.branch?.plan.start ?? (rehearsal && rehearsals?.runStartOf(rehearsal)) ?? newRun(options)
   const { epoch, pki, revisionFloor } = start
   const branch = options.branch && new BranchStart(options.branch)
-  const disks = branch?.disks ?? store
+  if (branch && stored) await branch.copyDisksTo(stored)
+  const disks = branch && !stored ? branch.disks : store
   const recording = new RunRecording(options, start, disks)
   const outside = httpsTransport()
   const downloads = threadDownloads(post)
@@ -131,6 +132,10 @@ async function run(): Promise<void> {
     post({ type: 'branch-refused', ...reached })
     return port.close()
   }
+  if (reached && stored) {
+    clock?.save(cluster.kernel.now())
+    await stored.settle()
+  }
   // Anyone can compute a replay's keys from its seed, so its sockets get keys of their own.
   const socketPki = options.isReplay ? createPki({ now: Date.now() }) : pki
   let apiListener: ApiListener
@@ -171,6 +176,7 @@ async function run(): Promise<void> {
     }
   }
   recording.goLive()
+  cluster.pacer.beforeAdvance((time) => clock?.reserve(time, clockMarginMs * Math.min(cluster.pacer.speed, 30)))
   if (branch) branch.goLive(cluster, options.speed)
   else if (rehearsal) cluster.pacer.startPaused()
   else {
@@ -224,7 +230,6 @@ function boot(cluster: Cluster): void {
 }
 
 function startClock({ pacer, kernel }: Cluster, options: ThreadOptions): void {
-  pacer.beforeAdvance((time) => clock?.reserve(time, clockMarginMs * Math.min(pacer.speed, 30)))
   pacer.setSpeed(options.speed === 0 ? Infinity : options.speed)
   const wall = Date.now()
   const leadMs = Math.max(0, kernel.now() + bootMs - wall)

@@ -83,6 +83,7 @@ export function labServices(
     return new ExamStore(current.lab.options.home).list().results
   }
   const lessons = lessonServices(current, labs, examResults, shell.chooseFolder)
+  branches.followLessons(lessons.shownLabs)
   const services: OtherServices = {
     calls: {
       'api.request': relayCall('api.request'),

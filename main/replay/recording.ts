@@ -1,4 +1,4 @@
-import type { BranchRefusal, ExactMoment, Moment } from '../../preload/contract/moment.ts'
+import type { BranchRefusal, ExactMoment, Moment, TypedCommand } from '../../preload/contract/moment.ts'
 import type { Pki } from '../control-plane/apiserver/pki/pki.node.ts'
 import type { RecordRange } from './record-file.node.ts'
 
@@ -29,6 +29,7 @@ export interface ReplayRefusal {
 export interface RecordingBridge {
   call(name: 'recording.now', argument: null): Promise<ExactMoment>
   call(name: 'recording.before', argument: { readonly rootIds: readonly number[] }): Promise<ExactMoment | null>
+  call(name: 'recording.commands', argument: null): Promise<readonly TypedCommand[]>
   call(name: 'recording.plan', argument: Moment): Promise<ReplayPlan | ReplayRefusal>
   /** Only in a branch: writes its disks in the layout of a stored lab. */
   call(name: 'recording.saveDisks', argument: { readonly to: string }): Promise<{ readonly revisionFloor?: number }>

@@ -19,6 +19,8 @@ export interface IncidentState {
   readonly reference?: number
   /** Set once the repair is stable. Until then, see the run's score in `traffic.state`. */
   readonly score?: IncidentScore
+  /** The learner went back or branched, so the attempt gets no score from then on. */
+  readonly unscored?: boolean
 }
 
 export interface LessonSummary {

@@ -9,6 +9,15 @@ export interface ExactMoment {
 /** A time alone means the state after all events up to and including that time. */
 export type Moment = ExactMoment | { readonly time: number }
 
+export const typedCommandsMax = 200
+
+/** A command line that was entered in a node's terminal. */
+export interface TypedCommand {
+  readonly machine: string
+  readonly text: string
+  readonly before: ExactMoment
+}
+
 export interface BranchProgress {
   /** From 0 to 1. */
   readonly fraction: number

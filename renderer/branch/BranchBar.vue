@@ -14,12 +14,17 @@ const split = computed(() => {
   const { branch } = branches
   return branch && `split at ${clockText(branch.splitAt)}${branch.label && `, ${branch.label}`}`
 })
+const fate = computed(() =>
+  branches.inLesson
+    ? 'The checks follow the side that you see, and only that side is kept when you leave.'
+    : `It is discarded when Orrery quits${branches.branch?.ofReplay ? '' : ', unless you keep it'}.`,
+)
 </script>
 
 <template>
   <section v-if="branches.replay" class="branch-bar" aria-label="Replay">
     <GitBranch :size="15" aria-hidden="true" />
-    <strong role="status">Replaying the run for a branch</strong>
+    <strong role="status">{{ branches.replay.goingBack ? 'Going back' : 'Replaying the run for a branch' }}</strong>
     <progress aria-label="Replay progress" :value="branches.replay.fraction ?? 0" />
     <p class="second clip">
       {{ branches.replay.time === undefined ? 'Starting' : `Reached ${clockText(branches.replay.time)}` }}
@@ -32,31 +37,36 @@ const split = computed(() => {
       <button class="button" :aria-pressed="branches.branch.shown" @click="branches.show('branch')">Branch</button>
       <button class="button" :aria-pressed="!branches.branch.shown" @click="branches.show('original')">Original</button>
     </div>
-    <p
-      class="clip"
-      :title="`The branch ${split}. It is discarded when Orrery quits${branches.branch.ofReplay ? '' : ', unless you keep it'}.`"
-    >
-      <template v-if="branches.branch.shown"><strong>Temporary branch</strong>, {{ split }}</template>
+    <p class="clip" :title="`The branch ${split}. ${fate}`">
+      <template v-if="branches.branch.shown"
+        ><strong>{{ branches.inLesson ? 'Branch' : 'Temporary branch' }}</strong
+        >, {{ split }}</template
+      >
       <template v-else
         ><strong>{{ branches.branch.ofReplay ? 'The replay is the original.' : 'Original lab.' }}</strong> Its branch
         {{ split }}</template
       >
     </p>
     <button class="button" @click="navigation.go('compare')"><GitCompareArrows :size="13" />Compare</button>
-    <button class="button" title="Use kubectl on the branch" @click="branches.dialog = { type: 'kubeconfig' }">
+    <button
+      v-if="!branches.inLesson"
+      class="button"
+      title="Use kubectl on the branch"
+      @click="branches.dialog = { type: 'kubeconfig' }"
+    >
       Kubeconfig
     </button>
     <button
       v-if="!branches.branch.ofReplay"
       class="button"
-      title="Save the branch as a lab"
+      :title="branches.inLesson ? 'Go on in the branch only' : 'Save the branch as a lab'"
       @click="branches.dialog = { type: 'keep' }"
     >
       Keep…
     </button>
     <button class="button" title="Discard the branch" @click="branches.dialog = { type: 'discard' }">Discard…</button>
   </section>
-  <section v-else-if="keptAs && branches.allowed" class="branch-bar" aria-label="Kept branch">
+  <section v-else-if="keptAs && branches.allowed && !branches.inLesson" class="branch-bar" aria-label="Kept branch">
     <GitBranch :size="15" aria-hidden="true" />
     <p role="status">The branch was saved as the lab “{{ keptAs }}”. This is the original.</p>
     <button class="button" @click="((keptAs = undefined), showLabs())">Show labs</button>

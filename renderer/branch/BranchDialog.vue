@@ -9,6 +9,7 @@ import { freeName, nameInput, vFocus } from '../labs/labs.ts'
 import OverlayDialog from '../components/OverlayDialog.vue'
 import { useAction } from '../components/use-action.ts'
 import KubeconfigCommand from '../settings/KubeconfigCommand.vue'
+import GoBackDialog from './GoBackDialog.vue'
 import { keptAs, useBranches, type BranchDialog } from '../stores/branches.ts'
 
 const props = defineProps<{ dialog: BranchDialog }>()
@@ -21,7 +22,9 @@ const titles = {
   discard: 'Discard the branch?',
   kubeconfig: 'Use kubectl on the branch',
   replace: 'Replace the branch?',
+  unscored: 'Branch without a score?',
   refused: 'Cannot branch from there',
+  notGoneBack: 'Cannot go back there',
 }
 
 const close = (): void => (branches.dialog = undefined)
@@ -37,7 +40,7 @@ const name = computed({
   get: () => typedName.value ?? freeName(`${branches.branch?.original.slice(0, 30)}-branch`, taken.value),
   set: (value: string) => (typedName.value = value),
 })
-if (props.dialog.type === 'keep')
+if (props.dialog.type === 'keep' && !branches.inLesson)
   call('lab.list', null).then((labs) => (taken.value = labs), reportFailure('The labs were not listed'))
 
 function keep(open: boolean): void {
@@ -53,6 +56,10 @@ function keep(open: boolean): void {
   })
 }
 
+function keepInLesson(): void {
+  void run(() => call('branch.keep', { name: '' }).then(branches.leaveView).then(close))
+}
+
 function discard(): void {
   void run(() => call('branch.discard', null).then(branches.leaveView).then(close))
 }
@@ -65,9 +72,19 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
 </script>
 
 <template>
-  <OverlayDialog :title="titles[dialog.type]" :error="error">
+  <GoBackDialog v-if="dialog.type === 'goBack'" :target="dialog.target" />
+  <OverlayDialog v-else :title="titles[dialog.type]" :error="error">
     <template #description>
-      <template v-if="dialog.type === 'keep'">
+      <template v-if="dialog.type === 'keep' && branches.inLesson">
+        The lesson goes on in the branch, and the original is deleted.
+      </template>
+      <template v-else-if="dialog.type === 'unscored'">
+        This attempt at the incident will then be unscored, on both sides. Restart the lesson for a new score.
+      </template>
+      <template v-else-if="dialog.type === 'notGoneBack'">
+        {{ sentence(dialog.refusal.message) }} The lesson is as it was.
+      </template>
+      <template v-else-if="dialog.type === 'keep'">
         Saves the branch's cluster and workspace as a lab, and closes the branch. As in any saved lab, containers
         restart when you open it; the timeline and traffic results are not saved.
       </template>
@@ -84,7 +101,19 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
       </template>
     </template>
 
-    <form v-if="dialog.type === 'keep'" class="row" @submit.prevent="keep($event.submitter?.id === 'keep-and-open')">
+    <div v-if="dialog.type === 'keep' && branches.inLesson" class="row">
+      <button class="button" @click="close">Cancel</button>
+      <button class="button primary" :disabled="busy" @click="keepInLesson">Keep</button>
+    </div>
+    <div v-else-if="dialog.type === 'unscored'" class="row">
+      <button class="button" @click="close">Cancel</button>
+      <button class="button primary" @click="branches.branchAt(dialog.target, true)">Branch</button>
+    </div>
+    <form
+      v-else-if="dialog.type === 'keep'"
+      class="row"
+      @submit.prevent="keep($event.submitter?.id === 'keep-and-open')"
+    >
       <label>Lab name<input v-model="name" v-focus class="field fact" v-bind="nameInput" /></label>
       <button class="button primary" :disabled="busy">Keep</button>
       <button
@@ -108,7 +137,7 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
       </button>
       <button class="button danger" @click="branches.create(dialog.request)">Replace</button>
     </div>
-    <template v-else-if="dialog.type === 'refused'">
+    <template v-else-if="dialog.type === 'refused' || dialog.type === 'notGoneBack'">
       <p v-if="dialog.refusal.checkpoint">
         Restoring restarts this lab with the checkpoint's cluster and workspace. The present state is kept as “{{
           undoCheckpoint

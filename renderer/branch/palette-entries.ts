@@ -1,4 +1,4 @@
-import { GitBranch } from '@lucide/vue'
+import { GitBranch, Undo2 } from '@lucide/vue'
 import { computed, type ComputedRef } from 'vue'
 import { useNavigation } from '../stores/navigation.ts'
 import type { PaletteEntry } from '../design/palette-entry.ts'
@@ -24,13 +24,20 @@ export function useBranchEntries(): ComputedRef<readonly PaletteEntry[]> {
     const entries = [entry('Branch from here', branches.branchHere)]
     if (latestWrite)
       entries.push(entry(`Branch before ${latestWrite.title}`, () => branches.branchBeforeCommand(latestWrite)))
+    if (branches.inLesson)
+      entries.unshift({
+        ...entry('Go back to before a command (undo)', () => branches.askToGoBack()),
+        hint: 'lesson',
+        icon: Undo2,
+      })
     if (!branch) return entries
+    const keep = branches.inLesson ? 'Keep the branch, and discard the original' : 'Keep the branch as a lab'
     const other = branch.shown ? 'original' : 'branch'
     return [
       ...entries,
       entry(`Switch to the ${other}`, () => branches.show(other)),
       entry('Compare the branch with the original', () => navigation.go('compare')),
-      ...(branch.ofReplay ? [] : [entry('Keep the branch as a lab', () => (branches.dialog = { type: 'keep' }))]),
+      ...(branch.ofReplay ? [] : [entry(keep, () => (branches.dialog = { type: 'keep' }))]),
       entry('Discard the branch', () => (branches.dialog = { type: 'discard' })),
       entry("Show the branch's kubeconfig", () => (branches.dialog = { type: 'kubeconfig' })),
     ]

@@ -2,9 +2,12 @@
 import { CirclePlay } from '@lucide/vue'
 import { keyText } from '../design/keys.ts'
 import BranchBeforeButton from '../branch/BranchBeforeButton.vue'
+import GoBackButton from '../branch/GoBackButton.vue'
+import { useBranches } from '../stores/branches.ts'
 import { useExplain } from '../stores/explain.ts'
 
 const store = useExplain()
+const branches = useBranches()
 </script>
 
 <template>
@@ -16,7 +19,8 @@ const store = useExplain()
   >
     <CirclePlay :size="14" />Explain <span class="fact clip">{{ store.latest.title }}</span>
   </button>
-  <BranchBeforeButton
+  <component
+    :is="branches.inLesson ? GoBackButton : BranchBeforeButton"
     v-if="store.latestWrite"
     :command="store.latestWrite"
     :named="store.latestWrite !== store.latest"

@@ -7,6 +7,7 @@ import { useLab } from '../stores/lab.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { useSettings } from '../stores/settings.ts'
 import BranchBeforeButton from '../branch/BranchBeforeButton.vue'
+import GoBackButton from '../branch/GoBackButton.vue'
 import { useLatest } from '../bridge/stream.ts'
 import MapCanvas from '../map-canvas/MapCanvas.vue'
 import MapFrame from '../map-canvas/MapFrame.vue'
@@ -120,6 +121,7 @@ function keydown(event: KeyboardEvent): void {
         <p v-if="explanation?.partial" class="partial">
           This trace exceeds the recording limit. Steps may be missing and counts low.
         </p>
+        <GoBackButton v-if="command" class="branch" :command="command" />
         <BranchBeforeButton v-if="command" class="branch" :command="command" />
         <StepList :steps="steps" :index="player.index" @go="player.go" />
         <StepDetail v-if="player.step" :key="player.step.key" :step="player.step" />

@@ -88,7 +88,7 @@ onBeforeUnmount(() => clearInterval(timer))
           <input ref="picker" type="file" hidden @change="showImport(picker?.files?.[0])" />
           <DialogClose class="icon-button" aria-label="Close"><X :size="16" /></DialogClose>
         </div>
-        <DialogDescription v-if="branches.branch" class="second">
+        <DialogDescription v-if="branches.branch && !branches.inLesson" class="second">
           The lab “{{ branches.branch.original }}” has a branch. Keep or discard it before you open another lab.
         </DialogDescription>
         <DialogDescription v-else-if="lab.state?.ephemeral" class="problem">

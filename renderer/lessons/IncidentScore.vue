@@ -7,8 +7,12 @@ import { useTraffic } from '../traffic/store.ts'
 
 const props = defineProps<{ incident: IncidentState; best: LessonState['bestScore']; briefing: boolean }>()
 const traffic = useTraffic()
-const final = computed(() => props.incident.score)
+const final = computed(() => (props.incident.unscored ? undefined : props.incident.score))
 const lost = computed(() => (final.value ?? traffic.score)?.lost)
+const bestLost = computed(() => {
+  const [before, now] = [props.best?.lost, props.incident.score?.lost]
+  return props.incident.unscored && now !== undefined ? Math.min(before ?? now, now) : (before ?? now)
+})
 const losing = computed(() => !final.value && Boolean(lost.value) && (traffic.score?.cleanSeconds ?? Infinity) < 3)
 const isRecord = computed(() => final.value && props.best && final.value.lost < props.best.lost)
 const count = (value: number | undefined): string => (value === undefined ? '–' : countText(value))
@@ -23,13 +27,16 @@ const count = (value: number | undefined): string => (value === undefined ? '–
       </div>
       <div>
         <dt class="second">{{ isRecord ? 'Previous best' : 'Your best' }}</dt>
-        <dd class="fact">{{ count((best ?? final)?.lost) }}</dd>
+        <dd class="fact">{{ count(bestLost) }}</dd>
       </div>
       <div v-if="incident.reference !== undefined">
         <dt class="second">Reference</dt>
         <dd class="fact">{{ count(incident.reference) }}</dd>
       </div>
     </dl>
+    <p v-if="incident.unscored" class="second" role="status">
+      Unscored, because you went back or branched. Restart for a score.
+    </p>
     <p v-if="final" class="second" role="status">
       <strong>{{ isRecord ? 'A new best.' : 'The repair held.' }}</strong>
       You lost {{ count(final.lost) }} of {{ count(final.requests) }} requests.

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { FastForward, RotateCcw, Route, X } from '@lucide/vue'
+import { FastForward, RotateCcw, Route, Undo2, X } from '@lucide/vue'
 import { computed, ref } from 'vue'
 import type { LessonState } from '../../preload/contract/lessons.ts'
 import Splitter from '../design/Splitter.vue'
+import { useBranches } from '../stores/branches.ts'
 import { useExplain } from '../stores/explain.ts'
 import { useTraffic } from '../traffic/store.ts'
 import Debrief from '../lesson-text/Debrief.vue'
@@ -17,6 +18,7 @@ import { useLesson } from '../stores/lessons.ts'
 
 const props = defineProps<{ state: LessonState }>()
 const lesson = useLesson()
+const branches = useBranches()
 const explain = useExplain()
 const traffic = useTraffic()
 const page = computed(() => props.state.page)
@@ -47,6 +49,14 @@ async function skipMinute(): Promise<void> {
     <Splitter v-model="width" label="Width of the lesson" side="right" :min="320" :max="720" />
     <header>
       <h2>{{ state.title }}</h2>
+      <button
+        class="button"
+        title="Undo: go back to before one of your commands"
+        :disabled="state.phase === 'starting' || branches.replay !== undefined"
+        @click="branches.askToGoBack()"
+      >
+        <Undo2 :size="13" aria-hidden="true" />Go back…
+      </button>
       <button
         class="icon-button"
         aria-label="Restart the lesson"

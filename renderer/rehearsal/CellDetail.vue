@@ -51,7 +51,7 @@ defineExpose({ open })
         <button class="button" :class="{ danger: confirming }" @click="save">
           {{ confirming ? 'Save with Secrets' : 'Save replay…' }}
         </button>
-        <button v-if="branches.allowed" class="button primary" @click="open">
+        <button v-if="branches.allowsReplays" class="button primary" @click="open">
           <Play :size="11" fill="currentColor" aria-hidden="true" />Open replay
         </button>
       </template>

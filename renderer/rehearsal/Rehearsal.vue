@@ -68,7 +68,7 @@ const cancel = (): void => void call('rehearsal.cancel', null).catch(reportFailu
       >
         Assumptions{{ result.report.notes.length > 0 ? ` and ${counted(result.report.notes.length, 'note')}` : '' }}
       </button>
-      <button v-if="branches.allowed" class="button" title="orrery replay FILE" @click="chooseReplayFile">
+      <button v-if="branches.allowsReplays" class="button" title="orrery replay FILE" @click="chooseReplayFile">
         Open a replay file…
       </button>
       <button

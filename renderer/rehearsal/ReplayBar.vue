@@ -21,7 +21,7 @@ const time = useTime()
 const traffic = useTraffic()
 
 /** A branch that is shown has a bar of its own, and a lesson hides both. */
-const replay = computed(() => (branches.allowed && !branches.branch?.shown ? store.replay : undefined))
+const replay = computed(() => (branches.allowsReplays && !branches.branch?.shown ? store.replay : undefined))
 const isAtMoment = computed(() => time.paused && time.present <= (replay.value?.moment.time ?? 0))
 const warning = computed(() => [replay.value?.moment.difference, replay.value?.warning].join(' ').trim())
 const confirming = ref(false)

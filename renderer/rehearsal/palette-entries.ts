@@ -18,6 +18,6 @@ export function useRehearsalEntries(): ComputedRef<readonly PaletteEntry[]> {
       icon: Drama,
       run: () => openRehearseDialog(target),
     })),
-    ...(branches.allowed ? [open] : []),
+    ...(branches.allowsReplays ? [open] : []),
   ])
 }

@@ -80,7 +80,7 @@ function isDiscovery(trace: TraceSummary): boolean {
   return /^\/(api|apis|version|openapi\/.*)?$/.test(path) || /^\/(api\/v\d\w*|apis\/[^/]+(\/[^/]+)?)$/.test(path)
 }
 
-function isOutside(trace: TraceSummary): boolean {
+export function isOutside(trace: TraceSummary): boolean {
   return trace.root.where.endsWith('@outside')
 }
 

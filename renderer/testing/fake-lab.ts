@@ -240,6 +240,8 @@ export function fakeLab(
       'workspace.read': unsupported,
       'workspace.write': unsupported,
       'branch.create': unsupported,
+      'lesson.goBack': unsupported,
+      'branch.commands': () => [],
       'branch.cancel': unsupported,
       'branch.show': unsupported,
       'branch.keep': unsupported,

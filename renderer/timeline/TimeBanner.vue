@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useTime } from '../stores/time.ts'
-import { useBranches } from '../stores/branches.ts'
+import { beforeMark, useBranches, viewedInstant } from '../stores/branches.ts'
 import { ageText, clockText } from '../format/time.ts'
 import { isPast } from '../bridge/past.ts'
 import { useTimeline } from './store.ts'
@@ -31,6 +31,15 @@ const chosenMark = computed(() => timeline.marks[chosen.value])
         {{ clockText(mark.time) }} {{ mark.text }}
       </option>
     </select>
+    <button
+      v-if="branches.inLesson"
+      class="button"
+      title="Return the lesson and its cluster to this moment"
+      :disabled="branches.replay !== undefined"
+      @click="branches.askToGoBack(chosenMark ? beforeMark(chosenMark) : viewedInstant())"
+    >
+      {{ chosenMark ? 'Go back to before it' : 'Go back to here' }}
+    </button>
     <button
       v-if="branches.allowed"
       class="button"

@@ -94,7 +94,7 @@ test('a branch survives a switch of sides and of labs, and can be kept', async (
   expect(existsSync(kubeconfigPath)).toBe(false)
 })
 
-test('a branch from the timeline can be discarded, and a lesson has none', async () => {
+test('a branch from the timeline can be discarded, and waits behind a lesson', async () => {
   await page.locator('main .cover').waitFor({ state: 'detached' })
   await page.getByRole('slider', { name: 'Timeline' }).press('ArrowLeft')
   await button(page, 'Branch from here').click()
@@ -104,7 +104,7 @@ test('a branch from the timeline can be discarded, and a lesson has none', async
   const { lessons } = await bridge.call('lesson.list', null)
   await bridge.call('lesson.open', { id: lessons[0]!.id })
   await bar().waitFor({ state: 'detached' })
-  await expect(bridge.call('branch.create', { point: { type: 'now' } })).rejects.toThrow('in a lesson or an exam')
+  await expect(bridge.call('branch.discard', null)).rejects.toThrow('this lab has no branch')
   await bridge.call('lesson.close', null)
   await bar().getByText('Temporary branch').waitFor()
 

@@ -9,6 +9,7 @@ import { ExamStore } from '../../main/lab/lessons/exam/store.ts'
 import { fixturePlan } from '../../main/lab/lessons/exam/testing/fixtures.ts'
 import type { Bridge } from '../../preload/contract/bridge.ts'
 import type { LessonState } from '../../preload/contract/lessons.ts'
+import { until } from '../support/until.ts'
 import { connectBridge } from './bridge-client.ts'
 import { examPhase, ExamTerminal, openTask } from './exam-client.ts'
 import { startLab, type LabProcess } from './lab-process.ts'
@@ -155,4 +156,7 @@ test('a task of a finished exam opens as a lesson with the same parameters', asy
   expect(state).toMatchObject({ id: plan.tasks[1]!.id, kind: 'task', page: { solution: plan.tasks[1]!.solution } })
   expect(state?.page.text).toContain(plan.tasks[1]!.question)
   expect(state?.exam).toBeUndefined()
+  await until('the task is set up', 60_000, async () => (await lessonState())?.phase === 'ready')
+  expect(await bridge.call('lesson.goBack', { point: { type: 'now' } })).toBeNull()
+  expect(await lessonState()).toMatchObject({ id: state!.id, phase: 'ready', page: { text: state!.page.text } })
 })

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { BranchProgress, ExactMoment, Moment } from '../../../preload/contract/moment.ts'
+import type { BranchProgress, ExactMoment, Moment, TypedCommand } from '../../../preload/contract/moment.ts'
 import type { RecordingBridge } from '../../replay/recording.ts'
 import { revisionFloorFile, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { Checkpoints } from '../checkpoints/checkpoints.ts'
@@ -22,10 +22,16 @@ export interface BranchOptions {
   /** Default: the original's. 0 = as fast as it can. */
   readonly speed?: number
   readonly name?: string
+  /** For a lesson's lab. With `keptIn`, the branch is stored there. */
+  readonly lesson?: { readonly keptIn: string | undefined }
 }
 
 export function currentMoment(lab: Lab): Promise<ExactMoment> {
   return ask(lab, (thread) => thread.call('recording.now', null))
+}
+
+export function typedCommands(lab: Lab): Promise<readonly TypedCommand[]> {
+  return ask(lab, (thread) => thread.call('recording.commands', null))
 }
 
 /** The moment before the command that these root spans belong to. */
@@ -47,13 +53,17 @@ export async function branchLab(original: Lab, moment: Moment, options: BranchOp
   try {
     const plan = await Promise.race([cancelled, ask(original, (thread) => thread.call('recording.plan', moment))])
     if ('refusal' in plan) throw new BranchError(plan.refusal, plan.message)
-    branch = labLike(original, options.name ?? `${original.state.name}-branch`, options.speed ?? plan.speed)
-    const { paused = false, onProgress } = options
+    const { name = `${original.state.name}-branch`, paused = false, onProgress, lesson } = options
+    // A lesson's clock is at full speed while a script runs, which does not continue in the branch.
+    const speed = options.speed ?? (lesson ? plan.speed || 1 : plan.speed)
+    branch = labLike(original, name, speed, lesson?.keptIn)
     await Promise.race([cancelled, branch.startAsBranch({ lab: original.state.name, plan, paused, onProgress })])
     return branch
   } catch (error) {
     await branch?.dispose()
-    throw error instanceof BranchError ? await withNearestCheckpoint(error, original, moment.time) : error
+    throw error instanceof BranchError && !options.lesson
+      ? await withNearestCheckpoint(error, original, moment.time)
+      : error
   } finally {
     options.signal?.removeEventListener('abort', cancel)
   }
@@ -78,7 +88,7 @@ export async function keepBranch(branch: Lab, name: string): Promise<void> {
 }
 
 /** A lab with the original's settings and permissions, and nothing of its state. */
-function labLike(original: Lab, name: string, speed: number): Lab {
+function labLike(original: Lab, name: string, speed: number, keptIn: string | undefined): Lab {
   const lab = new Lab({
     ...original.options,
     name,
@@ -86,6 +96,7 @@ function labLike(original: Lab, name: string, speed: number): Lab {
     spec: original.spec,
     safe: original.state.safe,
     ephemeral: true,
+    keptIn,
     port: 0,
     kubeconfigPath: undefined,
     launchedAt: Date.now(),

@@ -1,12 +1,13 @@
 import type { BranchPoint, BranchRequest, BranchState, RefusedBranch } from '../../../preload/contract/branch.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { Comparison } from '../../../preload/contract/comparison.ts'
-import type { Moment } from '../../../preload/contract/moment.ts'
+import type { Moment, TypedCommand } from '../../../preload/contract/moment.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
-import { BranchError, branchLab, currentMoment, keepBranch, momentBefore } from './branch.ts'
+import { BranchError, branchLab, currentMoment, keepBranch, momentBefore, typedCommands } from './branch.ts'
 import { compareLabs } from './compare.ts'
+import type { LessonLabs } from './lesson-labs.ts'
 
 const labelLengthMax = 200
 
@@ -17,27 +18,40 @@ interface Split {
 
 interface Replay {
   readonly abort: AbortController
+  readonly lesson: LessonLabs | undefined
+  readonly goingBack: boolean
   progress: NonNullable<BranchState['replay']>
   done?: Promise<unknown>
 }
 
-/** The window's branch of the user's lab or of a replay: makes, shows, compares, keeps and discards it. */
+/**
+ * The window's branch of the user's lab, a replay or a lesson: makes, shows, compares, keeps and discards it. Going back
+ * in a lesson is a branch that replaces its source.
+ */
 export class BranchController {
   readonly #current: CurrentLab<Lab>
   readonly #listeners = new Set<() => void>()
   readonly #splits = new WeakMap<Lab, Split>()
+  #shownLesson: () => LessonLabs | undefined = () => undefined
   #replay: Replay | undefined
 
   constructor(current: CurrentLab<Lab>) {
     this.#current = current
-    current.onChange(() => this.#notify())
+    current.onChange(() => {
+      if (this.#replay?.lesson && this.#replay.lesson !== this.#shownLesson()) this.#replay.abort.abort()
+      this.#notify()
+    })
   }
 
   get state(): BranchState {
-    const { lab, own, branch } = this.#current
+    const { lab, own, isTemporaryShown } = this.#current
+    const inLesson = this.#shownLesson() !== undefined
+    const branch = this.#openBranch
+    const replay = this.#replay
     return {
-      allowed: !this.#current.isTemporaryShown,
-      replay: this.#replay?.progress,
+      allowed: inLesson || !isTemporaryShown,
+      ...(inLesson && { inLesson }),
+      replay: replay && { ...replay.progress, ...(replay.goingBack && { goingBack: true }) },
       branch: branch && {
         ...this.#splits.get(branch)!,
         original: this.#originalOf(branch).state.name,
@@ -49,17 +63,71 @@ export class BranchController {
     }
   }
 
+  /** While `shown` returns a lesson's labs, every call applies to them. */
+  followLessons(shown: () => LessonLabs | undefined): void {
+    this.#shownLesson = shown
+  }
+
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
 
-  async create(request: BranchRequest): Promise<RefusedBranch | null> {
-    this.#refuseInLesson()
+  create(request: BranchRequest): Promise<RefusedBranch | null> {
+    return this.#run(request, false)
+  }
+
+  goBack(request: BranchRequest): Promise<RefusedBranch | null> {
+    return this.#run(request, true)
+  }
+
+  commands(): Promise<readonly TypedCommand[]> {
+    this.#refuseInExam()
+    return typedCommands(this.#current.lab)
+  }
+
+  /** Resolves when the replay has ended and its files are gone. */
+  async cancel(): Promise<void> {
+    this.#replay?.abort.abort()
+    await this.#replay?.done?.catch(() => {})
+  }
+
+  show(side: 'branch' | 'original'): Promise<void> {
+    if (side !== 'branch' && side !== 'original') throw new LabUsageError('the side must be "branch" or "original"')
+    return this.#change((branch, lesson) =>
+      lesson ? lesson.show(side) : this.#current.showBranch(side === 'branch', branch.options.replay),
+    )
+  }
+
+  keep(name: string): Promise<void> {
+    return this.#change(async (branch, lesson) => {
+      if (lesson) return lesson.keepBranch()
+      await keepBranch(branch, name)
+      await this.#current.setBranch(undefined)
+    })
+  }
+
+  async discard(): Promise<void> {
+    await this.cancel()
+    await this.#change((_, lesson) => (lesson ?? this.#current).setBranch(undefined))
+  }
+
+  compare(at?: number): Promise<Comparison> {
+    const branch = this.#branch()
+    const labs = { original: threadOf(this.#originalOf(branch), 'original'), branch: threadOf(branch, 'branch') }
+    return compareLabs(labs, this.#splits.get(branch)!.splitAt, at)
+  }
+
+  async #run(request: BranchRequest, goingBack: boolean): Promise<RefusedBranch | null> {
+    this.#refuseInExam()
+    const lesson = this.#shownLesson()
+    if (goingBack && !lesson) throw new LabUsageError('no lesson is open')
     if (this.#replay) throw new LabUsageError('a branch is being created; wait for it or cancel it')
-    if (this.#current.branch && request.replace !== true)
+    if (!goingBack && this.#openBranch && request.replace !== true)
       throw new LabUsageError('this lab has a branch already; keep or discard it first')
-    const replay: Replay = { abort: new AbortController(), progress: {} }
+    if (lesson?.isScored && request.unscored !== true)
+      throw new LabUsageError('going back or branching leaves this incident unscored; confirm that first')
+    const replay: Replay = { abort: new AbortController(), lesson, goingBack, progress: {} }
     this.#replay = replay
     this.#notify()
     try {
@@ -74,80 +142,65 @@ export class BranchController {
     }
   }
 
-  /** Resolves when the replay has ended and its files are gone. */
-  async cancel(): Promise<void> {
-    this.#replay?.abort.abort()
-    await this.#replay?.done?.catch(() => {})
-  }
-
-  show(side: 'branch' | 'original'): Promise<void> {
-    if (side !== 'branch' && side !== 'original') throw new LabUsageError('the side must be "branch" or "original"')
-    return this.#change((branch) => this.#current.showBranch(side === 'branch', branch.options.replay))
-  }
-
-  keep(name: string): Promise<void> {
-    return this.#change(async (branch) => {
-      await keepBranch(branch, name)
-      await this.#current.setBranch(undefined)
-    })
-  }
-
-  async discard(): Promise<void> {
-    await this.cancel()
-    await this.#change(() => this.#current.setBranch(undefined))
-  }
-
-  compare(at?: number): Promise<Comparison> {
-    const branch = this.#branch()
-    const labs = { original: threadOf(this.#originalOf(branch), 'original'), branch: threadOf(branch, 'branch') }
-    return compareLabs(labs, this.#splits.get(branch)!.splitAt, at)
-  }
-
   async #open({ point, label, paused }: BranchRequest, replay: Replay): Promise<void> {
+    const { lesson, goingBack } = replay
     const source = this.#current.lab
     const original = this.#originalOf(source)
     const { signal } = replay.abort
-    const branch = await branchLab(source, await momentOf(source, point), {
+    const lab = await (lesson ? lesson.replay.bind(lesson) : branchLab)(source, await momentOf(source, point), {
       signal,
       paused: paused === true,
-      name: `${original.state.name}-branch`,
+      name: goingBack ? source.state.name : `${lesson ? 'lesson' : original.state.name}-branch`,
       onProgress: (progress) => {
         replay.progress = progress
         this.#notify()
       },
     })
-    const split = { splitAt: branch.origin!.moment.time, label: String(label ?? '').slice(0, labelLengthMax) }
-    // A branch of a branch left the original where the first one did, unless it goes back further.
-    const earlier = this.#splits.get(source)
-    this.#splits.set(branch, earlier && earlier.splitAt < split.splitAt ? earlier : split)
+    const split = { splitAt: lab.origin!.moment.time, label: String(label ?? '').slice(0, labelLengthMax) }
+    const labs = lesson ?? this.#current
     try {
       await this.#current.exclusive(async () => {
-        if (signal.aborted) return
-        if (this.#originalOf(source) !== original) throw new LabUsageError(`lab "${original.state.name}" was closed`)
-        await this.#current.setBranch(branch)
+        if (signal.aborted) throw new BranchError('cancelled', 'the replay was cancelled')
+        if (!lesson && this.#ownOriginalOf(source) !== original)
+          throw new LabUsageError(`lab "${original.state.name}" was closed`)
+        // Two labs share their history up to the earliest moment that either was replayed from.
+        const { branch } = labs
+        const earlier = branch && (goingBack || source === branch) ? this.#splits.get(branch) : undefined
+        const shared = earlier && earlier.splitAt < split.splitAt ? earlier : split
+        this.#splits.set(goingBack && branch && source !== branch ? branch : lab, shared)
+        await (goingBack ? lesson!.replace(lab, split.label) : labs.setBranch(lab))
       })
     } finally {
-      if (this.#current.branch !== branch) await branch.dispose()
+      if (labs.branch !== lab && lesson?.original !== lab) await lab.dispose()
     }
   }
 
-  #originalOf({ options }: Lab): Lab {
+  get #openBranch(): Lab | undefined {
+    return (this.#shownLesson() ?? this.#current).branch
+  }
+
+  #originalOf(lab: Lab): Lab {
+    return this.#shownLesson()?.original ?? this.#ownOriginalOf(lab)
+  }
+
+  #ownOriginalOf({ options }: Lab): Lab {
     return (options.replay && this.#current.replay) || this.#current.own
   }
 
-  #change(work: (branch: Lab) => Promise<void> | void): Promise<void> {
-    return this.#current.exclusive(async () => work(this.#branch()))
+  async #change(work: (branch: Lab, lesson: LessonLabs | undefined) => Promise<void> | void): Promise<void> {
+    await this.#current.exclusive(async () => work(this.#branch(), this.#shownLesson()))
+    this.#notify()
   }
 
   #branch(): Lab {
-    this.#refuseInLesson()
-    const { branch } = this.#current
+    this.#refuseInExam()
+    const branch = this.#openBranch
     if (!branch) throw new LabUsageError('this lab has no branch')
     return branch
   }
 
-  #refuseInLesson(): void {
-    if (!this.state.allowed) throw new LabUsageError('branches are not available in a lesson or an exam')
+  #refuseInExam(): void {
+    if (!this.state.allowed) throw new LabUsageError('an exam cannot go back or branch')
   }
 
   #notify(): void {
@@ -158,6 +211,8 @@ export class BranchController {
 async function momentOf(lab: Lab, point: BranchPoint | undefined): Promise<Moment> {
   if (point?.type === 'now') return currentMoment(lab)
   if (point?.type === 'time' && Number.isFinite(point.time)) return { time: point.time }
+  if (point?.type === 'exact' && Number.isFinite(point.time) && Number.isSafeInteger(point.events))
+    return { time: point.time, events: point.events }
   if (point?.type === 'command' && Array.isArray(point.rootIds) && point.rootIds.every(Number.isSafeInteger))
     return momentBefore(lab, point.rootIds)
   throw new LabUsageError('a branch starts now, at a time, or before a command')

@@ -21,6 +21,8 @@ export function branchServices(branches: BranchController): BranchServices {
   return {
     calls: {
       'branch.create': (request) => ask(() => branches.create(request)),
+      'lesson.goBack': (request) => ask(() => branches.goBack(request)),
+      'branch.commands': () => ask(() => branches.commands()),
       'branch.cancel': () => act(() => branches.cancel()),
       'branch.show': ({ side }) => act(() => branches.show(side)),
       'branch.keep': ({ name }) => act(() => branches.keep(name)),

@@ -1,12 +1,15 @@
 import type { LessonState } from '../../../preload/contract/lessons.ts'
+import { currentMoment } from '../branches/branch.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { storeLesson } from './continuation.ts'
 import { runnerOf } from './lesson-lab.ts'
 import type { Lesson } from './lesson.ts'
 import { noOutages, restoreOutages, watchOutages, type Outages } from './outages.ts'
+import { PlaceHistory, type PlaceMark, type ReturnPoint } from './place-history.ts'
+import type { Place, SessionSnapshot } from './place.ts'
 import type { AttemptRecord, ProgressFile } from './progress-file.ts'
 import { fingerprintOf, type SavedAttempt, type SavedAttempts } from './saved-attempts.ts'
-import { LessonSession, type SessionSnapshot } from './session.ts'
+import { LessonSession } from './session.ts'
 
 /** Virtual seconds for containers to restart, or for a node without a kubelet to become NotReady. */
 const settleSeconds = 60
@@ -20,6 +23,12 @@ export interface AttemptOptions {
   readonly progress: ProgressFile
   readonly store: SavedAttempts
   readonly saved?: SavedAttempt
+  /** For a lab that was replayed from another of the attempt. It is hidden until `takeOver`. */
+  readonly replayed?: {
+    readonly fingerprint: string
+    readonly session: SessionSnapshot
+    readonly marks: readonly PlaceMark[]
+  }
   /** The study path from which it was opened. */
   readonly path?: string
   readonly note?: string
@@ -31,20 +40,32 @@ export interface AttemptOptions {
 export class Attempt {
   readonly options: AttemptOptions
   readonly session: LessonSession
+  readonly history: PlaceHistory
   readonly #fingerprint: string
   #outages: Outages
   #note: string | undefined
   #discarded = false
   #isLessonStored = false
+  #isHidden: boolean
+  /** The attempt's other labs, one of which Continue would open until this one has been saved. */
+  #superseded: Attempt[] = []
 
   constructor(options: AttemptOptions) {
-    const { lesson, lab, saved, onChange } = options
+    const { lesson, lab, saved, replayed, onChange } = options
     this.options = options
-    this.#fingerprint = saved?.fingerprint ?? fingerprintOf(lesson)
+    this.#fingerprint = (replayed ?? saved)?.fingerprint ?? fingerprintOf(lesson)
     this.#outages = saved?.outages ?? noOutages
     this.#note = options.note
+    this.#isHidden = replayed !== undefined
+    this.history = new PlaceHistory(() => currentMoment(lab), replayed?.marks)
     const onProgress = this.#save.bind(this)
-    this.session = new LessonSession(lesson, runnerOf(lab), { onChange, onProgress }, saved?.session)
+    const onPlace = (place: Place | undefined): void => this.history.note(place)
+    this.session = new LessonSession(
+      lesson,
+      runnerOf(lab),
+      { onChange, onProgress, onPlace },
+      (replayed ?? saved)?.session,
+    )
     lab.onChange(({ phase }) => phase === 'stopping' && this.session.save())
   }
 
@@ -58,8 +79,9 @@ export class Attempt {
 
   /** Call once the lab has been launched. Failures are reported through `state`. */
   async begin(labReady: Promise<unknown>): Promise<void> {
-    const { lab, saved } = this.options
-    await (saved ? this.session.resume(this.#restore(labReady)) : this.session.start(labReady))
+    const { lab, saved, replayed } = this.options
+    if (replayed) await this.session.resumeReplayed()
+    else await (saved ? this.session.resume(this.#restore(labReady)) : this.session.start(labReady))
     if (!lab.options.keptIn || this.session.state.phase === 'failed') return
     watchOutages(lab, (outages) => {
       if (JSON.stringify(outages) === JSON.stringify(this.#outages)) return
@@ -73,11 +95,31 @@ export class Attempt {
     return this.session.goTo(pageIndex)
   }
 
+  /** This attempt in `lab`, which was replayed from its own up to `point`. */
+  replayedIn(lab: Lab, { place, marks }: ReturnPoint, note?: string): Attempt {
+    const replayed = { fingerprint: this.#fingerprint, session: this.session.rewoundTo(place), marks }
+    return new Attempt({ ...this.options, lab, saved: undefined, replayed, note })
+  }
+
+  /** Makes this lab the one whose progress is recorded, and that Continue opens. */
+  takeOver(previous: Attempt, keepsPage: boolean): void {
+    this.session.takeOver(previous.session, keepsPage)
+    previous.#isHidden = true
+    this.#isHidden = false
+    this.#superseded = [previous, ...previous.#superseded.splice(0)].filter((other) => other !== this)
+    this.session.save()
+  }
+
+  /** Continue no longer opens this lab, and its folder is removed once it has stopped. */
+  forget(): void {
+    const { lab, store } = this.options
+    if (lab.options.keptIn) store.forget(lab.options.keptIn)
+  }
+
   /** Call before the lab stops. A completed or restarted lesson's cluster is then removed. */
   leave(isRestart: boolean): void {
-    const { lab, store } = this.options
     this.#discarded = isRestart || this.session.state.completed
-    if (this.#discarded && lab.options.keptIn) store.forget(lab.options.keptIn)
+    if (this.#discarded) this.forget()
   }
 
   async #restore(labReady: Promise<unknown>): Promise<void> {
@@ -101,7 +143,8 @@ export class Attempt {
 
   #save(record: AttemptRecord, session: SessionSnapshot): void {
     const { lesson, lab, path, progress, store } = this.options
-    const { page, pageIndex, pageCount } = this.session.state
+    const { page, pageIndex, pageCount, completed } = this.session.state
+    if (this.#isHidden) return
     try {
       if (!lab.options.keptIn || this.#discarded) return
       if (!this.#isLessonStored) storeLesson(lab.options.keptIn, this.#fingerprint, lesson)
@@ -113,10 +156,11 @@ export class Attempt {
         path,
         fingerprint: this.#fingerprint,
         savedAt: record.updatedAt,
-        finished: record.completed && pageIndex === pageCount - 1,
+        finished: completed && pageIndex === pageCount - 1,
         outages: this.#outages,
         session,
       })
+      for (const other of this.#superseded.splice(0)) other.forget()
     } finally {
       progress.record(lesson, record, path)
     }

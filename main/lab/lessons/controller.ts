@@ -5,6 +5,7 @@ import type { NextLesson, SavedLesson, StudyPlan } from '../../../preload/contra
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab, LabOptions } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
+import { AttemptLabs } from './attempt-labs.ts'
 import { Attempt } from './attempt.ts'
 import { builtInIds, builtInLesson } from './catalogue.ts'
 import { continuationOf, type Continuation } from './continuation.ts'
@@ -34,7 +35,7 @@ export class LessonController {
   readonly #onChange: () => void
   readonly #progress: ProgressFile
   readonly #store: SavedAttempts
-  readonly #attempts = new WeakMap<Lab, Attempt>()
+  #labs: AttemptLabs | undefined
 
   constructor(current: CurrentLab<Lab>, onChange: () => void) {
     const { home } = current.lab.options
@@ -47,6 +48,11 @@ export class LessonController {
 
   get session(): LessonSession | undefined {
     return this.#shown?.session
+  }
+
+  /** Those of the open lesson. */
+  get labs(): AttemptLabs | undefined {
+    return this.#shown && this.#labs
   }
 
   get state(): LessonState | undefined {
@@ -137,9 +143,9 @@ export class LessonController {
         bestScore: this.#readProgress().lessons[lesson.id]?.bestScore,
         onChange: this.#onChange,
       })
-      this.#attempts.set(lab, attempt)
-      this.#shown?.leave(this.state?.id === lesson.id)
-      const replaced = this.#current.showTemporary(lab)
+      this.labs?.leave(this.state?.id === lesson.id)
+      this.#labs = new AttemptLabs(this.#current, attempt)
+      const replaced = this.#current.showTemporary(lab, this.#labs.release)
       void attempt.begin(this.#current.ready())
       await replaced
       this.#store.list()
@@ -153,7 +159,7 @@ export class LessonController {
 
   close(): Promise<void> {
     return this.#current.exclusive(async () => {
-      this.#shown?.leave(false)
+      this.labs?.leave(false)
       await this.#current.closeTemporary()
       this.#store.list()
     })
@@ -236,7 +242,7 @@ export class LessonController {
   }
 
   get #shown(): Attempt | undefined {
-    return this.#attempts.get(this.#current.lab)
+    return this.#labs?.shown
   }
 
   #attempt(): Attempt {

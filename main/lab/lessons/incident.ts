@@ -1,12 +1,15 @@
-import type { CheckResult, IncidentScore, IncidentState } from '../../../preload/contract/lessons.ts'
+import type { CheckResult, IncidentState } from '../../../preload/contract/lessons.ts'
 import type { TrafficScore } from '../../../preload/contract/traffic.ts'
 import type { ScoreTraffic } from '../../live-traffic/inputs.ts'
 import type { Lesson, StepTraffic } from './lesson.ts'
 
 /** Undefined for other lessons. */
-export function incidentState({ steps }: Lesson, score: IncidentScore | undefined): IncidentState | undefined {
+export function incidentState(
+  { steps }: Lesson,
+  outcome: Pick<IncidentState, 'score' | 'unscored'>,
+): IncidentState | undefined {
   const traffic = steps[0]?.traffic
-  return traffic && { rate: traffic.request.rate, hold: traffic.hold, reference: traffic.reference, score }
+  return traffic && { rate: traffic.request.rate, hold: traffic.hold, reference: traffic.reference, ...outcome }
 }
 
 /** A step under scored traffic. It passes when its check does and the repair holds, and then stays passed. */

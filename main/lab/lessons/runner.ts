@@ -75,6 +75,11 @@ export class LessonRunner {
     return { output: foreground.output, error: background.error ?? foreground.error ?? (await incident?.start()) }
   }
 
+  /** For a replayed cluster, in which this page's traffic is running already. */
+  adopt({ traffic }: Step): void {
+    if (traffic) this.#incident = new Incident(traffic, this.#score)
+  }
+
   /** Without `fast`, the clock keeps the user's speed. Without `explain`, the helpers do not say what they found. */
   verify(script: string, fast: boolean = true, explain: boolean = true): Promise<CheckResult> {
     const check = async (): Promise<CheckResult> => {

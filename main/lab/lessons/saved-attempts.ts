@@ -37,8 +37,9 @@ const page = v.object({
   hintsShown: v.optional(count),
   solutionShown: v.optional(v.boolean()),
 })
+const recorded = v.optional(v.object({ passedSteps: count, completed: v.boolean() }))
 const session = v.pipe(
-  v.object({ startedAt: count, seconds: count, failedChecks: count, pageIndex: count, pages: v.array(page) }),
+  v.object({ startedAt: count, seconds: count, failedChecks: count, pageIndex: count, pages: v.array(page), recorded }),
   v.check(({ pageIndex, pages }) => pageIndex < pages.length, 'the page does not exist'),
 )
 const schema = v.object({

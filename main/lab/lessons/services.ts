@@ -2,6 +2,7 @@ import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { LabCalls, LabState } from '../../../preload/contract/lab.ts'
 import type { LessonCalls, LessonStreams } from '../../../preload/contract/lessons.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
+import type { LessonLabs } from '../branches/lesson-labs.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
@@ -13,6 +14,7 @@ type Overridden = Extract<keyof LabCalls, 'lab.list' | 'lab.restart' | 'lab.rese
 
 export interface LessonServices {
   readonly controller: () => Promise<LessonController>
+  readonly shownLabs: () => LessonLabs | undefined
   readonly calls: Pick<LabServices['calls'], keyof LessonCalls | Overridden>
   readonly streams: Pick<LabServices['streams'], keyof LessonStreams>
 }
@@ -44,6 +46,7 @@ export function lessonServices(
   const restart = (): Promise<LabState> => act((lessons) => lessons.restart()).then(() => current.ready())
   return {
     controller: load,
+    shownLabs: () => controller?.labs,
     calls: {
       'lesson.list': async () => (await load()).list(),
       'lesson.plan': () => ask(async (lessons) => lessons.plan(await examResults())),

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import type { SessionSnapshot } from './place.ts'
 import type { AttemptRecord } from './progress-file.ts'
 import { LessonRunner } from './runner.ts'
-import { LessonSession, type SessionSnapshot } from './session.ts'
+import { LessonSession } from './session.ts'
 import { lessonWith } from './testing/fixtures.ts'
 
 const step = (name: string) => ({

@@ -3,6 +3,7 @@ import { LabUsageError } from '../errors/usage-error.ts'
 import { incidentState } from './incident.ts'
 import type { Lesson, Step } from './lesson.ts'
 import { readPicture } from './pictures.ts'
+import { atPlace, followedPlace, type PageState, type Place, type SessionSnapshot } from './place.ts'
 import type { AttemptRecord } from './progress-file.ts'
 import type { LessonRunner } from './runner.ts'
 
@@ -11,32 +12,17 @@ const activityGapMaxMs = 5 * 60_000
 /** How often the time spent is saved while nothing else changes. */
 const saveIntervalMs = 60_000
 
-/** What the learner has done on a page. */
-interface PageState {
-  setup?: LessonPage['setup']
-  result?: LessonPage['result']
-  hintsShown?: number
-  solutionShown?: boolean
-}
-
 interface SessionPage extends Step, PageState {
   readonly label: string
   checking?: Promise<void>
-}
-
-/** All that a session needs, beside its cluster, to be continued. */
-export interface SessionSnapshot {
-  readonly startedAt: number
-  readonly seconds: number
-  readonly failedChecks: number
-  readonly pageIndex: number
-  readonly pages: readonly PageState[]
 }
 
 export interface SessionListener {
   onChange(): void
   /** What it throws is shown to the user. */
   onProgress(attempt: AttemptRecord, snapshot: SessionSnapshot): void
+  /** The place may have changed. It is undefined when a page's setup begins. */
+  onPlace?(place: Place | undefined): void
 }
 
 /** One attempt at a lesson: the current page, and what has been set up and passed. */
@@ -49,6 +35,8 @@ export class LessonSession {
   #index: number
   #seconds: number
   #failedChecks: number
+  #recorded: SessionSnapshot['recorded']
+  #unscored: boolean
   #activeAt = Date.now()
   #savedAt = 0
   #phase: LessonState['phase'] = 'starting'
@@ -69,6 +57,8 @@ export class LessonSession {
     this.#index = saved?.pageIndex ?? 0
     this.#seconds = saved?.seconds ?? 0
     this.#failedChecks = saved?.failedChecks ?? 0
+    this.#recorded = saved?.recorded
+    this.#unscored = saved?.unscored ?? false
   }
 
   get state(): LessonState {
@@ -100,7 +90,10 @@ export class LessonSession {
         settled: this.#isSettled,
       },
       completed: this.#record().completed,
-      incident: incidentState(this.lesson, this.#record().score),
+      incident: incidentState(this.lesson, {
+        score: this.#progress().score,
+        ...(this.#unscored && { unscored: true }),
+      }),
     }
   }
 
@@ -127,6 +120,32 @@ export class LessonSession {
     return this.#prepare(() => clusterRestored)
   }
 
+  /** This attempt as it goes on in a cluster that was replayed up to `place`. */
+  rewoundTo(place: Place): SessionSnapshot {
+    return { ...atPlace(this.#handOver(), place), unscored: this.lesson.kind === 'incident' }
+  }
+
+  /** Continues in a replayed cluster, which is running. */
+  resumeReplayed(): Promise<void> {
+    for (const page of this.#pages) if (page.setup) this.runner.adopt(page)
+    return this.#prepare(() => {})
+  }
+
+  /** Takes the help, time and progress of the session in another cluster and, with `keepsPage`, its page if possible. */
+  takeOver(other: LessonSession, keepsPage: boolean): void {
+    const from = other.#handOver()
+    const follows = keepsPage && this.#phase === 'ready'
+    const taken = atPlace(from, follows ? followedPlace(this.#place(), from, this.#pages) : this.#place())
+    this.#pages.forEach((page, index) => Object.assign(page, taken.pages[index]))
+    this.#index = taken.pageIndex
+    this.#seconds = taken.seconds
+    this.#failedChecks = taken.failedChecks
+    this.#recorded = taken.recorded
+    this.#unscored ||= other.#unscored
+    this.#activeAt = Date.now()
+    this.#notePlace()
+  }
+
   async goTo(index: number): Promise<void> {
     this.#checkReady()
     if (!Number.isInteger(index) || !this.#pages[index] || (index > 0 && !this.#pages[index - 1]!.setup)) {
@@ -135,6 +154,7 @@ export class LessonSession {
     this.#countTime()
     this.#index = index
     this.#phase = 'preparing'
+    if (!this.#page.setup) this.#listener.onPlace?.(undefined)
     await this.#prepare(() => this.#listener.onChange())
   }
 
@@ -151,6 +171,7 @@ export class LessonSession {
         const changed = result.passed !== (page.result?.passed ?? false)
         const failed = asked && !result.passed
         page.result = result
+        this.#notePlace()
         if (failed) this.#failedChecks++
         this.#countTime()
         if (changed || failed || Date.now() - this.#savedAt > saveIntervalMs) this.save()
@@ -175,16 +196,8 @@ export class LessonSession {
     if (this.#phase !== 'ready') return
     this.#countTime()
     this.#savedAt = Date.now()
-    const record = this.#record()
-    const { startedAt, seconds, failedChecks } = record
-    const pages = this.#pages.map(({ setup, result, hintsShown, solutionShown }) => ({
-      setup,
-      result,
-      hintsShown,
-      solutionShown,
-    }))
     try {
-      this.#listener.onProgress(record, { startedAt, seconds, failedChecks, pageIndex: this.#index, pages })
+      this.#listener.onProgress(this.#progress(), this.#snapshot())
       this.#error = undefined
     } catch (error) {
       this.#error = `Progress was not saved: ${(error as Error).message}`
@@ -216,6 +229,7 @@ export class LessonSession {
       await first()
       await this.#setUp()
       this.#phase = 'ready'
+      this.#notePlace()
       this.#activeAt = Date.now()
       this.save()
     } catch (error) {
@@ -229,6 +243,48 @@ export class LessonSession {
     const now = Date.now()
     this.#seconds += Math.min(Math.max(now - this.#activeAt, 0), activityGapMaxMs) / 1000
     this.#activeAt = now
+  }
+
+  #place(): Place {
+    return { pageIndex: this.#index, pages: this.#pages.map(({ setup, result }) => ({ setup, result })) }
+  }
+
+  #notePlace(): void {
+    if (this.#phase === 'ready') this.#listener.onPlace?.(this.#place())
+  }
+
+  #snapshot(): SessionSnapshot {
+    return {
+      startedAt: this.#startedAt,
+      seconds: Math.round(this.#seconds),
+      failedChecks: this.#failedChecks,
+      pageIndex: this.#index,
+      pages: this.#pages.map(({ setup, result, hintsShown, solutionShown }) => ({
+        setup,
+        result,
+        hintsShown,
+        solutionShown,
+      })),
+      recorded: this.#recorded,
+    }
+  }
+
+  #handOver(): SessionSnapshot {
+    this.#countTime()
+    const { passedSteps, completed, score } = this.#progress()
+    return { ...this.#snapshot(), recorded: { passedSteps, completed, score } }
+  }
+
+  /** What is recorded: going back takes no progress away, and earns no score. */
+  #progress(): AttemptRecord {
+    const record = this.#record()
+    const { passedSteps = 0, completed = false, score } = this.#recorded ?? {}
+    return {
+      ...record,
+      passedSteps: Math.max(passedSteps, record.passedSteps),
+      completed: completed || record.completed,
+      score: this.#unscored ? score : record.score,
+    }
   }
 
   #record(): AttemptRecord {

@@ -102,11 +102,11 @@ export class CurrentLab<T extends Switchable> {
     }
   }
 
-  /** Starts and shows `next` at once, while the user's lab keeps running. Call inside `exclusive`. */
-  async showTemporary(next: T): Promise<void> {
-    const release = this.#setTemporary(next, () => this.dispose(next))
+  /** Like `showHeld`, but also starts `next`. The user's lab keeps running. Call inside `exclusive`. */
+  async showTemporary(next: T, release: () => Promise<void>): Promise<void> {
+    const previous = this.#setTemporary(next, release)
     this.launch()
-    await release?.()
+    await previous?.()
   }
 
   /** Shows one of several labs that the caller starts and stops. `release` is called when none of them is shown any

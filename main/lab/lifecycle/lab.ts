@@ -19,7 +19,7 @@ import { mergeKubeconfigFile } from './kubeconfig-file.ts'
 import { readLabFile, writeLabFile, writePrivate } from '../store/lab-file.ts'
 import { lockLab } from '../store/lock.ts'
 import { prepareFolder } from '../store/prepare-folder.ts'
-import { addSamples } from '../store/samples.ts'
+import { addSamples, declineSamples } from '../store/samples.ts'
 import { removeLeftovers } from '../store/leftovers.ts'
 import { createTemporaryFolder, removeAbandonedFolders, removeTemporaryFolder } from '../store/temporary-folder.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
@@ -208,6 +208,12 @@ export class Lab {
 
   /** Starts a new ephemeral lab by replaying another's run. Rejects with BranchError if that is not reproduced. */
   startAsBranch({ lab, onProgress, ...branch }: BranchSource): Promise<LabState> {
+    if (this.#isStored) {
+      this.acquire()
+      this.#inFolder(() => prepareFolder(this.folder))
+      // The workspace comes from the recording.
+      this.#inFolder(() => declineSamples(this.folder, this.options.product))
+    }
     return this.#startThread(this.options.launchedAt, false, { lab, onProgress, start: { branch } })
   }
 

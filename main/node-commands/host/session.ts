@@ -7,6 +7,7 @@ import { Pipe } from '../../node/runtime/processes/pipe.ts'
 import { Terminal } from '../../node/runtime/processes/terminal.ts'
 import { ExecError } from '../../node/runtime/processes/program.ts'
 import { monthNames, dayNames } from '../../programs/lib/date-text.ts'
+import { reportCommandLine } from './command-lines.ts'
 import { missingTool } from './missing-tools.ts'
 import type { Host } from './host.ts'
 
@@ -109,6 +110,7 @@ export class HostSession {
     if (this.terminal) {
       this.terminal.columns = options.columns ?? 80
       this.terminal.rows = options.rows ?? 24
+      this.terminal.onCommandLine = (text) => reportCommandLine(facts.machine.kernel, facts.machine.name, text)
       env.set('TERM', options.term ?? 'xterm-256color')
       env.set('SSH_TTY', `/dev/pts/${this.number - 1}`)
       files = [this.terminal.file, this.terminal.file, this.terminal.file]

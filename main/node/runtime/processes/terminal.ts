@@ -23,6 +23,8 @@ export class Terminal {
   foreground = 0
   /** How many times the user has typed. */
   inputs = 0
+  /** Called by a shell before it runs a command line. */
+  onCommandLine: ((text: string) => void) | undefined
   readonly file: OpenFile
   readonly #output: (bytes: Uint8Array) => void
   readonly #signalGroup: (group: number, signal: Signal) => void

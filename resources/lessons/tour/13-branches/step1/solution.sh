@@ -1,0 +1,3 @@
+# In the window: Send traffic to Service web.
+. /opt/orrery/branches.sh
+send_requests

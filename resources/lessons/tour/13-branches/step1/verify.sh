@@ -1,0 +1,2 @@
+. /opt/orrery/branches.sh
+check 'Requests are reaching web' has_traffic
