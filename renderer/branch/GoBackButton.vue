@@ -13,25 +13,31 @@ const branches = useBranches()
     v-if="branches.inLesson"
     class="button"
     :title="`Return the lesson and its cluster to just before ${command.title}`"
+    :aria-label="`Go back to before ${named ? command.title : 'this command'}`"
     :disabled="branches.replay !== undefined"
     @click="branches.askToGoBack(beforeCommand(command))"
   >
     <Undo2 :size="13" aria-hidden="true" />
-    <span v-if="named" class="clip"
-      >Go back to before <span class="fact">{{ command.title }}</span></span
+    <span class="clip"
+      >Go back<span class="rest"> to before {{ named ? command.title : 'this command' }}</span></span
     >
-    <span v-else class="clip">Go back to before this command</span>
   </button>
 </template>
 
 <style scoped>
 .button {
+  flex: none;
   align-self: center;
-  min-width: 96px;
   max-width: 280px;
   min-height: 24px;
 }
 svg {
   flex: none;
+}
+/* Beside a lesson, the terminal's bar needs the room for its tabs. */
+@media (width < 1600px) {
+  .rest {
+    display: none;
+  }
 }
 </style>

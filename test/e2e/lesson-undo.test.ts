@@ -168,7 +168,9 @@ test('the lesson on branches can be followed in the window', async () => {
   await finishStep()
   await shot('branch')
   const { traffic } = await bridge.call('branch.compare', {})
-  expect(traffic.runs.map(({ original, branch }) => [original!.summary.failed > 0, branch!.summary.failed])).toEqual([[true, 0]])
+  expect(traffic.runs.map(({ original, branch }) => [original!.summary.failed > 0, branch!.summary.failed])).toEqual([
+    [true, 0],
+  ])
   await button(region(page, 'Branch'), 'Compare').click()
   await region(page, 'Objects').getByText('restartedAt').first().waitFor()
   await shot('compare')

@@ -150,7 +150,7 @@ export class BranchController {
     const lab = await (lesson ? lesson.replay.bind(lesson) : branchLab)(source, await momentOf(source, point), {
       signal,
       paused: paused === true,
-      name: goingBack ? source.state.name : `${lesson ? 'lesson' : original.state.name}-branch`,
+      name: lesson ? original.state.name : `${original.state.name}-branch`,
       onProgress: (progress) => {
         replay.progress = progress
         this.#notify()
