@@ -64,7 +64,9 @@ test("the tour's tested solutions are the commands in its text", () => {
     .flatMap((id) => builtInLesson(id).steps)
   const commands = (text: string) => [...text.matchAll(/```bash\n(.*?)```\{\{exec/gs)].map(([, code]) => code).join('')
   expect(steps).not.toEqual([])
-  expect(steps.map(({ text }) => commands(text))).toEqual(steps.map(({ solution }) => solution))
+  // A solution may end with a stand-in for what the text has the learner do in the window.
+  const typed = (solution = '') => solution.replace(/^# In the window: .*/ms, '')
+  expect(steps.map(({ text }) => commands(text))).toEqual(steps.map(({ solution }) => typed(solution)))
 })
 
 test.each([

@@ -1,3 +1,4 @@
+kubectl get pods
 # In the window: Send traffic to Service web.
 . /opt/orrery/branches.sh
 send_requests
