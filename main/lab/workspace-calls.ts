@@ -3,7 +3,7 @@ import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { WorkspaceCalls } from '../../preload/contract/workspace.ts'
 import { WorkspaceFolder, workspaceLimits } from '../console/workspace-folder.node.ts'
-import { editableText, type EditableText } from './editable-text.ts'
+import { editableText, type EditableText } from './host/editable-text.ts'
 
 const bytesMax = 3 * 1_048_576
 const tooLarge = 'the editor handles files up to 3 MiB'

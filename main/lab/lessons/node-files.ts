@@ -1,5 +1,5 @@
 import type { RunCommand } from '../../console/run-command.ts'
-import { editableText, type EditableText } from '../editable-text.ts'
+import { editableText, type EditableText } from '../host/editable-text.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 
 const bytesMax = 64 * 1024
