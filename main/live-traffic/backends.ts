@@ -1,6 +1,7 @@
-import type { EndpointSlice, Pod } from '../api/generated/types.ts'
+import type { EndpointSlice, Pod, Service } from '../api/generated/types.ts'
 import { replicaSetKind } from '../api/kinds/apps/replica-set.ts'
 import { podKind } from '../api/kinds/core/pod.ts'
+import { serviceKind } from '../api/kinds/core/service.ts'
 import { endpointSliceKind, serviceNameLabel } from '../api/kinds/discovery/endpoint-slice.ts'
 import type { Machine } from '../kernel/machine.ts'
 import type { Endpoint } from '../kernel/network/connection.ts'
@@ -30,6 +31,9 @@ export type PodCondition =
   | { readonly type: 'other-address'; readonly address: string }
   | { readonly type: 'listening' }
 
+/** What the selector of a Service without ready endpoints finds. */
+export type Selection = 'no-selector' | 'no-pods' | 'pods'
+
 /** A container that has run this long without opening a port is not described as starting. */
 const startMaxMs = 120_000
 
@@ -53,6 +57,15 @@ export class Backends {
     let backend = this.#known.get(pod)
     if (!backend) this.#known.set(pod, (backend = this.#describe(pod)))
     return backend
+  }
+
+  /** `service` is `namespace/name`. */
+  selection(service: string): Selection {
+    const [namespace, name = ''] = service.split('/')
+    const wanted = Object.entries(this.#objects.get<Service>(serviceKind, namespace, name)?.spec?.selector ?? {})
+    if (wanted.length === 0) return 'no-selector'
+    const matches = ({ metadata }: Pod): boolean => wanted.every(([key, value]) => metadata.labels?.[key] === value)
+    return this.#objects.list<Pod>(podKind, namespace).some(matches) ? 'pods' : 'no-pods'
   }
 
   isDown(node: string): boolean {

@@ -1,7 +1,7 @@
 import type { TrafficCause } from '../../preload/contract/traffic.ts'
 import type { HttpResponse } from '../kernel/http.ts'
 import { hostPort } from '../kernel/network/connection.ts'
-import type { Backend } from './backends.ts'
+import type { Backend, Selection } from './backends.ts'
 import { proxyCause } from './proxy-causes.ts'
 import type { Hop, RequestTrace } from './request-trace.ts'
 
@@ -23,24 +23,26 @@ export interface Diagnosis {
   readonly nodes?: readonly string[]
 }
 
-/** Reads the cause of a failure from the request's trace alone. `asked` is its host and path. */
-export function diagnose(trace: RequestTrace, ending: Ending, asked: string): Diagnosis {
+type SelectionOf = (service: string) => Selection
+
+/** Reads the cause of a failure from the request's trace. `asked` is its host and path; `selectionOf` picks a fix. */
+export function diagnose(trace: RequestTrace, ending: Ending, asked: string, selectionOf: SelectionOf): Diagnosis {
   const hop = trace.hops.at(-1)
-  if (ending.type === 'unresolved') return dnsFailure(hop, ending.message, ending.answered)
+  if (ending.type === 'unresolved') return dnsFailure(hop, ending.message, ending.answered, selectionOf)
   // A proxy's retry may come too late for the client. The cause is then the node that it waited for.
   const waitedFor = ending.type === 'timed out' && trace.hops.find((each) => each.role === 'proxy' && isDown(each))
-  const down = waitedFor && connectionFailure(waitedFor, trace.decision?.proxy)
+  const down = waitedFor && connectionFailure(waitedFor, trace.decision?.proxy, selectionOf)
   if (down) return down
   const { decision } = trace
   const isProxys = decision !== undefined && ending.type === 'status'
   if (isProxys && decision.outcome === 'no-endpoints')
-    return noEndpoints(decision.service ?? '', `${decision.proxy} found`)
+    return noEndpoints(decision.service ?? '', `${decision.proxy} found`, selectionOf)
   const byProxy = isProxys ? proxyCause(decision, asked) : undefined
   const wasSent = decision?.outcome === 'timeout' || decision?.outcome === 'upstream-failed'
   if (byProxy && (!wasSent || hop?.role !== 'proxy')) return byProxy
   // A response proves that the first hop worked. Without one, the proxy itself may have failed, not its backend.
   const failed = ending.type === 'status' ? hop : (trace.hops.findLast(isBrokenProxy) ?? hop)
-  const found = failed && connectionFailure(failed, decision?.proxy)
+  const found = failed && connectionFailure(failed, decision?.proxy, selectionOf)
   if (found) return found
   const pod = hop?.backend
   if (byProxy) return { ...byProxy, pod }
@@ -81,9 +83,9 @@ export function wrongAnswer(pod: Backend | undefined, how: string): Diagnosis {
 const isDown = (hop: Hop): boolean => hop.obstacle === 'down' || hop.condition?.type === 'node-down'
 const isBrokenProxy = (hop: Hop): boolean => hop.role === 'client' && hop.condition?.type === 'node-down'
 
-function connectionFailure(hop: Hop, proxy: string | undefined): Diagnosis | undefined {
+function connectionFailure(hop: Hop, proxy: string | undefined, selectionOf: SelectionOf): Diagnosis | undefined {
   const { blockedBy, obstacle, backend: pod, destination } = hop
-  if (blockedBy) return blocked(hop, blockedBy)
+  if (blockedBy) return blocked(hop, blockedBy, selectionOf)
   if (!destination) return undefined
   const name = pod?.name ?? hostPort(destination)
   if (isDown(hop))
@@ -191,10 +193,11 @@ function podFailure(hop: Hop, pod: Backend, port: number, proxy: string | undefi
 function blocked(
   { service = '', backend: pod, translatedOn = '' }: Hop,
   fact: NonNullable<Hop['blockedBy']>,
+  selectionOf: SelectionOf,
 ): Diagnosis {
   switch (fact.type) {
     case 'no-endpoints':
-      return noEndpoints(service, 'kube-proxy had')
+      return noEndpoints(service, 'kube-proxy had', selectionOf)
     case 'no-local-endpoints':
       return {
         cause: 'no-endpoints',
@@ -221,17 +224,23 @@ function blocked(
   }
 }
 
-function noEndpoints(service: string, who: string): Diagnosis {
+const endpointFixes: Readonly<Record<Selection, string>> = {
+  'no-selector': 'It has no selector. Add one, or an EndpointSlice with its addresses.',
+  'no-pods': "Its selector matches no pod. Compare it with the pods' labels, and check that the workload has replicas.",
+  pods:
+    'None of its pods was Ready: find out why with kubectl describe pod. ' +
+    'If a drain evicted them, run several replicas with a PodDisruptionBudget.',
+}
+
+function noEndpoints(service: string, who: string, selectionOf: SelectionOf): Diagnosis {
   return {
     cause: 'no-endpoints',
     reason: `${who} no ready endpoint for Service ${service}`,
-    fix:
-      'Check that its selector matches Ready pods. To keep one through a drain, run several replicas ' +
-      'with a PodDisruptionBudget.',
+    fix: endpointFixes[selectionOf(service)],
   }
 }
 
-function dnsFailure(hop: Hop | undefined, message: string, answered: boolean): Diagnosis {
+function dnsFailure(hop: Hop | undefined, message: string, answered: boolean, selectionOf: SelectionOf): Diagnosis {
   if (answered)
     return {
       cause: 'dns',
@@ -239,7 +248,8 @@ function dnsFailure(hop: Hop | undefined, message: string, answered: boolean): D
       fix: "Check that the Service exists, that a headless one has Ready pods, and CoreDNS's Corefile.",
     }
   const fact = hop?.blockedBy
-  const found = hop && (fact || hop.obstacle === 'down' || hop.obstacle === 'partition') && connectionFailure(hop, '')
+  const found =
+    hop && (fact || hop.obstacle === 'down' || hop.obstacle === 'partition') && connectionFailure(hop, '', selectionOf)
   const start = !fact || fact.type === 'policy' ? 'the DNS query was' : 'for the DNS query,'
   const server = hop?.backend?.name ?? 'the name server'
   return {

@@ -92,7 +92,12 @@ function otherRoute({ decision }: RequestTrace, { target }: Plan): TrafficTarget
   return isTarget ? undefined : { kind, namespace, name }
 }
 
-function outcomeOf(trace: RequestTrace, ending: Ending, { node, entry }: Client, { plan, scoring }: Sender): Outcome {
+function outcomeOf(
+  trace: RequestTrace,
+  ending: Ending,
+  { node, entry }: Client,
+  { plan, scoring, backends }: Sender,
+): Outcome {
   const first = trace.hops.find(({ role }) => role === 'client')
   const last = entry ? trace.hops.findLast(({ role }) => role === 'proxy') : first
   const path = {
@@ -108,7 +113,7 @@ function outcomeOf(trace: RequestTrace, ending: Ending, { node, entry }: Client,
   const diagnosis =
     unexpected && trace.decision?.outcome !== 'redirect'
       ? wrongAnswer(path.pod, unexpected)
-      : diagnose(trace, ending, plan.host + plan.path)
+      : diagnose(trace, ending, plan.host + plan.path, (service) => backends.selection(service))
   const verb = ending.type === 'status' ? `got HTTP ${ending.status}` : ending.type
   const steps = [...trace.steps, `client: ${ending.type === 'status' ? `HTTP ${ending.status}` : ending.message}`]
   return { ...path, failure: { ...diagnosis, verb, trace: steps } }

@@ -84,6 +84,13 @@ describe('live traffic', { timeout: 120_000 }, () => {
     expect([summary.ok, summary.failures.length]).toEqual([0, 1])
   })
 
+  test.each(['empty', 'Ingress/empty'])('the fix for %s is about its selector, not about drains', async (target) => {
+    const { failures } = await lab.during(target)
+    expect(failures.map(({ fix }) => fix)).toEqual([
+      expect.stringMatching(/^Its selector matches no pod[^]*replicas\.$/),
+    ])
+  })
+
   test('an allow list refuses the address of each node that the clients enter through', async () => {
     const summary = await lab.during('Ingress/closed')
     expectCause(summary, 'forbidden', /HTTP 403: ingress-nginx refused it for Ingress closed .*not in the allow list/)
