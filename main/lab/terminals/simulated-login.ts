@@ -2,6 +2,7 @@ import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { TerminalTarget } from '../../../preload/contract/terminal.ts'
 import type { ConsoleBridge, LoginEvent, LoginInput } from '../../console/console-services.ts'
 import type { ConsoleOpen } from '../../console/console-sessions.ts'
+import { jumpHostLogin } from '../../console/jump-host-login.ts'
 import { notice, type Backend, type BackendListener, type TerminalSize } from './backend.ts'
 
 type SimulatedTarget = Exclude<TerminalTarget, { kind: 'shell' }>
@@ -10,6 +11,10 @@ const retryMs = 250
 const windowBytes = 4 * 1024
 /** Undoes what a full-screen program left on: the alternate screen, mouse reports and other modes. */
 const restoreScreen = '\x1b[?1047l\x1b[?1000l\x1b[!p'
+
+/** An exam stops the clusters of tasks that were left long ago, which is no fault. */
+const examReturnNotice =
+  'Welcome back. Your objects and files were kept while this task was closed. Use ssh to log in again.'
 
 /** Counts down, because the console's socket counts up and both share one recording. */
 let nextId = -1
@@ -27,6 +32,7 @@ export class SimulatedLogin implements Backend {
   #decoder = new TextDecoder()
   #typedAhead = ''
   #lastReason = ''
+  #hasConnected = false
   #unacknowledged = 0
   #paused = false
   #retry: NodeJS.Timeout | undefined
@@ -73,6 +79,10 @@ export class SimulatedLogin implements Backend {
     return Promise.resolve()
   }
 
+  get #isExam(): boolean {
+    return this.#target.kind === 'node' && this.#target.machine === jumpHostLogin
+  }
+
   #connect(): void {
     const bridge = this.#thread()
     if (!bridge) return this.#wait('The lab is not running')
@@ -102,7 +112,9 @@ export class SimulatedLogin implements Backend {
     if (event.type === 'unreachable') return this.#lost(event.reason)
     if (event.type === 'blocked') return this.#listener.onData(notice(`The lab is ${event.message}`))
     if (event.type === 'exit') return event.lost ? this.#lost('Connection lost') : this.#exit(event.exitCode)
-    if (this.#state === 'reconnecting') this.#listener.onData(notice('Reconnected'))
+    if (this.#state === 'reconnecting' && (this.#hasConnected || !this.#isExam))
+      this.#listener.onData(notice(this.#isExam ? examReturnNotice : 'Reconnected'))
+    this.#hasConnected = true
     this.#state = 'connected'
     this.#lastReason = ''
     this.#unacknowledged += event.bytes.length
@@ -130,7 +142,8 @@ export class SimulatedLogin implements Backend {
   }
 
   #wait(reason: string): void {
-    if (reason !== this.#lastReason) this.#listener.onData(notice(`${reason}. Waiting to connect…`))
+    // An exam's window says by itself that a task is being prepared, or has failed.
+    if (reason !== this.#lastReason && !this.#isExam) this.#listener.onData(notice(`${reason}. Waiting to connect…`))
     this.#lastReason = reason
     this.#retry = setTimeout(() => this.#connect(), retryMs).unref()
   }
