@@ -121,7 +121,7 @@ export function labServices(
       'faults.cloudTrouble': relayCall('faults.cloudTrouble'),
       'terminal.open': ({ target, columns, rows }) => terminals().open(target, columns, rows),
       'terminal.list': () => terminals().list(),
-      'terminal.write': ({ id, data }) => (terminals().write(id, data), null),
+      'terminal.write': ({ id, data, isCommand }) => (terminals().write(id, data, isCommand), null),
       'terminal.resize': ({ id, columns, rows }) => (terminals().resize(id, columns, rows), null),
       'terminal.acknowledge': ({ id, viewer, characters }) => (terminals().acknowledge(id, viewer, characters), null),
       'terminal.close': ({ id }) => (terminals().close(id), null),

@@ -38,7 +38,11 @@ export interface TerminalCalls {
     readonly result: TerminalSession
   }
   'terminal.list': { readonly argument: null; readonly result: readonly TerminalSession[] }
-  'terminal.write': { readonly argument: { readonly id: string; readonly data: string }; readonly result: null }
+  /** With `isCommand`, it fails with `unavailable` while an editor or a pager has the screen. */
+  'terminal.write': {
+    readonly argument: { readonly id: string; readonly data: string; readonly isCommand?: boolean }
+    readonly result: null
+  }
   'terminal.resize': {
     readonly argument: { readonly id: string; readonly columns: number; readonly rows: number }
     readonly result: null

@@ -50,13 +50,13 @@ function run(entry: PaletteEntry | undefined): void {
       >
         <DialogTitle class="visually-hidden">Command palette</DialogTitle>
         <DialogDescription class="visually-hidden"
-          >Type to find a view, an object, a kind or a command</DialogDescription
+          >Type to find a view, a lesson, an object, a kind or a command</DialogDescription
         >
         <input
           v-model="query"
           class="query"
           type="text"
-          placeholder="Go to a view, kind or object, or run a command…"
+          placeholder="Go to a view, lesson, kind or object, or run a command…"
           aria-label="Search"
           role="combobox"
           aria-expanded="true"

@@ -112,4 +112,9 @@ button :deep(svg) {
   width: 32px;
   color: var(--text-third);
 }
+@media (max-height: 760px) {
+  button {
+    height: 28px;
+  }
+}
 </style>

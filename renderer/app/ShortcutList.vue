@@ -9,11 +9,13 @@ import {
   DialogRoot,
   DialogTitle,
 } from 'reka-ui'
-import { keyText } from '../design/keys.ts'
+import { keyText, leaveTerminalKeys } from '../design/keys.ts'
+import { useLab } from '../stores/lab.ts'
 import { localKeys, windowShortcuts } from './shortcuts.ts'
 import './sheet.css'
 
 const emit = defineEmits<{ close: [] }>()
+const lab = useLab()
 const all = [...windowShortcuts(), ...localKeys]
 // The longest group comes last, which balances the columns.
 const names = [...new Set(all.map(({ group }) => group))].sort((a, b) => Number(a === 'Go to') - Number(b === 'Go to'))
@@ -33,6 +35,11 @@ const groups = names.map((name) => ({
           <DialogClose class="icon-button" aria-label="Close"><X :size="16" /></DialogClose>
         </header>
         <DialogDescription class="visually-hidden">All keyboard shortcuts</DialogDescription>
+        <p v-if="lab.can('terminal')" class="second">
+          What you type goes to the terminal. To use the keys without {{ keyText('mod')[0] }}, first leave it with
+          <kbd>{{ keyText(leaveTerminalKeys).join('+') }}</kbd>, or move the focus with <kbd>Tab</kbd>. A click ends
+          this.
+        </p>
         <div class="groups">
           <section v-for="group in groups" :key="group.name">
             <h2 class="third">{{ group.name }}</h2>

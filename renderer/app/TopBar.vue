@@ -10,7 +10,7 @@ import { isPast } from '../bridge/past.ts'
 import { useTimeline } from '../timeline/store.ts'
 import TimelineSlider from '../timeline/TimelineSlider.vue'
 import { useCluster } from '../stores/cluster.ts'
-import { keyText } from '../design/keys.ts'
+import { keyText, toggleTerminalKeys } from '../design/keys.ts'
 import { useLab } from '../stores/lab.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { useNotes } from '../stores/notes.ts'
@@ -166,7 +166,7 @@ const paletteKeys = keyText('mod+k').join('+')
         :class="{ on: settings.terminalOpen }"
         :aria-pressed="settings.terminalOpen"
         aria-label="Terminal"
-        :title="`Terminal (${keyText('mod+j').join('+')})`"
+        :title="`Terminal (${keyText(toggleTerminalKeys).join('+')})`"
         @click="settings.terminalOpen = !settings.terminalOpen"
       >
         <SquareTerminal :size="16" :stroke-width="1.75" />

@@ -18,11 +18,12 @@ import { useShortcuts } from '../design/keys.ts'
 import { useLab } from '../stores/lab.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import Rail from './Rail.vue'
-import { useSettings } from '../stores/settings.ts'
+import { defaultHeights, useSettings } from '../stores/settings.ts'
 import { overlay } from '../stores/overlay.ts'
 import { windowShortcuts } from './shortcuts.ts'
 import Splitter from '../design/Splitter.vue'
 import { useTerminals } from '../stores/terminals.ts'
+import { useTyping } from '../terminal/typing.ts'
 import Toasts from '../components/Toasts.vue'
 import TopBar from './TopBar.vue'
 import { availableViews, views } from './views.ts'
@@ -56,9 +57,25 @@ useDiscovery()
 useShortcuts(() => (overlay.value ? windowShortcuts().filter((shortcut) => shortcut.always) : windowShortcuts()))
 
 const hasTerminal = computed(() => settings.terminalOpen && lab.state !== undefined && lab.can('terminal'))
+useTyping({
+  shortcuts: windowShortcuts,
+  terminal: () => {
+    if (!lab.state || !lab.can('terminal') || !lesson.terminalAllowed) return 'none'
+    return settings.terminalOpen ? 'shown' : 'hidden'
+  },
+})
 /** When the lab is down, the main view shows recovery actions, which the terminal must not cover. */
 const labIsDown = computed(() => !lab.connected || lab.state?.phase === 'failed' || lab.state?.phase === 'stopped')
 const maximised = computed(() => hasTerminal.value && terminals.maximised && !labIsDown.value)
+/**
+ * In a short window, the traffic strip and the terminal give way until the view has this height, at which the map is
+ * near its full size. Dragging either above its default height takes the difference from the view.
+ */
+const viewHeight = computed(() => {
+  const overTerminal = Math.max(0, settings.terminalHeight - defaultHeights.terminal)
+  const overTraffic = traffic.exists ? Math.max(0, settings.trafficHeight - defaultHeights.traffic) : 0
+  return Math.max(200, 350 - overTerminal - overTraffic)
+})
 const view = computed(() => availableViews().find((candidate) => candidate.name === navigation.place.view) ?? views[0]!)
 watchEffect(
   () => (document.title = `${view.value.title} · ${lab.remote ? `${lab.remote.context} (real cluster) · ` : ''}Orrery`),
@@ -98,7 +115,7 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
         <LabBanner />
         <SettingWarnings />
         <TimeBanner />
-        <div v-show="!maximised" class="upper">
+        <div v-show="!maximised" class="upper" :style="{ flexBasis: `${viewHeight}px` }">
           <main id="main" ref="main" tabindex="-1" :aria-label="view.title">
             <EmptyState
               v-if="lab.remote && !lab.remote.version && view.name !== 'manual'"
@@ -126,7 +143,7 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
           v-if="hasTerminal"
           class="terminal"
           :class="{ maximised }"
-          :style="{ height: `${settings.terminalHeight}px` }"
+          :style="{ height: `${settings.terminalHeight}px`, minHeight: `${Math.min(settings.terminalHeight, 168)}px` }"
           aria-label="Terminal"
         >
           <Splitter
@@ -203,20 +220,19 @@ main {
   min-width: 0;
   min-height: 0;
   outline: none !important;
-  container: main / inline-size;
+  container: main / size;
 }
 aside {
   position: relative;
   flex: none;
-  max-width: 60%;
+  max-width: max(300px, 100% - 470px);
   min-height: 0;
   background: var(--depth-1);
 }
 .terminal {
   position: relative;
-  flex: none;
+  flex: 0 1000 auto;
   max-height: 70%;
-  min-height: 0;
   background: var(--depth-1);
 }
 .maximised {

@@ -4,9 +4,11 @@ import { resourceName, useDiscovery } from '../api/discovery.ts'
 import { referenceTo, type ApiObject } from '../api/object.ts'
 import { useBranchEntries } from '../branch/palette-entries.ts'
 import { call } from '../bridge/bridge.ts'
+import { toggleTerminalKeys } from '../design/keys.ts'
 import type { PaletteEntry } from '../design/palette-entry.ts'
 import { useHelpEntries } from '../help/palette-entries.ts'
 import { showLabs } from '../labs/labs.ts'
+import { useLessonEntries } from '../lessons/palette-entries.ts'
 import { useRehearsalEntries } from '../rehearsal/palette-entries.ts'
 import { useTrafficEntries } from '../traffic/palette-entries.ts'
 import { useCluster } from '../stores/cluster.ts'
@@ -21,8 +23,8 @@ import { useToasts } from '../stores/toasts.ts'
 import { availableViews } from './views.ts'
 
 /** Scores an entry against `query`; 0 is no match. With an empty query, views and commands rank above objects. */
-export function matchScore(query: string, entry: Pick<PaletteEntry, 'title' | 'hint' | 'fact'>): number {
-  const base = entry.fact ? 1 : 2
+export function matchScore(query: string, entry: Pick<PaletteEntry, 'title' | 'hint' | 'fact' | 'keywords'>): number {
+  const base = entry.keywords !== undefined ? 0.5 : entry.fact ? 1 : 2
   if (query === '') return base
   const title = entry.title.toLowerCase()
   let score = 0
@@ -31,12 +33,13 @@ export function matchScore(query: string, entry: Pick<PaletteEntry, 'title' | 'h
     else if (title.startsWith(word)) score += 20
     else if (title.includes(word)) score += 10
     else if (entry.hint.toLowerCase().includes(word)) score += 4
+    else if (entry.keywords?.toLowerCase().includes(word)) score += 2
     else return 0
   }
   return score + base
 }
 
-/** The palette's current entries: views, kinds, nodes, pods, clock, theme and terminals. */
+/** The palette's current entries: views, lessons, kinds, nodes, pods, clock, theme and terminals. */
 export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
   const navigation = useNavigation()
   const discovery = useDiscovery()
@@ -51,6 +54,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
   const rehearsals = useRehearsalEntries()
   const help = useHelpEntries()
   const branches = useBranchEntries()
+  const lessons = useLessonEntries()
 
   const object = (item: ApiObject): PaletteEntry => ({
     id: `object ${item.kind} ${item.metadata.namespace ?? ''}/${item.metadata.name}`,
@@ -81,7 +85,9 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
       run: () => navigation.go(view.name),
     })),
     ...shortcuts
-      .filter((shortcut) => shortcut.group === 'Time' || ['mod+j', 'mod+shift+Enter', '?'].includes(shortcut.keys))
+      .filter(
+        (shortcut) => shortcut.group === 'Time' || [toggleTerminalKeys, 'mod+shift+Enter', '?'].includes(shortcut.keys),
+      )
       .map((shortcut): PaletteEntry => ({
         id: `key ${shortcut.keys}`,
         title: shortcut.description,
@@ -184,6 +190,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
     ...branches.value,
     ...rehearsals.value,
     ...help.value,
+    ...lessons.value,
     ...discovery.listable.map((resource): PaletteEntry => ({
       id: `kind ${resourceName(resource)}`,
       title: resourceName(resource),

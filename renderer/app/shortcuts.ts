@@ -1,12 +1,13 @@
 import { useExplain } from '../stores/explain.ts'
 import { useTimeline } from '../timeline/store.ts'
-import { isMac, type Shortcut } from '../design/keys.ts'
+import { isMac, leaveTerminalKeys, toggleTerminalKeys, type Shortcut } from '../design/keys.ts'
 import { useLab } from '../stores/lab.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { overlay } from '../stores/overlay.ts'
 import { useSettings } from '../stores/settings.ts'
 import { useTerminals } from '../stores/terminals.ts'
 import { useTime } from '../stores/time.ts'
+import { leaveOrEnterTerminal } from './leave-terminal.ts'
 import { availableViews } from './views.ts'
 
 /** The global shortcuts. Tables, the map and the editor handle their own arrow keys. */
@@ -64,7 +65,15 @@ export function windowShortcuts(): readonly Shortcut[] {
       run: () => navigation.go(view.name),
     })),
     {
-      keys: 'mod+j',
+      keys: leaveTerminalKeys,
+      needs: 'terminal',
+      description: 'Leave or enter the terminal',
+      group: 'Inspector and terminal',
+      always: true,
+      run: leaveOrEnterTerminal,
+    },
+    {
+      keys: toggleTerminalKeys,
       needs: 'terminal',
       description: 'Show or hide the terminal',
       group: 'Inspector and terminal',
@@ -121,10 +130,7 @@ export const localKeys: readonly {
   { keys: isMac ? 'mod+f' : 'mod+shift+f', description: 'Search in the terminal', group: 'Inspector and terminal' },
   ...(isMac
     ? []
-    : ([
-        { keys: 'mod+shift+k', description: 'Palette from the terminal', group: 'Inspector and terminal' },
-        { keys: 'mod+shift+j', description: 'Hide the focused terminal', group: 'Inspector and terminal' },
-      ] as const)),
+    : ([{ keys: 'mod+shift+k', description: 'Palette from the terminal', group: 'Inspector and terminal' }] as const)),
   { keys: 'mod+a', description: 'Select all rows in Objects', group: 'Tables and map' },
   { keys: 'mod+Enter', description: 'Review and apply the edited YAML', group: 'Inspector and terminal' },
 ]

@@ -47,7 +47,7 @@ const highlighted = computed(() => {
       <button
         v-if="versions.range.length"
         class="button"
-        :class="{ danger: versions.isUnsupported }"
+        :class="versions.isUnsupported ? 'danger' : 'versions'"
         title="Versions of the components"
         @click="navigation.go('map', 'versions')"
       >
@@ -60,7 +60,7 @@ const highlighted = computed(() => {
       <template v-if="lab.can('simulation')">
         <ExplainButton v-if="!settings.terminalOpen" />
         <button v-if="faults.active.length" class="button primary" @click="faults.healAll()">Heal all</button>
-        <button class="button" @click="navigation.go('map', 'path', 'kubectl')"><Cable :size="13" />Paths</button>
+        <button class="button" @click="navigation.go('map', 'path', 'kubectl')"><Cable :size="13" />Connections</button>
         <button class="button" @click="navigation.go('map', 'faults')"><Zap :size="13" />Faults</button>
       </template>
     </template>
@@ -72,3 +72,12 @@ const highlighted = computed(() => {
     </template>
   </MapFrame>
 </template>
+
+<style scoped>
+/* The workloads need the room, and each node shows its version. */
+@container main (max-width: 600px) {
+  .versions {
+    display: none;
+  }
+}
+</style>

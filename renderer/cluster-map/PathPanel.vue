@@ -23,9 +23,9 @@ const endText = (end: PathEnd): string => end.pod ?? [end.process, end.machine].
 </script>
 
 <template>
-  <SidePanel label="Communication path">
+  <SidePanel label="Connection">
     <div class="body">
-      <select v-model="chosen" class="field" aria-label="Path">
+      <select v-model="chosen" class="field" aria-label="Kind of connection">
         <option v-for="(path, key) in paths" :key="key" :value="key">{{ path.title }}</option>
       </select>
       <p>{{ paths[id].purpose }}</p>

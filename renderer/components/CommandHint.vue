@@ -17,6 +17,7 @@ const props = defineProps<{
 }>()
 const lab = useLab()
 const text = computed(() => withContext(props.command, lab.state))
+const parts = computed(() => withElidedContext(props.command, lab.state).split(/(\s+)/))
 const terminals = useTerminals()
 const toasts = useToasts()
 
@@ -31,7 +32,11 @@ function copy(): void {
 <template>
   <div class="hint" :class="{ wrap }">
     <code class="fact selectable" :class="{ clip: !wrap }" :title="text"
-      ><span class="third">$ </span>{{ withElidedContext(command, lab.state) }}</code
+      ><span class="third">$ </span
+      ><template v-for="(part, index) in parts" :key="index"
+        ><span v-if="wrap && part.includes('-')" class="word">{{ part }}</span
+        ><template v-else>{{ part }}</template></template
+      ></code
     >
     <button class="icon-button" aria-label="Copy the command" title="Copy" @click="copy"><Copy :size="13" /></button>
     <button

@@ -61,4 +61,26 @@ p {
   padding: 0 var(--space-4) var(--space-4);
   overflow: auto;
 }
+@container main (max-height: 480px) {
+  header {
+    align-items: center;
+    padding-block: var(--space-2);
+  }
+  .words {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-3);
+  }
+  h1 {
+    font-size: var(--size-4);
+  }
+  p {
+    margin: 0;
+    font-size: var(--size-2);
+  }
+  .content {
+    padding-bottom: var(--space-2);
+  }
+}
 </style>

@@ -108,8 +108,6 @@ function keydown(event: KeyboardEvent): void {
     PageUp: -page,
     Home: -Infinity,
     End: Infinity,
-    j: 1,
-    k: -1,
   }
   const step = steps[event.key]
   if (event.key === 'Enter' && ordered.value[cursor.value] !== undefined) emit('choose', ordered.value[cursor.value]!)

@@ -28,8 +28,9 @@ defineProps<{ title: string; note?: string; fill?: boolean }>()
 header {
   display: flex;
   flex: none;
+  flex-wrap: wrap;
   align-items: center;
-  gap: var(--space-3);
+  gap: 0 var(--space-3);
   min-height: 36px;
   padding: 4px var(--space-3);
   border-bottom: 1px solid var(--hairline);
@@ -38,10 +39,12 @@ h2 {
   white-space: nowrap;
 }
 .note {
+  flex: 1 1 0;
   font-size: var(--size-2);
 }
 .tools {
   display: flex;
+  flex-wrap: wrap;
   gap: var(--space-1);
   margin-left: auto;
 }

@@ -14,6 +14,10 @@ export interface Shortcut {
 
 export const isMac = /mac/i.test(navigator.platform)
 
+/** Moves the focus out of the terminal and back. Ctrl+J is the shell's, so it needs Shift. */
+export const leaveTerminalKeys = isMac ? 'mod+j' : 'mod+shift+j'
+export const toggleTerminalKeys = isMac ? 'mod+shift+j' : 'mod+j'
+
 /** The key of an event in the notation of `Shortcut.keys`. */
 export function keyOf(event: KeyboardEvent): string {
   const mod = isMac ? event.metaKey : event.ctrlKey
@@ -61,7 +65,8 @@ function isTyping(target: EventTarget | null): boolean {
   )
 }
 
-const chordMs = 900
+/** The time for the second key of `g then m`. */
+export const chordMs = 900
 
 /** Handles single-key and two-key (`g then m`) shortcuts until the calling scope is disposed. */
 export function useShortcuts(shortcuts: () => readonly Shortcut[]): void {
@@ -76,7 +81,8 @@ export function useShortcuts(shortcuts: () => readonly Shortcut[]): void {
     const chord = first && performance.now() - firstAt < chordMs ? `${first} then ${key}` : key
     first = ''
     const available = shortcuts().filter((shortcut) => shortcut.always || !typing)
-    const match = available.find((shortcut) => shortcut.keys === chord)
+    const shifted = event.shiftKey ? chord.replace(/^mod\+(?=.$)/, 'mod+shift+') : chord
+    const match = available.find(({ keys }) => keys === shifted) ?? available.find(({ keys }) => keys === chord)
     if (match) {
       event.preventDefault()
       match.run()

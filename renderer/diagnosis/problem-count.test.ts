@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
+import { useCluster } from '../stores/cluster.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { show, withLab } from '../testing/mount.ts'
 import ProblemCount from './ProblemCount.vue'
@@ -31,6 +32,42 @@ test('counts the entries in Problems, and none while a lesson hides diagnoses', 
   expect(badge.text()).toBe(String(entries))
   badge.unmount()
   list.unmount()
+})
+
+test('every object in Problems has a status mark that says so, until it is repaired', async () => {
+  vi.useFakeTimers()
+  const lab = withLab('broken')
+  const service = (app: string) =>
+    lab.cluster.put({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'lost', namespace: 'default', uid: 'lost' },
+      spec: app ? { selector: { app } } : { type: 'ExternalName', externalName: 'example.test' },
+    })
+  service('typo')
+  const badge = show(ProblemCount)
+  await pass()
+  const { health } = useCluster()
+  const problems = vi.mocked(findProblems).mock.results.at(-1)!.value as ReturnType<typeof findProblems>
+  expect(new Set(problems.map(({ diagnosis }) => diagnosis.origin.kind)).size).toBeGreaterThan(2)
+  for (const { diagnosis, affected } of problems) {
+    const { mark } = health(diagnosis.origin)
+    if (mark !== 'terminating') expect(mark).toBe(diagnosis.warning ? 'pending' : 'failed')
+    for (const object of affected) expect(health(object).mark).not.toBe('running')
+  }
+  const lost = problems.find(({ diagnosis }) => diagnosis.origin.metadata.name === 'lost')!.diagnosis.origin
+  expect(health(lost).mark).toBe('failed')
+
+  // A lesson shows the symptom, but not the cause.
+  useDiagnosisVisibility().setMode('on-request')
+  await pass()
+  expect(health(lost)).toEqual({ mark: 'pending', sentence: 'No ready endpoints' })
+
+  useDiagnosisVisibility().setMode('shown')
+  service('')
+  await pass()
+  expect(health({ ...lost, spec: { type: 'ExternalName' } }).mark).toBe('running')
+  badge.unmount()
 })
 
 test('does not count again for Lease renewals, but does for an expired Lease', async () => {

@@ -1,13 +1,14 @@
 import { computed, effectScope, onScopeDispose, ReactiveEffect, shallowRef, watch, type ShallowRef } from 'vue'
 import { coalesce } from '../api/shared.ts'
 import { useCluster } from '../stores/cluster.ts'
+import { useFindings } from '../stores/findings.ts'
 import { useLab } from '../stores/lab.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { usePageHidden } from '../bridge/page-hidden.ts'
 import { useApiOutage } from './api-outage.ts'
 import { createDiagnoser } from './diagnose.ts'
 import { checkedKinds, findProblems } from './problems.ts'
-import { Snapshot, type Stored } from './snapshot.ts'
+import { Snapshot, type KindName, type Stored } from './snapshot.ts'
 import { useSnapshot } from './use-snapshot.ts'
 import { useDiagnosisVisibility } from '../stores/diagnosis-visibility.ts'
 
@@ -20,7 +21,7 @@ export interface ProblemCount {
 const backgroundPodsMax = 2_000
 const recountMs = 1_000
 
-/** The number of entries in Problems; undefined while it is hidden or not counted. */
+/** The number of entries in Problems; undefined while it is hidden or not counted. Also feeds the status marks. */
 export function useProblemCount(): Readonly<ShallowRef<ProblemCount | undefined>> {
   const lab = useLab()
   const cluster = useCluster()
@@ -51,6 +52,7 @@ export function useProblemCount(): Readonly<ShallowRef<ProblemCount | undefined>
 function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
   // The API server's own Lease is in kube-system too, so the nodes' heartbeats need no watch.
   const live = useSnapshot(checkedKinds, { Lease: 'kube-system' })
+  const findings = useFindings()
   const outage = useApiOutage(live)
   const down = computed(() => outage.value !== undefined)
 
@@ -71,12 +73,27 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
   )
 
   const effect = new ReactiveEffect(() => {
-    const problems = live.loading.value ? [] : findProblems(snapshot)
+    const diagnose = createDiagnoser(snapshot)
+    const problems = live.loading.value ? [] : findProblems(snapshot, diagnose)
+    findings.publish(
+      problems
+        .flatMap(({ diagnosis, affected }) => [diagnosis.origin, ...affected])
+        .map((object) => {
+          const { reason, warning, effect } = diagnose(object)!
+          return [object.metadata.uid ?? '-', { reason, warning, effect }]
+        }),
+    )
     const warnings = problems.filter(({ diagnosis }) => diagnosis.warning).length
     count.value = { errors: problems.length - warnings + Number(down.value), warnings }
   })
   const recount = coalesce(recountMs, () => effect.dirty && effect.run())
   effect.scheduler = () => recount.schedule()
   effect.run()
-  onScopeDispose(() => recount.cancel())
+  findings.diagnoseOther = (object) =>
+    checkedKinds.includes(object.kind as KindName) ? undefined : createDiagnoser(snapshot)(object)
+  onScopeDispose(() => {
+    recount.cancel()
+    findings.publish([])
+    findings.diagnoseOther = undefined
+  })
 }

@@ -31,8 +31,7 @@ export const checkedKinds: readonly KindName[] = [
 ]
 
 /** One entry per root cause, errors first. Replicas that fail in the same way count as one. */
-export function findProblems(snapshot: Snapshot): Problem[] {
-  const diagnose = createDiagnoser(snapshot)
+export function findProblems(snapshot: Snapshot, diagnose = createDiagnoser(snapshot)): Problem[] {
   const unhealthy = checkedKinds
     .flatMap((kind): readonly ApiObject[] => snapshot.list(kind))
     .filter((object) => diagnose(object))

@@ -185,4 +185,12 @@ function follow(operation: EtcdOperation): void {
 .graph {
   height: 34px;
 }
+/* The columns are stacked, and the view scrolls. */
+@container main (max-width: 815px) {
+  .columns {
+    flex: none;
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: 300px;
+  }
+}
 </style>

@@ -9,6 +9,7 @@ import { useTerminals } from '../stores/terminals.ts'
 import EmptyState from '../design/EmptyState.vue'
 import DownloadPrompt from '../downloads/DownloadPrompt.vue'
 import TerminalPanel from '../terminal/TerminalPanel.vue'
+import { useTyping } from '../terminal/typing.ts'
 import Notepad from './Notepad.vue'
 import { saveNotes, useNotes } from './notes.ts'
 import { useExam } from './store.ts'
@@ -47,6 +48,7 @@ useShortcuts(() => [
   },
   { keys: 'mod+j', description: 'Question or terminal', group: 'Everywhere', always: true, run: toggleFocus },
 ])
+useTyping({ shortcuts: () => [], terminal: () => (exam.taskReady ? 'shown' : 'none') })
 const keys = (letter: string): string => keyText(`mod+${isMac ? '' : 'shift+'}${letter}`).join('+')
 
 watch(

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Box, Clock, Copy, FileText, Globe, HardDrive, KeyRound, Layers, Network } from '@lucide/vue'
 import { computed, type Component } from 'vue'
+import { withFinding } from '../api/finding-health.ts'
 import { referenceTo, type ApiObject, type ObjectReference } from '../api/object.ts'
 import { useCluster } from '../stores/cluster.ts'
 import { useNavigation } from '../stores/navigation.ts'
@@ -64,12 +65,9 @@ const summary = computed(() => {
   if (props.node.missing) return kind.value === 'Pod' ? 'None has these labels' : 'Not found'
   return fault.value?.reason ?? (object.value ? summaryOf(object.value) : '')
 })
-const mark = computed(() => {
-  if (!object.value) return undefined
-  const found = props.diagnoses.get(object.value)
-  if (found) return found.effect || found.warning ? 'pending' : 'failed'
-  return cluster.health(object.value).mark
-})
+/** The graph has its own diagnoses, also where problems are not counted in the background. */
+const healthOf = (each: ApiObject) => withFinding(cluster.health(each), props.diagnoses.get(each))
+const mark = computed(() => object.value && healthOf(object.value).mark)
 </script>
 
 <template>
@@ -85,12 +83,12 @@ const mark = computed(() => {
         class="pod"
         data-map-item
         :aria-current="navigation.isSelected(referenceTo(pod))"
-        :aria-label="`Pod ${pod.metadata.name}, ${cluster.health(pod).mark}`"
+        :aria-label="`Pod ${pod.metadata.name}, ${healthOf(pod).mark}`"
         :aria-description="links"
-        :title="`${pod.metadata.name}\n${cluster.health(pod).sentence}`"
+        :title="`${pod.metadata.name}\n${healthOf(pod).sentence}`"
         @click="navigation.selectObject(referenceTo(pod))"
       >
-        <StateMark :mark="cluster.health(pod).mark" :size="11" /><CardName :name="pod.metadata.name" />
+        <StateMark :mark="healthOf(pod).mark" :size="11" /><CardName :name="pod.metadata.name" />
         <CardLoad :load="load.get(keyOf(referenceTo(pod)))" />
       </button>
       <p v-if="node.objects.length > pods.length" class="pod kind">and {{ node.objects.length - pods.length }} more</p>

@@ -5,6 +5,7 @@ import { resourcePath, useDiscovery } from '../api/discovery.ts'
 import { withFieldSelector } from '../api/field-selector.ts'
 import { healthOf } from '../api/kinds.ts'
 import type { ObjectReference } from '../api/object.ts'
+import { useCluster } from '../stores/cluster.ts'
 import { useLab } from '../stores/lab.ts'
 import { useTime } from '../stores/time.ts'
 import EmptyState from '../design/EmptyState.vue'
@@ -24,6 +25,7 @@ const YamlView = defineAsyncComponent(() => import('./YamlView.vue'))
 const HistoryView = defineAsyncComponent(() => import('./history/HistoryView.vue'))
 
 const discovery = useDiscovery()
+const cluster = useCluster()
 const lab = useLab()
 const time = useTime()
 const resource = computed(() => discovery.forKind(props.reference))
@@ -38,7 +40,7 @@ watch(current, (next) => next && (object.value = next), { immediate: true })
 watch(found.deleted, (last) => last && !current.value && (object.value = last))
 const gone = computed(() => object.value !== undefined && current.value === undefined && found.state.value === 'live')
 const nowSecond = computed(() => Math.floor(time.now / 1_000) * 1_000)
-const health = computed(() => object.value && healthOf(object.value, nowSecond.value))
+const health = computed(() => object.value && cluster.health(object.value, healthOf(object.value, nowSecond.value)))
 
 /** The Node's status lags behind a power-off, so this reads the lab's machine state. */
 const isOff = computed(

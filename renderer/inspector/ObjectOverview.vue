@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { conditionsOf } from '../api/health.ts'
-import { relationsOf, cachedHealth } from '../api/kinds.ts'
+import { relationsOf } from '../api/kinds.ts'
 import type { Resource } from '../api/discovery.ts'
 import { referenceTo, type ApiObject } from '../api/object.ts'
 import { useCluster } from '../stores/cluster.ts'
@@ -132,7 +132,7 @@ const isGood = (type: string | undefined, status: string | undefined): boolean =
       <h2>{{ counted(pods.length, 'pod') }}</h2>
       <ul class="pods">
         <li v-for="pod in pods.slice(0, shownPodsMax)" :key="pod.metadata.uid">
-          <StateMark :mark="cachedHealth(pod, nowSecond).mark" :size="11" /><ObjectLink :reference="referenceTo(pod)" />
+          <StateMark :mark="cluster.health(pod).mark" :size="11" /><ObjectLink :reference="referenceTo(pod)" />
         </li>
         <li v-if="pods.length > shownPodsMax" class="third">and {{ pods.length - shownPodsMax }} more</li>
       </ul>

@@ -5,6 +5,7 @@ import { useToasts } from '../stores/toasts.ts'
 import { call } from '../bridge/bridge.ts'
 import { renderMarkdown, trafficTarget } from './markdown.ts'
 import TrafficSelector from './TrafficSelector.vue'
+import { markUnbrokenWords } from './unbroken-words.ts'
 
 const props = defineProps<{ markdown: string }>()
 const root = useTemplateRef('root')
@@ -14,6 +15,7 @@ const choosingPort = ref(false)
 watchPostEffect(() => {
   const text = renderMarkdown(props.markdown)
   for (const picture of text.querySelectorAll('img')) void showPicture(picture)
+  markUnbrokenWords(text)
   root.value?.replaceChildren(text)
 })
 

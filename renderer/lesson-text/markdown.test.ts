@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { markdownToHtml, trafficTarget } from './markdown.ts'
+import { markUnbrokenWords } from './unbroken-words.ts'
 
 test.each([
   ['Run `ls` or `cat <a>`{{exec}}.', [['exec', 'cat <a>']]],
@@ -65,4 +66,12 @@ test('images do not load automatically', () => {
     [null, './a.png'],
     [null, 'https://example.com/b.png'],
   ])
+})
+
+test('a command keeps its text, and may not break inside a flag or a name', () => {
+  const root = document.createElement('div')
+  root.innerHTML = markdownToHtml('`kubectl run my-pod  --image=<b>`{{exec}}')
+  markUnbrokenWords(root)
+  expect(root.querySelector('button')!.textContent).toBe('kubectl run my-pod  --image=<b>')
+  expect([...root.querySelectorAll('.word')].map((word) => word.textContent)).toEqual(['my-pod', '--image=<b>'])
 })

@@ -45,7 +45,7 @@ async function skipMinute(): Promise<void> {
 </script>
 
 <template>
-  <aside class="lesson" :style="{ width: `${width}px` }" aria-label="Lesson">
+  <aside class="lesson" :style="{ width: `${width}px` }" aria-label="Lesson" data-instructions>
     <Splitter v-model="width" label="Width of the lesson" side="right" :min="320" :max="720" />
     <header>
       <h2>{{ state.title }}</h2>

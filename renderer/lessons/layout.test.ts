@@ -22,25 +22,22 @@ function open(kind: LessonState['kind']) {
   return { ...layout, turn }
 }
 
-test.each([
-  ['tour', false],
-  [undefined, false],
-  ['task', true],
-  ['repair', true],
-] as const)('a lesson of kind %s opens with the terminal maximised: %s', (kind, large) => {
+test.each(['tour', 'task', 'repair', 'incident'] as const)('a lesson of kind %s opens with the map in view', (kind) => {
   withLab()
+  useNavigation().go('lessons')
+  useTerminals().setMaximised(true)
   open(kind)
-  expect(useTerminals().maximised).toBe(large)
+  expect([useTerminals().maximised, useNavigation().place.view]).toEqual([false, 'map'])
 })
 
-test('the terminal stays maximised across pages until the user restores it', async () => {
+test('a terminal that the user maximised stays so until a page shows a view', async () => {
   withLab()
   const { turn } = open('task')
-  await turn(1, '', 'network')
-  expect([useTerminals().maximised, useNavigation().place.view]).toEqual([true, 'network'])
-  useTerminals().setMaximised(false)
+  useTerminals().setMaximised(true)
+  await turn(1, '')
+  expect(useTerminals().maximised).toBe(true)
   await turn(2, '', 'storage')
-  expect(useTerminals().maximised).toBe(false)
+  expect([useTerminals().maximised, useNavigation().place.view]).toEqual([false, 'storage'])
 })
 
 test("a task and its debrief do not change the user's saved layout", async () => {

@@ -19,16 +19,14 @@ export function useLessonLayout(state: () => LessonState) {
     (_, previous) => {
       const { page, kind } = state()
       const isFirst = previous === undefined
-      const handsOn = handsOnKinds.includes(kind)
-      const large = handsOn && (isFirst || terminals.maximised)
       // The first page always navigates, because the previous route belongs to another cluster.
       if (page.view || isFirst) {
         const { view, path } = placeOf(`#/${page.view ?? 'map'}`)
         navigation.go(view, ...path)
       }
-      if (!large) return
-      settings.openTerminalTemporarily()
-      terminals.setMaximised(true)
+      if (!handsOnKinds.includes(kind)) return
+      if (isFirst) settings.openTerminalTemporarily()
+      if (settings.terminalOpen) terminals.focus()
     },
     { immediate: true },
   )

@@ -6,7 +6,7 @@ import { paths, type PathId } from './paths.ts'
 import { pathText } from './route.ts'
 import type { Wiring } from './wiring.ts'
 
-/** The clickable wires. The Paths button is the keyboard equivalent. */
+/** The clickable wires. The Connections button is the keyboard equivalent. */
 const props = defineProps<{ wiring: Wiring; chosen: PathId | undefined; machines: ReadonlySet<string> }>()
 const navigation = useNavigation()
 const faults = useFaults()

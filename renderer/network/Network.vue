@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useCore } from '../api/collection.ts'
 import { identityOf, referenceTo } from '../api/object.ts'
+import { useCluster } from '../stores/cluster.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { buildCommand } from '../commands/build-command.ts'
 import CommandHint from '../components/CommandHint.vue'
@@ -47,7 +48,9 @@ const tab = computed<string>({
   },
 })
 
+const cluster = useCluster()
 const rows = computed(() => serviceRows(services.items.value, slices.items.value))
+const markOf = ({ service, mark }: ServiceRow) => cluster.health(service, { mark, sentence: '' }).mark
 const shown = computed(() =>
   rows.value.filter((row) =>
     `${row.service.metadata.namespace}/${row.service.metadata.name} ${row.addresses}`
@@ -63,7 +66,7 @@ const chosen = computed(
 )
 
 const columns: readonly DataColumn<ServiceRow>[] = [
-  { title: 'Service', text: (row) => row.service.metadata.name, mark: (row) => row.mark, grows: true },
+  { title: 'Service', text: (row) => row.service.metadata.name, mark: markOf, grows: true },
   { title: 'Namespace', text: (row) => row.service.metadata.namespace ?? '', tone: () => 'quiet' },
   { title: 'Type', text: (row) => row.type },
   { title: 'Address', text: (row) => row.addresses },

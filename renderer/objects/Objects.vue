@@ -4,7 +4,7 @@ import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { everything, matchesSelector, nothing, parseSelector } from '../../main/api/machinery/labels.ts'
 import { useCollection } from '../api/collection.ts'
 import { useDiscovery } from '../api/discovery.ts'
-import { cellPrinter, cachedHealth } from '../api/kinds.ts'
+import { cellPrinter } from '../api/kinds.ts'
 import { identityOf, referenceTo, type ApiObject } from '../api/object.ts'
 import { rowIdentity, type TableRow } from '../api/table.ts'
 import { useShortcuts } from '../design/keys.ts'
@@ -25,9 +25,11 @@ import KindList from './KindList.vue'
 import NamespaceFilter from './NamespaceFilter.vue'
 import { matchesRow, tableColumns } from './table-columns.ts'
 import { useRows } from './use-rows.ts'
+import { useCluster } from '../stores/cluster.ts'
 import { useLab } from '../stores/lab.ts'
 import { ApiError } from '../api/client.ts'
 
+const cluster = useCluster()
 const lab = useLab()
 const discovery = useDiscovery()
 const navigation = useNavigation()
@@ -55,7 +57,7 @@ const columns = computed(() =>
     wide: wide.value,
     now: () => nowSecond.value,
     print: printer.value && ((column, row, now) => printer.value?.(column, row.object, now)),
-    health: (row) => cachedHealth(row.object, time.moment()),
+    health: (row) => cluster.health(row.object),
   }),
 )
 const labelFilter = computed(() => {

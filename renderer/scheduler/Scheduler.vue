@@ -111,7 +111,7 @@ const columns: readonly DataColumn<Decision>[] = [
 .columns {
   display: grid;
   flex: 1;
-  grid-template-columns: repeat(auto-fit, minmax(400px, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(min(400px, 100%), 1fr));
   gap: var(--space-3);
   min-height: 340px;
 }

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useCore } from '../api/collection.ts'
 import { identityOf, referenceTo, type ApiObject } from '../api/object.ts'
+import { useCluster } from '../stores/cluster.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { buildCommand } from '../commands/build-command.ts'
 import CommandHint from '../components/CommandHint.vue'
@@ -44,6 +45,7 @@ const tab = computed<string>({
 })
 
 const matches = (text: string): boolean => text.toLowerCase().includes(search.value.trim().toLowerCase())
+const cluster = useCluster()
 const rows = computed(() =>
   claimRows({
     claims: claims.items.value,
@@ -52,7 +54,7 @@ const rows = computed(() =>
     classesUnknown: classes.state.value !== 'live',
     attachments: attachments.items.value,
     pods: pods.items.value,
-  }),
+  }).map((row) => ({ ...row, mark: cluster.health(row.claim, { mark: row.mark, sentence: '' }).mark })),
 )
 const shown = computed(() =>
   rows.value.filter(({ claim, className }) =>
@@ -103,10 +105,7 @@ const volumeColumns: readonly DataColumn<ApiObject>[] = [
   {
     title: 'Volume',
     text: (volume) => volume.metadata.name,
-    mark: (volume) =>
-      (({ Bound: 'running', Available: 'completed', Released: 'unknown', Failed: 'failed' }) as const)[
-        phaseOf(volume)
-      ] ?? 'pending',
+    mark: (volume) => cluster.health(volume).mark,
     grows: true,
   },
   { title: 'Phase', text: phaseOf },

@@ -6,6 +6,7 @@ import { useLatest } from '../bridge/stream.ts'
 import { reportFailure } from './report-failure.ts'
 
 const saveAfterMs = 400
+export const defaultHeights = { traffic: 172, terminal: 228 } as const
 
 /** The user's settings. Changes apply immediately, and the lab saves them shortly after. */
 export const useSettings = defineStore('settings', () => {
@@ -83,8 +84,8 @@ export const useSettings = defineStore('settings', () => {
     openTerminalTemporarily: () => void (unsavedTerminalOpen.value = true),
     overviewOpen: layout<boolean>('overviewOpen', true),
     trafficOpen: layout<boolean>('trafficOpen', true),
-    trafficHeight: layout<number>('trafficHeight', 172),
-    terminalHeight: layout<number>('terminalHeight', 228),
+    trafficHeight: layout<number>('trafficHeight', defaultHeights.traffic),
+    terminalHeight: layout<number>('terminalHeight', defaultHeights.terminal),
   }
 })
 

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch, watchEffect } from 'vue'
+import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { TerminalSession, TerminalTarget } from '../../preload/contract/terminal.ts'
 import { call } from '../bridge/bridge.ts'
 import { hashOf, useNavigation } from './navigation.ts'
@@ -11,6 +12,8 @@ import { useToasts } from './toasts.ts'
 /** A login on the first control-plane node. */
 export const defaultTarget: TerminalTarget = { kind: 'node', machine: '' }
 const panesMax = 4
+/** After Ctrl-C, a program such as `watch` gets this long to leave the screen. */
+const interruptWaitsMs = [100, 300, 600]
 
 /** Panes side by side. All have one target, so a tab is never part host and part simulation. */
 export interface TerminalTab {
@@ -32,6 +35,10 @@ export const useTerminals = defineStore('terminals', () => {
   const exited = ref(new Set<string>())
   /** Incremented to request keyboard focus for the terminal. */
   const focusRequests = ref(0)
+  /** The user moves through the window by keyboard, so single keys are shortcuts and not text for the terminal. */
+  const isLeft = ref(false)
+  /** The sessions with text that has been typed but not entered. */
+  const midLine = ref(new Set<string>())
   let size = { columns: 100, rows: 14 }
   watchEffect(() => saveLayout({ tabOf: tabOf.value, activeId: activeId.value }))
 
@@ -115,8 +122,25 @@ export const useTerminals = defineStore('terminals', () => {
 
   const refuse = (error: unknown): void => void toasts.failure('The command was not sent to the terminal', error)
 
+  const write = async (id: string, data: string, isCommand = false): Promise<void> => {
+    if (['\r', '\x03', '\x15'].includes(data.slice(-1))) midLine.value.delete(id)
+    else midLine.value.add(id)
+    await call('terminal.write', { id, data, ...(isCommand && { isCommand }) })
+  }
+
+  const notTyped = reportFailure('The terminal is not responding', 'not-found', 'unsupported')
+  /** Gives the active terminal keys that were typed elsewhere, and the focus for those that follow. */
+  const forward = (data: string): void => {
+    focus()
+    const deliver = (): void => {
+      if (activeTab.value && !exited.value.has(activeId.value)) write(activeId.value, data).catch(notTyped)
+    }
+    if (activeTab.value && !loading) deliver()
+    else void restore().then(deliver)
+  }
+
   /** Writes to a control-plane login, never the host's shell. */
-  const send = async (data: string): Promise<void> => {
+  const send = async (data: string, interrupt = false): Promise<void> => {
     if (sessions.value.length === 0) await restore()
     const logins = sessions.value.filter(
       ({ id, target }) => target.kind === 'node' && target.machine === '' && !exited.value.has(id),
@@ -125,7 +149,17 @@ export const useTerminals = defineStore('terminals', () => {
     if (!login) return
     activeId.value = login.id
     focus()
-    await call('terminal.write', { id: login.id, data }).catch(refuse)
+    if (interrupt) await write(login.id, '\x03').catch(refuse)
+    const waitsMs = interrupt ? [...interruptWaitsMs] : []
+    for (;;) {
+      try {
+        return await write(login.id, data, true)
+      } catch (error) {
+        const waitMs = error instanceof BridgeError && error.code === 'unavailable' ? waitsMs.shift() : undefined
+        if (waitMs === undefined) return refuse(error)
+        await new Promise((resolve) => setTimeout(resolve, waitMs))
+      }
+    }
   }
 
   /** Types a command. The user presses Enter. */
@@ -134,9 +168,8 @@ export const useTerminals = defineStore('terminals', () => {
 
   /** Runs lines of a lesson, after Ctrl-C if `interrupt` is set. */
   const run = async (lines: string, interrupt: boolean): Promise<void> => {
-    if (interrupt) await send('\x03')
     // Replaces control characters, because a tab would trigger completion.
-    await send(`${lines.replace(/[^\P{Cc}\n]/gu, ' ').replaceAll('\n', '\r')}\r`)
+    await send(`${lines.replace(/[^\P{Cc}\n]/gu, ' ').replaceAll('\n', '\r')}\r`, interrupt)
   }
 
   return {
@@ -148,8 +181,14 @@ export const useTerminals = defineStore('terminals', () => {
     exited,
     focusRequests,
     focus,
+    isLeft,
+    isMidLine: computed(() => midLine.value.has(activeId.value)),
+    write,
+    forward,
     maximised: computed(() => maximised.value),
     setMaximised,
+    /** Restores a maximised terminal without giving it the focus. */
+    uncover: () => void (maximised.value = false),
     open,
     openAndFocus,
     close,

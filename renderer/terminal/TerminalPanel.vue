@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Columns2, Laptop, Maximize2, Minimize2, Plus, SquareTerminal, X } from '@lucide/vue'
 import { computed, nextTick, onMounted, useTemplateRef, watch } from 'vue'
-import { keyText } from '../design/keys.ts'
+import { keyText, leaveTerminalKeys } from '../design/keys.ts'
 import { useLab } from '../stores/lab.ts'
 import { useSettings } from '../stores/settings.ts'
 import { defaultTarget, isHost, labelOf, useTerminals, type TerminalTab } from '../stores/terminals.ts'
@@ -35,6 +35,7 @@ const status = computed(() => {
 })
 
 const maximiseKeys = keyText('mod+shift+Enter').join('+')
+const leaveKeys = keyText(leaveTerminalKeys).join('+')
 
 function closeTab(tab: TerminalTab): void {
   for (const { id } of tab.panes) void terminals.close(id)
@@ -97,7 +98,12 @@ function move(by: number): void {
         <Laptop :size="15" />
       </button>
       <ExplainButton v-if="!exam" />
-      <span class="kind" :class="{ warning: status.warning }" role="status">{{ status.text }}</span>
+      <span class="kind" :class="{ warning: status.warning }" role="status" :title="status.text">{{
+        status.text
+      }}</span>
+      <span v-if="!exam" class="leave second" :title="`${leaveKeys} moves the focus out of the terminal and back`"
+        ><kbd>{{ leaveKeys }}</kbd> <span class="out">to leave</span><span class="in">to focus</span></span
+      >
       <button
         class="icon-button"
         aria-label="Split the terminal"
@@ -153,7 +159,8 @@ function move(by: number): void {
 }
 .list {
   display: flex;
-  min-width: 0;
+  flex: none;
+  max-width: 45%;
   overflow: auto hidden;
   scrollbar-width: none;
 }
@@ -192,6 +199,34 @@ function move(by: number): void {
 .tab:hover .close,
 .here .close {
   opacity: 1;
+}
+.leave {
+  flex: none;
+  margin-right: var(--space-1);
+  font-size: var(--size-1);
+  white-space: nowrap;
+}
+.leave span {
+  display: inline-block;
+  min-width: 4em;
+  margin-left: 2px;
+}
+.panel:has(.xterm:focus-within) .in,
+.panel:not(:has(.xterm:focus-within)) .out {
+  display: none;
+}
+/* The buttons for the last command shorten before the tabs do. */
+.tabs > :deep(.button) {
+  flex: 0 10 auto;
+  min-width: 30px;
+  justify-content: flex-start;
+  overflow: hidden;
+}
+.tabs > :deep(.button svg) {
+  flex: none;
+}
+.kind:not(.warning) {
+  flex-shrink: 1000;
 }
 .kind {
   flex: 1 1 auto;

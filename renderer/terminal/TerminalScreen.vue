@@ -163,4 +163,8 @@ watch(
 .host {
   height: 100%;
 }
+/* xterm.js checks the contrast of inverse text with the wrong colour, and turns it grey. 257 is its inverse default. */
+.host :deep(.xterm-bg-257[style*='color']) {
+  color: var(--depth-1) !important;
+}
 </style>

@@ -21,7 +21,7 @@ export function useConnection(terminal: Terminal, session: TerminalSession): voi
   terminal.onData((data) => {
     // Responses to replayed terminal queries would appear at the prompt.
     if (replaying && data.startsWith('\x1b')) return
-    if (!terminals.exited.has(id)) call('terminal.write', { id, data }).catch(failed)
+    if (!terminals.exited.has(id)) terminals.write(id, data).catch(failed)
     else if (data === '\r') void terminals.reopen(session)
   })
 

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { TimelineMark } from '../../preload/contract/time.ts'
 import type { TrafficSecond } from '../../preload/contract/traffic.ts'
 import { clockText } from '../format/time.ts'
+import LaneLabel from './LaneLabel.vue'
 import { lanesOf, type Split } from './lanes.ts'
 
 /** One labelled row for each measure and each version or pod, so that no series is told apart by colour. */
@@ -20,6 +21,7 @@ const length = computed(() => Math.max(1_000, props.to - props.from))
 const percent = (time: number): number => (100 * (time - props.from)) / length.value
 const seconds = computed(() => props.seconds.filter(({ time }) => time >= props.from && time < props.to))
 const lanes = computed(() => lanesOf(seconds.value, props.from, split.value))
+const names = computed(() => lanes.value.slice(0, lanesMax).flatMap(({ type, name }) => (type === 'share' ? name : [])))
 const crowded = computed(
   () =>
     lanes.value.length > lanesMax ||
@@ -70,7 +72,10 @@ function point(event: PointerEvent): void {
     <div class="lanes" tabindex="0" role="group" aria-label="Requests over time">
       <div v-for="lane in lanes.slice(0, lanesMax)" :key="`${lane.type} ${lane.name}`" class="row" :class="lane.type">
         <span class="clip second" :class="{ fact: lane.type === 'share' }" :title="lane.name">
-          <slot v-if="lane.type === 'share' && split === 'pods'" name="pod" :pod="lane.name">{{ lane.name }}</slot>
+          <slot v-if="lane.type === 'share' && split === 'pods'" name="pod" :pod="lane.name" :names="names"
+            ><LaneLabel :name="lane.name" :names="names"
+          /></slot>
+          <LaneLabel v-else-if="lane.type === 'share'" :name="lane.name" :names="names" />
           <template v-else>{{ lane.name }}</template>
         </span>
         <svg

@@ -11,6 +11,7 @@ import { isPast } from '../bridge/past.ts'
 import { useTimeline } from '../timeline/store.ts'
 import { openTrafficDialog, referenceOf, stopTraffic } from './actions.ts'
 import FailureList from './FailureList.vue'
+import LaneLabel from './LaneLabel.vue'
 import PodLink from './PodLink.vue'
 import { useTraffic } from './store.ts'
 import TrafficChart from './TrafficChart.vue'
@@ -63,6 +64,7 @@ function remove({ id }: TrafficRun): void {
   <section
     class="strip"
     aria-label="Traffic"
+    :class="{ open: settings.trafficOpen }"
     :style="{ height: settings.trafficOpen ? `${settings.trafficHeight}px` : undefined }"
   >
     <Splitter
@@ -131,7 +133,9 @@ function remove({ id }: TrafficRun): void {
     </div>
     <div v-if="settings.trafficOpen && traffic.shown" class="body">
       <TrafficChart :seconds="traffic.shown.seconds" v-bind="span" :marks="marks">
-        <template #pod="{ pod }"><PodLink v-bind="podOf(pod)" /></template>
+        <template #pod="{ pod, names }"
+          ><PodLink v-bind="podOf(pod)"><LaneLabel :name="pod" :names="names" /></PodLink
+        ></template>
       </TrafficChart>
       <FailureList :failures="traffic.shown.total.failures" class="causes" tabindex="-1" />
     </div>
@@ -147,6 +151,10 @@ function remove({ id }: TrafficRun): void {
   max-height: 50%;
   border-top: 1px solid var(--hairline);
   background: var(--depth-1);
+}
+.open {
+  flex-shrink: 1000;
+  min-height: 110px;
 }
 .bar {
   display: flex;

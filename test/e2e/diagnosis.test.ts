@@ -65,7 +65,7 @@ test('a link is broken until its target is created', async () => {
 })
 
 test('the keyboard navigates from Problems to the evidence, the inspector and the next command', async () => {
-  for (const key of ['Escape', 'g', 'p']) await page.keyboard.press(key)
+  for (const key of ['Escape', 'Tab', 'g', 'p']) await page.keyboard.press(key)
   const list = page.getByRole('list', { name: 'Root causes' })
   await reach(list.getByRole('button').first())
   await reach(button(/keeps exiting with code 3/), 'ArrowDown')

@@ -55,7 +55,7 @@ test('an exam shows only the task and a terminal', async () => {
     .observe(document.body, { childList: true, subtree: true })`)
   await page.keyboard.press('Control+Shift+J')
   expect(await focused()).toBe('Question')
-  for (const key of ['F1', '?', 'g', 'm', 'Control+.', 'Control+K']) await page.keyboard.press(key)
+  for (const key of ['F1', '?', 'Control+.', 'Control+K']) await page.keyboard.press(key)
   expect(await focused()).toBe('Task 1, 25%')
   expect(await page.getByRole('dialog').count()).toBe(0)
   expect(await page.locator('body').innerHTML()).not.toMatch(/SECRET|Problems|Explain|nodes ready|this computer/)

@@ -76,7 +76,7 @@ test("a repair's setup and checks leave no user traces", async () => {
   await page.emulateMedia({ colorScheme: 'light' })
   await button(/^\d+\. The shop refuses connections/).click()
   await panel().getByRole('img', { name: 'Not yet' }).first().waitFor()
-  await button('Restore the terminal').waitFor()
+  await page.getByRole('main', { name: 'Cluster map' }).waitFor()
   expect(
     await new Promise((resolve) => bridge.listen('observe.traces', { limit: 9, userOnly: true }, resolve)),
   ).toEqual([])

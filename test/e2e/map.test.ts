@@ -69,7 +69,7 @@ test('explains a command with the keyboard alone', async () => {
   ])
   await expectAccessible(page)
   await page.keyboard.press('Escape')
-  await button('Paths').waitFor()
+  await button('Connections').waitFor()
 })
 
 test('explains with one click, and links to the full trace', async () => {
@@ -90,7 +90,7 @@ test('shows protocol, identity and messages for the eight paths', async () => {
   await type('kubectl logs deploy/web')
   const wire = (await page.locator('[data-wire="kube-scheduler@controlplane"]').boundingBox())!
   await page.mouse.click(wire.x + wire.width / 2, wire.y + wire.height / 2)
-  const panel = page.getByRole('region', { name: 'Communication path' })
+  const panel = page.getByRole('region', { name: 'Connection', exact: true })
   await panel.getByText('Client certificate system:kube-scheduler').waitFor()
   await panel.getByText('HTTPS, port 6443').waitFor()
   const messages = {
@@ -151,7 +151,7 @@ test.each(['--nodes 0', '--cloud', '--spec ha --cloud'])('shows whole titles at 
     await opened.goto(other.facts.window!)
     await opened.locator('.pod').first().waitFor()
     expect(await cutTitles(opened)).toEqual([])
-    await opened.getByRole('button', { name: 'Paths' }).click()
+    await opened.getByRole('button', { name: 'Connections' }).click()
     await opened.getByText('Default identity').waitFor()
     // The map is laid out again in the frame after the panel opens.
     await opened.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))')

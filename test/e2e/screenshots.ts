@@ -114,6 +114,7 @@ async function firstSteps(lab: LabProcess, page: Page): Promise<void> {
     .first()
     .click()
   await page.getByText('ago, read-only').waitFor()
+  await page.keyboard.press('Tab')
   for (let step = 0; step < 4; step++) {
     await page.keyboard.press('.')
     await page.waitForTimeout(settleMs)

@@ -72,6 +72,7 @@ test('pause, read, step, and look back at a deleted Deployment', async () => {
   const pod = page.locator('main').getByText(/^web-/).first()
   await pod.click()
   await page.getByRole('complementary').getByRole('tab', { name: 'YAML' }).waitFor()
+  await page.keyboard.press('Tab')
   await page.keyboard.press('.')
   await shown('Deployment default/web deleted')
 

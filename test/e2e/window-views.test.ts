@@ -1,19 +1,42 @@
+import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { viewDeclarations } from '../../preload/contract/views.ts'
 import { until } from '../support/until.ts'
 import { axeViolations, expectAccessible, outsideTerminal } from './accessibility.ts'
+import { connectBridge } from './bridge-client.ts'
 import { launchBrowser } from './browser.ts'
 import { orrery, startLab, type LabProcess } from './lab-process.ts'
+import { layoutFaults } from './layout-faults.ts'
 
 const views = [
   ...viewDeclarations.map(({ name }) => name),
   'network/trace/web.default/80/tcp',
   'storage/devices',
   'objects/pods',
+  'lessons/exam',
 ]
 
-/** Every view of the built window with a populated cluster: by mouse, by keyboard, in both themes. */
+const visitTimeout = { timeout: 300_000 }
+
+async function faultsOf(page: Page, place: string): Promise<string[]> {
+  await page.waitForTimeout(500)
+  const violations = await axeViolations(page, outsideTerminal)
+  const folder = process.env.ORRERY_SCREENSHOTS
+  if (folder) await page.screenshot({ path: join(folder, `views-${place.replace(/\W+/g, '-')}.png`) })
+  return [...violations, ...(await layoutFaults(page))].map((fault) => `${place}: ${fault}`)
+}
+
+async function visitViews(page: Page, name: string): Promise<string[]> {
+  const found: string[] = []
+  for (const view of views) {
+    await page.evaluate((hash) => (location.hash = hash), `#/${view}`)
+    found.push(...(await faultsOf(page, `${name} ${view}`)))
+  }
+  return found
+}
+
+/** Every view of the built window at 1280×720, with a populated cluster: by mouse, by keyboard, in both themes. */
 describe('the views of the window', () => {
   let lab: LabProcess
   let browser: Browser
@@ -26,7 +49,7 @@ describe('the views of the window', () => {
   }
   const openPage = async (options: { readonly dark: boolean; readonly still?: boolean }): Promise<Page> => {
     const opened = await browser.newPage({
-      viewport: { width: 1280, height: 800 },
+      viewport: { width: 1280, height: 720 },
       colorScheme: options.dark ? 'dark' : 'light',
       reducedMotion: options.still ? 'reduce' : 'no-preference',
     })
@@ -91,7 +114,9 @@ describe('the views of the window', () => {
   })
 
   test('works with the keyboard alone', async () => {
-    await page.locator('main').focus()
+    await page.locator('.xterm').click()
+    await page.keyboard.press('Control+Shift+J')
+    await page.locator('main:focus').waitFor()
     await page.keyboard.press('g')
     await page.keyboard.press('o')
     await until('the objects are shown', 3_000, () => page.url().includes('#/objects'))
@@ -115,26 +140,14 @@ describe('the views of the window', () => {
     await page.getByRole('dialog').waitFor({ state: 'detached' })
   })
 
-  test.each([true, false])('has no axe violations in any view (dark: %s)', async (dark) => {
-    const seen = dark ? page : await openPage({ dark })
-    const found: string[] = []
-    const check = async (place: string): Promise<void> => {
-      const violations = await axeViolations(seen, outsideTerminal)
-      found.push(...violations.map((violation) => `${place}: ${violation}`))
-    }
-    for (const view of views) {
-      await seen.evaluate((hash) => (location.hash = hash), `#/${view}`)
-      await seen.waitForTimeout(500)
-      await check(view)
-    }
-    await seen.evaluate(() => (location.hash = '#/objects/pods'))
-    await seen.getByRole('row', { name: /\bnope\b/ }).click()
+  test('has no axe violations and no broken panel in any view or inspector tab', visitTimeout, async () => {
+    const found = await visitViews(page, 'lab')
+    await go('objects/pods')
+    await page.getByRole('row', { name: /\bnope\b/ }).click()
     for (const tab of ['Overview', 'YAML', 'Events', 'Logs', 'History']) {
-      await seen.getByRole('tab', { name: tab }).click()
-      await seen.waitForTimeout(500)
-      await check(`inspector, ${tab}`)
+      await page.getByRole('tab', { name: tab }).click()
+      found.push(...(await faultsOf(page, `lab inspector ${tab}`)))
     }
-    if (seen !== page) await seen.close()
     expect(found).toEqual([])
   })
 
@@ -175,6 +188,69 @@ describe('the views of the window', () => {
     await dialog.getByRole('link', { name: /^Manual/ }).press('Enter')
     await page.getByRole('heading', { name: 'Placeholders' }).waitFor()
     expect(page.url()).toContain('#/manual/images/placeholders')
+  })
+
+  describe('beside a lesson, with traffic, in the light theme', () => {
+    const button = (name: string) => page.getByRole('button', { name, exact: true })
+    const terminalShows = (hasText: string | RegExp) => page.locator('.xterm-rows').filter({ hasText }).waitFor()
+
+    test('the palette opens a lesson, and the map stays readable', async () => {
+      await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' })
+      await page.keyboard.press('Control+k')
+      await page.getByRole('combobox', { name: 'Search' }).fill('shop refuses connections')
+      await page
+        .getByRole('option', { name: /lesson · repair/ })
+        .first()
+        .click()
+      await terminalShows('root@controlplane')
+      await page.getByRole('img', { name: 'Not yet' }).first().waitFor()
+      const bridge = await connectBridge(lab.facts.window!)
+      await bridge.call('traffic.start', {
+        target: { kind: 'Service', namespace: 'shop', name: 'storefront' },
+        rate: 1,
+      })
+      await page.getByRole('region', { name: 'Traffic', exact: true }).waitFor()
+      await page.getByTitle('shop/storefront: No ready endpoints').locator('.mark.pending').waitFor()
+      const mapScale = () => page.locator('.ground').evaluate((ground) => Number(getComputedStyle(ground).zoom))
+      await expect.poll(mapScale).toBeGreaterThan(0.85)
+    })
+
+    test('text typed after a click goes to the terminal, and fires no shortcut', async () => {
+      const speed = page.getByRole('combobox', { name: 'Speed' })
+      const state = async () => [page.url(), await speed.inputValue(), await page.getByText(/^Hint \d of/).count()]
+      await button('Show a hint').click()
+      await page.getByText('Hint 1 of').waitFor()
+      const before = await state()
+      await page.keyboard.type('grep -c . /etc/hostname')
+      await page.getByText('Hint 1 of').click()
+      await page.keyboard.type(' | sed')
+      await page.locator('.ground').click({ position: { x: 3, y: 3 } })
+      await page.keyboard.type(' s/^/lines=/\n')
+      await terminalShows('lines=1')
+      expect(await state()).toEqual(before)
+    })
+
+    test('a clicked command is not typed into an editor, whose key hints are readable', async () => {
+      await page.keyboard.type('nano notes\n')
+      const hint = page.locator('.xterm-bg-257', { hasText: '^X' })
+      expect(await hint.evaluate((key) => getComputedStyle(key).color)).toBe('rgb(248, 249, 250)')
+      await page.getByTitle('shop/storefront: No ready endpoints').click()
+      await button('Type the command into the terminal').first().click()
+      await page.getByText('An editor or a pager is open').waitFor()
+      expect(await faultsOf(page, 'lesson editor')).toEqual([])
+      expect(await page.locator('.xterm-rows').innerText()).not.toContain('kubectl')
+      await page.keyboard.press('Control+x')
+      await terminalShows('lines=1')
+      await page.keyboard.press('Control+Shift+J')
+      await page.keyboard.press('Escape')
+      await page.getByRole('complementary', { name: 'Inspector' }).waitFor({ state: 'detached' })
+    })
+
+    test('has no axe violations and no broken panel in any view', visitTimeout, async () => {
+      await go('problems')
+      await page.locator('main').getByRole('button', { name: /^Show/ }).click()
+      expect(await visitViews(page, 'lesson')).toEqual([])
+    })
   })
 
   test('has no error on the console', () => {

@@ -8,9 +8,13 @@ import { notice, type Backend, type BackendListener, type TerminalSize } from '.
 import { openHostPty } from './host-pty.ts'
 import type { TerminalPlace } from './host-shell.ts'
 import { TerminalOutput } from './output.ts'
+import { ScreenMode } from './screen-mode.ts'
 import { SimulatedLogin } from './simulated-login.ts'
 
 const sessionsMax = 32
+const screenIsTaken =
+  'An editor or a pager is open there. Close it first: Esc and :wq (save) or :q! (discard) in vim, Ctrl+X in nano, ' +
+  'q in a pager. Or open another terminal with +.'
 
 export interface TerminalOptions {
   readonly idPrefix?: string
@@ -24,6 +28,7 @@ interface Session {
   readonly facts: TerminalSession
   readonly backend: Backend
   readonly output: TerminalOutput
+  readonly screen: ScreenMode
 }
 
 /** The open terminals. A session lives until its program exits or it is closed, whatever windows come and go. */
@@ -54,8 +59,12 @@ export class Terminals {
     }
     const id = `${this.#options.idPrefix ?? 't'}${this.#next++}`
     const output = new TerminalOutput((paused) => this.#sessions.get(id)?.backend.setPaused(paused))
+    const screen = new ScreenMode()
     const listener: BackendListener = {
-      onData: (data) => output.push(data),
+      onData: (data) => {
+        screen.read(data)
+        output.push(data)
+      },
       onExit: (exitCode) => {
         this.#sessions.delete(id)
         this.#ended.set(id, { output, exitCode })
@@ -78,7 +87,7 @@ export class Terminals {
       backend = new SimulatedLogin(login, this.#thread, size, listener, this.#options.directory)
     }
     const facts: TerminalSession = { id, target, title: titleOf(target), ...hostFacts(backend) }
-    this.#sessions.set(id, { facts, backend, output })
+    this.#sessions.set(id, { facts, backend, output, screen })
     return facts
   }
 
@@ -86,9 +95,10 @@ export class Terminals {
     return [...this.#sessions.values()].map(({ facts }) => facts)
   }
 
-  write(id: string, data: string): void {
+  write(id: string, data: string, isCommand = false): void {
     if (typeof data !== 'string') throw invalid('data must be a string')
-    const { backend, output } = this.#session(id)
+    const { backend, output, screen } = this.#session(id)
+    if (isCommand && screen.isTaken) throw new BridgeError({ code: 'unavailable', message: screenIsTaken })
     backend.write(data)
     if (data === '\x03') output.interrupt()
   }

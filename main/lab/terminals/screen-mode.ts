@@ -1,0 +1,25 @@
+/** Entering or leaving the alternate screen, or a terminal reset. */
+// eslint-disable-next-line no-control-regex -- escape sequences
+const switches = /\x1b\[\?(?:1049|1047|47)[hl]|\x1bc/g
+/** `more` stays on the normal screen, and waits at this prompt. */
+// eslint-disable-next-line no-control-regex -- escape sequences
+const morePrompt = /--More--\(\d+%\)\x1b\[m$/
+/** Longer than any of these, which can be split between two writes. */
+const tailLength = 32
+
+/** Follows a terminal's output to tell whether a program such as an editor or a pager has the screen. */
+export class ScreenMode {
+  #tail = ''
+  #isAlternate = false
+
+  get isTaken(): boolean {
+    return this.#isAlternate || morePrompt.test(this.#tail)
+  }
+
+  read(data: string): void {
+    const text = this.#tail + data
+    const last = text.match(switches)?.at(-1)
+    if (last) this.#isAlternate = last.endsWith('h')
+    this.#tail = text.slice(-tailLength)
+  }
+}
