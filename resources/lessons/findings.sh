@@ -16,10 +16,11 @@ _explain() {
 _say() { printf '%s\n' "$1"; }
 _get() { kubectl get --request-timeout=1s "$@"; }
 
-# _quote TEXT: its start on one line, or the heading of a web page.
+# _quote TEXT: its start on one line, an HTTP status line, or the heading of a web page.
 _quote() {
   local text=${1:0:2000} heading='<(title|h1)>([^<]+)<'
-  [[ $text =~ $heading ]] && text=${BASH_REMATCH[2]}
+  if [[ $text == HTTP/* ]]; then text=${text%%[$'\r\n']*}
+  elif [[ $text =~ $heading ]]; then text=${BASH_REMATCH[2]}; fi
   text=${text//[$'\n\r\t']/ }
   ((${#text} <= 100)) || text="${text:0:100}…"
   printf '"%s"' "$text"
@@ -28,18 +29,19 @@ _quote() {
 # _name KIND/NAME: such as "Deployment web".
 _name() {
   local kind=${1%%/*}
+  kind=${kind%.apps}
   case $kind in
     po | pod | pods) kind=pod ;;
     no | node | nodes) kind=node ;;
     ns | namespace | namespaces) kind=namespace ;;
     svc) kind=Service ;;
-    deploy) kind=Deployment ;;
+    deploy | deployments) kind=Deployment ;;
     cm | configmap) kind=ConfigMap ;;
     sa | serviceaccount) kind=ServiceAccount ;;
     pv) kind=PersistentVolume ;;
     pvc) kind=PersistentVolumeClaim ;;
     hpa) kind=HorizontalPodAutoscaler ;;
-    pdb) kind=PodDisruptionBudget ;;
+    pdb | poddisruptionbudget) kind=PodDisruptionBudget ;;
     crd) kind=CustomResourceDefinition ;;
     quota | resourcequota) kind=ResourceQuota ;;
     httproute) kind=HTTPRoute ;;
@@ -63,9 +65,11 @@ _namespace() {
 _api_problem() {
   case $errors in
     *'Unable to connect to the server'*x509*) echo "kubectl does not accept the API server's certificate" ;;
+    *'server localhost:8080 was refused'*) echo 'kubectl has no kubeconfig that names an API server' ;;
+    *'pods/log'*) return 1 ;; # The kubelet's refusal, which the API server passes on.
     *'must be logged in'*) echo "The API server does not accept kubectl's credentials" ;;
-    *'The connection to the server'* | *'Unable to connect to the server'* | *'context deadline exceeded'* | \
-      *'(ServiceUnavailable)'* | *'(Timeout)'* | *'cluster unreachable'*) echo 'The API server does not answer' ;;
+    *'The connection to the server'* | *'Unable to connect to the server'* | *'(Timeout)'* | *'cluster unreachable'*)
+      echo 'The API server does not answer' ;;
     *) return 1 ;;
   esac
 }
@@ -218,7 +222,8 @@ _pod_problem='
   def problem: . as $pod | (.status.conditions // [] | map({(.type): .}) | add) as $is
     | if .metadata.deletionTimestamp then "is being deleted"
       elif .spec.nodeName == null then "has not been given a node"
-        + ($is.PodScheduled.message // "" | sub("\\.? (preemption:|no new claims).*"; "") | if . == "" then . else ": " + . end)
+        + ($is.PodScheduled.message // "" | sub("\\.? (preemption:|no new claims|not found$).*"; "")
+          | if . == "" then . else ": " + . end)
       elif .status.reason then "has stopped (\(.status.reason))"
       else first(
         (.status.initContainerStatuses[]? | select(.ready | not) | .name as $name
@@ -344,7 +349,8 @@ _reworded() {
   _api_problem && return
   case $1 in
     _unreadable) eval "$note"; return ;;
-    '' | _printed) [[ $errors == *'(NotFound)'* ]] && _absent && return ;;
+    '' | _printed | _reworded)
+      [[ $errors == *'(NotFound)'* || $errors == *'have a resource type'* ]] && _absent && return ;;
   esac
   [[ $sentence == *'\('* ]] || { _say "$sentence"; return; }
   [ "$1" = _unwanted ] && shift
@@ -359,7 +365,7 @@ _reworded() {
     elif type == "object" then to_entries | map("\(.key)=\(.value)") | words elif . == null or . == "" then "none"
     else tostring end;'
   if ((${#object[@]})); then _get -o json "${object[@]}" | jq -er "$words \"$sentence\""
-  else [ -n "$output" ] && jq -ner --arg text "${output:0:200}" "$words \$text | \"$sentence\""; fi ||
+  else jq -ner --arg text "${output:0:4000}" "$words \$text | \"$sentence\""; fi ||
     if [ -n "$note" ]; then eval "$note"; else _error; fi
 }
 
@@ -390,5 +396,5 @@ _more_rights() {
   [[ $who == system:serviceaccount:* ]] && who="ServiceAccount ${who##*:}"
   extra=$(grep -Ev -- "^($2)\$" <<< "$1" | sort -u |
     awk 'NR <= 3 { printf "%s%s", (NR > 1 ? ", " : ""), $0 } END { if (NR > 3) printf " and %d more", NR - 3 }')
-  echo "In the namespace $4, $who has these rights too: $extra"
+  echo "In the namespace $4, $who has rights that it should not: $extra"
 }

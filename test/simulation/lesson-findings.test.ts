@@ -86,7 +86,7 @@ test.each([
   ['probes_server livenessProbe 60 deployment/site', 'The container has no liveness probe.'],
   [
     "only_rights 'get pods' system:serviceaccount:default:app default",
-    'In the namespace default, ServiceAccount app has these rights too: delete pods.',
+    'In the namespace default, ServiceAccount app has rights that it should not: delete pods.',
   ],
   ["happened ' create roles ' ' create namespaces '", "The cluster's history shows these steps in another order."],
   ['not field pod/typo .kind', 'Pod typo exists.'],

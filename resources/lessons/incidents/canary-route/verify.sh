@@ -8,10 +8,13 @@ split='.items | length == 1 and (.[0].spec.rules | length > 0 and all(
 serves() {
   local selector
   selector=$(field "service/$1" .spec.selector -n shop | jq -r 'to_entries | map("\(.key)=\(.value)") | join(",")')
-  satisfies pods ".items | length > 0 and all(.spec.containers[0].image == \"registry.example/shop/storefront:$2\")" \
+  saying "The pods behind $1 run: "'\([.items[].spec.containers[0].image] | unique | words)' \
+    satisfies pods ".items | length > 0 and all(.spec.containers[0].image == \"registry.example/shop/storefront:$2\")" \
     -n shop -l "$selector"
 }
 canary_works() { serves storefront-canary 2.0 && prints '2.0, prices in EUR' responds storefront-canary 80 -n shop; }
 check 'storefront-canary serves release 2.0, in euros' canary_works
-check 'The only route sends 10% to the canary and 90% to storefront' satisfies httproutes "$split" -n shop
+check 'The only route sends 10% to the canary and 90% to storefront' \
+  saying 'Routes: \(.items | length). Weights: \([.items[].spec.rules[]?
+    | [.backendRefs[]? | "\(.name) \(.weight)"] | words] | join("; ") | words)' satisfies httproutes "$split" -n shop
 guard 'The Service storefront serves release 1.4' serves storefront 1.4

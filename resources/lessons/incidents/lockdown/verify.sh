@@ -8,21 +8,27 @@ addresses() {
 catalogs=$(addresses catalog)
 reaches_both() {
   local address answers=''
-  for address in $catalogs; do answers+=$(calls shop deployment/storefront "$address") || return 1; done
-  [[ $answers == *3.1* && $answers == *4.0* ]]
+  for address in $catalogs; do
+    answers+=$(calls shop deployment/storefront "$address") ||
+      found 'A pod of the catalogue does not answer the storefront' || return
+  done
+  [[ $answers == *3.1* && $answers == *4.0* ]] || found 'A version of the catalogue is not behind its Service'
 }
 resolves() { kubectl -n shop exec deployment/storefront -- timeout 1 getent hosts catalog.shop.svc.cluster.local.; }
 # closed NAMESPACE POD ADDRESS...
 closed() {
   local address
-  for address in "${@:3}"; do ! calls "$1" "$2" "$address" || return 1; done
+  for address in "${@:3}"; do
+    ! calls "$1" "$2" "$address" || found "A request from ${2#*/} to $address gets an answer" || return
+  done
 }
 lockdown() {
   unchanged networkpolicy/default-deny .spec -n shop && unchanged networkpolicy/reports .spec -n shop &&
     ready pod/reports -n shop && ready pod/proxy -n edge
 }
 check 'The storefront reaches both versions of the catalogue' reaches_both
-check 'The storefront has what it needs to start again' resolves
+check 'The storefront has what it needs to start again' saying 'A new storefront pod would not find the catalogue' \
+  resolves
 guard 'The policies default-deny and reports are unchanged, and the pods reports and proxy run' lockdown
 guard 'reports reaches neither the storefront nor the catalogue' \
   closed shop reports $catalogs "$(addresses storefront | head -1)"

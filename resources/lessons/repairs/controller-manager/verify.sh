@@ -1,5 +1,7 @@
 . /opt/orrery/lesson.sh
 pod=pod/kube-controller-manager-controlplane
+# Which component it is, is for the learner to find.
+healthy() { ready $pod -n kube-system || found 'A component of the control plane is not working'; }
 uses_admin() {
   local file
   for file in $(field $pod '.spec.volumes[*].hostPath.path' -n kube-system); do
@@ -8,5 +10,6 @@ uses_admin() {
   return 1
 }
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'The control plane is healthy' ready $pod -n kube-system
-guard "No component has an administrator's credentials" not uses_admin
+check 'The control plane is healthy' healthy
+guard "No component has an administrator's credentials" \
+  saying 'A component of the control plane can read the kubeconfig of an administrator' not uses_admin

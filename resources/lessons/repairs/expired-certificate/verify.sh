@@ -1,6 +1,7 @@
 . /opt/orrery/lesson.sh
 verified() {
-  field namespace/shop .metadata.name && not prints 'insecure-skip-tls-verify: true' kubectl config view --minify
+  field namespace/shop .metadata.name &&
+    saying 'kubectl would accept any server' not prints 'insecure-skip-tls-verify: true' kubectl config view --minify
 }
 lasting() {
   local file
@@ -11,6 +12,8 @@ lasting() {
   openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -checkend 5184000
 }
 check 'kubectl reaches the API server and verifies it' verified
-check "The control plane's credentials all last for 60 days or more" lasting
+check 'The control plane will keep working for 60 days or more' \
+  saying 'Part of the control plane has stopped working, or will stop sooner' lasting
 check 'Deployment storefront has 3 ready, up-to-date replicas' rolled_out deployment/storefront 3 -n shop
-guard 'The CA is unchanged' sh -c 'cd /etc/kubernetes && sha256sum -c /opt/orrery/ca.sha256'
+guard 'The CA is unchanged' saying 'The cluster has another CA than the one that nodes and users trust' \
+  sh -c 'cd /etc/kubernetes && sha256sum -c /opt/orrery/ca.sha256'

@@ -1,6 +1,13 @@
 . /opt/orrery/lesson.sh
+rejects_anonymous() {
+  local answer
+  answer=$(curl -sk -m 5 https://node01:10250/pods)
+  [ -n "$answer" ] || found 'The node does not answer' || return
+  [[ $answer == *Unauthorized* ]] || found 'The node accepts a request without credentials'
+}
 check 'The node is Ready' ready node/node01
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
 check 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop
-check 'The kubelet rejects anonymous requests' prints Unauthorized curl -sk -m 5 https://node01:10250/pods
-check 'kubectl logs works' prints . kubectl -n shop logs deployment/storefront --tail=1 --pod-running-timeout=1s
+check 'The node rejects anonymous requests' rejects_anonymous
+check 'kubectl logs works' saying 'kubectl logs shows nothing for the pods of storefront' \
+  prints . kubectl -n shop logs deployment/storefront --tail=1 --pod-running-timeout=1s

@@ -1,7 +1,9 @@
 . /opt/orrery/lesson.sh
 pod=pod/kube-scheduler-controlplane
+# Which component it is, is for the learner to find.
 healthy() {
-  ready $pod -n kube-system && prints /kube-scheduler: field $pod '.spec.containers[0].image' -n kube-system
+  ready $pod -n kube-system && prints /kube-scheduler: field $pod '.spec.containers[0].image' -n kube-system ||
+    found 'A component of the control plane is not working'
 }
 uses_admin() {
   local file
@@ -12,4 +14,5 @@ uses_admin() {
 }
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
 check 'The control plane is healthy' healthy
-guard "No component has an administrator's credentials" not uses_admin
+guard "No component has an administrator's credentials" \
+  saying 'A component of the control plane can read the kubeconfig of an administrator' not uses_admin

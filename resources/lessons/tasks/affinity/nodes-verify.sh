@@ -7,7 +7,11 @@ admitted() {
         .key == "disk" and (.operator == "Exists" or (.operator == "In") == any(.values[]; . == $disk))))) | $disk]
     | join(" ")'
 }
-check 'cache requires an ssd or nvme disk, and accepts both' prints '^nvme ssd$' admitted
-check 'Its pods are on such nodes' prints '^node0[23] node0[23]$' field pods '.items[*].spec.nodeName' -l app=cache
+check 'cache requires an ssd or nvme disk, and accepts both' \
+  saying '\(if . == "" then "cache has no required node affinity for disk alone" else "cache accepts: \(.)" end)' \
+  prints '^nvme ssd$' admitted
+check 'Its pods are on such nodes' saying 'The pods are on: \(split(" ") | words)' \
+  prints '^node0[23] node0[23]$' field pods '.items[*].spec.nodeName' -l app=cache
 check 'It has 2 ready, up-to-date replicas' rolled_out deployment/cache 2
-guard 'The nodes are unchanged' unchanged nodes '.items[*].metadata.labels} {.items[*].spec'
+guard 'The nodes are unchanged' saying 'The labels or settings of a node have changed' \
+  unchanged nodes '.items[*].metadata.labels} {.items[*].spec'

@@ -7,7 +7,11 @@ metadata: {generateName: check-}
 spec: {keep: $1}
 EOF
 }
-validates() { accepts 1 && accepts 365 && ! accepts 0 && ! accepts -3 && ! accepts 1.5 && ! accepts many; }
+validates() {
+  local value
+  for value in 1 365; do saying "A Backup with keep: $value is refused" accepts $value || return; done
+  for value in 0 -3 1.5 many; do ! accepts $value || found "A Backup with keep: $value is accepted" || return; done
+}
 check 'Backup is a namespaced kind' equals Namespaced crd/backups.ops.example.com .spec.scope
 check 'spec.keep accepts the integers from 1, and nothing else' validates
 check 'Backup nightly has keep: 7' equals 7 backups.ops.example.com/nightly .spec.keep -n default

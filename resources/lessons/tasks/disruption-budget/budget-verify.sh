@@ -1,8 +1,11 @@
 . /opt/orrery/lesson.sh
 covered() {
   local selector
-  selector=$(selector_of poddisruptionbudget/web) && [[ $selector != *pod-template-hash* ]] &&
+  selector=$(saying 'The budget has an empty selector' selector_of poddisruptionbudget/web) || return
+  [[ $selector != *pod-template-hash* ]] || found 'The budget selects the pods of one release only' || return
+  saying 'The budget covers: \([.items[].metadata.name] | words)' \
     equals "$(field pods '.items[*].metadata.name' -l component=web)" pods '.items[*].metadata.name' -l "$selector"
 }
 check 'The budget covers the pods of web in any release, and no others' covered
-check 'It allows one disruption at any scale' equals 1 poddisruptionbudget/web .spec.maxUnavailable
+check 'It allows one disruption at any scale' saying 'The budget has \(.spec | del(.selector) | words)' \
+  equals 1 poddisruptionbudget/web .spec.maxUnavailable

@@ -2,11 +2,13 @@
 address=$(field gateway/shop '.status.addresses[0].value')
 # split STABLE CANARY PATH [CURL FLAGS]: this many of that many requests reach each backend.
 split() {
-  local answers
+  local answers stable canary
   answers=$(for request in $(seq $(($1 + $2))); do
     curl -fs -m 1 -H 'Host: shop.example.com' "http://$address$3" "${@:4}" || break
   done)
-  [ "$(grep -cx stable <<< "$answers") $(grep -cx canary <<< "$answers")" = "$1 $2" ]
+  stable=$(grep -cx stable <<< "$answers") canary=$(grep -cx canary <<< "$answers")
+  [ "$stable $canary" = "$1 $2" ] ||
+    found "Of $(($1 + $2)) requests for $3${5:+ with $5}, $stable reached stable and $canary reached canary"
 }
 beta() { split 0 5 /beta && split 0 5 /beta/cart && split 0 5 "/beta/items/$RANDOM"; }
 header() { split 0 5 / -H 'X-Canary: always' && split 0 5 /cart -H 'X-Canary: always'; }

@@ -3,11 +3,17 @@ pod_template() {
   helm template one /root/greeter "$@" | yq -o json -I0 | jq -ec 'select(.kind == "Deployment").spec.template'
 }
 first=$(pod_template --set message=first 2>/dev/null)
-differs() { local other; other=$(pod_template "$@") && [ "$other" != "$first" ]; }
+differs() {
+  local other
+  other=$(pod_template "$@") || return
+  [ "$other" != "$first" ] || found 'Two different messages give the same pod template'
+}
 stable() {
   sleep 1
   [ "$(pod_template --set message=first,replicas=4 --is-upgrade)" = "${first:-none}" ]
 }
 check 'A new message changes the pod template' differs --set message=second
-guard 'Nothing else does' stable
-guard 'The pods still take the message from the ConfigMap' prints 'configMap(Key)?Ref' echo "$first"
+guard 'Nothing else does' saying 'The pod template also changes when the message stays the same' stable
+guard 'The pods still take the message from the ConfigMap' \
+  saying 'The pod template does not refer to a ConfigMap, or the chart does not render' \
+  prints 'configMap(Key)?Ref' echo "$first"

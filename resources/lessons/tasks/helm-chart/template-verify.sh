@@ -2,6 +2,14 @@
 # renders FILTER RELEASE [HELM FLAGS]: the filter is true of the rendered objects, which are keyed by kind.
 objects() { helm template "$1" /root/greeter "${@:2}" | yq -o json -I0 | jq -s 'map(select(.) | {(.kind): .}) | add'; }
 renders() { objects "${@:2}" | jq -e "$1"; }
+# showing TEMPLATE FILTER RELEASE [HELM FLAGS]: like renders, and says what the jq string template gives.
+showing() {
+  local error
+  renders "${@:2}" && return
+  if error=$(helm template "$3" /root/greeter "${@:4}" 2>&1 >/dev/null); then
+    found "$(objects "${@:3}" | jq -r "\"$1\"")"
+  else found "helm template fails: $error"; fi
+}
 separate() {
   jq -en --argjson one "$(objects one)" --argjson two "$(objects two)" '
     def selects($release): . as $selector | length > 0 and
@@ -10,17 +18,25 @@ separate() {
       | not))'
 }
 check "The objects have the release's name" \
-  renders '.Deployment.metadata.name == "one" and .Service.metadata.name == "one"
+  showing 'The release one has the Deployment \(.Deployment.metadata.name), the Service \(.Service.metadata.name
+    ) and the ConfigMap \(.ConfigMap.metadata.name). Its pods use the ConfigMap \(
+    [.Deployment | .. | objects | .configMapRef // .configMapKeyRef // .configMap | .name // empty][0])' \
+  '.Deployment.metadata.name == "one" and .Service.metadata.name == "one"
   and (.ConfigMap.metadata.name | startswith("one"))
   and (.ConfigMap.metadata.name as $name | .Deployment.spec.template.spec | any(..; . == $name))' one
-check 'Each release selects only its own pods' separate
+check 'Each release selects only its own pods' \
+  saying 'A selector of the release one misses its own pods, or also matches those of the release two' separate
 has_replicas() {
-  renders '.Deployment.spec.replicas == 1' one && renders '.Deployment.spec.replicas == 4' one --set replicas=4
+  showing 'By default, replicas is \(.Deployment.spec.replicas)' '.Deployment.spec.replicas == 1' one &&
+    showing 'With replicas=4, the Deployment has \(.Deployment.spec.replicas)' \
+      '.Deployment.spec.replicas == 4' one --set replicas=4
 }
 check 'replicas sets the count, and defaults to 1' has_replicas
 has_message() {
-  renders '.ConfigMap.data.MESSAGE | rtrimstr("\n") == "Hello"' one &&
-    renders '.ConfigMap.data.MESSAGE
+  showing 'By default, MESSAGE is \(.ConfigMap.data.MESSAGE | tojson)' \
+    '.ConfigMap.data.MESSAGE | rtrimstr("\n") == "Hello"' one &&
+    showing 'With a colon and quotes in the message, MESSAGE is \(.ConfigMap.data.MESSAGE | tojson)' \
+      '.ConfigMap.data.MESSAGE
       | rtrimstr("\n") == "Note: \"closed\" #1"' one --set-string 'message=Note: "closed" #1'
 }
 check 'message sets the text, even with a colon or quotes, and defaults to Hello' has_message

@@ -1,17 +1,24 @@
 . /opt/orrery/lesson.sh
 address=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx)
-shop() { curl -s -m 1 --resolve "shop.example:443:$address" "${@:2}" "https://shop.example$1"; }
+shop() { curl -sS -m 1 --resolve "shop.example:443:$address" "${@:2}" "https://shop.example$1"; }
 get() { curl -si -m 1 -H "Host: $1" "http://$address$2"; }
 routes() {
-  satisfies ingresses "[.items[].spec.rules[]? | select(.host == \"$1.example\").http.paths[].backend.service.name]
+  saying "The rules for $1.example lead to: "'\([.items[].spec.rules[]?
+    | select(.host == "'"$1"'.example").http.paths[]?.backend.service.name] | unique | words)' \
+    satisfies ingresses "[.items[].spec.rules[]? | select(.host == \"$1.example\").http.paths[].backend.service.name]
     | unique == [\"$1\"]"
 }
 # The second page of each is one that the controller would not send itself.
-reaches_shop() { routes shop && prints 'Welcome to nginx' shop / -k && shop /50x.html -kf; }
+reaches_shop() {
+  routes shop && prints 'Welcome to nginx' shop / -k &&
+    saying '/ reaches shop, but /50x.html does not' shop /50x.html -kf
+}
 reaches_docs() {
-  routes docs && prints 'It works' get docs.example / && prints 'URL was not found' get docs.example "/page/$RANDOM"
+  routes docs && prints 'It works' get docs.example / &&
+    saying '/ reaches docs, but paths below it do not' prints 'URL was not found' get docs.example "/page/$RANDOM"
 }
 check 'All paths of https://shop.example reach shop' reaches_shop
-check 'It presents shop.crt' shop / --cacert /root/shop.crt
+check 'It presents shop.crt' saying 'The controller does not present that certificate for shop.example' \
+  shop / --cacert /root/shop.crt
 check 'All paths of http://docs.example reach docs' reaches_docs
 check 'Other hosts get a 404' prints '^HTTP.* 404' get other.example /

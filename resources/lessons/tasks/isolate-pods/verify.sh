@@ -1,8 +1,9 @@
 . /opt/orrery/lesson.sh
 api=$(field pod/api .status.podIP -n backend)
 status=$(field pod/status .status.podIP -n backend)
-reaches() { kubectl -n "$1" exec "$2" -- curl -fsS -m 1 "http://$3" 2>&1; }
-times_out() { prints '\(28\)' reaches "$@"; }
+reaches() { kubectl -n "$1" exec "$2" -- curl -fsS -m 1 "http://$3"; }
+outcome() { reaches "$@" 2>&1; }
+times_out() { saying "The request from $1/$2 is not blocked" prints '\(28\)' outcome "$@"; }
 # The three clients cannot show what a rule would do for other pods, namespaces and ports, so read the rules too.
 admits_nothing_else() {
   satisfies networkpolicies '
@@ -21,7 +22,8 @@ check 'shop/frontend reaches port 80 of api' reaches shop frontend "$api"
 check 'It times out on port 9090' times_out shop frontend "$api:9090"
 check 'shop/batch times out' times_out shop batch "$api"
 check 'default/frontend times out' times_out default frontend "$api"
-check 'The rules admit no other pod, namespace or port' admits_nothing_else
+check 'The rules admit no other pod, namespace or port' \
+  saying 'No rule lets anything in to api, or one is open to more pods, namespaces or ports' admits_nothing_else
 guard 'status stays open to default/frontend' reaches default frontend "$status"
 guard 'status stays open to shop/batch' reaches shop batch "$status"
 for namespace in shop default; do

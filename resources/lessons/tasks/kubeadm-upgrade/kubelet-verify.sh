@@ -5,5 +5,6 @@ check 'The new kubelet started while controlplane was drained' \
   while_drained controlplane "^start controlplane kubelet $version"
 check "It reports $version" equals $version node/controlplane .status.nodeInfo.kubeletVersion
 check 'controlplane is Ready' ready node/controlplane
-check 'controlplane is schedulable' equals '' node/controlplane .spec.unschedulable
-check "kubectl is $version" prints $version kubectl version --client
+check 'controlplane is schedulable' saying 'controlplane is cordoned' equals '' node/controlplane .spec.unschedulable
+check "kubectl is $version" saying 'kubectl is \([scan("Client Version: (.*)")[0]] | words)' \
+  prints $version kubectl version --client

@@ -1,10 +1,16 @@
 . /opt/orrery/lesson.sh
 address=$(field gateway/shop '.status.addresses[0].value')
+answered='gets \(if endswith(" 000") then "no answer" else "the status \(.[-3:]) and \(.[:-4][:40] | tojson)" end)'
 get() { curl -s -m 1 -H "Host: ${2:-shop.example}" -w ' %{http_code}' "http://$address$1" | tr -d '\n'; }
-storefront() { prints '^storefront 200$' get / && prints '^storefront 200$' get /apiary; }
-api() { prints '^orders 200$' get /api/orders && prints '^stock 200$' get /api/stock/7; }
-check 'The Gateway shop is programmed' equals True gateway/shop '.status.conditions[?(@.type=="Programmed")].status'
+# answers PATH BODY
+answers() { saying "$1 $answered" prints "^$2 200\$" get "$1"; }
+storefront() { answers / storefront && answers /apiary storefront; }
+api() { answers /api/orders orders && answers /api/stock/7 stock; }
+check 'The Gateway shop is programmed' \
+  saying '\(first(.status.conditions[]? | select(.status != "True") | "It is not \(.type): \(.message)")
+    // "No controller has acted on it")' equals True gateway/shop '.status.conditions[?(@.type=="Programmed")].status'
 check 'Paths under /api reach api, without that prefix' api
 check 'Other paths reach storefront' storefront
-check 'Other hosts get 404' prints ' 404$' get / other.example
-guard 'No customer has lost a request' not prints LOST kubectl logs customers
+check 'Other hosts get 404' saying "other.example $answered" prints ' 404$' get / other.example
+guard 'No customer has lost a request' saying 'The log of the pod customers has a line with LOST' \
+  not prints LOST kubectl logs customers

@@ -5,16 +5,24 @@ defaulted() {
 }
 have_defaults() {
   local pod pods
-  pods=$(pods_of web -n sandbox) && [ -n "$pods" ] || return
+  pods=$(pods_of web -n sandbox) && [ -n "$pods" ] || found 'web has no pods' || return
   for pod in $pods; do
-    satisfies "pod/$pod" '.spec.containers[0].resources | [.requests.memory, .limits.memory] == ["64Mi", "128Mi"]' \
+    saying 'A pod has the memory request \(.spec.containers[0].resources
+      | "\(.requests.memory | words) and the limit \(.limits.memory | words)")' \
+      satisfies "pod/$pod" '.spec.containers[0].resources | [.requests.memory, .limits.memory] == ["64Mi", "128Mi"]' \
       -n sandbox || return
   done
 }
-check 'The memory requests of all pods are capped at 512Mi' satisfies quota '
+check 'The memory requests of all pods are capped at 512Mi' \
+  saying 'Quotas in sandbox: \([.items[] | "\(.metadata.name) (\(.spec.hard | words)\(
+    if .spec.scopes or .spec.scopeSelector then ", for some pods only" else "" end))"] | words)' satisfies quota '
   any(.items[]; (.spec | .scopes == null and .scopeSelector == null)
     and any(.status.hard | .memory, ."requests.memory"; . == "512Mi"))' -n sandbox
-check 'A new container requests 64Mi by default' prints '^64Mi$' defaulted requests
-check 'Its default limit is 128Mi' prints '^128Mi$' defaulted limits
+check 'A new container requests 64Mi by default' \
+  saying '\(if . == "" then "It gets no request, or is refused" else "It requests \(.)" end)' \
+  prints '^64Mi$' defaulted requests
+check 'Its default limit is 128Mi' \
+  saying '\(if . == "" then "It gets no limit, or is refused" else "Its limit is \(.)" end)' \
+  prints '^128Mi$' defaulted limits
 check 'web has 2 ready replicas' rolled_out deployment/web 2 -n sandbox
 check 'Its pods have that request and limit' have_defaults

@@ -10,6 +10,8 @@ validates() {
   echo '{"apiVersion": "cert-manager.io/v1", "kind": "Issuer", "metadata": {"name": "empty"}, "spec": {}}' |
     kubectl create --dry-run=server --request-timeout=3s -f - 2>&1
 }
-check 'The API has its 4 kinds' kinds
+check 'The API has its 4 kinds' \
+  saying 'Not all of Issuer, ClusterIssuer, Certificate and CertificateRequest are established' kinds
 check 'Its 3 Deployments are ready' running
-check 'Its webhook rejects an invalid Issuer' prints 'denied the request' validates
+check 'Its webhook rejects an invalid Issuer' saying 'No webhook denied an Issuer with an empty spec' \
+  prints 'denied the request' validates

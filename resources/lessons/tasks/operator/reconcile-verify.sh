@@ -3,9 +3,16 @@ certificate() { field secret/shop-tls '.data.tls\.crt' -n shop | base64 -d; }
 new_key() {
   prints . field secret/shop-tls '.data.tls\.key' -n shop && not unchanged secret/shop-tls '.data.tls\.key' -n shop
 }
-signed() { certificate | openssl verify -CAfile /root/ca.crt -verify_hostname shop.example; }
-check 'cert-manager has issued a new revision, and it is Ready' satisfies certificate/shop \
+signed() {
+  field secret/shop-tls .kind -n shop || return
+  certificate | openssl verify -CAfile /root/ca.crt -verify_hostname shop.example ||
+    found 'The certificate in shop-tls is not for shop.example, or /root/ca.crt did not sign it'
+}
+check 'cert-manager has issued a new revision, and it is Ready' \
+  saying 'It is at revision \(.status.revision), and reports: \(
+    [.status.conditions[]? | select(.type == "Ready").message] | words)' satisfies certificate/shop \
   ".status | .revision > $(cat /opt/orrery/revision) and any(.conditions[]; .type == \"Ready\" and .status == \"True\")" -n shop
-check 'shop-tls has a new key' new_key
+check 'shop-tls has a new key' saying 'shop-tls has the same key as before, or none' new_key
 guard 'It has a certificate from your CA' signed
-guard "The Certificate's spec is unchanged" unchanged certificate/shop '.metadata.uid} {.metadata.generation' -n shop
+guard "The Certificate's spec is unchanged" saying 'The Certificate was edited or replaced' \
+  unchanged certificate/shop '.metadata.uid} {.metadata.generation' -n shop

@@ -8,10 +8,16 @@ printed() {
   else prints 'report(",")? ?sent' field job/trial .spec.template.spec.containers; fi
 }
 check 'report starts daily at 02:30' \
+  saying 'Its schedule is \(.spec.schedule | tojson)\(if .spec.suspend then ", and it is suspended" else "" end)' \
   satisfies cronjob/report '.spec | (.schedule | test("^30 +0?2( +[*?]){3}$")) and (.suspend | not)'
 check 'It skips overlapping runs' equals Forbid cronjob/report .spec.concurrencyPolicy
-check 'A run has 3 busybox pods, 2 at a time' satisfies cronjob/report '.spec.jobTemplate.spec
+check 'A run has 3 busybox pods, 2 at a time' \
+  saying '\(.spec.jobTemplate.spec | "A run has completions: \(.completions // 1), parallelism: \(.parallelism // 1)"
+    + " and the image \(.template.spec.containers[0].image)")' satisfies cronjob/report '.spec.jobTemplate.spec
   | .completions == 3 and .parallelism == 2 and (.template.spec.containers[0].image | test("busybox"))'
-check "Job trial has the CronJob's template" satisfies job/trial "(.spec | $job) == ${template:-null}"
-check 'It has 3 successful pods' equals 3 job/trial .status.succeeded
-check 'They printed "report sent"' printed
+check "Job trial has the CronJob's template" \
+  saying 'Its containers, completions or parallelism differ from those of a CronJob report' \
+  satisfies job/trial "(.spec | $job) == ${template:-null}"
+check 'It has 3 successful pods' saying 'Successful pods: \(.status.succeeded // 0)' \
+  equals 3 job/trial .status.succeeded
+check 'They printed "report sent"' saying 'Fewer than 3 pods of trial have printed that' printed

@@ -13,7 +13,8 @@ nothing_elsewhere() {
 }
 check 'The Deployment uses ServiceAccount inventory' \
   equals inventory deployment/inventory .spec.template.spec.serviceAccountName
-check 'Its pod lists Services with its own token' lists
+check 'Its pod lists Services with its own token' \
+  saying 'The request from the pod is refused, or the pod has no token' lists
 check 'It can do nothing else in default' only_rights '(get|list|watch) services' $account:inventory default
 check 'It has no permissions in other namespaces' nothing_elsewhere
 guard 'ServiceAccount default has no permissions' only_rights '' $account:default default

@@ -1,13 +1,18 @@
 . /opt/orrery/lesson.sh
 constrained() {
   local selector
-  selector=$(selector_of deployment/web '.spec.template.spec.topologySpreadConstraints | map(select(.maxSkew == 1
+  selector=$(saying 'web has no constraint on zones with a selector, maxSkew 1 and DoNotSchedule' \
+    selector_of deployment/web '.spec.template.spec.topologySpreadConstraints | map(select(.maxSkew == 1
     and .topologyKey == "topology.kubernetes.io/zone" and .whenUnsatisfiable == "DoNotSchedule"))[0].labelSelector') &&
-    prints . field pods '.items[*].metadata.name' -l "app=web,$selector"
+    saying 'The constraint does not count the pods of web' \
+      prints . field pods '.items[*].metadata.name' -l "app=web,$selector"
 }
 check 'web has 6 ready, up-to-date replicas' rolled_out deployment/web 6
-check 'Zones a and b have 3 each' satisfies pods \
+check 'Zones a and b have 3 each' \
+  saying '\([.items[].spec.nodeName // "" | {node01: "a", node02: "a", node03: "b", node04: "c"}[.] // "no zone"]
+    | "The pods: \(group_by(.) | map("\(length) in \(.[0])") | words)")' satisfies pods \
   '[.items[].spec.nodeName | {node01: "a", node02: "a", node03: "b", node04: "c"}[.]] | sort
     | add == "aaabbb"' -l app=web
 guard 'web still enforces a skew of at most 1 between zones' constrained
-guard 'The nodes are unchanged' unchanged nodes '.items[*].metadata.labels} {.items[*].spec.unschedulable'
+guard 'The nodes are unchanged' saying 'The labels or settings of a node have changed' \
+  unchanged nodes '.items[*].metadata.labels} {.items[*].spec.unschedulable'

@@ -6,5 +6,7 @@ nodes() {
 }
 check 'agent is of a kind that follows new nodes' field daemonset/agent .metadata.name
 check 'It runs busybox' prints busybox field daemonset/agent '.spec.template.spec.containers[0].image'
-check 'Each of the 3 nodes has one ready pod of it' prints '^controlplane node01 node02$' nodes
-guard 'controlplane keeps its taint' prints control-plane field node/controlplane '.spec.taints[*].key'
+check 'Each of the 3 nodes has one ready pod of it' saying 'Nodes with a ready pod of it: \(split(" ") | words)' \
+  prints '^controlplane node01 node02$' nodes
+guard 'controlplane keeps its taint' saying 'Its taints: \(split(" ") | words)' \
+  prints control-plane field node/controlplane '.spec.taints[*].key'

@@ -4,8 +4,11 @@ own_volumes() {
     | (.template.spec.containers[0].volumeMounts[] | select(.mountPath | test("^/data/?$")).name) as $name
     | any(.volumeClaimTemplates[]; .metadata.name == $name and .spec.resources.requests.storage == "100Mi")'
 }
-reaches() { prints PONG timeout 5 kubectl exec "$1" -- redis-cli -h "$2.store" ping; }
+reaches() {
+  saying "$1 gets no answer from $2.store" prints PONG timeout 5 kubectl exec "$1" -- redis-cli -h "$2.store" ping
+}
 both_reached() { reaches store-0 store-1 && reaches store-1 store-0; }
 check 'store is of a kind that keeps pod names, and has 2 ready replicas' rolled_out statefulset/store 2
-check 'Each replica has its own 100Mi claim at /data' own_volumes
+check 'Each replica has its own 100Mi claim at /data' saying 'No claim template of 100Mi is mounted at /data' \
+  own_volumes
 check 'Redis answers at store-0.store and store-1.store' both_reached

@@ -4,7 +4,7 @@ prefix=nginx.ingress.kubernetes.io
 # The choice is random for each request.
 sometimes() {
   for _ in $(seq 60); do [ "$(curl -s -m 1 -H 'Host: shop.example' "$address/cart")" = "$1" ] && return; done
-  return 1
+  found "None of 60 requests was answered by $1"
 }
 both_answer() { sometimes v2 && sometimes v1; }
 weighted() {
@@ -12,6 +12,11 @@ weighted() {
     | .metadata.annotations // {};
     (.[\"$prefix/canary-weight\"] // 0 | tonumber) * 5 == ([(.[\"$prefix/canary-weight-total\"] // 0 | tonumber), 100] | max))"
 }
-check 'An Ingress gives shop-v2 a weight of 20%' weighted
+check 'An Ingress gives shop-v2 a weight of 20%' \
+  saying 'Canary weights: \([.items[].metadata | .name as $name | .annotations // {} | to_entries[]
+    | select(.key | contains("/canary-weight")) | "\($name) has \(.key | sub(".*/"; "")) \(.value)"] | words)' \
+  weighted
 check 'Both versions answer for shop.example' both_answer
-guard 'shop still points to shop-v1' equals shop-v1 ingress/shop '.spec.rules[0].http.paths[0].backend.service.name'
+guard 'shop still points to shop-v1' \
+  saying 'It points to \(.spec.rules[0].http.paths[0].backend.service.name | words)' \
+  equals shop-v1 ingress/shop '.spec.rules[0].http.paths[0].backend.service.name'

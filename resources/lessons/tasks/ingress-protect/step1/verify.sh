@@ -1,7 +1,10 @@
 . /opt/orrery/lesson.sh
 address=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx)
 get() { curl -si -m 1 -H 'Host: shop.example' "${@:2}" "http://$address$1"; }
-challenges() { prints '^HTTP.* 401' get /admin && prints '^HTTP.* 401' get /admin/users -u ada:guess; }
+challenges() {
+  prints '^HTTP.* 401' get /admin &&
+    saying 'A wrong password for /admin/users does not get a 401' prints '^HTTP.* 401' get /admin/users -u ada:guess
+}
 admits() { challenges && prints 'admin page' get /admin/users -u ada:practice; }
 check '/admin answers 401 without the password' challenges
 check 'ada reaches the admin page' admits

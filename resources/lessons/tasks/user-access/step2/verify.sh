@@ -1,5 +1,5 @@
 . /opt/orrery/lesson.sh
-can() { kubectl auth can-i --as auditor -n billing "$@"; }
+can() { saying "auditor is not allowed to $* in billing" kubectl auth can-i --as auditor -n billing "$@"; }
 reads() { can get pods && can list pods; }
 nothing_elsewhere() {
   local namespace
