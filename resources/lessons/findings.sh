@@ -38,11 +38,11 @@ _name() {
     deploy | deployments) kind=Deployment ;;
     cm | configmap) kind=ConfigMap ;;
     sa | serviceaccount) kind=ServiceAccount ;;
-    pv) kind=PersistentVolume ;;
-    pvc) kind=PersistentVolumeClaim ;;
+    pv | persistentvolume) kind=PersistentVolume ;;
+    pvc | persistentvolumeclaim) kind=PersistentVolumeClaim ;;
     hpa) kind=HorizontalPodAutoscaler ;;
     pdb | poddisruptionbudget) kind=PodDisruptionBudget ;;
-    crd) kind=CustomResourceDefinition ;;
+    crd | customresourcedefinition) kind=CustomResourceDefinition ;;
     quota | resourcequota) kind=ResourceQuota ;;
     httproute) kind=HTTPRoute ;;
     *.*) ;;
@@ -150,8 +150,8 @@ _unreadable() {
       }
       BEGIN { limit = length(name) < 6 ? 1 : 2 }
       $2 == name { elsewhere = $1; next }
-      $1 != namespace && $1 != "<none>" { next }
-      index("-" $2 "-", "-" name "-") { similar = $2 }
+      $1 != namespace && $1 != "<none>" || what ~ /^node / { next }
+      index($2, name "-") == 1 { similar = $2 }
       (length($2) - length(name)) ^ 2 <= limit ^ 2 && distance($2, name) <= limit { similar = $2 }
       END {
         place = elsewhere || namespace != "default" ? " in the namespace " namespace : ""

@@ -124,7 +124,12 @@ test('the end gives partial credit, and only then titles, checks and solutions',
     'controlplane: ls workspace; kubectl create configmap answer',
     'controlplane: exit',
   ])
-  expect(tasks[1]!.checks.at(-1)).toEqual({ text: 'SECRET: the Secret is kept', passed: false, guard: true })
+  expect(tasks[1]!.checks.at(-1)).toEqual({
+    text: 'SECRET: the Secret is kept',
+    passed: false,
+    guard: true,
+    found: 'There is no Secret keep.',
+  })
   expect(review).toMatchObject({ percent: 40, passed: false, notes: 'task 1: the file' })
   expect((await lessonState())?.exam?.result?.percent).toBe(40)
   expect(readdirSync(join(home, 'exams')).sort()).toEqual([`${id}.json`, 'locks'])

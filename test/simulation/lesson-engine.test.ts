@@ -58,6 +58,17 @@ test('only a built-in lesson fails for a note that it does not declare', async (
     expect(() => checkNotes({ ...builtIn, notSimulated: [declared] }, notes)).not.toThrow()
 })
 
+test('only a built-in lesson fails for a line that does not say what it found', async () => {
+  const verify = `. /opt/orrery/lesson.sh; check first test -f done; check second test "$(cat done)" = 1`
+  const own = { ...lesson, kind: 'repair', steps: [{ ...step, verify, wrong: [{ file: 'a.sh', script: 'true' }] }] }
+  const transcript = []
+  await testLesson(own, { only: 'wrong', log: (text) => transcript.push(text) })
+  expect(transcript.join()).toContain('not ok - first\n    The file done does not exist.\nnot ok - second')
+  await expect(
+    testLesson({ ...own, folder: join(builtInFolder(), 'repairs', 'a') }, { only: 'wrong' }),
+  ).rejects.toThrow('does not say what it found after the wrong answer a.sh: second')
+})
+
 test('a session sets each page up once, in order, and a skipped step leaves it incomplete', () =>
   withHeadlessCluster(lesson.spec, async (run) => {
     const content = Buffer.alloc(2 ** 20, 0xfe)

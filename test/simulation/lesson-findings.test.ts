@@ -50,6 +50,7 @@ test.each([
   ['rolled_out deployment/wbe 1', 'There is no Deployment wbe, but there is one named web.'],
   ['rolled_out deployment/stray 1', 'There is no Deployment stray in the namespace default, but there is one in shop.'],
   ['satisfies configmap/a true -n shop', 'There is no ConfigMap a in the namespace shop.'],
+  ['kubectl get secret keep', 'There is no Secret keep.'],
   ['field backups/a .spec', 'The cluster has no resource type backups.'],
   ["equals x deployment/web '.spec.template.spec.containers[0].image'", 'Deployment web has image "ngnix:1.27".'],
   ["equals x service/web '.spec.type} {.spec.ports[0].port'", 'Service web has type and port "ClusterIP 80".'],

@@ -12,6 +12,12 @@ export function incidentState(
   return traffic && { rate: traffic.request.rate, hold: traffic.hold, reference: traffic.reference, ...outcome }
 }
 
+function lossOf(score: TrafficScore | undefined): string {
+  if (!score) return 'The traffic has not started.'
+  if (score.cleanSeconds >= 2) return `None has been lost for ${Math.floor(score.cleanSeconds)} seconds so far.`
+  return score.lost > 0 ? 'Requests are being lost.' : 'The traffic has just started.'
+}
+
 /** A step under scored traffic. It passes when its check does and the repair holds, and then stays passed. */
 export class Incident {
   readonly #traffic: StepTraffic
@@ -45,7 +51,12 @@ export class Incident {
     const { passed, checks, output } = await runScript()
     const score = await this.#send({ type: passed ? 'settle' : 'read' })
     const { hold } = this.#traffic
-    const line = { passed: score?.cleanSeconds === hold, text: `No request is lost for ${hold} seconds` }
+    const holds = score?.cleanSeconds === hold
+    const line = {
+      passed: holds,
+      text: `No request is lost for ${hold} seconds`,
+      ...(!holds && { found: lossOf(score) }),
+    }
     const result = { passed: false, checks: [...checks, line], output }
     if (!score?.final) return result
     return (this.#passed = { ...result, passed: true, score: { lost: score.lost, requests: score.requests } })

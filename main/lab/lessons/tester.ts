@@ -7,6 +7,7 @@ import { testedVariants } from './tested-variants.ts'
 import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
 import type { Lesson, Page, Step } from './lesson.ts'
 import { checkNotes } from './expected-notes.ts'
+import { unexplainedLines } from './required-findings.ts'
 import { LessonRunner } from './runner.ts'
 
 /** Virtual seconds before each attempt of a check. A solution gets longer than the longest restart back-off. */
@@ -129,6 +130,8 @@ class ClusterTest {
     const result = await this.#poll(step.verify!, step.traffic ? [...waits.wrong, 15, step.traffic.hold] : waits.wrong)
     if (result.passed) throw new Error(`${field}.verify: passes after the wrong answer ${file}\n${output}`)
     this.#log(`# ${field}: check after the wrong answer ${file}\n${format(result)}`)
+    const [silent] = unexplainedLines(this.#lesson, result)
+    if (silent) throw new Error(`${field}.verify: does not say what it found after the wrong answer ${file}: ${silent}`)
   }
 
   async #setUp(page: Page | undefined, field: string): Promise<void> {

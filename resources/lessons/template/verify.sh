@@ -1,7 +1,10 @@
 #!/bin/bash
-ready=$(kubectl get deployment web -o 'jsonpath={.status.readyReplicas}')
-if [ "$ready" != 3 ]; then
-  echo "not ok - web has ${ready:-0} ready replicas, and needs 3"
-  exit 1
-fi
-echo 'ok - web has 3 ready replicas'
+. /opt/orrery/lesson.sh
+
+# `found` fails, and says why under the line of the checklist. Helpers such as `field` do that by themselves.
+three_ready() {
+  local ready
+  ready=$(field deployment/web .status.readyReplicas) || return
+  [ "$ready" = 3 ] || found "Ready replicas of web: ${ready:-0}"
+}
+check 'web has 3 ready replicas' three_ready

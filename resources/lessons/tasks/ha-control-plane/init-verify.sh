@@ -1,6 +1,6 @@
 . /opt/orrery/lesson.sh
 uses_balancer() {
-  saying 'kubectl uses the server \([scan("server: (\\S+)")[0]] | words)' \
+  saying 'Servers in the kubeconfig: \([scan("server: (\\S+)")[0]] | words)' \
     prints 'server: https://192\.168\.64\.5:6443$' kubectl config view --minify &&
     field namespace/default .metadata.name
 }

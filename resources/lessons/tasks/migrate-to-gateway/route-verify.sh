@@ -1,6 +1,6 @@
 . /opt/orrery/lesson.sh
-address=$(field gateway/shop '.status.addresses[0].value')
-answered='gets \(if endswith(" 000") then "no answer" else "the status \(.[-3:]) and \(.[:-4][:40] | tojson)" end)'
+address=$(field gateway/shop '.status.addresses[0].value' 2>/dev/null)
+answered='gets \(if test(" [1-5]..$") | not then "no answer" else "the status \(.[-3:]) and \(.[:-4][:40] | tojson)" end)'
 get() { curl -s -m 1 -H "Host: ${2:-shop.example}" -w ' %{http_code}' "http://$address$1" | tr -d '\n'; }
 # answers PATH BODY
 answers() { saying "$1 $answered" prints "^$2 200\$" get "$1"; }

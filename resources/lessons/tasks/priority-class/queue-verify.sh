@@ -6,7 +6,7 @@ check 'It never preempts' equals Never priorityclass/next-in-line .preemptionPol
 check 'checkout is scaled to 0' equals 0 deployment/checkout .spec.replicas
 check 'reports runs with that class' \
   saying 'Its pods: \([.items[] | "\(.status.phase) with the class \(.spec.priorityClassName | words)"
-    + " and \(.spec.preemptionPolicy)"] | words)' satisfies pods \
+    + " and the policy \(.spec.preemptionPolicy)"] | words)' satisfies pods \
   'any(.items[]; .spec.priorityClassName == "next-in-line" and .spec.preemptionPolicy == "Never"
     and .status.phase == "Running")' \
   -l app=reports

@@ -1,11 +1,13 @@
 . /opt/orrery/lesson.sh
+# The helpers would name the kind, which is the learner's to choose.
+of_kind() { field daemonset/agent .kind || found 'There is no agent of such a kind' || return; "$@"; }
 nodes() {
   kubectl get pods -o json |
     jq -r '[.items[] | select(.metadata.ownerReferences[0] | .kind == "DaemonSet" and .name == "agent")
     | select(.status.containerStatuses[0].ready) | .spec.nodeName] | sort | join(" ")'
 }
-check 'agent is of a kind that follows new nodes' field daemonset/agent .metadata.name
-check 'It runs busybox' prints busybox field daemonset/agent '.spec.template.spec.containers[0].image'
+check 'agent is of a kind that follows new nodes' of_kind field daemonset/agent .metadata.name
+check 'It runs busybox' of_kind prints busybox field daemonset/agent '.spec.template.spec.containers[0].image'
 check 'Each of the 3 nodes has one ready pod of it' saying 'Nodes with a ready pod of it: \(split(" ") | words)' \
   prints '^controlplane node01 node02$' nodes
 guard 'controlplane keeps its taint' saying 'Its taints: \(split(" ") | words)' \

@@ -1,9 +1,13 @@
 . /opt/orrery/lesson.sh
-check 'seed is of a kind that runs to completion, and has completed' \
+# The helpers would name the kind, which is the learner's to choose.
+of_kind() { field job/seed .kind || found 'There is no seed of such a kind' || return; "$@"; }
+check 'seed is of a kind that runs to completion, and has completed' of_kind \
   saying 'The Job seed has not completed. Failed pods: \(.status.failed // 0)' \
   equals True job/seed '.status.conditions[?(@.type=="Complete")].status'
-check 'It allows 2 retries' equals 2 job/seed .spec.backoffLimit
-check 'It runs the redis-cli command' saying 'It runs: \(fromjson[0] | .command + .args // [] | join(" ") | words)' \
+check 'It allows 2 retries' of_kind equals 2 job/seed .spec.backoffLimit
+check 'It runs the redis-cli command' of_kind \
+  saying 'It runs: \(fromjson[0] | .command + .args // [] | join(" ") | words)' \
   prints 'redis-cli.*store-0.*schema' field job/seed .spec.template.spec.containers
-check 'store-0 has the record' saying 'In store-0, the value of schema is \(words)' \
+check 'store-0 has the record' \
+  saying 'store-0 has \(if . == "" then "no key schema" else "schema: \(.)" end)' \
   prints '^1$' kubectl exec store-0 -- redis-cli get schema

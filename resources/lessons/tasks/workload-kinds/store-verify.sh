@@ -1,4 +1,6 @@
 . /opt/orrery/lesson.sh
+# The helpers would name the kind, which is the learner's to choose.
+of_kind() { field statefulset/store .kind || found 'There is no store of such a kind' || return; "$@"; }
 own_volumes() {
   kubectl get statefulset store -o json | jq -e '.spec
     | (.template.spec.containers[0].volumeMounts[] | select(.mountPath | test("^/data/?$")).name) as $name
@@ -8,7 +10,7 @@ reaches() {
   saying "$1 gets no answer from $2.store" prints PONG timeout 5 kubectl exec "$1" -- redis-cli -h "$2.store" ping
 }
 both_reached() { reaches store-0 store-1 && reaches store-1 store-0; }
-check 'store is of a kind that keeps pod names, and has 2 ready replicas' rolled_out statefulset/store 2
-check 'Each replica has its own 100Mi claim at /data' saying 'No claim template of 100Mi is mounted at /data' \
+check 'store is of a kind that keeps pod names, and has 2 ready replicas' of_kind rolled_out statefulset/store 2
+check 'Each replica has its own 100Mi claim at /data' of_kind saying 'No claim template of 100Mi is mounted at /data' \
   own_volumes
 check 'Redis answers at store-0.store and store-1.store' both_reached
