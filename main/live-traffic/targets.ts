@@ -8,6 +8,7 @@ import type { ClusterObjects } from './cluster-objects.ts'
 import type { Entry } from './routes/entries.ts'
 import { RouteIndex } from './routes/route-index.ts'
 import { routeKinds, whyUnserved } from './routes/route-objects.ts'
+import { stoppedProxyOf } from './routes/stopped-proxy.ts'
 
 /** What the clients request. It is fixed at the start, like a real client's URL. */
 export interface Plan {
@@ -69,10 +70,17 @@ function servicePlan(request: TrafficRequest, { metadata, spec = {} }: Service, 
 function routePlan(request: TrafficRequest, route: KubeObject, objects: ClusterObjects, entries: () => Entry[]): Plan {
   const { kind, name } = request.target
   const { entry, host, path } = new RouteIndex(entries()).requestFor(route, request)
-  if (!entry)
-    throw invalid(
-      `No proxy serves ${kind} ${name}: ${whyUnserved(route, objects)}. Install or start a controller for it.`,
-    )
+  if (!entry) {
+    const stopped = stoppedProxyOf(route, host, objects)
+    if (!stopped)
+      throw invalid(`No proxy serves ${kind} ${name}: ${whyUnserved(route, objects)}. Install a controller for it.`)
+    const { port, secure } = stopped
+    const find = (): { service: Service } | undefined => {
+      const service = stopped.service()
+      return service && { service }
+    }
+    return { host, port, path, secure, target: request.target, entry: find }
+  }
   const { proxy, protocol, port } = entry.view
   if (!entry.nodePort && !entry.hostPort)
     throw invalid(

@@ -231,6 +231,18 @@ describe('live traffic', { timeout: 120_000 }, () => {
     ['Pod/bin', {}, 'must be a Service, an Ingress or an HTTPRoute'],
   ])('%s with %o is refused', (target, options, message) => expect(lab.start(target, options)).rejects.toThrow(message))
 
+  test.each([
+    ['Ingress/nginx-service', 'ingress-nginx', 'ingress-nginx-controller'],
+    ['HTTPRoute/www', 'gateway-system', 'gateway-controller'],
+  ])('traffic to %s starts while its proxy is down, and is served when it returns', async (target, namespace, name) => {
+    const scale = (replicas) => `kubectl -n ${namespace} scale deployment ${name} --replicas ${replicas}\n`
+    await lab.ok(`${scale(0)} kubectl -n ${namespace} wait --for=delete pod --all --timeout=2m`)
+    const back = `${scale(1)} kubectl -n ${namespace} rollout status deployment/${name}; sleep 3`
+    const summary = await lab.during(target, back, { rate: 2 })
+    expect(causesOf(summary)).toContain('no-endpoints')
+    expect(summary.ok).toBeGreaterThan(0)
+  })
+
   test('without CoreDNS, lookups fail', async () => {
     await lab.ok('kubectl -n kube-system scale deployment coredns --replicas 0; sleep 10')
     expectCause(await lab.during('bin'), 'dns', /no ready endpoint for Service kube-system\/kube-dns/)
