@@ -36,9 +36,8 @@ const groups = names.map((name) => ({
         </header>
         <DialogDescription class="visually-hidden">All keyboard shortcuts</DialogDescription>
         <p v-if="lab.can('terminal')" class="second">
-          What you type goes to the terminal. To use the keys without {{ keyText('mod')[0] }}, first leave it with
-          <kbd>{{ keyText(leaveTerminalKeys).join('+') }}</kbd>, or move the focus with <kbd>Tab</kbd>. A click ends
-          this.
+          What you type goes to the terminal. Single keys are shortcuts after
+          <kbd>{{ keyText(leaveTerminalKeys).join('+') }}</kbd> or <kbd>Tab</kbd>, until your next click.
         </p>
         <div class="groups">
           <section v-for="group in groups" :key="group.name">
@@ -64,6 +63,9 @@ const groups = names.map((name) => ({
 .sheet.shortcuts {
   top: 6vh;
   max-height: 88vh;
+}
+.sheet.shortcuts > p {
+  margin: var(--space-1) 0 var(--space-2);
 }
 .sheet .groups {
   columns: 2;

@@ -20,7 +20,7 @@ const branches = useBranches()
     <template v-if="named"
       >Branch before <span class="fact clip">{{ command.title }}</span></template
     >
-    <template v-else>Branch before this command</template>
+    <span v-else class="clip">Branch before this command</span>
   </button>
 </template>
 

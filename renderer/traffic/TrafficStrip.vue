@@ -182,7 +182,7 @@ select {
   max-width: 160px;
 }
 .url {
-  flex-shrink: 20;
+  flex-shrink: 1000;
   min-width: 60px;
 }
 .totals {
