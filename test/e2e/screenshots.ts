@@ -114,7 +114,9 @@ async function firstSteps(lab: LabProcess, page: Page): Promise<void> {
     .first()
     .click()
   await page.getByText('ago, read-only').waitFor()
-  await page.keyboard.press('Tab')
+  await page.locator('.xterm').click()
+  await page.keyboard.press('Control+Shift+J')
+  await page.locator('main:focus').waitFor()
   for (let step = 0; step < 4; step++) {
     await page.keyboard.press('.')
     await page.waitForTimeout(settleMs)

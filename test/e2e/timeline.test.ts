@@ -72,7 +72,9 @@ test('pause, read, step, and look back at a deleted Deployment', async () => {
   const pod = page.locator('main').getByText(/^web-/).first()
   await pod.click()
   await page.getByRole('complementary').getByRole('tab', { name: 'YAML' }).waitFor()
-  await page.keyboard.press('Tab')
+  await page.locator('.xterm').click()
+  await page.keyboard.press('Control+Shift+J')
+  await page.locator('main:focus').waitFor()
   await page.keyboard.press('.')
   await shown('Deployment default/web deleted')
 
