@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { PlannedTask } from '../../main/lab/lessons/exam/plan.ts'
 import { ExamStore } from '../../main/lab/lessons/exam/store.ts'
 import type { Bridge } from '../../preload/contract/bridge.ts'
 import type { ExamOptions } from '../../preload/contract/exam.ts'
@@ -58,9 +59,9 @@ async function untilIdle(pid: number): Promise<void> {
   for (let before = -Infinity; ticks() - before > 8; await sleep(1_000)) before = ticks()
 }
 
-async function solve(bridge: Bridge, solution: string): Promise<void> {
+async function solve(bridge: Bridge, { spec, solution }: PlannedTask): Promise<void> {
   const terminal = await ExamTerminal.open(bridge)
-  await terminal.run('ssh controlplane')
+  await terminal.run(`ssh ${spec.machines[0]!.name}`)
   await bridge.call('time.setSpeed', { speed: 0 })
   await terminal.run(`bash -c "$(echo ${Buffer.from(solution).toString('base64')} | base64 -d)" </dev/null`)
   await bridge.call('time.setSpeed', { speed: 1 })
@@ -87,7 +88,7 @@ async function takeExam({ bridge, home, pid }: Served): Promise<void> {
   const order = [1, 2, 3, 15, 4, 5, 6, 7, 13, 8, 9, 10, 11, 16, 12, 14]
   for (const number of order) {
     if (number > 1) await open(number, ['first visit, set up ahead', 'first visit, not set up ahead'])
-    await solve(bridge, tasks[number - 1]!.solution)
+    await solve(bridge, tasks[number - 1]!)
   }
   for (const number of order.toReversed().slice(1)) await open(number, ['return, paused', 'return, stopped'])
   await untilIdle(pid)
