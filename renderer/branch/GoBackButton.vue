@@ -11,7 +11,7 @@ const branches = useBranches()
 <template>
   <button
     v-if="branches.inLesson"
-    class="button"
+    class="button go-back"
     :title="`Return the lesson and its cluster to just before ${command.title}`"
     :aria-label="`Go back to before ${named ? command.title : 'this command'}`"
     :disabled="branches.replay !== undefined"
@@ -38,6 +38,10 @@ svg {
 @media (width < 1600px) {
   .rest {
     display: none;
+  }
+  /* Outranks the bar's rule that shrinks its buttons. */
+  button.button.go-back {
+    flex: none;
   }
 }
 </style>
