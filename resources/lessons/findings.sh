@@ -110,6 +110,7 @@ _error() {
     *'container not found'* | *'does not have a host assigned'* | *'is waiting to start'*)
       echo 'The container is not running' ;;
     *'executable file not found'*) echo 'The container lacks the program that the check runs in it' ;;
+    *' is forbidden: '*) echo "The API server refuses it: ${line#* is forbidden: }" ;;
     *) echo "The check got this error: ${line#[Ee]rror: }" ;;
   esac
 }
@@ -255,7 +256,7 @@ _not_ready() {
   local name
   name=$(_name "$1")
   if [[ $name == 'pod '* ]]; then
-    _pods_problem "${1#*/}" "$(_namespace "${@:2}")" "$1"
+    _pods_problem "${1#*/}" "$(_namespace "${@:2}")" "$1" | grep . || echo "${name^} was not ready a moment ago"
   else
     _get "$1" -o json "${@:2}" | jq -r --arg name "${name^}" '
       (first(.status.conditions[]? | select(.type == "Ready")) // {}) as $ready

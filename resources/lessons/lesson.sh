@@ -36,7 +36,7 @@ saying() {
 _attempt() {
   local _notes=''
   # The limit keeps explanations from using up the time that later lines need.
-  if [ -z "${ORRERY_EXPLAIN-}" ] || ((SECONDS > 30)) || ! { : > /run/orrery-check.errors; } 2>/dev/null; then
+  if [ -z "${ORRERY_EXPLAIN-}" ] || ((SECONDS > 52)) || ! { : > /run/orrery-check.errors; } 2>/dev/null; then
     "$@" >/dev/null 2>&1
     return
   fi

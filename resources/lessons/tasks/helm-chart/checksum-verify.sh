@@ -5,7 +5,7 @@ pod_template() {
 first=$(pod_template --set message=first 2>/dev/null)
 differs() {
   local other
-  other=$(pod_template "$@") || return
+  other=$(pod_template "$@") || found 'The chart does not render a Deployment' || return
   [ "$other" != "$first" ] || found 'Two different messages give the same pod template'
 }
 stable() {

@@ -7,8 +7,8 @@ have_defaults() {
   local pod pods
   pods=$(pods_of web -n sandbox) && [ -n "$pods" ] || found 'web has no pods' || return
   for pod in $pods; do
-    saying 'A pod has the memory request \(.spec.containers[0].resources
-      | "\(.requests.memory | words) and the limit \(.limits.memory | words)")' \
+    saying 'The memory request of a pod is \(.spec.containers[0].resources
+      | "\(.requests.memory | words), and its limit is \(.limits.memory | words)")' \
       satisfies "pod/$pod" '.spec.containers[0].resources | [.requests.memory, .limits.memory] == ["64Mi", "128Mi"]' \
       -n sandbox || return
   done

@@ -9,7 +9,7 @@ signed() {
     found 'The certificate in shop-tls is not for shop.example, or /root/ca.crt did not sign it'
 }
 check 'cert-manager has issued a new revision, and it is Ready' \
-  saying 'It is at revision \(.status.revision), and reports: \(
+  saying 'Its revision is \(.status.revision | words). It reports: \(
     [.status.conditions[]? | select(.type == "Ready").message] | words)' satisfies certificate/shop \
   ".status | .revision > $(cat /opt/orrery/revision) and any(.conditions[]; .type == \"Ready\" and .status == \"True\")" -n shop
 check 'shop-tls has a new key' saying 'shop-tls has the same key as before, or none' new_key
