@@ -21,6 +21,11 @@ const lines = computed((): readonly CheckLine[] => {
   return explained ? result.checks : [...result.checks, outcome]
 })
 
+// One missing object fails several lines in a row for the same reason.
+function isRepeated(index: number): boolean {
+  return lines.value[index]?.found === lines.value[index - 1]?.found
+}
+
 // A finding may alternate or count up from check to check, so screen readers announce each one once.
 const announced = new Set<string>()
 const announcement = ref('')
@@ -70,7 +75,7 @@ poll()
         <Circle v-else class="third" :size="15" role="img" aria-label="Not yet" />
         <div>
           {{ line.text }}
-          <p aria-live="off" class="found second selectable">{{ line.found }}</p>
+          <p aria-live="off" class="found second selectable">{{ isRepeated(index) ? '' : line.found }}</p>
         </div>
       </li>
     </ul>

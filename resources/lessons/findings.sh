@@ -211,7 +211,10 @@ _pod_problem='
     elif .exitCode == 137 or .exitCode == 143 then "was killed, with exit code \(.exitCode)"
     else "crashed with exit code \(.exitCode)" end;
   def container($spec; $init): (.state.waiting.reason // "") as $reason
-    | (.state.terminated // (.lastState.terminated | select(.reason != "Unknown")) // null) as $last
+    # A restart of the lab kills every container. That says nothing about one that runs now, unless a probe can kill it.
+    | (.state.running and .lastState.terminated.reason != "OOMKilled" and ($spec.livenessProbe // $spec.startupProbe) == null
+      and (.lastState.terminated.exitCode | IN(137, 143))) as $restarted
+    | (.state.terminated // (.lastState.terminated | select(.reason != "Unknown" and ($restarted | not))) // null) as $last
     | if $reason | test("Image") then "uses the image \($spec.image), which cannot be pulled"
       elif $reason | test("^CreateContainer") then "cannot start: \(.state.waiting.message | sub(" \\(pod: .*"; ""))"
       elif $last then (if $init then "has an init container, \(.name), that " else "" end) + ($last | stopped)
