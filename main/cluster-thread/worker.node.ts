@@ -213,11 +213,11 @@ async function run(): Promise<void> {
   openEtcd().catch(fail)
 }
 
-function newRun({ pki, folder }: ThreadOptions): RunStart {
+function newRun({ pki, folder, spec }: ThreadOptions): RunStart {
   const epoch = Math.max(Date.now() - bootMs, clock?.bound ?? 0)
   return {
     epoch,
-    pki: pki ? renewKeyPairs(pki, epoch) : createPki({ now: Date.now() }),
+    pki: pki ? renewKeyPairs(pki, epoch) : createPki({ now: Date.now(), nodeName: spec.machines[0]?.name }),
     revisionFloor: readRevisionFloor(folder),
   }
 }

@@ -21,7 +21,7 @@ export async function withHeadlessCluster<T>(
   work: (run: RunCommand, score: ScoreTraffic, notes: NoteLog) => Promise<T>,
   download?: Downloader,
 ): Promise<T> {
-  const pki = createPki({ now: epoch })
+  const pki = createPki({ now: epoch, nodeName: spec.machines[0]?.name })
   const cluster = new Cluster({
     spec,
     host: nodeHost,

@@ -32,6 +32,8 @@ export interface Pki {
 }
 
 export interface PkiOptions {
+  /** The first control-plane node. Default: `controlplane`. */
+  readonly nodeName?: string
   /** Additional subject alternative names for the serving certificate. */
   readonly names?: readonly string[]
   readonly addresses?: readonly string[]
@@ -46,8 +48,6 @@ const yearMs = 365 * 24 * 3600 * 1000
 const toleranceMs = 5 * 60 * 1000
 
 const serverNames = [
-  'localhost',
-  'controlplane',
   'kubernetes',
   'kubernetes.default',
   'kubernetes.default.svc',
@@ -78,7 +78,7 @@ export function createPki(options: PkiOptions): Pki {
   )
   const ca = { certificate, key: caKey }
   const names = extension.alternativeNames({
-    dnsNames: [...serverNames, ...(options.names ?? [])],
+    dnsNames: ['localhost', options.nodeName ?? 'controlplane', ...serverNames, ...(options.names ?? [])],
     ipAddresses: [...serverAddresses, ...(options.addresses ?? [])],
   })
   return {
