@@ -22,7 +22,12 @@ export async function certgen(context: ProcessContext, flags: FlagValues): Promi
     ]),
     issue(namespace, 'envoy', [`*.${namespace}`]),
     issue(namespace, 'envoy-rate-limit', [`*.${namespace}`]),
-    { apiVersion: 'v1', kind: 'Secret', metadata: { namespace, name: 'envoy-oidc-hmac' }, data: { 'hmac-secret': hmac } },
+    {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { namespace, name: 'envoy-oidc-hmac' },
+      data: { 'hmac-secret': hmac },
+    },
   ]
   log(context, 'INFO', 'certgen', 'generated certificates')
   for (const secret of secrets) {

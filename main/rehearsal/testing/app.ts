@@ -18,9 +18,21 @@ export function bareApp(name: string, options: AppOptions = {}): RehearsalObject
   const containers = [{ name: 'app', image: `example.com/${name}`, ...container }]
   const template = { metadata: { labels }, spec: { containers, ...pod } }
   return [
-    { apiVersion: 'apps/v1', kind, metadata, spec: { ...(kind !== 'DaemonSet' && { replicas: 3 }), selector, template, ...spec } },
-    { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] } },
-    ...(budget ? [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { selector, ...budget } }] : []),
+    {
+      apiVersion: 'apps/v1',
+      kind,
+      metadata,
+      spec: { ...(kind !== 'DaemonSet' && { replicas: 3 }), selector, template, ...spec },
+    },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata,
+      spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] },
+    },
+    ...(budget
+      ? [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { selector, ...budget } }]
+      : []),
   ]
 }
 
