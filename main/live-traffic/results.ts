@@ -26,6 +26,8 @@ export class Results {
   readonly #buckets: Bucket[] = []
   #open = { time: 0, outcomes: new Map() as Counts, latencies: new Map() as Counts }
   #keptFrom: number
+  /** The window asks for nearly the same seconds again and again. */
+  #lastRead = new Map<Bucket, TrafficSecond>()
 
   constructor(startedAt: number) {
     this.#startedAt = this.#keptFrom = secondOf(startedAt)
@@ -70,21 +72,25 @@ export class Results {
   }
 
   seconds(from: number, to: number): TrafficSecond[] {
-    return this.#between(from, to).map(({ time, outcomes, latencies }) => {
-      const tallies = pairs(outcomes).map(([id, count]) => ({ outcome: this.#totals[id]!.outcome, count }))
-      const sum = (failed: boolean): number =>
-        tallies.reduce((all, { outcome, count }) => all + (!!outcome.failure === failed ? count : 0), 0)
-      const pods = shares(tallies, ({ name }) => name)
-      const latency = percentiles(new Map(pairs(latencies)))
-      return {
-        time,
-        ok: sum(false),
-        failed: sum(true),
-        ...(latency && { latency }),
-        versions: shares(tallies, ({ version }) => version),
-        pods: pods.length > podsPerSecondMax ? [] : pods,
-      }
-    })
+    const known = this.#lastRead
+    this.#lastRead = new Map(this.#between(from, to).map((each) => [each, known.get(each) ?? this.#secondOf(each)]))
+    return [...this.#lastRead.values()]
+  }
+
+  #secondOf({ time, outcomes, latencies }: Bucket): TrafficSecond {
+    const tallies = pairs(outcomes).map(([id, count]) => ({ outcome: this.#totals[id]!.outcome, count }))
+    const sum = (failed: boolean): number =>
+      tallies.reduce((all, { outcome, count }) => all + (!!outcome.failure === failed ? count : 0), 0)
+    const pods = shares(tallies, ({ name }) => name)
+    const latency = percentiles(new Map(pairs(latencies)))
+    return {
+      time,
+      ok: sum(false),
+      failed: sum(true),
+      ...(latency && { latency }),
+      versions: shares(tallies, ({ version }) => version),
+      pods: pods.length > podsPerSecondMax ? [] : pods,
+    }
   }
 
   #beforeOpenSecond(): TrafficSummary {

@@ -1,5 +1,5 @@
 import { FileError } from '../../../node/file-error.ts'
-import { configError, setting, type Directive } from './config.ts'
+import { allOf, configError, setting, type Directive } from './config.ts'
 import { logRequestError } from './logs.ts'
 import { capture, type Outcome, type Request } from './request.ts'
 import { patternOf } from './values.ts'
@@ -56,14 +56,24 @@ function returned(request: Request, [first = '', second]: readonly string[]): Ou
 
 const builtInTypes: Readonly<Record<string, string>> = { html: 'text/html', gif: 'image/gif', jpg: 'image/jpeg' }
 
+const typeTables = new WeakMap<readonly Directive[], ReadonlyMap<string, string>>()
+
+function typeTable(block: readonly Directive[]): ReadonlyMap<string, string> {
+  let table = typeTables.get(block)
+  if (!table) {
+    const types = allOf(block, 'types').flatMap((each) => each.block ?? [])
+    table = new Map(types.flatMap(({ name, words }) => words.map((extension) => [extension, name] as const)))
+    typeTables.set(block, table)
+  }
+  return table
+}
+
 /** The content type for the extension of the request's URI. */
 export function typeOf({ blocks, uri }: Request): string {
   const extension = /[^/]\.([^./]+)$/.exec(uri)?.[1]?.toLowerCase() ?? ''
   const tables = blocks.find((block) => block.some(({ name }) => name === 'types'))
   const type = tables
-    ? tables
-        .flatMap(({ name, block = [] }) => (name === 'types' ? block : []))
-        .findLast(({ words }) => words.includes(extension))?.name
+    ? typeTable(tables).get(extension)
     : Object.hasOwn(builtInTypes, extension)
       ? builtInTypes[extension]
       : undefined

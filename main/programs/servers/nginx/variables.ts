@@ -98,8 +98,11 @@ const pairIn = (text: string, separator: RegExp, name: string): string | undefin
     .split(separator)
     .find((pair) => pair.toLowerCase().startsWith(`${name}=`))
     ?.slice(name.length + 1)
-const field = (headers: Readonly<Record<string, string>> | undefined, name: string): string | undefined =>
-  headers && Object.entries(headers).find(([key]) => key.replaceAll('-', '_') === name)?.[1]
+
+function field(headers: Readonly<Record<string, string>> | undefined, name: string): string | undefined {
+  for (const key in headers) if (key.length === name.length && key.replaceAll('-', '_') === name) return headers[key]
+  return undefined
+}
 
 const families: Readonly<Record<string, (request: Request, name: string) => string | undefined>> = {
   arg_: ({ args }, name) => pairIn(args, /&/, name),
@@ -146,11 +149,27 @@ export function valueOf(request: Request, given: string): string | undefined {
   return prefix === undefined ? undefined : families[prefix]!(request, name.slice(prefix.length))
 }
 
+/** Each configuration's texts, split once, because the log format is expanded for every request. */
+const templates = new WeakMap<object, Map<string, string[]>>()
+
+function templateOf(site: object, text: string): string[] {
+  let known = templates.get(site)
+  if (!known) templates.set(site, (known = new Map<string, string[]>()))
+  if (!known.has(text)) known.set(text, text.split(variablePattern))
+  return known.get(text)!
+}
+
 export function expand(request: Request, text: string, show = (value?: string): string => value ?? ''): string {
   if (!text.includes('$')) return text
-  return text.replace(variablePattern, (_, braced?: string, digit?: string, bare?: string) =>
-    show(digit ? request.captures[Number(digit)] : valueOf(request, (braced ?? bare)!)),
-  )
+  // The literal text, then the pattern's three groups, and so on.
+  const parts: (string | undefined)[] = templateOf(request.worker.site, text)
+  let expanded = parts[0]!
+  for (let at = 1; at < parts.length; at += 4) {
+    const digit = parts[at + 1]
+    const value = digit ? request.captures[Number(digit)] : valueOf(request, (parts[at] ?? parts[at + 2])!)
+    expanded += show(value) + parts[at + 3]!
+  }
+  return expanded
 }
 
 function mapped(request: Request, map: Directive): string {
