@@ -15,7 +15,7 @@ function clusterSuite(name: keyof typeof quickTests, folders: string = name) {
     name,
     include,
     exclude: tier === 'rest' ? quick : [],
-    setupFiles,
+    setupFiles: [...setupFiles, 'test/native-crypto.ts'],
     experimental,
     testTimeout: 120_000,
     hookTimeout: 120_000,

@@ -1,10 +1,7 @@
-import { checkPrimeSync } from 'node:crypto'
 import { parentPort } from 'node:worker_threads'
 import { serveWindow } from '../../preload/contract/serve.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
-import { useNativeCurves } from '../api/machinery/x509/ecdsa.ts'
-import { usePrimalityTest } from '../api/machinery/x509/rsa.ts'
-import { nativeCurves } from '../api/machinery/x509/native-curves.node.ts'
+import { useNativeCrypto } from '../api/machinery/x509/native-crypto.node.ts'
 import { nodeHost } from '../kernel/host.node.ts'
 import { openGate } from '../kernel/output-gate.ts'
 import { createPki } from '../control-plane/apiserver/pki/pki.node.ts'
@@ -81,8 +78,7 @@ async function run(): Promise<void> {
     store = storedDisks(options.disks, stored)
   }
   limitHeapGrowth()
-  useNativeCurves(nativeCurves)
-  usePrimalityTest(checkPrimeSync)
+  useNativeCrypto()
   const rehearsals = options.isReplay ? await import('./rehearsal-start.node.ts') : undefined
   const { rehearsal } = options
   const start = options.branch?.plan.start ?? (rehearsal && rehearsals?.runStartOf(rehearsal)) ?? newRun(options)

@@ -1,3 +1,4 @@
+import { useNativeCrypto } from '../api/machinery/x509/native-crypto.node.ts'
 import { createPki } from '../control-plane/apiserver/pki/pki.node.ts'
 import { requestSignatureProblem } from '../control-plane/apiserver/pki/request-signature.node.ts'
 import { es256Tokens } from '../control-plane/apiserver/pki/tokens.node.ts'
@@ -21,6 +22,7 @@ export async function withHeadlessCluster<T>(
   work: (run: RunCommand, score: ScoreTraffic, notes: NoteLog) => Promise<T>,
   download?: Downloader,
 ): Promise<T> {
+  useNativeCrypto()
   const pki = createPki({ now: epoch, nodeName: spec.machines[0]?.name })
   const cluster = new Cluster({
     spec,

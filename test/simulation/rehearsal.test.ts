@@ -30,6 +30,7 @@ describe('a rolling restart', () => {
       ...soundApp('apart', { pod: { affinity: antiAffinity } }),
       ...soundApp('patient', { spec: two, container: { lifecycle: {} } }),
       ...soundApp('stubborn', { spec: two, container: { lifecycle: {} }, pod: { terminationGracePeriodSeconds: 6 } }),
+      ...soundApp('unready', { spec: two, service: { publishNotReadyAddresses: true } }),
       ...soundApp('gpu', { spec: two, container: { resources: { limits: { 'nvidia.com/gpu': 1 } } } }),
       ...soundApp('chart', {
         spec: two,
@@ -86,6 +87,12 @@ describe('a rolling restart', () => {
   test('never ends where anti-affinity leaves no node for the surge', () => {
     expect(read.findings('apart')).toMatchObject([
       { kind: 'rollout-stuck', cause: expect.stringContaining('anti-affinity'), fix: { after: { affectedRuns: 0 } } },
+    ])
+  })
+
+  test('loses requests behind a Service that publishes pods which are not Ready', () => {
+    expect(read.findings('unready')).toMatchObject([
+      { kind: 'lost-requests', fix: { title: 'Turn off publishNotReadyAddresses', after: { lost: 0 } } },
     ])
   })
 
@@ -179,6 +186,7 @@ test('an upgrade runs hooks, and reports a refused change and a gap between work
     kind: 'Job',
     metadata: { name: 'migrate', annotations: { 'helm.sh/hook': 'pre-upgrade' } },
     spec: {
+      ttlSecondsAfterFinished: 0,
       template: { spec: { restartPolicy: 'Never', containers: [{ name: 'job', image: 'example.com/migrate' }] } },
     },
   }
@@ -202,6 +210,7 @@ test('an upgrade runs hooks, and reports a refused change and a gap between work
     { workload: { name: 'renamed' }, kind: 'lost-requests' },
   ])
   expect(assumed).toContain('Init containers and Jobs succeed at once.')
+  expect(assumed.join()).not.toContain('did not end')
 })
 
 test('a run has the same events with and without a window, and its seed changes them', async () => {

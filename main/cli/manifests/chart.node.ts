@@ -3,6 +3,7 @@ import { gunzipSync } from 'node:zlib'
 import { apiVersionOf } from '../../api/kinds/kind.ts'
 import { kindsOf } from '../../api/kinds/registry.ts'
 import { nearestRelease } from '../../api/machinery/releases.ts'
+import { useNativeCrypto } from '../../api/machinery/x509/native-crypto.node.ts'
 import type { Note } from '../../kernel/not-simulated.ts'
 import { RandomSource } from '../../kernel/random.ts'
 import type { Capabilities } from '../helm/chart/built-in-objects.ts'
@@ -36,6 +37,8 @@ export interface ChartContents {
 
 /** Renders a chart's folder or archive as a first install would. Throws InputError. */
 export async function readChart(path: string, options: ChartOptions): Promise<ChartContents> {
+  // Templates may generate keys.
+  useNativeCrypto()
   const isFolder = kindOfPath(path) === 'folder'
   const notes: Note[] = []
   let rendered: OfflineChart

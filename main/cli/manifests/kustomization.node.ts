@@ -1,4 +1,5 @@
 import { join, relative, resolve, sep } from 'node:path'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import { nativePaths } from '../host-paths.node.ts'
 import { buildKustomization } from '../kubectl/kustomize/build.ts'
 import { documentsIn, renderedManifests, textOf } from './documents.ts'
@@ -17,6 +18,11 @@ export async function readKustomization(folder: string, name: string): Promise<M
     return [...renderedManifests(await buildKustomization(files, root, folder, () => {}), join(folder, name))]
   } catch (error) {
     if (error instanceof InputError) throw error
+    if (error instanceof NotSimulatedError)
+      throw new InputError(
+        `${join(folder, name)}: ${error.feature} is not simulated; ` +
+          'build it with the real "kubectl kustomize", and pipe that to "orrery rehearse -"',
+      )
     const { message } = error as Error
     // Kustomize counts lines from the start of a document, so let our reader name the line.
     if (last && /yaml: /i.test(message)) Array.from(documentsIn(textOf(last.bytes, last.path), last.path))

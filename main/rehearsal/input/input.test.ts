@@ -64,3 +64,12 @@ test.each([
   const all = [objects[0]!, { ...objects[1]!, spec: { selector: { app: 'web' }, ports } }]
   expect(targetsOf(all, 'default', workloadsOf(all, 'default')).map(({ port }) => port.port)).toEqual(expected)
 })
+
+test("a workload's extra Service for metrics gets no requests", () => {
+  const [own, metrics] = [bareApp('state-metrics'), { ...objects[1]!, metadata: { name: 'web-metrics' } }]
+  const all = [...objects, metrics, ...own]
+  expect(targetsOf(all, 'default', workloadsOf(all, 'default')).map(({ name }) => name)).toEqual([
+    'web',
+    'state-metrics',
+  ])
+})

@@ -26,7 +26,7 @@ export interface HttpRouteSpec {
 const httpName = /(?:^|[-/.])(?:https?|http2|h2c|grpc|wss?|web|ui|api|rest)(?:$|-)/i
 const monitoringName = /metric|prom(?:etheus)?$|monitor|telemetry|pprof|health|probe|debug/i
 const otherName =
-  /(?:^|-)(?:postgres(?:ql)?|pg|mysql|mariadb|sql|db|redis|valkey|sentinel|mongo(?:db)?|memcached?|amqps?|epmd|kafka|nats|mqtts?|dns|smtps?|imaps?|ldaps?|ssh|ftp|gossip|memberlist|peer|raft|cql|syslog|nfs|mountd|rpcbind|portmap(?:per)?|smb|cifs|iscsi|sftp|tftp|pop3s?|submission|ntp|snmp|sip|rtmp|rtsp|stun|turn|vnc|rdp|statsd|carbon|zookeeper|thrift|stomp|bolt|(?:bit)?torrent|wireguard|openvpn)(?:$|-)/i
+  /(?:^|-)(?:postgres(?:ql)?|pg|mysql|mariadb|sql|db|redis|valkey|sentinel|mongo(?:db)?|memcached?|amqps?|epmd|kafka|nats|mqtts?|dns|smtps?|imaps?|ldaps?|ssh|ftp|gossip|memberlist|peer|raft|serf(?:lan|wan)?|cluster|replication|cql|syslog|nfs|mountd|rpcbind|portmap(?:per)?|smb|cifs|iscsi|sftp|tftp|pop3s?|submission|ntp|snmp|sip|rtmp|rtsp|stun|turn|vnc|rdp|statsd|carbon|zookeeper|thrift|stomp|bolt|(?:bit)?torrent|wireguard|openvpn)(?:$|-)/i
 const otherPorts = [
   21, 22, 23, 25, 53, 110, 111, 139, 143, 389, 445, 465, 587, 636, 993, 2049, 20048, 1433, 1883, 2181, 3306, 4222, 5432,
   5672, 6379, 7946, 9042, 9092, 11211, 27017,
@@ -92,7 +92,8 @@ export function targetsOf(
     // Such a Service is for finding peers.
     if (service.spec?.publishNotReadyAddresses && service.spec.clusterIP === 'None') return []
     const [first] = behind(service) as [Workload]
-    const rank = (port: ServicePort): number => (routed.has(port) ? 3 : httpRank(port))
+    const isForMonitoring = /-metrics$/.test(service.metadata.name) && service.metadata.name !== first.id.name
+    const rank = (port: ServicePort): number => (routed.has(port) ? 3 : isForMonitoring ? 0 : httpRank(port))
     const ports = listOf(service.spec?.ports)
       .filter((port) => rank(port) > 0)
       .sort((a, b) => rank(b) - rank(a))

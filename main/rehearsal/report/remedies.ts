@@ -34,7 +34,9 @@ export function remediesFor(
     if (isRollout) return fixes.surge() ?? fixes.replicas()
     return fixes.replicas() ?? (scenario === 'drain' ? fixes.budget() : undefined)
   }
+  const isMisdirected = causes.has('not-listening') || causes.has('exited')
   return [
+    isMisdirected && fixes.readyEndpointsOnly(),
     causes.has('not-listening') && fixes.readinessProbe(),
     // In an upgrade, the pods that stop have the previous release's hooks.
     scenario !== 'upgrade' && (causes.has('exited') || causes.has('killed-in-flight')) && fixes.preStop(),
@@ -68,6 +70,23 @@ class Remedies {
       ([container, port]) => [container, { readinessProbe: { tcpSocket: { port } } }] as const,
     )
     return { title: 'add a readiness probe', patches: [this.#podPatch(this.#containers(changes))] }
+  }
+
+  /** Neither a probe nor a hook takes a pod out of such a Service. */
+  readyEndpointsOnly(): Remedy | undefined {
+    const { objects, namespace } = this.#input
+    const targets = targetsOf(objects, namespace, [this.#workload])
+    const services = this.#workload.services.filter(
+      ({ metadata, spec }) =>
+        spec?.publishNotReadyAddresses && targets.some(({ service }) => service === metadata.name),
+    )
+    if (services.length === 0) return undefined
+    return {
+      title: 'turn off publishNotReadyAddresses',
+      patches: services.map((each) =>
+        this.#patch(each as unknown as RehearsalObject, { publishNotReadyAddresses: false }),
+      ),
+    }
   }
 
   preStop(): Remedy | undefined {

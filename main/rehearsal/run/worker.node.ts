@@ -1,9 +1,6 @@
-import { checkPrimeSync } from 'node:crypto'
 import { parentPort } from 'node:worker_threads'
 import type { RehearsalRun } from '../../../preload/contract/rehearsal.ts'
-import { useNativeCurves } from '../../api/machinery/x509/ecdsa.ts'
-import { nativeCurves } from '../../api/machinery/x509/native-curves.node.ts'
-import { usePrimalityTest } from '../../api/machinery/x509/rsa.ts'
+import { useNativeCrypto } from '../../api/machinery/x509/native-crypto.node.ts'
 import type { WorkerAnswer } from '../report/run-result.ts'
 import { performHeadless } from './headless.node.ts'
 
@@ -11,8 +8,7 @@ import { performHeadless } from './headless.node.ts'
 const port = parentPort!
 const post = (answer: WorkerAnswer): void => port.postMessage(answer)
 
-useNativeCurves(nativeCurves)
-usePrimalityTest(checkPrimeSync)
+useNativeCrypto()
 
 /** The loader saves this thread's bytecode once this resolves. */
 export const started = new Promise<void>((resolve) =>

@@ -2,17 +2,18 @@ import type { RehearsalObject } from '../../../preload/contract/rehearsal.ts'
 
 export interface AppOptions {
   readonly kind?: string
-  /** Fields of the workload's spec, its pod's spec and its container. */
+  /** Fields of the workload's spec, its pod's spec, its container and its Service's spec. */
   readonly spec?: object
   readonly pod?: object
   readonly container?: object
+  readonly service?: object
   /** The PodDisruptionBudget's spec, without its selector. */
   readonly budget?: object | undefined
 }
 
 /** A workload of three replicas with its Service, and nothing that protects its requests. */
 export function bareApp(name: string, options: AppOptions = {}): RehearsalObject[] {
-  const { kind = 'Deployment', spec, pod, container, budget } = options
+  const { kind = 'Deployment', spec, pod, container, service, budget } = options
   const [metadata, labels] = [{ name }, { app: name }]
   const selector = { matchLabels: labels }
   const containers = [{ name: 'app', image: `example.com/${name}`, ...container }]
@@ -28,7 +29,7 @@ export function bareApp(name: string, options: AppOptions = {}): RehearsalObject
       apiVersion: 'v1',
       kind: 'Service',
       metadata,
-      spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] },
+      spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }], ...service },
     },
     ...(budget
       ? [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { selector, ...budget } }]

@@ -64,9 +64,13 @@ export class Installer {
       await this.#apply(hook, undefined)
       if (!isTask || metadata.name === undefined || this.refused.has(keyOf(hook))) continue
       const group = parseGroupVersion(hook.apiVersion).group
+      let wasSeen = false
       const hasSucceeded = (): boolean => {
-        const { status } = this.#stage.objects.get<Job & Pod>({ group, kind }, metadata.namespace, metadata.name!) ?? {}
-        return status?.phase === 'Succeeded' || status?.completionTime !== undefined
+        const live = this.#stage.objects.get<Job & Pod>({ group, kind }, metadata.namespace, metadata.name!)
+        // A Job with ttlSecondsAfterFinished may be gone before it is seen to end.
+        if (!live) return wasSeen
+        wasSeen = true
+        return live.status?.phase === 'Succeeded' || live.status?.completionTime !== undefined
       }
       if (!(await this.#stage.until(hasSucceeded, hookLimitMs)))
         this.#stage.assume(`The ${event} hook ${kind} ${metadata.name} did not end here, and is assumed to succeed.`)
