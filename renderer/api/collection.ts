@@ -1,4 +1,4 @@
-import { computed, shallowRef, type ComputedRef } from 'vue'
+import { computed, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
 import type { WatchEvent } from '../../preload/contract/watch-event.ts'
 import { resourcePath, type Resource } from './discovery.ts'
 import { identityOf, type ApiObject } from './object.ts'
@@ -100,6 +100,21 @@ export function usePath(path: () => string | undefined): CollectionView {
     error: computed(() => collection.value?.error.value),
     deleted: computed(() => collection.value?.deleted.value),
   }
+}
+
+/** Watches a changing set of API paths. A path that stays in the set keeps its watch. */
+export function usePaths(paths: () => readonly string[]): Readonly<ShallowRef<ReadonlyMap<string, Collection>>> {
+  const byPath = shallowRef<ReadonlyMap<string, Collection>>(new Map())
+  watch(
+    paths,
+    (next, _, onCleanup) => {
+      const acquired = next.map((path) => ({ path, ...collections.acquire(path) }))
+      byPath.value = new Map(acquired.map(({ path, value }) => [path, value]))
+      onCleanup(() => acquired.forEach(({ release }) => release()))
+    },
+    { immediate: true, flush: 'sync' },
+  )
+  return byPath
 }
 
 /** Watches all objects of a resource, optionally in one namespace. */

@@ -18,6 +18,9 @@ interface Condition {
   readonly lastTransitionTime?: string
 }
 
+/** The conditions by which a kind commonly says that it works. The last two are the Gateway API's. */
+export const readinessTypes = ['Available', 'Ready', 'Accepted', 'Programmed']
+
 export function conditionsOf(object: ApiObject): readonly Condition[] {
   const conditions = (object.status as { conditions?: unknown } | undefined)?.conditions
   return Array.isArray(conditions) ? (conditions as Condition[]) : []
@@ -38,7 +41,8 @@ export function commonHealth(object: ApiObject): Health {
   if (bad) return { mark: 'failed', sentence: bad.message || bad.reason || 'Failed' }
   const complete = conditions.find((condition) => condition.type === 'Complete' && condition.status === 'True')
   if (complete) return { mark: 'completed', sentence: complete.message || 'Complete' }
-  const ready = conditions.find((condition) => condition.type === 'Ready' || condition.type === 'Available')
+  const readiness = readinessTypes.flatMap((type) => conditions.find((condition) => condition.type === type) ?? [])
+  const ready = readiness.find(({ status }) => status !== 'True') ?? readiness.at(-1)
   if (ready && ready.status !== 'True')
     return {
       mark: ready.status === 'Unknown' ? 'unknown' : 'pending',

@@ -45,6 +45,8 @@ export function cachedHealth(object: ApiObject, now: number): Health {
 export function healthOf(object: ApiObject, now: number): Health {
   const kind = registry.value?.kindFor(groupOf(object.apiVersion), object.kind)
   const health = kind ? kind.health(object as never, now) : commonHealth(object)
+  // Any object can have finalizers, also one whose kind has no status.
+  if (health.mark === 'running' && object.metadata.deletionTimestamp) return commonHealth(object)
   return { mark: health.mark, sentence: capitalized(health.sentence) }
 }
 

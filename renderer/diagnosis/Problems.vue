@@ -16,7 +16,8 @@ const lab = useLab()
 const scope = computed(() => (lab.remote?.namespace ? `namespace ${lab.remote.namespace}` : 'all namespaces'))
 const visibility = useDiagnosisVisibility()
 const live = useSnapshot([...checkedKinds, 'Event', 'StorageClass'])
-const { snapshot, loading, failures } = live
+const { snapshot, loading } = live
+const failures = computed(() => [...live.failures.value, ...live.otherFailures.value])
 const outage = useApiOutage(live)
 
 const pageSize = 50
@@ -83,8 +84,9 @@ function moveFocus(event: KeyboardEvent, by: number): void {
       <EmptyState v-else-if="problems.length" title="No problem matches the filter" />
       <EmptyState v-else-if="!failures.length" title="No problems found">
         Checked {{ counted(snapshot.list('Node').length, 'node') }}, {{ counted(snapshot.list('Pod').length, 'pod') }},
-        {{ lab.remote ? '' : 'the control plane,' }} workloads, Services and storage. The list updates as the cluster
-        changes.
+        {{ lab.remote ? '' : 'the control plane,' }} workloads, Services, routes{{
+          lab.remote ? ' and storage' : ', storage and custom resources'
+        }}. The list updates as the cluster changes.
       </EmptyState>
       <EmptyState v-else title="No problems in what could be read" />
       <button v-if="matching.length > limit" class="button" @click="limit += pageSize">

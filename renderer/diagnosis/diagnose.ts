@@ -1,21 +1,15 @@
-import type { ApiObject } from '../api/object.ts'
-import {
-  code,
-  condition,
-  conditionEvidence,
-  kubectl,
-  type Context,
-  type Diagnosis,
-  type RuleResult,
-} from './diagnosis.ts'
+import { groupOf, type ApiObject } from '../api/object.ts'
+import type { Context, Diagnosis, RuleResult } from './diagnosis.ts'
 import { diagnoseClaim } from './rules/claim.ts'
 import { diagnoseLease, diagnoseNode } from './rules/cluster.ts'
 import { diagnoseDeletion } from './rules/deletion.ts'
+import { diagnoseGateway, diagnoseGatewayClass } from './rules/gateway.ts'
 import { diagnoseIngress, diagnoseService } from './rules/network.ts'
 import { diagnosePod } from './rules/pod.ts'
-import { diagnoseHttpRoute, isHttpRoute } from './rules/route.ts'
+import { diagnoseRoute, isRoute } from './rules/route.ts'
+import { diagnoseApiService, diagnoseAutoscaler, diagnoseBudget, diagnoseStatus } from './rules/status.ts'
 import { diagnoseCronJob, diagnoseJob, diagnoseReplicated } from './rules/workload.ts'
-import { isKind, type KindName, type Snapshot, type Stored } from './snapshot.ts'
+import { gatewayGroup, isKind, type KindName, type Snapshot, type Stored } from './snapshot.ts'
 
 const rules: { readonly [K in KindName]?: (object: Stored<K>, context: Context) => RuleResult } = {
   Pod: diagnosePod,
@@ -31,6 +25,17 @@ const rules: { readonly [K in KindName]?: (object: Stored<K>, context: Context) 
   Job: diagnoseJob,
   CronJob: diagnoseCronJob,
 }
+
+type Rule = (object: ApiObject, context: Context) => RuleResult
+
+const otherRules = new Map<string, Rule>([
+  ['/ReplicationController', (controller, context) => diagnoseReplicated(controller as Stored<'ReplicaSet'>, context)],
+  ['autoscaling/HorizontalPodAutoscaler', diagnoseAutoscaler],
+  ['policy/PodDisruptionBudget', diagnoseBudget],
+  ['apiregistration.k8s.io/APIService', diagnoseApiService],
+  [`${gatewayGroup}/GatewayClass`, diagnoseGatewayClass],
+  [`${gatewayGroup}/Gateway`, diagnoseGateway],
+])
 
 /** The returned function caches its results, so create a new one when the snapshot changes. */
 export function createDiagnoser(snapshot: Snapshot): Context['diagnose'] {
@@ -51,17 +56,17 @@ export function createDiagnoser(snapshot: Snapshot): Context['diagnose'] {
 
 function applyRule<K extends KindName>(kind: K, object: ApiObject, context: Context): RuleResult {
   if (Object.hasOwn(rules, kind) && isKind(object, kind)) return rules[kind]?.(object, context)
-  if (isHttpRoute(object)) return diagnoseHttpRoute(object, context)
-  const [failing] = ['Ready', 'Available', 'AbleToScale', 'ScalingActive'].flatMap(
-    (type) => condition(object, type, 'False') ?? [],
-  )
-  return (
-    failing && {
-      reason: failing.reason ?? `Not ${failing.type}`,
-      warning: true,
-      cause: `The controller of this ${object.kind} reports ${code(`${failing.type}=False`)}.`,
-      evidence: conditionEvidence(failing),
-      next: kubectl('describe', object, 'Read its status and events'),
-    }
-  )
+  return (otherRuleFor(object) ?? diagnoseStatus)(object, context)
+}
+
+function otherRuleFor(object: ApiObject): Rule | undefined {
+  return isRoute(object) ? diagnoseRoute : otherRules.get(`${groupOf(object.apiVersion)}/${object.kind}`)
+}
+
+/**
+ * False for an object outside `snapshotKinds` that is healthy whatever happens to other objects, and that no rule reads.
+ * Such objects, like an autoscaler with new metrics, can change without a new count of the problems.
+ */
+export function mayMatter(object: ApiObject, diagnose: Context['diagnose']): boolean {
+  return groupOf(object.apiVersion) === gatewayGroup || object.kind === 'ReplicationController' || !!diagnose(object)
 }

@@ -6,9 +6,9 @@ import { useLab } from '../stores/lab.ts'
 import { useNavigation } from '../stores/navigation.ts'
 import { usePageHidden } from '../bridge/page-hidden.ts'
 import { useApiOutage } from './api-outage.ts'
-import { createDiagnoser } from './diagnose.ts'
+import { createDiagnoser, mayMatter } from './diagnose.ts'
 import { checkedKinds, findProblems } from './problems.ts'
-import { Snapshot, type KindName, type Stored } from './snapshot.ts'
+import { Snapshot, type OtherKinds, type Stored } from './snapshot.ts'
 import { useSnapshot } from './use-snapshot.ts'
 import { useDiagnosisVisibility } from '../stores/diagnosis-visibility.ts'
 
@@ -63,6 +63,13 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
     const expired = items.flatMap((lease) => (diagnose(lease) ? lease.metadata.name : [])).join()
     return before?.expired === expired ? before : { expired, items }
   })
+  const others = computed<OtherKinds>((before) => {
+    const diagnose = createDiagnoser(live.snapshot)
+    const next = new Map(
+      [...live.snapshot.otherKinds()].map(([key, items]) => [key, items.filter((each) => mayMatter(each, diagnose))]),
+    )
+    return before && haveSameObjects(before, next) ? before : next
+  })
   const snapshot = new Snapshot(
     (kind) => {
       if (kind === 'Lease') return leases.value.items
@@ -70,6 +77,7 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
     },
     live.snapshot.now,
     live.snapshot.refusalOf,
+    () => others.value,
   )
 
   const effect = new ReactiveEffect(() => {
@@ -89,11 +97,18 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
   const recount = coalesce(recountMs, () => effect.dirty && effect.run())
   effect.scheduler = () => recount.schedule()
   effect.run()
-  findings.diagnoseOther = (object) =>
-    checkedKinds.includes(object.kind as KindName) ? undefined : createDiagnoser(snapshot)(object)
   onScopeDispose(() => {
     recount.cancel()
     findings.publish([])
-    findings.diagnoseOther = undefined
   })
+}
+
+function haveSameObjects(a: OtherKinds, b: OtherKinds): boolean {
+  return (
+    a.size === b.size &&
+    [...a].every(
+      ([key, items]) =>
+        b.get(key)?.length === items.length && items.every((each, index) => each === b.get(key)![index]),
+    )
+  )
 }

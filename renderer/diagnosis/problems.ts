@@ -1,7 +1,7 @@
 import { referenceTo, type ApiObject } from '../api/object.ts'
 import { createDiagnoser } from './diagnose.ts'
 import type { Diagnosis } from './diagnosis.ts'
-import { groupBy, keyOf, type KindName, type Snapshot } from './snapshot.ts'
+import { groupBy, isKind, keyOf, type KindName, type Snapshot } from './snapshot.ts'
 
 export interface Problem {
   readonly id: string
@@ -10,7 +10,7 @@ export interface Problem {
   readonly affected: readonly ApiObject[]
 }
 
-/** In display order: cluster-wide causes first. */
+/** In display order: cluster-wide causes first. The snapshot's other kinds follow. */
 export const checkedKinds: readonly KindName[] = [
   'Lease',
   'Node',
@@ -32,11 +32,16 @@ export const checkedKinds: readonly KindName[] = [
 
 /** One entry per root cause, errors first. Replicas that fail in the same way count as one. */
 export function findProblems(snapshot: Snapshot, diagnose = createDiagnoser(snapshot)): Problem[] {
-  const unhealthy = checkedKinds
-    .flatMap((kind): readonly ApiObject[] => snapshot.list(kind))
+  const unhealthy = [
+    ...checkedKinds.map((kind): readonly ApiObject[] => snapshot.list(kind)),
+    ...snapshot.otherKinds().values(),
+  ]
+    .flat()
     .filter((object) => diagnose(object))
-  const rank = ({ diagnosis }: Problem): number =>
-    (diagnosis.warning ? checkedKinds.length : 0) + checkedKinds.indexOf(diagnosis.origin.kind as KindName)
+  const rank = ({ diagnosis: { origin, warning } }: Problem): number => {
+    const index = checkedKinds.findIndex((kind) => isKind(origin, kind))
+    return (warning ? checkedKinds.length + 1 : 0) + (index < 0 ? checkedKinds.length : index)
+  }
   return [...groupBy(unhealthy, (object) => [problemId(diagnose(object)!)])]
     .map(([id, objects]): Problem => {
       const { origin } = diagnose(objects[0])!

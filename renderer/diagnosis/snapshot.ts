@@ -70,6 +70,11 @@ const indexes = new WeakMap<readonly ApiObject[], Partial<Record<IndexName, Map<
 /** Returns `undefined` for a kind that is still loading or cannot be listed. */
 export type ListSource = (kind: KindName) => readonly ApiObject[] | undefined
 
+/** The loaded objects of kinds outside `snapshotKinds`, such as autoscalers and custom resources, by `group/Kind`. */
+export type OtherKinds = ReadonlyMap<string, readonly ApiObject[]>
+
+export const gatewayGroup = 'gateway.networking.k8s.io'
+
 type RefusalSource = (route: ApiObject) => RouteState['refusal']
 
 /** Indexed read access to a cluster's objects. */
@@ -78,8 +83,15 @@ export class Snapshot {
   readonly now: () => number
   /** Why a proxy fails a rule of an Ingress or HTTPRoute, by its route table. */
   readonly refusalOf: RefusalSource
+  readonly otherKinds: () => OtherKinds
 
-  constructor(source: ListSource, now: () => number, refusalOf: RefusalSource = () => undefined) {
+  constructor(
+    source: ListSource,
+    now: () => number,
+    refusalOf: RefusalSource = () => undefined,
+    otherKinds: () => OtherKinds = () => new Map(),
+  ) {
+    this.otherKinds = otherKinds
     this.refusalOf = refusalOf
     this.#source = source
     this.now = now
@@ -91,6 +103,11 @@ export class Snapshot {
 
   list<K extends KindName>(kind: K, namespace = ''): readonly Stored<K>[] {
     return namespace ? this.#lookUp(kind, 'namespace', namespace) : ((this.#source(kind) ?? []) as Stored<K>[])
+  }
+
+  /** Undefined for a kind that is still loading or cannot be listed. */
+  listOther(group: string, kind: string): readonly ApiObject[] | undefined {
+    return this.otherKinds().get(`${group}/${kind}`)
   }
 
   get<K extends KindName>(kind: K, name: string, namespace = ''): Stored<K> | undefined {

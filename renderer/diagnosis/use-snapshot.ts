@@ -1,4 +1,4 @@
-import { computed, shallowReactive, type ComputedRef } from 'vue'
+import { computed, ref, shallowReactive, type ComputedRef } from 'vue'
 import { ApiError } from '../api/client.ts'
 import { usePath } from '../api/collection.ts'
 import { resourcePath } from '../api/discovery.ts'
@@ -6,19 +6,20 @@ import { referenceTo } from '../api/object.ts'
 import { useRouting } from '../stores/routing.ts'
 import { useTime } from '../stores/time.ts'
 import { Snapshot, snapshotKinds, type KindName } from './snapshot.ts'
+import { useOtherKinds, type ListFailure } from './use-other-kinds.ts'
 
 export interface LiveSnapshot {
   /** Reactive: a computed value depends only on the kinds that it reads. */
   readonly snapshot: Snapshot
   readonly loading: ComputedRef<boolean>
-  readonly failures: ComputedRef<readonly { readonly kind: KindName; readonly error: Error }[]>
+  readonly failures: ComputedRef<readonly ListFailure[]>
+  /** Apart, because a custom kind that cannot be listed does not suggest that the API server is down. */
+  readonly otherFailures: ComputedRef<readonly ListFailure[]>
 }
 
-export function describeFailures(failures: LiveSnapshot['failures']['value']): string {
+export function describeFailures(failures: readonly ListFailure[]): string {
   const other = failures.find(({ error }) => !(error instanceof ApiError && error.code === 403))
-  return (
-    other?.error.message ?? `this user may not list ${failures.map(({ kind }) => snapshotKinds[kind][1]).join(', ')}.`
-  )
+  return other?.error.message ?? `this user may not list ${failures.map(({ plural }) => plural).join(', ')}.`
 }
 
 const clockStepMs = 2_000
@@ -40,6 +41,8 @@ export function useSnapshot(
       return [kind, usePath(() => (watched.has(kind) ? path : undefined))]
     }),
   )
+  const readsOthers = ref(false)
+  const others = useOtherKinds(() => readsOthers.value)
   const snapshot = new Snapshot(
     (kind) => {
       // Deferred, because this runs inside computed values.
@@ -50,12 +53,19 @@ export function useSnapshot(
     },
     () => now.value,
     (route) => routing.routeOf(referenceTo(route))?.refusal,
+    () => {
+      queueMicrotask(() => (readsOthers.value = true))
+      return others.kinds.value
+    },
   )
   return {
     snapshot,
     loading: computed(() => preload.some((kind) => collections.get(kind)!.state.value === 'loading')),
     failures: computed(() =>
-      [...collections].flatMap(([kind, { error }]) => (error.value ? [{ kind, error: error.value }] : [])),
+      [...collections].flatMap(([kind, { error }]) =>
+        error.value ? [{ plural: snapshotKinds[kind][1], error: error.value }] : [],
+      ),
     ),
+    otherFailures: others.failures,
   }
 }

@@ -1,5 +1,6 @@
 import type { WatchEvent } from '../../preload/contract/watch-event.ts'
-import type { Kind } from '../../main/api/kinds/kind.ts'
+import type { CustomResourceDefinition } from '../../main/api/generated/types.ts'
+import { defineKind, type Kind } from '../../main/api/kinds/kind.ts'
 import { builtInKinds } from '../../main/api/kinds/registry.ts'
 
 /**
@@ -42,6 +43,7 @@ export class FakeCluster {
   revision = 1_000
   readonly #objects = new Map<Kind, Map<string, FakeObject>>()
   readonly #watchers = new Set<Watcher>()
+  readonly #kinds = [...builtInKinds]
   #nextUid = 1
 
   constructor(now: number) {
@@ -64,6 +66,7 @@ export class FakeCluster {
       },
     }
     objects.set(key, stored)
+    if (object.kind === 'CustomResourceDefinition' && !before) this.#kinds.push(customKind(object))
     this.#notify(kind, before ? 'MODIFIED' : 'ADDED', stored)
     return stored
   }
@@ -89,7 +92,7 @@ export class FakeCluster {
 
   request(method: string, path: string, accept: string, body?: unknown): FakeResponse {
     if (path === '/api' || path === '/apis') return { status: 200, body: discovery(path === '/api') }
-    const target = parsePath(path)
+    const target = parsePath(path, this.#kinds)
     if (!target) return failure(404, 'NotFound', 'the server could not find the requested resource')
     const { kind, namespace, name, query } = target
     if (!name) {
@@ -126,7 +129,7 @@ export class FakeCluster {
   }
 
   watch(path: string, accept: string, emit: (events: readonly WatchEvent[]) => void): (() => void) | undefined {
-    const target = parsePath(path)
+    const target = parsePath(path, this.#kinds)
     if (!target) return undefined
     const watcher: Watcher = {
       kind: target.kind,
@@ -177,12 +180,27 @@ export class FakeCluster {
   }
 
   #kindOf(object: { readonly apiVersion: string; readonly kind: string }): Kind {
-    const kind = builtInKinds.find(
+    const kind = this.#kinds.find(
       (candidate) => candidate.kind === object.kind && apiVersionOf(candidate) === object.apiVersion,
     )
     if (!kind) throw new Error(`the fake cluster has no kind ${object.apiVersion} ${object.kind}`)
     return kind
   }
+}
+
+/** Served, but left out of discovery. */
+function customKind(definition: NewObject): Kind {
+  const { group, names, scope, versions } = definition['spec'] as CustomResourceDefinition['spec']
+  const { schema, strategy } = builtInKinds[0]!
+  return defineKind({
+    group,
+    version: versions[0]!.name,
+    kind: names.kind,
+    plural: names.plural,
+    namespaced: scope === 'Namespaced',
+    schema,
+    strategy,
+  })
 }
 
 function apiVersionOf(kind: Kind): string {
@@ -198,6 +216,7 @@ function failure(code: number, reason: string, message: string): FakeResponse {
 
 function parsePath(
   path: string,
+  kinds: readonly Kind[],
 ):
   | { readonly kind: Kind; readonly namespace: string; readonly name: string; readonly query: URLSearchParams }
   | undefined {
@@ -210,7 +229,7 @@ function parsePath(
     namespace = rest[1]!
     rest = rest.slice(2)
   }
-  const kind = builtInKinds.find((candidate) => candidate.group === group && candidate.plural === rest[0])
+  const kind = kinds.find((candidate) => candidate.group === group && candidate.plural === rest[0])
   return kind && { kind, namespace, name: rest[1] ?? '', query: url.searchParams }
 }
 

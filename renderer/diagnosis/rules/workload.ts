@@ -85,8 +85,10 @@ function diagnoseRollout(deployment: Stored<'Deployment'>, context: Context, eff
 
 function failedCreate(owner: ApiObject, { snapshot }: Context): RuleResult {
   const failure = condition(owner, 'ReplicaFailure', 'True')
-  // Only ReplicaSets report a failed create as a condition. Other kinds emit an Event.
-  const [event] = owner.kind === 'ReplicaSet' ? [] : snapshot.events(owner, /^(Failed|Successful)Create$/)
+  // These two kinds report a failed create as a condition. The others emit an Event.
+  const [event] = /^Replica(Set|tionController)$/.test(owner.kind)
+    ? []
+    : snapshot.events(owner, /^(Failed|Successful)Create$/)
   if (!failure && event?.reason !== 'FailedCreate') return undefined
   const message = (failure ?? event)?.message ?? ''
   const { namespace } = owner.metadata
