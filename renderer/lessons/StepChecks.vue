@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Circle, CircleCheck } from '@lucide/vue'
-import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
 import type { CheckLine, LessonPage } from '../../preload/contract/lessons.ts'
 import { reportFailure } from '../stores/report-failure.ts'
 import { useTime } from '../stores/time.ts'
@@ -26,19 +26,41 @@ function isRepeated(index: number): boolean {
   return lines.value[index]?.found === lines.value[index - 1]?.found
 }
 
+const withoutCounts = (found: string): string => found.replace(/\d+/g, '')
+
 // A finding may alternate or count up from check to check, so screen readers announce each one once.
 const announced = new Set<string>()
 const announcement = ref('')
 watch(lines, (current) => {
   const news = current.flatMap(({ found }) => {
-    const key = found?.replace(/\d+/g, '')
-    if (key === undefined || announced.has(key)) return []
+    const key = found && withoutCounts(found)
+    if (!key || announced.has(key)) return []
     announced.add(key)
     return [found]
   })
   if (news.length > 0) announcement.value = news.join(' ')
   else if (!current.some(({ found }) => found)) announcement.value = ''
 })
+
+const doneCount = computed(() => lines.value.filter(({ passed }) => passed).length)
+const root = useTemplateRef('root')
+const firstFailing = computed(() => lines.value.findIndex(({ passed }) => !passed))
+const scrollTo = (index: number): void =>
+  root.value?.querySelectorAll('li')[index]?.scrollIntoView({ block: 'nearest' })
+
+// Only news scrolls the list, so that the learner can read the other lines between two checks.
+const shown = new Set<string>()
+watch(
+  [lines, firstFailing, root],
+  ([current, first, list], [, firstBefore]) => {
+    if (!list) return
+    const keys = current.map(({ passed, text, found }) => (passed ? '' : `${text} ${withoutCounts(found ?? '')}`))
+    const news = keys.findIndex((key) => key !== '' && !shown.has(key))
+    for (const key of keys) shown.add(key)
+    if (news >= 0 || first !== firstBefore) scrollTo(news >= 0 ? news : first)
+  },
+  { flush: 'post' },
+)
 
 // Ignores the errors caused by the lesson or its lab closing during a check.
 const notChecked = reportFailure('The check did not run', 'unavailable', 'invalid')
@@ -59,7 +81,7 @@ poll()
 </script>
 
 <template>
-  <section class="checks" aria-label="Checks" aria-live="polite" tabindex="0">
+  <section ref="root" class="checks" aria-label="Checks" aria-live="polite" tabindex="0">
     <p v-if="page.result?.passed" class="verdict passed">
       <strong>Step passed</strong>
       <button v-if="page.check === 'manual' && !page.settled" class="button" :disabled="checking" @click="check(false)">
@@ -67,8 +89,13 @@ poll()
       </button>
       <span v-else-if="page.settled && !page.result.score" class="label">Not checked again</span>
     </p>
-    <button v-else-if="page.check === 'manual'" class="button" :disabled="checking" @click="check(false)">Check</button>
-    <p v-else class="label">{{ time.paused ? 'Checks wait while the clock is paused' : 'Checked as you work' }}</p>
+    <p v-else class="verdict">
+      <button v-if="page.check === 'manual'" class="button" :disabled="checking" @click="check(false)">Check</button>
+      <span v-else class="label">{{
+        time.paused ? 'Checks wait while the clock is paused' : 'Checked as you work'
+      }}</span>
+      <span v-if="lines.length > 1" class="label">{{ doneCount }} of {{ lines.length }} done</span>
+    </p>
     <ul>
       <li v-for="(line, index) in lines" :key="index">
         <CircleCheck v-if="line.passed" class="passed" :size="15" role="img" aria-label="Done" />
@@ -89,7 +116,9 @@ poll()
   position: relative;
   flex: none;
   max-height: 30%;
-  padding: var(--space-2) var(--space-4);
+  padding: 0 var(--space-4) var(--space-2);
+  /* A line that is scrolled into view clears the heading. */
+  scroll-padding: 44px 0 var(--space-2);
   border-top: 1px solid var(--hairline);
   overflow: auto;
   overflow-wrap: anywhere;
@@ -104,6 +133,10 @@ svg {
   margin-top: 2px;
 }
 .verdict {
+  position: sticky;
+  top: 0;
+  padding: var(--space-2) 0 2px;
+  background: var(--depth-1);
   display: flex;
   align-items: center;
   justify-content: space-between;
