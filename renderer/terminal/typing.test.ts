@@ -88,3 +88,21 @@ test.each(['hidden', 'none'] as const)(
     expect(fired).toEqual(['-'])
   },
 )
+
+test.each([
+  ['a', 'shown', 1],
+  ['input', 'shown', 0],
+  ['[role=dialog] p', 'shown', 0],
+  ['a', 'hidden', 0],
+] as const)('a paste on %s, with the terminal %s, asks for its focus %i times', (on, state, requests) => {
+  terminal = state
+  const event = new KeyboardEvent('keydown', {
+    key: 'V',
+    ctrlKey: true,
+    shiftKey: true,
+    bubbles: true,
+    cancelable: true,
+  })
+  document.querySelector(on)!.dispatchEvent(event)
+  expect([useTerminals().focusRequests, event.defaultPrevented]).toEqual([requests, false])
+})

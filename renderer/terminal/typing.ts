@@ -16,7 +16,7 @@ const neverFirst = [' ', '?']
 const editingKeys: Readonly<Record<string, string>> = { Enter: '\r', Backspace: '\x7f' }
 
 /**
- * Sends text that is typed outside any field to the terminal, until the calling scope is disposed. A command is full of
+ * Sends text that is typed or pasted outside any field to the terminal, until the calling scope is disposed. A command is full of
  * single-key shortcuts, so those work only while the user moves through the window by keyboard, or sees no terminal.
  * In an element marked `data-instructions`, a click or a pressed button means that a command comes next.
  */
@@ -66,6 +66,8 @@ export function useTyping({ shortcuts, terminal }: TypingOptions): void {
       terminals.isLeft = true
       typedAt = -Infinity
     }
+    // The focus moves before the browser pastes.
+    if (isPaste(event) && terminal() === 'shown' && !target.closest(takesKeys)) return terminals.focus()
     const text = target.closest(takesKeys) ? undefined : textOf(event, target)
     if (text === undefined) return
     event.preventDefault()
@@ -94,6 +96,9 @@ export function useTyping({ shortcuts, terminal }: TypingOptions): void {
   )
   onScopeDispose(() => listening.abort())
 }
+
+const isPaste = (event: KeyboardEvent): boolean =>
+  event.key.toLowerCase() === 'v' && (isMac ? event.metaKey : event.ctrlKey) && !event.altKey
 
 /** AltGr, and Option on a Mac, type characters such as `|` and `~`. */
 function hasModifier(event: KeyboardEvent): boolean {
