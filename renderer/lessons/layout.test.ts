@@ -54,3 +54,20 @@ test("a task and its debrief do not change the user's saved layout", async () =>
   width.value = 400
   expect(width.value).toBe(400)
 })
+
+test('a debrief makes room for the inspector', async () => {
+  withLab()
+  const { turn, width } = open('task')
+  await turn(3, '## Solution')
+  useNavigation().selectObject({ group: '', kind: 'Pod', namespace: 'default', name: 'web' })
+  expect(width.value).toBe(useSettings().lessonWidth)
+})
+
+test('the comparison stays open when the window switches between a branch and its original', () => {
+  withLab()
+  open('tour')
+  useNavigation().go('compare')
+  scope.stop()
+  open('tour')
+  expect(useNavigation().place.view).toBe('compare')
+})

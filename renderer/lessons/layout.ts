@@ -8,6 +8,9 @@ const handsOnKinds: readonly (string | undefined)[] = ['task', 'repair', 'incide
 /** In pixels: commands of about 70 characters fit on a line. */
 const debriefWidth = 540
 
+/** Module state, because switching between a branch and its original mounts the window again. */
+let lastPage: string | undefined
+
 /** Arranges the window for a lesson. Nothing is saved, so the user's own layout returns with their lab. */
 export function useLessonLayout(state: () => LessonState) {
   const navigation = useNavigation()
@@ -17,10 +20,12 @@ export function useLessonLayout(state: () => LessonState) {
   watch(
     () => state().pageIndex,
     (_, previous) => {
-      const { page, kind } = state()
+      const { id, page, pageIndex, kind } = state()
       const isFirst = previous === undefined
-      // The first page always navigates, because the previous route belongs to another cluster.
-      if (page.view || isFirst) {
+      const isComparing = navigation.place.view === 'compare' && lastPage === `${id} ${pageIndex}`
+      lastPage = `${id} ${pageIndex}`
+      // The first page navigates, because the previous route belongs to another cluster.
+      if ((page.view || isFirst) && !isComparing) {
         const { view, path } = placeOf(`#/${page.view ?? 'map'}`)
         navigation.go(view, ...path)
       }
@@ -33,8 +38,10 @@ export function useLessonLayout(state: () => LessonState) {
 
   const isDebrief = computed(() => state().pageIndex === state().pageCount - 1 && /^## /m.test(state().page.text))
   const resized = ref(false)
+  // A wide debrief and the inspector together would leave the map no room.
+  const isWide = computed(() => isDebrief.value && !resized.value && !navigation.selection)
   const width = computed({
-    get: () => Math.max(settings.lessonWidth, isDebrief.value && !resized.value ? debriefWidth : 0),
+    get: () => Math.max(settings.lessonWidth, isWide.value ? debriefWidth : 0),
     set: (next) => {
       resized.value = isDebrief.value
       settings.lessonWidth = next
