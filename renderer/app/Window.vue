@@ -6,6 +6,7 @@ import EmptyState from '../design/EmptyState.vue'
 import DownloadPrompt from '../downloads/DownloadPrompt.vue'
 import ResumeBanner from '../exam/ResumeBanner.vue'
 import ContinueBanner from '../lessons/ContinueBanner.vue'
+import { useBranches } from '../stores/branches.ts'
 import { useLesson } from '../stores/lessons.ts'
 import { useReplay } from '../rehearsal/replay-store.ts'
 import { rehearseMenu } from '../stores/rehearsal.ts'
@@ -49,6 +50,7 @@ const navigation = useNavigation()
 const settings = useSettings()
 const lab = useLab()
 const lesson = useLesson()
+const branches = useBranches()
 const terminals = useTerminals()
 const traffic = useTraffic()
 const replay = useReplay()
@@ -109,7 +111,7 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
         <RemoteBanner v-if="lab.remote" :remote="lab.remote" />
         <Welcome v-else-if="lesson.showWelcome && !replay.exists" />
         <ContinueBanner />
-        <ResumeBanner v-if="lab.state && !lab.remote && lesson.state === null" />
+        <ResumeBanner v-if="lab.state && !lab.remote && lesson.state === null && !replay.exists && !branches.branch" />
         <ReplayBar v-if="replay.exists" />
         <BranchBar />
         <LabBanner />
@@ -157,10 +159,10 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
           <TerminalPanel v-if="lesson.terminalAllowed" />
           <EmptyState v-else-if="maximised" title="Setting up the cluster" busy />
         </section>
+        <Toasts />
       </div>
       <LessonPanel v-if="lesson.state && !lesson.state.exam" :state="lesson.state" />
     </div>
-    <Toasts />
     <CommandPalette v-if="overlay === 'palette'" @close="overlay = undefined" />
     <LabsDialog v-if="overlay === 'labs'" @close="overlay = undefined" />
     <ConnectDialog v-if="overlay === 'connect'" />
@@ -203,7 +205,9 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
   flex: 1;
   min-height: 0;
 }
+/* Positions the toasts, which must not cover a lesson's checks and buttons. */
 .stage {
+  position: relative;
   display: flex;
   flex: 1;
   flex-direction: column;

@@ -44,4 +44,10 @@ svg {
     flex: none;
   }
 }
+/* The lesson's heading has the same action. */
+@container terminal-bar (width < 680px) {
+  .go-back {
+    display: none;
+  }
+}
 </style>

@@ -21,13 +21,15 @@ const toasts = useToasts()
 
 <style scoped>
 .toasts {
-  position: fixed;
+  position: absolute;
   z-index: 40;
   right: var(--space-3);
   bottom: var(--space-3);
   display: grid;
+  justify-items: end;
   gap: var(--space-2);
-  width: min(400px, calc(100vw - 32px));
+  width: min(400px, 100% - 24px);
+  pointer-events: none;
 }
 li {
   display: grid;
@@ -38,9 +40,13 @@ li {
   border-radius: var(--radius-large);
   background: var(--depth-2);
   box-shadow: var(--shadow-float);
+  pointer-events: auto;
 }
 li :deep(.mark) {
   margin-top: 4px;
+}
+li > button {
+  margin-block: -4px;
 }
 .title {
   font-weight: 600;

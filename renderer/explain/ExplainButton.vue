@@ -38,4 +38,9 @@ const branches = useBranches()
   background: var(--depth-chosen);
   color: var(--accent-text);
 }
+@container terminal-bar (width < 680px) {
+  .fact {
+    display: none;
+  }
+}
 </style>

@@ -439,6 +439,8 @@ function keydown(event: KeyboardEvent): void {
   padding: 0 10px 6px;
   overflow: auto hidden;
   scrollbar-width: none;
+  /* Fades only the padding, unless the legend scrolls. */
+  mask-image: linear-gradient(to left, transparent, black 17px);
 }
 .legend button {
   display: flex;

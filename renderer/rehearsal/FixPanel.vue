@@ -23,7 +23,7 @@ const text = computed(() =>
     .join('---\n'),
 )
 const figures = ({ affectedRuns, runs, lost }: RunFigures): string =>
-  `${affectedRuns} of ${counted(runs, 'run')}${props.fix.before.lost > 0 ? `, ${countText(lost)} lost` : ''}`
+  `${affectedRuns} of ${counted(runs, 'run')} affected${props.fix.before.lost > 0 ? `, ${countText(lost)} lost` : ''}`
 
 function copy(): void {
   navigator.clipboard.writeText(text.value).then(() => toasts.note('Patch copied'), reportFailure('Copy failed'))

@@ -156,6 +156,7 @@ function move(by: number): void {
   align-items: center;
   height: 32px;
   padding: 0 6px;
+  container: terminal-bar / inline-size;
 }
 .list {
   display: flex;
@@ -237,6 +238,14 @@ function move(by: number): void {
   text-align: right;
   text-overflow: ellipsis;
   white-space: nowrap;
+}
+/* A label that the buttons would cut to a few letters is left out. */
+@container terminal-bar (width < 900px) {
+  .button ~ .kind:not(.warning) {
+    flex-basis: 0;
+    margin: 0;
+    visibility: hidden;
+  }
 }
 .warning,
 .warning:hover {

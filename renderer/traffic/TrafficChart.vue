@@ -206,4 +206,13 @@ svg {
   grid-column: 2;
   justify-content: space-between;
 }
+/* A short strip keeps its room for the versions. */
+@container traffic (height < 150px) {
+  .success svg {
+    height: 15px;
+  }
+  .foot {
+    display: none;
+  }
+}
 </style>

@@ -151,8 +151,10 @@ function remove({ id }: TrafficRun): void {
   max-height: 50%;
   border-top: 1px solid var(--hairline);
   background: var(--depth-1);
+  container: traffic / inline-size;
 }
 .open {
+  container-type: size;
   flex-shrink: 1000;
   min-height: 110px;
 }
@@ -180,6 +182,7 @@ function remove({ id }: TrafficRun): void {
 }
 select {
   max-width: 160px;
+  text-overflow: ellipsis;
 }
 .url {
   flex-shrink: 1000;
@@ -203,5 +206,10 @@ select {
   padding: 0 var(--space-2);
   border-left: 1px solid var(--hairline);
   overflow: hidden auto;
+}
+@container traffic (width < 680px) {
+  .url {
+    display: none;
+  }
 }
 </style>

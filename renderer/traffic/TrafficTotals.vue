@@ -18,10 +18,10 @@ defineProps<{ summary: TrafficSummary }>()
       ><b class="fact" :class="{ lost: summary.failed }">{{ countText(summary.failed) }}</b> failed of
       <b class="fact">{{ countText(summary.ok + summary.failed) }}</b></span
     >
-    <span v-if="summary.latency"
+    <span v-if="summary.latency" class="latency"
       >p50 <b class="fact">{{ durationText(summary.latency.p50) }}</b></span
     >
-    <span v-if="summary.latency"
+    <span v-if="summary.latency" class="latency"
       >p99 <b class="fact">{{ durationText(summary.latency.p99) }}</b></span
     >
   </p>
@@ -46,5 +46,11 @@ b {
 }
 .lost {
   color: var(--danger);
+}
+/* A second line would take the chart's room. The chart has a row for latency. */
+@container traffic (width < 960px) {
+  .latency {
+    display: none;
+  }
 }
 </style>

@@ -193,6 +193,7 @@ describe('the views of the window', () => {
   describe('beside a lesson, with traffic, in the light theme', () => {
     const button = (name: string) => page.getByRole('button', { name, exact: true })
     const terminalShows = (hasText: string | RegExp) => page.locator('.xterm-rows').filter({ hasText }).waitFor()
+    const mapScale = () => page.locator('.ground').evaluate((ground) => Number(getComputedStyle(ground).zoom))
 
     test('the palette opens a lesson, and the map stays readable', async () => {
       await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' })
@@ -211,7 +212,6 @@ describe('the views of the window', () => {
       })
       await page.getByRole('region', { name: 'Traffic', exact: true }).waitFor()
       await page.getByTitle('shop/storefront: No ready endpoints').locator('.mark.pending').waitFor()
-      const mapScale = () => page.locator('.ground').evaluate((ground) => Number(getComputedStyle(ground).zoom))
       await expect.poll(mapScale).toBeGreaterThan(0.85)
     })
 
@@ -246,10 +246,32 @@ describe('the views of the window', () => {
       await page.getByRole('complementary', { name: 'Inspector' }).waitFor({ state: 'detached' })
     })
 
+    test("a message does not cover the lesson's checks or buttons", async () => {
+      await page.getByRole('complementary', { name: 'Lesson' }).locator('code[data-action]').first().click()
+      const messages = page.getByRole('list', { name: 'Messages' })
+      await messages.getByRole('listitem').first().waitFor()
+      const { x, width } = (await messages.boundingBox())!
+      expect(x + width).toBeLessThan((await page.getByRole('complementary', { name: 'Lesson' }).boundingBox())!.x)
+    })
+
     test('has no axe violations and no broken panel in any view', visitTimeout, async () => {
       await go('problems')
       await page.locator('main').getByRole('button', { name: /^Show/ }).click()
       expect(await visitViews(page, 'lesson')).toEqual([])
+    })
+
+    test('with a branch too, the map and the traffic stay readable', visitTimeout, async () => {
+      await go('map')
+      const bridge = await connectBridge(lab.facts.window!)
+      await bridge.call('branch.create', { point: { type: 'now' }, label: '', paused: false })
+      await page.getByRole('region', { name: 'Branch', exact: true }).waitFor()
+      const lanes = page.getByRole('group', { name: 'Requests over time' })
+      await lanes.waitFor()
+      await terminalShows('root@controlplane')
+      await expect.poll(mapScale).toBeGreaterThan(0.85)
+      // Room for the success rate, the latency and two versions.
+      expect(await lanes.evaluate(({ parentElement }) => parentElement!.clientHeight)).toBeGreaterThan(80)
+      expect(await faultsOf(page, 'lesson branch')).toEqual([])
     })
   })
 
