@@ -231,6 +231,8 @@ export interface RehearseFinding extends RunFigures {
   readonly scenario: Scenario
   readonly title: string
   readonly cause: string
+  /** An assumption that may be the only reason for the finding. */
+  readonly caveat?: string
   /** Of lost requests, most frequent first. */
   readonly causes: readonly {
     readonly cause: string

@@ -202,6 +202,8 @@ export interface Finding extends RunFigures {
   readonly cause: string
   /** For lost requests, most frequent first. */
   readonly causes: readonly FindingCause[]
+  /** An assumption that may be the only reason for the finding. */
+  readonly caveat?: string
   readonly seeds: readonly number[]
   readonly replay: ReplayPoint
   readonly fix?: RehearsalFix

@@ -71,6 +71,7 @@ defineExpose({ open })
               <li v-for="(step, at) in cause.trace" :key="at">{{ step }}</li>
             </ol>
           </details>
+          <p v-if="finding.caveat">{{ finding.caveat }}</p>
           <p v-if="!finding.fix" class="second">Orrery has no patch that helped here.</p>
         </template>
         <template v-else-if="cell.status === 'clear'">

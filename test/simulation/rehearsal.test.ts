@@ -7,6 +7,7 @@ import type { RehearsalInput, RehearsalReport } from '../../preload/contract/reh
 
 const rehearse = (input: RehearsalInput) => rehearseWith(checkInput({ seeds: [1], ...input }), performHeadless)
 const two = { replicas: 2 }
+const hook = (...command: string[]) => ({ lifecycle: { preStop: { exec: { command } } } })
 const term = (app: string) => ({ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app } } })
 
 function reader(input: RehearsalInput) {
@@ -31,6 +32,9 @@ describe('a rolling restart', () => {
       ...soundApp('patient', { spec: two, container: { lifecycle: {} } }),
       ...soundApp('stubborn', { spec: two, container: { lifecycle: {} }, pod: { terminationGracePeriodSeconds: 6 } }),
       ...soundApp('unready', { spec: two, service: { publishNotReadyAddresses: true } }),
+      ...soundApp('script', { spec: two, container: hook('sh', '-c', 'app drain') }),
+      ...soundApp('python', { spec: two, container: hook('python', '-c', 'import time; time.sleep(5)') }),
+      ...soundApp('recreate', { spec: { ...two, strategy: { type: 'Recreate' } }, container: hook('sleep', '6') }),
       ...soundApp('gpu', { spec: two, container: { resources: { limits: { 'nvidia.com/gpu': 1 } } } }),
       ...soundApp('chart', {
         spec: two,
@@ -96,7 +100,20 @@ describe('a rolling restart', () => {
     ])
   })
 
-  test.each(['patient', 'stubborn', 'chart'])('is clear for %s, beside workloads with faults', (name) => {
+  test("says that a loss rests on a hook's unknown command, and keeps that command in the patch", () => {
+    const [finding] = read.findings('script')
+    expect(finding!.caveat).toContain('app in the preStop hook returns at once')
+    expect(finding!.fix).toMatchObject({ title: 'Start the preStop hook with a sleep of 5 s', after: { lost: 0 } })
+    expect(JSON.stringify(finding!.fix!.patches)).toContain('"sleep 5; app drain"')
+  })
+
+  test('leaves a hook alone that is long enough', () => {
+    expect(read.findings('recreate')).toMatchObject([
+      { fix: { title: 'Start each new pod before an old one stops', after: { lost: 0 } } },
+    ])
+  })
+
+  test.each(['patient', 'stubborn', 'python', 'chart'])('is clear for %s, beside workloads with faults', (name) => {
     expect(read.cell(name)).toMatchObject({ status: 'clear', lost: 0 })
     expect(read.cell(name).requests).toBeGreaterThan(100)
   })
@@ -181,7 +198,7 @@ test('a node failure is a finding only for replicas that share the node', async 
 })
 
 test('an upgrade runs hooks, and reports a refused change and a gap between workloads', async () => {
-  const hook = {
+  const migration = {
     apiVersion: 'batch/v1',
     kind: 'Job',
     metadata: { name: 'migrate', annotations: { 'helm.sh/hook': 'pre-upgrade' } },
@@ -201,7 +218,7 @@ test('an upgrade runs hooks, and reports a refused change and a gap between work
       ...soundApp('selector', { spec: { selector } }),
       { ...renamed!, metadata: { name: 'renamed' } },
       ...rest,
-      hook,
+      migration,
     ],
   })
   expect(cells[0]).toMatchObject({ status: 'clear', lost: 0 })

@@ -42,6 +42,7 @@ export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: 
     const figures = figuresOf(results, kind)
     const problem = first.problems.find((each) => each.kind === kind)
     const causes = problem && kind !== 'single-location' ? [] : causesOf(affected)
+    const hook = !problem && causes.some(isAtStop) ? first.unknownHook : undefined
     return {
       id: [workload.namespace, workload.kind.toLowerCase(), workload.name, scenario, kind]
         .join('.')
@@ -52,6 +53,7 @@ export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: 
       title: problem?.title ?? `Lost ${grouped(figures.lost)} of ${grouped(figures.requests)} requests`,
       cause: problem?.cause ?? explainLoss(scenario, causes[0]!, affected),
       causes,
+      ...(hook !== undefined && { caveat: hookCaveat(hook) }),
       ...figures,
       seeds: affected.map(({ seed }) => seed),
       replay: {
@@ -64,6 +66,11 @@ export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: 
   })
 }
 
+const isAtStop = ({ cause }: FindingCause): boolean => cause === 'exited' || cause === 'killed-in-flight'
+
+const hookCaveat = (hook: string): string =>
+  `This assumes that ${hook} in the preStop hook returns at once. If it waits, set the behaviour on SIGTERM to "serve".`
+
 function lossAhead(result: SeedResult): string {
   const { count, text } = causesOf([result])[0]!
   const loss = `This run loses ${grouped(result.lost)} of ${grouped(result.requests)}`
@@ -71,11 +78,10 @@ function lossAhead(result: SeedResult): string {
 }
 
 function explainLoss(scenario: ScenarioName, main: FindingCause, results: readonly SeedResult[]): string {
-  const isAtStop = main.cause === 'exited' || main.cause === 'killed-in-flight'
   return [
     ...(results.some(({ hadOutage }) => hadOutage) ? ['For a time, no replica was Ready.'] : []),
     `${grouped(main.count)} ${main.text}.`,
-    ...(scenario === 'upgrade' && isAtStop ? ["The previous release's spec decides how its pods stop."] : []),
+    ...(scenario === 'upgrade' && isAtStop(main) ? ["The previous release's spec decides how its pods stop."] : []),
   ].join(' ')
 }
 

@@ -35,11 +35,13 @@ export function remediesFor(
     return fixes.replicas() ?? (scenario === 'drain' ? fixes.budget() : undefined)
   }
   const isMisdirected = causes.has('not-listening') || causes.has('exited')
-  return [
+  // In an upgrade, the pods that stop have the previous release's hooks.
+  const stopsEarly = scenario !== 'upgrade' && (causes.has('exited') || causes.has('killed-in-flight'))
+  const remedies = [
     isMisdirected && fixes.readyEndpointsOnly(),
     causes.has('not-listening') && fixes.readinessProbe(),
-    // In an upgrade, the pods that stop have the previous release's hooks.
-    scenario !== 'upgrade' && (causes.has('exited') || causes.has('killed-in-flight')) && fixes.preStop(),
+    stopsEarly && fixes.preStop(),
+    stopsEarly && fixes.gracePeriod(),
     hadOutage && !has('single-location') && outage(),
     has('single-location') && fixes.spread(scenario === 'zone-failure' ? zoneLabel : hostnameLabel),
     has('drain-blocked') && (fixes.relaxedBudget() ?? fixes.preferredAntiAffinity()),
@@ -47,6 +49,9 @@ export function remediesFor(
       fixes.noSurge(),
     has('unschedulable', /anti-affinity/) && fixes.preferredAntiAffinity(),
   ].filter((remedy) => remedy !== undefined && remedy !== false)
+  // The user's own hook changes last, because it may be long enough already.
+  const last = remedies.length === 0 && stopsEarly ? fixes.longerPreStop() : undefined
+  return last ? [last] : remedies
 }
 
 /** Each method returns undefined if the workload has that fix already, or cannot take it. */
@@ -90,26 +95,44 @@ class Remedies {
   }
 
   preStop(): Remedy | undefined {
-    const { assumptions } = this.#input
-    const { requestSeconds } = assumptionsFor(assumptions, this.#workload.id)
-    // Proxies batch changes for up to a second more.
-    const seconds = Math.max(5, Math.ceil(assumptions.propagationSeconds.max + 1.5 + requestSeconds))
-    const servers = this.#servers().filter(([{ lifecycle }]) => (lifecycle?.preStop?.sleep?.seconds ?? 0) < seconds)
-    const grace = this.#workload.spec.terminationGracePeriodSeconds ?? 30
-    const needsGrace = grace < seconds + 2
-    if (servers.length === 0 && !needsGrace) return undefined
-    const changes = servers.map(([container]) => {
-      const { exec, httpGet } = container.lifecycle?.preStop ?? {}
-      const preStop = { ...(exec && { exec: null }), ...(httpGet && { httpGet: null }), sleep: { seconds } }
-      return [container, { lifecycle: { preStop } }] as const
+    const seconds = this.#sleepSeconds()
+    const changes = this.#servers()
+      .filter(([{ lifecycle }]) => !lifecycle?.preStop)
+      .map(([container]) => [container, { lifecycle: { preStop: { sleep: { seconds } } } }] as const)
+    if (changes.length === 0) return undefined
+    return { title: `add a preStop sleep of ${seconds} s`, patches: [this.#podPatch(this.#containers(changes))] }
+  }
+
+  gracePeriod(): Remedy | undefined {
+    const seconds = this.#sleepSeconds()
+    if ((this.#workload.spec.terminationGracePeriodSeconds ?? 30) >= seconds + 2) return undefined
+    return {
+      title: `raise the grace period to ${seconds + 25} s`,
+      patches: [this.#podPatch({ terminationGracePeriodSeconds: seconds + 25 })],
+    }
+  }
+
+  /** A shell script keeps its commands. Any other hook is replaced. */
+  longerPreStop(): Remedy | undefined {
+    const seconds = this.#sleepSeconds()
+    const prefix = `sleep ${seconds}; `
+    let replaces = false
+    const changes = this.#servers().flatMap(([container]) => {
+      const { exec, httpGet, sleep } = container.lifecycle?.preStop ?? {}
+      const [shell = '', flag = '', script = '', ...rest] = exec?.command ?? []
+      const isScript = /(?:^|\/)(?:ba|a|da)?sh$/.test(shell) && /^-[a-z]*c$/.test(flag)
+      if (isScript ? script.startsWith(prefix) : (sleep?.seconds ?? 0) >= seconds) return []
+      replaces ||= !isScript
+      const preStop = isScript
+        ? { exec: { command: [shell, flag, prefix + script, ...rest] } }
+        : { ...(exec && { exec: null }), ...(httpGet && { httpGet: null }), sleep: { seconds } }
+      return [[container, { lifecycle: { preStop } }] as const]
     })
-    const hadHook = servers.some(([{ lifecycle }]) => lifecycle?.preStop)
-    const titles = [
-      ...(servers.length > 0 ? [`${hadHook ? 'make the preStop hook a' : 'add a preStop'} sleep of ${seconds} s`] : []),
-      ...(needsGrace ? [`raise the grace period to ${seconds + 25} s`] : []),
-    ]
-    const spec = { ...(needsGrace && { terminationGracePeriodSeconds: seconds + 25 }), ...this.#containers(changes) }
-    return { title: titles.join(', '), patches: [this.#podPatch(spec)] }
+    if (changes.length === 0) return undefined
+    return {
+      title: `${replaces ? 'make the preStop hook' : 'start the preStop hook with'} a sleep of ${seconds} s`,
+      patches: [this.#podPatch(this.#containers(changes))],
+    }
   }
 
   surge(): Remedy | undefined {
@@ -178,6 +201,13 @@ class Remedies {
       ],
     }
     return { title: 'make the anti-affinity preferred', patches: [this.#podPatch({ affinity: { podAntiAffinity } })] }
+  }
+
+  #sleepSeconds(): number {
+    const { assumptions } = this.#input
+    const { requestSeconds } = assumptionsFor(assumptions, this.#workload.id)
+    // Proxies batch changes for up to a second more.
+    return Math.max(5, Math.ceil(assumptions.propagationSeconds.max + 1.5 + requestSeconds))
   }
 
   #setBudget(verb: string): Remedy | undefined {

@@ -22,6 +22,8 @@ export interface WorkloadResult {
   firstLostAtMs?: number
   /** At some time during the scenario, it had no Ready pod that was not terminating. */
   hadOutage?: boolean
+  /** A part of its preStop hook that was assumed to take no time. */
+  readonly unknownHook?: string
   readonly causes: FindingCause[]
   readonly problems: Problem[]
   readonly targets: string[]

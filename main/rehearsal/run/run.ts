@@ -77,7 +77,9 @@ export async function performRun(cluster: Cluster, run: RehearsalRun): Promise<R
     await scenario.perform({ stage, traffic: new Traffic(stage, targets), subjects })
   }
   return {
-    workloads: subjects.map(({ result }) => result),
+    workloads: subjects.map(({ key, result }) =>
+      stage.unknownHooks.has(key) ? { ...result, unknownHook: stage.unknownHooks.get(key)! } : result,
+    ),
     assumed: [...stage.assumed],
     errors: [...stage.errors],
     notes: cluster.kernel.notes.list().entries.map(({ feature, instead }) => ({ feature, instead })),

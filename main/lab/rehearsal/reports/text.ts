@@ -123,7 +123,7 @@ function grid({ workloads, scenarios, cells, findings }: PublishedReport): strin
 
 /** `earlier` is the number of a finding that has already shown the same patches. */
 export function findingLines(finding: Finding, earlier?: number): string[] {
-  const { title, affectedRuns, runs, seeds, cause, causes, fix } = finding
+  const { title, affectedRuns, runs, seeds, cause, causes, caveat, fix } = finding
   const [main, ...others] = causes
   const lines = [
     `${title}, in ${affectedRuns} of ${counted(runs, 'run')} (${seedsText(seeds)}).`,
@@ -132,6 +132,7 @@ export function findingLines(finding: Finding, earlier?: number): string[] {
       : `Cause: ${cause}`,
     ...indented(main?.trace ?? []),
     ...others.map(({ count, text }) => `Also, for ${counted(count, 'request')}: ${text}`),
+    ...(caveat ? [caveat] : []),
   ]
   if (!fix) return lines
   const result = ({ affectedRuns, runs, lost }: RunFigures): string =>

@@ -28,6 +28,8 @@ export class Stage {
   readonly errors = new Set<string>()
   /** The workload of each pod that has had a container, by the pod's UID. */
   readonly owners = new Map<string, string>()
+  /** By workload, a part of its preStop hook that is assumed to take no time. */
+  readonly unknownHooks = new Map<string, string>()
   /** When the most recently started placeholder listens. */
   listeningAt = 0
   readonly #clock: Clock

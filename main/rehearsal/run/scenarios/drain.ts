@@ -96,7 +96,7 @@ function explain(stage: Stage, subject: Subject, refusal: string): string {
     const failure = status?.conditions?.find(({ reason }) => reason === 'SyncFailed')?.message
     return failure
       ? `PodDisruptionBudget ${name} cannot be computed: ${failure}`
-      : `PodDisruptionBudget ${name} needs ${status?.desiredHealthy} healthy pods, and has ${status?.currentHealthy}`
+      : `PodDisruptionBudget ${name} needs ${status?.desiredHealthy} healthy ${status?.desiredHealthy === 1 ? 'pod' : 'pods'}, and has ${status?.currentHealthy}`
   })
   return [refusal, ...budgets, ...(subject.isSettled() ? [] : [subject.obstacle().text])].map(sentence).join(' ')
 }

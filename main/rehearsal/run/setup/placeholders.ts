@@ -15,6 +15,7 @@ import { containersOf, listOf, templateOf } from '../../input/objects.ts'
 import { targetPortOf } from '../../input/targets.ts'
 import { checkedPortsOf, containerOnPort, runningContainersOf, selects } from '../../input/workloads.ts'
 import type { Stage } from '../observe/stage.ts'
+import { waitSecondsOf } from './hook-time.ts'
 import { placeholderApp } from './placeholder-app.ts'
 
 /** These make and serve endpoints. Every other watcher of them is a proxy or a name server. */
@@ -68,12 +69,16 @@ function canonical(image: unknown): string {
 }
 
 function substituteOf(stage: Stage, pod: Pod, container: Container, image: ImageManifest, isTask: boolean): Substitute {
-  const [namespace = '', kind = '', name = ''] = stage.ownerOf(pod).split('/')
+  const owner = stage.ownerOf(pod)
+  const [namespace = '', kind = '', name = ''] = owner.split('/')
   const app = assumptionsFor(stage.run.assumptions, { namespace, kind, name })
   const { preStop, postStart } = container.lifecycle ?? {}
   const where = `container ${container.name} of ${kind} ${name}`
   if (isTask) stage.assume('Init containers and Jobs succeed at once.')
-  if (preStop?.httpGet) stage.assume(`The httpGet preStop hook of ${where} returns at once.`)
+  if (preStop?.httpGet) {
+    stage.assume(`The httpGet preStop hook of ${where} returns at once.`)
+    stage.unknownHooks.set(owner, 'httpGet')
+  }
   if ([container.readinessProbe, container.livenessProbe, container.startupProbe].some((probe) => probe?.exec))
     stage.assume('An exec probe succeeds while its container listens.')
   // Variables are expanded in a probe's command, but not in a hook's.
@@ -84,7 +89,11 @@ function substituteOf(stage: Stage, pod: Pod, container: Container, image: Image
     program(context) {
       if (context.fromExecSession) return refuseCommand(context)
       if (!context.isMain) {
-        stage.assume(`The command ${context.argv[0]} in the preStop hook of ${where} succeeds at once.`)
+        const seconds = waitSecondsOf(context.argv)
+        const when = seconds === undefined ? 'at once' : `after ${seconds} s`
+        stage.assume(`The command ${context.argv[0]} in the preStop hook of ${where} succeeds ${when}.`)
+        if (seconds !== undefined) return context.sleep(seconds * 1000).then(() => 0)
+        stage.unknownHooks.set(owner, context.argv[0]!)
         return 0
       }
       if (isTask) return 0
