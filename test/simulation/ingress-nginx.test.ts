@@ -63,6 +63,18 @@ describe('canaries', () => {
     ])
   })
 
+  test('an invalid header pattern sends requests with that header to the main backend', async () => {
+    await annotate('trial', 'canary-by-header-value=', 'canary-by-header-pattern=(', 'canary-weight=1000')
+    expect([await backends('split', { 'x-try': 'a' }, 2), await backends('split', {}, 2)]).toEqual(['blue', 'green'])
+    await annotate('trial', 'canary-by-header-value=yes')
+  })
+
+  test("a canary that names a main Ingress's Service has its own paths, and its own protection", async () => {
+    await it.ingress('twin', 'split/admin*=blue:80', { canary: true, 'auth-url': 'http://auth.default.svc/' })
+    expect(await status('split/admin')).toBe(503)
+    await it.sh('kubectl delete ingress twin')
+  })
+
   test("a canary has the main Ingress's annotations, and its sessions stay with it", async () => {
     await annotate('trial', 'canary-weight=500', 'permanent-redirect=http://no/')
     await annotate('main', 'affinity=cookie', 'upstream-vhost=inner')
@@ -130,6 +142,33 @@ describe('access', () => {
     await it.get('slow/status/503', {}, { method: 'POST' })
     expect(await it.logs()).toMatch(/"GET \/status.* 503, 503 \w+\n.*"POST \/status.*\d 503 \w+\n/)
   })
+
+  test('a timeout of 0 expires at once, and values that nginx rejects fail the Ingress', async () => {
+    await annotate('slow', 'proxy-read-timeout=0')
+    expect(await status('slow/delay/1')).toBe(504)
+    await annotate('slow', 'proxy-read-timeout=-1')
+    expect(await status('slow/get')).toBe(503)
+    await annotate('slow', 'proxy-read-timeout=9', 'limit-rps=5', 'limit-burst-multiplier=0')
+    expect(await status('slow/get')).toBe(503)
+    expect(await it.logs()).toMatch(/nginx rejects the proxy-read-timeout[^]*rejects the limit-burst-multiplier/)
+  })
+
+  test('the rate limit allows its burst, then answers with the status of the ConfigMap', async () => {
+    await it.configure({ 'limit-req-status-code': '429' })
+    await it.ingress('rate', 'rate/*=blue:80', { 'limit-rpm': 1, 'limit-burst-multiplier': 2 })
+    expect(await repeat(4, () => status('rate'))).toEqual([200, 200, 200, 429])
+    await it.configure({})
+  })
+
+  test.each([
+    ['2k', 2048, 200],
+    ['2K', 2049, 413],
+    ['0', 1_048_577, 200],
+    ['8Mi', 1_048_577, 413],
+  ])('proxy-body-size %s answers %i bytes with %i', async (size, bytes, expected) => {
+    await annotate('open', `proxy-body-size=${size}`)
+    expect(await status('open', {}, { method: 'POST', body: new Uint8Array(bytes) })).toBe(expected)
+  })
 })
 
 describe('redirects and TLS', () => {
@@ -182,6 +221,8 @@ test('cookie affinity keeps a client on one pod', async () => {
     affinity: 'cookie',
     'session-cookie-name': 'route',
     'session-cookie-max-age': 60,
+    // The cookie library takes only `Strict`.
+    'session-cookie-samesite': 'strict',
   })
   for (const mode of ['balanced', 'persistent']) {
     await annotate('sticky', `affinity-mode=${mode}`)
@@ -199,7 +240,10 @@ test('CORS answers preflight requests before authentication, and only for its or
     status: 204,
     headers: { 'access-control-allow-origin': 'https://x.a.test', 'access-control-max-age': '1728000' },
   })
-  expect((await preflight('https://b.test')).status).toBe(401)
+  for (const origin of ['https://b.test', 'https://x.y.a.test']) expect((await preflight(origin)).status).toBe(401)
+  // An invalid list allows every origin, as upstream.
+  await annotate('cors', 'cors-allow-origin=https://a.test/')
+  expect((await preflight('https://b.test')).headers['access-control-allow-origin']).toBe('*')
 })
 
 test('the oldest Ingress keeps a path, and a wildcard matches one label', async () => {
@@ -255,4 +299,36 @@ test('default backends: of the annotation, the Ingress and the flag', async () =
   expect(await it.get('other/healthz')).toMatchObject({ status: 200, text: '' })
   expect(await it.sh(`curl -s --cacert c --resolve shop:443:${it.address} https://shop`)).toContain('Hostname: green')
   expect(await it.logs()).toContain('flag --enable-metrics is not simulated')
+})
+
+test('custom error pages replace the statuses of the ConfigMap, or of the annotation', async () => {
+  await it.sh(`kubectl run errors --image=registry.k8s.io/ingress-nginx/custom-error-pages:v1.2.9 --port=8080 --expose
+    kubectl run lost --image=registry.k8s.io/defaultbackend-amd64:1.5 --port=8080 --expose
+    kubectl wait --for=condition=Ready pod/errors pod/lost`)
+  await it.ingress('pages', 'pages/down*=empty:80 pages/*=lost:8080', auth)
+  const page = async (url: string, headers = {}) => {
+    const { status, text } = await it.get(url, { ...basic('ada:x'), ...headers })
+    return `${status} ${text}`
+  }
+  expect(await page('pages')).toBe('404 default backend - 404')
+  expect(await it.configure({ 'custom-http-errors': '404,503' })).not.toContain('Warning')
+  expect(await page('pages/down/a?b')).toMatch(
+    /^200 [^]*Hostname: green[^]*real path=\/\?b\n[^]*x-code=503[^]*x-ingress-name=pages[^]*x-original-uri=\/down\/a\?b/,
+  )
+  await annotate('pages', 'custom-http-errors=401, 404', 'default-backend=errors')
+  expect(await page('pages', { accept: 'application/json' })).toMatch(/^404 { "message": /)
+  expect(await it.logs()).toMatch(/\[custom-default-backend-default-errors\] \[\] \S+ : \S+ 21 : 63 .* 404 : 404 /)
+  expect(await it.get('pages')).toMatchObject({
+    status: 401,
+    text: '4xx html',
+    headers: { 'www-authenticate': 'Basic realm=""' },
+  })
+  await it.configure({})
+  await annotate('pages', 'disable-proxy-intercept-errors=true')
+  expect([await page('pages'), (await it.get('pages')).text]).toEqual(['404 default backend - 404', '4xx html'])
+})
+
+test('a ConfigMap key that could protect the default backend fails it too', async () => {
+  await it.configure({ 'block-user-agents': '~*curl' })
+  expect(await status('other')).toBe(503)
 })

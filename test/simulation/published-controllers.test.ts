@@ -115,7 +115,7 @@ describe('Traefik', { timeout: 120_000 }, () => {
     expect(
       await ok(ingress('admin', 'shop.test/admin*=whoami:80', `${annotation}.middlewares=default-auth@kubernetescrd`)),
     ).toContain(
-      'Warning: orrery: the annotation traefik.ingress.kubernetes.io/router.middlewares is not simulated: routes that depend on it fail',
+      'Warning: orrery: the annotation traefik.ingress.kubernetes.io/router.middlewares is not simulated: Traefik fails the routes that depend on it',
     )
     expect(await ok(own('Middleware', 'auth', 'basicAuth: {secret: users}'))).toContain(
       "Traefik's Middleware is not simulated",
@@ -169,7 +169,20 @@ describe('Traefik', { timeout: 120_000 }, () => {
     await ok('kubectl delete tlsoption default')
   })
 
-  test("v2 serves Ingresses, and fails those behind an entry point's middleware", async () => {
+  test("fails the Ingresses of its provider for ingress-nginx, and TLS routes under a file's clientAuth", async () => {
+    await ok(
+      ingress('moved', 'shop.test/staff*=whoami:80', '--class=nginx') +
+        install('v3.7', '--providers.kubernetesingressnginx', '--providers.file.directory=/tmp') +
+        `kubectl -n traefik exec deploy/traefik -- sh -c 'echo "tls: {options: {default: {clientAuth: {}}}}" > /tmp/a.yaml'
+        kubectl label ingress moved a=b; sleep 2`,
+    )
+    expect([await code('shop.test'), await code('shop.test', '/staff/a')]).toEqual(['200', '501'])
+    expect(await ok(`curl -sk -H 'Host: shop.test' https://${address}`)).toContain("clientAuth in Traefik's file")
+  })
+
+  test("v2 serves Ingresses without EndpointSlices, and fails those behind an entry point's middleware", async () => {
+    const groups = [{ op: 'replace', path: '/rules/0/apiGroups', value: ['', 'networking.k8s.io', 'traefik.io'] }]
+    await ok(`kubectl patch clusterrole traefik --type=json -p '${JSON.stringify(groups)}'`)
     await ok(install('v2.11', '--entrypoints.web.http.middlewares=default-auth@kubernetescrd'))
     expect(await code('shop.test')).toBe('500')
     expect(await ok(`curl -sk -H 'Host: shop.test' https://${address}`)).toContain('Hostname: whoami')
@@ -223,6 +236,22 @@ describe('Envoy Gateway', { timeout: 120_000 }, () => {
     expect(await code('e.test')).toBe('500')
     expect(await get(`${kind} p`, '.status..message')).toBe(`${kind} is not simulated`)
     expect(await ok(`kubectl delete ${kind} p >/dev/null; sleep 2; ${status('e.test')}`)).toBe('200')
+  })
+
+  test('a listener that is not simulated keeps its hostname from a broader one', async () => {
+    const listeners = (op: string, value?: object) =>
+      ok(`kubectl patch gateway eg --type=json -p '${JSON.stringify([{ op, path: '/spec/listeners/1', value }])}'`)
+    const tls = { certificateRefs: [{ group: '', kind: 'Secret', name: 'c' }] }
+    await ok(`openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=c -keyout k -out c
+      kubectl create secret tls c --cert=c --key=k`)
+    await listeners('add', { name: 'all', protocol: 'HTTPS', port: 443, tls })
+    const secure = `sleep 5; curl -sk --resolve e.test:443:${address} https://e.test -o /dev/null -w '%{http_code}'`
+    expect(await ok(secure)).toBe('200')
+    const options = { 'example.com/client-auth': 'on' }
+    await listeners('add', { name: 'own', protocol: 'HTTPS', port: 443, hostname: 'e.test', tls: { ...tls, options } })
+    expect(await ok(secure)).toBe('500')
+    await listeners('remove')
+    await listeners('remove')
   })
 
   test('without the controller, a proxy keeps its routes and a new one is not ready', async () => {

@@ -40,7 +40,7 @@ export function parseConfiguration(text: string): {
 } {
   const parsed = parseYaml(text)
   if (!isObject(parsed) || parsed.kind !== 'EnvoyGateway')
-    throw new Error('failed to convert object to EnvoyGateway type')
+    throw new Error('failed to convert object to EnvoyGateway type: the file must have "kind: EnvoyGateway"')
   const configuration = parsed as Configuration
   if (typeof (configuration.gateway?.controllerName ?? '') !== 'string')
     throw new Error('gateway.controllerName must be a string')

@@ -5,5 +5,6 @@ export const ingressNginx: Addon = {
   catalogue: { ingress: ingressEntry },
   programs: {
     'ingress-nginx': (node) => node.lazyProgram(async () => (await import('./program.ts')).controllerProgram(node)),
+    'custom-error-pages': (node) => node.lazyProgram(async () => (await import('./error-pages.ts')).errorPagesProgram),
   },
 }

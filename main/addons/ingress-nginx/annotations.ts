@@ -1,9 +1,12 @@
 import type { CorsFilter } from '../../../preload/contract/topics/routing.ts'
 import type { Ingress } from '../../api/generated/types.ts'
+import { decodeBase64 } from '../../api/machinery/codec/base64.ts'
 import { isDns1035Label } from '../../api/machinery/names.ts'
 import { AnnotationReader, InvalidIngress } from './annotation-reader.ts'
-import { notInStore, secretText, type Inputs } from './inputs.ts'
-import { bodyBytesMax, isNextUpstream, isRange, listOf } from './values.ts'
+import { notInStore, type Inputs } from './inputs.ts'
+import { readPasswordFile } from './password-file.ts'
+import { countKeys } from './settings.ts'
+import { bodyBytesMax, isInteger, isNextUpstream, isRange, listOf } from './values.ts'
 
 // The characters that upstream's validators allow.
 const word = /^[\w\-.~/: ]*$/
@@ -32,10 +35,15 @@ export function parseAnnotations(ingress: Ingress, inputs: Inputs) {
       return undefined
     }
   }
-  const seconds = (name: 'proxy-connect-timeout' | 'proxy-read-timeout' | 'proxy-next-upstream-timeout'): number =>
-    Math.max(0, read.integer(name) ?? settings[name]) * 1000
+  /** Annotations that pass the controller's validation, and that nginx then rejects. */
+  const rejected: string[] = []
+  const count = (name: (typeof countKeys)[number]): number => {
+    const value = read.integer(name)
+    if (value !== undefined && value < 0) rejected.push(name)
+    return value ?? settings[name]
+  }
   // Bodies are sent at once, so this timeout never expires.
-  read.integer('proxy-send-timeout')
+  count('proxy-send-timeout')
   const appRoot = read.text('app-root', capturePath)
   if (appRoot && !appRoot.startsWith('/')) report.warning(`Annotation app-root only allows absolute paths (${appRoot})`)
   const parsed = {
@@ -61,11 +69,13 @@ export function parseAnnotations(ingress: Ingress, inputs: Inputs) {
     protocol: read.text('backend-protocol', /^\s*(?:auto_http|https?|grpcs?|fcgi)\s*$/i)?.toUpperCase() ?? 'HTTP',
     accessLog: read.flag('enable-access-log') ?? true,
     bodyBytesMax: bodyBytesMax(read.text('proxy-body-size', /^[\d ]+[bkmg]? *$/i) ?? settings['proxy-body-size']),
-    connectMs: seconds('proxy-connect-timeout'),
-    readMs: seconds('proxy-read-timeout'),
+    customErrors: customErrors(strict),
+    interceptsErrors: !read.flag('disable-proxy-intercept-errors'),
+    connectSeconds: count('proxy-connect-timeout'),
+    readSeconds: count('proxy-read-timeout'),
     nextUpstream: (read.text('proxy-next-upstream', isNextUpstream) ?? settings['proxy-next-upstream']).split(/\s+/),
-    nextUpstreamMs: seconds('proxy-next-upstream-timeout'),
-    tries: read.integer('proxy-next-upstream-tries') ?? settings['proxy-next-upstream-tries'],
+    nextUpstreamSeconds: count('proxy-next-upstream-timeout'),
+    tries: count('proxy-next-upstream-tries'),
     limits: {
       perSecond: strict.integer('limit-rps') ?? 0,
       perMinute: strict.integer('limit-rpm') ?? 0,
@@ -74,7 +84,15 @@ export function parseAnnotations(ingress: Ingress, inputs: Inputs) {
       exempt: listOf(strict.text('limit-allowlist', isRanges) ?? ''),
     },
   }
-  return { ...parsed, denied: denials.at(0) }
+  const { perSecond, perMinute, burstMultiplier } = parsed.limits
+  if ((perSecond > 0 || perMinute > 0) && burstMultiplier <= 0) rejected.push('limit-burst-multiplier')
+  return { ...parsed, denied: denials.at(0), rejected: rejected.at(0) }
+}
+
+function customErrors(strict: AnnotationReader): number[] {
+  const isStatuses = (value: string): boolean => /^(?:[45]\d\d,?)*$/.test(value.replaceAll(' ', ''))
+  const statuses = listOf(strict.text('custom-http-errors', isStatuses) ?? '')
+  return statuses.every(isInteger) ? statuses.map(Number) : []
 }
 
 function ranges(strict: AnnotationReader, name: string): string[] | undefined {
@@ -106,15 +124,13 @@ function basicAuth(strict: AnnotationReader, namespace: string, inputs: Inputs) 
     throw new LocationDenied("invalid auth-secret-type in annotation, must be 'auth-file' or 'auth-map'")
   if (format === 'auth-file' && data.auth === undefined)
     throw new LocationDenied(`the secret ${metadata.name} does not contain a key with value auth`)
-  const file =
+  const files =
     format === 'auth-file'
-      ? secretText(data.auth!)
-      : Object.entries(data)
-          .map(([user, hash]) => `${user}:${secretText(hash)}\n`)
-          .join('')
-  // nginx takes a user's first line.
-  const entries = [...file.matchAll(/^([^#:\n][^:\n]*):([^:\r\n]*)/gm)].reverse()
-  return { realm, secretUid: metadata.uid, users: Object.fromEntries(entries.map(([, user, hash]) => [user!, hash!])) }
+      ? [readPasswordFile(decodeBase64(data.auth!), `the secret ${key}`, inputs.report)]
+      : Object.entries(data).map(([user, hash]) =>
+          readPasswordFile(decodeBase64(hash), `the key ${user} of the secret ${key}`, inputs.report, user),
+        )
+  return { realm, secretUid: metadata.uid, users: Object.fromEntries(files.flat()) }
 }
 
 function canary(read: AnnotationReader) {
@@ -132,10 +148,9 @@ function canary(read: AnnotationReader) {
 function cors(read: AnnotationReader, { report }: Inputs): CorsFilter | undefined {
   if (!read.flag('enable-cors')) return undefined
   const isOrigins = (value: string): boolean =>
-    value.trim() === '*' ||
-    listOf(value).every((each) => /^(?:[a-z]+:\/\/)?(?:\*\.)?[A-Za-z\d.-]*(?::\d+)?$/.test(each))
+    /^(?:\*|[A-Za-z\d.,-]*)$/.test(value.replaceAll(' ', '').replace(/[a-z]:\/\/|\*\.|:\d/g, '-'))
   const origins = listOf(read.text('cors-allow-origin', isOrigins) ?? '*').filter((origin) => {
-    if (origin === '*' || origin === 'null' || origin.includes('://')) return true
+    if (/^(?:\*|null|[a-z]+:\/\/(?:\*\.)?[A-Za-z\d.-]*(?::\d+)?)$/.test(origin)) return true
     report.error(`Error parsing cors-allow-origin parameters. Supplied incorrect origin: ${origin}. Skipping.`)
     return false
   })

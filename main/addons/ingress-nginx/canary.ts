@@ -1,5 +1,7 @@
 import type { RouteBackend, RouteMatch, RouteRule } from '../../../preload/contract/topics/routing.ts'
+import { patternOf } from '../shared/routing/matching.ts'
 import { sourceOf } from './ingresses.ts'
+import type { Report } from './inputs.ts'
 import { labelBackend } from './logs.ts'
 import type { Upstream } from './servers.ts'
 
@@ -7,6 +9,7 @@ import type { Upstream } from './servers.ts'
 export function splitWithCanary(
   main: RouteBackend,
   { upstream, ingress }: NonNullable<Upstream['canary']>,
+  report: Report,
 ): Pick<RouteRule, 'backends' | 'overrides'> {
   // The policy belongs to the upstream. It has none if a main Ingress named its Service first.
   const policy = upstream.owner.annotations.canary
@@ -21,9 +24,12 @@ export function splitWithCanary(
   const name = header?.replaceAll('_', '-')
   if (name && headerValue)
     overrides.push({ match: { headers: [{ type: 'exact', name, value: headerValue }] }, backend: 1 })
-  else if (name && headerPattern)
-    overrides.push({ match: { headers: [{ type: 'regex', anchor: 'none', name, value: headerPattern }] }, backend: 1 })
-  else if (name) alwaysOrNever('headers', name)
+  else if (name && headerPattern) {
+    // With an invalid pattern, every request that has the header goes to the main backend.
+    const [value, backend] = patternOf({}, headerPattern, 'none') ? [headerPattern, 1] : ['^', 0]
+    if (backend === 0) report.error(`error when matching canary-by-header-pattern: '${headerPattern}'`)
+    overrides.push({ match: { headers: [{ type: 'regex', anchor: 'none', name, value }] }, backend })
+  } else if (name) alwaysOrNever('headers', name)
   if (cookie) alwaysOrNever('cookies', cookie)
   const stable = { ...main, weight: total - weight }
   const canary: RouteBackend = {

@@ -1,9 +1,9 @@
 import type { RouteBackend, RouteFilter } from '../../../preload/contract/topics/routing.ts'
 import { inRanges } from '../shared/routing/access.ts'
-import type { Answer, Call, CustomFilter } from '../shared/routing/dialect.ts'
+import type { Answer, Call, CustomFilter, ErrorPage } from '../shared/routing/dialect.ts'
 import { patternOf } from '../shared/routing/matching.ts'
 import type { Settings } from './settings.ts'
-import { clientScheme, expand } from './variables.ts'
+import { clientHost, clientScheme, expand } from './variables.ts'
 
 /** The settings of each filter that only ingress-nginx has. Texts may contain nginx variables. */
 interface FilterSettings {
@@ -13,6 +13,14 @@ interface FilterSettings {
   headers: Record<string, string>
   endpoints: RouteBackend
   'default-backend': RouteBackend | undefined
+  'error-pages': {
+    statuses: readonly number[]
+    /** Whether the backends' errors are replaced too, and not only nginx's own. */
+    intercepts: boolean
+    backend: RouteBackend | undefined
+    /** They name the Ingress and Service. */
+    headers: Record<string, string>
+  }
   'limit-connections': { zone: string; connections: number; status: number; exempt: readonly string[] }
   /** The cookie's name. */
   'same-site': string
@@ -22,6 +30,7 @@ type Implementations = {
   [Name in keyof FilterSettings]: {
     request?(call: Call, settings: FilterSettings[Name]): Answer | undefined
     response?(...given: [Parameters<Response>[0], Call, FilterSettings[Name]]): ReturnType<Response>
+    errorPage?(...given: [Parameters<Response>[0], Call, FilterSettings[Name]]): ErrorPage | undefined
   }
 }
 type Response = NonNullable<CustomFilter['response']>
@@ -107,6 +116,28 @@ export function customFilters(environment: FilterEnvironment): Record<string, Cu
         backend && !environment.unavailable(backend, call)
           ? undefined
           : { outcome: 'no-route', status: 404, text: 'no Ingress rule matches this path' },
+    },
+    'error-pages': {
+      errorPage({ status, headers: failed }, call, { statuses, intercepts, backend, headers: names }) {
+        if (!statuses.includes(status) || (!intercepts && !call.answer)) return undefined
+        const { method, path, body } = call.request
+        const headers = {
+          ...call.headers,
+          ...names,
+          ...(call.headers.accept && { 'x-format': call.headers.accept }),
+          host: clientHost(call, environment.settings()),
+          'x-code': String(status),
+          'x-original-uri': path,
+          'x-request-id': call.requestId!,
+          'x-forwarded-for': call.client,
+        }
+        const challenge = failed['www-authenticate']
+        return {
+          backend,
+          request: { method, path: `/${call.query}`, headers, body },
+          headers: call.answer?.headers ?? (challenge ? { 'www-authenticate': challenge } : {}),
+        }
+      },
     },
     'limit-connections': {
       request(call, { zone, connections, status, exempt }) {

@@ -91,7 +91,7 @@ export function loadIngresses(
   for (const object of objects.toSorted(byAge)) {
     const { annotations, uid } = object.metadata
     for (const note of annotationNotes(annotations, flags.prefix)) report.note(note)
-    for (const warning of unknownAnnotationWarnings(annotations)) report.warning(warning)
+    for (const warning of unknownAnnotationWarnings(annotations, flags.prefix)) report.warning(warning)
     try {
       const isCatchAll = flags.disableCatchAll && object.spec?.defaultBackend
       const problem = isCatchAll

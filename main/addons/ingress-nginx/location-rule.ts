@@ -6,15 +6,18 @@ import type {
   RouteRefusal,
   RouteRetry,
   RouteRule,
-  ServicePortRef,
 } from '../../../preload/contract/topics/routing.ts'
+import { annotationNotes } from '../../api/kinds/ingress-nginx-support.ts'
+import { keyOf } from '../../api/machinery/object.ts'
 import type { Annotations } from './annotations.ts'
 import { splitWithCanary } from './canary.ts'
 import { customFilter, redirectTo } from './custom-filters.ts'
+import { defaultBackend, defaultUpstream, errorPages, fallbackBackend } from './default-backends.ts'
 import type { LoadedIngress } from './ingresses.ts'
-import { notInStore, type Inputs } from './inputs.ts'
-import { labelBackend, labelRule } from './logs.ts'
+import type { Inputs } from './inputs.ts'
+import { labelRule } from './logs.ts'
 import { rewrites, type Location } from './servers.ts'
+import { failedReload } from './settings.ts'
 import { bodyBytesMax } from './values.ts'
 import { unknownVariable } from './variables.ts'
 
@@ -32,13 +35,13 @@ export interface Place {
 
 /** Stands for the unlimited tries of `proxy-next-upstream-tries: 0`. */
 const triesMax = 20
-const defaultUpstream = 'upstream-default-backend'
+const shortestMs = 0.001
 
 /** Undefined for a catch-all location that only answers 404. */
 export function locationRule(location: Location, path: PathMatch, place: Place, inputs: Inputs): RouteRule | undefined {
   const { ingress, upstream } = location
   const { settings } = inputs
-  if (!ingress) return catchAllRule(path, inputs)
+  if (!ingress) return catchAllRule(location, path, place, inputs)
   const { annotations, object } = ingress
   const label = {
     server: place.server,
@@ -48,7 +51,7 @@ export function locationRule(location: Location, path: PathMatch, place: Place, 
     passwordFile: `/etc/ingress-controller/auth/${object.metadata.namespace}-${object.metadata.uid}-${annotations.auth?.secretUid}.passwd`,
   }
   const base = { source: location.source!, match: { path }, backends: [] }
-  const refusal = place.refusal ?? ingress.refusal ?? ownRefusal(annotations, inputs)
+  const refusal = place.refusal ?? ingress.refusal ?? ownRefusal(ingress, inputs)
   if (refusal) return labelRule({ ...base, refusal }, label)
   if (place.addsSlash) {
     const filters = [redirectTo(301, `$scheme://$host${location.path}$is_args$args`, `redirects to ${location.path}`)]
@@ -57,12 +60,13 @@ export function locationRule(location: Location, path: PathMatch, place: Place, 
   const isTls = annotations.protocol === 'HTTPS' || (annotations.protocol === 'AUTO_HTTP' && place.scheme === 'https')
   const tls = isTls ? {} : undefined
   const main = upstream
-    ? { service: upstream.service, weight: 1, tls, fallback: fallbackBackend(ingress, upstream.service, tls, inputs) }
+    ? { service: upstream.service, weight: 1, tls, fallback: fallbackBackend(location, tls, inputs) }
     : defaultBackend(inputs)
   const access = accessFilters(location, ingress, inputs)
   // The Lua balancer answers 503 before nginx checks access, and before it considers the canary.
   const checksEndpoints = upstream && (access.length > 0 || upstream.canary)
   const filters = [
+    ...errorPages(location, inputs),
     ...bodyLimit(annotations.bodyBytesMax),
     ...rewriteFilters(location, annotations, place, inputs),
     ...(checksEndpoints
@@ -75,7 +79,7 @@ export function locationRule(location: Location, path: PathMatch, place: Place, 
   const on = annotations.nextUpstream.includes('off') ? [] : annotations.nextUpstream
   const retry: RouteRetry = {
     tries: annotations.tries > 0 ? Math.min(annotations.tries, triesMax) : triesMax,
-    withinMs: annotations.nextUpstreamMs || undefined,
+    withinMs: annotations.nextUpstreamSeconds * 1000 || undefined,
     on: [
       ...(on.includes('error') ? (['connect-failure', 'reset', 'tls'] as const) : []),
       ...(on.includes('timeout') ? (['connect-timeout', 'timeout'] as const) : []),
@@ -86,27 +90,37 @@ export function locationRule(location: Location, path: PathMatch, place: Place, 
   return labelRule(
     {
       ...base,
-      ...(main && upstream?.canary ? splitWithCanary(main, upstream.canary) : { backends: main ? [main] : [] }),
+      ...(main && upstream?.canary
+        ? splitWithCanary(main, upstream.canary, inputs.report)
+        : { backends: main ? [main] : [] }),
       filters,
       affinity: location.isDefault ? undefined : cookieAffinity(location, annotations, place, inputs),
-      timeouts: { connectMs: annotations.connectMs, tryMs: annotations.readMs },
+      timeouts: timeoutsOf(annotations.connectSeconds, annotations.readSeconds),
       retry,
     },
     label,
   )
 }
 
-function ownRefusal(
-  { denied, rewriteTarget, forwardedPrefix, upstreamHost, appRoot }: Annotations,
-  { report }: Inputs,
-): RouteRefusal | undefined {
+function ownRefusal({ object, annotations }: LoadedIngress, { flags, report }: Inputs): RouteRefusal | undefined {
+  const { denied, rejected, canary, rewriteTarget, forwardedPrefix, upstreamHost, appRoot } = annotations
   if (denied !== undefined) return { reason: denied }
+  if (rejected !== undefined) return failedReload(`nginx rejects the ${rejected} of Ingress ${keyOf(object)}`, report)
+  // A canary whose Service a main Ingress named first has locations of its own, with its own annotations.
+  const protection =
+    canary && annotationNotes(object.metadata.annotations, flags.prefix, false).find(({ fails }) => fails)
   const variable = unknownVariable([rewriteTarget, forwardedPrefix, upstreamHost, appRoot].join(' '))
-  if (variable === undefined) return undefined
-  const feature = `the nginx variable ${variable} in an annotation`
+  const feature = protection?.feature ?? (variable && `the nginx variable ${variable} in an annotation`)
+  if (feature === undefined) return undefined
   report.note({ feature, instead: 'ingress-nginx answers 503 for this Ingress' })
   return { reason: `${feature} is not simulated`, notSimulated: true }
 }
+
+/** To nginx, 0 is not "no limit": the timer expires at once. */
+const timeoutsOf = (connectSeconds: number, readSeconds: number): RouteRule['timeouts'] => ({
+  connectMs: connectSeconds * 1000 || shortestMs,
+  tryMs: readSeconds * 1000 || shortestMs,
+})
 
 const bodyLimit = (maxBytes: number): RouteFilter[] => (maxBytes > 0 ? [{ type: 'body-size', maxBytes }] : [])
 
@@ -117,7 +131,7 @@ const notFound = (backend: RouteBackend | undefined): RouteFilter =>
     backend,
   )
 
-function catchAllRule(path: PathMatch, inputs: Inputs): RouteRule | undefined {
+function catchAllRule(location: Location, path: PathMatch, { refusal }: Place, inputs: Inputs): RouteRule | undefined {
   const { settings } = inputs
   const backend = defaultBackend(inputs)
   if (!backend) return undefined
@@ -126,50 +140,17 @@ function catchAllRule(path: PathMatch, inputs: Inputs): RouteRule | undefined {
     source: { kind: 'Service', namespace, name },
     match: { path },
     filters: [
+      ...errorPages(location, inputs),
       ...bodyLimit(bodyBytesMax(settings['proxy-body-size'])),
       { type: 'source', deny: settings['block-cidrs'] },
       notFound(backend),
     ],
     backends: [backend],
-    timeouts: { connectMs: settings['proxy-connect-timeout'] * 1000, tryMs: settings['proxy-read-timeout'] * 1000 },
+    timeouts: timeoutsOf(settings['proxy-connect-timeout'], settings['proxy-read-timeout']),
+    refusal,
   }
   const logsAccess = settings['enable-access-log-for-default-backend']
   return labelRule(rule, { server: '_', upstream: defaultUpstream, logsAccess, isLocation: true })
-}
-
-function firstPort(key: string, inputs: Inputs): ServicePortRef | undefined {
-  const { metadata, spec } = inputs.service(key) ?? {}
-  const port = spec?.ports?.[0]?.port
-  return port === undefined ? undefined : { namespace: metadata!.namespace!, name: metadata!.name, port }
-}
-
-function defaultBackend(inputs: Inputs): RouteBackend | undefined {
-  const key = inputs.flags.defaultBackend
-  const service = key ? firstPort(key, inputs) : undefined
-  if (key && !service) inputs.report.warning(`Error getting default backend "${key}": ${notInStore(key)}`)
-  return service && { service, weight: 1 }
-}
-
-/** The Service of the default-backend annotation, with the headers that tell it what failed. */
-function fallbackBackend(
-  { object: { metadata }, annotations }: LoadedIngress,
-  failed: ServicePortRef,
-  tls: RouteBackend['tls'],
-  inputs: Inputs,
-): RouteBackend | undefined {
-  const service = annotations.defaultBackend && firstPort(`${metadata.namespace}/${annotations.defaultBackend}`, inputs)
-  if (!service) return undefined
-  const headers = {
-    'x-code': '503',
-    'x-format': '$http_accept',
-    'x-namespace': service.namespace,
-    'x-ingress-name': metadata.name,
-    'x-service-name': failed.name,
-    'x-service-port': String(failed.port),
-  }
-  const filters = [customFilter('headers', 'sets X-Code: 503 and the names of the Ingress and Service', headers)]
-  const name = `custom-default-backend-${service.namespace}-${service.name}`
-  return labelBackend({ service, weight: 1, tls, filters }, { upstream: name })
 }
 
 /** nginx's rewrite phase, which comes before any access check. */
@@ -263,7 +244,8 @@ function cookieAffinity(
     `Path=${path ?? ingressPath}`,
     (secure || scheme === 'https') && 'Secure',
     'HttpOnly',
-    sameSite && `SameSite=${sameSite}`,
+    // The annotation may have any case, but the cookie library drops all but these.
+    ['None', 'Lax', 'Strict'].includes(sameSite ?? '') && `SameSite=${sameSite}`,
   ]
   return {
     cookie,

@@ -52,7 +52,8 @@ export function accessLine(call: Call, response: HttpResponse, now: number, date
   const size = method === 'HEAD' ? 0 : sizeOf(response.body)
   let length = `${method} ${path} HTTP/1.1\r\n\r\n`.length + (call.answer?.outcome === 'too-large' ? 0 : sizeOf(body))
   for (const name in headers) length += name.length + headers[name]!.length + 4
-  const each = (value: (attempt: Attempt) => string | number): string => call.attempts.map(value).join(', ')
+  const each = (value: (attempt: Attempt) => string | number): string =>
+    call.attempts.reduce((text, one) => `${text}${text && (one.isErrorPage ? ' : ' : ', ')}${value(one)}`, '')
   const tries =
     call.attempts.length > 0
       ? `${each(({ endpoint }) => hostPort(endpoint))} ${each((one) => sizeOf(one.response?.body))} ${each(({ durationMs }) => seconds(durationMs))} ${each(statusOf)}`

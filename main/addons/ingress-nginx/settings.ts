@@ -12,9 +12,11 @@ export const defaultSettings = {
   'annotations-risk-level': 'High',
   'block-cidrs': [] as string[],
   'compute-full-forwarded-for': false,
+  'custom-http-errors': [] as string[],
   'denylist-source-range': [] as string[],
   'disable-access-log': false,
   'disable-http-access-log': false,
+  'disable-proxy-intercept-errors': false,
   'enable-access-log-for-default-backend': false,
   'enable-real-ip': false,
   'force-ssl-redirect': false,
@@ -45,6 +47,15 @@ export const defaultSettings = {
   'whitelist-source-range': [] as string[],
 }
 
+/** nginx rejects a negative value for these keys, and for the annotations of the same names. */
+export const countKeys = [
+  'proxy-connect-timeout',
+  'proxy-next-upstream-timeout',
+  'proxy-next-upstream-tries',
+  'proxy-read-timeout',
+  'proxy-send-timeout',
+] as const
+
 export type Settings = Readonly<typeof defaultSettings> & {
   /** Set if no Ingress may be served. */
   readonly refusal?: RouteRefusal
@@ -65,6 +76,13 @@ export function readSettings(data: Readonly<Record<string, string>>, report: Rep
     )
     settings['http-redirect-code'] = 308
   }
+  settings['custom-http-errors'] = settings['custom-http-errors'].filter((code) => {
+    if (/^[345]\d\d$/.test(code)) return true
+    report.warning(
+      isInteger(code) ? `error code ${code} is not valid for custom error pages` : `${code} is not a valid http code`,
+    )
+    return false
+  })
   for (const warning of unknownKeyWarnings({ data })) report.warning(warning)
   const notes = keyNotes({ data })
   for (const note of notes) report.note(note)
@@ -87,6 +105,7 @@ function invalidKey(settings: Settings): string | undefined {
   const statuses = ['limit-req-status-code', 'limit-conn-status-code'] as const
   return (
     ranges.find((key) => !settings[key].every(isRange)) ??
+    countKeys.find((key) => settings[key] < 0) ??
     statuses.find((key) => settings[key] < 400 || settings[key] > 599) ??
     (isNextUpstream(settings['proxy-next-upstream'].trim().replace(/\s+/g, ' ')) ? undefined : 'proxy-next-upstream')
   )

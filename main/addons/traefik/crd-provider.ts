@@ -66,7 +66,7 @@ export class CrdProvider implements Provider {
     const shared = host.informers.view()
     const labelSelector = options.text(`${provider}.labelselector`)
     this.#host = host
-    this.#resources = new ProviderResources(shared, options, provider, changed)
+    this.#resources = new ProviderResources(shared, host, provider)
     this.upstreams = this.#resources.upstreams
     const groups = [
       ...(major > 2 || minor >= 10 ? ['traefik.io'] : []),

@@ -7,11 +7,12 @@ import { GatewayReconciler } from '../shared/gateway/reconciler.ts'
 import { loadBalancerAddresses } from '../shared/published/proxy-controller.ts'
 import { ServiceEndpoints, type UpstreamSource } from '../shared/routing/endpoints.ts'
 import { specificity } from '../shared/routing/matching.ts'
-import type { Provider, ProviderHost } from './provider.ts'
+import { isBefore31, type Provider, type ProviderHost } from './provider.ts'
 import { hashed, normalized, type DynamicConfiguration } from './routers.ts'
 import type { EntryPoint } from './static-configuration.ts'
 
 const provider = 'providers.kubernetesgateway'
+const listenerPriority = 1_000_000
 
 const messages = {
   'GatewayClass.Accepted': 'Handled by Traefik controller',
@@ -45,7 +46,7 @@ export class GatewayProvider implements Provider {
     const informers = new InformerSet(host.host, host.client)
     const selector = parseSelector(host.options.text(`${provider}.labelselector`) ?? '')
     this.#host = host
-    this.upstreams = new ServiceEndpoints(informers).resolve
+    this.upstreams = new ServiceEndpoints(informers, undefined, undefined, isBefore31(host.version)).resolve
     this.#reconciler = new GatewayReconciler(host.host, host.client, informers, {
       controllerName: 'traefik.io/gateway-controller',
       unsupportedFilters: ['RequestMirror', 'CORS'],
@@ -82,7 +83,8 @@ export class GatewayProvider implements Provider {
     )
     found.routers.push({
       name: `${hashed(key, JSON.stringify([hostname, rule.match]))}@kubernetesgateway`,
-      priority: priorityOf(rule.match, hostname),
+      // A Gateway's own rule stands for a listener that is not simulated, and takes its whole hostname.
+      priority: rule.source.kind === 'Gateway' ? listenerPriority : priorityOf(rule.match, hostname),
       entryPoints: [entryPoint],
       tls: listener.protocol === 'HTTPS',
       // Traefik ignores a rule's timeouts.

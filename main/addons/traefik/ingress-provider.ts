@@ -16,7 +16,7 @@ import { parseBool } from '../../api/machinery/go-strconv.ts'
 import { canonicalJson } from '../../api/machinery/hash.ts'
 import { onAnyChange } from '../shared/published/sync-loop.ts'
 import type { UpstreamSource } from '../shared/routing/endpoints.ts'
-import { classAnnotation, takesClass, type Provider, type ProviderHost } from './provider.ts'
+import { classAnnotation, isBefore31, takesClass, type Provider, type ProviderHost } from './provider.ts'
 import { normalized, type DynamicConfiguration } from './routers.ts'
 import { hostMatch } from './rule.ts'
 import { ProviderResources } from './services.ts'
@@ -55,16 +55,14 @@ export class IngressProvider implements Provider {
     const isNamespaced = options.isOn(`${provider}.disableclusterscoperesources`)
     const labelSelector = options.text(`${provider}.labelselector`)
     this.#host = host
-    this.#resources = new ProviderResources(informers, options, provider, changed)
+    this.#resources = new ProviderResources(informers, host, provider)
     this.upstreams = this.#resources.upstreams
     this.#ingresses = this.#resources.namespaces.map((namespace) =>
       informers.of(ingressKind, { namespace, labelSelector }),
     )
     this.#classes =
       isNamespaced || options.isOn(`${provider}.disableingressclasslookup`) ? undefined : informers.of(ingressClassKind)
-    // Traefik reads nodes since v3.1.
-    const [major, minor] = host.version
-    this.#nodes = isNamespaced || major < 3 || (major === 3 && minor < 1) ? undefined : informers.of(nodeKind)
+    this.#nodes = isNamespaced || isBefore31(host.version) ? undefined : informers.of(nodeKind)
     onAnyChange([...this.#ingresses, ...(this.#classes ? [this.#classes] : [])], changed)
     this.#nodes?.onChange({ added: changed, deleted: changed })
     void informers.whenSynced().then(() => {
@@ -126,7 +124,7 @@ export class IngressProvider implements Provider {
       const error = secretName && this.#resources.addCertificate(found, namespace, secretName)
       if (error) report('Error configuring TLS', error)
     }
-    const failing = unsimulatedAnnotations(ingress).find(({ failsRoutes }) => failsRoutes)
+    const failing = unsimulatedAnnotations('router', ingress).find(({ failsRoutes }) => failsRoutes)
     const add = (
       key: string,
       field: string,

@@ -19,7 +19,8 @@ export interface Router {
   readonly priority: number
   /** Empty for the default entry points. */
   readonly entryPoints: readonly string[]
-  readonly tls: boolean
+  /** Undefined for a router that takes requests both with and without TLS. */
+  readonly tls: boolean | undefined
   readonly rules: readonly RouteRule[]
 }
 
@@ -158,7 +159,10 @@ export function routeTable(
     .filter(({ host }) => isWildcard(host))
     .map((entryPoint): RouteListener => {
       const own = all.filter((router) => isOn(router, entryPoint))
-      const tls = usesTls(entryPoint, own)
+      const tls = usesTls(
+        entryPoint,
+        own.filter((router) => router.tls !== undefined),
+      )
       const { failingOption } = entryPoint
       const refusal = failingOption
         ? found.refusal(`Traefik's option ${failingOption}`)
@@ -166,7 +170,7 @@ export function routeTable(
           ? found.tlsRefusal
           : undefined
       const rules = own
-        .filter((router) => entryPoint.tls || router.tls === tls || isInternal(router))
+        .filter((router) => entryPoint.tls || (router.tls ?? tls) === tls || isInternal(router))
         .flatMap((router) => {
           served.add(router)
           return router.rules.map((rule) => {

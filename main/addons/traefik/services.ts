@@ -3,11 +3,11 @@ import type { Informer, Informers } from '../../api/client/contract.ts'
 import type { Secret, Service } from '../../api/generated/types.ts'
 import { secretKind } from '../../api/kinds/core/secret.ts'
 import { serviceKind } from '../../api/kinds/core/service.ts'
-import { endpointSliceKind } from '../../api/kinds/discovery/endpoint-slice.ts'
 import { unsimulatedAnnotations } from '../../api/kinds/routing-extensions.ts'
 import { keyPairProblem } from '../../api/machinery/x509/key-pair.ts'
 import { onAnyChange } from '../shared/published/sync-loop.ts'
 import { ServiceEndpoints, type UpstreamSource } from '../shared/routing/endpoints.ts'
+import { isBefore31, type ProviderHost } from './provider.ts'
 import type { DynamicConfiguration } from './routers.ts'
 import type { StaticConfiguration } from './static-configuration.ts'
 
@@ -27,19 +27,17 @@ export class ProviderResources {
   /** Checking a key pair is slow. */
   readonly #problems = new WeakMap<Secret, string | undefined>()
 
-  constructor(informers: Informers, options: StaticConfiguration, provider: string, changed: () => void) {
+  constructor(informers: Informers, { options, version, changed }: ProviderHost, provider: string) {
     const named = options.list(`${provider}.namespaces`)
     this.namespaces = named.length > 0 ? named : [undefined]
     this.#options = options
     this.#provider = provider
     for (const namespace of this.namespaces) {
       const [services, secrets] = [informers.of(serviceKind, { namespace }), informers.of(secretKind, { namespace })]
-      this.#watched.set(namespace, {
-        services,
-        secrets,
-        endpoints: new ServiceEndpoints(informers, undefined, { namespace }),
-      })
-      onAnyChange([services, secrets, informers.of(endpointSliceKind, { namespace })], changed)
+      const endpoints = new ServiceEndpoints(informers, undefined, { namespace }, isBefore31(version))
+      this.#watched.set(namespace, { services, secrets, endpoints })
+      endpoints.onChange(changed)
+      onAnyChange([secrets], changed)
     }
   }
 
@@ -58,7 +56,7 @@ export class ProviderResources {
       return `externalName services not allowed: ${ref.namespace}/${ref.name}`
     const upstream = this.upstreams(ref)
     if (!upstream) return 'service port not found'
-    const failing = unsimulatedAnnotations(service).find(({ failsRoutes }) => failsRoutes)
+    const failing = unsimulatedAnnotations('service', service).find(({ failsRoutes }) => failsRoutes)
     if (failing && this.#provider.endsWith('ingress'))
       return { service: ref, weight, refusal: found.refusal(`the annotation ${failing.path}`) }
     if (!isExternal && upstream.endpoints.length === 0 && !this.#options.isOn(`${this.#provider}.allowemptyservices`))

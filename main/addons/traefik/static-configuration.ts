@@ -40,6 +40,7 @@ const simulated = [
   /^providers\.kubernetesingress\.(?:disableclusterscoperesources|disableingressclasslookup|strictprefixmatching)$/,
   /^providers\.kubernetesingress\.ingressendpoint\.(?:hostname|ip|publishedservice)$/,
   /^providers\.kubernetesgateway\.statusaddress\.(?:hostname|ip|service\.name|service\.namespace)$/,
+  /^entrypoints\.[^.]+\.http\.middlewares=$/,
   // These have no effect in a lab.
   /^(?:global\.(?:checknewversion|sendanonymoususage)|log\.nocolor|experimental\.kubernetesgateway)$/,
   /^accesslog\.fields\.(?:defaultmode=keep|headers\.defaultmode=drop)$/,
@@ -78,7 +79,7 @@ function readOptions(context: Host, words: readonly string[]): [source: string, 
     if (text === undefined) continue
     const options = new Map<string, string>()
     try {
-      const parsed = (path.endsWith('.toml') ? parseToml(text) : parseYaml(text)) ?? {}
+      const parsed = (/\.toml$/i.test(path) ? parseToml(text) : parseYaml(text)) ?? {}
       if (!isObject(parsed)) throw new Error(`${path} is not a mapping`)
       flatten(parsed, '', options)
     } catch (error) {

@@ -2,6 +2,7 @@ import type { RouteRule } from '../../../preload/contract/topics/routing.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { extensionsManual } from '../../api/kinds/routing-extensions.ts'
 import { canonicalJson } from '../../api/machinery/hash.ts'
+import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { isWildcard } from '../../programs/network/bind.ts'
@@ -15,12 +16,14 @@ import { traefikDialect, type ServerState } from './dialect.ts'
 import { GatewayProvider } from './gateway-provider.ts'
 import { IngressProvider } from './ingress-provider.ts'
 import { logger, type Log } from './log.ts'
+import { NginxProvider } from './nginx-provider.ts'
 import type { Provider, ProviderHost } from './provider.ts'
 import { DynamicConfiguration, routeTable } from './routers.ts'
 import { ConfigurationError, StaticConfiguration } from './static-configuration.ts'
 
 const providerTypes = {
   kubernetesingress: IngressProvider,
+  kubernetesingressnginx: NginxProvider,
   kubernetescrd: CrdProvider,
   kubernetesgateway: GatewayProvider,
 }
@@ -63,6 +66,17 @@ async function healthCheck(context: ProcessContext, options: StaticConfiguration
   return error ? 1 : 0
 }
 
+/** The file provider is not simulated, but its default TLS options would also protect the Kubernetes routes. */
+function hasClientAuth(context: ProcessContext, options: StaticConfiguration): boolean {
+  const { files } = context
+  const [file, folder] = [options.text('providers.file.filename'), options.text('providers.file.directory')]
+  const inFolder = folder ? ifReadable(() => files.list(context.path(folder)).map((name) => `${folder}/${name}`)) : []
+  return [...(file ? [file] : []), ...(inFolder ?? [])].some((each) => {
+    const text = ifReadable(() => files.readText(context.path(each))) ?? ''
+    return /^[^#\n]*clientAuth/im.test(text) && /\bdefault\b/.test(text)
+  })
+}
+
 async function serve(
   node: AddonNode,
   context: ProcessContext,
@@ -100,11 +114,13 @@ async function serve(
   const reload = (): void => {
     const found = new DynamicConfiguration()
     for (const provider of providers) provider.load(found)
+    if (hasClientAuth(context, options)) found.tlsRefusal = found.refusal("clientAuth in Traefik's file provider")
     const table = routeTable(options, found, state.routerNames)
     proxy.setTable(table)
     const errors = new Map(found.errors.map((error) => [canonicalJson(error), error]))
     for (const [key, { message, fields }] of errors) if (!reported.has(key)) log('error', message, fields)
-    for (const feature of found.notSimulated) if (!reported.has(feature)) note(feature, 'routes that depend on it fail')
+    for (const feature of found.notSimulated)
+      if (!reported.has(feature)) note(feature, 'Traefik fails the routes that depend on it')
     reported = new Set([...errors.keys(), ...found.notSimulated])
   }
   try {

@@ -11,7 +11,8 @@ export const annotationNames: NameTable = {
     auth-secret-type auth-type backend-protocol canary canary-by-cookie canary-by-header
     canary-by-header-pattern canary-by-header-value canary-weight canary-weight-total
     cors-allow-credentials cors-allow-headers cors-allow-methods cors-allow-origin cors-expose-headers
-    cors-max-age default-backend denylist-source-range enable-access-log enable-cors force-ssl-redirect
+    cors-max-age custom-http-errors default-backend denylist-source-range disable-proxy-intercept-errors
+    enable-access-log enable-cors force-ssl-redirect
     from-to-www-redirect limit-allowlist limit-burst-multiplier limit-connections limit-rpm limit-rps
     limit-whitelist permanent-redirect permanent-redirect-code preserve-trailing-slash proxy-body-size
     proxy-connect-timeout proxy-next-upstream proxy-next-upstream-timeout proxy-next-upstream-tries
@@ -26,8 +27,8 @@ export const annotationNames: NameTable = {
     auth-keepalive-share-vars auth-keepalive-timeout auth-method auth-proxy-set-headers
     auth-request-redirect auth-response-headers auth-signin auth-signin-redirect-param auth-tls-error-page
     auth-tls-pass-certificate-to-upstream auth-tls-verify-client auth-tls-verify-depth
-    client-body-buffer-size connection-proxy-header custom-headers custom-http-errors
-    disable-proxy-intercept-errors enable-global-auth enable-opentelemetry enable-rewrite-log
+    client-body-buffer-size connection-proxy-header custom-headers
+    enable-global-auth enable-opentelemetry enable-rewrite-log
     fastcgi-index fastcgi-params-configmap http2-push-preload limit-rate limit-rate-after load-balance
     mirror-host mirror-request-body mirror-target modsecurity-transaction-id opentelemetry-operation-name
     opentelemetry-trust-incoming-span proxy-buffer-size proxy-buffering proxy-buffers-number
@@ -41,8 +42,9 @@ export const annotationNames: NameTable = {
 
 export const keyNames: NameTable = {
   simulated: `allow-cross-namespace-resources allow-snippet-annotations annotation-value-word-blocklist
-    annotations-risk-level block-cidrs compute-full-forwarded-for denylist-source-range disable-access-log
-    disable-http-access-log enable-access-log-for-default-backend enable-real-ip force-ssl-redirect
+    annotations-risk-level block-cidrs compute-full-forwarded-for custom-http-errors denylist-source-range
+    disable-access-log disable-http-access-log disable-proxy-intercept-errors
+    enable-access-log-for-default-backend enable-real-ip force-ssl-redirect
     forwarded-for-header hsts hsts-include-subdomains hsts-max-age hsts-preload http-redirect-code
     limit-conn-status-code limit-req-status-code no-auth-locations no-tls-redirect-locations
     preserve-trailing-slash proxy-body-size proxy-connect-timeout proxy-next-upstream
@@ -53,8 +55,8 @@ export const keyNames: NameTable = {
     http-snippet location-snippet server-snippet`,
   ignored: `access-log-params access-log-path add-headers allow-backend-server-header app-root bind-address
     brotli-level brotli-min-length brotli-types client-body-buffer-size client-body-timeout
-    client-header-buffer-size client-header-timeout custom-http-errors debug-connections default-type
-    disable-ipv6 disable-ipv6-dns disable-proxy-intercept-errors disable-stream-access-log
+    client-header-buffer-size client-header-timeout debug-connections default-type
+    disable-ipv6 disable-ipv6-dns disable-stream-access-log
     enable-aio-write enable-auth-access-log enable-brotli enable-multi-accept enable-ocsp
     enable-opentelemetry enable-serial-reloads enable-syslog enable-underscores-in-headers error-log-level
     error-log-path forwarded-for-proxy-protocol-header forwarded-host-header generate-request-id
@@ -76,7 +78,7 @@ export const keyNames: NameTable = {
     proxy-headers-hash-max-size proxy-http-version proxy-max-temp-file-size proxy-protocol-header-timeout
     proxy-redirect-from proxy-redirect-to proxy-request-buffering proxy-set-headers
     proxy-ssl-location-only proxy-stream-next-upstream proxy-stream-next-upstream-timeout
-    proxy-stream-next-upstream-tries proxy-stream-responses proxy-stream-timeout rd relative-redirects
+    proxy-stream-next-upstream-tries proxy-stream-responses proxy-stream-timeout relative-redirects
     reuse-port server-name-hash-bucket-size server-name-hash-max-size server-tokens service-upstream
     ssl-buffer-size ssl-ciphers ssl-dh-param ssl-early-data ssl-ecdh-curve ssl-protocols
     ssl-reject-handshake ssl-session-cache ssl-session-cache-size ssl-session-ticket-key

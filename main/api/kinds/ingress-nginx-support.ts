@@ -46,10 +46,12 @@ const offByDefault =
 const asksNothing = (name: string, value: string): boolean =>
   value.trim() === '' || (offByDefault.test(name) && parseBool(value) === false)
 
-export function annotationNotes(annotations: Entries | undefined, prefix = annotationPrefix): SettingNote[] {
-  const own = ownAnnotations(annotations, prefix)
-  const isCanary = parseBool(own.get('canary') ?? '') === true
-  return [...own].flatMap(([name, value]) => {
+export function annotationNotes(
+  annotations: Entries | undefined,
+  prefix = annotationPrefix,
+  isCanary = parseBool(annotations?.[`${prefix}/canary`] ?? '') === true,
+): SettingNote[] {
+  return [...ownAnnotations(annotations, prefix)].flatMap(([name, value]) => {
     const kind = indexOf(annotationNames).get(name)
     const otherValue =
       (name === 'auth-type' && value.includes('digest')) ||
@@ -67,14 +69,16 @@ export function annotationNotes(annotations: Entries | undefined, prefix = annot
   })
 }
 
-export function unknownAnnotationWarnings(annotations: Entries = {}): string[] {
+export function unknownAnnotationWarnings(annotations: Entries = {}, own = annotationPrefix): string[] {
   return Object.keys(annotations).flatMap((key) => {
     const [prefix = '', name] = key.split('/')
-    if (name === undefined || (!prefix.includes('.ingress.') && !prefix.startsWith('ng'))) return []
+    if (name === undefined || (!prefix.includes('ingress') && !prefix.startsWith('ng'))) return []
     const isKnown = indexOf(annotationNames).has(name)
-    if (prefix === annotationPrefix ? isKnown : editDistance(prefix, annotationPrefix) > 2) return []
+    // Old guides use the prefix of releases before 0.9.
+    const isMeant = prefix === 'ingress.kubernetes.io' ? isKnown : editDistance(prefix, annotationPrefix) <= 2
+    if (prefix === own ? isKnown : !isMeant) return []
     const similar = isKnown ? name : similarName(annotationNames, name)
-    return [unknownText(`annotation ${key}`, similar && `${annotationPrefix}/${similar}`)]
+    return [unknownText(`annotation ${key}`, similar && `${own}/${similar}`)]
   })
 }
 
@@ -82,7 +86,7 @@ export function unknownAnnotationWarnings(annotations: Entries = {}): string[] {
 export function isControllerConfigMap({ metadata: { name, labels = {} } }: ConfigMap): boolean {
   return (
     name === 'ingress-nginx-controller' ||
-    (labels['app.kubernetes.io/name'] === 'ingress-nginx' && name?.endsWith('-controller') === true)
+    (labels['app.kubernetes.io/name'] === 'ingress-nginx' && /-controller$|^nginx-configuration$/.test(name ?? ''))
   )
 }
 
@@ -97,9 +101,14 @@ export function keyNotes({ data = {} }: Pick<ConfigMap, 'data'>): SettingNote[] 
 }
 
 export function unknownKeyWarnings({ data = {} }: Pick<ConfigMap, 'data'>): string[] {
-  return Object.keys(data)
-    .filter((name) => !indexOf(keyNames).has(name))
-    .map((name) => unknownText(`ConfigMap key ${name}`, similarName(keyNames, name)))
+  return (
+    Object.keys(data)
+      .filter((name) => !indexOf(keyNames).has(name))
+      // Only the annotation was renamed, and by spelling alone `allowlist` is as close to `denylist`.
+      .map((name) =>
+        unknownText(`ConfigMap key ${name}`, similarName(keyNames, name.replace('allowlist', 'whitelist'))),
+      )
+  )
 }
 
 function similarName(table: NameTable, name: string): string | undefined {

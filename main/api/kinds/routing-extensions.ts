@@ -105,9 +105,10 @@ export function unsimulatedFields(kind: string, spec: unknown): UnsimulatedField
   }))
 }
 
-const note = (feature: string, failsRoutes: boolean): Note => ({
+/** It names the product, because a route of another controller is served. */
+const note = (product: string, feature: string, failsRoutes: boolean): Note => ({
   feature,
-  instead: failsRoutes ? 'routes that depend on it fail' : 'it has no effect',
+  instead: failsRoutes ? `${product} fails the routes that depend on it` : 'it has no effect',
   manual: extensionsManual,
 })
 
@@ -118,32 +119,37 @@ export function isExtensionGroup(group: string): boolean {
 /** The notes for a custom resource of a group that `isExtensionGroup` accepts. */
 export function extensionNotes(group: string, kind: string, spec: unknown): Note[] {
   const product = products.get(group)!
-  if (!partlySimulated.has(kind))
-    return [note(`${product}'s ${kind}`, !unusedKinds.includes(kind) && product !== 'Traefik Hub')]
+  if (!partlySimulated.has(kind)) {
+    const found = note(product, `${product}'s ${kind}`, !unusedKinds.includes(kind) && product !== 'Traefik Hub')
+    // Its chart lets the controller read these only then.
+    const condition = kind === 'SnippetsPolicy' ? ' if snippets are enabled, and otherwise ignores it' : ''
+    return [{ ...found, instead: found.instead + condition }]
+  }
   return unsimulatedFields(kind, spec).map(({ path, failsRoutes }) =>
-    note(`spec.${path} of ${product}'s ${kind}`, failsRoutes),
+    note(product, `spec.${path} of ${product}'s ${kind}`, failsRoutes),
   )
 }
 
 const simulatedAnnotations = /^router\.(?:entrypoints|pathmatcher|priority|tls)$/
 const harmlessAnnotations =
   /^(?:router\.(?:observability|tls\.certresolver|tls\.domains)|service\.(?:nativelb|nodeportlb|sticky))(?:\.|$)/
-/** Traefik 2 and later read no other annotation. */
-const readAnnotations = /^(?:router|service)\./
+/** Traefik 2 and later read only the `router.` annotations of an Ingress, and the `service.` ones of a Service. */
+type Section = 'router' | 'service'
 
 /** Traefik's annotations on an Ingress or Service that are not simulated. Traefik ignores the case of their names. */
-export function unsimulatedAnnotations({ metadata }: KubeObject): UnsimulatedField[] {
+export function unsimulatedAnnotations(section: Section, { metadata }: KubeObject): UnsimulatedField[] {
   return Object.keys(metadata.annotations ?? {}).flatMap((path) => {
     if (!path.startsWith(traefikAnnotationPrefix)) return []
     const name = path.slice(traefikAnnotationPrefix.length).toLowerCase()
-    if (simulatedAnnotations.test(name)) return []
-    return { path, failsRoutes: readAnnotations.test(name) && !harmlessAnnotations.test(name) }
+    const isRead = name.startsWith(`${section}.`)
+    if (isRead && simulatedAnnotations.test(name)) return []
+    return { path, failsRoutes: isRead && !harmlessAnnotations.test(name) }
   })
 }
 
 /** The notes for the annotations that a write adds or changes. */
-export function traefikAnnotationNotes(object: KubeObject, old: KubeObject | undefined): Note[] {
-  return unsimulatedAnnotations(object)
+export function traefikAnnotationNotes(section: Section, object: KubeObject, old: KubeObject | undefined): Note[] {
+  return unsimulatedAnnotations(section, object)
     .filter(({ path }) => object.metadata.annotations![path] !== old?.metadata.annotations?.[path])
-    .map(({ path, failsRoutes }) => note(`the annotation ${path}`, failsRoutes))
+    .map(({ path, failsRoutes }) => note('Traefik', `the annotation ${path}`, failsRoutes))
 }

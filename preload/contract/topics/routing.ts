@@ -212,7 +212,10 @@ export interface CorsFilter {
   readonly exposeHeaders?: string
   readonly credentials?: boolean
   readonly maxAgeSeconds?: number
-  /** As ingress-nginx: an allowed origin's OPTIONS is a preflight, all headers are always sent, and `*` stays `*`. */
+  /**
+   * As ingress-nginx: an allowed origin's OPTIONS is a preflight, all headers are always sent, `*` stays `*`, and in an
+   * origin it stands for one label.
+   */
   readonly unconditional?: boolean
 }
 

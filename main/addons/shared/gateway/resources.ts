@@ -57,7 +57,7 @@ export class GatewayResources {
   }
 
   backend(route: HttpRoute, ref: Reference): ServiceBackend | Problem {
-    if (/^(ServiceImport|X?Backend|InferencePool)$/.test(ref.kind))
+    if (/^(ServiceImport|X?Backend|InferencePool|TraefikService)$/.test(ref.kind))
       return notSimulated(`a backend of kind ${ref.kind}`, 'InvalidKind')
     if (ref.group || ref.kind !== 'Service')
       return { reason: 'InvalidKind', message: `A backend must be a Service, not ${kindName(ref)}` }

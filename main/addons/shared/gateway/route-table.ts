@@ -14,6 +14,7 @@ import type {
 } from '../../../../preload/contract/topics/routing.ts'
 import { keyOf, type KubeObject } from '../../../api/machinery/object.ts'
 import { parseDuration } from '../../../api/machinery/time.ts'
+import { hostMatches } from '../routing/matching.ts'
 import { overlap } from './hostnames.ts'
 import type { Filter, HttpRoute, Listener, Match, Reference, Rewrite } from './kinds.ts'
 import type { GatewayModel } from './model.ts'
@@ -76,7 +77,34 @@ export function routeTable(model: GatewayModel, gateways: readonly ResolvedGatew
       hosts: [...hosts].map(([hostname, rules]) => ({ hostname, rules })),
     }
   })
-  return { listeners, omitted: omittedRoutes(model, gateways) }
+  const refused = gateways.flatMap((parent) =>
+    parent.listeners.flatMap((each) => refusingListener(parent, each, listeners, portOf) ?? []),
+  )
+  return { listeners: [...listeners, ...refused], omitted: omittedRoutes(model, gateways) }
+}
+
+/** A listener that is not simulated keeps its hostname, or a broader one on its port would serve those requests. */
+function refusingListener(
+  parent: ResolvedGateway,
+  { listener, refused, certificates }: ResolvedListener,
+  served: readonly RouteListener[],
+  portOf: PortOf,
+): RouteListener | undefined {
+  const { name, hostname } = listener
+  if (refused?.feature === undefined || hostname === undefined) return undefined
+  const others = served.filter(({ port }) => port === portOf(listener, parent))
+  const broader = others.find((each) => hostMatches(each.hostname, hostname))
+  if (!broader || others.some((each) => each.hostname === hostname)) return undefined
+  const source = sourceOf('Gateway', parent.gateway)
+  const rule = { source, match: {}, backends: [], refusal: refusalOf(refused) }
+  return {
+    ...broader,
+    name,
+    hostname,
+    source,
+    certificates: broader.certificates && [...certificates, ...broader.certificates],
+    hosts: [{ hostname: '', rules: [rule] }],
+  }
 }
 
 function omittedRoutes(model: GatewayModel, gateways: readonly ResolvedGateway[]): OmittedRoute[] {

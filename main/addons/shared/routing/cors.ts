@@ -3,16 +3,16 @@ import type { MatchInput } from './matching.ts'
 
 export function isPreflight({ unconditional, origins }: CorsFilter, { method, headers }: MatchInput): boolean {
   if (method !== 'OPTIONS') return false
-  if (unconditional)
-    return origins.some((each) => each === '*' || originMatches(each, headers.origin?.toLowerCase() ?? ''))
+  if (unconditional) return origins.some((each) => each === '*' || originMatches(each, headers.origin ?? '', true))
   return headers.origin !== undefined && 'access-control-request-method' in headers
 }
 
-function originMatches(pattern: string, origin: string): boolean {
+function originMatches(pattern: string, given: string, isOneLabel = false): boolean {
+  const origin = given.toLowerCase()
   const [start = '', end] = pattern.toLowerCase().split('*')
   if (end === undefined) return origin === start
   if (origin.length <= start.length + end.length || !origin.startsWith(start) || !origin.endsWith(end)) return false
-  return /^[a-z\d.-]+$/.test(origin.slice(start.length, origin.length - end.length))
+  return (isOneLabel ? /^[a-z\d-]+$/ : /^[a-z\d.-]+$/).test(origin.slice(start.length, origin.length - end.length))
 }
 
 /** The CORS headers of the response. There are none for an origin that is not allowed. */
@@ -20,7 +20,7 @@ export function corsHeaders(filter: CorsFilter, request: MatchInput): Record<str
   const { origins, unconditional, credentials } = filter
   const { origin } = request.headers
   const any = origins.includes('*')
-  const isAllowed = origin !== undefined && (any || origins.some((each) => originMatches(each, origin.toLowerCase())))
+  const isAllowed = origin !== undefined && (any || origins.some((each) => originMatches(each, origin, unconditional)))
   const allowed = any && unconditional ? '*' : isAllowed ? origin : undefined
   if (allowed === undefined) return {}
   const headers: Record<string, string> = { 'access-control-allow-origin': allowed }

@@ -4,7 +4,7 @@ import type { Endpoint } from '../../../kernel/network/connection.ts'
 import type { Random } from '../../../kernel/random.ts'
 import { sessionOf } from './affinity.ts'
 import { Balancer, endpointsOf, forcedBackend } from './balancer.ts'
-import type { Answer, Attempt, Call } from './dialect.ts'
+import type { Answer, Attempt, Call, ErrorPage } from './dialect.ts'
 import type { Upstream, UpstreamSource } from './endpoints.ts'
 import { Filters, mirrorsOf, type FilterHost } from './filters.ts'
 import { selectListener } from './matching.ts'
@@ -19,6 +19,7 @@ export interface DataPlaneHost extends UpstreamHost, FilterHost {
 /** Stands for no limit. */
 const dayMs = 86_400_000
 const mirrorTimeoutMs = 30_000
+const errorPageTimeoutMs = 60_000
 const nonIdempotentMethods = ['POST', 'PATCH', 'LOCK']
 
 /** Answers or forwards the requests of one proxy. */
@@ -169,6 +170,33 @@ export class DataPlane {
   }
 
   #respond(exchange: ServerExchange, call: Call, given: HttpResponse): void {
+    const page = given.status >= 300 ? this.filters.errorPage(call, given) : undefined
+    if (page) this.#replace(exchange, call, page)
+    else this.#finish(exchange, call, given)
+  }
+
+  /** The request has no observer, so live traffic keeps the cause of the error that it replaces. */
+  #replace(exchange: ServerExchange, call: Call, { backend: given, request, headers }: ErrorPage): void {
+    const { dialect, upstreams } = this.#host
+    const finish = (response: HttpResponse): void =>
+      this.#finish(exchange, call, { ...response, headers: { ...response.headers, ...headers } })
+    const { backend, upstream } = (given && resolveBackend(dialect, upstreams, given, false)) ?? {}
+    if (!backend || !upstream) return finish(dialect.page(ruleProblem(dialect, undefined)!, call))
+    call.backend = backend
+    const endpoint = this.#balancer.nextEndpoint(serviceOf(backend), endpointsOf(backend, upstream))
+    const isExternal = upstream.externalName !== undefined
+    const timeoutMs = errorPageTimeoutMs
+    this.#client.send(
+      { endpoint, isExternal, tls: backend.tls, request, timeoutMs, connectMs: undefined },
+      (result) => {
+        call.attempts.push({ ...result, isErrorPage: true })
+        if (result.failure) dialect.logFailure?.(call, result)
+        finish(result.response ?? dialect.page(this.#failed(result, timeoutMs), call))
+      },
+    )
+  }
+
+  #finish(exchange: ServerExchange, call: Call, given: HttpResponse): void {
     const { dialect } = this.#host
     const response = this.filters.response(call, dialect.respond?.(given, call) ?? given)
     dialect.log(call, response)

@@ -65,6 +65,17 @@ export interface CustomFilter {
   request?(call: Call, settings: unknown): Answer | undefined
   /** Called for every response of the rule, even if an earlier filter answered. */
   response?(response: HttpResponse, call: Call, settings: unknown): HttpResponse
+  /** Called for a response with a status of 300 or more, before `response`. */
+  errorPage?(response: HttpResponse, call: Call, settings: unknown): ErrorPage | undefined
+}
+
+/** A request whose response replaces an error. */
+export interface ErrorPage {
+  /** Without one that has endpoints, the proxy answers as it does when no rule matches. */
+  readonly backend: RouteBackend | undefined
+  readonly request: HttpRequest
+  /** Added to the response. */
+  readonly headers: Readonly<Record<string, string>>
 }
 
 /** A response that the proxy gives itself. */
@@ -90,6 +101,7 @@ export interface Attempt {
   readonly response?: HttpResponse
   readonly failure?: UpstreamFailure
   readonly error?: Error
+  readonly isErrorPage?: boolean
 }
 
 /** One request on its way through the proxy. The fields of `MatchInput` are the client's. */

@@ -1,6 +1,7 @@
 import type { RouteBackend, RouteTable, ServicePortRef } from '../../../../preload/contract/topics/routing.ts'
 import type { Informer, Informers } from '../../../api/client/contract.ts'
-import type { EndpointSlice, Service } from '../../../api/generated/types.ts'
+import type { Endpoints, EndpointSlice, Service } from '../../../api/generated/types.ts'
+import { endpointsKind } from '../../../api/kinds/core/endpoints.ts'
 import { serviceKind } from '../../../api/kinds/core/service.ts'
 import { endpointSliceKind, serviceNameLabel } from '../../../api/kinds/discovery/endpoint-slice.ts'
 import { objectKey } from '../../../api/machinery/object.ts'
@@ -26,19 +27,25 @@ const sliceIndex = 'routing-service'
 /** Resolves Service ports from informers. Create it before they start, and only one for a set of informers. */
 export class ServiceEndpoints {
   readonly #services: Informer<Service>
-  readonly #slices: Informer<EndpointSlice>
+  readonly #slices: Informer<EndpointSlice> | undefined
+  readonly #legacy: Informer<Endpoints> | undefined
   readonly #known = new Map<string, Upstream>()
   #timer: { cancel(): void } | undefined
 
-  /** With `sync`, changes to endpoints in use take effect at the next multiple of its interval, as in ingress-nginx. */
+  /**
+   * With `sync`, changes to endpoints in use take effect at the next multiple of its interval, as in ingress-nginx. With
+   * `legacy`, it reads Endpoints, because the roles of older controllers do not allow EndpointSlices.
+   */
   constructor(
     informers: Informers,
     sync?: { readonly clock: Clock; readonly intervalMs: number },
     watched?: { readonly namespace?: string },
+    legacy = false,
   ) {
     this.#services = informers.of(serviceKind, watched)
-    this.#slices = informers.of(endpointSliceKind, watched)
-    this.#slices.addIndex(sliceIndex, ({ metadata }: EndpointSlice) => [
+    this.#slices = legacy ? undefined : informers.of(endpointSliceKind, watched)
+    this.#legacy = legacy ? informers.of(endpointsKind, watched) : undefined
+    this.#slices?.addIndex(sliceIndex, ({ metadata }: EndpointSlice) => [
       objectKey(metadata.namespace, metadata.labels?.[serviceNameLabel] ?? ''),
     ])
     const changed = (): void => {
@@ -50,8 +57,13 @@ export class ServiceEndpoints {
         this.#known.clear()
       })
     }
-    for (const informer of [this.#services, this.#slices])
-      informer.onChange({ added: changed, updated: changed, deleted: changed })
+    this.onChange(changed)
+  }
+
+  /** For changes to Services and their endpoints. */
+  onChange(changed: () => void): void {
+    for (const informer of [this.#services, this.#slices, this.#legacy])
+      informer?.onChange({ added: changed, updated: changed, deleted: changed })
   }
 
   readonly resolve: UpstreamSource = (ref, preview) => {
@@ -83,12 +95,18 @@ export class ServiceEndpoints {
     }
     if (!spec || !port) return undefined
     const endpoints = new Map<string, Upstream['endpoints'][number]>()
-    for (const slice of this.#slices.byIndex(sliceIndex, objectKey(namespace, name))) {
+    for (const slice of this.#slices?.byIndex(sliceIndex, objectKey(namespace, name)) ?? []) {
       const number = slice.ports?.find((each) => (each.name ?? '') === (port.name ?? ''))?.port
       if (number === undefined || slice.addressType !== (spec.ipFamilies?.[0] ?? 'IPv4')) continue
       for (const { addresses, conditions, targetRef } of slice.endpoints ?? [])
         if (conditions?.ready !== false)
           endpoints.set(`${addresses[0]} ${number}`, { address: addresses[0]!, port: number, pod: targetRef?.name })
+    }
+    for (const { ports, addresses = [] } of this.#legacy?.get(namespace, name)?.subsets ?? []) {
+      const number = ports?.find((each) => (each.name ?? '') === (port.name ?? ''))?.port
+      if (number === undefined) continue
+      for (const { ip, targetRef } of addresses)
+        endpoints.set(`${ip} ${number}`, { address: ip, port: number, pod: targetRef?.name })
     }
     const { clusterIP = 'None' } = spec
     return {

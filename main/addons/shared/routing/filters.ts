@@ -8,7 +8,7 @@ import type {
 import type { HttpResponse } from '../../../kernel/http.ts'
 import { checkBodySize, checkCredentials, checkSource, RateLimits } from './access.ts'
 import { corsHeaders, isPreflight } from './cors.ts'
-import type { Answer, Call, Dialect } from './dialect.ts'
+import type { Answer, Call, Dialect, ErrorPage } from './dialect.ts'
 import { patternOf, splitTarget } from './matching.ts'
 import { applies } from './router.ts'
 
@@ -51,6 +51,15 @@ export class Filters {
         response = this.#host.dialect.filters?.[filter.name]?.response?.(response, call, filter.settings) ?? response
     }
     return response
+  }
+
+  errorPage(call: Call, response: HttpResponse): ErrorPage | undefined {
+    for (const filter of call.filters) {
+      if (filter.type !== 'custom') continue
+      const page = this.#host.dialect.filters?.[filter.name]?.errorPage?.(response, call, filter.settings)
+      if (page) return page
+    }
+    return undefined
   }
 
   #run(filter: RouteFilter, call: Call): Result {

@@ -43,7 +43,7 @@ export const serviceKind = defineKind<Service>({
     validate: validateService,
     validateUpdate: validateServiceUpdate,
     warnings: serviceWarnings,
-    notSimulated: traefikAnnotationNotes,
+    notSimulated: (service, old) => traefikAnnotationNotes('service', service, old),
   },
   subresources: [
     statusSubresource(validateServiceStatusUpdate),

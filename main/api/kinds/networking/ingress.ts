@@ -2,10 +2,9 @@ import type { Ingress, IngressBackend } from '../../generated/types.ts'
 import { compareBytes, quote } from '../../machinery/go-text.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
 import { ageColumn, column, nameColumn } from '../columns.ts'
-import { annotationNotes, unknownAnnotationWarnings } from '../ingress-nginx-support.ts'
+import { ingressAnnotationNotes, ingressAnnotationWarnings } from '../ingress-annotations.ts'
 import { defineKind } from '../kind.ts'
 import type { Relation } from '../kind.ts'
-import { traefikAnnotationNotes } from '../routing-extensions.ts'
 import { keepStatus, statusSubresource } from '../spec-and-status.ts'
 import {
   ingressClassAnnotation,
@@ -57,16 +56,15 @@ export const ingressKind = defineKind<Ingress>({
     prepareForUpdate: keepStatus,
     validate: validateNewIngress,
     validateUpdate: validateIngress,
-    warnings: ({ metadata, spec: wanted }, old) => [
-      ...(!old && metadata.annotations?.[ingressClassAnnotation] !== undefined && wanted?.ingressClassName === undefined
+    warnings: (ingress, old) => [
+      ...(!old &&
+      ingress.metadata.annotations?.[ingressClassAnnotation] !== undefined &&
+      ingress.spec?.ingressClassName === undefined
         ? [`annotation ${quote(ingressClassAnnotation)} is deprecated, please use 'spec.ingressClassName' instead`]
         : []),
-      ...unknownAnnotationWarnings(metadata.annotations),
+      ...ingressAnnotationWarnings(ingress),
     ],
-    notSimulated: (ingress, old) => [
-      ...annotationNotes(ingress.metadata.annotations),
-      ...traefikAnnotationNotes(ingress, old),
-    ],
+    notSimulated: ingressAnnotationNotes,
   },
   subresources: [statusSubresource(validateIngressStatus)],
   columns: [
