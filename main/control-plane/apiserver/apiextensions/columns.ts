@@ -3,6 +3,8 @@ import type { CustomResourceColumnDefinition } from '../../../api/generated/type
 import { nameColumn } from '../../../api/kinds/columns.ts'
 import type { Cell, Column } from '../../../api/kinds/kind.ts'
 import { goText } from '../../../api/machinery/codec/unstructured.ts'
+import { goJson } from '../../../api/machinery/go-text.ts'
+import { canonicalJson } from '../../../api/machinery/hash.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { humanDuration, parseTime } from '../../../api/machinery/time.ts'
 import { findJsonPath, parseJsonPath } from './json-path.ts'
@@ -45,6 +47,7 @@ function cellOf(type: string, value: unknown, now: number): Cell {
   if (value === undefined || value === null) return null
   switch (type) {
     case 'string':
+      if (typeof value === 'object') return goJson(JSON.parse(canonicalJson(value)))
       return typeof value === 'string' ? value : goText(value)
     case 'integer':
       return typeof value === 'number' ? Math.trunc(value) : null
