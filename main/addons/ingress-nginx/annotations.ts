@@ -5,7 +5,7 @@ import { isDns1035Label } from '../../api/machinery/names.ts'
 import { AnnotationReader, InvalidIngress } from './annotation-reader.ts'
 import { notInStore, type Inputs } from './inputs.ts'
 import { readPasswordFile } from './password-file.ts'
-import { countKeys } from './settings.ts'
+import type { countKeys } from './settings.ts'
 import { bodyBytesMax, isInteger, isNextUpstream, isRange, listOf } from './values.ts'
 
 // The characters that upstream's validators allow.
