@@ -4,7 +4,7 @@ const lessonsFolder = 'resources/lessons'
 /** Every lesson's checks use these shell helpers. */
 const sharedFiles = [`${lessonsFolder}/lesson.sh`, `${lessonsFolder}/findings.sh`]
 const recentSeconds = 6 * 3600
-export const shareCount = 8
+export const shareCount = 16
 
 export interface History {
   readonly commitCount: number
