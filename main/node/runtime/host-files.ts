@@ -2,6 +2,7 @@ import type { Container } from './container.ts'
 import { criLogLine, jsonLogLine, type ContainerLog } from './container-log.ts'
 import type { Random } from '../../kernel/random.ts'
 import { csiService } from '../../api/contracts/csi.ts'
+import { cniProgram } from './files/archive.ts'
 import { cgroupTree } from './files/cgroup-tree.ts'
 import { devices } from './files/devices.ts'
 import { DirectoryInode, DynamicDirectory, FileInode, LinkInode, SocketInode, type Inode } from './files/inode.ts'
@@ -55,7 +56,7 @@ export function nodeFiles(hostname: string, state: RuntimeFilesState, random: Ra
   ]) {
     root.plant(path, new DirectoryInode())
   }
-  for (const name of cniPlugins) root.plant(`opt/cni/bin/${name}`, new FileInode('', { program: 'cni' }))
+  for (const name of cniPlugins) root.plant(`opt/cni/bin/${name}`, new FileInode('', { program: cniProgram }))
   root.plant('sys/module/apparmor/parameters/enabled', new FileInode(() => 'Y\n'))
   root.plant('sys/kernel/security/apparmor/profiles', new FileInode(() => state.kernel.appArmorTable))
   root.plant('sys/fs/cgroup', cgroupTree(state))

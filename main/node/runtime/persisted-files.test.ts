@@ -86,6 +86,22 @@ test('changes to system files also survive a lab restart', async () => {
   }
 })
 
+test('CNI plugins stay deleted, moved and changed, and can be put back', () => {
+  const host = new HostFiles()
+  const restart = ({ kept }: RuntimeState) => (kept.save(), machineOn(host))
+  let node = machineOn(host)
+  node.files.remove('/opt/cni/bin/bridge')
+  node.files.rename('/opt/cni/bin/ptp', '/srv/ptp')
+  node.files.get('/opt/cni/bin/vlan').setAttributes({ mode: 0o644 })
+  node.files.write('/opt/cni/bin/own', '#!/bin/sh')
+  node = restart(restart(node))
+  expect(['bridge', 'ptp', 'tap'].filter((name) => node.files.exists(`/opt/cni/bin/${name}`))).toEqual(['tap'])
+  expect(node.files.get('/opt/cni/bin/vlan')).toMatchObject({ program: 'cni', mode: 0o644 })
+  expect(node.files.readText('/opt/cni/bin/own')).toBe('#!/bin/sh')
+  node.files.rename('/srv/ptp', '/opt/cni/bin/ptp')
+  expect(restart(node).files.get('/opt/cni/bin/ptp')).toMatchObject({ program: 'cni', mode: 0o755 })
+})
+
 test('large files are stored as blobs, rewritten when they change and removed when unreferenced', () => {
   const host = new HostFiles()
   const before = machineOn(host)

@@ -105,12 +105,12 @@ export class PersistedFiles {
 }
 
 const system =
-  /^(?:bin|boot|dev|etc|lib|lib64|proc|root|run|sbin|sys|usr|var\/(?:log|run|lib\/containerd))(?:\/|$)|^var\/lib\/kubelet\/(?!pods(?:\/|$))/
+  /^(?:bin|boot|dev|etc|lib|lib64|opt\/cni\/bin|proc|root|run|sbin|sys|usr|var\/(?:log|run|lib\/containerd))(?:\/|$)|^var\/lib\/kubelet\/(?!pods(?:\/|$))/
 const podVolumes =
   /^var\/lib\/kubelet\/pods\/[^/]+\/(?!volumes(?:\/|$))|^var\/lib\/kubelet\/pods\/[^/]+\/volumes\/(?!kubernetes\.io~empty-dir(?:\/|$))/
 /** The paths of node configuration, and of the kubelet's own state. */
 const configured =
-  /^(?:etc|root|usr\/local|usr\/lib\/systemd)(?:\/|$)|^usr(?:\/lib)?$|^var\/lib\/kubelet\/(?!pods(?:\/|$))/
+  /^(?:etc|opt\/cni\/bin|root|usr\/local|usr\/lib\/systemd)(?:\/|$)|^(?:opt|opt\/cni|usr|usr\/lib)$|^var\/lib\/kubelet\/(?!pods(?:\/|$))/
 
 /** Whether a path holds data to persist. Within pod directories, only volumes that last for the pod's lifetime do. */
 export function isData(path: string): boolean {

@@ -2,7 +2,7 @@ import { DirectoryInode, FileInode, LinkInode, type Inode } from './inode.ts'
 
 /**
  * One file, directory or symlink: path, mode, owner, group and mtime. Then either a link's target, or a file's byte
- * count, trailing zero count and external blob name.
+ * count, trailing zero count and external blob name. Last, the program that a file executes.
  */
 type Entry = readonly [
   path: string,
@@ -11,7 +11,11 @@ type Entry = readonly [
   gid: number,
   mtime: number,
   what?: string | readonly [heldBytes: number, zeros: number, elsewhere?: string],
+  program?: string,
 ]
+
+/** Every CNI plugin. Users copy, move and delete these files, so they are stored like others. */
+export const cniProgram = 'cni'
 
 /** Selects the paths to archive. */
 export type PathFilter = (path: string, inode: Inode) => boolean
@@ -29,7 +33,7 @@ interface Header {
 
 /**
  * The entries under a directory that `keeps` selects. Skips generated files, devices, sockets and simulated
- * executables.
+ * executables other than CNI plugins.
  */
 export function* entriesOf(
   directory: DirectoryInode,
@@ -46,7 +50,7 @@ export function* entriesOf(
 }
 
 function isArchived(inode: Inode): boolean {
-  if (inode.kind === 'file') return !inode.generated && inode.program === undefined
+  if (inode.kind === 'file') return !inode.generated && (inode.program === undefined || inode.program === cniProgram)
   return inode.kind === 'directory' || inode.kind === 'link'
 }
 
@@ -90,6 +94,7 @@ export function pack(
   for (const [path, inode] of entriesOf(root, keeps)) {
     const { mode, uid, gid, mtime } = inode
     if (inode.kind === 'link') entries.push([path, mode, uid, gid, mtime, inode.target])
+    else if (inode.kind === 'file' && inode.program) entries.push([path, mode, uid, gid, mtime, [0, 0], inode.program])
     else if (inode.kind === 'file') {
       const { held, zeros } = inode.parts
       const apart = elsewhere(inode)
@@ -186,7 +191,7 @@ export function unpack(
   const apart = new Map<FileInode, string>()
   const { header, contentAt } = headerOf(bytes)!
   let at = contentAt
-  for (const [path, mode, uid, gid, mtime, what] of header.entries) {
+  for (const [path, mode, uid, gid, mtime, what, program] of header.entries) {
     const attributes = { mode, uid, gid, mtime }
     if (what !== undefined) paths.add(path)
     if (what === undefined) {
@@ -194,6 +199,7 @@ export function unpack(
       if (existing?.kind === 'directory') existing.setAttributes(attributes)
       else root.plant(path, new DirectoryInode(new Map(), attributes))
     } else if (typeof what === 'string') root.plant(path, new LinkInode(what, attributes))
+    else if (program) root.plant(path, new FileInode('', { ...attributes, program }))
     else {
       const [heldBytes, zeros, elsewhere] = what
       const held = elsewhere === undefined ? bytes.slice(at, at + heldBytes) : read(elsewhere, path)
