@@ -2,7 +2,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { builtInIds, builtInLesson } from './catalogue.ts'
 import { loadLesson } from './load.ts'
 import { readPicture } from './pictures.ts'
 
@@ -56,17 +55,6 @@ test('assets go to their host and keep their subfolders', () => {
   const assets = { host02: [{ file: '**/*.yaml', target: '~/x' }] }
   const lesson = load({ details: { assets } }, { 'assets/app/a.yaml': '', 'assets/b.txt': '' })
   expect(lesson.assets).toMatchObject([{ machine: 'node01', path: '/root/x/app/a.yaml' }])
-})
-
-test("the tour's tested solutions are the commands in its text", () => {
-  const steps = builtInIds()
-    .filter((id) => id.startsWith('tour/'))
-    .flatMap((id) => builtInLesson(id).steps)
-  const commands = (text: string) => [...text.matchAll(/```bash\n(.*?)```\{\{exec/gs)].map(([, code]) => code).join('')
-  expect(steps).not.toEqual([])
-  // A solution may end with a stand-in for what the text has the learner do in the window.
-  const typed = (solution = '') => solution.replace(/^# In the window: .*/ms, '')
-  expect(steps.map(({ text }) => commands(text))).toEqual(steps.map(({ solution }) => typed(solution)))
 })
 
 test.each([

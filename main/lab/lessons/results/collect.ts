@@ -37,7 +37,8 @@ function lessonResults(progress: Progress, warn: (message: string) => void) {
     kind: id.startsWith('drills/') ? 'drill' : (entry.kind ?? builtIn.get(id)?.kind ?? 'lesson'),
     completed: entry.completed,
     passedSteps: entry.passedSteps,
-    checkedSteps: entry.checkedSteps ?? builtIn.get(id)?.checkedSteps,
+    // The lesson may have gained steps since it was completed.
+    checkedSteps: entry.checkedSteps ?? (entry.completed ? entry.passedSteps : builtIn.get(id)?.checkedSteps),
     bestScore: entry.bestScore,
     attemptCount: entry.attemptCount || undefined,
     attempts: entry.attempts.map((attempt) => ({

@@ -52,6 +52,13 @@ test('progress of the first releases gets its titles, and unknown counts stay em
   ])
 })
 
+test('a lesson that has gained a step since it was completed keeps its full score', () => {
+  const done = { passedSteps: 3, completed: true }
+  store({ version: 2, lessons: { 'tour/02-api-server': done, 'tour/03-etcd': { ...done, checkedSteps: 3 } } })
+  const full = { passed: 'yes', points: '3', points_max: '3' }
+  expect(rowsOf(exportResults(home, 'csv').text)).toMatchObject([full, full])
+})
+
 test('a damaged file is named, and a bad request is refused', () => {
   store({ version: 2, lessons: 7 })
   const { text, warnings } = exportResults(home, 'json')

@@ -1,0 +1,1 @@
+etcdctl get /registry/deployments/default/web > web.txt

@@ -1,0 +1,2 @@
+# Its taint keeps the pod off this node.
+kubectl label node controlplane zone=east

@@ -1,0 +1,2 @@
+# This kubelet is running already.
+ssh node01 systemctl start kubelet

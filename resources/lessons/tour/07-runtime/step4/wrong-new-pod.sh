@@ -1,0 +1,2 @@
+kubectl delete pod docs
+kubectl run docs --image=nginx

@@ -1,0 +1,2 @@
+# The pods were never the problem.
+kubectl rollout restart deployment api
