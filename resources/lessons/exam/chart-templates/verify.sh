@@ -22,9 +22,16 @@ check 'The Service is rendered unless {{param.switch}} is false' \
   holds '.Deployment != null and .Service == null and $old.Service != null'
 check 'The release lobby runs with the given values' is_installed
 {{#hard}}
+pod_template() { yq -o json | jq -es 'map(select(.kind == "Deployment"))[0].spec.template'; }
 follows_message() {
-  [ "$(rendered)" = "$defaults" ] && rendered --set message=Hello |
-    jq -e --argjson old "$defaults" '.Deployment.spec.template != $old.Deployment.spec.template'
+  local first upgrade
+  first=$(helm template lobby notice $ns | pod_template) && sleep 1 || return
+  [ "$first" != "$(helm template lobby notice $ns --set message=Hello | pod_template)" ] ||
+    found 'Another message gives the same pod template' || return
+  # Only an upgrade has another revision. Without the release, a second rendering has to do.
+  upgrade=$(helm upgrade lobby notice $ns --reset-values --dry-run -o json | jq -er .manifest) ||
+    upgrade=$(helm template lobby notice $ns)
+  [ "$first" = "$(pod_template <<< "$upgrade")" ] || found 'The same values give another pod template'
 }
 check 'The pod template changes with the message, and not by itself' follows_message
 {{/hard}}

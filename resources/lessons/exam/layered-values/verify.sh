@@ -19,13 +19,19 @@ overridden() {
 }
 previewed() { is_for {{param.region.other}} < preview.yaml; }
 {{#hard}}
-pod_template() { render ./chart --set greeting=$1 | objects .Deployment.spec.template; }
+pod_template() { render ./chart $ns --set greeting=$1 | objects .Deployment.spec.template; }
 follows_greeting() {
-  local first
-  first=$(pod_template a) && sleep 1 && [ "$first" = "$(pod_template a)" ] && [ "$first" != "$(pod_template b)" ]
+  local first upgrade
+  first=$(pod_template a) && sleep 1 || return
+  [ "$first" != "$(pod_template b)" ] || found 'Another greeting gives the same pod template' || return
+  # Only an upgrade has another revision. Without the release, a second rendering has to do.
+  upgrade=$(helm upgrade kiosk ./chart $ns --reset-values --set greeting=a --dry-run -o json | jq -er .manifest) ||
+    upgrade=$(render ./chart $ns --set greeting=a)
+  [ "$first" = "$(objects .Deployment.spec.template <<< "$upgrade")" ] || found 'The same values give another pod template'
 }
 packaged() {
   local packed
+  [ -f dist/kiosk-0.2.0.tgz ] || found 'The file /root/kiosk/dist/kiosk-0.2.0.tgz does not exist' || return
   packed=$(render dist/kiosk-0.2.0.tgz -f common.yaml) && [ "$packed" = "$(render ./chart -f common.yaml)" ] &&
     prints '^version: "?0.2.0' helm show chart dist/kiosk-0.2.0.tgz
 }

@@ -4,8 +4,11 @@ ns='-n {{param.ns}}'
 template() { satisfies "deployment/$1" ".spec.template.spec | $2" $ns; }
 # inside DEPLOYMENT CONTAINER COMMAND...
 inside() { kubectl exec $ns "$(pods_of "$1" $ns | head -1)" -c "$2" -- "${@:3}"; }
-# follows DIRECTORY CONFIGMAP FILTER: a whole volume is mounted there, and the filter is true of its source.
+# follows DIRECTORY CONFIGMAP FILTER: a whole volume is mounted there, with nothing over its files, and the filter is
+# true of its source.
 follows() {
+  saying "A file in $1 is mounted on its own, and so never changes" \
+    template signage 'all(.containers[0].volumeMounts[]?; .mountPath | test("^'$1'/(text|[a-z]+[.]txt)$") | not)' || return
   template signage '(.containers[0].volumeMounts[] |
     select((.mountPath | rtrimstr("/")) == "'$1'" and .subPath == null).name) as $name |
     any(.volumes[] | select(.name == $name) | .configMap, .projected.sources[]?.configMap; .name == "'$2'" and '"$3)"

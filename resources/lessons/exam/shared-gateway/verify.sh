@@ -1,13 +1,15 @@
 . /opt/orrery/lesson.sh
 host={{param.host}}
 address=$(field gateway/public '.status.addresses[0].value' -n edge 2>/dev/null)
-https() { curl -sk -m 1 --resolve "$host:443:$address" "https://$host$1" "${@:2}"; }
+has_address() { [ -n "$address" ] || found 'There is no Gateway public with an address in the namespace edge'; }
+https() { has_address && curl -sk -m 1 --resolve "$host:443:$address" "https://$host$1" "${@:2}"; }
 uses_certificate() {
   satisfies gateway/public 'any(.spec.listeners[].tls.certificateRefs[]?; .namespace == "certificates")' -n edge &&
-    curl -s -m 1 --cacert /opt/orrery/site.crt --resolve "$host:443:$address" "https://$host/" &&
+    has_address && curl -s -m 1 --cacert /opt/orrery/site.crt --resolve "$host:443:$address" "https://$host/" &&
     satisfies referencegrants 'all(.items[].spec.to[]; .name == "site-tls")' -n certificates
 }
 redirects() {
+  has_address || return
   for path in /page /api/seats; do
     prints "^{{param.code}} https://$host(:443)?$path\$" \
       curl -s -m 1 -o /dev/null -w '%{http_code} %{redirect_url}' -H "Host: $host" "http://$address$path" || return

@@ -9,7 +9,12 @@ runs_on_claims() {
   done
 }
 # The volume's size, because the claim's status follows only at the kubelet's next sync.
-has_size() { equals "$2" "pv/$(field "pvc/data-$1" .spec.volumeName -n $ns)" .spec.capacity.storage; }
+has_size() {
+  local volume
+  volume=$(field "pvc/data-$1" .spec.volumeName -n $ns) || return
+  [ -n "$volume" ] || found "The claim data-$1 is not bound to any volume" || return
+  saying "The volume of $1 has "'\(.spec.capacity.storage)' equals "$2" "pv/$volume" .spec.capacity.storage
+}
 grown() { has_size journal-0 3Gi && has_size journal-1 2Gi; }
 check 'The class has the requested driver and settings' \
   equals 'disk.csi.orrery true WaitForFirstConsumer {{param.reclaim.policy}}' storageclass/{{param.class}} \

@@ -2,7 +2,10 @@
 ns='-n {{param.ns}}'
 answers() { prints "^$1-" timeout 3 kubectl exec client $ns -- wget -q -T 1 -O - "http://$1"; }
 routes() {
-  equals /ready deployment/routes '.spec.template.spec.containers[0].readinessProbe.httpGet.path' $ns &&
+  # A command must be one wget, so that it cannot hide a failure.
+  saying 'Its readiness probe does not request /ready' satisfies deployment/routes '.spec.template.spec.containers[0].readinessProbe
+    | .httpGet.path == "/ready" or (.exec.command // [] | join(" ")
+      | test("^((/bin/)?sh -c )?wget [^;|&]*(localhost|127[.]0[.]0[.]1):8080/ready( [^;|&]*)?$"))' $ns &&
     rolled_out deployment/routes 1 $ns && answers routes
 }
 ready_only() {
