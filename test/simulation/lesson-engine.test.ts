@@ -69,6 +69,12 @@ test('only a built-in lesson fails for a line that does not say what it found', 
   ).rejects.toThrow('does not say what it found after the wrong answer a.sh: second')
 })
 
+test("a built-in repair fails for a tool's raw error, also before any work", async () => {
+  const verify = `. /opt/orrery/lesson.sh; check first kubectl get pv/`
+  const builtIn = { ...lesson, kind: 'repair', folder: join(builtInFolder(), 'a'), steps: [{ ...step, verify }] }
+  await expect(testLesson(builtIn)).rejects.toThrow('before any work: first (The check got this error: ')
+})
+
 test('a session sets each page up once, in order, and a skipped step leaves it incomplete', () =>
   withHeadlessCluster(lesson.spec, async (run) => {
     const content = Buffer.alloc(2 ** 20, 0xfe)

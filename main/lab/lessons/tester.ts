@@ -130,7 +130,7 @@ class ClusterTest {
     const result = await this.#poll(step.verify!, step.traffic ? [...waits.wrong, 15, step.traffic.hold] : waits.wrong)
     if (result.passed) throw new Error(`${field}.verify: passes after the wrong answer ${file}\n${output}`)
     this.#log(`# ${field}: check after the wrong answer ${file}\n${format(result)}`)
-    const [silent] = unexplainedLines(this.#lesson, result)
+    const [silent] = unexplainedLines(this.#lesson, result, 'wrong answer')
     if (silent) throw new Error(`${field}.verify: does not say what it found after the wrong answer ${file}: ${silent}`)
   }
 
@@ -151,6 +151,8 @@ class ClusterTest {
     if (broken) throw new Error(`${field}.verify: has a guard that is broken before any work: ${broken.text}`)
     const free = this.#lesson.kind === 'exam' && result.checks.find(({ passed }) => passed)
     if (free) throw new Error(`${field}.verify: gives a point before any work: ${free.text}`)
+    const [silent] = unexplainedLines(this.#lesson, result, 'setup')
+    if (silent) throw new Error(`${field}.verify: does not say what it found before any work: ${silent}`)
     this.#log(`# ${field}: check before the solution\n${format(result)}`)
     return result
   }
