@@ -11,6 +11,7 @@ import IncidentScore from './IncidentScore.vue'
 import { useLessonLayout } from './layout.ts'
 import LessonFinish from './LessonFinish.vue'
 import LessonText from '../lesson-text/LessonText.vue'
+import MoreBelow from './MoreBelow.vue'
 import PageFile from './PageFile.vue'
 import StepChecks from './StepChecks.vue'
 import StepHelp from './StepHelp.vue'
@@ -96,6 +97,7 @@ Setup is incomplete: {{ page.setup.error }}</pre>
         :solution="state.kind === 'tour' ? undefined : page.solution"
         :inert="!ready"
       />
+      <MoreBelow />
     </div>
     <div v-if="isLast" class="finish"><LessonFinish :state="state" /></div>
     <StepChecks v-if="ready && page.check !== 'none'" :key="`checks ${state.pageIndex}`" :page="page" />

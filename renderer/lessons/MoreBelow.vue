@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { ChevronDown } from '@lucide/vue'
+import { onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue'
+
+/** Placed last in a scrolling column. A step's task and hints come last, so a learner must see that the text goes on. */
+const end = useTemplateRef('end')
+const isHidden = ref(false)
+let observer: IntersectionObserver | undefined
+
+onMounted(() => {
+  observer = new IntersectionObserver((entries) => (isHidden.value = !entries.at(-1)!.isIntersecting), {
+    root: end.value!.parentElement,
+    // The gap after the last line does not count as more.
+    rootMargin: '16px',
+  })
+  observer.observe(end.value!)
+})
+onBeforeUnmount(() => observer?.disconnect())
+
+function scroll(): void {
+  const column = end.value!.parentElement!
+  column.scrollBy({ top: column.clientHeight * 0.7 })
+}
+</script>
+
+<template>
+  <div ref="end" class="end" />
+  <div class="cue">
+    <!-- For the mouse: the column itself takes the focus, and scrolls by key. -->
+    <button v-if="isHidden" class="button" tabindex="-1" aria-hidden="true" @mousedown.prevent @click="scroll">
+      More<ChevronDown :size="13" />
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.end,
+.cue {
+  /* Cancels the column's gap. */
+  margin-top: -10px;
+}
+.cue {
+  position: sticky;
+  bottom: 0;
+}
+.button {
+  position: absolute;
+  right: -8px;
+  bottom: -8px;
+  gap: 2px;
+  min-height: 22px;
+  padding-right: 6px;
+  border-radius: 11px;
+  color: var(--accent-text);
+  box-shadow: var(--shadow-float);
+}
+</style>
