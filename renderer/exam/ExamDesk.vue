@@ -91,6 +91,7 @@ onBeforeUnmount(() => window.removeEventListener('pagehide', onPageHide))
         </template>
       </EmptyState>
       <TerminalPanel v-else-if="exam.taskReady" exam />
+      <EmptyState v-else-if="exam.isLeaving" title="Saving the exam" busy>The clock is stopped.</EmptyState>
       <EmptyState v-else :title="`Preparing task ${session.taskNumber}`" busy>The clock is stopped.</EmptyState>
       <p class="keys second">
         <span

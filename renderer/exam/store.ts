@@ -11,6 +11,8 @@ import { saveNotes } from './notes.ts'
  */
 const lastKnown = shallowRef<ExamSession | null>(null)
 
+const isLeaving = shallowRef(false)
+
 /** The open exam, if any. */
 export const useExam = defineStore('exam', () => {
   const { value: state } = useLatest('exam.state', () => null)
@@ -35,7 +37,12 @@ export const useExam = defineStore('exam', () => {
     resetTask: () => attempt('The task was not reset', () => call('exam.resetTask', null)),
     skipMinute: () => attempt('The clock did not advance', () => call('exam.skipTime', { seconds: 60 })),
     finish: () => attempt('The exam did not end', () => call('exam.finish', null)),
-    close: () => attempt('The exam did not close', () => call('exam.close', null)),
+    isLeaving: computed(() => isLeaving.value),
+    async close(): Promise<void> {
+      isLeaving.value = true
+      await attempt('The exam did not close', () => call('exam.close', null))
+      isLeaving.value = false
+    },
     retry: (id: string, number: number) => attempt('The task did not open', () => call('exam.retry', { id, number })),
   }
 })
