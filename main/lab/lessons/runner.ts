@@ -22,6 +22,7 @@ export class LessonRunner {
   readonly #run: RunCommand
   readonly #score: ScoreTraffic
   #incident: Incident | undefined
+  #checking: Promise<CommandResult> | undefined
 
   constructor(run: RunCommand, score: ScoreTraffic = noTraffic) {
     this.#run = run
@@ -83,7 +84,12 @@ export class LessonRunner {
   /** Without `fast`, the clock keeps the user's speed. Without `explain`, the helpers do not say what they found. */
   verify(script: string, fast: boolean = true, explain: boolean = true): Promise<CheckResult> {
     const check = async (): Promise<CheckResult> => {
-      const { exitCode, output } = await this.script(script, verifyLimit, fast, explain ? ['ORRERY_EXPLAIN=1'] : [])
+      // The helpers' notes are shared files, so the check of the page before has to end first.
+      while (this.#checking) await (fast ? this.skip(1) : this.#checking.catch(() => {}))
+      this.#checking = this.script(script, verifyLimit, fast, explain ? ['ORRERY_EXPLAIN=1'] : []).finally(
+        () => (this.#checking = undefined),
+      )
+      const { exitCode, output } = await this.#checking
       return parseCheckOutput(exitCode, output)
     }
     return this.#incident ? this.#incident.verify(check) : check()
