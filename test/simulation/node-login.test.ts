@@ -152,6 +152,11 @@ describe('scp', () => {
     expect(await run(script)).toEqual({ out: '700\none\ntwo\na b.txt\nc\ne\n', err: '', code: 0 })
   })
 
+  test('copies a program, which still runs', async () => {
+    const script = 'scp /usr/bin/seq worker-1:/tmp/seq; ssh worker-1 /tmp/seq 2'
+    expect(await run(script)).toEqual({ out: '1\n2\n', err: '', code: 0 })
+  })
+
   test.each([
     ['scp absent worker-1:', 1, 'No such file'],
     ['scp /etc worker-1:', 1, 'not a regular file'],
@@ -161,6 +166,16 @@ describe('scp', () => {
   ])('refuses %s', async (command, code, text) => {
     expect(await run(command)).toMatchObject({ code, err: expect.stringContaining(text) })
   })
+})
+
+test.each([
+  ['--resolve a.test:80:', 49, "Couldn't parse CURLOPT_RESOLVE entry 'a.test:80:'"],
+  ['--resolve a.test:127.0.0.1', 49, "Couldn't parse"],
+  ['--resolve a.test:80:localhost', 49, "Couldn't parse"],
+  ['--resolve a.test:80:127.0.0.1,', 7, 'Failed to connect'],
+  ['--connect-to a.test:80:localhost:8080', 2, 'not simulated'],
+])('curl does not ignore %s', async (option, code, text) => {
+  expect(await run(`curl -sS ${option} http://a.test/`)).toMatchObject({ code, err: expect.stringContaining(text) })
 })
 
 describe('jq', () => {

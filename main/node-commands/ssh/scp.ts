@@ -97,11 +97,14 @@ function copy(
 ): Promise<number> {
   return reportErrors(context, async () => {
     await context.sleep(1)
-    const { kind, mode, mtime } = from.files.get(from.path)
+    const inode = from.files.get(from.path)
+    const { kind, mode, mtime } = inode
     let status = 0
-    if (kind === 'file') {
+    if (inode.kind === 'file') {
       const bytes = from.files.read(from.path)
-      to.files.write(to.path, new Uint8Array(bytes), { mode })
+      // A simulated executable has no bytes of its own.
+      if (inode.program !== undefined) to.files.place(to.path, inode.copy())
+      else to.files.write(to.path, new Uint8Array(bytes), { mode })
       if (context.descriptors[1]?.terminal && !flags.has('q')) {
         await context.stdout.write(`${baseName(from.path).padEnd(40)} 100% ${bytes.length}\n`)
       }

@@ -109,6 +109,9 @@ function refuseValues(context: ProcessContext, { flags, values, all }: Options, 
     '-6 with a host name': flags.has('6') && urls.some((url) => !url.includes('[')),
     '--proto with + or -': values.get('proto')?.startsWith('=') === false,
     '--interface with a name': !isAddress(values.get('interface') ?? '::') && values.get('interface') !== 'eth0',
+    '--connect-to without an IPv4 address': all
+      .get('connect-to')
+      ?.some((entry) => !isAddress(entry.split(':')[2] ?? '')),
     'with a URL pattern': !flags.has('g') && urls.some((url) => /\[\w+-\w+(:\d+)?\]|\{[^}]*,[^}]*\}/.test(url)),
     [`with ${protocol}://`]: protocol,
   }
@@ -131,6 +134,8 @@ async function transfer(
     if (!flags.has('s') || flags.has('S')) await context.stderr.write(`curl: (${code}) ${text}\n`)
     return code
   }
+  const malformed = all.get('resolve')?.find((entry) => !isResolveEntry(entry))
+  if (malformed !== undefined) return reportError(49, `Couldn't parse CURLOPT_RESOLVE entry '${malformed}'`)
   let address = parseWebAddress(url)
   if (!address || (/^[a-z]+:\/\//i.test(url) && !/^https?:/i.test(url))) {
     const protocol = /^([a-z]+):\/\//i.exec(url)?.[1]
@@ -412,6 +417,14 @@ function readTrust(
   if (!key || !isKeyPair(key, own.publicKey))
     return { code: 58, text: `unable to set private key file: '${keyPath ?? certificatePath}' type PEM` }
   return { ...common, chain }
+}
+
+function isResolveEntry(entry: string): boolean {
+  const addresses = /^[^:]+:\d+:(.+)$/.exec(entry)?.[1]?.split(',').filter(Boolean) ?? []
+  return (
+    entry.startsWith('-') ||
+    (addresses.length > 0 && addresses.every((each) => isAddress(each.replace(/^\[|\]$/g, ''))))
+  )
 }
 
 /** The address that --resolve or --connect-to substitutes for a host and port. */
