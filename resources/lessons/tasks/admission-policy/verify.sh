@@ -8,7 +8,9 @@ EOF
 denied() { [[ $("$@" 2>&1) == *ValidatingAdmissionPolicy*'denied request'* ]]; }
 no_type() {
   denied create finance '"type": "NodePort"' || found 'finance accepts a NodePort Service' || return
-  denied create people '"type": "LoadBalancer"' || found 'people accepts a LoadBalancer Service'
+  denied create people '"type": "LoadBalancer"' || found 'people accepts a LoadBalancer Service' || return
+  prints exposure field validatingadmissionpolicies,validatingadmissionpolicybindings '.items[*].spec' ||
+    found 'No policy or binding reads the label, so a namespace that gets it later stays open'
 }
 no_address() { denied create finance '"externalIPs": ["192.0.2.7"]' || found 'finance accepts a Service with externalIPs'; }
 no_change() {

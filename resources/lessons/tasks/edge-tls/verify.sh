@@ -1,14 +1,17 @@
 . /opt/orrery/lesson.sh
 edge=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx)
+served=$(openssl s_client -connect "$edge:443" -servername shop.example < /dev/null 2>/dev/null | openssl x509 2>/dev/null)
 trusted() {
   local said
   said=$(curl -sS -m 2 --resolve "shop.example:443:$edge" --cacert /opt/orrery/ca.crt https://shop.example/ 2>&1)
-  [[ $said == *'your card number'* ]] || found "A customer gets: ${said%%$'\n'*}"
+  [[ $said == *'your card number'* ]] || found "A customer gets: ${said%%$'\n'*}" || return
+  # curl falls back to the common name.
+  prints DNS: openssl x509 -noout -text <<< "$served" ||
+    found 'The certificate has no subject alternative name. curl accepts that, but browsers do not'
 }
 limited() {
-  local served=$(openssl s_client -connect "$edge:443" -servername shop.example < /dev/null | openssl x509)
   [ -n "$served" ] || found 'Port 443 serves no certificate' || return
-  not openssl x509 -noout -checkend $((91 * 86400)) <<< "$served" ||
+  not openssl x509 -noout -checkend $((90 * 86400 + 60)) <<< "$served" ||
     found "The served certificate has $(openssl x509 -noout -enddate <<< "$served")" || return
   [ "$(openssl x509 -noout -pubkey <<< "$served")" != "$(openssl x509 -noout -pubkey -in /opt/orrery/ca.crt)" ] ||
     found "The controller has the authority's own key"

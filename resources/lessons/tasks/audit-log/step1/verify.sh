@@ -7,7 +7,12 @@ if try get --raw /readyz; then
   try get secret $name
   try create secret generic $name --from-literal=key=value --dry-run=server
   try create rolebinding $name --clusterrole=view --user=nobody --dry-run=server
+  try get secrets -n default -l $name
+  try delete secret $name --dry-run=server
+  try patch rolebinding kube-proxy -n kube-system -p "metadata: {annotations: {$name: x}}" --dry-run=server
+  try delete rolebinding $name --dry-run=server
   try get configmap $name
+  try create role $name --verb=get --resource=pods --dry-run=server
   sleep 0.2
 fi
 events=$(tail -n 200 $log 2>/dev/null | grep -F $name)
@@ -18,11 +23,25 @@ logging() {
 has() { grep "\"resource\":\"$1\"" <<< "$events" | grep -q "$2"; }
 secrets() {
   logging || return
-  has secrets '"verb":"get"' && has secrets '"verb":"create"' || found 'A request for a Secret left no event' || return
+  local verb
+  for verb in get create delete; do
+    has secrets "\"verb\":\"$verb\"" || found "A request to $verb a Secret left no event" || return
+  done
+  has secrets '"verb":"list"' || found 'A request to list the Secrets of default left no event' || return
   not has secrets '"re[a-z]*Object"' || found 'An event for a Secret has the body of the request or response'
 }
-bindings() { logging && { has rolebindings '"requestObject"' || found 'A new RoleBinding left no event with its body'; }; }
-nothing_else() { logging && { not has configmaps . || found 'A request for a ConfigMap is in the log'; }; }
+bindings() {
+  logging || return
+  has rolebindings '"verb":"create".*"requestObject"' || found 'A new RoleBinding left no event with its body' || return
+  has rolebindings '"verb":"patch".*"requestObject"' ||
+    found 'A patch of a RoleBinding in kube-system left no event with its body' || return
+  has rolebindings '"verb":"delete"' || found 'A request to delete a RoleBinding left no event'
+}
+nothing_else() {
+  logging || return
+  not has configmaps . || found 'A request for a ConfigMap is in the log' || return
+  not has roles . || found 'A request for a Role is in the log'
+}
 check 'Secrets are logged without their contents' secrets
 check 'RoleBindings are logged with their body' bindings
 check 'Other resources are not logged' nothing_else

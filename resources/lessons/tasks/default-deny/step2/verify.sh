@@ -11,9 +11,9 @@ blocked() {
 }
 no_other_egress() {
   blocked shop web partner stranger && blocked shop web partner payments 81 && blocked shop web shop db 81 &&
-    blocked shop db partner payments
+    blocked shop db partner payments && blocked shop web default payments
 }
-no_other_ingress() { blocked partner stranger shop db && blocked shop db shop web; }
+no_other_ingress() { blocked partner stranger shop db && blocked default web shop db && blocked shop db shop web; }
 check 'web reaches db' reaches db.shop
 check 'web reaches payments' reaches payments.partner
 guard 'Nothing else gets out' no_other_egress

@@ -1,4 +1,5 @@
 cat > /etc/kubernetes/pki/encryption.yaml <<EOF
+# /etc/kubernetes/pki/encryption.yaml
 apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration
 resources:

@@ -6,7 +6,14 @@ all_encrypted() {
   for key in $keys; do stored "$key" || found "$key is not encrypted with key2" || return; done
 }
 old_key_gone() {
-  not grep -Fqf /opt/orrery/old-keys /etc/kubernetes/pki/encryption.yaml || found 'The file still holds the key from the ticket'
+  local file=/etc/kubernetes/pki/encryption.yaml container started
+  test -s $file || return
+  not grep -Fqf /opt/orrery/old-keys $file || found 'The file still holds the key from the ticket' || return
+  if grep -Eq '^[^#]*-automatic-reload(=true)?["'\'']? *$' /etc/kubernetes/manifests/kube-apiserver.yaml; then return; fi
+  container=$(crictl ps -q --name kube-apiserver)
+  [ -n "$container" ] || found 'The API server is not running' || return
+  started=$(crictl inspect "$container" | jq -r .status.startedAt)
+  (($(date -d "$started" +%s) >= $(stat -c %Y $file))) || found 'The API server has not read the file since it last changed'
 }
 readable() {
   kubectl get --raw /version --request-timeout=2s || found 'The API server does not answer' || return
@@ -14,5 +21,5 @@ readable() {
     practice-4471practice-9024 ] || found 'payment-key or mail-key cannot be read, or has changed'
 }
 check 'Every Secret in etcd is encrypted with key2' all_encrypted
-check 'The old key is out of the configuration' old_key_gone
+check 'The API server no longer has the old key' old_key_gone
 check 'The API server returns their values' readable

@@ -5,7 +5,10 @@ run() { kubectl -n shop run orrery-check --dry-run=server --image="$@" 2>&1; }
 denied() { [[ $(run "$@") == *ValidatingAdmissionPolicy*'denied request'* ]] || found "shop accepts a pod with $1${2:+ and a tagged init container}"; }
 no_tags() {
   denied registry.example/shop/api:1.0 &&
-    denied "$pinned" --overrides='{"spec": {"initContainers": [{"name": "first", "image": "registry.example/shop/api:1.0"}]}}'
+    denied "$pinned" --overrides='{"spec": {"initContainers": [{"name": "first", "image": "registry.example/shop/api:1.0"}]}}' ||
+    return
+  local said=$(kubectl -n shop set image "pod/$(pods_of api -n shop | head -n 1)" '*=registry.example/shop/api:2.0' --dry-run=server 2>&1)
+  [[ $said == *ValidatingAdmissionPolicy*'denied request'* ]] || found "A pod's image can be changed to a tag"
 }
 is_pinned() {
   local image=$(field deployment/api '.spec.template.spec.containers[0].image' -n shop)
