@@ -1,14 +1,17 @@
 . /opt/orrery/lesson.sh
 pki=/etc/kubernetes/pki certificate=/etc/kubernetes/pki/{{param.cert.name}}.crt
+answer() { cat /root/expiring.txt | xargs; }
+valid_for() { openssl x509 -in $certificate -noout -checkend $(($1 * 86400)); }
 renewed() {
-  openssl x509 -in $certificate -noout -checkend $((360 * 86400)) &&
-    openssl verify -CAfile $pki/{{param.cert.ca}}.crt $certificate
+  valid_for 360 && ! valid_for 370 ||
+    found "The certificate expires on $(openssl x509 -in $certificate -noout -enddate | cut -d= -f2)" || return
+  openssl verify -CAfile $pki/{{param.cert.ca}}.crt $certificate
 }
 restarted() {
   local started
   renewed && kubectl get --raw /readyz --request-timeout=3s &&
     started=$(crictl inspect "$(crictl ps -q --name kube-apiserver)" | jq -er .status.startedAt) &&
-    (($(date -d "$started" +%s) >= $(stat -c %Y $certificate)))
+    saying 'Its container is older than the certificate' test "$(date -d "$started" +%s)" -ge "$(stat -c %Y $certificate)"
 }
 as_user() { kubectl --kubeconfig /root/{{param.user.name}}.conf --request-timeout=3s "$@"; }
 lasts() {
@@ -33,7 +36,7 @@ can_join() {
     grep -Fq "$(cat /opt/orrery/ca-hash)" /root/join.sh && not grep -Eq -e '--control-plane|unsafe-skip' /root/join.sh
 }
 {{/hard}}
-check 'expiring.txt names the certificate' grep -Eqx ' *{{param.cert.name}}(\.crt)? *' /root/expiring.txt
+check 'expiring.txt names the certificate, and no other' prints '^{{param.cert.name}}(\.crt)?$' answer
 check 'It is valid for a year, from the same CA' renewed
 check 'The API server was restarted after the renewal' restarted
 check 'The kubeconfig identifies {{param.user.name}}, for {{param.user.days}} days' issued
@@ -41,4 +44,4 @@ check 'The kubeconfig identifies {{param.user.name}}, for {{param.user.days}} da
 check 'The token in join.sh is valid for {{param.hours}} hours' has_token
 check 'join.sh joins a worker, and verifies the CA' can_join
 {{/hard}}
-guard 'The other certificates are unchanged' sha256sum -c /opt/orrery/others.sha256
+guard 'The other certificates are unchanged' saying 'Another certificate was replaced' sha256sum -c /opt/orrery/others.sha256

@@ -3,10 +3,13 @@ ns='-n {{param.ns}}'
 objects=$(yq -o json relay.yaml 2>/dev/null | jq -s 'map(.items[]? // .)')
 in_file() { jq -en --argjson objects "$objects" "\$objects | $1"; }
 # migrated KIND FILTER: the filter is true of an object of that kind in the file, and of one in the cluster.
-migrated() { in_file "any(.[]; .kind == \"$1\" and ($2))" && satisfies "$1" "any(.items[]; $2)" $ns; }
+migrated() {
+  saying "relay.yaml has no such $1" in_file "any(.[]; .kind == \"$1\" and ($2))" &&
+    saying "relay.yaml has the $1, but the namespace differs" satisfies "$1" "any(.items[]; $2)" $ns
+}
 has_slice() {
-  in_file 'all(.[]; .kind != "Endpoints")' && not kubectl get endpoints/mainframe $ns &&
-    kubectl get service/mainframe $ns && migrated EndpointSlice '
+  saying 'relay.yaml still has the Endpoints' in_file 'all(.[]; .kind != "Endpoints")' &&
+    not kubectl get endpoints/mainframe $ns && migrated Service '.metadata.name == "mainframe"' && migrated EndpointSlice '
       .metadata.labels["kubernetes.io/service-name"] == "mainframe" and [.endpoints[]?.addresses[]] == ["{{param.address}}"]
       and [.ports[] | .name, .port] == ["ledger", 7010]'
 }

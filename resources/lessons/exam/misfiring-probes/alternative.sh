@@ -2,7 +2,7 @@ edit() {
   kubectl -n {{param.ns}} get deployment $1 -o json | jq ".spec.template.spec.containers[0] |= ($2)" | kubectl replace -f -
 }
 edit inbox '.readinessProbe.httpGet = {path: "/", port: 80}'
-edit outbox '.readinessProbe.exec.command |= ["sh", "-c"] + .'
+edit outbox '.readinessProbe.exec.command |= ["sh", "-c", .[0] + " && echo ok"]'
 edit scanner '.readinessProbe += {timeoutSeconds: 10, periodSeconds: 15}'
-edit drafts '.readinessProbe = .livenessProbe | .livenessProbe = {tcpSocket: {port: 8000}, periodSeconds: 20}'
+edit drafts '.readinessProbe = .livenessProbe | .livenessProbe = {exec: {command: ["sh", "-c", "nc -z 127.0.0.1 8000 || exit 1"]}}'
 edit archive '.readinessProbe.httpGet.httpHeaders = [{name: "Host", value: "archive.example:80"}]'

@@ -110,5 +110,8 @@ spec:
       volumes: [{name: config, configMap: {name: archive}}]
 {{/hard}}
 EOF
-remember deployments \
-  '.items[*].spec.template.spec.containers[*].command} {.items[*].spec.template.spec.containers[*].image' -n {{param.ns}}
+at='.items[*].spec.template.spec.containers[*]'
+remember deployments "$at.image} {$at.command} {$at.args} {$at.ports} {$at.volumeMounts" -n {{param.ns}}
+{{#hard}}
+remember configmap/archive .data -n {{param.ns}}
+{{/hard}}

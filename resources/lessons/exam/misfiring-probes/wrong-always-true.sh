@@ -1,9 +1,9 @@
-# The probe of outbox passes, and tests nothing.
+# The probe of outbox always passes: sh -c runs only the next word, so ls never gets the file.
 container=/spec/template/spec/containers/0
 kubectl -n {{param.ns}} patch deployment inbox --type=json -p "
 - {op: replace, path: $container/readinessProbe/httpGet/port, value: web}"
 kubectl -n {{param.ns}} patch deployment outbox --type=json -p "
-- {op: replace, path: $container/readinessProbe/exec/command, value: ['true']}"
+- {op: replace, path: $container/readinessProbe/exec/command, value: [sh, -c, ls, /tmp/connected]}"
 kubectl -n {{param.ns}} patch deployment scanner --type=json -p "
 - {op: replace, path: $container/readinessProbe/timeoutSeconds, value: 5}"
 kubectl -n {{param.ns}} patch deployment drafts --type=json -p "

@@ -1,16 +1,27 @@
 . /opt/orrery/lesson.sh
 ns={{param.ns}}
-can() { kubectl auth can-i --request-timeout=3s --as system:serviceaccount:kube-system:kube-proxy -A "$@"; }
+account=system:serviceaccount:kube-system:kube-proxy
+proxier='(list|watch) (services|endpoints|endpointslices.discovery.k8s.io|servicecidrs.networking.k8s.io)'
+proxier+='|(get|list|watch) nodes|(create|patch|update) events(.events.k8s.io)?'
+can() { kubectl auth can-i --request-timeout=3s --as $account -A "$@"; }
 has_rights() {
-  can watch services && can watch endpointslices.discovery.k8s.io && can watch nodes && can create events &&
-    not can list secrets && not can list pods && not can update services
+  local right
+  equals kube-proxy daemonset/kube-proxy .spec.template.spec.serviceAccountName -n kube-system || return
+  for right in {list,watch}\ {services,endpointslices.discovery.k8s.io,nodes} 'create events'; do
+    can $right || found "The ServiceAccount may not $right" || return
+  done
+  only_rights "$proxier" $account kube-system
 }
 has_endpoints() {
   satisfies endpointslices '[.items[]
     | select(.metadata.labels."endpointslice.kubernetes.io/managed-by" == "endpointslice-controller.k8s.io")
     | .endpoints[]? | select(.conditions.ready)] | length == 2' -l kubernetes.io/service-name=timetable -n $ns
 }
-answers() { for address in 192.168.64.10 192.168.64.11; do prints nginx curl -s -m 1 $address:30620 || return; done; }
+answers() {
+  for address in 192.168.64.10 192.168.64.11; do
+    saying "nginx does not answer at $address:30620" prints nginx curl -s -m 1 $address:30620 || return
+  done
+}
 untouched() { unchanged service/timetable .spec -n $ns && unchanged deployment/timetable .spec.template.spec -n $ns; }
 {{#hard}}
 uses_nftables() {
@@ -19,7 +30,7 @@ uses_nftables() {
 {{/hard}}
 check 'kube-proxy runs on both nodes' equals '2 2' daemonset/kube-proxy \
   '.status.numberReady} {.status.updatedNumberScheduled' -n kube-system
-check 'It has the rights that it needs, and no broad ones' has_rights
+check 'It has the rights that it needs, and no broader ones' has_rights
 check 'The controller lists both pods of timetable as endpoints' has_endpoints
 check 'timetable answers on its node port, at both nodes' answers
 {{#hard}}

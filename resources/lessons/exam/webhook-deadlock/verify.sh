@@ -1,14 +1,16 @@
 . /opt/orrery/lesson.sh
 # try NAMESPACE LABEL
 try() { kubectl -n $1 run trial --image=nginx -l $2 --dry-run=server --request-timeout=5s 2>&1; }
+admits() { try "$@" || found "A pod with the label $2 is refused in $1"; }
 unwanted=webhook-e2e-test=webhook-disallow
 exempts() {
-  field validatingwebhookconfiguration/gatekeeper .webhooks | grep . && try policy $unwanted && try kube-system $unwanted
+  field validatingwebhookconfiguration/gatekeeper .webhooks | grep . && admits policy $unwanted && admits kube-system $unwanted
 }
 enforces() {
   equals Fail validatingwebhookconfiguration/gatekeeper '.webhooks[*].failurePolicy' &&
-    for namespace in default kube-public {{param.ns}}; do
-      try $namespace app=trial && prints 'denied the request' try $namespace $unwanted || return
+    for namespace in default kube-public kube-node-lease {{param.ns}}; do
+      admits $namespace app=trial && saying "A pod with the label is not denied in $namespace" \
+        prints 'denied the request' try $namespace $unwanted || return
     done
 }
 {{#hard}}
