@@ -24,5 +24,7 @@ $k create ingress tickets --class=public --rule='{{param.host}}/*={{param.backen
 echo "clerk:$(openssl passwd -apr1 matinee)" > office.htpasswd
 {{/hard}}
 kubectl -n ingress-nginx rollout status deployment/ingress-nginx-controller
-for name in web assets; do remember service/$name .spec -n {{param.ns}}; done
-remember ingressclasses '.items[*].metadata.name'
+for name in web assets{{#hard}} office{{/hard}}; do remember service/$name .spec -n {{param.ns}}; done
+remember ingressclass/nginx '.spec} {.metadata.annotations.ingressclass\.kubernetes\.io/is-default-class'
+remember deployment/ingress-nginx-controller .spec.template.spec -n ingress-nginx
+remember configmap/ingress-nginx-controller .data -n ingress-nginx

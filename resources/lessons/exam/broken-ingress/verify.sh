@@ -14,13 +14,18 @@ office() {
 }
 {{/hard}}
 untouched() {
-  unchanged service/web .spec $ns && unchanged service/assets .spec $ns && unchanged ingressclasses '.items[*].metadata.name'
+  local name
+  for name in web assets{{#hard}} office{{/hard}}; do unchanged service/$name .spec $ns || return; done
+  unchanged ingressclass/nginx '.spec} {.metadata.annotations.ingressclass\.kubernetes\.io/is-default-class' &&
+    unchanged deployment/ingress-nginx-controller .spec.template.spec -n ingress-nginx &&
+    unchanged configmap/ingress-nginx-controller .data -n ingress-nginx
 }
 check 'web answers the site' site
 check 'assets answers /static and the paths below it' assets
-check 'The host presents its certificate' request --cacert /opt/orrery/site.crt https://{{param.host}}/
+check 'The host presents its certificate' saying 'It presents another certificate, or none' \
+  request --cacert /opt/orrery/site.crt https://{{param.host}}/
 check 'HTTP is redirected to HTTPS' prints '^[Ll]ocation: https://{{param.host}}/shows' request -i http://{{param.host}}/shows
 {{#hard}}
 check 'Only /office asks for the password' office
 {{/hard}}
-guard 'The Services and IngressClasses are unchanged' untouched
+guard 'The Services, the controller and its IngressClass are unchanged' untouched

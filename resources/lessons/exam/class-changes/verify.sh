@@ -7,9 +7,10 @@ grown() {
     between {{param.size}} {{param.size}} "$(field $volume .spec.capacity.storage)"
 }
 reports_runs() {
-  satisfies storageclasses '[.items[].metadata
-    | select(.annotations."storageclass.kubernetes.io/is-default-class" == "true").name] == ["bulk"]' &&
-    equals 'bulk Bound' pvc/reports '.spec.storageClassName} {.status.phase' -n $ns && rolled_out deployment/reports 1 -n $ns
+  local claim defaults='[.items[].metadata | select(.annotations."storageclass.kubernetes.io/is-default-class" == "true").name]'
+  saying "The default classes are: \\($defaults | words)" satisfies storageclasses "$defaults == [\"bulk\"]" &&
+    claim=$(mounted_claim /data deployment/reports -n $ns) &&
+    equals 'bulk Bound' "pvc/$claim" '.spec.storageClassName} {.status.phase' -n $ns && rolled_out deployment/reports 1 -n $ns
 }
 same_claims() {
   for claim in uploads reports; do unchanged pvc/$claim '.metadata.uid} {.metadata.deletionTimestamp' -n $ns || return; done
@@ -21,7 +22,7 @@ check 'bulk waits for a pod, and has the reclaim policy {{param.reclaim.policy}}
 check 'The volume of uploads has that policy too' equals {{param.reclaim.policy}} $volume .spec.persistentVolumeReclaimPolicy
 check 'bulk is the only default, and reports runs on it' reports_runs
 {{#hard}}
-check 'The snapshot of uploads is ready' equals 'uploads true' volumesnapshot/uploads-copy \
-  '.spec.source.persistentVolumeClaimName} {.status.readyToUse' -n $ns
+check 'The snapshot of uploads is ready' equals 'uploads disk true' volumesnapshot/uploads-copy \
+  '.spec.source.persistentVolumeClaimName} {.spec.volumeSnapshotClassName} {.status.readyToUse' -n $ns
 {{/hard}}
 guard 'The claims were not deleted' same_claims

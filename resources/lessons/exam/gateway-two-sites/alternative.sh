@@ -1,8 +1,12 @@
-# One HTTPS listener with both certificates, and routes that attach by port and hostname.
+# One HTTPS listener with both certificates, one of them kept in payments, and routes that attach by port and hostname.
 k='kubectl -n {{param.ns}}'
-for site in shop pay; do $k create secret tls $site --cert=/root/tls/$site.crt --key=/root/tls/$site.key; done
+$k create secret tls shop --cert=/root/tls/shop.crt --key=/root/tls/shop.key
+kubectl -n payments create secret tls pay --cert=/root/tls/pay.crt --key=/root/tls/pay.key
+kubectl -n payments create -f - <<< '{apiVersion: gateway.networking.k8s.io/v1beta1, kind: ReferenceGrant,
+  metadata: {name: certificate}, spec: {to: [{group: "", kind: Secret, name: pay}],
+  from: [{group: gateway.networking.k8s.io, kind: Gateway, namespace: {{param.ns}}}]}}'
 $k patch gateway front --type=json -p '[{op: add, path: /spec/listeners/-, value: {name: https, protocol: HTTPS,
-  port: 443, tls: {certificateRefs: [{name: shop}, {name: pay}]}}}]'
+  port: 443, tls: {certificateRefs: [{name: shop}, {name: pay, namespace: payments}]}}}]'
 $k delete httproute shop
 # route NAME PORT HOSTNAMES RULE
 route() {

@@ -13,11 +13,20 @@ is_for() {
 }
 installed() { helm get manifest kiosk $ns | is_for {{param.region.live}}; }
 overridden() {
-  helm get values kiosk $ns -o json | jq -e '.podLabels.build == "4711"' && rolled_out deployment/kiosk 2 $ns &&
+  helm get values kiosk $ns -o json | jq -e '.podLabels.build | tostring == "4711"' ||
+    found 'The values of the release do not give the label build that value' || return
+  render ./chart | objects '.Deployment.spec.template.spec.nodeSelector.hardware' ||
+    found 'The chart itself has lost its default node selector' || return
+  rolled_out deployment/kiosk 2 $ns &&
     helm get manifest kiosk $ns |
     objects '.Deployment.spec.template | .metadata.labels.build == "4711" and (.spec.nodeSelector | length) == 0'
 }
-previewed() { is_for {{param.region.other}} < preview.yaml; }
+previewed() {
+  is_for {{param.region.other}} < preview.yaml || found 'preview.yaml is missing, or has other objects or values' || return
+  local overrides='.Deployment.spec.template | [.metadata.labels.build, .spec.nodeSelector]'
+  [ "$(objects "$overrides" < preview.yaml)" = "$(render ./chart | objects "$overrides")" ] ||
+    found 'preview.yaml has values that are in neither file'
+}
 {{#hard}}
 pod_template() { render ./chart $ns --set greeting=$1 | objects .Deployment.spec.template; }
 follows_greeting() {
@@ -32,12 +41,14 @@ follows_greeting() {
 packaged() {
   local packed
   [ -f dist/kiosk-0.2.0.tgz ] || found 'The file /root/kiosk/dist/kiosk-0.2.0.tgz does not exist' || return
-  packed=$(render dist/kiosk-0.2.0.tgz -f common.yaml) && [ "$packed" = "$(render ./chart -f common.yaml)" ] &&
-    prints '^version: "?0.2.0' helm show chart dist/kiosk-0.2.0.tgz
+  packed=$(render dist/kiosk-0.2.0.tgz -f common.yaml) && [ "$packed" = "$(render ./chart -f common.yaml)" ] ||
+    found 'The package renders something other than the chart' || return
+  prints '^version: "?0.2.0' helm show chart dist/kiosk-0.2.0.tgz
 }
 {{/hard}}
 check 'The chart renders the image and the pod labels from its values' repaired
-check 'The release has the common values, overridden by those of {{param.region.live}}' installed
+check 'The release has the common values, overridden by those of {{param.region.live}}' \
+  saying 'There is no such release, or it has other values' installed
 check 'Its pods are ready, with the build label and no node selector' overridden
 check 'preview.yaml is rendered for {{param.region.other}}' previewed
 {{#hard}}

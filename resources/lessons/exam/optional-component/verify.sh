@@ -13,7 +13,8 @@ rm -r $copy
 has() { jq -e "$2" <<< "$1" | grep -q true; }
 helper='([.[].spec.template.spec | (.containers + .initContainers)[]? | select(.name == "{{param.helper}}")] | length == 1) and
   (."Deployment/api".spec.template.spec | .containers + .initContainers
-  | length == 2 and any(.[]; .name == "{{param.helper}}" and (.image | test("busybox"))))'
+  | length == 2 and any(.[]; .name == "{{param.helper}}" and (.image | test("busybox"))
+    and (.command + .args // [] | join(" ") | test("sleep infinity"))))'
 included() {
   has "$overlay" "$helper" &&
     prints components/{{param.helper}} yq .components /root/parcel/overlays/{{param.overlay.on}}/kustomization.y*ml
@@ -27,15 +28,18 @@ applied() {
 untouched() {
   md5sum -c /opt/orrery/base.md5 && kubectl kustomize /root/parcel/overlays/{{param.overlay.off}} | cmp - /opt/orrery/other.yaml
 }
-check 'The component adds {{param.helper}} to api' has "$component" "$helper"
-check 'The overlay uses the component' included
-check 'worker gets a Secret that is generated from carrier.env, with a hash in its name' has "$overlay" '
+check 'The component adds {{param.helper}} to api' \
+  saying 'Built on the base, it does not add that container, with its image and command, to api alone' has "$component" "$helper"
+check 'The overlay uses the component' saying 'It does not list the component, or does not build with that container' included
+check 'worker gets a Secret that is generated from carrier.env, with a hash in its name' \
+  saying 'In what the overlay builds, worker has no such Secret with a key for each line' has "$overlay" '
   ."Deployment/worker".spec.template.spec.containers[0].envFrom[0].secretRef.name as $name
   | ($name | startswith("carrier-")) and (.["Secret/" + $name].data | has("CARRIER_KEY") and has("LATER"))'
 check 'The overlay is applied, and its pods are ready' applied
 {{#hard}}
 check 'The component generates the ConfigMap, without a hash' has "$component" '."ConfigMap/{{param.helper}}".data.RATE == "10"'
-check 'Exactly the Deployments of the back tier get the owner' has "$overlay" '
+check 'Exactly the Deployments of the back tier get the owner' \
+  saying 'With one more such Deployment in the base, another set of objects has the owner' has "$overlay" '
   [.[].metadata | select(.{{param.patch.field}}.owner == "logistics").name] | sort == ["api", "later", "worker"]'
 {{/hard}}
 guard 'The base and the other overlay are unchanged' untouched

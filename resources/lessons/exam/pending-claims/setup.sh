@@ -31,7 +31,7 @@ kubectl -n $ns delete pvc drafts --wait=false
 {{/hard}}
 eventually equals Released pv/minutes .status.phase
 for name in permits deeds minutes; do
-  remember pv/$name .metadata.uid
+  remember pv/$name '.metadata.uid} {.metadata.deletionTimestamp'
   remember pvc/$name .metadata.uid -n $ns
 done
 forget_history

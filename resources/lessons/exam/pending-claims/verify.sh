@@ -6,13 +6,16 @@ retained() {
 }
 originals() {
   for name in permits deeds minutes; do
-    unchanged pv/$name .metadata.uid && unchanged pvc/$name .metadata.uid -n $ns || return
+    saying "The volume $name was deleted" unchanged pv/$name '.metadata.uid} {.metadata.deletionTimestamp' &&
+      unchanged pvc/$name .metadata.uid -n $ns || return
   done
 }
 {{#hard}}
 released() {
-  satisfies pods,pvc 'all(.items[].metadata.name; . != "drafts" and . != "proofreader")' -n $ns &&
-    not happened " (patch|update) persistentvolumeclaims $ns/drafts .*finalizers"
+  saying 'The claim is still there' satisfies pvc 'all(.items[]; .metadata.name != "drafts")' -n $ns &&
+    saying 'A pod still uses the claim' \
+      satisfies pods 'all(.items[].spec.volumes[]?; .persistentVolumeClaim.claimName != "drafts")' -n $ns &&
+    saying 'Its finalizers were edited' not happened " (patch|update) persistentvolumeclaims $ns/drafts .*finalizers"
 }
 {{/hard}}
 check 'permits is bound to its volume' bound permits
@@ -22,6 +25,6 @@ check 'The three volumes outlive their claims' retained
 {{#hard}}
 check 'spare is reserved for ballots' equals "$ns ballots Available" pv/spare \
   '.spec.claimRef.namespace} {.spec.claimRef.name} {.status.phase'
-check 'drafts is gone, with the pod that used it' released
+check 'drafts is gone, and nothing uses it' released
 {{/hard}}
 guard 'The claims and volumes are the original ones' originals

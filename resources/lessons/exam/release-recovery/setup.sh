@@ -12,4 +12,5 @@ release finder orrery/httpd --set podLabels.team=search,{{param.fault.set}} --wa
 release almanac orrery/httpd --set podLabels.team=history
 helm uninstall almanac -n {{param.ns}} --keep-history
 {{/hard}}
+remember secret/sh.helm.release.v1.finder.v1 .metadata.uid -n {{param.ns}}
 helm get values bulletin -n {{param.ns}} --revision {{param.target.revision}} -o json | jq -cS . > /opt/orrery/values.json

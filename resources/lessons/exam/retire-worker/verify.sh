@@ -8,8 +8,12 @@ console_moved() {
   ready pod/console -n $ns && satisfies pod/console '.spec | .nodeName == "node02"
     and (.containers[0] | .image == "nginx:1.27" and .env == [{name: "SITE", value: "cellar-4"}])' -n $ns
 }
+# Moving console takes a deletion in any case, so that alone is no drain.
 removed() {
-  satisfies nodes 'all(.items[]; .metadata.name != "node01")' && while_drained node01 ' delete nodes node01( |$)'
+  saying 'node01 is still in the cluster' satisfies nodes 'all(.items[]; .metadata.name != "node01")' &&
+    while_drained node01 ' delete nodes node01( |$)' || return
+  sed '/ delete nodes node01$/q' /opt/orrery/history | grep -v " delete pods $ns/console " |
+    grep -Eq ' pods(/eviction)? [^ ]+ spec.nodeName=node01$' || found 'node01 was removed with pods still on it'
 }
 was_reset() { happened '^run node01 kubeadm reset' && on_old test ! -e /etc/kubernetes/kubelet.conf; }
 {{#hard}}

@@ -1,4 +1,4 @@
-# Logs through the image's link to standard output, gives worker its own ConfigMap, and uses a native sidecar.
+# Logs through the image's link to standard output, gives mailer its own ConfigMap, and uses a native sidecar.
 k='kubectl -n {{param.ns}}'
 $k delete configmap front
 $k create configmap front --from-literal=default.conf='log_format traced "${{param.header.variable}} $request";
@@ -9,8 +9,10 @@ server {
   location = /healthz { return 200 "ok\n"; }
 }'
 $k delete pods -l app=front
-$k create configmap verbose --from-literal=LOG_LEVEL={{param.level}}
-$k patch deployment worker -p 'spec: {template: {spec: {containers: [{name: worker, envFrom: [{configMapRef: {name: verbose}}]}]}}}'
+$k create configmap quiet --from-literal=LOG_LEVEL=warn
+$k set env deployment/mailer --from=configmap/quiet
+$k patch configmap logging -p 'data: {LOG_LEVEL: {{param.level}}}'
+$k rollout restart deployment/worker
 $k patch deployment archiver -p '
 spec:
   template:

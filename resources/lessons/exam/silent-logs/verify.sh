@@ -7,24 +7,35 @@ curl -s -m 1 -o /dev/null -H "{{param.header.name}}: id-$mark" "http://$address/
 health=$(curl -s -m 1 -H "{{param.header.name}}: health-$mark" "http://$address/healthz?health-$mark")
 sleep 1
 log=$(kubectl logs $front -c nginx $ns 2>/dev/null)
-logged() { grep -q "/page-$mark" <<< "$log"; }
-has_header() { grep "/page-$mark" <<< "$log" | grep -q "id-$mark"; }
-quiet_health() { logged && [ "$health" = ok ] && not grep -q "health-$mark" <<< "$log"; }
-# What a new pod of mailer would get: its own variable, or else that of its last ConfigMap.
+logged() { grep -q "/page-$mark" <<< "$log" || found 'A request to the pod left no line in its log'; }
+has_header() { logged && saying 'The line lacks its value' grep -q "id-$mark" <<< "$(grep "/page-$mark" <<< "$log")"; }
+quiet_health() {
+  logged && saying '/healthz does not answer as before' test "$health" = ok &&
+    saying 'A request for /healthz is in the log' not grep -q "health-$mark" <<< "$log"
+}
+# What a new pod of mailer would get: the last value wins, and env comes after envFrom.
 mailer_level() {
-  local container=.spec.template.spec.containers[0]
-  field deployment/mailer "$container.env[?(@.name=='LOG_LEVEL')].value" $ns | grep . ||
-    field "configmap/$(field deployment/mailer "$container.envFrom[-1].configMapRef.name" $ns)" .data.LOG_LEVEL $ns
+  kubectl get deployments,configmaps,secrets -o json --request-timeout=3s $ns | jq -r '
+    (.items | map({(.kind + "/" + .metadata.name): .}) | add) as $all
+    | def plain($key): $all["ConfigMap/\(.name)"].data[$key];
+      def secret($key): $all["Secret/\(.name)"].data[$key] | values | @base64d;
+    $all["Deployment/mailer"].spec.template.spec.containers[0]
+    | [(.envFrom[]? | (.configMapRef | plain("LOG_LEVEL")), (.secretRef | secret("LOG_LEVEL"))),
+      (.env[]? | select(.name == "LOG_LEVEL") | .value,
+        (.valueFrom.configMapKeyRef | values | plain(.key)), (.valueFrom.secretKeyRef | values | secret(.key)))]
+    | map(values) | last'
 }
 levels() {
   prints 'level {{param.level}}$' kubectl logs "$(pod worker)" $ns && prints 'level warn$' kubectl logs "$(pod mailer)" $ns &&
-    prints '^warn$' mailer_level
+    saying 'After a restart, mailer would log at \(rtrimstr("\n"))' prints '^warn$' mailer_level
 }
 {{#hard}}
 streamed() {
   local archiver
   archiver=$(pod archiver)
-  prints 'box 1$' kubectl logs $archiver -c log $ns &&
+  saying 'Its pods have no busybox container named log' satisfies deployment/archiver \
+    '.spec.template.spec | any(.containers[], .initContainers[]?; .name == "log" and (.image | test("busybox")))' $ns &&
+    prints 'box 1$' kubectl logs $archiver -c log $ns &&
     kubectl exec $archiver -c archiver $ns -- sh -c "echo $mark >> /var/log/archiver/run.log" && sleep 2 &&
     prints $mark kubectl logs $archiver -c log $ns
 }
