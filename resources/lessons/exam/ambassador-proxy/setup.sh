@@ -72,3 +72,4 @@ spec:
 EOF
 remember deployment/quotes '.spec.template.spec.containers[?(@.name=="app")].command' -n {{param.ns}}
 kubectl -n partners rollout status deployment/rates
+remember configmaps,services,deployments '.items[*].data.default\.conf} {.items[*].spec' -n partners

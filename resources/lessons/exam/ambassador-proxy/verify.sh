@@ -14,17 +14,21 @@ key_is_private() {
     [(.containers + .initContainers)[] | select(any(.volumeMounts[]?; .name | IN($keys[])) or
       ([.env, .envFrom] | tojson | contains("\"partner-key\""))).name] == ["ambassador"]'
 }
-is_local() { gets_rates && not curl -s -m 1 "http://$address:{{param.port}}/"; }
+is_local() { gets_rates && saying 'The node can connect to it' not curl -s -m 1 "http://$address:{{param.port}}/"; }
 check 'The ConfigMap forwards to {{param.upstream.name}}' \
   prints 'proxy_pass +http://{{param.upstream.name}}\.partners[a-z.]*:8080' field configmap/ambassador '.data.default\.conf' $ns
 check 'app gets the {{param.upstream.text}} rates through the ambassador' gets_rates
-check 'Only the ambassador has the Secret' key_is_private
+check 'Only the ambassador has the Secret' saying 'Another container has it, or the ambassador does not' key_is_private
 check 'The ambassador answers only inside its pod' is_local
 {{#hard}}
 has_adapter() {
-  inside quotes adapter true && prints '^quotes_currencies 12$' curl -fs -m 1 "http://$address:9100/metrics"
+  saying 'The pod does not use the ConfigMap adapter' template quotes \
+    'any(.. | objects | .configMap, .configMapRef, .configMapKeyRef; .name == "adapter")' &&
+    inside quotes adapter true && prints '^quotes_currencies 12$' curl -fs -m 1 "http://$address:9100/metrics"
 }
 check 'The adapter serves the counters of app' has_adapter
 {{/hard}}
 guard 'The command of app is unchanged' \
   unchanged deployment/quotes '.spec.template.spec.containers[?(@.name=="app")].command' $ns
+guard 'The namespace partners is unchanged' saying 'Its ConfigMap, Services or Deployment have changed' \
+  unchanged configmaps,services,deployments '.items[*].data.default\.conf} {.items[*].spec' -n partners

@@ -7,5 +7,7 @@ kubectl -n {{param.ns}} get deployment/prints -o json |
   kubectl replace -f -
 kubectl -n {{param.ns}} get deployment/agent -o json |
   jq '.spec.template.spec.containers[0].securityContext =
-    {runAsUser: 0, allowPrivilegeEscalation: false, capabilities: {add: ["{{param.need.capability}}"], drop: ["ALL"]}}' |
+    {runAsUser: 0, allowPrivilegeEscalation: false, capabilities: {drop: (["CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID",
+      "KILL", "SETGID", "SETUID", "SETPCAP", "NET_BIND_SERVICE", "NET_RAW", "SYS_CHROOT", "MKNOD", "AUDIT_WRITE",
+      "SETFCAP"] - ["{{param.need.capability}}"])}}' |
   kubectl replace -f -

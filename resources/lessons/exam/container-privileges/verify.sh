@@ -14,12 +14,17 @@ share_files() {
   prints '^{{param.group}}$' inside prints reader stat -c %g /shared/proof && inside prints reader cat /shared/proof &&
     effective prints '.runAsGroup != {{param.group}}'
 }
+# Only root has effective capabilities here.
+has_one_capability() {
+  local -A bit=([CHOWN]=1 [NET_RAW]=2000)
+  rolled_out deployment/agent 1 $ns && saying 'Its process has \(gsub("\\s+"; " ") | rtrimstr(" "))' \
+    prints "^CapEff:[[:space:]]+0+${bit[{{param.need.capability}}]}\$" inside agent agent grep CapEff /proc/1/status
+}
 check 'writer and reader run as their own users' have_users
 check 'They share files through group {{param.group}}' share_files
-check 'Both use the default seccomp profile' effective prints '.seccompProfile.type == "RuntimeDefault"'
-check 'agent runs with only the capability that it needs' effective agent \
-  '.privileged != true and (.runAsUser // 0) == 0 and
-  (.capabilities | any(.drop[]; ascii_upcase == "ALL") and .add == ["{{param.need.capability}}"])'
+check 'Both use the default seccomp profile' \
+  saying 'A container of prints has another profile or none, or its pod is not ready' effective prints '.seccompProfile.type == "RuntimeDefault"'
+check 'agent runs with only the capability that it needs' has_one_capability
 {{#hard}}
 is_member() { prints '(^| )7000( |$)' inside prints reader id -G && effective prints .runAsNonRoot; }
 cannot_escalate() {

@@ -9,7 +9,7 @@ kubectl label namespace records audit=true
 # server NAMESPACE NAME APP SPEC
 server() {
   eventually kubectl -n $1 run $2 --image=busybox -l app=$3 --overrides="{\"spec\": {${4:-\"nodeName\": \"controlplane\"}}}" -- sh -c \
-    'echo up > /tmp/index.html; for port in 7000 8080 8443 9000 9500 9501; do httpd -p $port -h /tmp; done; sleep infinity'
+    'echo up > /tmp/index.html; for port in 7000 8080 8443 9000 9250 9500 9501; do httpd -p $port -h /tmp; done; sleep infinity'
 }
 server {{param.ns}} payout payout
 server {{param.ns}} clerk clerk

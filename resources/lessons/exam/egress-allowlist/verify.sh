@@ -7,29 +7,42 @@ while read -r name ip; do address[$name]=$ip; done < <(
 inside() { timeout 3 kubectl $ns exec "$1" -- "${@:2}" 2>&1; }
 request() { inside "$1" wget -q -T 1 -O - "http://${address[$2]}:$3"; }
 # open|closed FROM TO PORT
-open() { prints '^up$' request "$@"; }
-closed() { prints 'timed out' request "$@"; }
+open() { saying "$1 cannot connect to port $3 of $2" prints '^up$' request "$@"; }
+closed() { saying "$1 can connect to port $3 of $2" prints 'timed out' request "$@"; }
+# names_pods: a jq filter that is true of a peer with a pod selector that is not empty.
+names_pods='(.podSelector | (.matchLabels | length) + (.matchExpressions | length) > 0)'
 
 isolated() { closed payout clerk 8080 && open clerk payout 8080 && open clerk drafts 8080; }
 dns_only() {
   local server
   server=$(field pods '.items[0].status.podIP' -l k8s-app=kube-dns -n kube-system)
-  not inside payout nc -z -w 1 "$server" 9153 && inside payout nc -z -w 1 "$server" 53 &&
-    inside payout nslookup kubernetes.default.svc.cluster.local &&
-    satisfies networkpolicies 'all(.items[].spec.egress[]?; (.to | length) > 0)' $ns
+  saying 'payout can connect to port 9153 of a DNS pod' not inside payout nc -z -w 1 "$server" 9153 &&
+    saying 'payout cannot connect to TCP port 53 of a DNS pod' inside payout nc -z -w 1 "$server" 53 &&
+    saying 'payout cannot look up a name' inside payout nslookup kubernetes.default.svc.cluster.local &&
+    saying 'A rule allows every destination' satisfies networkpolicies 'all(.items[].spec.egress[]?; (.to | length) > 0)' $ns &&
+    saying 'Port 53 is open to more than the DNS pods' satisfies networkpolicies \
+      "all(.items[].spec.egress[]? | select(any(.ports[]?; .port == 53)).to[]; $names_pods)" $ns
 }
 # Most of the range has no server, so the blocks are evaluated for it and for the addresses around it.
 bank() {
-  open payout bank {{param.bank.port}} && closed payout bank {{param.bank.other}} && satisfies networkpolicies '
+  open payout bank {{param.bank.port}} && closed payout bank {{param.bank.other}} && closed payout bank 7000 &&
+    saying 'The IP blocks allow other addresses than those of the task' satisfies networkpolicies '
     def number: split(".") | reduce (.[] | tonumber) as $byte (0; . * 256 + $byte);
     def holds($ip): split("/") | pow(2; 32 - (.[1] | tonumber)) as $size | (.[0] | number / $size | floor) == ($ip / $size | floor);
     ("192.168.64.0" | number) as $base | [.items[].spec.egress[]?.to[]?.ipBlock | select(.)] as $blocks
     | [range(-1; 257) | select(($base + .) as $ip | any($blocks[]; (.cidr | holds($ip)) and (any(.except[]?; holds($ip)) | not)))]
     == [range(256) | select(. < {{param.gap.first}} or . > {{param.gap.last}})]' $ns
 }
-ledger() { closed payout ledger 8080 && open payout ledger 7000 && closed payout drafts 7000 && closed payout copy 7000; }
+ledger() {
+  closed payout ledger {{param.bank.port}} && open payout ledger 7000 && closed payout drafts 7000 && closed payout copy 7000
+}
 {{#hard}}
-audit() { closed payout copy 9501 && open payout copy 9000 && open payout copy 9500 && closed payout ledger 9000; }
+audit() {
+  closed payout copy 9501 && open payout copy 9000 && open payout copy 9250 && open payout copy 9500 &&
+    closed payout copy 8443 && closed payout ledger 9000 &&
+    saying 'No rule selects all pods of the namespaces by the label audit' satisfies networkpolicies \
+      'any(.items[].spec.egress[]?.to[]?; (.namespaceSelector | tojson | contains("\"audit\"")) and ('"$names_pods | not))" $ns
+}
 {{/hard}}
 same_labels() {
   local namespace pod

@@ -13,13 +13,15 @@ aggregationRule:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: helpdesk-extra, labels: {example.com/helpdesk: "true"}}
-rules: [{apiGroups: [""], resources: [{{param.extra.resource}}], verbs: [{{param.extra.verb}}]}]
+rules:
+- {apiGroups: [""], resources: [pods, {{param.extra.resource}}], verbs: [get, list]}
+- {apiGroups: [""], resources: [{{param.extra.resource}}], verbs: [{{param.extra.verb}}]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: operations}
 rules:
-- {apiGroups: [apps], resources: [deployments, deployments/scale], resourceNames: [queue], verbs: [get]}
+- {apiGroups: [apps], resources: [deployments, deployments/scale], resourceNames: [queue], verbs: [get, list, watch]}
 - {apiGroups: [apps], resources: [deployments/scale], resourceNames: [queue], verbs: [patch, update]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -2,11 +2,19 @@
 ns='-n {{param.ns}}'
 can() { kubectl auth can-i --request-timeout=3s "$@"; }
 support() { can --as=someone --as-group=support "$@"; }
-withdrawn() { satisfies clusterrolebindings 'all(.items[].subjects[]?; .kind != "Group" or .name != "support")'; }
+withdrawn() {
+  saying 'A ClusterRoleBinding still names it' \
+    satisfies clusterrolebindings 'all(.items[].subjects[]?; .kind != "Group" or .name != "support")'
+}
+grants='any(.rules[]?; any(.apiGroups[]?; . == "") and any(.resources[]?; . == "{{param.extra.resource}}")
+  and any(.verbs[]; . == "{{param.extra.verb}}"))'
+# helpdesk can already get and list pods, and those verbs add nothing on the subresource.
 extra_role() {
-  satisfies clusterrole/helpdesk-extra '([.rules[].resources[]] - ["pods"] | unique) == ["{{param.extra.resource}}"]
-    and all(.rules[]; .verbs - (if .resources == ["pods"] then ["get"] else ["get", "{{param.extra.verb}}"] end) == [])' &&
-    satisfies clusterrole/helpdesk 'any(.rules[]; (.resources | index("{{param.extra.resource}}")) and (.verbs | index("{{param.extra.verb}}")))'
+  local rights='[.rules[]? | "\(.verbs[]) \((.resources // .nonResourceURLs)[])"]'
+  saying "helpdesk-extra allows: \\($rights | words)" satisfies clusterrole/helpdesk-extra "$rights"'
+    - ["\("get", "list") \("pods", "{{param.extra.resource}}")", "{{param.extra.verb}} {{param.extra.resource}}"] == []' &&
+    saying 'helpdesk-extra has no rule for that in the core API group' satisfies clusterrole/helpdesk-extra "$grants" &&
+    saying 'helpdesk does not have the rules of helpdesk-extra' satisfies clusterrole/helpdesk "$grants"
 }
 bound() {
   satisfies rolebindings 'any(.items[]; .roleRef.name == "helpdesk" and any(.subjects[]; .name == "support"))' $ns &&
@@ -17,11 +25,14 @@ scales() {
   can patch deployments/queue --subresource=scale --as=noor $ns && can get deployments/queue --as=noor $ns &&
     not can patch deployments/billing --subresource=scale --as=noor $ns &&
     not can update deployments/billing --subresource=scale --as=noor $ns &&
-    only_rights 'get deployments.apps|(get|patch|update) deployments.apps/scale' noor {{param.ns}}
+    saying 'noor can read other Deployments' not can get deployments/billing --as=noor $ns &&
+    saying 'noor can list all Deployments' not can list deployments --as=noor $ns &&
+    saying 'noor has rights in other namespaces' not can patch deployments/queue --subresource=scale --as=noor -n default &&
+    only_rights '(get|list|watch) deployments.apps(/scale)?|(patch|update) deployments.apps/scale' noor {{param.ns}}
 }
 metrics() {
   can get /metrics --as=uptime && not can get /logs --as=uptime && not can post /metrics --as=uptime &&
-    not can list pods --as=uptime
+    not can list pods --as=uptime && saying 'uptime can get other paths too' not can get /metrics/slis --as=uptime
 }
 {{/hard}}
 check 'No ClusterRoleBinding names the group support' withdrawn
@@ -34,5 +45,6 @@ check 'support has helpdesk in {{param.ns}} only' bound
 check 'noor can scale queue, and change nothing else' scales
 check 'uptime can get /metrics, and no more' metrics
 {{/hard}}
-guard 'The group platform keeps its access' can delete deployments -A --as=someone --as-group=platform
+guard 'The group platform keeps its access' \
+  saying 'It can no longer delete Deployments in every namespace' can delete deployments -A --as=someone --as-group=platform
 guard 'desk-settings keeps its rules' unchanged clusterrole/desk-settings .rules

@@ -1,7 +1,7 @@
-# Copies from kubectl describe, and chooses tighter limits.
+# Copies from kubectl describe and from JSON, and chooses tighter limits.
 k='kubectl -n {{param.ns}}'
 echo "{{param.hungry.name}} $($k describe pods -l app=thumbs | awk '/Exit Code/ { print $3; exit }')" > findings/killed.txt
-$k describe pods -l job-name=bundle | grep '^Message:' > findings/evicted.txt
+$k get pods -l job-name=bundle -o json | jq '.items[0].status.message' > findings/evicted.txt
 $k patch deployment thumbs -p 'spec: {template: {spec: {containers: [{name: {{param.hungry.name}},
   resources: {requests: {memory: 180Mi}, limits: {memory: 180Mi}}}]}}}'
 $k get job bundle -o json | jq '{apiVersion, kind, metadata: {name: "bundle"}, spec: {template: {spec: (.spec.template.spec

@@ -1,6 +1,7 @@
 . /opt/orrery/lesson.sh
 ns='-n {{param.ns}}'
-words() { tr -d "\"'" | tr -s '[:space:]' ' ' | sed 's/^ //; s/ $//'; }
+# Quotes do not count, nor the backslashes that JSON puts before them.
+words() { tr -d "\"'" | sed 's/\\//g' | tr -s '[:space:]' ' ' | sed 's/^ //; s/ $//'; }
 killed() { [ "$(words < /root/findings/killed.txt)" = "{{param.hungry.name}} $(cat /opt/orrery/code)" ]; }
 evicted() { words < /root/findings/evicted.txt | grep -Fq "$(words < /opt/orrery/evicted.txt)"; }
 steady() {
@@ -16,7 +17,8 @@ completed() {
 {{#hard}}
 guaranteed() {
   rolled_out deployment/index 1 $ns && satisfies "pod/$(pods_of index $ns)" '.status.qosClass == "Guaranteed"
-    and (.spec.containers[0].resources.limits | .cpu == "100m" and .memory == "96Mi")' $ns
+    and (.spec.containers[0].resources.limits | .cpu == "100m" and .memory == "96Mi")' $ns &&
+    saying 'The init container is gone' equals prepare deployment/index '.spec.template.spec.initContainers[0].name' $ns
 }
 {{/hard}}
 untouched() {

@@ -3,12 +3,13 @@ ns='-n {{param.ns}}'
 cd /root/evidence
 # Blank lines and the prefix of kubectl logs --prefix do not count.
 answer() { sed -E 's/^\[pod[^]]*\] //; s/^pod\///; s/ +$//; /^$/d' $1; }
-is() { [ "$(answer $1)" = "$2" ]; }
+is() { [ "$(answer $1)" = "$2" ] || found "$1 is missing, or holds something else"; }
 same_lines() { [ "$(answer $1 | sort)" = "$(sort /opt/orrery/$1)" ]; }
 stamped() { [ "$(answer tail.log | sed -En 's/^[0-9-]{10}T[0-9:.]+Z //p')" = "$(cat /opt/orrery/tail.log)" ]; }
 last_lines() { stamped && [ "$(answer tail.log | wc -l)" = {{param.lines}} ]; }
 {{#hard}}
-refused() { [ "$(answer users.txt | tr -d '"' | sort | xargs)" = 'ada dev gus' ]; }
+refused() { saying 'The lines of users.txt are: \(rtrimstr("\n") | words)' prints '^ada,dev,gus$' users; }
+users() { answer users.txt | tr -d '"' | sort | paste -sd,; }
 {{/hard}}
 untouched() {
   local object

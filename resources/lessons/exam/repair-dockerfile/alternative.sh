@@ -1,8 +1,8 @@
 cd badge
 cat > Dockerfile <<'EOF'
 ARG EDITION=community
-ARG BASE="1.36"
-FROM busybox:${BASE}
+ARG BASE
+FROM busybox:${BASE:-1.36}
 ARG EDITION
 COPY site /srv/site
 COPY --chmod=755 start.sh /srv/

@@ -6,7 +6,7 @@ staged() {
     equals nginx:1.28 statefulset/shard '.spec.template.spec.containers[0].image' $ns
 }
 held_back() {
-  satisfies statefulset/shard '.spec.updateStrategy.rollingUpdate.partition == {{param.stage.partition}}' $ns &&
+  satisfies statefulset/shard '.spec.updateStrategy.rollingUpdate.partition >= {{param.stage.partition}}' $ns &&
     equals "$(field statefulset/shard .status.currentRevision $ns)" pod/shard-0 .metadata.labels.controller-revision-hash $ns
 }
 {{#hard}}

@@ -1,0 +1,24 @@
+# Every port of a rule applies to every peer in it.
+k='kubectl -n {{param.ns}}'
+$k apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: payout}
+spec:
+  podSelector: {matchLabels: {app: payout}}
+  policyTypes: [Egress]
+  egress:
+  - to:
+    - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
+      podSelector: {matchLabels: {k8s-app: kube-dns}}
+    ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+  - to:
+    - {ipBlock: {cidr: 192.168.64.0/24, except: [{{param.gap.cidr}}]}}
+    - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: books}}
+      podSelector: {matchLabels: {app: ledger}}
+    ports: [{port: 7000}, {port: {{param.bank.port}}}]
+{{#hard}}
+  - to: [{namespaceSelector: {matchLabels: {audit: "true"}}}]
+    ports: [{port: 9000, endPort: 9500}]
+{{/hard}}
+EOF
