@@ -125,6 +125,9 @@ describe('live traffic', { timeout: 120_000 }, () => {
         'www: it is served at another entry point: Gateway web, HTTP port 80',
       ]),
     )
+    expect(lab.cluster.load.testRoute({ host: 'bin.test', path: '/api' }).others[0].why).toMatch(
+      /^it matches too, but spec.rules\[0\].http.paths\[\d\] of Ingress .*bin has precedence$/,
+    )
   })
 
   test.each([

@@ -79,5 +79,6 @@ function whyNot(call: Call, listener: RouteListener, host: VirtualHost, tried: V
   if (listener !== call.listener)
     return [0, `it matches, but listener ${call.listener?.name} has a more specific host name and takes the request`]
   if (!tried.includes(host)) return [0, `it matches, but only the rules for the host ${tried[0]?.hostname} are tried`]
-  return [0, `it matches too, but the rule of ${sourceText(call.rule!.source)} has precedence`]
+  const { source } = call.rule!
+  return [0, `it matches too, but ${source.field ?? 'the rule'} of ${sourceText(source)} has precedence`]
 }
