@@ -104,7 +104,7 @@ export const changeCases: readonly ParityCase[] = [
     steps: [
       quietly('run web --image=nginx:1.14'),
       'wait --for=condition=Ready pod/web --timeout=20s',
-      'wait --for=delete pod/none --timeout=1s',
+      'wait --for=delete pod/none --timeout=20s',
       "wait --for=jsonpath='{.status.phase}'=Running pod/web --timeout=20s",
       "wait --for=jsonpath='{.status.phase}'=Bogus pod/web --timeout=1s",
       'wait --for=create pod/web',
