@@ -185,8 +185,9 @@ test.each(seeds)('what a command confirmed survives kills and a full disk, seed 
 })
 
 test('a file that does not fit holds back later edits, until a command removes it', async () => {
-  const lab = await open(undefined, epoch, false)
-  lab.lab.cluster.boot()
+  const lab = await open()
+  // The writes of the start go first, because together they would not fit either.
+  await lab.run('true')
   freeBytes = 500_000
   const runs = []
   for (const command of [large('large', 'a'), 'echo mine > /root/notes']) {
