@@ -1,6 +1,6 @@
 import type { TrafficRequest } from '../../preload/contract/traffic.ts'
 import type { Node, Pod } from '../api/generated/types.ts'
-import { nodeKind } from '../api/kinds/core/node.ts'
+import { nodeKind } from '../api/kinds/core/cluster/node.ts'
 import type { Random } from '../kernel/random.ts'
 import type { Endpoint } from '../kernel/network/connection.ts'
 import type { NetworkStack } from '../kernel/network/stack.ts'

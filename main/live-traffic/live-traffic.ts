@@ -9,7 +9,7 @@ import {
   type TrafficScore,
   type TrafficState,
 } from '../../preload/contract/traffic.ts'
-import { namespaceKind } from '../api/kinds/core/namespace.ts'
+import { namespaceKind } from '../api/kinds/core/cluster/namespace.ts'
 import type { Kernel } from '../kernel/kernel.ts'
 import type { Machine } from '../kernel/machine.ts'
 import type { Network } from '../kernel/network/network.ts'

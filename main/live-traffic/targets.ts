@@ -1,7 +1,7 @@
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { TrafficRequest, TrafficTarget } from '../../preload/contract/traffic.ts'
 import type { Service } from '../api/generated/types.ts'
-import { serviceKind } from '../api/kinds/core/service.ts'
+import { serviceKind } from '../api/kinds/core/service/service.ts'
 import type { KubeObject } from '../api/machinery/object.ts'
 import type { Endpoint } from '../kernel/network/connection.ts'
 import type { ClusterObjects } from './cluster-objects.ts'

@@ -3,7 +3,7 @@
  * figures are CPU time with no waiting.
  */
 import { deploymentKind } from '../../main/api/kinds/apps/deployment.ts'
-import { serviceKind } from '../../main/api/kinds/core/service.ts'
+import { serviceKind } from '../../main/api/kinds/core/service/service.ts'
 import { HttpClient } from '../../main/kernel/http.ts'
 import { bootBenchCluster, cpuMsOf } from './bench-cluster.ts'
 

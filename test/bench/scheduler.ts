@@ -4,8 +4,8 @@
  */
 import { testNode, testPod } from '../../main/control-plane/scheduler/testing/objects.ts'
 import { schedulerBench } from '../../main/control-plane/scheduler/testing/scheduler-bench.ts'
-import { nodeKind } from '../../main/api/kinds/core/node.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { nodeKind } from '../../main/api/kinds/core/cluster/node.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 
 const nodes = Number(process.argv[2] ?? 1_000)
 const pods = Number(process.argv[3] ?? 10_000)

@@ -3,7 +3,7 @@
  * read twice a second as a window does.
  */
 import { parseAllDocuments } from 'yaml'
-import { serviceKind } from '../../main/api/kinds/core/service.ts'
+import { serviceKind } from '../../main/api/kinds/core/service/service.ts'
 import type { KubeObject } from '../../main/api/machinery/object.ts'
 import { adminCertificate } from '../../main/external-input/external-inputs.ts'
 import { HttpClient } from '../../main/kernel/http.ts'

@@ -1,7 +1,7 @@
 import type { Container, Pod, PodSpec } from '../../main/api/generated/types.ts'
-import { configMapKind } from '../../main/api/kinds/core/config-map.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
-import { secretKind } from '../../main/api/kinds/core/secret.ts'
+import { configMapKind } from '../../main/api/kinds/core/config/config-map.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
+import { secretKind } from '../../main/api/kinds/core/config/secret.ts'
 import { bootedLab } from '../simulation/simulated-lab.ts'
 import type { SimulatedLab } from '../simulation/simulated-lab.ts'
 

@@ -1,6 +1,6 @@
 /** Access control in a whole cluster: kubelet authorization, resource quotas and Pod Security Standards. */
 import { expect, test } from 'vitest'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import type { Pod } from '../../main/api/generated/types.ts'
 import { isPodReady } from '../../main/api/machinery/pod.ts'
 import { HttpClient } from '../../main/kernel/http.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nodeKind } from '../../main/api/kinds/core/node.ts'
+import { nodeKind } from '../../main/api/kinds/core/cluster/node.ts'
 import { bootedLab } from './simulated-lab.ts'
 import { runOnMachine } from './test-terminal.ts'
 

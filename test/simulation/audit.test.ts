@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { configMapKind } from '../../main/api/kinds/core/config-map.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { configMapKind } from '../../main/api/kinds/core/config/config-map.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import type { ConfigMap, Pod } from '../../main/api/generated/types.ts'
 import { bootedLab } from './simulated-lab.ts'
 

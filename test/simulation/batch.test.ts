@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cronJobKind } from '../../main/api/kinds/batch/cron-job.ts'
 import { jobKind, jobState } from '../../main/api/kinds/batch/job.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import type { CronJob, Job, JobSpec } from '../../main/api/generated/types.ts'
 import { bootedLab } from './simulated-lab.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
-import { resourceQuotaKind } from '../../main/api/kinds/core/resource-quota.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
+import { resourceQuotaKind } from '../../main/api/kinds/core/resources/resource-quota.ts'
 import { kindFor } from '../../main/api/kinds/registry.ts'
 import { bootedLab } from './simulated-lab.ts'
 

@@ -1,7 +1,7 @@
 /** Starts every image of the catalogue with its defaults, and no configuration. */
 import { beforeAll, expect, test } from 'vitest'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
-import { secretKind } from '../../main/api/kinds/core/secret.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
+import { secretKind } from '../../main/api/kinds/core/config/secret.ts'
 import { imageCatalogue } from '../../main/cluster/spec/image-catalogue.ts'
 import { runtimeState } from '../../main/node/runtime/state.ts'
 import { NodeUnderTest } from '../../main/node/runtime/testing/node-under-test.ts'

@@ -1,6 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { secretKind } from '../../main/api/kinds/core/secret.ts'
+import { secretKind } from '../../main/api/kinds/core/config/secret.ts'
 import type { Explanation } from '../../preload/contract/explain.ts'
 import { adminShell, apply } from './admin-shell.ts'
 import { certManagerManifest } from './cert-manager-install.ts'

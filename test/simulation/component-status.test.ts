@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Pod } from '../../main/api/generated/types.ts'
-import { componentStatusKind } from '../../main/api/kinds/core/component-status.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { componentStatusKind } from '../../main/api/kinds/core/cluster/component-status.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import { bootedLab } from './simulated-lab.ts'
 
 /** The components listen on the API server's machine, where it probes them. */

@@ -7,7 +7,7 @@ import type {
 } from '../../main/api/generated/types.ts'
 import { deploymentKind } from '../../main/api/kinds/apps/deployment.ts'
 import { horizontalPodAutoscalerKind } from '../../main/api/kinds/autoscaling/horizontal-pod-autoscaler.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import { serviceCIDRKind } from '../../main/api/kinds/networking/service-cidr.ts'
 import { podDisruptionBudgetKind } from '../../main/api/kinds/policy/pod-disruption-budget.ts'
 import { bootedLab } from './simulated-lab.ts'

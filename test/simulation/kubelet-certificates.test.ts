@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { CertificateSigningRequest, Node } from '../../main/api/generated/types.ts'
 import { certificateSigningRequestKind } from '../../main/api/kinds/certificates/certificate-signing-request.ts'
-import { nodeKind } from '../../main/api/kinds/core/node.ts'
+import { nodeKind } from '../../main/api/kinds/core/cluster/node.ts'
 import { createPki } from '../../main/control-plane/apiserver/pki/pki.node.ts'
 import { bootedLab, epoch, type SimulatedLab } from './simulated-lab.ts'
 import { runOnMachine } from './test-terminal.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { deploymentKind } from '../../main/api/kinds/apps/deployment.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import { apiServiceKind } from '../../main/api/kinds/apiregistration/api-service.ts'
 import type { Deployment, Pod } from '../../main/api/generated/types.ts'
 import { conditionOf } from '../../main/api/machinery/conditions.ts'

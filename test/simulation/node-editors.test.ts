@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { DrawnScreen } from '../../main/node/runtime/testing/drawn-screen.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 import { runOnMachine, TestTerminal } from './test-terminal.ts'
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Node, Pod } from '../../main/api/generated/types.ts'
-import { nodeKind } from '../../main/api/kinds/core/node.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { nodeKind } from '../../main/api/kinds/core/cluster/node.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 import { runOnMachine } from './test-terminal.ts'
 

@@ -1,7 +1,7 @@
 import { Agent, request } from 'node:https'
 import { describe, expect, test } from 'vitest'
 import { deploymentKind } from '../../main/api/kinds/apps/deployment.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import type { Deployment, Pod } from '../../main/api/generated/types.ts'
 import { isPodReady } from '../../main/api/machinery/pod.ts'
 import type { RecordedInput } from '../../main/kernel/input-log.ts'

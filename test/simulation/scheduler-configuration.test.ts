@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../main/api/generated/types.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import { bootedLab } from './simulated-lab.ts'
 import { runOnMachine } from './test-terminal.ts'
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StatefulSet } from '../../main/api/generated/types.ts'
 import { statefulSetKind } from '../../main/api/kinds/apps/stateful-set.ts'
-import { eventKind } from '../../main/api/kinds/core/event.ts'
-import { persistentVolumeClaimKind } from '../../main/api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../main/api/kinds/core/persistent-volume.ts'
-import { podKind } from '../../main/api/kinds/core/pod.ts'
+import { eventKind } from '../../main/api/kinds/core/cluster/event.ts'
+import { persistentVolumeClaimKind } from '../../main/api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../main/api/kinds/core/volume/persistent-volume.ts'
+import { podKind } from '../../main/api/kinds/core/pod/pod.ts'
 import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 
 const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }

@@ -1,4 +1,4 @@
-import { nodeKind } from '../../api/kinds/core/node.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import { addressAt, cidrText, maskedNetwork, parseCidr } from '../../api/machinery/ip.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'

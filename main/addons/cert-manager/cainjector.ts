@@ -3,7 +3,7 @@ import { mutatingWebhookConfigurationKind } from '../../api/kinds/admissionregis
 import { validatingWebhookConfigurationKind } from '../../api/kinds/admissionregistration/validating-webhook-configuration.ts'
 import { customResourceDefinitionKind } from '../../api/kinds/apiextensions/custom-resource-definition.ts'
 import { apiServiceKind } from '../../api/kinds/apiregistration/api-service.ts'
-import { secretKind } from '../../api/kinds/core/secret.ts'
+import { secretKind } from '../../api/kinds/core/config/secret.ts'
 import type { Kind } from '../../api/kinds/kind.ts'
 import { keyOf, type KubeObject } from '../../api/machinery/object.ts'
 import { annotationOf, certificateKind } from './kinds.ts'

@@ -1,6 +1,6 @@
 import type { ApiClient } from '../../api/client/contract.ts'
 import type { Secret } from '../../api/generated/types.ts'
-import { secretKind } from '../../api/kinds/core/secret.ts'
+import { secretKind } from '../../api/kinds/core/config/secret.ts'
 import { encodeBase64 } from '../../api/machinery/codec/base64.ts'
 import { controllerReference } from '../../api/machinery/object.ts'
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'

@@ -1,6 +1,6 @@
 import type { ControllerContext, ControllerDefinition, Outcome } from '../../api/client/controller.ts'
 import type { Secret } from '../../api/generated/types.ts'
-import { secretKind } from '../../api/kinds/core/secret.ts'
+import { secretKind } from '../../api/kinds/core/config/secret.ts'
 import { conditionOf, hasCondition, withoutCondition } from '../../api/machinery/conditions.ts'
 import { isBeingDeleted, isControlledBy, keyOf, splitKey } from '../../api/machinery/object.ts'
 import { formatTime, timeOr0 } from '../../api/machinery/time.ts'

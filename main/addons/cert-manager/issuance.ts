@@ -1,7 +1,7 @@
 /** One issuance of a Certificate: a private key, a CertificateRequest, then the Secret. */
 import type { ControllerContext } from '../../api/client/controller.ts'
 import type { Secret } from '../../api/generated/types.ts'
-import { secretKind } from '../../api/kinds/core/secret.ts'
+import { secretKind } from '../../api/kinds/core/config/secret.ts'
 import { conditionOf, hasCondition, withCondition, withoutCondition } from '../../api/machinery/conditions.ts'
 import { controllerReference, isControlledBy } from '../../api/machinery/object.ts'
 import { formatTime, timeOr0 } from '../../api/machinery/time.ts'

@@ -1,6 +1,6 @@
 import type { ControllerDefinition } from '../../api/client/controller.ts'
 import type { Secret } from '../../api/generated/types.ts'
-import { secretKind } from '../../api/kinds/core/secret.ts'
+import { secretKind } from '../../api/kinds/core/config/secret.ts'
 import type { Kind } from '../../api/kinds/kind.ts'
 import { withCondition } from '../../api/machinery/conditions.ts'
 import { keyOf, splitKey } from '../../api/machinery/object.ts'

@@ -1,5 +1,5 @@
 import type { ControllerContext, ControllerDefinition } from '../../api/client/controller.ts'
-import { secretKind } from '../../api/kinds/core/secret.ts'
+import { secretKind } from '../../api/kinds/core/config/secret.ts'
 import { conditionOf, hasCondition, withCondition } from '../../api/machinery/conditions.ts'
 import { keyOf, splitKey } from '../../api/machinery/object.ts'
 import { formatTime } from '../../api/machinery/time.ts'

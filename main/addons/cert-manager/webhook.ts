@@ -1,6 +1,6 @@
 import type { ControllerDefinition } from '../../api/client/controller.ts'
 import type { Secret } from '../../api/generated/types.ts'
-import { secretKind } from '../../api/kinds/core/secret.ts'
+import { secretKind } from '../../api/kinds/core/config/secret.ts'
 import { fieldErrorsText, type FieldError } from '../../api/machinery/field-error.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { p256 } from '../../api/machinery/x509/ecdsa.ts'

@@ -1,6 +1,6 @@
 import { defineController, type ControllerDefinition } from '../../api/client/controller.ts'
 import type { Node, ResourceSlice } from '../../api/generated/types.ts'
-import { nodeKind } from '../../api/kinds/core/node.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import { resourceSliceKind } from '../../api/kinds/resource/resource-slice.ts'
 import { jsonEqual } from '../../api/machinery/equality.ts'
 

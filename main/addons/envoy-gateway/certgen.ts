@@ -1,5 +1,5 @@
 import { mutatingWebhookConfigurationKind } from '../../api/kinds/admissionregistration/mutating-webhook-configuration.ts'
-import { secretKind } from '../../api/kinds/core/secret.ts'
+import { secretKind } from '../../api/kinds/core/config/secret.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import { inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'

@@ -1,4 +1,4 @@
-import { nodeKind } from '../../api/kinds/core/node.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import { isInNetwork } from '../../api/machinery/ip.ts'
 import { textResponse } from '../../kernel/http.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'

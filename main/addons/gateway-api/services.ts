@@ -1,6 +1,6 @@
 import type { ApiClient } from '../../api/client/contract.ts'
 import type { Service, ServicePort } from '../../api/generated/types.ts'
-import { serviceKind } from '../../api/kinds/core/service.ts'
+import { serviceKind } from '../../api/kinds/core/service/service.ts'
 import { canonicalJson } from '../../api/machinery/hash.ts'
 import { isForbidden, isInvalid } from '../../api/machinery/status-error.ts'
 import type { DataPlaneState } from '../shared/gateway/implementation.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/generated/types.ts'
-import { persistentVolumeClaimKind } from '../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../api/kinds/core/persistent-volume.ts'
-import { podKind } from '../../api/kinds/core/pod.ts'
+import { persistentVolumeClaimKind } from '../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../api/kinds/core/volume/persistent-volume.ts'
+import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import { storageClassKind } from '../../api/kinds/storage/storage-class.ts'
 import { persistentVolumeBinderController } from '../../control-plane/controllers/persistent-volume-binder/persistent-volume-binder-controller.ts'
 import {

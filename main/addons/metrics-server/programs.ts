@@ -4,8 +4,8 @@
  */
 import type { Node, Pod } from '../../api/generated/types.ts'
 import { InformerSet } from '../../api/client/informer.ts'
-import { nodeKind } from '../../api/kinds/core/node.ts'
-import { podKind } from '../../api/kinds/core/pod.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
+import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import { parseDuration } from '../../api/machinery/time.ts'
 import { selfSignedServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { HttpClient } from '../../kernel/http.ts'

@@ -8,7 +8,7 @@ import type {
   IngressLoadBalancerIngress,
   Node,
 } from '../../api/generated/types.ts'
-import { nodeKind } from '../../api/kinds/core/node.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import { ingressClassKind } from '../../api/kinds/networking/ingress-class.ts'
 import { ingressKind } from '../../api/kinds/networking/ingress.ts'
 import { traefikAnnotationPrefix, unsimulatedAnnotations } from '../../api/kinds/routing-extensions.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { eventKind } from '../kinds/core/event.ts'
+import { eventKind } from '../kinds/core/cluster/event.ts'
 import { namespaceTerminating } from '../machinery/status-error.ts'
 import { eventRecorder } from './event-recorder.ts'
 import { FakeApi } from './testing/fake-api.ts'

@@ -1,5 +1,5 @@
 import type { CoreEvent, ObjectReference } from '../generated/types.ts'
-import { eventKind } from '../kinds/core/event.ts'
+import { eventKind } from '../kinds/core/cluster/event.ts'
 import type { KubeObject } from '../machinery/object.ts'
 import { hasCause, isAlreadyExists, isNotFound, StatusError } from '../machinery/status-error.ts'
 import { formatTime } from '../machinery/time.ts'

@@ -10,7 +10,7 @@ import {
 import type { FieldError, FieldPath } from '../machinery/field-error.ts'
 import { byteLength } from '../machinery/go-text.ts'
 import { regexError } from '../machinery/names.ts'
-import { labelKeyErrors } from './core/label-validation.ts'
+import { labelKeyErrors } from './core/fields/label-validation.ts'
 
 const statuses = ['False', 'True', 'Unknown']
 const reasonBytesMax = 1024

@@ -111,7 +111,7 @@ describe('kube-apiserver', () => {
 
   it("notifies watchers under the write's trace span", async () => {
     const { client, settle, kernel, run, clientProcess } = await startServer()
-    const { configMapKind } = await import('../../api/kinds/core/config-map.ts')
+    const { configMapKind } = await import('../../api/kinds/core/config/config-map.ts')
     const causes: string[] = []
     client().watch(
       configMapKind as never,

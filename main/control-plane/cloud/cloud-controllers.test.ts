@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Node, Service } from '../../api/generated/types.ts'
-import { nodeKind } from '../../api/kinds/core/node.ts'
-import { serviceKind } from '../../api/kinds/core/service.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
+import { serviceKind } from '../../api/kinds/core/service/service.ts'
 import { conditionOf } from '../../api/machinery/conditions.ts'
 import {
   atEveryWrite,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { podKind } from '../../api/kinds/core/pod.ts'
-import { nodeKind } from '../../api/kinds/core/node.ts'
+import { podKind } from '../../api/kinds/core/pod/pod.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import { schedulerBench } from './testing/scheduler-bench.ts'
 import { testNode, testPod } from './testing/objects.ts'
 

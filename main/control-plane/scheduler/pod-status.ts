@@ -1,6 +1,6 @@
 import type { ApiClient } from '../../api/client/contract.ts'
 import type { Pod, PodCondition } from '../../api/generated/types.ts'
-import { podKind } from '../../api/kinds/core/pod.ts'
+import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import { conditionOf } from '../../api/machinery/conditions.ts'
 import { formatTime } from '../../api/machinery/time.ts'
 

@@ -1,6 +1,6 @@
 import type { ApiClient } from '../../api/client/contract.ts'
 import type { Pod } from '../../api/generated/types.ts'
-import { podKind } from '../../api/kinds/core/pod.ts'
+import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import { isNotFound } from '../../api/machinery/status-error.ts'
 import type { Process } from '../../kernel/machine.ts'
 import type { PodInfo } from './framework/pod-info.ts'

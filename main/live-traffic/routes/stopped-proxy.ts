@@ -1,5 +1,5 @@
 import type { Ingress, Service } from '../../api/generated/types.ts'
-import { serviceKind } from '../../api/kinds/core/service.ts'
+import { serviceKind } from '../../api/kinds/core/service/service.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { ObjectReader } from './entries.ts'
 import { parentsOf, routeKinds } from './route-objects.ts'

@@ -1,7 +1,7 @@
 import type { ApiClient } from '../../api/client/contract.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { ConfigMap } from '../../api/generated/types.ts'
-import { configMapKind } from '../../api/kinds/core/config-map.ts'
+import { configMapKind } from '../../api/kinds/core/config/config-map.ts'
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { HttpClient, type HttpRequest, type HttpTransport } from '../../kernel/http.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { leaseKind } from '../../api/kinds/coordination/lease.ts'
-import { nodeKind } from '../../api/kinds/core/node.ts'
-import { podKind } from '../../api/kinds/core/pod.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
+import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import { KubeletBench } from './testing/bench.ts'
 import { FakeRuntime } from './testing/fake-runtime.ts'
 

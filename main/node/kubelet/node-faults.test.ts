@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nodeKind } from '../../api/kinds/core/node.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import type { KubeletOptions } from './kubelet.ts'
 import { shutdownGroups } from './lifecycle/node-shutdown.ts'
 import { KubeletBench } from './testing/bench.ts'

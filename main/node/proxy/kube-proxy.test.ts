@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { serviceKind } from '../../api/kinds/core/service.ts'
+import { serviceKind } from '../../api/kinds/core/service/service.ts'
 import { endpointSliceKind } from '../../api/kinds/discovery/endpoint-slice.ts'
 import { HttpClient } from '../../kernel/http.ts'
 import type { Process } from '../../kernel/machine.ts'

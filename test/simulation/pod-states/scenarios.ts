@@ -1,4 +1,4 @@
-import { podKind } from '../../../main/api/kinds/core/pod.ts'
+import { podKind } from '../../../main/api/kinds/core/pod/pod.ts'
 import type { PodStatesLab } from './pod-states-lab.ts'
 
 /**

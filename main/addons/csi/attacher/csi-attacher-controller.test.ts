@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { PersistentVolume, VolumeAttachment } from '../../../api/generated/types.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { volumeAttachmentKind } from '../../../api/kinds/storage/volume-attachment.ts'
 import { controllerBench } from '../../../control-plane/controllers/testing/controller-bench.ts'
 import {

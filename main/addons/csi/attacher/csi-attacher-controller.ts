@@ -7,7 +7,7 @@ import {
 } from '../../../api/client/controller.ts'
 import type { WorkQueue } from '../../../api/client/work-queue.ts'
 import type { CSINode, PersistentVolume, VolumeAttachment } from '../../../api/generated/types.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { csiNodeKind } from '../../../api/kinds/storage/csi-node.ts'
 import { volumeAttachmentKind } from '../../../api/kinds/storage/volume-attachment.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'

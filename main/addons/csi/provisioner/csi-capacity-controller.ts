@@ -1,6 +1,6 @@
 import { defineController, type ControllerDefinition } from '../../../api/client/controller.ts'
 import type { CSIStorageCapacity } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { csiNodeKind } from '../../../api/kinds/storage/csi-node.ts'
 import { csiStorageCapacityKind } from '../../../api/kinds/storage/csi-storage-capacity.ts'
 import { storageClassKind } from '../../../api/kinds/storage/storage-class.ts'

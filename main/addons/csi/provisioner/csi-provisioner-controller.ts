@@ -14,10 +14,10 @@ import type {
   StorageClass,
   VolumeAttachment,
 } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { csiNodeKind } from '../../../api/kinds/storage/csi-node.ts'
 import { storageClassKind } from '../../../api/kinds/storage/storage-class.ts'
 import { volumeAttachmentKind } from '../../../api/kinds/storage/volume-attachment.ts'

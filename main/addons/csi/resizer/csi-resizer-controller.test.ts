@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/types.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { csiService, RpcError } from '../../../api/contracts/csi.ts'
 import {
   atEveryWrite,

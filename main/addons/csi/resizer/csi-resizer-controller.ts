@@ -11,8 +11,8 @@ import type {
   PersistentVolumeClaim,
   PersistentVolumeClaimCondition,
 } from '../../../api/generated/types.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { volumeAttributesClassKind } from '../../../api/kinds/storage/volume-attributes-class.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { quote } from '../../../api/machinery/go-text.ts'

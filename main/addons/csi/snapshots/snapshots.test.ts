@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { PersistentVolumeClaim } from '../../../api/generated/types.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
 import { csiService, type CsiSnapshot } from '../../../api/contracts/csi.ts'
 import { csiSnapshotterController } from './csi-snapshotter-controller.ts'
 import { volumeSnapshotClassKind, volumeSnapshotContentKind, volumeSnapshotKind, type VolumeSnapshot } from './kinds.ts'

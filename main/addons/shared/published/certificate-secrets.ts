@@ -1,7 +1,7 @@
 /** What the certificate Jobs of Envoy Gateway and NGINX Gateway Fabric share. */
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { Secret } from '../../../api/generated/types.ts'
-import { secretKind } from '../../../api/kinds/core/secret.ts'
+import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { p256 } from '../../../api/machinery/x509/ecdsa.ts'
 import { issueFiles, newSerial } from '../../../api/machinery/x509/issue-files.ts'

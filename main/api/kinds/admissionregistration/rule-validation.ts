@@ -14,7 +14,7 @@ import {
 } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { isPathSegmentName, isQualifiedName } from '../../machinery/names.ts'
-import { validateLabelSelector } from '../core/label-validation.ts'
+import { validateLabelSelector } from '../core/fields/label-validation.ts'
 import { expressionErrors } from './expressions.ts'
 
 export const failurePolicies = ['Fail', 'Ignore']

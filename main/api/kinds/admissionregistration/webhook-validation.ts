@@ -12,7 +12,7 @@ import {
 } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { isDns1035Label, isDns1123Subdomain } from '../../machinery/names.ts'
-import { validateLabelSelector } from '../core/label-validation.ts'
+import { validateLabelSelector } from '../core/fields/label-validation.ts'
 import { webhookServiceErrors, webhookUrlErrors } from '../webhook-client-validation.ts'
 import { failurePolicies, matchConditionsErrors, matchPolicies, ruleErrors } from './rule-validation.ts'
 

@@ -9,9 +9,14 @@ import {
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { decodedEqual } from '../../machinery/equality.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
-import { validateLabelSelector } from '../core/label-validation.ts'
-import { isZero, nonNegative, nonNegativeIntOrPercent, notMoreThan100Percent } from '../core/number-validation.ts'
-import { validateControllerTemplate } from '../core/pod-template-validation.ts'
+import { validateLabelSelector } from '../core/fields/label-validation.ts'
+import {
+  isZero,
+  nonNegative,
+  nonNegativeIntOrPercent,
+  notMoreThan100Percent,
+} from '../core/fields/number-validation.ts'
+import { validateControllerTemplate } from '../core/pod-template/pod-template-validation.ts'
 import { isEmptySelector, matchErrors } from './selector-validation.ts'
 
 export function validateDaemonSet(set: DaemonSet): FieldError[] {

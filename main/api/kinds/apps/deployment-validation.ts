@@ -10,8 +10,13 @@ import {
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { decodedEqual } from '../../machinery/equality.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
-import { isZero, nonNegative, nonNegativeIntOrPercent, notMoreThan100Percent } from '../core/number-validation.ts'
-import { validateControllerTemplate } from '../core/pod-template-validation.ts'
+import {
+  isZero,
+  nonNegative,
+  nonNegativeIntOrPercent,
+  notMoreThan100Percent,
+} from '../core/fields/number-validation.ts'
+import { validateControllerTemplate } from '../core/pod-template/pod-template-validation.ts'
 import { selectedTemplateErrors } from './selector-validation.ts'
 
 /** Upstream uses the same messages for ReplicaSets. */

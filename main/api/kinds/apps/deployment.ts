@@ -1,10 +1,10 @@
 import type { Deployment } from '../../generated/types.ts'
 import { formatLabelSelector, formatSelector, selectorOf } from '../../machinery/labels.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
-import { disabledPodFields } from '../core/disabled-pod-fields.ts'
-import { defaultPodTemplate } from '../core/pod-defaults.ts'
-import { templateColumns } from '../core/pod-template-columns.ts'
-import { namedTemplateWarnings } from '../core/pod-warnings.ts'
+import { disabledPodFields } from '../core/pod/disabled-pod-fields.ts'
+import { defaultPodTemplate } from '../core/pod/pod-defaults.ts'
+import { templateColumns } from '../core/pod-template/pod-template-columns.ts'
+import { namedTemplateWarnings } from '../core/pod/pod-warnings.ts'
 import { ageColumn, column, nameColumn, wideColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
 import type { Health } from '../kind.ts'
@@ -15,7 +15,7 @@ import {
   validateDeploymentUpdate,
 } from './deployment-validation.ts'
 import { replicasHealth } from './replicas-health.ts'
-import { podSpecNotes } from '../core/pod-notes.ts'
+import { podSpecNotes } from '../core/pod/pod-notes.ts'
 
 const status = 'io.k8s.api.apps.v1.DeploymentStatus'
 

@@ -2,7 +2,7 @@ import type { LabelSelector, PodTemplateSpec } from '../../generated/types.ts'
 import { fieldInvalid, fieldRequired } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { matchesSelector, selectorOf, sortedLabels } from '../../machinery/labels.ts'
-import { validateLabelSelector } from '../core/label-validation.ts'
+import { validateLabelSelector } from '../core/fields/label-validation.ts'
 
 /** Upstream's error messages for a workload's selector. */
 export interface SelectorTexts {

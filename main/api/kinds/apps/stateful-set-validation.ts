@@ -10,10 +10,15 @@ import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { decodedEqual } from '../../machinery/equality.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
 import { isDns1123Label } from '../../machinery/names.ts'
-import { validateAnnotations, validateLabels } from '../core/label-validation.ts'
-import { isZero, nonNegative, nonNegativeIntOrPercent, notMoreThan100Percent } from '../core/number-validation.ts'
-import { claimSpecErrors } from '../core/persistent-volume-claim-validation.ts'
-import { longRunningErrors, validatePodTemplate } from '../core/pod-template-validation.ts'
+import { validateAnnotations, validateLabels } from '../core/fields/label-validation.ts'
+import {
+  isZero,
+  nonNegative,
+  nonNegativeIntOrPercent,
+  notMoreThan100Percent,
+} from '../core/fields/number-validation.ts'
+import { claimSpecErrors } from '../core/volume/persistent-volume-claim-validation.ts'
+import { longRunningErrors, validatePodTemplate } from '../core/pod-template/pod-template-validation.ts'
 import { selectedTemplateErrors } from './selector-validation.ts'
 
 /** Immutable fields are validated only on create (`isNew`). */

@@ -2,12 +2,12 @@ import type { PersistentVolumeClaim, StatefulSet } from '../../generated/types.t
 import { fieldPath } from '../../machinery/field-error.ts'
 import { formatSelector, selectorOf } from '../../machinery/labels.ts'
 import { isDns1123Label } from '../../machinery/names.ts'
-import { disabledPodFields } from '../core/disabled-pod-fields.ts'
-import { defaultPodTemplate } from '../core/pod-defaults.ts'
-import { templateColumns } from '../core/pod-template-columns.ts'
-import { templateWarnings } from '../core/pod-warnings.ts'
-import { canonicalizeResources } from '../core/resource-defaults.ts'
-import { claimSizeWarnings } from '../core/volume-warnings.ts'
+import { disabledPodFields } from '../core/pod/disabled-pod-fields.ts'
+import { defaultPodTemplate } from '../core/pod/pod-defaults.ts'
+import { templateColumns } from '../core/pod-template/pod-template-columns.ts'
+import { templateWarnings } from '../core/pod/pod-warnings.ts'
+import { canonicalizeResources } from '../core/resources/resource-defaults.ts'
+import { claimSizeWarnings } from '../core/volume/volume-warnings.ts'
 import { ageColumn, column, nameColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
 import { keepStatus, statusSubresource, isRewritten } from '../spec-and-status.ts'
@@ -17,7 +17,7 @@ import {
   validateStatefulSetStatusUpdate,
   validateStatefulSetUpdate,
 } from './stateful-set-validation.ts'
-import { podSpecNotes } from '../core/pod-notes.ts'
+import { podSpecNotes } from '../core/pod/pod-notes.ts'
 import { isGateOn } from '../serving-release.ts'
 
 function defaultStatefulSet(set: StatefulSet): void {

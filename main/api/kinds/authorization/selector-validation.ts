@@ -6,7 +6,7 @@ import type { FieldSelectorRequirement, LabelSelectorRequirement, ResourceAttrib
 import { fieldForbidden, fieldInvalid, fieldPath, fieldRequired } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { isLabelValue } from '../../machinery/names.ts'
-import { labelKeyErrors } from '../core/label-validation.ts'
+import { labelKeyErrors } from '../core/fields/label-validation.ts'
 
 type Requirement = FieldSelectorRequirement | LabelSelectorRequirement
 

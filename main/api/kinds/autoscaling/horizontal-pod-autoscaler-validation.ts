@@ -18,9 +18,9 @@ import {
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { isDns1123Label, isPathSegmentName } from '../../machinery/names.ts'
 import { parseQuantity } from '../../machinery/quantity.ts'
-import { nonNegative } from '../core/number-validation.ts'
-import { nonNegativeQuantity } from '../core/quantity-validation.ts'
-import { containerResourceNameErrors } from '../core/resource-names.ts'
+import { nonNegative } from '../core/fields/number-validation.ts'
+import { nonNegativeQuantity } from '../core/fields/quantity-validation.ts'
+import { containerResourceNameErrors } from '../core/resources/resource-names.ts'
 import { isGateOn } from '../serving-release.ts'
 
 const metricTypes = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource']

@@ -11,7 +11,7 @@ import {
 } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { isQualifiedName } from '../../machinery/names.ts'
-import { nonNegative } from '../core/number-validation.ts'
+import { nonNegative } from '../core/fields/number-validation.ts'
 import { countIndexes } from './index-ranges.ts'
 
 const rulesMax = 20

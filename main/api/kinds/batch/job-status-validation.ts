@@ -15,7 +15,7 @@ import {
 } from '../../machinery/field-error.ts'
 import type { FieldError } from '../../machinery/field-error.ts'
 import { parseTime } from '../../machinery/time.ts'
-import { nonNegative } from '../core/number-validation.ts'
+import { nonNegative } from '../core/fields/number-validation.ts'
 import { countIndexes, firstCommonIndex } from './index-ranges.ts'
 
 const at = fieldPath('status')

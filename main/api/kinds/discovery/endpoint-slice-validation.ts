@@ -10,8 +10,8 @@ import {
 } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { isDns1123Label, isDns1123Subdomain, isLabelValue, isQualifiedName } from '../../machinery/names.ts'
-import { nonSpecialIpErrors } from '../core/endpoints-validation.ts'
-import { ipErrors, isIpv4, isIpv6 } from '../core/ip-validation.ts'
+import { nonSpecialIpErrors } from '../core/service/endpoints-validation.ts'
+import { ipErrors, isIpv4, isIpv6 } from '../core/fields/ip-validation.ts'
 import { canonicalIpErrors } from '../networking/ip-ranges.ts'
 
 const addressTypes = ['FQDN', 'IPv4', 'IPv6']

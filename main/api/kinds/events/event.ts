@@ -5,8 +5,8 @@ import type { FieldError } from '../../machinery/field-error.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
 import { columnOf } from '../columns.ts'
-import { eventErrors } from '../core/event-validation.ts'
-import { eventKind } from '../core/event.ts'
+import { eventErrors } from '../core/cluster/event-validation.ts'
+import { eventKind } from '../core/cluster/event.ts'
 import { defineKind, unsupportedField } from '../kind.ts'
 
 /** Core Event -> events.k8s.io Event. Only field names differ. */

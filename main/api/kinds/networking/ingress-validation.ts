@@ -14,9 +14,9 @@ import {
   isValidPortNumber,
   isWildcardDns1123Subdomain,
 } from '../../machinery/names.ts'
-import { ipErrors } from '../core/ip-validation.ts'
+import { ipErrors } from '../core/fields/ip-validation.ts'
 import { parseIp } from './ip-ranges.ts'
-import { serviceNameErrors } from '../core/service-name.ts'
+import { serviceNameErrors } from '../core/service/service-name.ts'
 
 /** The deprecated annotation that predates ingressClassName. */
 export const ingressClassAnnotation = 'kubernetes.io/ingress.class'

@@ -9,7 +9,7 @@ import {
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { formatLabelSelector } from '../../machinery/labels.ts'
 import { isDns1123Subdomain, isValidPortName, isValidPortNumber } from '../../machinery/names.ts'
-import { validateLabelSelector } from '../core/label-validation.ts'
+import { validateLabelSelector } from '../core/fields/label-validation.ts'
 import { ageColumn, column, nameColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
 import { cidrWarnings, isStrictSubset, parseCidr, legacyCidrErrors } from './ip-ranges.ts'

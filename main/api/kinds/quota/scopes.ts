@@ -6,7 +6,7 @@ import type {
   ResourceQuota,
   ScopedResourceSelectorRequirement,
 } from '../../generated/types.ts'
-import { podQosClass } from '../core/pod-qos.ts'
+import { podQosClass } from '../core/pod/pod-qos.ts'
 
 /** A quota's scopes and scope selector as one list. */
 export function scopesOf({ spec }: Pick<ResourceQuota, 'spec'>): ScopedResourceSelectorRequirement[] {

@@ -4,7 +4,7 @@ import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
 import { isDns1123Subdomain, isPathSegmentName } from '../../machinery/names.ts'
 import { jsonEqual } from '../../machinery/equality.ts'
-import { validateLabelSelector } from '../core/label-validation.ts'
+import { validateLabelSelector } from '../core/fields/label-validation.ts'
 
 export const rbacGroup = 'rbac.authorization.k8s.io'
 

@@ -28,7 +28,7 @@ import { byteLength, quote } from '../../machinery/go-text.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
 import { validateConditions } from '../condition-validation.ts'
-import { nodeSelectorErrors } from '../core/affinity-validation.ts'
+import { nodeSelectorErrors } from '../core/pod/affinity-validation.ts'
 import { ipText, parseCidr } from '../networking/ip-ranges.ts'
 import {
   bindingErrors,

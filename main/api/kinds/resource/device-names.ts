@@ -21,7 +21,7 @@ import {
   isDns1123Subdomain,
   isLabelValue,
 } from '../../machinery/names.ts'
-import { labelKeyErrors } from '../core/label-validation.ts'
+import { labelKeyErrors } from '../core/fields/label-validation.ts'
 
 const idBytesMax = 32
 /** A domain, a slash and an identifier. */

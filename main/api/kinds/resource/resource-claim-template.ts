@@ -4,7 +4,7 @@ import { fieldInvalid, fieldIsImmutable, fieldPath } from '../../machinery/field
 import type { FieldError } from '../../machinery/field-error.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
 import { isDns1123Subdomain } from '../../machinery/names.ts'
-import { templateMetadataErrors } from '../core/template-metadata-validation.ts'
+import { templateMetadataErrors } from '../core/pod-template/template-metadata-validation.ts'
 import { ageColumn, nameColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
 import { defaultClaimSpec } from './claim-defaults.ts'

@@ -32,7 +32,7 @@ import {
   subtractQuantities,
   valueOf,
 } from '../../machinery/quantity.ts'
-import { nodeSelectorErrors } from '../core/affinity-validation.ts'
+import { nodeSelectorErrors } from '../core/pod/affinity-validation.ts'
 import {
   bindingErrors,
   driverNameErrors,

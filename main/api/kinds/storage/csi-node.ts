@@ -12,8 +12,8 @@ import { byteLength } from '../../machinery/go-text.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
 import { isDns1123Subdomain, isQualifiedName } from '../../machinery/names.ts'
 import { ageColumn, integerColumn, nameColumn } from '../columns.ts'
-import { nonNegative } from '../core/number-validation.ts'
-import { csiDriverNameErrors } from '../core/volume-source-validation.ts'
+import { nonNegative } from '../core/fields/number-validation.ts'
+import { csiDriverNameErrors } from '../core/volume/volume-source-validation.ts'
 import { defineKind } from '../kind.ts'
 
 const nodeIdBytesMax = 256

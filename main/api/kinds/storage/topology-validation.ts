@@ -1,7 +1,7 @@
 import type { TopologySelectorTerm } from '../../generated/types.ts'
 import { fieldDuplicate, fieldRequired } from '../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
-import { labelKeyErrors } from '../core/label-validation.ts'
+import { labelKeyErrors } from '../core/fields/label-validation.ts'
 
 /** Validates allowedTopologies, whose terms must be unique. */
 export function topologyErrors(terms: readonly TopologySelectorTerm[] | undefined, path: FieldPath): FieldError[] {

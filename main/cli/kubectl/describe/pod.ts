@@ -1,5 +1,5 @@
 import type { Container, Pod } from '../../../api/generated/types.ts'
-import { podQosClass } from '../../../api/kinds/core/pod-qos.ts'
+import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
 import { ageOf } from '../../../api/machinery/time.ts'
 import { describeContainers, describeResources } from './containers.ts'

@@ -167,7 +167,7 @@ describe('ResourceQuota admission', () => {
     const { call, usage, settle, client } = await start({ pods: '3' })
     expect((await call('POST', `${base}/pods?dryRun=All`, pod('dry'))).status).toBe(201)
     expect(await usage()).toEqual({ pods: '0' })
-    const { podKind } = await import('../../../api/kinds/core/pod.ts')
+    const { podKind } = await import('../../../api/kinds/core/pod/pod.ts')
     const api = client()
     const outcomes = await settle(
       Promise.allSettled(

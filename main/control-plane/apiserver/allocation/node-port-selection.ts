@@ -1,5 +1,5 @@
 import type { Service, ServicePort } from '../../../api/generated/types.ts'
-import { needsHealthCheckPort, needsNodePort } from '../../../api/kinds/core/service-defaults.ts'
+import { needsHealthCheckPort, needsNodePort } from '../../../api/kinds/core/service/service-defaults.ts'
 import { fieldInvalid } from '../../../api/machinery/field-error.ts'
 import type { FieldError } from '../../../api/machinery/field-error.ts'
 import { internalError, invalid } from '../../../api/machinery/status-error.ts'

@@ -4,7 +4,7 @@ import {
   needsNodePort,
   normalizeClusterIps,
   patchAllocatedValues,
-} from '../../../api/kinds/core/service-defaults.ts'
+} from '../../../api/kinds/core/service/service-defaults.ts'
 import { fieldInvalid } from '../../../api/machinery/field-error.ts'
 import { addressAt, ipText, parseCidr } from '../../../api/machinery/ip.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'

@@ -1,5 +1,5 @@
 import type { Service } from '../../../api/generated/types.ts'
-import { clusterIpErrors } from '../../../api/kinds/core/service-validation.ts'
+import { clusterIpErrors } from '../../../api/kinds/core/service/service-validation.ts'
 import { fieldInvalid, fieldPath, type FieldError } from '../../../api/machinery/field-error.ts'
 
 export type IpFamily = 'IPv4' | 'IPv6'

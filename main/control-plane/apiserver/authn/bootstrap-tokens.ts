@@ -1,5 +1,5 @@
 import type { Secret } from '../../../api/generated/types.ts'
-import { decodeBase64 } from '../../../api/kinds/core/base64.ts'
+import { decodeBase64 } from '../../../api/kinds/core/config/base64.ts'
 import { parseTime } from '../../../api/machinery/time.ts'
 import type { ObjectLookup } from './object-lookup.ts'
 import type { TokenAuthenticator, TokenOutcome } from './token-authenticator.ts'

@@ -1,6 +1,6 @@
 import type { Secret, ServiceAccount } from '../../../api/generated/types.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
-import { encodeBase64 } from '../../../api/kinds/core/base64.ts'
+import { encodeBase64 } from '../../../api/kinds/core/config/base64.ts'
 import type { ObjectLookup } from './object-lookup.ts'
 import type { TokenReader } from './token-claims.ts'
 import type { Annotate, TokenAuthenticator, TokenOutcome } from './token-authenticator.ts'

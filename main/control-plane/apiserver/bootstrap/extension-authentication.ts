@@ -1,4 +1,4 @@
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
 import type { ConfigMap } from '../../../api/generated/types.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { frontProxyName } from '../aggregation/front-proxy.ts'

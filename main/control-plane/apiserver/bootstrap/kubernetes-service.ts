@@ -1,6 +1,6 @@
 import type { Endpoints, EndpointSlice, Service } from '../../../api/generated/types.ts'
-import { endpointsKind } from '../../../api/kinds/core/endpoints.ts'
-import { serviceKind } from '../../../api/kinds/core/service.ts'
+import { endpointsKind } from '../../../api/kinds/core/service/endpoints.ts'
+import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { endpointSliceKind } from '../../../api/kinds/discovery/endpoint-slice.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { isInvalid } from '../../../api/machinery/status-error.ts'

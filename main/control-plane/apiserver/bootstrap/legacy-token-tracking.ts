@@ -1,5 +1,5 @@
 import type { ConfigMap } from '../../../api/generated/types.ts'
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
 import { isNotFound, statusOf } from '../../../api/machinery/status-error.ts'
 import { formatTime, parseTime } from '../../../api/machinery/time.ts'
 import type { Process } from '../../../kernel/machine.ts'

@@ -1,4 +1,4 @@
-import { namespaceKind } from '../../../api/kinds/core/namespace.ts'
+import { namespaceKind } from '../../../api/kinds/core/cluster/namespace.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import type { Namespace } from '../../../api/generated/types.ts'
 import type { OwnObjects } from './own-objects.ts'

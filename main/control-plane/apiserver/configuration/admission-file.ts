@@ -1,7 +1,7 @@
 /** Parses --admission-control-config-file into per-plugin settings, decoded as each upstream plugin does. */
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import type { Toleration } from '../../../api/generated/types.ts'
-import { validateTolerations } from '../../../api/kinds/core/toleration-validation.ts'
+import { validateTolerations } from '../../../api/kinds/core/pod/toleration-validation.ts'
 import {
   fieldErrorsText,
   fieldErrorText,

@@ -3,7 +3,7 @@ import {
   defaultTokenRequest,
   serviceAccountKind,
   validateTokenRequest,
-} from '../../../api/kinds/core/service-account.ts'
+} from '../../../api/kinds/core/config/service-account.ts'
 import { defineKind } from '../../../api/kinds/kind.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { fieldInvalid } from '../../../api/machinery/field-error.ts'

@@ -236,7 +236,7 @@ describe('writes', () => {
   it('that are concurrent are all applied', async () => {
     const { call, client, settle } = await startServer()
     await call('POST', configMaps, configMap('raced'))
-    const { configMapKind } = await import('../../../api/kinds/core/config-map.ts')
+    const { configMapKind } = await import('../../../api/kinds/core/config/config-map.ts')
     await settle(
       Promise.all(
         Array.from({ length: 20 }, (_, index) =>

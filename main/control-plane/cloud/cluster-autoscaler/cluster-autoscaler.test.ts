@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { defineController, type ControllerDefinition } from '../../../api/client/controller.ts'
 import type { Node, Pod, PodDisruptionBudget } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { podDisruptionBudgetKind } from '../../../api/kinds/policy/pod-disruption-budget.ts'
 import {
   atEveryWrite,

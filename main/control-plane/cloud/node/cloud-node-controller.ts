@@ -1,6 +1,6 @@
 import { defineController, type ControllerDefinition } from '../../../api/client/controller.ts'
 import type { Node, NodeAddress } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import type { Instance } from '../cloud-api.ts'

@@ -1,6 +1,6 @@
 import { defineController, type ControllerDefinition } from '../../../api/client/controller.ts'
 import type { Node } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import type { Cloud } from '../cloud-client.ts'

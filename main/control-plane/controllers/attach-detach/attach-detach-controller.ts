@@ -10,10 +10,10 @@ import type {
   Pod,
   VolumeAttachment,
 } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { csiDriverKind } from '../../../api/kinds/storage/csi-driver.ts'
 import { volumeAttachmentKind } from '../../../api/kinds/storage/volume-attachment.ts'
 import { hasCondition } from '../../../api/machinery/conditions.ts'

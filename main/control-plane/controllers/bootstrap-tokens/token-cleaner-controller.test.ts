@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Secret } from '../../../api/generated/types.ts'
-import { secretKind } from '../../../api/kinds/core/secret.ts'
+import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { testEpoch } from '../../../api/client/testing/test-process.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import { controllerBench } from '../testing/controller-bench.ts'

@@ -1,7 +1,7 @@
 import { defineController } from '../../../api/client/controller.ts'
 import type { Secret } from '../../../api/generated/types.ts'
-import { decodeBase64 } from '../../../api/kinds/core/base64.ts'
-import { secretKind } from '../../../api/kinds/core/secret.ts'
+import { decodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { parseTime } from '../../../api/machinery/time.ts'
 

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { DaemonSet, Pod } from '../../../api/generated/types.ts'
 import { controllerRevisionKind } from '../../../api/kinds/apps/controller-revision.ts'
 import { daemonSetKind } from '../../../api/kinds/apps/daemon-set.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { isPodReady } from '../../../api/machinery/pod.ts'
 import {
   atEveryWrite,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { DeviceTaint, DeviceToleration, Pod, ResourceClaim, ResourceSlice } from '../../../api/generated/types.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { resourceClaimKind } from '../../../api/kinds/resource/resource-claim.ts'
 import { resourceSliceKind } from '../../../api/kinds/resource/resource-slice.ts'
 import { formatTime } from '../../../api/machinery/time.ts'

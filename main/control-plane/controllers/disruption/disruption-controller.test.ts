@@ -9,7 +9,7 @@ import type {
 import { deploymentKind } from '../../../api/kinds/apps/deployment.ts'
 import { replicaSetKind } from '../../../api/kinds/apps/replica-set.ts'
 import { jobKind } from '../../../api/kinds/batch/job.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { podDisruptionBudgetKind } from '../../../api/kinds/policy/pod-disruption-budget.ts'
 import { controllerReference, type KubeObject } from '../../../api/machinery/object.ts'
 import { formatTime } from '../../../api/machinery/time.ts'

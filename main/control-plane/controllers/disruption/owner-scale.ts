@@ -10,7 +10,7 @@ import type {
 import { deploymentKind } from '../../../api/kinds/apps/deployment.ts'
 import { replicaSetKind } from '../../../api/kinds/apps/replica-set.ts'
 import { statefulSetKind } from '../../../api/kinds/apps/stateful-set.ts'
-import { replicationControllerKind } from '../../../api/kinds/core/replication-controller.ts'
+import { replicationControllerKind } from '../../../api/kinds/core/pod-template/replication-controller.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { controllerOf, groupResourceText, parseGroupVersion, type KubeObject } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Endpoints, EndpointSlice, Service } from '../../../api/generated/types.ts'
-import { endpointsKind } from '../../../api/kinds/core/endpoints.ts'
-import { serviceKind } from '../../../api/kinds/core/service.ts'
+import { endpointsKind } from '../../../api/kinds/core/service/endpoints.ts'
+import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { endpointSliceKind } from '../../../api/kinds/discovery/endpoint-slice.ts'
 import {
   atEveryWrite,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod, Service } from '../../../api/generated/types.ts'
-import { endpointsKind } from '../../../api/kinds/core/endpoints.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
-import { serviceKind } from '../../../api/kinds/core/service.ts'
+import { endpointsKind } from '../../../api/kinds/core/service/endpoints.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
+import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { endpointSliceKind } from '../../../api/kinds/discovery/endpoint-slice.ts'
 import { endpointsController } from '../endpoints/endpoints-controller.ts'
 import {

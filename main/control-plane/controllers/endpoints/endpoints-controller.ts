@@ -8,10 +8,10 @@ import type {
   Service,
   ServicePort,
 } from '../../../api/generated/types.ts'
-import { endpointsKind } from '../../../api/kinds/core/endpoints.ts'
-import { repackSubsets } from '../../../api/kinds/core/endpoints-subsets.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
-import { serviceKind } from '../../../api/kinds/core/service.ts'
+import { endpointsKind } from '../../../api/kinds/core/service/endpoints.ts'
+import { repackSubsets } from '../../../api/kinds/core/service/endpoints-subsets.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
+import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { isPodReady, targetPortOf } from '../../../api/machinery/pod.ts'

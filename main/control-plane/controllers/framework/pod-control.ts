@@ -1,6 +1,6 @@
 import type { ApiClient, EventRecorder } from '../../../api/client/contract.ts'
 import type { ObjectMeta, Pod, PodTemplateSpec } from '../../../api/generated/types.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { isDns1123Subdomain, maskTrailingDash } from '../../../api/machinery/names.ts'
 import { controllerReference, type KubeObject } from '../../../api/machinery/object.ts'
 import { hasCause, isNotFound } from '../../../api/machinery/status-error.ts'

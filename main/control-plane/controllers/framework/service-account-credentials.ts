@@ -1,6 +1,6 @@
 import type { TokenRequest } from '../../../api/generated/types.ts'
 import type { ApiClient } from '../../../api/client/contract.ts'
-import { serviceAccountKind } from '../../../api/kinds/core/service-account.ts'
+import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
 import { isAlreadyExists } from '../../../api/machinery/status-error.ts'
 import { parseTime } from '../../../api/machinery/time.ts'
 import type { HttpRequest, HttpResponse, HttpStream, HttpTransport, RequestOptions } from '../../../kernel/http.ts'

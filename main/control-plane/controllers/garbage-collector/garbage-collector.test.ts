@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ConfigMap, OwnerReference } from '../../../api/generated/types.ts'
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
-import { namespaceKind } from '../../../api/kinds/core/namespace.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
+import { namespaceKind } from '../../../api/kinds/core/cluster/namespace.ts'
 import { ownerReference } from '../../../api/machinery/object.ts'
 import {
   atEveryWrite,

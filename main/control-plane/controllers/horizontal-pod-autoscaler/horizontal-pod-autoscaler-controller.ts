@@ -13,7 +13,7 @@ import type {
   V2MetricStatus,
 } from '../../../api/generated/types.ts'
 import { horizontalPodAutoscalerKind } from '../../../api/kinds/autoscaling/horizontal-pod-autoscaler.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { withCondition, hasCondition } from '../../../api/machinery/conditions.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'

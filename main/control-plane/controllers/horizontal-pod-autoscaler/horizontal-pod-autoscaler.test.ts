@@ -7,7 +7,7 @@ import type {
 } from '../../../api/generated/types.ts'
 import { deploymentKind } from '../../../api/kinds/apps/deployment.ts'
 import { horizontalPodAutoscalerKind } from '../../../api/kinds/autoscaling/horizontal-pod-autoscaler.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import {
   benchFaults,

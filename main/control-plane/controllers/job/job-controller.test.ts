@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Job, JobSpec, Pod } from '../../../api/generated/types.ts'
 import { jobKind } from '../../../api/kinds/batch/job.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { isPodActive } from '../../../api/machinery/pod.ts'
 import { formatTime, timeOr0 } from '../../../api/machinery/time.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
-import { namespaceKind } from '../../../api/kinds/core/namespace.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
-import { serviceAccountKind } from '../../../api/kinds/core/service-account.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
+import { namespaceKind } from '../../../api/kinds/core/cluster/namespace.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
+import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
 import { rootCertificatePublisher } from '../service-account/root-certificate-publisher.ts'
 import { serviceAccountController } from '../service-account/service-account-controller.ts'
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { atEveryWrite, benchFaults, controllerBench, seedNode, testNode } from '../testing/controller-bench.ts'
 import { CidrPool } from './cidr-pool.ts'
 import { nodeIpamController } from './node-ipam-controller.ts'

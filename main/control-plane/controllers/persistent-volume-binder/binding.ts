@@ -4,7 +4,7 @@ import type {
   PersistentVolumeClaimStatus,
   StorageClass,
 } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { cachedSelectorOf, matchesSelector } from '../../../api/machinery/labels.ts'

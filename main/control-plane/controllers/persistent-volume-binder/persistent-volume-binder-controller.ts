@@ -1,6 +1,6 @@
 import { defineController } from '../../../api/client/controller.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { keyOf, objectKey } from '../../../api/machinery/object.ts'
 import { ClaimSync } from './claim-sync.ts'
 import { BinderStore } from './store.ts'

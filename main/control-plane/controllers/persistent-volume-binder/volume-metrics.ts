@@ -1,6 +1,6 @@
 import type { Informer } from '../../../api/client/contract.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
 import { tally, type MetricSet } from '../../../api/machinery/metrics/metric-set.ts'
 import type { Labels } from '../../../api/machinery/metrics/page.ts'
 

@@ -1,7 +1,7 @@
 import { defineController } from '../../../api/client/controller.ts'
 import type { PersistentVolumeClaim } from '../../../api/generated/types.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { compareQuantities, mustParseQuantity } from '../../../api/machinery/quantity.ts'
 

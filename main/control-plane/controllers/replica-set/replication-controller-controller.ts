@@ -1,4 +1,4 @@
-import { replicationControllerKind } from '../../../api/kinds/core/replication-controller.ts'
+import { replicationControllerKind } from '../../../api/kinds/core/pod-template/replication-controller.ts'
 import { selectorFromSet } from '../../../api/machinery/labels.ts'
 import { replicaController } from './replica-core.ts'
 

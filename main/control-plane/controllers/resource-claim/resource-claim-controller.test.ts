@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Pod, ResourceClaim, ResourceClaimTemplate } from '../../../api/generated/types.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { resourceClaimTemplateKind } from '../../../api/kinds/resource/resource-claim-template.ts'
 import { resourceClaimKind } from '../../../api/kinds/resource/resource-claim.ts'
 import {

@@ -8,7 +8,7 @@ import type {
   ResourceClaim,
   ResourceClaimTemplate,
 } from '../../../api/generated/types.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { resourceClaimTemplateKind } from '../../../api/kinds/resource/resource-claim-template.ts'
 import { resourceClaimKind } from '../../../api/kinds/resource/resource-claim.ts'
 import { quote } from '../../../api/machinery/go-text.ts'

@@ -1,7 +1,7 @@
 import { defineController } from '../../../api/client/controller.ts'
 import type { Informer } from '../../../api/client/contract.ts'
 import type { ResourceQuota } from '../../../api/generated/types.ts'
-import { resourceQuotaKind } from '../../../api/kinds/core/resource-quota.ts'
+import { resourceQuotaKind } from '../../../api/kinds/core/resources/resource-quota.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { quotaEvaluator } from '../../../api/kinds/quota/evaluator.ts'
 import { kindsOf } from '../../../api/kinds/registry.ts'

@@ -1,6 +1,6 @@
 import { defineController, type ControllerDefinition } from '../../../api/client/controller.ts'
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
-import { namespaceKind } from '../../../api/kinds/core/namespace.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
+import { namespaceKind } from '../../../api/kinds/core/cluster/namespace.ts'
 import { exponentialBounds } from '../../../api/machinery/metrics/buckets.ts'
 import { hasCause, isAlreadyExists, isNotFound, StatusError } from '../../../api/machinery/status-error.ts'
 

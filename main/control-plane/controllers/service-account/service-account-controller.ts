@@ -1,6 +1,6 @@
 import { defineController } from '../../../api/client/controller.ts'
-import { namespaceKind } from '../../../api/kinds/core/namespace.ts'
-import { serviceAccountKind } from '../../../api/kinds/core/service-account.ts'
+import { namespaceKind } from '../../../api/kinds/core/cluster/namespace.ts'
+import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
 import { hasCause, isAlreadyExists } from '../../../api/machinery/status-error.ts'
 
 const defaultName = 'default'

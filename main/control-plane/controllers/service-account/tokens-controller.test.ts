@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Secret, ServiceAccount } from '../../../api/generated/types.ts'
-import { decodeBase64 } from '../../../api/kinds/core/base64.ts'
-import { secretKind } from '../../../api/kinds/core/secret.ts'
-import { serviceAccountKind } from '../../../api/kinds/core/service-account.ts'
+import { decodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { secretKind } from '../../../api/kinds/core/config/secret.ts'
+import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
 import { atEveryWrite, benchFaults, controllerBench } from '../testing/controller-bench.ts'
 import { tokensController } from './tokens-controller.ts'
 

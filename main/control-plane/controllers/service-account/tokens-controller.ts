@@ -1,8 +1,8 @@
 import { defineController, type ControllerDefinition } from '../../../api/client/controller.ts'
 import type { Secret, ServiceAccount } from '../../../api/generated/types.ts'
-import { encodeBase64 } from '../../../api/kinds/core/base64.ts'
-import { secretKind } from '../../../api/kinds/core/secret.ts'
-import { serviceAccountKind } from '../../../api/kinds/core/service-account.ts'
+import { encodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { secretKind } from '../../../api/kinds/core/config/secret.ts'
+import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
 import { keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 

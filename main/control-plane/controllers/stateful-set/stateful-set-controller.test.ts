@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { StatefulSet } from '../../../api/generated/types.ts'
 import { controllerRevisionKind } from '../../../api/kinds/apps/controller-revision.ts'
 import { statefulSetKind } from '../../../api/kinds/apps/stateful-set.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { isPodReady } from '../../../api/machinery/pod.ts'
 import {
   atEveryWrite,

@@ -9,9 +9,9 @@ import type {
   Pod,
   StorageClass,
 } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { csiNodeKind } from '../../../api/kinds/storage/csi-node.ts'
 import { csiVolumeName } from '../../../api/machinery/csi-volume-name.ts'
 import { csiService, type RpcService } from '../../../api/contracts/csi.ts'

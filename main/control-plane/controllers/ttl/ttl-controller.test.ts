@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Node } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { controllerBench, seedNode, testNode } from '../testing/controller-bench.ts'
 import { ttlController } from './ttl-controller.ts'
 

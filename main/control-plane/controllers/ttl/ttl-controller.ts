@@ -1,5 +1,5 @@
 import { defineController } from '../../../api/client/controller.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 
 export const ttlAnnotation = 'node.alpha.kubernetes.io/ttl'

@@ -1,7 +1,7 @@
 import { defineController } from '../../../api/client/controller.ts'
 import type { PersistentVolumeClaim, Pod } from '../../../api/generated/types.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import {
   hasFinalizer,
   isControlledBy,

@@ -1,6 +1,6 @@
 import { defineController } from '../../../api/client/controller.ts'
 import type { PersistentVolume } from '../../../api/generated/types.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { hasFinalizer, withFinalizer, withoutFinalizer } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 

@@ -5,9 +5,9 @@ import type {
   Pod,
   VolumeAttributesClass,
 } from '../../../api/generated/types.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { volumeAttributesClassKind } from '../../../api/kinds/storage/volume-attributes-class.ts'
 import { atEveryWrite, benchFaults, controllerBench, type BenchOptions } from '../testing/controller-bench.ts'
 import { claimingPod, testClaim, testVolume } from '../testing/storage-objects.ts'

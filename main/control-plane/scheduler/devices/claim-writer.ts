@@ -5,7 +5,7 @@ import type {
   Pod,
   ResourceClaim,
 } from '../../../api/generated/types.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { resourceClaimKind } from '../../../api/kinds/resource/resource-claim.ts'
 import { hasFinalizer, keyOf } from '../../../api/machinery/object.ts'
 import { isConflict } from '../../../api/machinery/status-error.ts'

@@ -1,5 +1,5 @@
 import type { ApiClient } from '../../../api/client/contract.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import type { Plugin } from '../framework/plugin.ts'
 import { failed } from '../framework/status.ts'
 

@@ -1,5 +1,5 @@
 import type { CSINode, Pod } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { isControlledBy, keyOf } from '../../../api/machinery/object.ts'
 import type { QueueingHint } from '../framework/cluster-event.ts'

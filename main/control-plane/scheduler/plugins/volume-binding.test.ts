@@ -7,10 +7,10 @@ import type {
   Pod,
   StorageClass,
 } from '../../../api/generated/types.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { storageClassKind } from '../../../api/kinds/storage/storage-class.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'

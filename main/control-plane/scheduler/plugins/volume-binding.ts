@@ -8,7 +8,7 @@ import type {
   Pod,
   StorageClass,
 } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { isControlledBy, keyOf } from '../../../api/machinery/object.ts'

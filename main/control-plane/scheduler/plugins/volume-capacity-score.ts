@@ -1,5 +1,5 @@
 import type { Node, PersistentVolumeClaim } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
 import { bytesOf, valueOf } from '../../../api/machinery/quantity.ts'
 import type { UtilizationPoint } from '../configuration/plugin-arguments.ts'
 import { capacityFor } from '../volumes/storage-capacity.ts'

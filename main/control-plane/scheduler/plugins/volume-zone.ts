@@ -1,5 +1,5 @@
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { QueueingHint } from '../framework/cluster-event.ts'
 import { StateKey } from '../framework/cycle-state.ts'

@@ -8,7 +8,7 @@ import type {
   StorageClass,
   VolumeAttachment,
 } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
 import { keyOf, objectKey, type KubeObject } from '../../../api/machinery/object.ts'
 import type { ObjectSource, VolumeSources } from '../volumes/volume-sources.ts'
 

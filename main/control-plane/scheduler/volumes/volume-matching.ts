@@ -1,5 +1,5 @@
 import type { Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
 import { cachedSelectorOf, matchesSelector } from '../../../api/machinery/labels.ts'
 import { compareQuantities, mustParseQuantity, type Quantity } from '../../../api/machinery/quantity.ts'
 import { nodeMatches } from '../plugins/node-selection.ts'

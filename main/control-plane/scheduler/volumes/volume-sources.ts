@@ -10,9 +10,9 @@ import type {
   StorageClass,
   VolumeAttachment,
 } from '../../../api/generated/types.ts'
-import { storageClassOf } from '../../../api/kinds/core/access-modes.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { csiDriverKind } from '../../../api/kinds/storage/csi-driver.ts'
 import { csiNodeKind } from '../../../api/kinds/storage/csi-node.ts'
 import { csiStorageCapacityKind } from '../../../api/kinds/storage/csi-storage-capacity.ts'

@@ -1,6 +1,6 @@
 import type { ApiClient } from '../../../api/client/contract.ts'
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'

@@ -1,5 +1,5 @@
 import type { Secret } from '../../../api/generated/types.ts'
-import { secretKind } from '../../../api/kinds/core/secret.ts'
+import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { isAlreadyExists } from '../../../api/machinery/status-error.ts'
 import { parseDuration, parseTime, shortHumanDuration, durationError } from '../../../api/machinery/time.ts'
 import { sha256 } from '../../../api/machinery/sha256.ts'

@@ -1,4 +1,4 @@
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import { localEndpoint, type ClusterConfiguration } from '../cluster-configuration.ts'
 import type { Run } from '../run.ts'

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/types.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { etcdClient } from '../../../control-plane/etcd/network-client.ts'
 import { endpointOf } from '../../../node/kubelet/config/credentials.ts'
 import type { ClusterConfiguration } from '../cluster-configuration.ts'

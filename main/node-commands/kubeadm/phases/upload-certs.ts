@@ -1,6 +1,6 @@
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { Secret } from '../../../api/generated/types.ts'
-import { secretKind } from '../../../api/kinds/core/secret.ts'
+import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { group, role, roleBinding, rule } from '../../../api/kinds/rbac/policy-rule.ts'
 import { decodeBase64, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { sha256 } from '../../../api/machinery/sha256.ts'

@@ -1,6 +1,6 @@
 import { daemonSetKind } from '../../../api/kinds/apps/daemon-set.ts'
 import { deploymentKind } from '../../../api/kinds/apps/deployment.ts'
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { kubeadmReleases } from '../../../api/machinery/kubeadm-releases.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'

@@ -1,6 +1,6 @@
 /** What an upgrade reads from the cluster. */
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { storedConfiguration, type ClusterConfiguration } from '../cluster-configuration.ts'
 import type { Run } from '../run.ts'

@@ -1,4 +1,4 @@
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { compareVersions } from '../../../api/machinery/releases.ts'
 import { renewables, renewCertificate } from '../certificate-renewal.ts'
 import type { ClusterConfiguration } from '../cluster-configuration.ts'

@@ -1,6 +1,6 @@
 import type { Job } from '../../../api/generated/types.ts'
 import { jobKind } from '../../../api/kinds/batch/job.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { kubeadmReleases } from '../../../api/machinery/kubeadm-releases.ts'
 import { formatDuration } from '../../../api/machinery/time.ts'
 import { components, manifestPath } from '../phases/control-plane.ts'

@@ -1,5 +1,5 @@
 import { deploymentKind } from '../../../api/kinds/apps/deployment.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { kubeadmReleases } from '../../../api/machinery/kubeadm-releases.ts'
 import { compareVersions, nearestRelease } from '../../../api/machinery/releases.ts'
 import { components } from '../phases/control-plane.ts'

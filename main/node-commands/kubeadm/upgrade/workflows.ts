@@ -1,5 +1,5 @@
 /** `kubeadm upgrade apply` and `kubeadm upgrade node`, as lists of phases. */
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
 import type { ClusterConfiguration } from '../cluster-configuration.ts'
 import { kubeletKubeconfigPath } from '../kubeconfig.ts'
 import { kubeletConfigPath } from '../kubelet-config.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import type { EvictionSettings } from './eviction-manager.ts'
 import { defaultThresholds } from './thresholds.ts'
 import { KubeletBench } from '../testing/bench.ts'

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/types.ts'
-import { podQosClass } from '../../../api/kinds/core/pod-qos.ts'
+import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { ContainerRuntime, MachineFootprint } from '../../cri.ts'
 import type { Rejection } from '../lifecycle/admission.ts'

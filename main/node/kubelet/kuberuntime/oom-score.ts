@@ -1,5 +1,5 @@
 import type { Container, Pod } from '../../../api/generated/types.ts'
-import { podQosClass } from '../../../api/kinds/core/pod-qos.ts'
+import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import { isSidecar } from '../../../api/machinery/pod.ts'
 import { podRequests } from '../../../api/machinery/pod-resources.ts'
 import { quantityValue } from '../../../api/machinery/quantity.ts'

@@ -1,5 +1,5 @@
 import type { Node, Pod } from '../../../api/generated/types.ts'
-import { podQosClass } from '../../../api/kinds/core/pod-qos.ts'
+import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import { admitPod, podRequests } from './admission.ts'
 import { isCriticalPod } from '../eviction/ranking.ts'
 

@@ -1,5 +1,5 @@
 import type { Container, Pod } from '../../../api/generated/types.ts'
-import { podQosClass } from '../../../api/kinds/core/pod-qos.ts'
+import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import { cpuMillis } from '../../../api/machinery/quantity.ts'
 import type { MachineFiles } from '../../machine-files.ts'
 import { isRestartableInit } from '../container/restart-policy.ts'

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/types.ts'
-import { podQosClass } from '../../../api/kinds/core/pod-qos.ts'
+import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import { podLimits, podRequests } from '../../../api/machinery/pod-resources.ts'
 import { cpuMillis, quantityValue } from '../../../api/machinery/quantity.ts'
 import type { ContainerResources } from '../../cri.ts'

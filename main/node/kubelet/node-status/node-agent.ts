@@ -1,7 +1,7 @@
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { Lease, Node } from '../../../api/generated/types.ts'
 import { leaseKind } from '../../../api/kinds/coordination/lease.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { isAlreadyExists, isConflict, isNotFound } from '../../../api/machinery/status-error.ts'
 import { formatDuration } from '../../../api/machinery/time.ts'

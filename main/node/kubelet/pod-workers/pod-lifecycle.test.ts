@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { serveHttp } from '../../../kernel/http.ts'
 import { KubeletBench } from '../testing/bench.ts'
 

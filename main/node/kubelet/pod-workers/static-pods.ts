@@ -1,6 +1,6 @@
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { Node, Pod } from '../../../api/generated/types.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { canonicalJson, fnv32a } from '../../../api/machinery/hash.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import { isAlreadyExists, isNotFound } from '../../../api/machinery/status-error.ts'

@@ -1,5 +1,5 @@
 import type { Container, ContainerStatus, Pod, PodCondition, PodStatus } from '../../../api/generated/types.ts'
-import { podQosClass } from '../../../api/kinds/core/pod-qos.ts'
+import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import { formatTime, timeOr0 } from '../../../api/machinery/time.ts'
 import { podLimits, podRequests } from '../../../api/machinery/pod-resources.ts'
 import { runtimeIdOf } from '../container/container-id.ts'

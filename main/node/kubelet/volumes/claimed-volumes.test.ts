@@ -9,15 +9,15 @@ import type {
   PersistentVolumeSpec,
   VolumeAttachment,
 } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { csiNodeKind } from '../../../api/kinds/storage/csi-node.ts'
 import { csiDriverKind } from '../../../api/kinds/storage/csi-driver.ts'
 import { volumeAttachmentKind } from '../../../api/kinds/storage/volume-attachment.ts'
 import { attachmentName } from '../../../api/machinery/csi-volume-name.ts'
 import { RpcError } from '../../../api/contracts/csi.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../api/kinds/core/persistent-volume.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-volume.ts'
 import { KubeletBench } from '../testing/bench.ts'
 import { FakeCsiDriver } from '../testing/fake-csi-driver.ts'
 

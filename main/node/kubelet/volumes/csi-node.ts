@@ -1,6 +1,6 @@
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { CSINode, Node } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { csiNodeKind } from '../../../api/kinds/storage/csi-node.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'

@@ -8,7 +8,7 @@ import type {
   PersistentVolumeClaim,
   Pod,
 } from '../../../api/generated/types.ts'
-import { secretKind } from '../../../api/kinds/core/secret.ts'
+import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { csiDriverKind } from '../../../api/kinds/storage/csi-driver.ts'
 import { volumeAttachmentKind } from '../../../api/kinds/storage/volume-attachment.ts'
 import { attachmentName, csiVolumeName } from '../../../api/machinery/csi-volume-name.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
-import { configMapKind } from '../../../api/kinds/core/config-map.ts'
-import { secretKind } from '../../../api/kinds/core/secret.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
+import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import type { PodSpec, Volume, VolumeMount } from '../../../api/generated/types.ts'
 import { podsDirectory } from '../../machine-files.ts'
 import { KubeletBench } from '../testing/bench.ts'

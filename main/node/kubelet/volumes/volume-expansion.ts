@@ -1,6 +1,6 @@
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/generated/types.ts'
-import { persistentVolumeClaimKind } from '../../../api/kinds/core/persistent-volume-claim.ts'
+import { persistentVolumeClaimKind } from '../../../api/kinds/core/volume/persistent-volume-claim.ts'
 import { quantityValue } from '../../../api/machinery/quantity.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import type { Clock } from '../../../kernel/clock.ts'

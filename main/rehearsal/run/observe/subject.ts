@@ -11,7 +11,7 @@ import type {
   Service,
   StatefulSet,
 } from '../../../api/generated/types.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { kindFor } from '../../../api/kinds/registry.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'

@@ -1,7 +1,7 @@
 import { BridgeError } from '../../../../preload/contract/bridge.ts'
 import { trafficLimits } from '../../../../preload/contract/traffic.ts'
 import type { Service } from '../../../api/generated/types.ts'
-import { serviceKind } from '../../../api/kinds/core/service.ts'
+import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { PodClients, type Clients } from '../../../live-traffic/clients.ts'
 import type { Entry } from '../../../live-traffic/routes/entries.ts'
 import { Run } from '../../../live-traffic/run.ts'

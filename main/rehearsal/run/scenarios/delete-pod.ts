@@ -1,4 +1,4 @@
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { expectSettled, whileProgressing } from '../observe/subject.ts'
 import { onEach, type Scenario } from './scenario.ts'
 

@@ -1,5 +1,5 @@
 import type { Pod, PodDisruptionBudget } from '../../../api/generated/types.ts'
-import { podKind } from '../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { isNotFound, StatusError } from '../../../api/machinery/status-error.ts'
 import { groupsOf } from '../../input/workloads.ts'
 import type { Stage } from '../observe/stage.ts'

@@ -1,5 +1,5 @@
 import type { Node } from '../../../api/generated/types.ts'
-import { nodeKind } from '../../../api/kinds/core/node.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { hasOneNodePerZone, zoneLabel } from '../../input/cluster-shape.ts'
 import type { Stage } from '../observe/stage.ts'
 import { whileProgressing, type Subject } from '../observe/subject.ts'

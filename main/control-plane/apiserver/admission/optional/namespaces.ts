@@ -1,5 +1,5 @@
 /** Namespace admission plugins that are disabled by default. */
-import { namespaceKind } from '../../../../api/kinds/core/namespace.ts'
+import { namespaceKind } from '../../../../api/kinds/core/cluster/namespace.ts'
 import { notFound } from '../../../../api/machinery/status-error.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
 import type { OwnObjects } from '../../bootstrap/own-objects.ts'

@@ -1,6 +1,6 @@
 import type { Pod, Toleration } from '../../../../api/generated/types.ts'
 import { parseJson } from '../../../../api/machinery/codec/json.ts'
-import { podQosClass } from '../../../../api/kinds/core/pod-qos.ts'
+import { podQosClass } from '../../../../api/kinds/core/pod/pod-qos.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
 import { failure, notFound, StatusError } from '../../../../api/machinery/status-error.ts'
 import type { TolerationSettings } from '../../configuration/admission-file.ts'

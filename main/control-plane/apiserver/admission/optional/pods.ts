@@ -1,6 +1,6 @@
 /** Pod-mutating admission plugins that are disabled by default. */
 import type { Pod, Toleration } from '../../../../api/generated/types.ts'
-import { isExtendedResource } from '../../../../api/kinds/core/resource-names.ts'
+import { isExtendedResource } from '../../../../api/kinds/core/resources/resource-names.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
 import { targetsResource, admissionForbidden } from '../admission.ts'
 import type { AdmissionAttributes, AdmissionPlugin } from '../admission.ts'

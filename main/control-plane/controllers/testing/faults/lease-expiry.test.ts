@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Deployment, Pod } from '../../../../api/generated/types.ts'
 import { deploymentKind } from '../../../../api/kinds/apps/deployment.ts'
-import { podKind } from '../../../../api/kinds/core/pod.ts'
+import { podKind } from '../../../../api/kinds/core/pod/pod.ts'
 import { deploymentController } from '../../deployment/deployment-controller.ts'
 import { replicaSetController } from '../../replica-set/replica-set-controller.ts'
 import { controllerBench, simulateNodes } from '../controller-bench.ts'

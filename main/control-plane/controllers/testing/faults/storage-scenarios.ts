@@ -8,10 +8,10 @@ import type {
   ResourceSlice,
   VolumeAttributesClass,
 } from '../../../../api/generated/types.ts'
-import { nodeKind } from '../../../../api/kinds/core/node.ts'
-import { persistentVolumeClaimKind } from '../../../../api/kinds/core/persistent-volume-claim.ts'
-import { persistentVolumeKind } from '../../../../api/kinds/core/persistent-volume.ts'
-import { podKind } from '../../../../api/kinds/core/pod.ts'
+import { nodeKind } from '../../../../api/kinds/core/cluster/node.ts'
+import { persistentVolumeClaimKind } from '../../../../api/kinds/core/volume/persistent-volume-claim.ts'
+import { persistentVolumeKind } from '../../../../api/kinds/core/volume/persistent-volume.ts'
+import { podKind } from '../../../../api/kinds/core/pod/pod.ts'
 import { resourceClaimTemplateKind } from '../../../../api/kinds/resource/resource-claim-template.ts'
 import { resourceClaimKind } from '../../../../api/kinds/resource/resource-claim.ts'
 import { resourceSliceKind } from '../../../../api/kinds/resource/resource-slice.ts'

@@ -1,0 +1,17 @@
+import { memoize } from '../../../machinery/memoize.ts'
+import { canonicalQuantity } from '../../../machinery/quantity.ts'
+
+const knownCanonical = memoize(canonicalQuantity, 2000)
+
+/** The canonical form of a quantity, cached: `1000m` -> `1`, `0.5` -> `500m`. */
+export function canonical(text: string | number): string {
+  return knownCanonical(String(text))
+}
+
+/** Canonicalizes the quantities of a resource list in place. */
+export function canonicalizeResources(list: { [resource: string]: string } | undefined): void {
+  for (const name in list) {
+    const result = canonical(list[name] as string)
+    if (result !== list[name]) list[name] = result
+  }
+}
