@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
 import { NodeUnderTest } from '../../main/node/runtime/testing/node-under-test.ts'
-import { builtinInterfaces, ownSyntax, refusedBuiltin } from '../../main/programs/shell/builtin-interfaces.ts'
-import { builtins } from '../../main/programs/shell/builtins.ts'
+import { builtinInterfaces, ownSyntax, refusedBuiltin } from '../../main/programs/shell/builtins/builtin-interfaces.ts'
+import { builtins } from '../../main/programs/shell/builtins/builtins.ts'
 
 /** Compares the shells' tables of builtins and options with the installed bash, dash and BusyBox ash. */
 

@@ -1,4 +1,4 @@
-import { invalidOption } from './builtin.ts'
+import { invalidOption } from './builtins/builtin.ts'
 import { optionOfLetter } from './options.ts'
 import { BuiltinError, refusal } from './shell-error.ts'
 import type { ShellFlavour } from './state.ts'

@@ -1,9 +1,9 @@
 import type { CompoundCommand, CompoundList, Redirected } from 'unbash'
 import type { Signal } from '../../node/runtime/processes/signals.ts'
-import type { Interpreter } from './interpreter.ts'
+import type { Interpreter } from './execution/interpreter.ts'
 import { bashDefaults } from './options.ts'
-import type { Place, Source } from './source.ts'
-import { Variables } from './variables.ts'
+import type { Place, Source } from './execution/source.ts'
+import { Variables } from './variables/variables.ts'
 
 /** The shell to emulate where ash, dash and bash differ. */
 export type ShellFlavour = 'ash' | 'dash' | 'bash'

@@ -6,7 +6,7 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { formatDate } from '../../lib/date-text.ts'
 import { fail, usageError } from '../../lib/distribution.ts'
 import { readOptions } from '../../lib/options.ts'
-import { matchGlob } from '../../shell/glob.ts'
+import { matchGlob } from '../../shell/expansion/glob.ts'
 import { expandedBytesMax, limitError } from './gzip-problems.ts'
 import { prefixRemover } from './name-prefixes.ts'
 import { zipEntries, ZipError } from './zip.ts'

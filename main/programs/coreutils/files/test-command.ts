@@ -1,6 +1,6 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { ShellError } from '../../shell/shell-error.ts'
-import { testArguments } from '../../shell/test-expression.ts'
+import { testArguments } from '../../shell/builtins/test-expression.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { printError, nameOf } from '../../lib/text-input.ts'
 

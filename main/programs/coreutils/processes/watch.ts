@@ -1,7 +1,7 @@
 import { nullFile } from '../../../node/runtime/processes/open-file.ts'
 import { readOptions } from '../../lib/options.ts'
 import { ExecError, type ProcessContext, type Program } from '../../../node/runtime/processes/program.ts'
-import { captureOutput } from '../../shell/capture.ts'
+import { captureOutput } from '../../shell/execution/capture.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { watchOptions } from './options.ts'
 

@@ -1,6 +1,6 @@
 import { readOptions, sizeOf, type ParsedOptions } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
-import { formatPrintf } from '../../shell/printf.ts'
+import { formatPrintf } from '../../shell/builtins/printf.ts'
 import { printError, forEachInput, readAll } from '../../lib/text-input.ts'
 import { checkItemCount } from '../../../node/runtime/processes/budget/limits.ts'
 import { refusal } from '../../lib/option-scan.ts'

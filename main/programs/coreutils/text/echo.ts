@@ -1,5 +1,5 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
-import { unescapeAll } from '../../shell/printf.ts'
+import { unescapeAll } from '../../shell/builtins/printf.ts'
 
 /** Returns echo's output. Backslash escapes are interpreted only with -e. */
 function echoText(words: readonly string[]): string {

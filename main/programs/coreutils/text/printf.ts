@@ -1,5 +1,5 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
-import { formatPrintf } from '../../shell/printf.ts'
+import { formatPrintf } from '../../shell/builtins/printf.ts'
 import { isBusybox, usageError } from '../../lib/distribution.ts'
 import { printError } from '../../lib/text-input.ts'
 

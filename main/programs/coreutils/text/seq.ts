@@ -1,6 +1,6 @@
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
-import { formatPrintf } from '../../shell/printf.ts'
+import { formatPrintf } from '../../shell/builtins/printf.ts'
 import { isBusybox, usageError } from '../../lib/distribution.ts'
 import { seqOptions } from './options.ts'
 

@@ -1,6 +1,6 @@
 import { readOptions, type ParsedOptions } from '../../lib/options.ts'
 import { ExecError, type ProcessContext, type Program } from '../../../node/runtime/processes/program.ts'
-import { memoryFile } from '../../shell/memory-file.ts'
+import { memoryFile } from '../../shell/execution/memory-file.ts'
 import { linesOf, readAll } from '../../lib/text-input.ts'
 import { AmqpClient, AmqpClosed, type AmqpAddress } from './amqp-client.ts'
 import { tableOf } from './field-table.ts'

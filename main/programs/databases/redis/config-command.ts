@@ -1,5 +1,5 @@
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { matchGlob } from '../../shell/glob.ts'
+import { matchGlob } from '../../shell/expansion/glob.ts'
 import { admitDirective, classOf, entriesOf } from '../directive-table.ts'
 import { isListed, missingCommand } from '../missing-command.ts'
 import { problemOf, setDirective, type Configuration } from './configuration.ts'

@@ -1,4 +1,4 @@
-import { matchGlob } from '../../shell/glob.ts'
+import { matchGlob } from '../../shell/expansion/glob.ts'
 import { error, status, type Reply } from './resp.ts'
 
 type Value = string | string[] | Set<string> | Map<string, string> | SortedSet

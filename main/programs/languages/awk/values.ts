@@ -1,5 +1,5 @@
 import { byteCharacter } from '../../../kernel/byte-text.ts'
-import { formatPrintf } from '../../shell/printf.ts'
+import { formatPrintf } from '../../shell/builtins/printf.ts'
 
 /** A POSIX "numeric string": text from input, which compares as a number if it looks like one. */
 export interface Loose {

@@ -3,7 +3,7 @@ import { FileError } from '../../../node/file-error.ts'
 import { absolutePath, directoryName, joinPath } from '../../../node/runtime/files/path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { portNumber, splitHostPort } from '../../network/bind.ts'
-import { matchGlob } from '../../shell/glob.ts'
+import { matchGlob } from '../../shell/expansion/glob.ts'
 import { directiveNames } from './directives.ts'
 
 export const manual = 'servers.md#apache-httpd'

@@ -5,7 +5,7 @@ import { directoryName, joinPath } from '../../../node/runtime/files/path.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { asciiTime, contentTypeOf, httpDate, logDate } from '../../network/http-text.ts'
-import { matchGlob } from '../../shell/glob.ts'
+import { matchGlob } from '../../shell/expansion/glob.ts'
 import { normalizedPath } from '../request-path.ts'
 import { formatField, manual, type Configuration, type Section } from './config.ts'
 

@@ -1,6 +1,6 @@
 import type { ProcessContext } from '../../../../node/runtime/processes/program.ts'
 import { formatDate } from '../../../lib/date-text.ts'
-import { unescapeAll } from '../../../shell/printf.ts'
+import { unescapeAll } from '../../../shell/builtins/printf.ts'
 import { accountName, inodeNumber, linksOf, modeText, sizeOfInode } from '../ls.ts'
 import type { Candidate } from './search.ts'
 

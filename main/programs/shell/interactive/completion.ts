@@ -1,0 +1,157 @@
+import { FileError } from '../../../node/file-error.ts'
+import { baseName } from '../../../node/runtime/files/path.ts'
+import { nullFile } from '../../../node/runtime/processes/open-file.ts'
+import { ExecError } from '../../../node/runtime/processes/program.ts'
+import { builtinInterfaces } from '../builtins/builtin-interfaces.ts'
+import { captureOutput } from '../execution/capture.ts'
+import { escapeInside, partialCommand, type PartialCommand } from './completion-words.ts'
+import type { Interpreter } from '../execution/interpreter.ts'
+import type { Completion } from './line-editor.ts'
+
+interface Candidate {
+  /** The whole word, unquoted. */
+  readonly text: string
+  readonly label?: string
+  /** The candidate is a prefix, such as a directory name, so no space is appended. */
+  readonly partial?: boolean
+}
+
+/** Commands and keywords that take another command as their argument, mapped to their options that take a value. */
+const wrappers = new Map<string, readonly string[]>([
+  ['sudo', ['-u', '-g']],
+  ['watch', ['-n', '--interval']],
+  ['xargs', ['-n', '-I', '-P']],
+  ...'time env nohup exec command which type if then else do while until ! {'
+    .split(' ')
+    .map((name) => [name, []] as const),
+])
+/** The bits of cobra's completion directive. */
+const directives = { error: 1, noSpace: 2, noFiles: 4, extensions: 8 }
+/** Kept short, because the prompt blocks while kubectl completion waits for the API server. */
+const kubectlTimeoutMs = 2_000
+
+/** Computes the Tab completion at the end of `line`. */
+export async function complete(shell: Interpreter, line: string): Promise<Completion> {
+  const command = partialCommand(line)
+  const { word, quote } = command
+  // Names come from the cluster and from files, and must not carry control characters to the terminal.
+  const matching = (await candidates(shell, command)).filter(
+    ({ text }) => text.startsWith(word) && !/\p{Cc}/u.test(text),
+  )
+  const found = [...new Map(matching.map((each) => [each.text, each])).values()]
+  const common = [...(found[0]?.text ?? '')]
+  for (const { text } of found) while (!text.startsWith(common.join(''))) common.pop()
+  const ending = found.length === 1 && !found[0]!.partial ? `${quote} ` : ''
+  const insert = escapeInside(quote, common.join('').slice(word.length)) + ending
+  const afterBackslash = quote !== "'" && /(?<!\\)(?:\\\\)*\\$/.test(line)
+  return {
+    insert: afterBackslash ? (/^\\(.*)/.exec(insert)?.[1] ?? '') : insert,
+    choices: found.map(({ text, label }) => label ?? text).sort(),
+  }
+}
+
+async function candidates(shell: Interpreter, { words, word, redirected }: PartialCommand): Promise<Candidate[]> {
+  const { state } = shell
+  if (/^\$\w*$/.test(word)) return state.variables.names().map((name) => ({ text: `$${name}` }))
+  if (redirected) return paths(shell, word)
+  const [command, ...args] = innermostCommand(shell, words)
+  if (command === undefined) return word.includes('/') ? paths(shell, word) : commands(shell)
+  const name = baseName(command)
+  const program = state.completers.get(name)
+  if (program) return cobraCandidates(shell, program, args, word)
+  if (name === 'cd') return paths(shell, word).filter(({ partial }) => partial)
+  if (name === 'ssh') return hosts(shell, word).map((text) => ({ text }))
+  const remotes = name === 'scp' ? hosts(shell, word).map((host) => ({ text: `${host}:`, partial: true })) : []
+  return [...remotes, ...paths(shell, word)]
+}
+
+/** Expands an alias and plain variables, and skips assignments and wrappers such as `sudo`. */
+function innermostCommand({ state }: Interpreter, typed: readonly string[]): string[] {
+  const words = typed.map((word) => expandVariables(state, word))
+  const alias = state.aliases.get(words[0] ?? '')
+  if (alias !== undefined) words.splice(0, 1, ...partialCommand(`${alias} `).words)
+  for (;;) {
+    while (/^\w+=/.test(words[0] ?? '')) words.shift()
+    const valued = wrappers.get(words[0] ?? '')
+    if (!valued) return words
+    words.shift()
+    while (words[0]?.startsWith('-')) words.splice(0, valued.includes(words[0]) ? 2 : 1)
+  }
+}
+
+function expandVariables(state: Interpreter['state'], word: string): string {
+  return word.replace(/^~(?=\/)|\$(\w+)/g, (whole, name: string | undefined) => state.get(name ?? 'HOME') ?? whole)
+}
+
+function commands({ context, state }: Interpreter): Candidate[] {
+  const directories = (state.get('PATH') ?? '').split(':')
+  const installed = directories.flatMap((directory) => tryFile(() => context.files.list(context.path(directory))) ?? [])
+  return [
+    ...installed,
+    ...builtinInterfaces[state.flavour].keys(),
+    ...state.aliases.keys(),
+    ...state.functions.keys(),
+  ].map((text) => ({
+    text,
+  }))
+}
+
+function paths({ context, state }: Interpreter, word: string): Candidate[] {
+  const [, option = '', folder = '', base = ''] = /^([\w-]+=)?(.*\/)?(.*)$/s.exec(word)!
+  const directory = context.path(expandVariables(state, folder) || '.')
+  return (tryFile(() => context.files.list(directory)) ?? [])
+    .filter((name) => name.startsWith(base) && (base !== '' || !name.startsWith('.')))
+    .map((name) => {
+      const partial = tryFile(() => context.files.find(`${directory}/${name}`))?.kind === 'directory'
+      const label = partial ? `${name}/` : name
+      return { text: option + folder + label, label, partial }
+    })
+}
+
+function hosts({ context }: Interpreter, word: string): string[] {
+  const user = word.slice(0, word.indexOf('@') + 1)
+  const lines = (tryFile(() => context.files.readText('/etc/hosts')) ?? '').split('\n')
+  return lines
+    .filter((line) => !line.includes('localhost'))
+    .flatMap((line) => line.replace(/#.*/, '').trim().split(/\s+/).slice(1))
+    .map((name) => user + name)
+}
+
+async function cobraCandidates(
+  shell: Interpreter,
+  program: string,
+  args: readonly string[],
+  word: string,
+): Promise<Candidate[]> {
+  const lines = (await outputOf(shell, [program, '__completeNoDesc', ...args, word])).split('\n').filter(Boolean)
+  const directive = Number(/^:(\d+)$/.exec(lines.pop() ?? '')?.[1] ?? directives.error)
+  if (directive & directives.error) return []
+  if (directive & directives.extensions) {
+    return paths(shell, word).filter(({ text, partial }) => partial || lines.some((each) => text.endsWith(`.${each}`)))
+  }
+  if (lines.length === 0 && !(directive & directives.noFiles)) return paths(shell, word)
+  const option = /^-[\w-]+=/.exec(word)?.[0] ?? ''
+  return lines.map((label) => ({ text: option + label, label, partial: (directive & directives.noSpace) !== 0 }))
+}
+
+async function outputOf({ context, state }: Interpreter, argv: readonly string[]): Promise<string> {
+  const output = captureOutput()
+  try {
+    const child = context.spawn(argv, { env: state.environment(), files: [nullFile, output.file, nullFile] })
+    const timeout = context.clock.after(kubectlTimeoutMs, () => child.kill('KILL'))
+    await child.wait()
+    timeout.cancel()
+  } catch (error) {
+    if (!(error instanceof ExecError)) throw error
+  }
+  return output.text()
+}
+
+function tryFile<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error
+    return undefined
+  }
+}
