@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { downloadFlagOptions, parseDownloadFlags } from '../lab/downloads/flags.ts'
 import { DownloadGate } from '../lab/downloads/gate.ts'
-import { builtInFolder, builtInIds, builtInLesson, examTaskIds, findLessons } from '../lab/lessons/catalogue.ts'
-import { drill } from '../lab/lessons/drill.ts'
-import { describeNote, isDeclared } from '../lab/lessons/expected-notes.ts'
-import type { Lesson } from '../lab/lessons/lesson.ts'
-import { loadLesson } from '../lab/lessons/load.ts'
+import { builtInFolder, builtInIds, builtInLesson, examTaskIds, findLessons } from '../lab/lessons/format/catalogue.ts'
+import { drill } from '../lab/lessons/format/drill.ts'
+import { describeNote, isDeclared } from '../lab/lessons/tester/expected-notes.ts'
+import type { Lesson } from '../lab/lessons/format/lesson.ts'
+import { loadLesson } from '../lab/lessons/format/load.ts'
 import { homeFolder } from '../lab/host/paths.ts'
 import { copyMissing } from '../lab/store/copy-missing.ts'
 import { LabUsageError } from '../lab/errors/usage-error.ts'
@@ -123,7 +123,7 @@ async function test(args: string[]): Promise<number> {
     ...seedsOf(values.drills, '--drills').map((seed) => ({ name: `drill ${seed}`, load: () => drill(seed) })),
   ]
   const targets = (named.length > 0 ? named : testableIds().map(builtInTarget)).filter((_, index) => isInShard(index))
-  const { answerKinds, testLesson } = await import('../lab/lessons/tester.ts')
+  const { answerKinds, testLesson } = await import('../lab/lessons/tester/tester.ts')
   const only = answerKinds.find((kind) => kind === values.only)
   if (values.only !== undefined && !only) throw new LabUsageError(`--only takes one of ${answerKinds.join(', ')}`)
   let [failed, accepted, rejected] = [0, 0, 0]

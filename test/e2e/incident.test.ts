@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { builtInLesson } from '../../main/lab/lessons/catalogue.ts'
+import { builtInLesson } from '../../main/lab/lessons/format/catalogue.ts'
 import type { Bridge } from '../../preload/contract/bridge.ts'
 import { axeViolations } from './accessibility.ts'
 import { connectBridge } from './bridge-client.ts'

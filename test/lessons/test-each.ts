@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { builtInIds, builtInLesson, examTaskIds } from '../../main/lab/lessons/catalogue.ts'
-import { testLesson } from '../../main/lab/lessons/tester.ts'
+import { builtInIds, builtInLesson, examTaskIds } from '../../main/lab/lessons/format/catalogue.ts'
+import { testLesson } from '../../main/lab/lessons/tester/tester.ts'
 import { readHistory, sampleLessons } from './sample.ts'
 
 const partCount = 4

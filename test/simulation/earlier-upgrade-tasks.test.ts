@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
-import { builtInLesson } from '../../main/lab/lessons/catalogue.ts'
+import { builtInLesson } from '../../main/lab/lessons/format/catalogue.ts'
 import { checkTask, gradeTask } from '../../main/lab/lessons/exam/grade.ts'
 import { withChoice } from '../../main/lab/lessons/exam/plan.ts'
 import { testExamTask } from '../../main/lab/lessons/exam/seed-test.ts'
 import { ExamStore } from '../../main/lab/lessons/exam/store.ts'
-import { LessonRunner } from '../../main/lab/lessons/runner.ts'
-import { fingerprintOf } from '../../main/lab/lessons/saved-attempts.ts'
+import { LessonRunner } from '../../main/lab/lessons/runner/runner.ts'
+import { fingerprintOf } from '../../main/lab/lessons/attempts/saved-attempts.ts'
 
 function storeOfRelease() {
   const home = mkdtempSync(join(tmpdir(), 'orrery-exams-'))

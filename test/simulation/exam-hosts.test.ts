@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
-import { inCluster } from '../../main/lab/lessons/exam-hosts.ts'
-import { lessonSpec } from '../../main/lab/lessons/lesson.ts'
+import { inCluster } from '../../main/lab/lessons/format/exam-hosts.ts'
+import { lessonSpec } from '../../main/lab/lessons/format/lesson.ts'
 
 test("a renamed control-plane node is named in the API server's certificate, and nowhere by its default name", () => {
   const { spec } = inCluster({ spec: lessonSpec(0), assets: [], steps: [] }, 'elm')

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Expectation } from '../../main/live-traffic/score.ts'
-import { lessonSpec, type Lesson, type Step } from '../../main/lab/lessons/lesson.ts'
-import { loadLesson } from '../../main/lab/lessons/load.ts'
-import { testLesson } from '../../main/lab/lessons/tester.ts'
+import { lessonSpec, type Lesson, type Step } from '../../main/lab/lessons/format/lesson.ts'
+import { loadLesson } from '../../main/lab/lessons/format/load.ts'
+import { testLesson } from '../../main/lab/lessons/tester/tester.ts'
 import { app, trafficLab } from './traffic-lab.ts'
 
 const target = { kind: 'Service', namespace: 'default', name: 'web' } as const

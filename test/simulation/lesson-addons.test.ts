@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
 import { catalogue } from '../../main/addons/table.ts'
-import { addonAsset } from '../../main/lab/lessons/addon-assets.ts'
-import { lessonSpec } from '../../main/lab/lessons/lesson.ts'
-import { LessonRunner } from '../../main/lab/lessons/runner.ts'
+import { addonAsset } from '../../main/lab/lessons/format/addon-assets.ts'
+import { lessonSpec } from '../../main/lab/lessons/format/lesson.ts'
+import { LessonRunner } from '../../main/lab/lessons/runner/runner.ts'
 
 test("a lesson's add-ons are running when its first script starts", () => {
   const spec = lessonSpec(1)

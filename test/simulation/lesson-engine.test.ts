@@ -1,12 +1,12 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
-import { builtInFolder } from '../../main/lab/lessons/catalogue.ts'
-import { checkNotes } from '../../main/lab/lessons/expected-notes.ts'
-import { lessonSpec, type Lesson } from '../../main/lab/lessons/lesson.ts'
-import { LessonRunner } from '../../main/lab/lessons/runner.ts'
-import { LessonSession } from '../../main/lab/lessons/session.ts'
-import { testLesson } from '../../main/lab/lessons/tester.ts'
+import { builtInFolder } from '../../main/lab/lessons/format/catalogue.ts'
+import { checkNotes } from '../../main/lab/lessons/tester/expected-notes.ts'
+import { lessonSpec, type Lesson } from '../../main/lab/lessons/format/lesson.ts'
+import { LessonRunner } from '../../main/lab/lessons/runner/runner.ts'
+import { LessonSession } from '../../main/lab/lessons/attempts/session.ts'
+import { testLesson } from '../../main/lab/lessons/tester/tester.ts'
 
 const step = { text: '', verify: 'test -f done', solution: 'touch done' }
 const lesson: Lesson = { id: 'a', title: 'A', description: '', topics: [], spec: lessonSpec(0), assets: [], steps: [] }

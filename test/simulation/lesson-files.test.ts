@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
-import { NodeFiles } from '../../main/lab/lessons/node-files.ts'
-import { LessonRunner } from '../../main/lab/lessons/runner.ts'
+import { NodeFiles } from '../../main/lab/lessons/runner/node-files.ts'
+import { LessonRunner } from '../../main/lab/lessons/runner/runner.ts'
 import { lessonWith } from '../../main/lab/lessons/testing/fixtures.ts'
 
 test("the Editor reads and writes a node's files, and a continued lesson gets what it lacks", async () => {

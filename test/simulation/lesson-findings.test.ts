@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
-import { lessonSpec } from '../../main/lab/lessons/lesson.ts'
-import { LessonRunner } from '../../main/lab/lessons/runner.ts'
+import { lessonSpec } from '../../main/lab/lessons/format/lesson.ts'
+import { LessonRunner } from '../../main/lab/lessons/runner/runner.ts'
 
 const setup = `. /opt/orrery/lesson.sh
 pod() { kubectl run "$1" --image=nginx:1.27 --overrides='{"spec":'"$2}" --override-type=strategic; }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
-import { lessonSpec } from '../../main/lab/lessons/lesson.ts'
-import { LessonRunner } from '../../main/lab/lessons/runner.ts'
+import { lessonSpec } from '../../main/lab/lessons/format/lesson.ts'
+import { LessonRunner } from '../../main/lab/lessons/runner/runner.ts'
 
 const run = (script) =>
   withHeadlessCluster(lessonSpec(0), async (command) => (await new LessonRunner(command).script(script)).output)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { builtInIds, builtInLesson, examTaskIds } from './catalogue.ts'
+import { builtInIds, builtInLesson, examTaskIds } from './format/catalogue.ts'
 
 describe.each([...builtInIds(), ...examTaskIds()])('%s', (id) => {
   test('has the answers, the debrief and the details of its kind', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { builtInRepairs, drill } from './drill.ts'
+import { builtInRepairs, drill } from './format/drill.ts'
 
 const repairs = builtInRepairs()
 const seeds = Array.from({ length: 200 }, (_, index) => index + 1)

@@ -7,8 +7,8 @@ import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { LessonController } from './controller.ts'
-import type { ExamEvidence } from './evidence.ts'
-import { attemptsFolder, holdsNothing } from './saved-folders.ts'
+import type { ExamEvidence } from './progress/evidence.ts'
+import { attemptsFolder, holdsNothing } from './attempts/saved-folders.ts'
 
 type Overridden = Extract<keyof LabCalls, 'lab.list' | 'lab.restart' | 'lab.reset' | 'lab.switch'>
 

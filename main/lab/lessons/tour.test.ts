@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { builtInIds, builtInLesson } from './catalogue.ts'
+import { builtInIds, builtInLesson } from './format/catalogue.ts'
 
 const tours = builtInIds()
   .filter((id) => id.startsWith('tour/'))

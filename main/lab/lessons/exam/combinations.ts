@@ -1,4 +1,4 @@
-import type { Parameters } from '../lesson.ts'
+import type { Parameters } from '../format/lesson.ts'
 
 /** The index of each parameter's value. */
 export type Choice = Readonly<Record<string, number>>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LessonRunner } from '../runner.ts'
+import { LessonRunner } from '../runner/runner.ts'
 import { checkTask, gradeTask, listedPoints, pointsOf, withoutRestartLosses, type Grade } from './grade.ts'
 
 const verify = `# check 'a comment' true\ncheck 'a' true\ncheck "b" \\\n  true\nguard 'g' true\n`

@@ -1,5 +1,5 @@
 import type { ExamPoint } from '../../../../preload/contract/exam.ts'
-import type { LessonRunner } from '../runner.ts'
+import type { LessonRunner } from '../runner/runner.ts'
 
 /** Virtual seconds before each attempt of a check. `lesson test` proves that wrong answers still fail after as long. */
 export const settleSeconds: readonly number[] = [20, 40]

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { domains, type Topic } from '../curriculum.ts'
-import { lessonSpec, type Lesson } from '../lesson.ts'
+import { domains, type Topic } from '../curriculum/curriculum.ts'
+import { lessonSpec, type Lesson } from '../format/lesson.ts'
 import { combinationsOf } from './combinations.ts'
 import { lessonOf, planExam, withChoice } from './plan.ts'
 import { drawnTasks } from './seed-test.ts'

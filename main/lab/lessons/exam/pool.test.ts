@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { examLevels } from '../../../../preload/contract/exam.ts'
-import { domains } from '../curriculum.ts'
+import { domains } from '../curriculum/curriculum.ts'
 import { combinationsOf } from './combinations.ts'
 import { listedPoints } from './grade.ts'
 import { examPool, planExam, withChoice } from './plan.ts'

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { withHeadlessCluster } from '../../../console/headless-cluster.node.ts'
-import type { Lesson } from '../lesson.ts'
-import { LessonRunner } from '../runner.ts'
-import { formatCheckLine } from '../check-lines.ts'
+import type { Lesson } from '../format/lesson.ts'
+import { LessonRunner } from '../runner/runner.ts'
+import { formatCheckLine } from '../runner/check-lines.ts'
 import { checkTask, gradeTask, listedPoints, settleSeconds, type Grade } from './grade.ts'
 import { examPool, lessonOf, planExam, type PlannedTask } from './plan.ts'
 

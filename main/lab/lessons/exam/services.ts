@@ -7,7 +7,7 @@ import type { Lab } from '../../lifecycle/lab.ts'
 import type { SimulationServices } from '../../remote/services.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import type { LessonController } from '../controller.ts'
-import { examsFolder, holdsNothing } from '../saved-folders.ts'
+import { examsFolder, holdsNothing } from '../attempts/saved-folders.ts'
 import type { ExamAttempt } from './attempt.ts'
 import type { ExamController } from './controller.ts'
 

@@ -1,5 +1,5 @@
 import type { Curriculum } from '../../../../preload/contract/study.ts'
-import type { Lesson } from '../lesson.ts'
+import type { Lesson } from '../format/lesson.ts'
 
 /** An exam that the learner has started, with the tasks that it showed them. */
 export interface SeenExam {

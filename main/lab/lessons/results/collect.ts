@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import type { ExamSummary } from '../../../../preload/contract/exam.ts'
 import { ExamStore } from '../exam/store.ts'
-import { emptyProgress, ProgressFile, type Progress } from '../progress-file.ts'
-import { listLessons } from '../summaries.ts'
+import { emptyProgress, ProgressFile, type Progress } from '../progress/progress-file.ts'
+import { listLessons } from '../progress/summaries.ts'
 
 export type Results = ReturnType<typeof collectResults>
 

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import { lessonSpec, type Lesson } from '../lesson.ts'
-import type { AttemptRecord } from '../progress-file.ts'
+import { lessonSpec, type Lesson } from '../format/lesson.ts'
+import type { AttemptRecord } from '../progress/progress-file.ts'
 
 /** A folder that lasts until the test ends. Objects are written as JSON. */
 export function scratchFolder(files: Record<string, object | string> = {}): string {

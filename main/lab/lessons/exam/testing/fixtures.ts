@@ -1,4 +1,4 @@
-import { lessonSpec } from '../../lesson.ts'
+import { lessonSpec } from '../../format/lesson.ts'
 import type { ExamPlan, PlannedTask } from '../plan.ts'
 
 const verify = `. /opt/orrery/lesson.sh

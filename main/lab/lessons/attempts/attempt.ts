@@ -1,0 +1,178 @@
+import type { LessonState } from '../../../../preload/contract/lessons.ts'
+import { currentMoment } from '../../branches/branch.ts'
+import type { Lab } from '../../lifecycle/lab.ts'
+import { storeLesson } from './continuation.ts'
+import { runnerOf } from './lesson-lab.ts'
+import type { Lesson } from '../format/lesson.ts'
+import { noOutages, restoreOutages, watchOutages, type Outages } from './outages.ts'
+import { PlaceHistory, type PlaceMark, type ReturnPoint } from './place-history.ts'
+import type { Place, SessionSnapshot } from './place.ts'
+import type { AttemptRecord, ProgressFile } from '../progress/progress-file.ts'
+import { fingerprintOf, type SavedAttempt, type SavedAttempts } from './saved-attempts.ts'
+import { LessonSession } from './session.ts'
+
+/** Virtual seconds for containers to restart, or for a node without a kubelet to become NotReady. */
+const settleSeconds = 60
+
+export interface AttemptOptions {
+  readonly lesson: Lesson
+  /** Loads the lesson again, for a restart. */
+  readonly load: () => Lesson
+  readonly resumable: boolean
+  readonly lab: Lab
+  readonly progress: ProgressFile
+  readonly store: SavedAttempts
+  readonly saved?: SavedAttempt
+  /** For a lab that was replayed from another of the attempt. It is hidden until `takeOver`. */
+  readonly replayed?: {
+    readonly fingerprint: string
+    readonly session: SessionSnapshot
+    readonly marks: readonly PlaceMark[]
+  }
+  /** The study path from which it was opened. */
+  readonly path?: string
+  readonly note?: string
+  readonly bestScore?: LessonState['bestScore']
+  readonly onChange: () => void
+}
+
+/** A session in its lab. It records the learner's progress and, if the lab is stored, what Continue needs. */
+export class Attempt {
+  readonly options: AttemptOptions
+  readonly session: LessonSession
+  readonly history: PlaceHistory
+  readonly #fingerprint: string
+  #outages: Outages
+  #note: string | undefined
+  #discarded = false
+  #isLessonStored = false
+  #isHidden: boolean
+  /** The attempt's other labs, one of which Continue would open until this one has been saved. */
+  #superseded: Attempt[] = []
+
+  constructor(options: AttemptOptions) {
+    const { lesson, lab, saved, replayed, onChange } = options
+    this.options = options
+    this.#fingerprint = (replayed ?? saved)?.fingerprint ?? fingerprintOf(lesson)
+    this.#outages = saved?.outages ?? noOutages
+    this.#note = options.note
+    this.#isHidden = replayed !== undefined
+    this.history = new PlaceHistory(() => currentMoment(lab), replayed?.marks)
+    const onProgress = this.#save.bind(this)
+    const onPlace = (place: Place | undefined): void => this.history.note(place)
+    this.session = new LessonSession(
+      lesson,
+      runnerOf(lab),
+      { onChange, onProgress, onPlace },
+      (replayed ?? saved)?.session,
+    )
+    lab.onChange(({ phase }) => phase === 'stopping' && this.session.save())
+  }
+
+  get state(): LessonState {
+    const { state } = this.session
+    const { lab, bestScore } = this.options
+    const notes = this.#note && state.phase === 'ready' ? [this.#note, ...(state.notes ?? [])] : state.notes
+    const saved = lab.options.keptIn !== undefined && !state.completed
+    return { ...state, saved, bestScore, notes }
+  }
+
+  /** Call once the lab has been launched. Failures are reported through `state`. */
+  async begin(labReady: Promise<unknown>): Promise<void> {
+    const { lab, saved, replayed } = this.options
+    if (replayed) await this.session.resumeReplayed()
+    else await (saved ? this.session.resume(this.#restore(labReady)) : this.session.start(labReady))
+    if (!lab.options.keptIn || this.session.state.phase === 'failed') return
+    watchOutages(lab, (outages) => {
+      if (JSON.stringify(outages) === JSON.stringify(this.#outages)) return
+      this.#outages = outages
+      this.session.save()
+    })
+  }
+
+  goTo(pageIndex: number): Promise<void> {
+    this.#note = undefined
+    return this.session.goTo(pageIndex)
+  }
+
+  /** This attempt in `lab`, which was replayed from its own up to `point`. */
+  replayedIn(lab: Lab, { place, marks }: ReturnPoint, note?: string): Attempt {
+    const replayed = { fingerprint: this.#fingerprint, session: this.session.rewoundTo(place), marks }
+    return new Attempt({ ...this.options, lab, saved: undefined, replayed, note })
+  }
+
+  /** Makes this lab the one whose progress is recorded, and that Continue opens. */
+  takeOver(previous: Attempt, keepsPage: boolean): void {
+    this.session.takeOver(previous.session, keepsPage)
+    previous.#isHidden = true
+    this.#isHidden = false
+    this.#superseded = [previous, ...previous.#superseded.splice(0)].filter((other) => other !== this)
+    this.session.save()
+  }
+
+  /** Continue no longer opens this lab, and its folder is removed once it has stopped. */
+  forget(): void {
+    const { lab, store } = this.options
+    if (lab.options.keptIn) store.forget(lab.options.keptIn)
+  }
+
+  /** Call before the lab stops. A completed or restarted lesson's cluster is then removed. */
+  leave(isRestart: boolean): void {
+    this.#discarded = isRestart || this.session.state.completed
+    if (this.#discarded) this.forget()
+  }
+
+  async #restore(labReady: Promise<unknown>): Promise<void> {
+    const { lab } = this.options
+    const { runner } = this.session
+    // A broken cluster never becomes ready, and takes a minute to be called degraded.
+    const settled = listening(lab).then(() => runner.skip(settleSeconds))
+    await Promise.all([labReady, settled]).catch((cause: Error) => {
+      // The advice after the semicolon is for the user's own labs.
+      throw new Error(`The saved cluster did not start (${cause.message.split(';')[0]}). Restart the lesson.`, {
+        cause,
+      })
+    })
+    // On a full disk, the stored helpers have to do.
+    await runner.installHelpers().catch(() => {})
+    // A learner may have switched off the control plane's node, which runs the command.
+    if (await restoreOutages(lab, this.#outages)) await runner.skip(settleSeconds).catch(() => {})
+    // A node that the learner has broken must not keep the lesson from opening.
+    await runner.addMissingAssets(this.options.lesson).catch(() => {})
+  }
+
+  #save(record: AttemptRecord, session: SessionSnapshot): void {
+    const { lesson, lab, path, progress, store } = this.options
+    const { page, pageIndex, pageCount, completed } = this.session.state
+    if (this.#isHidden) return
+    try {
+      if (!lab.options.keptIn || this.#discarded) return
+      if (!this.#isLessonStored) storeLesson(lab.options.keptIn, this.#fingerprint, lesson)
+      this.#isLessonStored = true
+      store.write(lab.options.keptIn, {
+        id: lesson.id,
+        title: lesson.title,
+        label: page.label,
+        path,
+        fingerprint: this.#fingerprint,
+        savedAt: record.updatedAt,
+        finished: completed && pageIndex === pageCount - 1,
+        outages: this.#outages,
+        session,
+      })
+      for (const other of this.#superseded.splice(0)) other.forget()
+    } finally {
+      progress.record(lesson, record, path)
+    }
+  }
+}
+
+function listening(lab: Lab): Promise<void> {
+  return new Promise((resolve) => {
+    const stop = lab.onChange(({ server }) => {
+      if (!server) return
+      stop()
+      resolve()
+    })
+  })
+}

@@ -1,0 +1,77 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { builtInLesson } from '../format/catalogue.ts'
+import { continuationOf, storeLesson } from './continuation.ts'
+import { drill, repairsOfRelease030 } from '../format/drill.ts'
+import { noOutages } from './outages.ts'
+import { fingerprintOf } from './saved-attempts.ts'
+import { lessonWith, scratchFolder } from '../testing/fixtures.ts'
+import released from '../testing/pages-0.3.0.json' with { type: 'json' }
+
+const step = (name) => ({ text: name, background: `setup-${name}`, verify: `verify-${name}` })
+const lessonOf = (names, fields = {}) => lessonWith({ steps: [...names].map(step), ...fields })
+const passed = { setup: { output: '' }, result: { passed: true, checks: [], output: '' } }
+const open = { setup: { output: '' }, hintsShown: 1 }
+const asset = { machine: '', path: '/root/new.yaml', content: Buffer.from('new') }
+
+/** An attempt on the second of two steps. Release 0.3.0 did not store the lesson. */
+function attemptAt(lesson, { stored }) {
+  const [folder, fingerprint] = [scratchFolder(), fingerprintOf(lesson)]
+  if (stored) storeLesson(folder, fingerprint, lesson)
+  const session = { startedAt: 1, seconds: 90, failedChecks: 0, pageIndex: 1, pages: [passed, open, {}] }
+  return { id: lesson.id, folder, fingerprint, outages: noOutages, session }
+}
+
+test('new texts and checks apply to a saved attempt', () => {
+  const saved = attemptAt(lessonOf('ab'), { stored: true })
+  const steps = [step('a'), { ...step('b'), text: 'clearer', verify: 'fairer' }]
+  expect(continuationOf(saved, lessonWith({ steps }))).toMatchObject({ lesson: { steps }, saved })
+})
+
+test('after other steps or another setup, the attempt goes on with the lesson that it started', () => {
+  const saved = attemptAt(lessonOf('ab'), { stored: true })
+  const first = continuationOf(saved, lessonOf('xab', { intro: step('i'), assets: [asset] }))
+  expect(first).toMatchObject({ lesson: { intro: undefined, steps: [step('a'), step('b')], assets: [] }, saved })
+  expect(first.note).toContain('the version that you started')
+  storeLesson(saved.folder, first.saved.fingerprint, first.lesson)
+  expect(continuationOf(first.saved, lessonOf('y')).lesson.steps).toEqual(first.lesson.steps)
+})
+
+test.each([
+  ['ax', 1, [passed, open, {}]],
+  ['abc', 1, [passed, open]],
+  ['a', 1, [passed]],
+  ['', 0, []],
+])('an attempt of 0.3.0 keeps its place in the steps "%s", and gets new assets', (names, pageIndex, pages) => {
+  const saved = attemptAt(lessonOf('ab'), { stored: false })
+  const current = lessonOf(names, { assets: [asset] })
+  const next = continuationOf(saved, current)
+  expect(next.lesson).toEqual(current)
+  expect(next.saved).toEqual({
+    ...saved,
+    fingerprint: fingerprintOf(current),
+    session: { ...saved.session, pageIndex, pages },
+  })
+  expect(next.note).toContain('has changed')
+})
+
+test('a damaged copy of the lesson does not cost the attempt', () => {
+  const saved = attemptAt(lessonOf('ab'), { stored: true })
+  writeFileSync(join(saved.folder, 'lesson.json'), '{"lesson": ')
+  expect(continuationOf(saved, lessonOf('ax')).saved.session).toEqual(saved.session)
+})
+
+test('a drill of 0.3.0 keeps its faults when its seed now draws others', () => {
+  const started = drill(7, repairsOfRelease030())
+  const current = { ...drill(8), id: started.id }
+  expect(continuationOf(attemptAt(started, { stored: false }), current).lesson.steps).toEqual(started.steps)
+})
+
+test('the lessons of 0.3.0 keep their pages, by whose position its attempts continue', () => {
+  const pagesOf = ({ intro, steps }) => steps.length + (intro ? 1 : 0)
+  // A tour's step to do alone came later, after the last of those pages.
+  const addedTo = ({ kind, steps }) => Number(kind === 'tour' && steps.at(-1).text.includes('**Your turn.**'))
+  const lessons = Object.keys(released).map(builtInLesson)
+  expect(Object.fromEntries(lessons.map((it) => [it.id, pagesOf(it) - addedTo(it)]))).toEqual(released)
+})

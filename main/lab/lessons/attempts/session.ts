@@ -1,0 +1,307 @@
+import type { LessonPage, LessonState } from '../../../../preload/contract/lessons.ts'
+import { LabUsageError } from '../../errors/usage-error.ts'
+import { incidentState } from '../runner/incident.ts'
+import type { Lesson, Step } from '../format/lesson.ts'
+import { readPicture } from '../format/pictures.ts'
+import { atPlace, followedPlace, type PageState, type Place, type SessionSnapshot } from './place.ts'
+import type { AttemptRecord } from '../progress/progress-file.ts'
+import type { LessonRunner } from '../runner/runner.ts'
+
+/** A longer time without a check or a click counts as a break. */
+const activityGapMaxMs = 5 * 60_000
+/** How often the time spent is saved while nothing else changes. */
+const saveIntervalMs = 60_000
+
+interface SessionPage extends Step, PageState {
+  readonly label: string
+  checking?: Promise<void>
+}
+
+export interface SessionListener {
+  onChange(): void
+  /** What it throws is shown to the user. */
+  onProgress(attempt: AttemptRecord, snapshot: SessionSnapshot): void
+  /** The place may have changed. It is undefined when a page's setup begins. */
+  onPlace?(place: Place | undefined): void
+}
+
+/** One attempt at a lesson: the current page, and what has been set up and passed. */
+export class LessonSession {
+  readonly lesson: Lesson
+  readonly runner: LessonRunner
+  readonly #listener: SessionListener
+  readonly #pages: readonly SessionPage[]
+  readonly #startedAt: number
+  #index: number
+  #seconds: number
+  #failedChecks: number
+  #recorded: SessionSnapshot['recorded']
+  #unscored: boolean
+  #activeAt = Date.now()
+  #savedAt = 0
+  #phase: LessonState['phase'] = 'starting'
+  #error: string | undefined
+
+  /** With `saved`, call `resume` instead of `start`. */
+  constructor(lesson: Lesson, runner: LessonRunner, listener: SessionListener, saved?: SessionSnapshot) {
+    this.lesson = lesson
+    this.runner = runner
+    this.#listener = listener
+    const { intro, steps, finish = { text: '' } } = lesson
+    this.#pages = [
+      ...(intro ? [{ ...intro, label: 'Introduction' }] : []),
+      ...steps.map((step, index) => ({ ...step, label: `Step ${index + 1} of ${steps.length}` })),
+      { ...finish, label: 'Summary' },
+    ].map((page, index) => ({ ...page, ...saved?.pages[index] }))
+    this.#startedAt = saved?.startedAt ?? Date.now()
+    this.#index = saved?.pageIndex ?? 0
+    this.#seconds = saved?.seconds ?? 0
+    this.#failedChecks = saved?.failedChecks ?? 0
+    this.#recorded = saved?.recorded
+    this.#unscored = saved?.unscored ?? false
+  }
+
+  get state(): LessonState {
+    const { id, kind } = this.lesson
+    const { label, title, text, hints = [], hintsShown, solution, view, open, result, setup, verify, live } = this.#page
+    const check = !verify ? 'none' : (live ?? kind !== undefined) ? 'live' : 'manual'
+    return {
+      id,
+      kind,
+      title: this.lesson.title,
+      phase: this.#phase,
+      error: this.#error,
+      notes: this.lesson.notes,
+      files: [...new Set(this.#pages.flatMap(({ open, setup }) => (setup && open) ?? []))],
+      pageIndex: this.#index,
+      pageCount: this.#pages.length,
+      page: {
+        label,
+        title,
+        text,
+        hints,
+        hintsShown,
+        solution,
+        view,
+        open,
+        result,
+        setup,
+        check,
+        settled: this.#isSettled,
+      },
+      completed: this.#record().completed,
+      incident: incidentState(this.lesson, {
+        score: this.#progress().score,
+        ...(this.#unscored && { unscored: true }),
+      }),
+    }
+  }
+
+  /** A picture of the open page, as a `data:` URL. */
+  picture(source: string): string {
+    const { folder } = this.lesson
+    if (!folder) throw new LabUsageError('this lesson has no folder')
+    return readPicture(folder, this.#page.file ?? '', source)
+  }
+
+  /** Reports a failure through `state`. */
+  start(clusterReady: Promise<unknown>): Promise<void> {
+    return this.#prepare(async () => {
+      await clusterReady
+      await this.runner.install(this.lesson)
+      const { intro } = this.lesson
+      // An intro that only sets up has nothing to show.
+      if (intro && !intro.text.trim() && !(await this.#setUp()).error) this.#index++
+    })
+  }
+
+  /** Continues in a cluster that is already set up. Reports a failure through `state`. */
+  resume(clusterRestored: Promise<unknown>): Promise<void> {
+    return this.#prepare(() => clusterRestored)
+  }
+
+  /** This attempt as it goes on in a cluster that was replayed up to `place`. */
+  rewoundTo(place: Place): SessionSnapshot {
+    return { ...atPlace(this.#handOver(), place), unscored: this.lesson.kind === 'incident' }
+  }
+
+  /** Continues in a replayed cluster, which is running. */
+  resumeReplayed(): Promise<void> {
+    for (const page of this.#pages) if (page.setup) this.runner.adopt(page)
+    return this.#prepare(() => {})
+  }
+
+  /** Takes the help, time and progress of the session in another cluster and, with `keepsPage`, its page if possible. */
+  takeOver(other: LessonSession, keepsPage: boolean): void {
+    const from = other.#handOver()
+    const follows = keepsPage && this.#phase === 'ready'
+    const taken = atPlace(from, follows ? followedPlace(this.#place(), from, this.#pages) : this.#place())
+    this.#pages.forEach((page, index) => Object.assign(page, taken.pages[index]))
+    this.#index = taken.pageIndex
+    this.#seconds = taken.seconds
+    this.#failedChecks = taken.failedChecks
+    this.#recorded = taken.recorded
+    this.#unscored ||= other.#unscored
+    this.#activeAt = Date.now()
+    this.#notePlace()
+  }
+
+  async goTo(index: number): Promise<void> {
+    this.#checkReady()
+    if (!Number.isInteger(index) || !this.#pages[index] || (index > 0 && !this.#pages[index - 1]!.setup)) {
+      throw new LabUsageError('pages open in order')
+    }
+    this.#countTime()
+    this.#index = index
+    this.#phase = 'preparing'
+    if (!this.#page.setup) this.#listener.onPlace?.(undefined)
+    await this.#prepare(() => this.#listener.onChange())
+  }
+
+  /** `asked` is false for the checks that the window repeats by itself. */
+  async check(asked: boolean): Promise<void> {
+    this.#checkReady()
+    const page = this.#page
+    if (!page.verify || this.#isSettled) return
+    page.checking ??= this.runner
+      .verify(page.verify, asked)
+      .then((result) => {
+        // The next page's setup may have changed what the script saw.
+        if (page !== this.#page || this.#isSettled) return
+        const changed = result.passed !== (page.result?.passed ?? false)
+        const failed = asked && !result.passed
+        page.result = result
+        this.#notePlace()
+        if (failed) this.#failedChecks++
+        this.#countTime()
+        if (changed || failed || Date.now() - this.#savedAt > saveIntervalMs) this.save()
+        this.#listener.onChange()
+      })
+      .finally(() => (page.checking = undefined))
+    await page.checking
+  }
+
+  /** Counts the open page's next hint or its solution. Reading a solution after passing is no help. */
+  reveal(help: 'hint' | 'solution'): void {
+    this.#checkReady()
+    const page = this.#page
+    if (help === 'hint') page.hintsShown = Math.min((page.hintsShown ?? 0) + 1, page.hints?.length ?? 0)
+    else if (page.solution && !page.result?.passed) page.solutionShown = true
+    this.save()
+    this.#listener.onChange()
+  }
+
+  /** Reports the attempt to the listener, unless a page is half set up. */
+  save(): void {
+    if (this.#phase !== 'ready') return
+    this.#countTime()
+    this.#savedAt = Date.now()
+    try {
+      this.#listener.onProgress(this.#progress(), this.#snapshot())
+      this.#error = undefined
+    } catch (error) {
+      this.#error = `Progress was not saved: ${(error as Error).message}`
+    }
+  }
+
+  get #page(): SessionPage {
+    return this.#pages[this.#index]!
+  }
+
+  /** Later steps undo earlier ones on purpose, and an incident's score is final. */
+  get #isSettled(): boolean {
+    const { result } = this.#page
+    if (!result?.passed) return false
+    return result.score !== undefined || this.#pages[this.#index + 1]?.setup !== undefined
+  }
+
+  #checkReady(): void {
+    if (this.#phase !== 'ready') throw new LabUsageError('the lesson is not ready')
+  }
+
+  async #setUp(): Promise<NonNullable<LessonPage['setup']>> {
+    const page = this.#page
+    return (page.setup ??= await this.runner.setUp(page))
+  }
+
+  async #prepare(first: () => unknown): Promise<void> {
+    try {
+      await first()
+      await this.#setUp()
+      this.#phase = 'ready'
+      this.#notePlace()
+      this.#activeAt = Date.now()
+      this.save()
+    } catch (error) {
+      this.#phase = 'failed'
+      this.#error = (error as Error).message
+    }
+    this.#listener.onChange()
+  }
+
+  #countTime(): void {
+    const now = Date.now()
+    this.#seconds += Math.min(Math.max(now - this.#activeAt, 0), activityGapMaxMs) / 1000
+    this.#activeAt = now
+  }
+
+  #place(): Place {
+    return { pageIndex: this.#index, pages: this.#pages.map(({ setup, result }) => ({ setup, result })) }
+  }
+
+  #notePlace(): void {
+    if (this.#phase === 'ready') this.#listener.onPlace?.(this.#place())
+  }
+
+  #snapshot(): SessionSnapshot {
+    return {
+      startedAt: this.#startedAt,
+      seconds: Math.round(this.#seconds),
+      failedChecks: this.#failedChecks,
+      pageIndex: this.#index,
+      pages: this.#pages.map(({ setup, result, hintsShown, solutionShown }) => ({
+        setup,
+        result,
+        hintsShown,
+        solutionShown,
+      })),
+      recorded: this.#recorded,
+    }
+  }
+
+  #handOver(): SessionSnapshot {
+    this.#countTime()
+    const { passedSteps, completed, score } = this.#progress()
+    return { ...this.#snapshot(), recorded: { passedSteps, completed, score } }
+  }
+
+  /** What is recorded: going back takes no progress away, and earns no score. */
+  #progress(): AttemptRecord {
+    const record = this.#record()
+    const { passedSteps = 0, completed = false, score } = this.#recorded ?? {}
+    return {
+      ...record,
+      passedSteps: Math.max(passedSteps, record.passedSteps),
+      completed: completed || record.completed,
+      score: this.#unscored ? score : record.score,
+    }
+  }
+
+  #record(): AttemptRecord {
+    const pages = this.#pages
+    const checked = pages.filter(({ verify }) => verify)
+    const passedSteps = checked.filter(({ result }) => result?.passed).length
+    return {
+      startedAt: this.#startedAt,
+      updatedAt: this.#activeAt,
+      seconds: Math.round(this.#seconds),
+      passedSteps,
+      completed: checked.length > 0 ? passedSteps === checked.length : pages.at(-1)!.setup !== undefined,
+      skippedSteps: pages.filter(({ verify, result }, at) => verify && !result?.passed && pages[at + 1]?.setup).length,
+      failedChecks: this.#failedChecks,
+      hints: pages.reduce((sum, { hintsShown = 0 }) => sum + hintsShown, 0),
+      solutions: pages.filter(({ solutionShown }) => solutionShown).length,
+      score: checked.findLast(({ result }) => result?.passed)?.result?.score,
+    }
+  }
+}

@@ -1,0 +1,120 @@
+import * as v from 'valibot'
+import { lessonKinds, lessonLevels } from '../../../../preload/contract/lessons.ts'
+import { lessonViews } from '../../../../preload/contract/views.ts'
+import { concepts } from '../curriculum/concepts.ts'
+import { topicTitles, type Topic } from '../curriculum/curriculum.ts'
+import type { LessonFolder } from './lesson-folder.ts'
+
+const string = v.string('must be a string')
+const optionalString = v.optional(string)
+const list = <T extends v.GenericSchema>(item: T) =>
+  v.optional(v.pipe(v.array(item, 'must be a list'), v.maxLength(200, 'must have at most 200 entries')), [])
+const oneOf = <T extends string>(values: readonly T[]) => v.picklist(values, `must be one of ${values.join(', ')}`)
+
+const wholeNumber = (max: number) => {
+  const message = `must be a whole number from 1 to ${max}`
+  return v.optional(v.pipe(v.number(message), v.integer(message), v.minValue(1, message), v.maxValue(max, message)))
+}
+const scalar = v.pipe(v.union([v.string(), v.number()]), v.transform(String))
+const parameter = v.pipe(
+  v.array(
+    v.union([scalar, v.record(v.string(), scalar)], 'must be a string or an object of strings'),
+    'must be a list',
+  ),
+  v.minLength(1, 'must have a value'),
+  v.maxLength(20, 'must have at most 20 values'),
+)
+
+const view = v.pipe(
+  string,
+  v.check(
+    (path) => lessonViews.some((name) => name === path.split('/')[0]),
+    `must start with one of ${lessonViews.join(', ')}`,
+  ),
+)
+const page = v.object({
+  title: optionalString,
+  text: optionalString,
+  background: optionalString,
+  foreground: optionalString,
+  // Older names of `background` and `foreground`.
+  courseData: optionalString,
+  code: optionalString,
+  view: v.optional(view),
+  open: v.optional(v.pipe(string, v.regex(/^[^\0]*[^\0/]$/, 'must be the path of a file'))),
+})
+const count = 'must be a whole number of requests'
+// `checkRequest` validates the other keys, as for any traffic.
+const traffic = v.looseObject(
+  {
+    hold: wholeNumber(300),
+    reference: v.optional(v.pipe(v.number(count), v.integer(count), v.minValue(0, count))),
+    expect: v.optional(
+      v.strictObject({ image: optionalString, body: optionalString }, 'takes only "image" and "body"'),
+      {},
+    ),
+  },
+  'must be an object',
+)
+const step = v.object({
+  ...page.entries,
+  traffic: v.optional(traffic),
+  verify: optionalString,
+  live: v.optional(v.boolean('must be true or false')),
+  solution: optionalString,
+  alternative: optionalString,
+  wrong: v.optional(
+    v.pipe(
+      v.union([string, v.array(string)], 'must be a file name or a list of file names'),
+      v.transform((files) => [files].flat().filter(Boolean)),
+      v.maxLength(20, 'must have at most 20 entries'),
+    ),
+    [],
+  ),
+  hints: list(string),
+})
+const asset = v.object({ file: string, target: string, chmod: optionalString })
+const imageid = v.pipe(
+  string,
+  v.regex(
+    /^kubernetes-(kubeadm|k3s)-(1node|2nodes)(-4GB)?(-rapid|-ubuntu20\.04)?$/i,
+    ({ received }) => `${received} is not simulated; use kubernetes-kubeadm-1node or kubernetes-kubeadm-2nodes`,
+  ),
+)
+const index = v.object({
+  title: v.pipe(string, v.trim(), v.nonEmpty('must not be empty')),
+  description: v.optional(string, ''),
+  kind: v.optional(oneOf(lessonKinds)),
+  topics: list(oneOf(Object.keys(topicTitles) as Topic[])),
+  level: v.optional(oneOf(lessonLevels)),
+  minutes: wholeNumber(600),
+  prerequisites: list(string),
+  keywords: list(string),
+  teaches: list(oneOf(concepts)),
+  uses: list(oneOf(concepts)),
+  notSimulated: list(string),
+  weight: wholeNumber(100),
+  host: optionalString,
+  parameters: v.optional(v.record(string, parameter, 'must be an object')),
+  details: v.optional(
+    v.object({
+      intro: v.optional(page),
+      steps: list(step),
+      finish: v.optional(page),
+      assets: v.optional(v.record(string, list(asset)), {}),
+      samples: list(string),
+      addons: list(string),
+    }),
+    {},
+  ),
+  backend: v.object({ imageid, spec: v.optional(v.record(string, v.unknown())) }),
+})
+
+export type IndexFile = v.InferOutput<typeof index>
+export type IndexTraffic = v.InferOutput<typeof traffic>
+export type IndexPage = v.InferOutput<typeof page>
+
+/** Reads and validates `index.json`. */
+export function readIndex(folder: LessonFolder): IndexFile {
+  return folder.json(index)
+}

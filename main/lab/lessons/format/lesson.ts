@@ -1,0 +1,91 @@
+import type { lessonKinds, lessonLevels } from '../../../../preload/contract/lessons.ts'
+import type { TrafficRequest } from '../../../../preload/contract/traffic.ts'
+import { parseSpec, type ClusterSpec } from '../../../cluster/spec/spec.ts'
+import type { Scoring } from '../../../live-traffic/score.ts'
+import type { LessonConcepts } from '../curriculum/concepts.ts'
+import type { Topic } from '../curriculum/curriculum.ts'
+
+/** An intro, step or finish. Fields hold contents, not file names, so code can build lessons too. */
+export interface Page {
+  readonly title?: string
+  /** Markdown. */
+  readonly text: string
+  /** The Markdown's file in the lesson's folder, which pictures are relative to. */
+  readonly file?: string
+  readonly background?: string
+  readonly foreground?: string
+  /** A view and its path, such as `nodes/node01`. */
+  readonly view?: string
+  /** The absolute path of a file on the first node, for the Editor. */
+  readonly open?: string
+}
+
+/** The scored traffic of an incident. */
+export interface StepTraffic extends Scoring {
+  readonly request: TrafficRequest
+  /** The requests that the solution loses. */
+  readonly reference?: number
+}
+
+export interface Step extends Page {
+  readonly traffic?: StepTraffic
+  readonly verify?: string
+  /** Whether `verify` may run unasked. Default: true if the lesson has a `kind`. */
+  readonly live?: boolean
+  readonly solution?: string
+  /** A differently built answer that `verify` must accept too. */
+  readonly alternative?: string
+  /** Plausible answers that `verify` must reject. */
+  readonly wrong?: readonly { readonly file: string; readonly script: string }[]
+  /** Markdown. */
+  readonly hints?: readonly string[]
+}
+
+export interface Asset {
+  /** '' is the first control-plane node. */
+  readonly machine: string
+  readonly path: string
+  readonly content: Uint8Array
+  readonly chmod?: string
+}
+
+/** The values of each parameter. A value is a text, or several named texts that belong together. */
+export type Parameters = Readonly<Record<string, readonly (string | Readonly<Record<string, string>>)[]>>
+
+export interface Lesson extends Partial<LessonConcepts> {
+  /** The key of its progress: `tasks/expose-deployment` for a built-in lesson, otherwise its folder. */
+  readonly id: string
+  readonly title: string
+  readonly description: string
+  readonly kind?: (typeof lessonKinds)[number]
+  readonly topics: readonly Topic[]
+  readonly level?: (typeof lessonLevels)[number]
+  readonly minutes?: number
+  /** Ids of the lessons to take first. */
+  readonly prerequisites?: readonly string[]
+  readonly keywords?: readonly string[]
+  /** The features whose "not simulated" notes its solutions are expected to cause. A final `*` matches any text. */
+  readonly notSimulated?: readonly string[]
+  /** An exam task's share of the score, relative to the other tasks. */
+  readonly weight?: number
+  /** The machine on which an exam task is solved. */
+  readonly host?: string
+  /** Present until `withParameters` has filled them in. */
+  readonly parameters?: Parameters
+  readonly spec: ClusterSpec
+  readonly assets: readonly Asset[]
+  readonly folder?: string
+  /** Written for Killercoda, so it expects that cluster. */
+  readonly isScenario?: boolean
+  /** Shown above each page. */
+  readonly notes?: readonly string[]
+  readonly intro?: Page
+  readonly steps: readonly Step[]
+  readonly finish?: Page
+}
+
+/** `controlplane` and the workers `node01`, `node02`, …; `fields` are those of a spec file. */
+export function lessonSpec(workers: number, fields: Readonly<Record<string, unknown>> = {}): ClusterSpec {
+  const machines = Array.from({ length: workers }, (_, index) => ({ name: `node${`${index + 1}`.padStart(2, '0')}` }))
+  return parseSpec('nodes' in fields ? fields : { machines, ...fields }, 'lesson', 1)
+}

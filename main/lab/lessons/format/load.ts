@@ -1,0 +1,116 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, posix, resolve } from 'node:path'
+import picomatch from 'picomatch'
+import type { TrafficRequest } from '../../../../preload/contract/traffic.ts'
+import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
+import { checkRequest } from '../../../live-traffic/inputs.ts'
+import { productFolder } from '../../host/paths.ts'
+import { addonAsset } from './addon-assets.ts'
+import { atLevel } from './exam-levels.ts'
+import { readIndex, type IndexFile, type IndexPage, type IndexTraffic } from './index-file.ts'
+import { LessonFolder } from './lesson-folder.ts'
+import { lessonSpec, type Asset, type Lesson, type Page, type Step, type StepTraffic } from './lesson.ts'
+import { variantsOf } from './parameters.ts'
+import { scenarioNotes } from './scenario-notes.ts'
+
+/** Loads a folder in Killercoda's scenario format. Throws LabUsageError with the file and field. */
+export function loadLesson(path: string, id: string = resolve(path)): Lesson {
+  const folder = new LessonFolder(path)
+  const { details, backend, ...summary } = readIndex(folder)
+  const read = <K extends string>(from: Partial<Record<K, string>>, field: string, key: K): string | undefined =>
+    from[key] ? folder.text(from[key], `details.${field}.${key}`) : undefined
+  const pageOf = (page: IndexPage, field: string): Page => ({
+    title: page.title,
+    view: page.view,
+    open: page.open && nodePath(page.open),
+    file: page.text,
+    text: read(page, field, 'text') ?? '',
+    background: read(page, field, 'background') ?? read(page, field, 'courseData'),
+    foreground: read(page, field, 'foreground') ?? read(page, field, 'code'),
+  })
+  const steps = details.steps.map((step, index): Step => {
+    const field = `steps[${index}]`
+    const answer = step.wrong.length > 0 ? 'wrong' : step.alternative && 'alternative'
+    if (answer && !step.verify) throw folder.error(`details.${field}.verify`, `is required with "${answer}"`)
+    const { traffic } = step
+    if (traffic && !step.verify) throw folder.error(`details.${field}.verify`, 'is required with "traffic"')
+    return {
+      ...pageOf(step, field),
+      traffic: traffic && folder.inField(`details.${field}.traffic`, () => trafficOf(traffic)),
+      hints: step.hints,
+      live: step.live,
+      verify: read(step, field, 'verify'),
+      solution: read(step, field, 'solution'),
+      alternative: read(step, field, 'alternative'),
+      wrong: step.wrong.map((file) => ({ file, script: folder.text(file, `details.${field}.wrong`) })),
+    }
+  })
+  if (summary.kind === 'incident' && (steps.length !== 1 || !steps[0]!.traffic))
+    throw folder.error('details.steps', 'an incident has one step, with "traffic"')
+  if (summary.kind !== 'incident' && steps.some(({ traffic }) => traffic))
+    throw folder.error('kind', 'must be "incident" if a step has "traffic"')
+  const spec = folder.inField('backend.spec', () => lessonSpec(/2nodes/i.test(backend.imageid) ? 1 : 0, backend.spec))
+  const samples = folder.inField('details.samples', () => details.samples.map(sampleAsset))
+  const addons = folder.inField('details.addons', () => details.addons.map((name) => addonAsset(name, spec)))
+  const [intro, finish] = [
+    details.intro && pageOf(details.intro, 'intro'),
+    details.finish && pageOf(details.finish, 'finish'),
+  ]
+  if (summary.host !== undefined && !spec.machines.some(({ name }) => name === summary.host)) {
+    throw folder.error('host', 'the back end has no such machine')
+  }
+  const lesson: Lesson = {
+    id,
+    ...summary,
+    spec,
+    assets: [...samples, ...addons, ...assetsOf(folder, details.assets, spec)],
+    folder: resolve(path),
+    isScenario: summary.kind === undefined && backend.spec === undefined,
+    notes: scenarioNotes(backend.imageid, [intro, ...steps, finish]),
+    intro,
+    steps,
+    finish,
+  }
+  folder.inField('parameters', () => variantsOf(lesson))
+  folder.inField('details', () => atLevel(lesson, 'hard'))
+  return lesson
+}
+
+function nodePath(path: string, name: string = '.'): string {
+  return posix.resolve('/root', path.replace(/^~(?=\/|$)/, '/root'), name)
+}
+
+function trafficOf({ hold = 30, reference, expect, ...request }: IndexTraffic): StepTraffic {
+  return { request: checkRequest(request as unknown as TrafficRequest), hold, reference, expect }
+}
+
+/** One of the sample manifests, placed in /root. */
+export function sampleAsset(name: string): Asset {
+  const folder = join(productFolder(), 'resources', 'manifests')
+  const names = readdirSync(folder)
+  if (!names.includes(name)) throw new Error(`"${name}" is not one of ${names.join(', ')}`)
+  return { machine: '', path: `/root/${name}`, content: readFileSync(join(folder, name)) }
+}
+
+function assetsOf(folder: LessonFolder, hosts: IndexFile['details']['assets'], spec: ClusterSpec): Asset[] {
+  return Object.entries(hosts).flatMap(([host, entries]) => {
+    const machine = spec.machines.find(({ name }, index) => host === name || host === `host0${index + 1}`)?.name
+    if (!machine) throw folder.error(`details.assets.${host}`, 'the back end has no such host')
+    const names = folder.assetNames()
+    return entries.flatMap(({ file, target, chmod }, index) => {
+      const field = `details.assets.${host}[${index}].file`
+      const pattern = posix.normalize(file)
+      const matches = folder.inField(field, () =>
+        picomatch([pattern, posix.join(pattern, '**')], { dot: true, noextglob: true }),
+      )
+      const found = names.filter((name) => matches(name))
+      if (found.length === 0 && !file.includes('*')) throw folder.error(field, `"assets/${file}" does not exist`)
+      return found.map((name) => {
+        const source = `assets/${name}`
+        // A script saved on Windows has to run; other assets stay byte for byte.
+        const content = name.endsWith('.sh') ? Buffer.from(folder.text(source, field)) : folder.bytes(source, field)
+        return { machine, path: nodePath(target, name), content, chmod }
+      })
+    })
+  })
+}

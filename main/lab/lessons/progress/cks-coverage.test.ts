@@ -1,0 +1,40 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { builtInRepairs } from '../format/drill.ts'
+import { emptyProgress } from './progress-file.ts'
+import { builtInPaths, lessonsOn } from './study-paths.ts'
+import { studyPlan } from './study-plan.ts'
+import { listLessons } from './summaries.ts'
+
+const lessons = listLessons(emptyProgress(), (message) => expect.fail(message))
+const paths = builtInPaths(lessons)
+const security = paths.find(({ id }) => id === 'security')!
+const competencies = security.coverage!.domains.flatMap((domain) => domain.competencies)
+const elsewhere = paths.filter((path) => path !== security).flatMap(lessonsOn)
+const own = lessonsOn(security).filter((lesson) => !elsewhere.includes(lesson))
+
+test('each CKS competency has a lesson, or says why not', () => {
+  expect(competencies).toHaveLength(26)
+  expect(competencies.filter(({ lessons, gap }) => lessons.length === 0 && !gap)).toEqual([])
+})
+
+test('docs/lessons.md lists the same lessons and gaps', () => {
+  const page = readFileSync(new URL('../../../../docs/lessons.md', import.meta.url), 'utf8')
+  const rows = page
+    .split('## CKS coverage')[1]!
+    .split('\n## ')[0]!
+    .match(/^\|.*\|/gm)!
+  const cells = (row: string) => row.split('|').map((cell) => cell.trim())
+  expect(rows.slice(2).map((row) => cells(row).slice(2, 5))).toEqual(
+    competencies.map(({ title, lessons, gap = '' }) => [title, lessons.map(({ id }) => `\`${id}\``).join(', '), gap]),
+  )
+})
+
+test("the path's own lessons are in its coverage, and change neither drills nor CKA and CKAD progress", () => {
+  const covering = competencies.flatMap(({ lessons }) => lessons.map(({ id }) => id))
+  expect(own.length).toBeGreaterThanOrEqual(12)
+  expect(own.filter(({ id }) => !covering.includes(id))).toEqual([])
+  expect(builtInRepairs().filter(({ id }) => own.some((lesson) => lesson.id === id))).toEqual([])
+  const progress = (listed: typeof lessons) => studyPlan(listed, emptyProgress(), [], new Set(), 0).progress
+  expect(progress(lessons)).toEqual(progress(lessons.filter((lesson) => !own.includes(lesson))))
+})

@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest'
+import type { LessonSummary } from '../../../../preload/contract/lessons.ts'
+import { curriculumProgress } from './competencies.ts'
+import type { Topic } from '../curriculum/curriculum.ts'
+import { examEvidence, lessonEvidence, type ExamEvidence } from './evidence.ts'
+import { emptyProgress, type AttemptRecord, type Progress } from './progress-file.ts'
+import { brokenSummary, topicLabel } from './summaries.ts'
+import { attemptWith } from '../testing/fixtures.ts'
+
+const now = new Date(2026, 5, 20, 12).getTime()
+const daysAgo = (days: number): number => new Date(2026, 5, 20 - days, 11).getTime()
+const catalogue: Record<string, Topic> = { A: 'cka/rbac', B: 'cka/rbac', C: 'cka/ingress', D: 'cka/logs' }
+const exam = (days: number, percent: number, opened = true): ExamEvidence => ({
+  finishedAt: daysAgo(days),
+  tasks: [100, percent].map((percent) => ({ title: 'X', topics: ['cka/rbac'], percent, opened })),
+})
+const on = (days: number, fields: Partial<AttemptRecord> = {}) => attemptWith({ updatedAt: daysAgo(days), ...fields })
+const unsolved = { completed: false, passedSteps: 0 }
+
+function assess(attempts: Record<string, AttemptRecord[]>, exams: ExamEvidence[] = [], inProgress: string[] = []) {
+  const progress: Progress = { ...emptyProgress(), migratedAt: daysAgo(40) }
+  for (const [id, all] of Object.entries(attempts)) {
+    const completed = all.length === 0 || all.some((attempt) => attempt.completed)
+    progress.lessons[id] = { passedSteps: 0, completed, attemptCount: all.length, attempts: all, topics: ['cka/rbac'] }
+  }
+  const lessons = Object.entries(catalogue).map(([id, topic]): LessonSummary => ({
+    ...brokenSummary(id, id, ''),
+    topics: [topicLabel(topic)],
+    completed: progress.lessons[id]?.completed ?? false,
+  }))
+  const evidence = [...lessonEvidence(progress, lessons, new Set(inProgress)), ...examEvidence(exams)]
+  const { domains, suggestions } = curriculumProgress('cka', lessons, evidence, now)
+  const { status, reason, lesson } = domains[0]!.competencies[0]!
+  return { rbac: `${status} ${lesson?.id}: ${reason}`, suggestions: suggestions.map(({ lesson }) => lesson?.id) }
+}
+
+test.each<[Record<string, AttemptRecord[]>, string]>([
+  [{}, 'new A: Not practised yet.'],
+  [{ A: [on(0, { ...unsolved, seconds: 20 })] }, 'new A: Not practised yet.'],
+  [{ A: [on(6)] }, 'strong B: You solved “A” without help 6 days ago.'],
+  [{ A: [on(7)] }, 'due B: Last practised 7 days ago.'],
+  [{ A: [on(10)], B: [on(20)] }, 'strong B: You solved “A” without help 10 days ago.'],
+  [{ A: [on(20)], B: [on(14)] }, 'due A: Last practised 14 days ago.'],
+  [{ A: [] }, 'due B: Last practised at least 40 days ago.'],
+  [{ A: [on(1, { hints: 2 })] }, 'weak B: You used 2 hints in “A” yesterday.'],
+  [{ A: [on(0, { hints: 1, solutions: 1 })] }, 'weak B: You opened the solution of “A” today.'],
+  [{ A: [on(0, { failedChecks: 3 })] }, 'weak B: The check failed 3 times in “A” today.'],
+  [{ B: [on(2, { ...unsolved, skippedSteps: 1 })] }, 'weak B: You skipped a step of “B” 2 days ago.'],
+  [{ A: [on(2, { hints: 1 })], B: [on(1)] }, 'strong A: You solved “B” without help yesterday.'],
+  [{ A: [on(2, unsolved)], B: [on(1)] }, 'weak A: You left “A” unsolved 2 days ago.'],
+  [{ A: [on(2, unsolved), on(1)] }, 'strong B: You solved “A” without help yesterday.'],
+  [{ 'drills/7': [on(0, { hints: 1 })] }, 'weak A: You used a hint in “drills/7” today.'],
+])('attempts %#: %j is "%s"', (attempts, expected) => {
+  expect(assess(attempts).rbac).toBe(expected)
+})
+
+test('a lesson in progress is no failure', () => {
+  expect(assess({ A: [on(0, unsolved)] }, [], ['A']).rbac).toBe('new A: Not practised yet.')
+})
+
+test("an exam's worst task counts until the competency is practised, unless it was never opened", () => {
+  expect(assess({ A: [on(3)] }, [exam(2, 25)]).rbac).toBe('weak B: You scored 25% on the exam task “X” 2 days ago.')
+  expect(assess({ A: [on(1)] }, [exam(2, 25)]).rbac).toMatch(/^strong/)
+  expect(assess({ A: [on(3)] }, [exam(2, 0, false)]).rbac).toMatch(/^strong/)
+})
+
+test('failures are suggested before hints, hints before reviews, and reviews before new topics', () => {
+  expect(assess({}).suggestions).toEqual(['A', 'C', 'D'])
+  expect(assess({ D: [on(300)], C: [on(0)] }).suggestions).toEqual(['D', 'A'])
+  expect(assess({ A: [on(300)], C: [on(0, { hints: 1 })], D: [on(5, unsolved)] }).suggestions).toEqual(['D', 'C', 'B'])
+})

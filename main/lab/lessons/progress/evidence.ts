@@ -1,0 +1,100 @@
+import type { LessonSummary } from '../../../../preload/contract/lessons.ts'
+import { topicTitles, type Topic } from '../curriculum/curriculum.ts'
+import type { AttemptRecord, Progress } from './progress-file.ts'
+import { topicLabel } from './summaries.ts'
+
+/** An attempt that was left sooner, without help or a failure, was only a look at the lesson. */
+const seriousSeconds = 120
+
+/** One result that says how well the learner knows some competencies. */
+export interface Evidence {
+  readonly topics: readonly string[]
+  /** Milliseconds since 1970. */
+  readonly at: number
+  /** From 0, solved without help, to 100. */
+  readonly difficulty: number
+  /** What happened, as a sentence without its date and full stop. */
+  readonly text: string
+  /** Absent for an exam's task. */
+  readonly lessonId?: string
+  readonly completed: boolean
+  /** `at` is only an upper bound. */
+  readonly undated?: boolean
+}
+
+export interface ExamEvidence {
+  readonly finishedAt: number
+  readonly tasks: readonly {
+    readonly title: string
+    readonly topics: readonly string[]
+    readonly percent: number
+    readonly opened: boolean
+  }[]
+}
+
+/** The attempts that say something. Tour lessons give the commands, and one still in progress is no failure. */
+export function lessonEvidence(
+  progress: Progress,
+  lessons: readonly LessonSummary[],
+  inProgress: ReadonlySet<string>,
+): Evidence[] {
+  const byId = new Map(lessons.map((lesson) => [lesson.id, lesson]))
+  return Object.entries(progress.lessons).flatMap(([lessonId, entry]): Evidence[] => {
+    const listed = byId.get(lessonId)
+    const { title = lessonId, kind } = listed ?? entry
+    if (kind === 'tour') return []
+    const topics = listed ? topicsOf(listed) : (entry.topics ?? [])
+    const results = entry.attempts.flatMap((attempt, index) => {
+      const isOpen = inProgress.has(lessonId) && index === entry.attempts.length - 1
+      const outcome = outcomeOf(attempt, `“${title}”`, isOpen)
+      return outcome ? [{ ...outcome, topics, lessonId, at: attempt.updatedAt, completed: attempt.completed }] : []
+    })
+    if (results.length > 0 || !entry.completed) return results
+    const migrated = { difficulty: 0, text: `You completed “${title}”`, completed: true, undated: true }
+    return [{ ...migrated, topics, lessonId, at: progress.migratedAt ?? 0 }]
+  })
+}
+
+/** A task that was never opened shows a lack of time, not of knowledge. */
+export function examEvidence(exams: readonly ExamEvidence[]): Evidence[] {
+  return exams.flatMap(({ finishedAt, tasks }) =>
+    tasks
+      .filter(({ opened }) => opened)
+      .map(({ title, topics, percent }) => ({
+        topics,
+        at: finishedAt,
+        difficulty: percent >= 100 ? 0 : 100 - percent * 0.7,
+        text: `You scored ${Math.round(percent)}% on the exam task “${title}”`,
+        completed: percent >= 100,
+      })),
+  )
+}
+
+export function topicsOf({ topics }: LessonSummary): Topic[] {
+  return (Object.keys(topicTitles) as Topic[]).filter((topic) => topics.includes(topicLabel(topic)))
+}
+
+function outcomeOf(
+  { completed, seconds, skippedSteps, failedChecks, hints, solutions }: AttemptRecord,
+  title: string,
+  isOpen: boolean,
+): Pick<Evidence, 'difficulty' | 'text'> | undefined {
+  if (!completed && skippedSteps > 0)
+    return { difficulty: 75, text: `You skipped ${some(skippedSteps, 'step')} of ${title}` }
+  const wasTried = seconds >= seriousSeconds || failedChecks + hints + solutions > 0
+  if (!completed && !isOpen) return wasTried ? { difficulty: 70, text: `You left ${title} unsolved` } : undefined
+  if (solutions > 0) return { difficulty: 60, text: `You opened the solution of ${title}` }
+  if (hints > 0)
+    return { difficulty: Math.min(20 + 10 * hints, 50), text: `You used ${some(hints, 'hint')} in ${title}` }
+  // One failed check is often only a pod that is not ready yet.
+  if (failedChecks > 1)
+    return {
+      difficulty: Math.min(20 + 5 * failedChecks, 50),
+      text: `The check failed ${failedChecks} times in ${title}`,
+    }
+  return completed ? { difficulty: 0, text: `You solved ${title} without help` } : undefined
+}
+
+function some(count: number, noun: string): string {
+  return count === 1 ? `a ${noun}` : `${count} ${noun}s`
+}

@@ -1,0 +1,152 @@
+import { existsSync, mkdirSync, statSync } from 'node:fs'
+import { dirname, sep } from 'node:path'
+import * as v from 'valibot'
+import { readTextFile } from '../../host/read-text-file.ts'
+import { writePrivate } from '../../store/lab-file.ts'
+import type { Lesson } from '../format/lesson.ts'
+
+const version = 2
+const attemptsKept = 10
+
+const count = v.pipe(v.number(), v.minValue(0))
+const score = v.optional(v.object({ lost: count, requests: count }))
+const attempt = v.looseObject({
+  /** Milliseconds since 1970. It also identifies the attempt, which may be continued days later. */
+  startedAt: count,
+  updatedAt: count,
+  seconds: count,
+  passedSteps: count,
+  completed: v.boolean(),
+  skippedSteps: count,
+  /** Those that the learner asked for; a live check fails until the work is done. */
+  failedChecks: count,
+  hints: count,
+  solutions: count,
+  score,
+})
+/** Version 1 has only the first two fields. */
+const entry = v.looseObject({
+  passedSteps: v.number(),
+  completed: v.boolean(),
+  title: v.optional(v.string()),
+  kind: v.optional(v.string()),
+  topics: v.optional(v.array(v.string())),
+  checkedSteps: v.optional(count),
+  bestScore: score,
+  attemptCount: v.optional(count, 0),
+  attempts: v.optional(v.array(attempt), () => []),
+})
+const schema = v.looseObject({
+  version: v.picklist([1, version]),
+  /** When the version 1 file was last written: none of its attempts is later. */
+  migratedAt: v.optional(count),
+  path: v.optional(v.string()),
+  courses: v.optional(v.array(v.looseObject({ folder: v.string(), title: v.string() })), () => []),
+  lessons: v.record(v.string(), entry),
+})
+
+export type Progress = v.InferOutput<typeof schema>
+export type LessonProgress = v.InferOutput<typeof entry>
+export type AttemptRecord = v.InferOutput<v.ObjectSchema<typeof attempt.entries, undefined>>
+
+export function emptyProgress(): Progress {
+  return { version, courses: [], lessons: {} }
+}
+
+/** Attempts at lessons, the learner's path, and courses. A damaged or newer file is an error, never overwritten. */
+export class ProgressFile {
+  readonly #path: string
+
+  constructor(path: string) {
+    this.#path = path
+  }
+
+  /** A version 1 file is migrated in memory, and on disk by the next change. */
+  read(): Progress {
+    if (!existsSync(this.#path)) return emptyProgress()
+    let json: { version?: unknown } | null = null
+    try {
+      json = JSON.parse(readTextFile(this.#path)) as { version?: unknown } | null
+      const { success, output, issues } = v.safeParse(schema, json)
+      if (!success) throw new Error([v.getDotPath(issues[0]), issues[0].message].filter(Boolean).join(': '))
+      if (output.version === version) return output
+      return { ...output, version, migratedAt: Math.round(statSync(this.#path).mtimeMs) }
+    } catch (cause) {
+      const reason =
+        Number(json?.version) > version
+          ? 'was written by a newer Orrery; upgrade to use it'
+          : `cannot be read (${(cause as Error).message}); repair or delete it`
+      throw new Error(`${this.#path} ${reason}`, { cause })
+    }
+  }
+
+  /** Adds an attempt, or updates the one with the same start. `path` becomes the learner's path. */
+  record({ id, title, kind, topics, steps }: Lesson, attempt: AttemptRecord, path?: string): void {
+    this.#change((progress) => {
+      progress.path = path ?? progress.path
+      const { lessons } = progress
+      const { passedSteps, completed, score } = attempt
+      lessons[id] = merge(lessons[id], {
+        passedSteps,
+        completed,
+        title,
+        kind,
+        topics: [...new Set(topics)],
+        checkedSteps: steps.filter(({ verify }) => verify).length,
+        bestScore: score,
+        attemptCount: 1,
+        attempts: [{ ...attempt }],
+      })
+    })
+  }
+
+  /** With `movedFrom`, the course takes that one's place and progress. */
+  addCourse(folder: string, title: string, movedFrom: string = folder): void {
+    this.#change((progress) => {
+      const { courses, lessons } = progress
+      const isReplaced = (course: { folder: string }): boolean => [folder, movedFrom].includes(course.folder)
+      const index = courses.findIndex(isReplaced)
+      const isMove = movedFrom !== folder && courses.some((course) => course.folder === movedFrom)
+      progress.courses = courses.filter((course) => !isReplaced(course))
+      progress.courses.splice(index < 0 ? courses.length : index, 0, { folder, title })
+      if (!isMove) return
+      if (progress.path === movedFrom) progress.path = folder
+      const moved = Object.entries(lessons).filter(([id]) => id.startsWith(movedFrom + sep))
+      for (const [id] of moved) delete lessons[id]
+      for (const [id, entry] of moved) {
+        const newId = folder + id.slice(movedFrom.length)
+        lessons[newId] = merge(lessons[newId], entry)
+      }
+    })
+  }
+
+  removeCourse(folder: string): void {
+    this.#change((progress) => {
+      progress.courses = progress.courses.filter((course) => course.folder !== folder)
+      if (progress.path === folder) delete progress.path
+    })
+  }
+
+  #change(change: (progress: Progress) => void): void {
+    // Read again: other Orrery processes share the file.
+    const progress = this.read()
+    change(progress)
+    mkdirSync(dirname(this.#path), { recursive: true })
+    writePrivate(this.#path, `${JSON.stringify(progress, null, 2)}\n`, true)
+  }
+}
+
+function merge(older: LessonProgress | undefined, newer: LessonProgress): LessonProgress {
+  if (!older) return newer
+  const others = older.attempts.filter((old) => !newer.attempts.some(({ startedAt }) => startedAt === old.startedAt))
+  const scores = [older.bestScore, newer.bestScore].filter((score) => score !== undefined)
+  return {
+    ...older,
+    ...newer,
+    passedSteps: Math.max(older.passedSteps, newer.passedSteps),
+    completed: older.completed || newer.completed,
+    bestScore: scores.sort((a, b) => a.lost - b.lost)[0],
+    attemptCount: older.attemptCount + newer.attemptCount - (older.attempts.length - others.length),
+    attempts: [...others, ...newer.attempts].slice(-attemptsKept),
+  }
+}

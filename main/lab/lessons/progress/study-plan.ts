@@ -1,0 +1,30 @@
+import type { LessonSummary } from '../../../../preload/contract/lessons.ts'
+import type { Curriculum, StudyPath, StudyPlan } from '../../../../preload/contract/study.ts'
+import { curriculumProgress } from './competencies.ts'
+import { listCourses } from './course.ts'
+import { examEvidence, lessonEvidence, type ExamEvidence } from './evidence.ts'
+import type { Progress } from './progress-file.ts'
+import { builtInPaths, lessonsOn } from './study-paths.ts'
+
+export function allPaths(lessons: readonly LessonSummary[], progress: Progress): StudyPath[] {
+  return [...builtInPaths(lessons), ...listCourses(progress)]
+}
+
+/** The paths, and how far the learner is in each curriculum. `inProgress` are the open and the saved lessons. */
+export function studyPlan(
+  lessons: readonly LessonSummary[],
+  progress: Progress,
+  exams: readonly ExamEvidence[],
+  inProgress: ReadonlySet<string>,
+  now: number,
+): Pick<StudyPlan, 'paths' | 'currentPath' | 'progress'> {
+  const paths = allPaths(lessons, progress)
+  const evidence = [...lessonEvidence(progress, lessons, inProgress), ...examEvidence(exams)]
+  const progressIn = (exam: Curriculum) => {
+    const inOrder = paths
+      .filter((path) => !path.isCourse && !path.coverage && (path.exam ?? exam) === exam)
+      .flatMap(lessonsOn)
+    return curriculumProgress(exam, [...new Set([...inOrder, ...lessons])], evidence, now)
+  }
+  return { paths, currentPath: progress.path, progress: { cka: progressIn('cka'), ckad: progressIn('ckad') } }
+}

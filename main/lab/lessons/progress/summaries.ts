@@ -1,0 +1,45 @@
+import { join } from 'node:path'
+import type { LessonSummary } from '../../../../preload/contract/lessons.ts'
+import { builtInFolder, builtInIds } from '../format/catalogue.ts'
+import { topicTitles, type Topic } from '../curriculum/curriculum.ts'
+import { readIndex } from '../format/index-file.ts'
+import { LessonFolder } from '../format/lesson-folder.ts'
+import type { Progress } from './progress-file.ts'
+
+/** Such as `CKA: RBAC`. */
+export function topicLabel(topic: Topic): string {
+  return `${topic.split('/')[0]!.toUpperCase()}: ${topicTitles[topic]}`
+}
+
+/** Reads only the lesson's `index.json`. */
+export function summarize(folder: string, id: string, progress: Progress): LessonSummary {
+  const index = readIndex(new LessonFolder(folder))
+  const { title, description, kind, level, minutes, prerequisites } = index
+  const { passedSteps = 0, completed = false, bestScore } = progress.lessons[id] ?? {}
+  return {
+    ...{ id, title, description, kind, level, minutes, prerequisites },
+    keywords: [...index.keywords, ...index.teaches],
+    topics: index.topics.map(topicLabel),
+    checkedSteps: index.details.steps.filter(({ verify }) => verify).length,
+    passedSteps,
+    completed,
+    bestScore,
+  }
+}
+
+export function brokenSummary(id: string, title: string, error: string): LessonSummary {
+  const empty = { description: '', topics: [], prerequisites: [], keywords: [] }
+  return { ...empty, id, title, error, checkedSteps: 0, passedSteps: 0, completed: false }
+}
+
+/** The built-in lessons with the learner's progress. An unreadable one is reported and left out. */
+export function listLessons(progress: Progress, warn: (message: string) => void): LessonSummary[] {
+  return builtInIds().flatMap((id) => {
+    try {
+      return [summarize(join(builtInFolder(), id), id, progress)]
+    } catch (error) {
+      warn((error as Error).message)
+      return []
+    }
+  })
+}

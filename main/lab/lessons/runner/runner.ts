@@ -1,0 +1,135 @@
+import { readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
+import type { CheckResult } from '../../../../preload/contract/lessons.ts'
+import type { CommandResult, RunCommand } from '../../../console/run-command.ts'
+import type { ScoreTraffic } from '../../../live-traffic/inputs.ts'
+import { installAddons, isAddonAsset } from '../format/addon-assets.ts'
+import { builtInFolder } from '../format/catalogue.ts'
+import { parseCheckOutput } from './check-lines.ts'
+import { Incident } from './incident.ts'
+import type { Asset, Lesson, Step } from '../format/lesson.ts'
+
+/** Virtual seconds. */
+const scriptLimit = 600
+const verifyLimit = 60
+const helperFiles = ['lesson.sh', 'findings.sh']
+const timedOut = [124, 137]
+const noTraffic: ScoreTraffic = () => Promise.reject(new Error('this cluster cannot score traffic'))
+
+/** Runs a lesson's scripts on the simulated nodes of a live or headless cluster. */
+export class LessonRunner {
+  readonly #run: RunCommand
+  readonly #score: ScoreTraffic
+  #incident: Incident | undefined
+  #checking: Promise<CommandResult> | undefined
+
+  constructor(run: RunCommand, score: ScoreTraffic = noTraffic) {
+    this.#run = run
+    this.#score = score
+  }
+
+  /** From the setup of an incident's step on. */
+  get incident(): Incident | undefined {
+    return this.#incident
+  }
+
+  /** For a saved cluster whose lesson has changed. The learner's files stay as they are. */
+  async addMissingAssets({ assets }: Lesson): Promise<void> {
+    for (const asset of assets) {
+      const { exitCode } = await this.#run({ machine: asset.machine, argv: ['test', '-e', asset.path], fast: true })
+      if (exitCode === 1) await this.#copy(asset)
+    }
+  }
+
+  /** Copies the assets and the shell helpers, and waits for the cluster's DNS and the lesson's add-ons. */
+  async install(lesson: Lesson): Promise<void> {
+    await this.installHelpers()
+    for (const asset of lesson.assets) await this.#copy(asset)
+    await this.script('kubectl -n kube-system rollout status deployment/coredns --timeout=60s')
+    if (lesson.assets.some(isAddonAsset)) {
+      const { exitCode, output } = await this.script(installAddons)
+      if (exitCode !== 0) throw new Error(`details.addons: an add-on did not start\n${output}`)
+    }
+    if (!lesson.isScenario) return
+    const { exitCode, output } = await this.script(readFileSync(join(builtInFolder(), 'killercoda.sh'), 'utf8'))
+    if (exitCode !== 0) throw new Error(`the cluster could not be prepared for a Killercoda scenario\n${output}`)
+  }
+
+  /** Also for a stored cluster: it has the helpers of the release that made it, and today's checks may need more. */
+  async installHelpers(): Promise<void> {
+    for (const name of helperFiles) {
+      const content = readFileSync(join(builtInFolder(), name))
+      await this.#copy({ machine: '', path: `/opt/orrery/${name}`, content })
+    }
+  }
+
+  /** Runs a page's two scripts side by side, since one often waits for the other, and then starts its traffic. */
+  async setUp(page: Step | undefined): Promise<{ readonly output: string; readonly error?: string }> {
+    const run = async (key: 'background' | 'foreground'): Promise<{ output: string; error?: string }> => {
+      if (!page?.[key]) return { output: '' }
+      const { exitCode, output } = await this.script(page[key])
+      return exitCode === 0 ? { output } : { output, error: `the ${key} script exited with ${exitCode}\n${output}` }
+    }
+    const [background, foreground] = await Promise.all([run('background'), run('foreground')])
+    const incident = page?.traffic && (this.#incident = new Incident(page.traffic, this.#score))
+    return { output: foreground.output, error: background.error ?? foreground.error ?? (await incident?.start()) }
+  }
+
+  /** For a replayed cluster, in which this page's traffic is running already. */
+  adopt({ traffic }: Step): void {
+    if (traffic) this.#incident = new Incident(traffic, this.#score)
+  }
+
+  /** Without `fast`, the clock keeps the user's speed. Without `explain`, the helpers do not say what they found. */
+  verify(script: string, fast: boolean = true, explain: boolean = true): Promise<CheckResult> {
+    const check = async (): Promise<CheckResult> => {
+      // The helpers' notes are shared files, so the check of the page before has to end first.
+      while (this.#checking) await (fast ? this.skip(1) : this.#checking.catch(() => {}))
+      this.#checking = this.script(script, verifyLimit, fast, explain ? ['ORRERY_EXPLAIN=1'] : []).finally(
+        () => (this.#checking = undefined),
+      )
+      const { exitCode, output } = await this.#checking
+      return parseCheckOutput(exitCode, output)
+    }
+    return this.#incident ? this.#incident.verify(check) : check()
+  }
+
+  async script(
+    text: string,
+    seconds: number = scriptLimit,
+    fast: boolean = true,
+    variables: readonly string[] = [],
+  ): Promise<CommandResult> {
+    const options = /^#!\S*sh +(-[eux]+) *$/.exec(text.split('\n', 1)[0]!)?.slice(1) ?? []
+    // On the first line, so that errors keep their line numbers.
+    const source = `. /etc/profile; ${text}`
+    const env = ['env', 'ORRERY_UNTRACED=1', ...variables]
+    const argv = [...env, 'timeout', '-k', '5', `${seconds}`, 'bash', ...options, '-c', source]
+    const { exitCode, output } = await this.#run({ machine: '', argv, fast })
+    const note = timedOut.includes(exitCode) ? `\nTimed out. The script's limit is ${seconds} seconds.` : ''
+    return { exitCode, output: (stripVTControlCharacters(output) + note).trim() }
+  }
+
+  /** Lets virtual time pass at full speed. */
+  async skip(seconds: number): Promise<void> {
+    const { exitCode, output } = await this.#run({ machine: '', argv: ['sleep', `${seconds}`], fast: true })
+    if (exitCode !== 0) throw new Error(`cannot skip ahead: ${output.trim() || 'the control-plane node went down'}`)
+  }
+
+  async #copy({ machine, path, content, chmod = 'u+r' }: Asset): Promise<void> {
+    const script = 'mkdir -p "$1" && echo "$3" | base64 -d > "$2" && chmod "$4" "$2"'
+    const argv = [
+      'bash',
+      '-c',
+      script,
+      'bash',
+      posix.dirname(path),
+      path,
+      Buffer.from(content).toString('base64'),
+      chmod,
+    ]
+    const { exitCode, output } = await this.#run({ machine, argv, fast: true })
+    if (exitCode !== 0) throw new Error(`details.assets: cannot write ${path}: ${output.trim()}`)
+  }
+}

@@ -1,0 +1,190 @@
+import type { CheckResult } from '../../../../preload/contract/lessons.ts'
+import { withHeadlessCluster } from '../../../console/headless-cluster.node.ts'
+import type { Downloader } from '../../../kernel/downloads.ts'
+import type { NoteEntry } from '../../../kernel/not-simulated.ts'
+import { formatCheckLine } from '../runner/check-lines.ts'
+import { testedVariants } from './tested-variants.ts'
+import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
+import type { Lesson, Page, Step } from '../format/lesson.ts'
+import { checkNotes } from './expected-notes.ts'
+import { unexplainedLines } from './required-findings.ts'
+import { LessonRunner } from '../runner/runner.ts'
+
+/** Virtual seconds before each attempt of a check. A solution gets longer than the longest restart back-off. */
+const waits = {
+  unsolved: [0, 20],
+  wrong: [0, 5, 15, 40],
+  solved: [0, 2, 3, 5, 10, 20, 20, 30, 30, 60, 60, 60, 120],
+}
+
+export const answerKinds = ['solution', 'alternative', 'wrong'] as const
+type RightAnswer = 'solution' | 'alternative'
+
+export interface TestOptions {
+  /** Receives the output of answers and checks. */
+  readonly log?: (text: string) => void
+  /** Receives the "not simulated" notes of each run. */
+  readonly onNote?: (note: NoteEntry) => void
+  readonly download?: Downloader
+  readonly only?: (typeof answerKinds)[number]
+  /** Runs the solution in one variant, chosen by this number, instead of all. */
+  readonly variant?: number
+}
+
+export interface AnswerCounts {
+  readonly accepted: number
+  readonly rejected: number
+}
+
+/** Resolves if each check fails before its solution, accepts the right answers and rejects the wrong ones. Otherwise
+ *  rejects, naming the field. Solutions run in every variant; the other answers take the variants in turn. */
+export async function testLesson(lesson: Lesson, options: TestOptions = {}): Promise<AnswerCounts> {
+  const { full, standard } = testedVariants(lesson)
+  const variants = [...full, ...standard]
+  const wanted = (kind: TestOptions['only']): boolean => (options.only ?? kind) === kind
+  const inVariant = async (
+    index: number,
+    kind: TestOptions['only'],
+    work: (test: ClusterTest) => Promise<void>,
+  ): Promise<void> => {
+    const variant = variants[index]!
+    try {
+      await withHeadlessCluster(
+        variant.spec,
+        async (run, score, notes) => {
+          try {
+            await work(await new ClusterTest(variant, new LessonRunner(run, score), options).start())
+          } finally {
+            // A note may explain a failure.
+            for (const note of notes.list().entries) options.onNote?.(note)
+          }
+          if (kind === 'solution') checkNotes(lesson, notes.list().entries)
+        },
+        options.download,
+      )
+    } catch (cause) {
+      if (variants.length === 1) throw cause
+      const name = index < full.length ? `variant ${index}` : 'standard level'
+      throw new Error(`${name}: ${(cause as Error).message}`, { cause })
+    }
+  }
+  let [accepted, rejected] = [0, 0]
+  const solved = options.variant === undefined ? variants.keys() : [options.variant % variants.length]
+  for (const index of wanted('solution') ? solved : []) {
+    await inVariant(index, 'solution', (test) => test.acceptAll('solution'))
+    accepted += lesson.steps.filter(({ verify }) => verify).length
+  }
+  const alternatives = lesson.steps.filter(({ alternative }) => alternative).length
+  if (wanted('alternative') && alternatives > 0) {
+    await inVariant(full.length - 1, 'alternative', (test) => test.acceptAll('alternative'))
+    accepted += alternatives
+  }
+  for (const [step, { wrong = [] }] of wanted('wrong') ? lesson.steps.entries() : []) {
+    for (const answer of wrong.keys())
+      await inVariant(answer % full.length, 'wrong', (test) => test.reject(step, answer))
+    rejected += wrong.length
+  }
+  return { accepted, rejected }
+}
+
+/** One run through a lesson in a new cluster. */
+class ClusterTest {
+  readonly #lesson: Lesson
+  readonly #runner: LessonRunner
+  readonly #log: (text: string) => void
+
+  constructor(lesson: Lesson, runner: LessonRunner, { log = () => {} }: TestOptions) {
+    this.#lesson = lesson
+    this.#runner = runner
+    this.#log = log
+  }
+
+  async start(): Promise<this> {
+    await this.#runner.install(this.#lesson)
+    await this.#setUp(this.#lesson.intro, 'details.intro')
+    return this
+  }
+
+  async acceptAll(kind: RightAnswer): Promise<void> {
+    for (const [index, step] of this.#lesson.steps.entries()) {
+      await this.#setUp(step, fieldOf(index))
+      const before = kind === 'solution' ? await this.#expectUnsolved(step, fieldOf(index)) : undefined
+      this.#log(await this.#solve(step, fieldOf(index), step[kind] ? kind : 'solution', before))
+    }
+    await this.#setUp(this.#lesson.finish, 'details.finish')
+  }
+
+  async reject(stepIndex: number, answerIndex: number): Promise<void> {
+    for (const [index, earlier] of this.#lesson.steps.slice(0, stepIndex).entries()) {
+      await this.#setUp(earlier, fieldOf(index))
+      await this.#solve(earlier, fieldOf(index), 'solution')
+    }
+    const [step, field] = [this.#lesson.steps[stepIndex]!, fieldOf(stepIndex)]
+    const { file, script } = step.wrong![answerIndex]!
+    await this.#setUp(step, field)
+    const { exitCode, output } = await this.#runner.script(script)
+    if (exitCode !== 0) {
+      throw new Error(`${field}.wrong: ${file} exited with ${exitCode}, so it proves nothing\n${output}`)
+    }
+    // A wrong answer must have had the time to hold.
+    const result = await this.#poll(step.verify!, step.traffic ? [...waits.wrong, 15, step.traffic.hold] : waits.wrong)
+    if (result.passed) throw new Error(`${field}.verify: passes after the wrong answer ${file}\n${output}`)
+    this.#log(`# ${field}: check after the wrong answer ${file}\n${format(result)}`)
+    const [silent] = unexplainedLines(this.#lesson, result, 'wrong answer')
+    if (silent) throw new Error(`${field}.verify: does not say what it found after the wrong answer ${file}: ${silent}`)
+  }
+
+  async #setUp(page: Page | undefined, field: string): Promise<void> {
+    const { error } = await this.#runner.setUp(page)
+    if (error) throw new Error(`${field}: ${error}`)
+  }
+
+  async #expectUnsolved(step: Step, field: string): Promise<CheckResult | undefined> {
+    if (step.verify === undefined) return undefined
+    if (step.traffic) await expectLoss(this.#runner, step.traffic, field)
+    const result = await this.#poll(step.verify, step.traffic ? [0] : waits.unsolved)
+    if (result.passed) throw new Error(`${field}.verify: passes before the solution`)
+    if (step.solution === undefined) {
+      throw new Error(`${field}.solution: is required to test the check\n${format(result)}`)
+    }
+    const broken = result.checks.find(({ guard }) => guard)
+    if (broken) throw new Error(`${field}.verify: has a guard that is broken before any work: ${broken.text}`)
+    const free = this.#lesson.kind === 'exam' && result.checks.find(({ passed }) => passed)
+    if (free) throw new Error(`${field}.verify: gives a point before any work: ${free.text}`)
+    const [silent] = unexplainedLines(this.#lesson, result, 'setup')
+    if (silent) throw new Error(`${field}.verify: does not say what it found before any work: ${silent}`)
+    this.#log(`# ${field}: check before the solution\n${format(result)}`)
+    return result
+  }
+
+  /** Returns a transcript. */
+  async #solve(step: Step, field: string, kind: RightAnswer, before?: CheckResult): Promise<string> {
+    const script = step[kind]
+    const { exitCode, output } = script ? await this.#runner.script(script) : { exitCode: 0, output: '' }
+    if (step.verify === undefined) return `# ${field}: no check\n${output}`
+    const transcript = `# ${field}: ${kind} (exit code ${exitCode})\n${output}`
+    const after = await this.#poll(step.verify, waits.solved)
+    if (!after.passed) throw new Error(`${field}.verify: fails after the ${kind}\n${format(after)}\n${transcript}`)
+    if (this.#lesson.kind === 'exam' && before && before.checks.length !== after.checks.length) {
+      const counts = `${before.checks.length} points before the solution and ${after.checks.length} after it`
+      throw new Error(`${field}.verify: has ${counts}\n${format(before)}`)
+    }
+    if (!step.traffic) return transcript
+    return `${transcript}\n${await expectNoMoreLoss(this.#runner, step.traffic, field, kind)}`
+  }
+
+  /** The first result that passes, or the last one. Only that one says what it found, which takes time. */
+  async #poll(script: string, [wait, ...rest]: readonly number[]): Promise<CheckResult> {
+    if (wait) await this.#runner.skip(wait)
+    const result = await this.#runner.verify(script, true, rest.length === 0)
+    return result.passed || rest.length === 0 ? result : this.#poll(script, rest)
+  }
+}
+
+function fieldOf(index: number): string {
+  return `details.steps[${index}]`
+}
+
+function format({ checks, output }: CheckResult): string {
+  return [...checks.map(formatCheckLine), output].join('\n').trim()
+}
