@@ -1,4 +1,4 @@
-import { startWindow } from './app/start.ts'
-import { openPort } from './bridge/open-port.ts'
+import { startWindow } from './shell/app/start.ts'
+import { openPort } from './shared/bridge/open-port.ts'
 
 startWindow(openPort(), '#app')

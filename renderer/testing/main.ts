@@ -1,4 +1,4 @@
-import { startWindow } from '../app/start.ts'
+import { startWindow } from '../shell/app/start.ts'
 import { fakeLab } from './fake-lab.ts'
 import { scenario, type ScenarioName } from './scenarios.ts'
 

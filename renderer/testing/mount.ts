@@ -2,7 +2,7 @@ import { mount, type ComponentMountingOptions } from '@vue/test-utils'
 import { createPinia, disposePinia, setActivePinia, type Pinia } from 'pinia'
 import type { Component } from 'vue'
 import { bridgeOver } from '../../preload/contract/bridge.ts'
-import { useBridge } from '../bridge/bridge.ts'
+import { useBridge } from '../shared/bridge/bridge.ts'
 import { fakeLab, type FakeLab } from './fake-lab.ts'
 import { scenario, type ScenarioName } from './scenarios.ts'
 

@@ -1,7 +1,7 @@
 import { vi } from 'vitest'
 import type { TrafficSecond, TrafficState, TrafficSummary } from '../../preload/contract/traffic.ts'
-import { bridge } from '../bridge/bridge.ts'
-import { useTraffic } from '../traffic/store.ts'
+import { bridge } from '../shared/bridge/bridge.ts'
+import { useTraffic } from '../experiments/traffic/store.ts'
 import { withLab } from './mount.ts'
 
 export const target = { kind: 'Service', namespace: 'default', name: 'web' } as const

@@ -26,7 +26,7 @@ const importsMatching = (matches: (name: string) => boolean): string[] =>
   [...chunk].filter(([name]) => matches(name)).map(([name, importer]) => `${importer} imports ${name}`)
 
 test('the first chunk has the shell and the map', () => {
-  expect([...chunk.keys()]).toEqual(expect.arrayContaining(['vue', 'renderer/cluster-map/ClusterMap.vue']))
+  expect([...chunk.keys()]).toEqual(expect.arrayContaining(['vue', 'renderer/map/cluster-map/ClusterMap.vue']))
 })
 
 test('other libraries load on first use', () => {
@@ -34,6 +34,7 @@ test('other libraries load on first use', () => {
 })
 
 test('the kinds, the diagnoses and the manual load on first use', () => {
-  const large = /^main\/api\/(kinds|generated|cel)\/|^renderer\/diagnosis\/diagnose\.ts$|^renderer\/help\/pages\.ts$/
+  const large =
+    /^main\/api\/(kinds|generated|cel)\/|^renderer\/objects\/diagnosis\/diagnose\.ts$|^renderer\/shell\/help\/pages\.ts$/
   expect(importsMatching((name) => large.test(name))).toEqual([])
 })

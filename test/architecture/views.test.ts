@@ -1,12 +1,12 @@
-import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { viewDeclarations } from '../../preload/contract/views.ts'
+import { listSources } from './layers.ts'
 
-const renderer = join(import.meta.dirname, '../../renderer')
+const root = join(import.meta.dirname, '../..')
 
 test('the declared views are the folders that have a view.ts', () => {
-  const folders = readdirSync(renderer).filter((folder) => existsSync(join(renderer, folder, 'view.ts')))
+  const folders = listSources(root, ['renderer']).flatMap((file) => /^renderer\/(.+)\/view\.ts$/.exec(file)?.[1] ?? [])
   expect(viewDeclarations.map(({ folder }) => folder).sort()).toEqual(folders.sort())
 })
 

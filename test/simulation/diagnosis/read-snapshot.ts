@@ -1,6 +1,6 @@
 import { kindFor } from '../../../main/api/kinds/registry.ts'
-import type { ApiObject } from '../../../renderer/api/object.ts'
-import { Snapshot, snapshotKinds } from '../../../renderer/diagnosis/snapshot.ts'
+import type { ApiObject } from '../../../renderer/shared/api/object.ts'
+import { Snapshot, snapshotKinds } from '../../../renderer/objects/diagnosis/snapshot.ts'
 import type { SimulatedLab } from '../simulated-lab.ts'
 
 /** Lists the objects as the window would. `forbidden` kinds are not read. */

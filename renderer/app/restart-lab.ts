@@ -1,6 +1,0 @@
-import { call } from '../bridge/bridge.ts'
-import { useToasts } from '../stores/toasts.ts'
-
-export function restartLab(how: 'lab.restart' | 'lab.safeStart'): void {
-  call(how, null).catch((error: unknown) => useToasts().failure('The lab did not start', error))
-}

@@ -1,4 +1,0 @@
-import { Cloud } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../design/view-content.ts'
-
-export const view: ViewContent = { icon: Cloud, component: lazyView(() => import('./Cloud.vue')) }

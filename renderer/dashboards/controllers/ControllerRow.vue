@@ -1,0 +1,86 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import type { ControllerTopic } from '../../../preload/contract/topics/topics.ts'
+import { useTopic } from '../../shared/stores/topic.ts'
+import StateMark from '../../shared/design/StateMark.vue'
+import { shortCount } from '../../shared/format/number.ts'
+import { durationText } from '../../shared/format/time.ts'
+import { controllerTopic, meanMs, type ControllerActivity } from './controller-view.ts'
+
+const props = defineProps<{ processId: string; topic: ControllerTopic; chosen: boolean }>()
+const emit = defineEmits<{ choose: []; known: [facts: ControllerActivity] }>()
+const { value } = useTopic(() => props.processId, props.topic)
+const view = computed(() => value.value)
+watch(
+  view,
+  (now) =>
+    now && emit('known', { topic: props.topic, runs: now.reconciles, lastRunAt: now.lastReconciles[0]?.at ?? -1 }),
+  { immediate: true },
+)
+const mark = computed(() => {
+  const now = view.value
+  if (!now?.running) return 'unknown' as const
+  if (now.queue.depth + now.queue.processing > 0) return 'pending' as const
+  return now.lastReconciles[0]?.error ? ('failed' as const) : ('running' as const)
+})
+const description = computed(
+  () =>
+    ({
+      unknown: 'not started, or another replica is the leader',
+      pending: 'active',
+      failed: 'last reconcile failed',
+      running: 'idle',
+    })[mark.value],
+)
+</script>
+
+<template>
+  <button class="row" :class="{ chosen }" :aria-current="chosen || undefined" @click="emit('choose')">
+    <span class="name"
+      ><StateMark :mark="mark" :size="10" :label="description" /><span
+        class="fact"
+        :title="topic.slice(controllerTopic.length)"
+        >{{ topic.slice(controllerTopic.length).replace(/-controller$/, '') }}</span
+      ></span
+    >
+    <span class="fact">{{ view ? view.queue.depth + view.queue.processing : '' }}</span>
+    <span class="fact">{{ view ? shortCount(view.reconciles) : '' }}</span>
+    <span class="fact third">{{ view && view.reconciles ? durationText(meanMs(view.queue.workDuration)) : '–' }}</span>
+    <span class="fact" :class="view?.failures ? 'failures' : 'third'">{{ view?.failures ?? '' }}</span>
+  </button>
+</template>
+
+<style scoped>
+.row {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) 36px 60px 52px 36px;
+  gap: 8px;
+  align-items: center;
+  width: 100%;
+  min-height: 30px;
+  padding: 0 var(--space-3);
+  border-bottom: 1px solid color-mix(in srgb, var(--hairline) 60%, transparent);
+  font-size: var(--size-2);
+  text-align: right;
+  white-space: nowrap;
+}
+.row:hover {
+  background: var(--depth-hover);
+}
+.chosen {
+  background: var(--depth-chosen);
+  box-shadow: inset 2px 0 var(--accent);
+}
+.name {
+  display: flex;
+  align-items: center;
+  gap: 9px;
+  min-width: 0;
+  text-align: left;
+  white-space: normal;
+  overflow-wrap: anywhere;
+}
+.failures {
+  color: var(--danger);
+}
+</style>

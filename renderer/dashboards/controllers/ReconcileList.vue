@@ -1,0 +1,89 @@
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue'
+import type { Reconcile } from '../../../preload/contract/topics/controllers.ts'
+import type { ReconcileWrite } from '../../../preload/contract/dashboards.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useEvents } from '../../shared/bridge/stream.ts'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import StateMark from '../../shared/design/StateMark.vue'
+import { clockText, durationText } from '../../shared/format/time.ts'
+import { openTraceOf } from '../../shared/stores/open-trace.ts'
+
+const props = defineProps<{ reconciles: readonly Reconcile[] }>()
+const navigation = useNavigation()
+const writesMax = 12
+const known = shallowRef<ReadonlyMap<number, readonly ReconcileWrite[] | undefined>>(new Map())
+const spanIds = computed(() => props.reconciles.map(({ span }) => span))
+useEvents(
+  'observe.reconcileWrites',
+  () => ({ spanIds: spanIds.value }),
+  (writes) => (known.value = new Map(spanIds.value.map((id) => [id, writes[id]]))),
+)
+
+function remark(span: number): string {
+  const writes = known.value.get(span)
+  if (!writes) return known.value.has(span) ? 'Details expired' : ''
+  if (writes.length === 0) return 'No writes'
+  return writes.length > writesMax ? `and ${writes.length - writesMax} more` : ''
+}
+</script>
+
+<template>
+  <EmptyState v-if="reconciles.length === 0" title="No reconciles yet"
+    >The controller runs when an object that it watches changes.</EmptyState
+  >
+  <ul v-else aria-label="Reconciles">
+    <li v-for="{ span, at, key, error, durationMs } in reconciles" :key="span">
+      <StateMark :mark="error ? 'failed' : 'completed'" :size="10" :label="error ? 'Failed' : 'Completed'" />
+      <span class="fact third">{{ clockText(at) }}</span>
+      <button class="fact key" title="Open the trace" @click="openTraceOf(span)">{{ key }}</button>
+      <span class="writes">
+        <button
+          v-for="write in known.get(span)?.slice(0, writesMax)"
+          :key="write.spanId"
+          class="button fact"
+          :class="{ danger: write.error }"
+          :title="write.error || 'Open the request and its diff'"
+          @click="navigation.go('api-server', String(write.spanId))"
+        >
+          {{ write.title }}{{ write.error && ' (failed)' }}
+        </button>
+        <span class="third">{{ remark(span) }}</span>
+      </span>
+      <span class="fact third duration">{{ durationText(durationMs) }}</span>
+    </li>
+  </ul>
+</template>
+
+<style scoped>
+li {
+  display: grid;
+  grid-template-columns: 10px auto minmax(0, 1fr) minmax(0, 1.3fr) 52px;
+  align-items: baseline;
+  gap: var(--space-2);
+  padding: 4px var(--space-3);
+  border-bottom: 1px solid var(--hairline);
+  font-size: var(--size-2);
+}
+.key {
+  overflow-wrap: anywhere;
+}
+.key:hover {
+  text-decoration: underline;
+}
+.writes {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 3px;
+}
+.button {
+  min-height: 20px;
+  padding: 0 6px;
+  font-size: var(--size-1);
+  white-space: normal;
+  overflow-wrap: anywhere;
+}
+.duration {
+  text-align: right;
+}
+</style>

@@ -1,0 +1,113 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { ProxyRules } from '../../../preload/contract/topics/node.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { useTopic } from '../../shared/stores/topic.ts'
+import type { DataColumn } from '../../shared/design/data-table.ts'
+import DataTable from '../../shared/design/DataTable.vue'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import NotRunning from '../../shared/components/NotRunning.vue'
+import Panel from '../../shared/design/Panel.vue'
+import { counted } from '../../shared/format/number.ts'
+import { ageText } from '../../shared/format/time.ts'
+import ServicePath from './ServicePath.vue'
+
+/** kube-proxy's forwarding rules on this node, by Service. */
+const props = defineProps<{ machine: string }>()
+const lab = useLab()
+const navigation = useNavigation()
+const time = useTime()
+const id = computed(() => `kube-proxy@${props.machine}`)
+const topic = useTopic(() => id.value, 'rules')
+const view = computed(() => topic.value.value)
+const raw = ref(false)
+const keyOf = (row: ProxyRules): string => `${row.name} ${row.protocol}`
+const chosenKey = ref('')
+const chosen = computed(
+  () => view.value?.services.find((row) => keyOf(row) === chosenKey.value) ?? view.value?.services.at(-1),
+)
+
+const columns: readonly DataColumn<ProxyRules>[] = [
+  {
+    title: 'Service port',
+    text: (row) => row.name,
+    mark: (row) => (row.endpoints.length > 0 ? 'running' : 'pending'),
+    grows: true,
+  },
+  { title: 'Cluster IP', text: (row) => `${row.clusterIPs.join(', ')}:${row.port}/${row.protocol}` },
+  {
+    title: 'Node port',
+    text: (row) => (row.nodePort ? String(row.nodePort) : '–'),
+    sort: (row) => row.nodePort,
+    align: 'right',
+  },
+  {
+    title: 'Endpoints',
+    text: (row) =>
+      row.endpoints.length === 0
+        ? 'refused: no endpoints'
+        : row.endpoints
+            .map((endpoint) => `${endpoint.address}:${endpoint.port}${endpoint.local ? ' (here)' : ''}`)
+            .join(', '),
+    tone: (row) => (row.endpoints.length === 0 ? 'failed' : undefined),
+  },
+]
+function open(row: ProxyRules): void {
+  const [namespace = '', rest = ''] = row.name.split('/')
+  navigation.go('network', namespace, rest.split(':')[0] ?? '')
+}
+</script>
+
+<template>
+  <Panel
+    v-if="view && chosen && !raw"
+    :title="chosen.name"
+    note="kube-proxy writes the rules; the kernel forwards the packets"
+    class="service"
+  >
+    <template #tools><button class="button" @click="open(chosen)">Open Service</button></template>
+    <ServicePath :rules="chosen" :mode="view.mode" />
+  </Panel>
+  <NotRunning v-if="!view" name="kube-proxy" :running="lab.process(id) !== undefined" :state="topic.state.value" />
+  <Panel
+    v-else
+    title="Rules"
+    :note="`${view.mode}, ${counted(view.syncs, 'sync')}${view.syncedAt === undefined ? '' : `, the last ${ageText(time.now - view.syncedAt)} ago`}`"
+    fill
+    class="rules"
+  >
+    <template #tools>
+      <button class="button" :aria-pressed="raw" @click="raw = !raw">{{ raw ? 'As a table' : 'As iptables' }}</button>
+      <button class="button" @click="navigation.selectProcess(id)">Inspect process</button>
+    </template>
+    <pre v-if="raw" class="fact selectable" tabindex="0">{{ view.iptables }}</pre>
+    <DataTable
+      v-else
+      label="Rules"
+      :columns="columns"
+      :rows="view.services"
+      :row-key="keyOf"
+      :chosen="chosen && keyOf(chosen)"
+      @choose="(row) => (chosenKey = keyOf(row))"
+    >
+      <template #empty><EmptyState title="No rules yet">kube-proxy adds rules for each Service.</EmptyState></template>
+    </DataTable>
+  </Panel>
+</template>
+
+<style scoped>
+.service {
+  flex: none;
+}
+.rules {
+  flex: 1;
+  min-height: 200px;
+}
+pre {
+  margin: 0;
+  padding: var(--space-3);
+  font-size: 11.5px;
+}
+</style>

@@ -1,0 +1,75 @@
+import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import type { PacketPart, PacketRequest, PacketTrace } from '../../../preload/contract/packet.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { buildCommand } from '../../shared/commands/build-command.ts'
+
+/** A packet's source, labelled with a node name or `namespace/pod`. */
+export interface PacketSource {
+  readonly label: string
+  readonly machine: string
+  /** Absent for a node, and for a pod that shares its node's network. */
+  readonly pod?: string
+}
+
+/** Running pods with an IP address (system pods last), then the nodes. */
+export function packetSources(nodes: readonly ApiObject[], pods: readonly ApiObject[]): PacketSource[] {
+  const found = pods.flatMap((pod): PacketSource[] => {
+    const { nodeName, hostNetwork } = (pod.spec ?? {}) as { nodeName?: string; hostNetwork?: boolean }
+    const { phase, podIP } = (pod.status ?? {}) as { phase?: string; podIP?: string }
+    if (!nodeName || !podIP || phase !== 'Running') return []
+    const label = `${pod.metadata.namespace ?? ''}/${pod.metadata.name}`
+    return [{ label, machine: nodeName, ...(hostNetwork ? {} : { pod: label }) }]
+  })
+  const isSystem = ({ label }: PacketSource): boolean => label.startsWith('kube-')
+  const byLabel = (a: PacketSource, b: PacketSource): number =>
+    Number(isSystem(a)) - Number(isSystem(b)) || (a.label < b.label ? -1 : 1)
+  return [
+    ...found.sort(byLabel),
+    ...nodes.map(({ metadata }) => ({ label: metadata.name, machine: metadata.name })).sort(byLabel),
+  ]
+}
+
+export const partTitles: Readonly<Record<PacketPart, string>> = {
+  lookup: 'Name lookup',
+  open: 'Sent',
+  rule: 'Rule',
+  backend: 'Backend',
+  policy: 'Policy',
+  arrival: 'Crosses',
+  listener: 'Received',
+  reply: 'Reply',
+  failure: 'Ends',
+}
+
+/** A step's icon. The step that stops the packet is marked as failed. */
+export function stepMark(part: PacketPart, text: string): HealthMark {
+  if (part === 'failure' || /^(dropped|rejected):/.test(text)) return 'failed'
+  if (part === 'lookup' && !/: NOERROR \S/.test(text)) return 'unknown'
+  return part === 'listener' || part === 'reply' ? 'completed' : 'running'
+}
+
+export function outcomeSentence({ outcome, steps }: PacketTrace): string {
+  const stopped = steps.findLast(({ part, text }) => part === 'policy' && text.startsWith('dropped'))
+    ? 'a NetworkPolicy does not allow it'
+    : steps.findLast(({ part, text }) => part === 'rule' && /^(dropped|rejected)/.test(text))
+      ? 'the Service’s rules reject it'
+      : undefined
+  switch (outcome) {
+    case 'connected':
+      return 'Connected: the packet arrives and the reply returns.'
+    case 'refused':
+      return `Connection refused: ${stopped ?? 'no process listens on that port'}.`
+    case 'timeout':
+      return `Timed out: ${stopped ?? 'the destination is powered off or partitioned'}.`
+    case 'unreachable':
+      return 'Unreachable: no host has this address.'
+    case 'no-such-name':
+      return 'Not sent: the name does not resolve.'
+  }
+}
+
+/** The equivalent `packet-trace` command on the node. */
+export function packetCommand({ machine, pod, name, port, protocol }: PacketRequest): string {
+  const flags = { '-u': protocol === 'udp', '--from': pod }
+  return buildCommand('packet-trace', [name, String(port)], flags, { node: machine, flagsFirst: true })
+}

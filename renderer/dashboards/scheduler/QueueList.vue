@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import type { QueuedPodView } from '../../../preload/contract/topics/scheduler.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+
+/** One scheduling queue: its length and its first pods. */
+defineProps<{ title: string; hint: string; pods: readonly QueuedPodView[]; count: number }>()
+const navigation = useNavigation()
+const shownMax = 4
+
+function open(pod: string): void {
+  const [namespace = '', name = ''] = pod.split('/')
+  navigation.selectObject({ group: '', kind: 'Pod', namespace, name })
+}
+</script>
+
+<template>
+  <section class="queue" :aria-label="title">
+    <header :title="hint">
+      <span class="label">{{ title }}</span><span class="fact count">{{ count }}</span>
+    </header>
+    <ul>
+      <li v-for="entry in pods.slice(0, shownMax)" :key="entry.pod">
+        <button class="fact clip" :title="entry.message || entry.pod" @click="open(entry.pod)">{{ entry.pod }}</button>
+      </li>
+      <li v-if="count > shownMax" class="third">and {{ count - shownMax }} more</li>
+      <li v-if="pods.length === 0" class="third">{{ hint }}: none</li>
+    </ul>
+  </section>
+</template>
+
+<style scoped>
+.queue {
+  min-height: 66px;
+  padding: 9px var(--space-3);
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius-large);
+  background: var(--depth-1);
+  overflow: hidden;
+}
+header {
+  display: flex;
+  align-items: baseline;
+  justify-content: space-between;
+}
+.count {
+  font-size: var(--size-5);
+  line-height: 1.1;
+}
+li {
+  overflow: hidden;
+  font-size: var(--size-2);
+}
+button {
+  max-width: 100%;
+  color: var(--accent-text);
+}
+button:hover {
+  text-decoration: underline;
+}
+</style>

@@ -1,0 +1,4 @@
+import { HardDrive } from '@lucide/vue'
+import { lazyView, type ViewContent } from '../../shared/design/view-content.ts'
+
+export const view: ViewContent = { icon: HardDrive, component: lazyView(() => import('./Storage.vue')) }

@@ -1,4 +1,0 @@
-import { Stethoscope } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../design/view-content.ts'
-
-export const view: ViewContent = { icon: Stethoscope, component: lazyView(() => import('./Problems.vue')) }

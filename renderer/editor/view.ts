@@ -1,4 +1,0 @@
-import { FilePen } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../design/view-content.ts'
-
-export const view: ViewContent = { icon: FilePen, component: lazyView(() => import('./Editor.vue')) }

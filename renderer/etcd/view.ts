@@ -1,4 +1,0 @@
-import { Database } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../design/view-content.ts'
-
-export const view: ViewContent = { icon: Database, component: lazyView(() => import('./Etcd.vue')) }

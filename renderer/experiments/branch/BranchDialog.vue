@@ -1,0 +1,165 @@
+<script setup lang="ts">
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import { undoCheckpoint } from '../../../preload/contract/checkpoints.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { freeName, nameInput, vFocus } from '../../shell/labs/labs.ts'
+import OverlayDialog from '../../shared/components/OverlayDialog.vue'
+import { useAction } from '../../shared/components/use-action.ts'
+import KubeconfigCommand from '../../shell/settings/KubeconfigCommand.vue'
+import GoBackDialog from './GoBackDialog.vue'
+import { keptAs, useBranches, type BranchDialog } from '../../shared/stores/branches.ts'
+
+const props = defineProps<{ dialog: BranchDialog }>()
+const branches = useBranches()
+const lab = useLab()
+const { busy, error, run } = useAction()
+
+const titles = {
+  keep: 'Keep the branch',
+  discard: 'Discard the branch?',
+  kubeconfig: 'Use kubectl on the branch',
+  replace: 'Replace the branch?',
+  unscored: 'Branch without a score?',
+  refused: 'Cannot branch from there',
+  notGoneBack: 'Cannot go back there',
+}
+
+const close = (): void => (branches.dialog = undefined)
+overlay.value = 'branch'
+watch(overlay, (shown) => shown === 'branch' || close())
+onBeforeUnmount(() => {
+  if (overlay.value === 'branch' && !branches.dialog) overlay.value = undefined
+})
+
+const taken = ref<readonly { name: string }[]>([])
+const typedName = ref<string>()
+const name = computed({
+  get: () => typedName.value ?? freeName(`${branches.branch?.original.slice(0, 30)}-branch`, taken.value),
+  set: (value: string) => (typedName.value = value),
+})
+if (props.dialog.type === 'keep' && !branches.inLesson)
+  call('lab.list', null).then((labs) => (taken.value = labs), reportFailure('The labs were not listed'))
+
+function keep(open: boolean): void {
+  const wanted = { name: name.value }
+  void run(async () => {
+    await call('branch.keep', wanted)
+    branches.leaveView()
+    close()
+    keptAs.value = wanted.name
+    if (!open) return
+    await call('lab.switch', wanted)
+    keptAs.value = undefined
+  })
+}
+
+function keepInLesson(): void {
+  void run(() => call('branch.keep', { name: '' }).then(branches.leaveView).then(close))
+}
+
+function discard(): void {
+  void run(() => call('branch.discard', null).then(branches.leaveView).then(close))
+}
+
+function restore(checkpoint: string): void {
+  void run(() => call('checkpoint.restore', { name: checkpoint }).then(close))
+}
+
+const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).replace(/([^.])$/, '$1.')
+</script>
+
+<template>
+  <GoBackDialog v-if="dialog.type === 'goBack'" :target="dialog.target" />
+  <OverlayDialog v-else :title="titles[dialog.type]" :error="error">
+    <template #description>
+      <template v-if="dialog.type === 'keep' && branches.inLesson">
+        The lesson goes on in the branch, and the original is deleted.
+      </template>
+      <template v-else-if="dialog.type === 'unscored'">
+        This attempt at the incident will then be unscored, on both sides. Restart the lesson for a new score.
+      </template>
+      <template v-else-if="dialog.type === 'notGoneBack'">
+        {{ sentence(dialog.refusal.message) }} The lesson is as it was.
+      </template>
+      <template v-else-if="dialog.type === 'keep'">
+        Saves the branch's cluster and workspace as a lab, and closes the branch. As in any saved lab, containers
+        restart when you open it; the timeline and traffic results are not saved.
+      </template>
+      <template v-else-if="dialog.type === 'discard'">
+        Permanently deletes the branch's cluster and workspace. The original is not changed.
+      </template>
+      <template v-else-if="dialog.type === 'replace'">
+        A lab has one branch at a time. The current one is discarded when the new one opens.
+      </template>
+      <template v-else-if="dialog.type === 'refused'">{{ sentence(dialog.refusal.message) }}</template>
+      <template v-else>
+        The branch has its own API server port. Run this in a shell on your computer; other shells stay with the
+        original.
+      </template>
+    </template>
+
+    <div v-if="dialog.type === 'keep' && branches.inLesson" class="row">
+      <button class="button" @click="close">Cancel</button>
+      <button class="button primary" :disabled="busy" @click="keepInLesson">Keep</button>
+    </div>
+    <div v-else-if="dialog.type === 'unscored'" class="row">
+      <button class="button" @click="close">Cancel</button>
+      <button class="button primary" @click="branches.branchAt(dialog.target, true)">Branch</button>
+    </div>
+    <form
+      v-else-if="dialog.type === 'keep'"
+      class="row"
+      @submit.prevent="keep($event.submitter?.id === 'keep-and-open')"
+    >
+      <label>Lab name<input v-model="name" v-focus class="field fact" v-bind="nameInput" /></label>
+      <button class="button primary" :disabled="busy">Keep</button>
+      <button
+        v-if="!branches.branch?.originalIsEphemeral"
+        id="keep-and-open"
+        class="button"
+        title="Also saves and stops the original"
+        :disabled="busy"
+      >
+        Keep and open
+      </button>
+    </form>
+    <div v-else-if="dialog.type === 'discard'" class="row">
+      <button class="button" @click="close">Cancel</button>
+      <button class="button danger" :disabled="busy" @click="discard">Discard</button>
+    </div>
+    <div v-else-if="dialog.type === 'replace'" class="row">
+      <button class="button" @click="close">Cancel</button>
+      <button v-if="!branches.branch?.ofReplay" class="button" @click="branches.dialog = { type: 'keep' }">
+        Keep it first…
+      </button>
+      <button class="button danger" @click="branches.create(dialog.request)">Replace</button>
+    </div>
+    <template v-else-if="dialog.type === 'refused' || dialog.type === 'notGoneBack'">
+      <p v-if="dialog.refusal.checkpoint">
+        Restoring restarts this lab with the checkpoint's cluster and workspace. The present state is kept as “{{
+          undoCheckpoint
+        }}”.
+      </p>
+      <div class="row">
+        <button class="button" @click="close">OK</button>
+        <button
+          v-if="dialog.refusal.checkpoint"
+          class="button"
+          :title="`orrery lab restore ${lab.state?.name} ${dialog.refusal.checkpoint}`"
+          :disabled="busy"
+          @click="restore(dialog.refusal.checkpoint)"
+        >
+          Restore “{{ dialog.refusal.checkpoint }}”
+        </button>
+      </div>
+    </template>
+    <KubeconfigCommand
+      v-else-if="branches.branch && lab.state"
+      :path="branches.branch.kubeconfigPath"
+      :platform="lab.state.platform"
+    />
+  </OverlayDialog>
+</template>

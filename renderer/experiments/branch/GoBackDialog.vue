@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue'
+import type { TypedCommand } from '../../../preload/contract/moment.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import OverlayDialog from '../../shared/components/OverlayDialog.vue'
+import { useAction } from '../../shared/components/use-action.ts'
+import { clockText } from '../../shared/format/time.ts'
+import { vFocus } from '../../shell/labs/labs.ts'
+import { useBranches, type BranchTarget } from '../../shared/stores/branches.ts'
+import { useExplain } from '../../shared/stores/explain.ts'
+import { goBackChoices } from './go-back-choices.ts'
+
+/** Without `target`, the learner chooses among their commands. */
+const props = defineProps<{ target?: BranchTarget }>()
+const branches = useBranches()
+const { error, run } = useAction()
+
+// Not reactive, so that the list does not move under the selection.
+const { commands } = useExplain()
+const typed = shallowRef<readonly TypedCommand[]>()
+if (!props.target) void run(async () => (typed.value = await call('branch.commands', null)))
+const choices = computed(() => typed.value && goBackChoices(typed.value, commands))
+const index = ref(0)
+const chosen = computed(() => props.target ?? choices.value?.[index.value])
+const title = computed(() =>
+  props.target ? `Go back to ${props.target.label || 'this moment'}?` : 'Go back to before a command',
+)
+</script>
+
+<template>
+  <OverlayDialog :title="title" :error="error">
+    <template #description>
+      The cluster, its files, the page and its checks return to that moment. What you did since is discarded, and the
+      terminals start anew. Your hints, time and recorded progress stay.
+    </template>
+    <form @submit.prevent="chosen && branches.goBack(chosen)">
+      <div v-if="choices?.length" class="choices" role="radiogroup" aria-label="Your commands, newest first">
+        <label v-for="(choice, at) in choices" :key="at" :title="choice.text">
+          <input v-if="at === 0" v-model="index" v-focus type="radio" name="command" :value="at" />
+          <input v-else v-model="index" type="radio" name="command" :value="at" />
+          <span class="fact clip">{{ choice.text }}</span>
+          <span class="second">{{ choice.where }} · {{ clockText(choice.time) }}</span>
+        </label>
+      </div>
+      <p v-else-if="choices">You have run no command since this cluster started.</p>
+      <p v-if="!target" class="second">For any other moment, drag the timeline and choose Go back to here.</p>
+      <p v-if="branches.costsScore" class="unscored" role="alert">
+        This attempt at the incident will then be unscored. Restart the lesson for a new score.
+      </p>
+      <div class="row">
+        <button type="button" class="button" @click="branches.dialog = undefined">Cancel</button>
+        <button
+          type="button"
+          class="button"
+          title="Keeps the present cluster too, to compare the two"
+          :disabled="!chosen"
+          @click="chosen && branches.branchAt(chosen, true)"
+        >
+          Branch instead
+        </button>
+        <button v-if="target" v-focus class="button primary">Go back</button>
+        <button v-else class="button primary" :disabled="!chosen">Go back</button>
+      </div>
+    </form>
+  </OverlayDialog>
+</template>
+
+<style scoped>
+form {
+  display: flex;
+  flex-direction: column;
+  gap: var(--space-3);
+  min-height: 0;
+}
+.choices {
+  max-height: 280px;
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius);
+  overflow: auto;
+}
+.choices label {
+  grid-template-columns: auto minmax(0, 1fr) auto;
+  align-items: center;
+  gap: var(--space-2);
+  padding: var(--space-1) var(--space-2);
+}
+.choices label:has(:checked) {
+  background: var(--depth-chosen);
+}
+input {
+  margin: 0;
+  accent-color: var(--accent);
+}
+.unscored {
+  padding: var(--space-2);
+  border-radius: var(--radius);
+  background: var(--danger-quiet);
+}
+</style>

@@ -1,0 +1,142 @@
+<script setup lang="ts">
+import { Play } from '@lucide/vue'
+import { computed, ref, watch } from 'vue'
+import { scenarioTitles } from '../../../preload/contract/rehearsal.ts'
+import type { FinishedRehearsal } from '../../../preload/contract/rehearsal-window.ts'
+import { secretsWarning } from '../../../preload/contract/replay-file.ts'
+import Panel from '../../shared/design/Panel.vue'
+import { counted, countText } from '../../shared/format/number.ts'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { findingsOf, leadOf } from './cells.ts'
+import FixPanel from './FixPanel.vue'
+import { openReplay, saveReplay } from './replay-actions.ts'
+
+const props = defineProps<{ result: FinishedRehearsal; index: number }>()
+const branches = useBranches()
+
+const cell = computed(() => props.result.report.cells[props.index]!)
+const findings = computed(() => findingsOf(cell.value, props.result.report))
+const findingIndex = ref(0)
+const finding = computed(() => findings.value[findingIndex.value])
+const choice = computed(() => ({ result: props.result.id, cell: props.index, finding: finding.value?.id }))
+const warning = computed(() => secretsWarning(props.result.secrets))
+const confirming = ref(false)
+watch(cell, () => ((findingIndex.value = 0), (confirming.value = false)))
+
+function open(): void {
+  if (finding.value || cell.value.replay) openReplay(choice.value)
+}
+
+function save(): void {
+  confirming.value = warning.value !== undefined && !confirming.value
+  if (!confirming.value) saveReplay(choice.value)
+}
+defineExpose({ open })
+</script>
+
+<template>
+  <Panel
+    :title="scenarioTitles[cell.scenario]"
+    :note="`${cell.workload.kind} ${cell.workload.name}`"
+    fill
+    class="detail"
+  >
+    <template #tools>
+      <select v-if="findings.length > 1" v-model="findingIndex" class="field" aria-label="Finding">
+        <option v-for="(each, at) in findings" :key="each.id" :value="at">
+          {{ at + 1 }} of {{ findings.length }}: {{ each.title }}
+        </option>
+      </select>
+      <template v-if="finding || cell.replay">
+        <button class="button" :class="{ danger: confirming }" @click="save">
+          {{ confirming ? 'Save with Secrets' : 'Save replay…' }}
+        </button>
+        <button v-if="branches.allowsReplays" class="button primary" @click="open">
+          <Play :size="11" fill="currentColor" aria-hidden="true" />Open replay
+        </button>
+      </template>
+    </template>
+    <p v-if="confirming" class="warning" role="alert">{{ warning }}</p>
+    <div class="columns" :class="{ two: finding?.fix }" tabindex="0" role="group" aria-label="Details">
+      <div class="text selectable">
+        <template v-if="finding">
+          <h3>
+            {{ finding.title }}
+            <span class="second">in {{ finding.affectedRuns }} of {{ counted(finding.runs, 'run') }}</span>
+          </h3>
+          <p v-if="leadOf(finding)">{{ leadOf(finding) }}</p>
+          <details v-for="cause in finding.causes" :key="cause.text">
+            <summary>{{ countText(cause.count) }} {{ cause.text }}</summary>
+            <ol class="second">
+              <li v-for="(step, at) in cause.trace" :key="at">{{ step }}</li>
+            </ol>
+          </details>
+          <p v-if="finding.caveat">{{ finding.caveat }}</p>
+          <p v-if="!finding.fix" class="second">Orrery has no patch that helped here.</p>
+        </template>
+        <template v-else-if="cell.status === 'clear'">
+          <h3>No finding in {{ counted(cell.runs, 'run') }}</h3>
+          <p v-if="cell.requests === 0">
+            No traffic was sent to it, so only drains, rollouts and placement were tested.
+          </p>
+          <p v-else-if="cell.unavoidable === 0">All {{ counted(cell.requests, 'request') }} were answered.</p>
+        </template>
+        <template v-else>
+          <h3>{{ cell.status === 'skipped' ? 'Does not apply' : 'Not tested' }}</h3>
+          <p>{{ cell.reason }}</p>
+        </template>
+        <p v-if="cell.unavoidable > 0" :class="{ second: finding }">
+          Measured loss: {{ countText(cell.unavoidable) }} of {{ counted(cell.requests, 'request') }}, which no manifest
+          can prevent.
+        </p>
+      </div>
+      <FixPanel v-if="finding?.fix" :fix="finding.fix" />
+    </div>
+  </Panel>
+</template>
+
+<style scoped>
+.detail {
+  flex: 1;
+  min-height: 150px;
+}
+.columns {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-4);
+  padding: var(--space-2) var(--space-3);
+  outline-offset: -2px;
+}
+@container main (min-width: 760px) {
+  .two {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+  }
+}
+.text {
+  display: grid;
+  align-content: start;
+  gap: var(--space-1);
+  overflow-wrap: anywhere;
+}
+h3 {
+  font-size: var(--size-3);
+  font-weight: 600;
+}
+h3 span {
+  font-weight: 400;
+}
+summary {
+  cursor: default;
+}
+ol {
+  font-size: var(--size-2);
+  margin: var(--space-1) 0;
+}
+select {
+  max-width: 320px;
+}
+.warning {
+  padding: var(--space-2) var(--space-3);
+  background: color-mix(in srgb, var(--warning) 14%, var(--depth-1));
+}
+</style>

@@ -1,0 +1,40 @@
+import { replayChunkBytes, type ReplayChoice } from '../../../preload/contract/rehearsal-window.ts'
+import { replayExtension, replayLimits } from '../../../preload/contract/replay-file.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { downloadBlob } from '../../shell/labs/transfer.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+
+const notOpened = 'The replay was not opened'
+
+export function openReplay(choice: ReplayChoice): void {
+  call('replay.open', choice).catch(reportFailure(notOpened))
+}
+
+export function saveReplay(choice: ReplayChoice): void {
+  call('replay.export', choice).then(
+    ({ fileName, content }) => downloadBlob(new Blob([content], { type: 'application/octet-stream' }), fileName),
+    reportFailure('The replay was not saved'),
+  )
+}
+
+/** Call while handling a click or a key, or the browser shows no picker. */
+export function chooseReplayFile(): void {
+  const picker = Object.assign(document.createElement('input'), { type: 'file', accept: replayExtension })
+  picker.addEventListener('change', () => {
+    const file = picker.files?.[0]
+    if (file) openFile(file).catch(reportFailure(notOpened))
+  })
+  picker.click()
+}
+
+async function openFile(file: File): Promise<void> {
+  if (file.size > replayLimits.bytesMax)
+    throw new Error(
+      `${file.name} is larger than ${replayLimits.bytesMax / 1_048_576} MiB, the limit for a replay file.`,
+    )
+  for (let offset = 0; offset === 0 || offset < file.size; offset += replayChunkBytes) {
+    const bytes = new Uint8Array(await file.slice(offset, offset + replayChunkBytes).arrayBuffer())
+    await call('replay.upload', { offset, data: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) })
+  }
+  await call('replay.openUploaded', { fileName: file.name })
+}

@@ -1,0 +1,24 @@
+<script setup lang="ts">
+import { Send } from '@lucide/vue'
+import { computed } from 'vue'
+import type { ObjectReference } from '../../shared/api/object.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import { openTrafficDialog, targetOf } from './actions.ts'
+
+/** Renders nothing where traffic cannot be sent. */
+const props = defineProps<{ reference: ObjectReference }>()
+const lab = useLab()
+const target = computed(() => (lab.can('simulation') && !isPast.value ? targetOf(props.reference) : undefined))
+</script>
+
+<template>
+  <button
+    v-if="target"
+    class="button"
+    :title="`Send requests to ${target.kind} ${target.name} at a steady rate`"
+    @click="openTrafficDialog({ target })"
+  >
+    <Send :size="12" aria-hidden="true" />Send traffic
+  </button>
+</template>

@@ -1,0 +1,32 @@
+import {
+  trafficKinds,
+  type TrafficRequest,
+  type TrafficRun,
+  type TrafficTarget,
+} from '../../../preload/contract/traffic.ts'
+import type { ObjectReference } from '../../shared/api/object.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { useTraffic } from './store.ts'
+
+export const targetGroups = { Service: '', Ingress: 'networking.k8s.io', HTTPRoute: 'gateway.networking.k8s.io' }
+
+/** Undefined for an object that cannot be sent traffic. */
+export function targetOf({ group, kind, namespace, name }: ObjectReference): TrafficTarget | undefined {
+  const known = trafficKinds.find((each) => each === kind && targetGroups[each] === group)
+  return known && { kind: known, namespace, name }
+}
+
+export function referenceOf(target: TrafficTarget): ObjectReference {
+  return { group: targetGroups[target.kind], ...target }
+}
+
+export function openTrafficDialog(draft: Partial<TrafficRequest>): void {
+  useTraffic().draft = draft
+  overlay.value = 'traffic'
+}
+
+export function stopTraffic({ id }: TrafficRun): void {
+  call('traffic.stop', { id }).catch((error: unknown) => useToasts().failure('The traffic did not stop', error))
+}

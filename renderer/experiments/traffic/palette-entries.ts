@@ -1,0 +1,40 @@
+import { Send, Square } from '@lucide/vue'
+import { computed, type ComputedRef } from 'vue'
+import { referenceTo } from '../../shared/api/object.ts'
+import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { isSystem } from '../../shared/api/workloads.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import { openTrafficDialog, stopTraffic, targetOf } from './actions.ts'
+import { useTraffic } from './store.ts'
+import { useTargets } from './targets.ts'
+
+export function useTrafficEntries(): ComputedRef<readonly PaletteEntry[]> {
+  const lab = useLab()
+  const traffic = useTraffic()
+  const targets = useTargets()
+  return computed(() => {
+    if (isPast.value || !lab.can('simulation')) return []
+    const starts = targets.value
+      .filter((object) => !isSystem(object))
+      .flatMap((object) => targetOf(referenceTo(object)) ?? [])
+      .map((target) => ({
+        id: `send ${target.kind} ${target.namespace}/${target.name}`,
+        title: `Send traffic to ${target.kind} ${target.name}`,
+        hint: `in ${target.namespace}`,
+        icon: Send,
+        run: () => openTrafficDialog({ target }),
+      }))
+    const stops = traffic.runs
+      .filter(({ run }) => run.stoppedAt === undefined && run.score?.final !== false)
+      .map(({ run }) => ({
+        id: `stop traffic ${run.id}`,
+        title: `Stop traffic to ${run.target.kind} ${run.target.name}`,
+        hint: run.url,
+        icon: Square,
+        run: () => stopTraffic(run),
+      }))
+    const any = { id: 'send', title: 'Send traffic', hint: 'load test', icon: Send, run: () => openTrafficDialog({}) }
+    return [...(starts.length > 0 ? starts : [any]), ...stops]
+  })
+}

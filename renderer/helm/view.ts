@@ -1,4 +1,0 @@
-import { ShipWheel } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../design/view-content.ts'
-
-export const view: ViewContent = { icon: ShipWheel, component: lazyView(() => import('./Helm.vue')) }

@@ -1,4 +1,0 @@
-import { BookOpen } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../design/view-content.ts'
-
-export const view: ViewContent = { icon: BookOpen, component: lazyView(() => import('./Manual.vue')) }

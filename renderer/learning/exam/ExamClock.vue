@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { Pause, Timer } from '@lucide/vue'
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import type { ExamSession } from '../../../preload/contract/exam.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { counted } from '../../shared/format/number.ts'
+import { minutesText } from './text.ts'
+
+const props = defineProps<{ session: ExamSession }>()
+const lab = useLab()
+const warningMinutes = [1, 5, 15]
+const now = ref(Date.now())
+const timer = setInterval(() => lab.connected && (now.value = Date.now()), 250)
+onBeforeUnmount(() => clearInterval(timer))
+
+const running = computed(() => props.session.endsAt !== undefined && lab.connected)
+const leftMs = computed(() => {
+  const { endsAt, remainingMs } = props.session
+  return endsAt === undefined ? remainingMs : Math.min(remainingMs, endsAt - now.value)
+})
+const warning = computed(() => warningMinutes.find((minutes) => leftMs.value <= minutes * 60_000))
+const announcement = ref('')
+watch(warning, (minutes) => (announcement.value = minutes ? `${counted(minutes, 'minute')} left` : ''))
+</script>
+
+<template>
+  <p class="clock" :class="{ late: warning && warning <= 5 }">
+    <Timer v-if="running" :size="15" aria-hidden="true" />
+    <Pause v-else :size="15" role="img" aria-label="The clock is stopped" />
+    <strong role="timer">{{ minutesText(leftMs) }} left</strong>
+    <span class="visually-hidden" role="status">{{ announcement }}</span>
+  </p>
+</template>
+
+<style scoped>
+.clock {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  font-size: var(--size-4);
+  white-space: nowrap;
+}
+.late {
+  color: var(--danger);
+}
+</style>

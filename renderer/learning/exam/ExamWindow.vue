@@ -1,0 +1,72 @@
+<script setup lang="ts">
+import { watchEffect } from 'vue'
+import type { ExamSession } from '../../../preload/contract/exam.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import Toasts from '../../shared/components/Toasts.vue'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import { useEvents } from '../../shared/bridge/stream.ts'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import ExamBar from './ExamBar.vue'
+import ExamDesk from './ExamDesk.vue'
+import ExamReview from './ExamReview.vue'
+import { useExam } from './store.ts'
+
+const props = defineProps<{ session: ExamSession }>()
+const exam = useExam()
+const lab = useLab()
+const toasts = useToasts()
+// Creating the settings store applies the theme.
+useSettings()
+watchEffect(() => (document.title = `${props.session.title} · Orrery`))
+// Handles the desktop app's Help menu.
+useEvents(
+  'help.requests',
+  () => null,
+  () => toasts.note('Help is not shown during an exam', 'Leave the exam to read it.'),
+)
+</script>
+
+<template>
+  <div class="exam">
+    <ExamBar :session="session" />
+    <main v-if="session.phase === 'finished'" aria-label="Review">
+      <p v-if="session.error" class="error selectable" role="alert">{{ session.error }}</p>
+      <ExamReview :id="session.id" />
+    </main>
+    <main v-else-if="session.phase === 'grading'" aria-label="Grading">
+      <EmptyState v-if="!lab.connected" title="The lab cannot be reached" busy>
+        Your work is saved. If Orrery has stopped, start it again and choose Resume the exam.
+      </EmptyState>
+      <EmptyState v-else-if="session.error" title="The exam has no result yet">
+        <span class="selectable">{{ session.error }}</span>
+        <template #actions>
+          <button class="button primary" @click="exam.finish()">Try again</button>
+          <button class="button" @click="exam.close()">Leave for now</button>
+        </template>
+      </EmptyState>
+      <EmptyState v-else :title="session.remainingMs > 0 ? 'Grading the exam' : 'Time is up. Grading the exam'" busy>
+        {{ session.graded }} of {{ session.tasks.length }} tasks graded
+      </EmptyState>
+    </main>
+    <ExamDesk v-else :session="session" />
+    <Toasts />
+  </div>
+</template>
+
+<style scoped>
+.exam {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+.exam > main {
+  flex: 1;
+  padding: var(--space-5) max(var(--space-5), 50% - 600px);
+  overflow: auto;
+}
+.error {
+  margin-bottom: var(--space-3);
+  color: var(--danger);
+}
+</style>

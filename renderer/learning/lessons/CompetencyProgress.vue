@@ -1,0 +1,132 @@
+<script setup lang="ts">
+import { Circle, CircleAlert, CircleCheck, CircleDot, Clock } from '@lucide/vue'
+import { computed, ref } from 'vue'
+import type { Curriculum, StudyPlan } from '../../../preload/contract/study.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import SuggestionCard from './SuggestionCard.vue'
+
+const props = defineProps<{ plan: StudyPlan }>()
+const lesson = useLesson()
+const exam = ref<Curriculum>(props.plan.currentPath === 'cka' ? 'cka' : 'ckad')
+const progress = computed(() => props.plan.progress[exam.value])
+const competencies = computed(() => progress.value.domains.flatMap((domain) => domain.competencies))
+const statuses = {
+  strong: { title: 'Solid', icon: CircleCheck },
+  due: { title: 'Review due', icon: Clock },
+  weak: { title: 'Needs practice', icon: CircleAlert },
+  started: { title: 'Started', icon: CircleDot },
+  new: { title: 'Not started', icon: Circle },
+}
+const counts = computed(() =>
+  Object.entries(statuses)
+    .map(([name, status]) => ({ ...status, name, count: competencies.value.filter((it) => it.status === name).length }))
+    .filter(({ count }) => count > 0),
+)
+</script>
+
+<template>
+  <section class="progress" aria-label="Progress by competency">
+    <header>
+      <select v-model="exam" class="field" aria-label="Curriculum">
+        <option value="ckad">CKAD (developer)</option>
+        <option value="cka">CKA (administrator)</option>
+      </select>
+      <span class="second">{{ competencies.length }} competencies</span>
+      <span v-for="{ name, title, icon, count } in counts" :key="name" class="status" :class="name">
+        <component :is="icon" :size="15" aria-hidden="true" />{{ title }}: {{ count }}
+      </span>
+    </header>
+    <section class="group" aria-label="What to practise next">
+      <h2>What to practise next</h2>
+      <SuggestionCard v-for="each in progress.suggestions" :key="each.topic" :suggestion="each" :path="exam" />
+      <p v-if="progress.suggestions.length === 0" class="second">Nothing is due. Try a drill or a mock exam.</p>
+    </section>
+    <section v-for="domain in progress.domains" :key="domain.title" class="group">
+      <h2>
+        {{ domain.title }} <span class="third">{{ domain.weight }}% of the exam</span>
+      </h2>
+      <ul class="lesson-rows">
+        <li v-for="each in domain.competencies" :key="each.topic">
+          <span class="status" :class="each.status">
+            <component :is="statuses[each.status].icon" :size="15" aria-hidden="true" />
+            {{ statuses[each.status].title }}
+          </span>
+          <p>
+            <strong>{{ each.title }}</strong>
+            <span v-if="each.status !== 'new'" class="second">{{ each.reason }}</span>
+          </p>
+          <span class="count second">{{ each.completedLessons }}/{{ each.lessonCount }} lessons</span>
+          <button
+            class="button"
+            :disabled="!each.lesson || each.lesson.id === lesson.state?.id"
+            :title="each.lesson?.title"
+            :aria-label="`Practise ${each.title}`"
+            @click="each.lesson && lesson.open(each.lesson.id, exam)"
+          >
+            Practise
+          </button>
+        </li>
+      </ul>
+    </section>
+  </section>
+</template>
+
+<style scoped>
+.progress,
+.group {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-3);
+}
+.group {
+  gap: 6px;
+}
+header,
+li {
+  display: flex;
+  align-items: center;
+  gap: var(--space-3);
+}
+header {
+  flex-wrap: wrap;
+}
+h2 span {
+  margin-left: var(--space-1);
+  font-weight: 400;
+}
+li {
+  padding: 6px var(--space-3);
+}
+li p {
+  display: grid;
+  flex: 1;
+  overflow-wrap: anywhere;
+}
+strong {
+  font-weight: 600;
+}
+.status {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 6px;
+  color: var(--text-second);
+}
+li .status {
+  width: 112px;
+}
+.status,
+.count {
+  font-size: var(--size-2);
+  white-space: nowrap;
+}
+.strong {
+  color: var(--added);
+}
+.weak {
+  color: var(--warning);
+}
+.due {
+  color: var(--syntax-key);
+}
+</style>

@@ -1,0 +1,63 @@
+<script lang="ts">
+import { ref } from 'vue'
+
+/** The banner is shown once, at start-up. This is module state because components are unmounted on a lab switch. */
+const answered = ref(false)
+</script>
+
+<script setup lang="ts">
+import { shallowRef, watch } from 'vue'
+import type { SavedLesson } from '../../../preload/contract/study.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import DiscardButton from './DiscardButton.vue'
+import { useLesson } from '../../shared/stores/lessons.ts'
+
+const lab = useLab()
+const lesson = useLesson()
+const latest = shallowRef<SavedLesson>()
+
+watch(
+  () => lab.connected && lab.state !== undefined && !lab.remote && lesson.state,
+  (open) => {
+    if (open) answered.value = true
+    if (open !== null || answered.value) return
+    call('lesson.saved', null).then(
+      ([first]) => (latest.value = first),
+      reportFailure('Unfinished lessons were not listed', 'unavailable'),
+    )
+  },
+  { immediate: true },
+)
+</script>
+
+<template>
+  <section v-if="latest && !answered && !lab.remote" class="continue" aria-label="Unfinished lesson">
+    <p>
+      <strong class="clip">{{ latest.title }}</strong>
+      <span class="second">You stopped at {{ latest.label }}. Its objects and node files are kept.</span>
+    </p>
+    <button class="button primary" @click="lesson.resume(latest.id)">Continue</button>
+    <button class="button" @click="answered = true">Not now</button>
+    <DiscardButton :saved="latest" @discarded="answered = true" />
+  </section>
+</template>
+
+<style scoped>
+.continue {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+  padding: var(--space-2) var(--space-4);
+  border-bottom: 1px solid var(--accent-quiet);
+  background: var(--depth-chosen);
+}
+p {
+  display: grid;
+  flex: 1 1 260px;
+  min-width: 0;
+}
+</style>

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue'
+import type { LessonState } from '../../../preload/contract/lessons.ts'
+import type { NextLesson } from '../../../preload/contract/study.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+
+const props = defineProps<{ state: LessonState }>()
+const lesson = useLesson()
+const navigation = useNavigation()
+const next = shallowRef<NextLesson | null>(null)
+const endsPath = computed(() => props.state.completed && next.value && !next.value.lesson)
+call('lesson.next', null).then(
+  (answer) => (next.value = answer),
+  reportFailure('The next lesson was not found', 'invalid'),
+)
+</script>
+
+<template>
+  <p>
+    <strong>{{
+      state.completed ? 'Lesson complete.' : 'You skipped a step. Go back to it, or restart the lesson.'
+    }}</strong>
+    <template v-if="endsPath"> That completes {{ next?.path.title }}.</template>
+  </p>
+  <button
+    v-if="next?.lesson"
+    class="button primary"
+    :title="`On the path ${next.path.title}`"
+    @click="lesson.openListed(next.lesson, next.path.id)"
+  >
+    <span class="clip">Next: {{ next.lesson.title }}</span>
+  </button>
+  <button v-else-if="next?.path.exam" class="button primary" @click="navigation.go('lessons', 'exam')">
+    Take a mock exam
+  </button>
+  <template v-else-if="next && !next.path.isCourse">
+    <button class="button primary" @click="navigation.go('lessons', 'ckad')">CKAD path</button>
+    <button class="button primary" @click="navigation.go('lessons', 'cka')">CKA path</button>
+    <button v-if="next.path.id !== 'security'" class="button" @click="navigation.go('lessons', 'security')">
+      Security path
+    </button>
+  </template>
+  <button v-if="state.id.startsWith('drills/')" class="button primary" @click="lesson.openDrill()">
+    Another drill
+  </button>
+  <button class="button" @click="navigation.go('lessons', ...(next ? [next.path.id] : []))">All lessons</button>
+</template>

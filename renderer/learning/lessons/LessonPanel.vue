@@ -1,0 +1,217 @@
+<script setup lang="ts">
+import { FastForward, RotateCcw, Route, Undo2, X } from '@lucide/vue'
+import { computed, ref } from 'vue'
+import type { LessonState } from '../../../preload/contract/lessons.ts'
+import Splitter from '../../shared/design/Splitter.vue'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { useExplain } from '../../shared/stores/explain.ts'
+import { useTraffic } from '../../experiments/traffic/store.ts'
+import Debrief from '../lesson-text/Debrief.vue'
+import IncidentScore from './IncidentScore.vue'
+import { useLessonLayout } from './layout.ts'
+import LessonFinish from './LessonFinish.vue'
+import LessonText from '../lesson-text/LessonText.vue'
+import MoreBelow from './MoreBelow.vue'
+import PageFile from './PageFile.vue'
+import StepChecks from './StepChecks.vue'
+import StepHelp from './StepHelp.vue'
+import { useLesson } from '../../shared/stores/lessons.ts'
+
+const props = defineProps<{ state: LessonState }>()
+const lesson = useLesson()
+const branches = useBranches()
+const explain = useExplain()
+const traffic = useTraffic()
+const page = computed(() => props.state.page)
+const ready = computed(() => props.state.phase === 'ready')
+const isLast = computed(() => props.state.pageIndex === props.state.pageCount - 1)
+const done = computed(() => page.value.check === 'none' || page.value.result?.passed)
+const isBriefing = computed(() => props.state.incident !== undefined && page.value.check === 'none' && !isLast.value)
+const skipping = ref(false)
+const confirming = ref<'restart' | 'close'>()
+const { width, isDebrief } = useLessonLayout(() => props.state)
+
+function discard(action: 'restart' | 'close'): void {
+  const isKept = action === 'close' && props.state.saved
+  const ask = ready.value && !props.state.completed && !isKept && confirming.value !== action
+  confirming.value = ask ? action : undefined
+  if (!ask) void lesson[action]()
+}
+
+async function skipMinute(): Promise<void> {
+  skipping.value = true
+  await lesson.skipTime(60)
+  skipping.value = false
+}
+</script>
+
+<template>
+  <aside class="lesson" :style="{ width: `${width}px` }" aria-label="Lesson" data-instructions>
+    <Splitter v-model="width" label="Width of the lesson" side="right" :min="320" :max="720" />
+    <header>
+      <h2>{{ state.title }}</h2>
+      <button
+        class="button"
+        title="Undo: go back to before one of your commands"
+        :disabled="state.phase === 'starting' || branches.replay !== undefined"
+        @click="branches.askToGoBack()"
+      >
+        <Undo2 :size="13" aria-hidden="true" />Go back…
+      </button>
+      <button
+        class="icon-button"
+        aria-label="Restart the lesson"
+        title="Restart the lesson"
+        @click="discard('restart')"
+      >
+        <RotateCcw :size="15" />
+      </button>
+      <button class="icon-button" aria-label="Leave the lesson" title="Return to your lab" @click="discard('close')">
+        <X :size="16" />
+      </button>
+    </header>
+    <div v-if="confirming" class="row confirm" role="alert">
+      <p>Discard this cluster?</p>
+      <button class="button danger" @click="discard(confirming)">
+        {{ confirming === 'close' ? 'Leave' : 'Restart' }}
+      </button>
+      <button class="button" @click="confirming = undefined">Cancel</button>
+    </div>
+    <IncidentScore v-if="state.incident" :incident="state.incident" :best="state.bestScore" :briefing="isBriefing" />
+    <div :key="`page ${state.pageIndex}`" class="body" tabindex="0">
+      <pre v-if="state.error" class="error selectable" role="alert">{{ state.error }}</pre>
+      <pre v-if="page.setup?.error" class="error selectable" role="alert">
+Setup is incomplete: {{ page.setup.error }}</pre>
+      <p v-for="note in state.notes" :key="note" class="note" role="note">{{ note }}</p>
+      <h3 v-if="page.title">{{ page.title }}</h3>
+      <PageFile v-if="ready && page.open" :path="page.open" :has-view="page.view !== undefined" />
+      <Debrief v-if="isDebrief" :markdown="page.text" :inert="!ready" />
+      <LessonText v-else :markdown="page.text" :inert="!ready" />
+      <details v-if="page.setup?.output">
+        <summary class="second">Setup output</summary>
+        <pre class="selectable">{{ page.setup.output }}</pre>
+      </details>
+      <StepHelp
+        v-if="!isLast"
+        :hints="page.hints"
+        :solution="state.kind === 'tour' ? undefined : page.solution"
+        :inert="!ready"
+      />
+      <MoreBelow />
+    </div>
+    <div v-if="isLast" class="finish"><LessonFinish :state="state" /></div>
+    <StepChecks v-if="ready && page.check !== 'none'" :key="`checks ${state.pageIndex}`" :page="page" />
+    <footer>
+      <div v-if="!isDebrief" class="row tools">
+        <button class="button" :disabled="!ready" @click="explain.explainLatest()">
+          <Route :size="13" aria-hidden="true" />Explain what happened
+        </button>
+        <button class="button" :disabled="!ready || skipping" title="Run the cluster's clock ahead" @click="skipMinute">
+          <FastForward :size="13" aria-hidden="true" />Skip 1 minute
+        </button>
+      </div>
+      <div class="row">
+        <p class="second" role="status">
+          {{ ready || state.phase === 'failed' ? page.label : 'Setting up the cluster…' }}
+        </p>
+        <button v-if="state.pageIndex > 0" class="button" :disabled="!ready" @click="lesson.goTo(state.pageIndex - 1)">
+          Back
+        </button>
+        <button
+          v-if="!isLast"
+          class="button"
+          :class="{ primary: ready && done }"
+          :disabled="!ready"
+          @click="lesson.goTo(state.pageIndex + 1)"
+        >
+          {{ isBriefing && !traffic.score ? 'Start the incident' : done ? 'Continue' : 'Skip this step' }}
+        </button>
+      </div>
+    </footer>
+  </aside>
+</template>
+
+<style scoped>
+.lesson {
+  position: relative;
+  display: flex;
+  flex: none;
+  flex-direction: column;
+  max-width: 50%;
+  background: var(--depth-1);
+}
+header {
+  display: flex;
+  align-items: center;
+  padding: var(--space-2) var(--space-2) var(--space-2) var(--space-4);
+  border-bottom: 1px solid var(--hairline);
+}
+h2,
+.row p,
+.tools .button {
+  flex: 1;
+  overflow-wrap: anywhere;
+}
+h3 {
+  font-size: var(--size-4);
+  font-weight: 600;
+}
+.body {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  gap: 10px;
+  padding: var(--space-3) var(--space-4);
+  overflow: auto;
+  outline-offset: -2px;
+}
+pre {
+  margin: 0;
+  font: var(--size-2) / 1.5 var(--face-facts);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+.error {
+  flex: none;
+  max-height: 200px;
+  padding: var(--space-2);
+  border-radius: var(--radius);
+  background: var(--danger-quiet);
+  overflow: auto;
+}
+.note {
+  padding: var(--space-2);
+  border-radius: var(--radius);
+  background: var(--depth-chosen);
+}
+.finish {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+  padding: var(--space-3) var(--space-4);
+  border-top: 1px solid var(--hairline);
+}
+.finish > :deep(p) {
+  width: 100%;
+}
+.finish > :deep(.button) {
+  max-width: 100%;
+}
+footer {
+  display: grid;
+  gap: var(--space-2);
+  padding: var(--space-3) var(--space-4);
+  border-top: 1px solid var(--hairline);
+}
+.row {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+}
+.confirm {
+  padding: var(--space-2) var(--space-4);
+  background: var(--depth-chosen);
+}
+</style>

@@ -1,0 +1,79 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { vFocus } from '../../shell/labs/labs.ts'
+import { useStudyPlan } from './plan.ts'
+
+/** `movedFrom` is the course that this folder replaces. */
+const props = defineProps<{ movedFrom?: string }>()
+const emit = defineEmits<{ added: [] }>()
+const lab = useLab()
+const study = useStudyPlan()
+const navigation = useNavigation()
+const folder = ref('')
+const error = ref('')
+
+async function open(path: Promise<string | null> | string): Promise<void> {
+  error.value = ''
+  try {
+    const chosen = await path
+    if (chosen === null) return
+    folder.value = chosen
+    const course = await call('lesson.addCourse', { folder: chosen, movedFrom: props.movedFrom })
+    if (course === null && props.movedFrom) throw new Error(`${chosen} does not contain a course`)
+    if (course === null) return void (await call('lesson.open', { folder: chosen }))
+    await study.refresh()
+    navigation.go('lessons', course)
+    emit('added')
+  } catch (failure) {
+    error.value = (failure as Error).message
+  }
+}
+</script>
+
+<template>
+  <form @submit.prevent="open(folder)">
+    <input
+      v-model="folder"
+      v-focus
+      class="field"
+      aria-label="Lesson folder"
+      :placeholder="
+        movedFrom
+          ? 'Where the course is now'
+          : 'Folder of a Killercoda scenario (index.json) or course (structure.json)'
+      "
+      spellcheck="false"
+      required
+    />
+    <button
+      v-if="lab.state?.host === 'desktop'"
+      type="button"
+      class="button"
+      @click="open(call('lesson.chooseFolder', null))"
+    >
+      Browse…
+    </button>
+    <button class="button primary">Open</button>
+    <p v-if="error" class="fact selectable" role="alert">{{ error }}</p>
+  </form>
+</template>
+
+<style scoped>
+form {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  padding-top: 1px;
+}
+input {
+  flex: 1;
+}
+p {
+  width: 100%;
+  color: var(--danger);
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,137 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { StudyPath } from '../../../preload/contract/study.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { duration, lessonsOn, tally } from './format.ts'
+import LessonRow from './LessonRow.vue'
+import OpenFolder from './OpenFolder.vue'
+import PathCoverage from './PathCoverage.vue'
+import { useStudyPlan } from './plan.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import SuggestionCard from './SuggestionCard.vue'
+
+const props = defineProps<{ path: StudyPath }>()
+const lesson = useLesson()
+const study = useStudyPlan()
+const navigation = useNavigation()
+const locating = ref(false)
+const lessons = computed(() => lessonsOn(props.path))
+const left = computed(() => lessons.value.filter(({ completed }) => !completed))
+const minutesLeft = computed(() => left.value.reduce((sum, { minutes = 0 }) => sum + minutes, 0))
+const upNext = computed(() => left.value.find(({ error, id }) => !error && id !== lesson.state?.id))
+const verb = computed(() => {
+  if (study.plan?.saved.some(({ id }) => id === upNext.value?.id)) return 'Continue'
+  return left.value.length === lessons.value.length ? 'Start' : 'Next'
+})
+const suggestion = computed(() => {
+  const suggestions = props.path.exam && study.plan?.progress[props.path.exam].suggestions
+  return suggestions?.find(({ status }) => status === 'weak' || status === 'due')
+})
+
+async function remove(): Promise<void> {
+  await lesson.removeCourse(props.path.id)
+  await study.refresh()
+}
+</script>
+
+<template>
+  <section class="path" :aria-label="`Path ${path.title}`">
+    <header>
+      <div class="about">
+        <p v-if="path.description">{{ path.description }}</p>
+        <p v-if="path.error" class="error selectable" role="alert">This course cannot be read: {{ path.error }}</p>
+        <p v-else-if="lessons.length === 0" class="second">This course lists no lessons.</p>
+        <p v-else class="done second">
+          <progress :value="lessons.length - left.length" :max="lessons.length" aria-label="Lessons completed" />
+          {{ lessons.length - left.length }} of {{ lessons.length }} completed{{
+            minutesLeft > 0 ? ` · about ${duration(minutesLeft)} to go` : ''
+          }}
+        </p>
+        <p v-if="path.isCourse && !path.error" class="fact third selectable">{{ path.id }}</p>
+      </div>
+      <button v-if="upNext" class="button primary" @click="lesson.openListed(upNext, path.id)">
+        <span class="clip">{{ verb }}: {{ upNext.title }}</span>
+      </button>
+      <button v-else-if="path.exam" class="button primary" @click="navigation.go('lessons', 'exam')">
+        Take a mock exam
+      </button>
+      <button v-if="path.error" class="button" :aria-expanded="locating" @click="locating = !locating">
+        Locate the folder
+      </button>
+      <button v-if="path.isCourse" class="button" title="Its files and your progress stay" @click="remove">
+        Remove from the list
+      </button>
+    </header>
+    <OpenFolder v-if="locating && path.error" :moved-from="path.id" />
+    <SuggestionCard v-if="suggestion" :suggestion="suggestion" :path="path.id" />
+    <PathCoverage v-if="path.coverage" :coverage="path.coverage" :path="path.id" />
+    <section v-for="(section, index) in path.sections" :key="index" class="section">
+      <h2 v-if="section.title">
+        {{ section.title }} <span class="third">{{ tally(section.lessons) }}</span>
+      </h2>
+      <ul class="lesson-rows">
+        <li v-for="(each, at) in section.lessons" :key="at">
+          <LessonRow :summary="each" :number="lessons.indexOf(each) + 1" :path="path.id" />
+        </li>
+      </ul>
+    </section>
+  </section>
+</template>
+
+<style scoped>
+.path {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-3);
+}
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+}
+.about {
+  display: grid;
+  flex: 1 1 340px;
+  gap: var(--space-1);
+  overflow-wrap: anywhere;
+}
+.primary {
+  max-width: min(100%, 340px);
+}
+.done {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+}
+progress {
+  flex: 0 1 160px;
+  height: 6px;
+  border-radius: 3px;
+  appearance: none;
+  overflow: hidden;
+}
+progress::-webkit-progress-bar {
+  background: var(--hairline-strong);
+}
+progress::-webkit-progress-value {
+  background: var(--added);
+}
+progress::-moz-progress-bar {
+  background: var(--added);
+}
+.section {
+  display: grid;
+  gap: 6px;
+}
+h2 {
+  overflow-wrap: anywhere;
+}
+h2 span {
+  margin-left: var(--space-1);
+  font-weight: 400;
+}
+.error {
+  color: var(--danger);
+}
+</style>

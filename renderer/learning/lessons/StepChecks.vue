@@ -1,0 +1,154 @@
+<script setup lang="ts">
+import { Circle, CircleCheck } from '@lucide/vue'
+import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
+import type { CheckLine, LessonPage } from '../../../preload/contract/lessons.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+
+const props = defineProps<{ page: LessonPage }>()
+const lesson = useLesson()
+const time = useTime()
+const intervalMs = 2_000
+const checking = ref(false)
+
+const lines = computed((): readonly CheckLine[] => {
+  const { result } = props.page
+  if (!result) return []
+  const explained = result.checks.some(({ passed }) => passed === result.passed)
+  const outcome = { passed: result.passed, text: result.passed ? 'The check passes' : 'The check does not pass yet' }
+  return explained ? result.checks : [...result.checks, outcome]
+})
+
+// One missing object fails several lines in a row for the same reason.
+function isRepeated(index: number): boolean {
+  return lines.value[index]?.found === lines.value[index - 1]?.found
+}
+
+const withoutCounts = (found: string): string => found.replace(/\d+/g, '')
+
+// A finding may alternate or count up from check to check, so screen readers announce each one once.
+const announced = new Set<string>()
+const announcement = ref('')
+watch(lines, (current) => {
+  const news = current.flatMap(({ found }) => {
+    const key = found && withoutCounts(found)
+    if (!key || announced.has(key)) return []
+    announced.add(key)
+    return [found]
+  })
+  if (news.length > 0) announcement.value = news.join(' ')
+  else if (!current.some(({ found }) => found)) announcement.value = ''
+})
+
+const doneCount = computed(() => lines.value.filter(({ passed }) => passed).length)
+const root = useTemplateRef('root')
+const firstFailing = computed(() => lines.value.findIndex(({ passed }) => !passed))
+const scrollTo = (index: number): void =>
+  root.value?.querySelectorAll('li')[index]?.scrollIntoView({ block: 'nearest' })
+
+// Only news scrolls the list, so that the learner can read the other lines between two checks.
+const shown = new Set<string>()
+watch(
+  [lines, firstFailing, root],
+  ([current, first, list], [, firstBefore]) => {
+    if (!list) return
+    const keys = current.map(({ passed, text, found }) => (passed ? '' : `${text} ${withoutCounts(found ?? '')}`))
+    const news = keys.findIndex((key) => key !== '' && !shown.has(key))
+    for (const key of keys) shown.add(key)
+    if (news >= 0 || first !== firstBefore) scrollTo(news >= 0 ? news : first)
+  },
+  { flush: 'post' },
+)
+
+// Ignores the errors caused by the lesson or its lab closing during a check.
+const notChecked = reportFailure('The check did not run', 'unavailable', 'invalid')
+
+async function check(live: boolean): Promise<void> {
+  checking.value = true
+  await (live ? call('lesson.check', { live }).catch(notChecked) : lesson.check())
+  checking.value = false
+}
+
+function poll(): void {
+  const idle = checking.value || time.paused || document.hidden
+  if (props.page.check === 'live' && !props.page.settled && !idle) void check(true)
+}
+const timer = setInterval(poll, intervalMs)
+onBeforeUnmount(() => clearInterval(timer))
+poll()
+</script>
+
+<template>
+  <section ref="root" class="checks" aria-label="Checks" aria-live="polite" tabindex="0">
+    <p v-if="page.result?.passed" class="verdict passed">
+      <strong>Step passed</strong>
+      <button v-if="page.check === 'manual' && !page.settled" class="button" :disabled="checking" @click="check(false)">
+        Check again
+      </button>
+      <span v-else-if="page.settled && !page.result.score" class="label">Not checked again</span>
+    </p>
+    <p v-else class="verdict">
+      <button v-if="page.check === 'manual'" class="button" :disabled="checking" @click="check(false)">Check</button>
+      <span v-else class="label">{{
+        time.paused ? 'Checks wait while the clock is paused' : 'Checked as you work'
+      }}</span>
+      <span v-if="lines.length > 1" class="label">{{ doneCount }} of {{ lines.length }} done</span>
+    </p>
+    <ul>
+      <li v-for="(line, index) in lines" :key="index">
+        <CircleCheck v-if="line.passed" class="passed" :size="15" role="img" aria-label="Done" />
+        <Circle v-else class="third" :size="15" role="img" aria-label="Not yet" />
+        <div>
+          {{ line.text }}
+          <p aria-live="off" class="found second selectable">{{ isRepeated(index) ? '' : line.found }}</p>
+        </div>
+      </li>
+    </ul>
+    <p class="visually-hidden">{{ announcement }}</p>
+    <pre v-if="page.result?.output && !page.result.passed" class="fact second selectable">{{ page.result.output }}</pre>
+  </section>
+</template>
+
+<style scoped>
+.checks {
+  position: relative;
+  flex: none;
+  max-height: 30%;
+  padding: 0 var(--space-4) var(--space-2);
+  /* A line that is scrolled into view clears the heading. */
+  scroll-padding: 44px 0 var(--space-2);
+  border-top: 1px solid var(--hairline);
+  overflow: auto;
+  overflow-wrap: anywhere;
+}
+li {
+  display: flex;
+  gap: var(--space-2);
+  margin-top: var(--space-1);
+}
+svg {
+  flex: none;
+  margin-top: 2px;
+}
+.verdict {
+  position: sticky;
+  top: 0;
+  padding: var(--space-2) 0 2px;
+  background: var(--depth-1);
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+}
+.verdict .button {
+  color: var(--text);
+}
+.passed {
+  color: var(--added);
+}
+pre {
+  margin: var(--space-1) 0 0;
+  white-space: pre-wrap;
+}
+</style>

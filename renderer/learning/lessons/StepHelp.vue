@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { computed, ref, useTemplateRef, watch } from 'vue'
+import LessonText from '../lesson-text/LessonText.vue'
+import { useLesson } from '../../shared/stores/lessons.ts'
+
+const props = defineProps<{ hints: readonly string[]; solution?: string }>()
+const lesson = useLesson()
+const hintsShown = computed(() => lesson.state?.page.hintsShown ?? 0)
+const solutionShown = ref(false)
+const root = useTemplateRef('root')
+const fence = '`'.repeat(8)
+const solutionText = computed(() => `${fence}\n${props.solution?.replace(/^#!.*\n/, '').trim()}\n${fence}`)
+watch([hintsShown, solutionShown], () => requestAnimationFrame(() => root.value?.scrollIntoView({ block: 'end' })))
+
+function toggleSolution(): void {
+  solutionShown.value = !solutionShown.value
+  if (solutionShown.value) void lesson.reveal('solution')
+}
+</script>
+
+<template>
+  <div ref="root" class="help">
+    <div v-for="(hint, index) in hints.slice(0, hintsShown)" :key="index" class="note">
+      <p class="label">Hint {{ index + 1 }} of {{ hints.length }}</p>
+      <LessonText :markdown="hint" />
+    </div>
+    <div v-if="solutionShown" class="note">
+      <p class="label">One solution</p>
+      <LessonText :markdown="solutionText" />
+    </div>
+    <div class="buttons">
+      <button v-if="hintsShown < hints.length" class="button" @click="lesson.reveal('hint')">
+        {{ hintsShown ? 'Next hint' : 'Show a hint' }}
+      </button>
+      <button v-if="solution" class="button" @click="toggleSolution">
+        {{ solutionShown ? 'Hide the solution' : 'Show the solution' }}
+      </button>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.help {
+  display: grid;
+  gap: var(--space-3);
+  scroll-margin: var(--space-3);
+}
+.note {
+  padding-left: 10px;
+  border-left: 2px solid var(--accent);
+}
+.buttons {
+  display: flex;
+  gap: var(--space-2);
+}
+</style>

@@ -1,0 +1,51 @@
+import { computed, ref, watch } from 'vue'
+import type { LessonState } from '../../../preload/contract/lessons.ts'
+import { placeOf, useNavigation } from '../../shared/stores/navigation.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+
+const handsOnKinds: readonly (string | undefined)[] = ['task', 'repair', 'incident', 'exam']
+/** In pixels: commands of about 70 characters fit on a line. */
+const debriefWidth = 540
+
+/** Module state, because switching between a branch and its original mounts the window again. */
+let lastPage: string | undefined
+
+/** Arranges the window for a lesson. Nothing is saved, so the user's own layout returns with their lab. */
+export function useLessonLayout(state: () => LessonState) {
+  const navigation = useNavigation()
+  const settings = useSettings()
+  const terminals = useTerminals()
+
+  watch(
+    () => state().pageIndex,
+    (_, previous) => {
+      const { id, page, pageIndex, kind } = state()
+      const isFirst = previous === undefined
+      const isComparing = navigation.place.view === 'compare' && lastPage === `${id} ${pageIndex}`
+      lastPage = `${id} ${pageIndex}`
+      // The first page navigates, because the previous route belongs to another cluster.
+      if ((page.view || isFirst) && !isComparing) {
+        const { view, path } = placeOf(`#/${page.view ?? 'map'}`)
+        navigation.go(view, ...path)
+      }
+      if (!handsOnKinds.includes(kind)) return
+      if (isFirst) settings.openTerminalTemporarily()
+      if (settings.terminalOpen) terminals.focus()
+    },
+    { immediate: true },
+  )
+
+  const isDebrief = computed(() => state().pageIndex === state().pageCount - 1 && /^## /m.test(state().page.text))
+  const resized = ref(false)
+  // A wide debrief and the inspector together would leave the map no room.
+  const isWide = computed(() => isDebrief.value && !resized.value && !navigation.selection)
+  const width = computed({
+    get: () => Math.max(settings.lessonWidth, isWide.value ? debriefWidth : 0),
+    set: (next) => {
+      resized.value = isDebrief.value
+      settings.lessonWidth = next
+    },
+  })
+  return { width, isDebrief }
+}

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest'
+import { builtInKinds } from '../../../main/api/kinds/registry.ts'
+import type { LessonSummary } from '../../../preload/contract/lessons.ts'
+import { searchLessons } from './search.ts'
+
+function lesson(title: string, fields: Partial<LessonSummary> = {}): LessonSummary {
+  const empty = { description: '', topics: [], prerequisites: [], keywords: [] }
+  return { ...empty, id: title, title, checkedSteps: 1, passedSteps: 0, completed: false, ...fields }
+}
+const lessons = [
+  lesson('Sale', { description: 'Watch the usage of a probe.', kind: 'incident', topics: ['CKAD: Debugging'] }),
+  lesson('Scale', { keywords: ['HorizontalPodAutoscaler'], level: 'advanced' }),
+  lesson('Claim', { keywords: ['PersistentVolumeClaim'] }),
+  lesson('Isolate', { topics: ['CKA: NetworkPolicies'] }),
+  lesson('Token', { keywords: ['ServiceAccount', 'kube-apiserver'] }),
+  lesson('Probes für Anfänger', { description: '存活探针' }),
+]
+const find = (query: string, all = lessons) => searchLessons(all, query, builtInKinds).map(({ title }) => title)
+
+test.each([
+  ['hpa', 'Scale'],
+  [' HPAs ', 'Scale'],
+  ['autoscal', 'Scale'],
+  ['advanced hpa', 'Scale'],
+  ['pvc', 'Claim'],
+  ['persistent volume claims', 'Claim'],
+  ['netpol', 'Isolate'],
+  ['network policy', 'Isolate'],
+  ['cka', 'Isolate'],
+  ['sa', 'Token'],
+  ['kube-apiserver', 'Token'],
+  ['incidents', 'Sale'],
+  ['fur anfanger', 'Probes für Anfänger'],
+  ['探针', 'Probes für Anfänger'],
+])('"%s" finds only %s', (query, title) => {
+  expect(find(query)).toEqual([title])
+})
+
+test.each(['pv', 'hpa pvc', '.*', ''])('"%s" finds nothing', (query) => {
+  expect(find(query)).toEqual([])
+})
+
+test('a title ranks above a description', () => {
+  expect(find('probes')).toEqual(['Probes für Anfänger', 'Sale'])
+})
+
+test('every name of every built-in kind finds a lesson about it', () => {
+  const missed = builtInKinds.flatMap(({ kind, plural, singular, shortNames }) =>
+    [plural, singular, ...shortNames].filter((name) => find(name, [lesson('X', { keywords: [kind] })]).length === 0),
+  )
+  expect(missed).toEqual([])
+})

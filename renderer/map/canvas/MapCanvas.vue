@@ -1,0 +1,476 @@
+<script setup lang="ts">
+import { Cloud, Minus, Plus, Scan } from '@lucide/vue'
+import {
+  computed,
+  defineAsyncComponent,
+  nextTick,
+  onBeforeUnmount,
+  onMounted,
+  reactive,
+  ref,
+  useTemplateRef,
+  watch,
+} from 'vue'
+import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import type { ExplainStep } from '../../../preload/contract/explain.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { useActivity } from '../../shared/stores/activity.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { usePageHidden } from '../../shared/bridge/page-hidden.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import { useTraffic } from '../../experiments/traffic/store.ts'
+import { FlowPainter } from './flow-painter.ts'
+import { fitScale, layOut, place, type MachineBox } from './layout.ts'
+import { loadLinks, sumLoad } from './load.ts'
+import MapLoad from './MapLoad.vue'
+import MapMachine from './MapMachine.vue'
+import MapSpotlight from './MapSpotlight.vue'
+import MapWires from './MapWires.vue'
+import { cloudMachine, mapMachines } from './model.ts'
+import NodeFinder from './NodeFinder.vue'
+import NodeOverview from './NodeOverview.vue'
+import type { PathId } from './paths.ts'
+import { joined } from './route.ts'
+import { RoutineTraffic } from './routine-traffic.ts'
+import { ensureTabStop, setTabStop, moveFocus } from './spatial-focus.ts'
+import { trafficGroups, type TrafficGroup } from '../../shared/stores/traffic-groups.ts'
+import UnscheduledPods from './UnscheduledPods.vue'
+import { elementsMax, visibleBoxes } from './visible-boxes.ts'
+import { Wiring } from './wiring.ts'
+import { groupPods } from '../../shared/api/workloads.ts'
+
+const props = defineProps<{
+  pods: readonly ApiObject[]
+  highlighted?: ReadonlySet<ApiObject> | undefined
+  path?: PathId | undefined
+  /** Drawn instead of live traffic. */
+  step?: ExplainStep | undefined
+}>()
+
+const ControlPlaneStrip = defineAsyncComponent(() => import('../../shell/remote/ControlPlaneStrip.vue'))
+const cluster = useCluster()
+const lab = useLab()
+const activity = useActivity()
+const settings = useSettings()
+const time = useTime()
+const navigation = useNavigation()
+const traffic = useTraffic()
+const pageHidden = usePageHidden()
+
+const scroller = useTemplateRef('scroller')
+const canvas = useTemplateRef('canvas')
+const visible = reactive({ width: 0, height: 0 })
+const zoom = ref(1)
+const scrolled = reactive({ x: 0, y: 0 })
+const pointed = ref<string>()
+const hidden = ref<ReadonlySet<TrafficGroup>>(new Set())
+
+const podsByNode = computed<ReturnType<typeof groupPods>>((previous) => groupPods(props.pods, previous))
+const machines = computed(() =>
+  mapMachines(lab.machines, cluster.nodes, podsByNode.value, !!lab.remote && cluster.nodesUnknown),
+)
+/** Keeps the previous value if it is equal, so that a pod status change does not rerun the layout. */
+const shape = computed<typeof machines.value>((previous) =>
+  previous && JSON.stringify(previous) === JSON.stringify(machines.value) ? previous : machines.value,
+)
+const load = computed(() => (props.step || traffic.flows.length === 0 ? undefined : sumLoad(traffic.flows)))
+const hasClients = computed(() => load.value !== undefined)
+const scale = computed(() =>
+  visible.height ? fitScale(visible.width, visible.height, shape.value, hasClients.value) : 1,
+)
+const zoomed = computed(() => Math.min(1, scale.value * zoom.value))
+const layout = computed(() => {
+  const stretch = zoom.value / zoomed.value
+  const [width, height] = [Math.floor(visible.width * stretch), Math.floor(visible.height * stretch)]
+  return layOut(width, height, shape.value, hasClients.value)
+})
+const links = computed(() => (load.value ? loadLinks(layout.value, load.value) : []))
+const large = computed(() => shape.value.length > elementsMax)
+const tiles = computed(() => (large.value ? layout.value.machines.filter(({ detail }) => detail === 'tile') : []))
+const chosen = computed(() =>
+  large.value ? shape.value.find(({ name }) => navigation.isSelected(nodeReference(name)))?.name : undefined,
+)
+const marks = computed(() => new Map(large.value ? shape.value.map(({ name }) => [name, markOf(name)]) : []))
+const boxes = computed<readonly MachineBox[]>((previous) => {
+  const [x, y] = large.value ? [scrolled.x, scrolled.y] : [0, 0]
+  const view = {
+    x: x / zoomed.value,
+    y: y / zoomed.value,
+    width: visible.width / zoomed.value,
+    height: visible.height / zoomed.value,
+  }
+  // Reuses unchanged boxes, so that Vue does not re-render them.
+  const known = new Map(previous?.map((box) => [JSON.stringify(box), box]))
+  const next = visibleBoxes(layout.value.machines, view, marks.value, [chosen.value, pointed.value])
+  return next.map((box) => known.get(JSON.stringify(box)) ?? box)
+})
+const boxNames = computed(() => new Set(boxes.value.map(({ name }) => name)))
+const nodeByName = computed(() => new Map(cluster.nodes.map((node) => [node.metadata.name, node])))
+const machineByName = computed(() => new Map(lab.machines.map((machine) => [machine.name, machine])))
+const wiring = computed(() => new Wiring(layout.value))
+const noPods: readonly ApiObject[] = []
+const unscheduled = computed(() => podsByNode.value.get('') ?? noPods)
+
+const nodeReference = (name: string) => ({ group: '', kind: 'Node', namespace: '', name })
+
+/** The node's health or, if the node is healthy, the worst health of its pods. */
+function markOf(name: string): HealthMark {
+  if (machineByName.value.get(name)?.poweredOn === false) return 'failed'
+  const node = nodeByName.value.get(name)
+  const own = node ? cluster.health(node).mark : 'pending'
+  const ofPods = (podsByNode.value.get(name) ?? noPods).map((pod) => cluster.health(pod).mark)
+  return own === 'running' ? ((['failed', 'pending'] as const).find((mark) => ofPods.includes(mark)) ?? own) : own
+}
+
+function chooseNode(name: string): void {
+  navigation.selectObject(nodeReference(name))
+  void nextTick(() => scroller.value?.querySelector('.chosen')?.scrollIntoView({ block: 'nearest', inline: 'nearest' }))
+}
+
+function onScroll(): void {
+  Object.assign(scrolled, { x: scroller.value!.scrollLeft, y: scroller.value!.scrollTop })
+  painter?.scrollTo(scrolled.x, scrolled.y)
+}
+
+const routine = new RoutineTraffic((flows, asWave) => painter?.add(flows, asWave))
+let painter: FlowPainter | undefined
+let colours: Record<string, string> = {}
+
+function readColours(): void {
+  const style = getComputedStyle(document.documentElement)
+  colours = Object.fromEntries(
+    trafficGroups.map(({ group }) => [group, style.getPropertyValue(`--traffic-${group}`).trim()]),
+  )
+  colours.failed = style.getPropertyValue('--danger').trim()
+}
+
+onMounted(() => {
+  readColours()
+  const element = scroller.value!
+  painter = new FlowPainter(canvas.value!, {
+    route: (flow) => {
+      const legs = wiring.value.legs(flow.from, flow.to)
+      return legs.length > 1 ? joined(legs) : legs[0]
+    },
+    colour: (group) => colours[group] ?? '#888',
+    hidden: (group) => hidden.value.has(group),
+  })
+  painter.reduceMotion(settings.reducedMotion)
+  painter.freeze(time.paused)
+  const leave = activity.onBatch(({ flows }) => {
+    if (props.step || !element.clientHeight) return
+    // A user who pauses or slows the clock wants to see each message.
+    if (time.paused || (time.speed > 0 && time.speed < 1)) routine.stayLive()
+    routine.add(flows)
+  })
+  const observer = new ResizeObserver(([entry]) => {
+    visible.width = Math.floor(entry!.contentRect.width)
+    visible.height = Math.floor(entry!.contentRect.height)
+  })
+  observer.observe(element)
+  onBeforeUnmount(() => {
+    leave()
+    observer.disconnect()
+    routine.clear()
+    painter?.stop()
+  })
+})
+watch(
+  () => settings.theme,
+  () => nextTick(readColours),
+)
+watch(
+  () => settings.reducedMotion,
+  (reduced) => painter?.reduceMotion(reduced),
+)
+watch(
+  () => time.paused,
+  (paused) => painter?.freeze(paused),
+)
+// Watches getters, because watching the reactive object would resize and clear the canvas at every pod update.
+watch([() => visible.width, () => visible.height, zoomed], () =>
+  painter?.resize(visible.width, visible.height, zoomed.value),
+)
+watch(
+  [() => visible.width, () => visible.height, zoom, isPast, pageHidden, hasClients, () => machines.value.length],
+  () => {
+    routine.clear()
+    painter?.clear()
+  },
+)
+watch([links, isPast, hidden, () => visible.height], () =>
+  painter?.showLoad(isPast.value || hidden.value.has('user') || !visible.height ? [] : links.value),
+)
+
+function toggle(group: TrafficGroup): void {
+  const next = new Set(hidden.value)
+  if (!next.delete(group)) next.add(group)
+  hidden.value = next
+}
+
+function zoomTo(next: number, at?: { readonly x: number; readonly y: number }): void {
+  const element = scroller.value!
+  const before = zoom.value
+  zoom.value = Math.min(large.value ? 32 : 8, Math.max(1, next))
+  const point = at ?? { x: element.clientWidth / 2, y: element.clientHeight / 2 }
+  const ratio = zoom.value / before
+  void nextTick(() =>
+    element.scrollTo((element.scrollLeft + point.x) * ratio - point.x, (element.scrollTop + point.y) * ratio - point.y),
+  )
+}
+
+function wheel(event: WheelEvent): void {
+  if (!event.ctrlKey && !event.metaKey) return
+  event.preventDefault()
+  const bounds = scroller.value!.getBoundingClientRect()
+  zoomTo(zoom.value * Math.exp(-event.deltaY * 0.004), {
+    x: event.clientX - bounds.left,
+    y: event.clientY - bounds.top,
+  })
+}
+
+function focused(event: FocusEvent): void {
+  const item = event.target as HTMLElement
+  if (item.matches('[data-map-item]')) setTabStop(scroller.value!, item)
+}
+watch([boxes, () => props.pods], () => scroller.value && ensureTabStop(scroller.value), { flush: 'post' })
+
+function keydown(event: KeyboardEvent): void {
+  if (event.key === '0' && zoom.value !== 1) zoomTo(1)
+  else if (!moveFocus(scroller.value!, event.key)) return
+  event.preventDefault()
+}
+</script>
+
+<template>
+  <div class="map" :class="{ explaining: step, large }" @pointermove="routine.stayLive()">
+    <NodeFinder v-if="large" :marks="marks" :chosen="chosen" @choose="chooseNode" />
+    <div
+      ref="scroller"
+      class="scroller"
+      @scroll="onScroll"
+      @wheel="wheel"
+      @keydown="keydown"
+      @focusin="focused"
+      @click.self="navigation.clear()"
+    >
+      <div
+        class="ground"
+        role="group"
+        aria-label="Cluster map. Arrow keys move between items, Enter opens them."
+        :style="{ width: `${layout.width}px`, height: `${layout.height}px`, zoom: zoomed }"
+        @click.self="navigation.clear()"
+      >
+        <div v-if="layout.pool" class="pool" :style="place(layout.pool)" />
+        <div v-if="layout.junction" class="junction label" :style="place(layout.junction)">
+          Node network and API load balancer
+        </div>
+        <ControlPlaneStrip v-if="lab.remote" />
+        <div v-else-if="layout.machines.length" class="outside" :style="place(layout.outside)">
+          <b>You</b><span class="second fact">kubectl</span>
+        </div>
+        <button
+          v-if="cloudMachine(lab.machines)"
+          class="outside"
+          :style="place(layout.provider)"
+          @click="navigation.go('cloud')"
+        >
+          <Cloud :size="14" /><b>Cloud provider</b>
+        </button>
+        <MapWires v-if="lab.can('simulation')" :wiring="wiring" :chosen="path" :machines="boxNames" />
+        <MapLoad v-if="load && layout.clients" :load="load" :links="links" :at="layout.clients" />
+        <NodeOverview
+          v-if="tiles.length"
+          :boxes="tiles"
+          :marks="marks"
+          @point="pointed = $event"
+          @choose="chooseNode"
+        />
+        <MapSpotlight v-if="step" :wiring="wiring" :step="step" />
+        <MapMachine
+          v-for="box in boxes"
+          :key="box.name"
+          :box="box"
+          :node="nodeByName.get(box.name)"
+          :pods="podsByNode.get(box.name) ?? noPods"
+          :machine="box.detail === 'full' ? machineByName.get(box.name) : undefined"
+          :highlighted="highlighted"
+          :load="box.detail === 'full' || load?.nodes.has(box.name) ? load : undefined"
+          :quiet="!!step || isPast"
+          :off="machineByName.get(box.name)?.poweredOn === false"
+        />
+      </div>
+    </div>
+    <canvas v-show="!step" ref="canvas" class="flow" aria-hidden="true" />
+    <EmptyState v-if="lab.machineryKnown && layout.machines.length === 0" class="nothing" title="No machines yet"
+      >The lab has not started any machine.</EmptyState
+    >
+    <template v-if="lab.remote">
+      <EmptyState v-if="cluster.podsError && pods.length === 0" class="nothing" title="Pods could not be read">{{
+        cluster.podsError.message
+      }}</EmptyState>
+      <EmptyState
+        v-else-if="layout.machines.length === 0"
+        class="nothing"
+        :busy="cluster.state === 'loading'"
+        :title="
+          cluster.state === 'loading' ? 'Reading the cluster' : cluster.nodesUnknown ? 'No scheduled pods' : 'No nodes'
+        "
+      />
+    </template>
+    <UnscheduledPods v-if="unscheduled.length" class="waiting" :pods="unscheduled" :wide="visible.width > 1500" />
+    <div v-if="!step && lab.can('simulation')" class="legend" role="group" aria-label="Kinds of traffic to show">
+      <button
+        v-for="entry in trafficGroups"
+        :key="entry.group"
+        :aria-pressed="!hidden.has(entry.group)"
+        :title="entry.description"
+        @click="toggle(entry.group)"
+      >
+        <i :style="{ background: `var(--traffic-${entry.group})` }" />{{ entry.title }}
+      </button>
+    </div>
+    <div v-if="!step" class="zoom" role="group" aria-label="Zoom">
+      <button class="icon-button" aria-label="Zoom in" title="Zoom in (Ctrl + wheel)" @click="zoomTo(zoom * 1.5)">
+        <Plus :size="15" />
+      </button>
+      <button
+        class="icon-button"
+        aria-label="Zoom out"
+        title="Zoom out"
+        :disabled="zoom <= 1"
+        @click="zoomTo(zoom / 1.5)"
+      >
+        <Minus :size="15" />
+      </button>
+      <button class="icon-button" aria-label="Fit" title="Fit (0)" :disabled="zoom <= 1" @click="zoomTo(1)">
+        <Scan :size="15" />
+      </button>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.map {
+  position: relative;
+  height: 100%;
+  padding-bottom: 30px;
+  overflow: hidden;
+}
+.scroller {
+  position: relative;
+  height: 100%;
+  overflow: auto;
+}
+.large .scroller {
+  height: calc(100% - 34px);
+}
+.large .flow {
+  top: 34px;
+  height: calc(100% - 64px);
+}
+.large .waiting {
+  top: 40px;
+}
+.ground {
+  position: relative;
+}
+.pool,
+.junction {
+  position: absolute;
+  border: 1px solid var(--hairline-strong);
+  border-radius: var(--radius);
+}
+.junction {
+  z-index: 2;
+  background: var(--depth-1);
+  line-height: 14px;
+  text-align: center;
+}
+.explaining .waiting {
+  border-color: var(--accent);
+}
+.map.explaining {
+  padding-bottom: 0;
+}
+.flow {
+  position: absolute;
+  z-index: 1;
+  inset: 0 0 30px;
+  width: 100%;
+  height: calc(100% - 30px);
+  pointer-events: none;
+}
+.outside {
+  position: absolute;
+  z-index: 2;
+  display: flex;
+  align-items: center;
+  justify-content: center;
+  gap: 8px;
+  border: 1px solid var(--hairline-strong);
+  border-radius: 6px;
+  background: var(--depth-2);
+  font-size: var(--size-2);
+}
+.nothing {
+  position: absolute;
+  inset: 0;
+}
+.waiting {
+  position: absolute;
+  z-index: 4;
+  top: 6px;
+  left: 16px;
+}
+.legend {
+  position: absolute;
+  bottom: 0;
+  left: 0;
+  display: flex;
+  gap: 2px;
+  max-width: calc(100% - 110px);
+  height: 30px;
+  padding: 0 10px 6px;
+  overflow: auto hidden;
+  scrollbar-width: none;
+  /* Fades only the padding, unless the legend scrolls. */
+  mask-image: linear-gradient(to left, transparent, black 17px);
+}
+.legend button {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 6px;
+  padding: 0 7px;
+  border-radius: 5px;
+  color: var(--text-second);
+  font-size: var(--size-1);
+}
+.legend button:hover {
+  background: var(--depth-hover);
+}
+.legend i {
+  width: 8px;
+  height: 8px;
+  border-radius: 50%;
+}
+.legend [aria-pressed='false'] {
+  color: var(--text-third);
+  text-decoration: line-through;
+}
+.legend [aria-pressed='false'] i {
+  opacity: 0.3;
+}
+.zoom {
+  position: absolute;
+  right: 10px;
+  bottom: 2px;
+  display: flex;
+}
+</style>

@@ -1,0 +1,85 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { ExplainStep } from '../../../preload/contract/explain.ts'
+import type { PathEnd } from '../../../preload/contract/observe.ts'
+import { pathText } from './route.ts'
+import type { Wiring } from './wiring.ts'
+
+/** Highlights the wires and components of one step. */
+const props = defineProps<{ wiring: Wiring; step: ExplainStep }>()
+
+function endOf(where: string): PathEnd {
+  const [process = '', machine] = where.split('@')
+  return { process, machine: machine === 'outside' ? '' : machine || 'unknown' }
+}
+const lines = computed(() => {
+  const found = new Map<string, number>()
+  const kinds = [...new Set(props.step.hops.map(({ kind }) => kind))]
+  for (const { from, to, kind } of props.step.hops)
+    for (const leg of props.wiring.legs(endOf(from), endOf(to))) found.set(pathText(leg), kinds.indexOf(kind))
+  return [...found]
+})
+const boxes = computed(() => [
+  ...new Set(
+    props.step.hops.flatMap(({ from, to }) => [from, to]).flatMap((end) => props.wiring.rectOf(endOf(end)) ?? []),
+  ),
+])
+</script>
+
+<template>
+  <svg :key="step.key" class="spotlight" :class="{ failed: step.failed }" aria-hidden="true">
+    <marker id="step-arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="4" markerHeight="4" orient="auto">
+      <polygon points="0,0 8,4 0,8" fill="currentColor" />
+    </marker>
+    <rect v-for="(box, index) in boxes" :key="index" v-bind="box" rx="6" />
+    <g v-for="[d, order] in lines" :key="d">
+      <path :d="d" class="line" marker-end="url(#step-arrow)" />
+      <path :d="d" class="pulse" pathLength="1" :style="{ animationDelay: `${order * 0.9}s` }" />
+    </g>
+  </svg>
+</template>
+
+<style scoped>
+.spotlight {
+  position: absolute;
+  z-index: 3;
+  width: 100%;
+  height: 100%;
+  color: var(--accent);
+  fill: none;
+  pointer-events: none;
+}
+.failed {
+  color: var(--danger);
+}
+rect,
+path {
+  stroke: currentColor;
+  stroke-width: 2;
+}
+rect {
+  fill: currentColor;
+  fill-opacity: 0.1;
+  stroke-width: 1.5;
+}
+.pulse {
+  opacity: 0;
+  stroke-width: 9;
+  stroke-linecap: round;
+  stroke-dasharray: 0 2;
+  animation: travel 0.9s ease-in-out;
+}
+[data-motion='reduced'] .pulse {
+  animation: none;
+}
+@keyframes travel {
+  from {
+    opacity: 1;
+    stroke-dashoffset: 0;
+  }
+  to {
+    opacity: 1;
+    stroke-dashoffset: -1;
+  }
+}
+</style>

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { X } from '@lucide/vue'
+import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+
+/** The panel beside the map. It takes the focus, and returns it when it closes. */
+defineProps<{ label: string; command?: string | undefined }>()
+const navigation = useNavigation()
+const panel = useTemplateRef('panel')
+const opener = document.activeElement as HTMLElement | null
+onMounted(() => panel.value?.focus())
+onBeforeUnmount(() => panel.value?.contains(document.activeElement) && opener?.focus())
+</script>
+
+<template>
+  <section ref="panel" class="side" tabindex="-1" :aria-label="label" @keydown.esc.prevent="navigation.go('map')">
+    <header>
+      <h2 class="clip" :class="{ fact: command }">{{ command ?? label }}</h2>
+      <button class="icon-button" aria-label="Close" title="Close (Esc)" @click="navigation.go('map')">
+        <X :size="15" />
+      </button>
+    </header>
+    <slot />
+  </section>
+</template>
+
+<style scoped>
+.side {
+  display: flex;
+  flex: none;
+  flex-direction: column;
+  width: clamp(330px, 27%, 480px);
+  border-left: 1px solid var(--hairline);
+  background: var(--depth-1);
+  outline: none;
+}
+header {
+  display: flex;
+  flex: none;
+  align-items: center;
+  justify-content: space-between;
+  height: 38px;
+  padding: 0 6px 0 14px;
+  border-bottom: 1px solid var(--hairline);
+}
+</style>

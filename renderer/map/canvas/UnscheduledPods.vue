@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import StateMark from '../../shared/design/StateMark.vue'
+import { counted } from '../../shared/format/number.ts'
+
+/** Unscheduled pods, drawn outside the machines. */
+const props = defineProps<{ pods: readonly ApiObject[]; /** Whether there is space for pod names. */ wide: boolean }>()
+const cluster = useCluster()
+const navigation = useNavigation()
+const shownMax = 6
+const namedMax = 3
+const named = computed(() => props.wide && props.pods.length <= namedMax)
+</script>
+
+<template>
+  <div class="unscheduled">
+    <span class="second">{{ counted(pods.length, 'pod') }} without a node</span>
+    <button
+      v-for="pod in pods.slice(0, shownMax)"
+      :key="pod.metadata.uid"
+      :aria-label="`Pod ${pod.metadata.namespace}/${pod.metadata.name}: ${cluster.health(pod).sentence}`"
+      :title="`${pod.metadata.name}: ${cluster.health(pod).sentence}`"
+      @click="navigation.selectObject(referenceTo(pod))"
+    >
+      <StateMark :mark="cluster.health(pod).mark" :size="12" /><span v-if="named" class="fact clip name">{{
+        pod.metadata.name
+      }}</span>
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.unscheduled {
+  display: flex;
+  align-items: center;
+  gap: 2px;
+  white-space: nowrap;
+  padding: 4px 8px;
+  border: 1px dashed var(--hairline-strong);
+  border-radius: var(--radius);
+  background: var(--depth-0);
+  font-size: var(--size-1);
+}
+.name {
+  max-width: 150px;
+}
+.unscheduled > span {
+  margin-right: 6px;
+}
+button {
+  display: flex;
+  gap: 5px;
+  align-items: center;
+  padding: 3px;
+  border-radius: 4px;
+}
+button:hover {
+  background: var(--depth-hover);
+}
+/* On a real cluster's map, the control plane is at the top and there is no legend, so this moves to the bottom. */
+.real .unscheduled {
+  top: auto;
+  bottom: 4px;
+}
+</style>

@@ -1,0 +1,33 @@
+import type { Topics } from '../../../preload/contract/topics/topics.ts'
+import { counted, countText } from '../../shared/format/number.ts'
+
+type SummaryTopic = 'etcd' | 'queues' | 'controllers'
+
+/** The topic that summarizes each component on the map. */
+export const summaryTopics: Readonly<Record<string, SummaryTopic>> = {
+  etcd: 'etcd',
+  'kube-scheduler': 'queues',
+  'kube-controller-manager': 'controllers',
+}
+
+/** The components that use leader election. */
+export const leaderElected: ReadonlySet<string> = new Set([
+  'kube-scheduler',
+  'kube-controller-manager',
+  'cloud-controller-manager',
+])
+
+const summaries: { [T in SummaryTopic]: (value: Topics[T]) => string } = {
+  etcd: ({ revision, keys }) => `revision ${countText(revision)} · ${counted(keys, 'key')}`,
+  queues: ({ counts }) =>
+    `${countText(counts.active + counts.backoff)} waiting · ${countText(counts.unschedulable)} unschedulable`,
+  controllers: (queues) => {
+    const active = queues.reduce((sum, queue) => sum + queue.depth + queue.processing, 0)
+    return `${counted(queues.length, 'controller')} · ${countText(active)} active`
+  },
+}
+
+/** A one-line summary for the map; '' without a topic or before its first value. */
+export function componentSummary<T extends SummaryTopic>(topic: T | undefined, value: Topics[T] | undefined): string {
+  return topic && value ? summaries[topic](value) : ''
+}

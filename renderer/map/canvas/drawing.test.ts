@@ -1,0 +1,133 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import type { MessageFlow } from '../../../preload/contract/observe.ts'
+import { coalesce } from '../../shared/api/shared.ts'
+import { FlowPainter } from './flow-painter.ts'
+import { fitScale, layOut, type MachineInput } from './layout.ts'
+import { loadLinks, sumLoad } from './load.ts'
+import { polyline } from './route.ts'
+import { RoutineTraffic, wavePeriodMs } from './routine-traffic.ts'
+import { visibleBoxes } from './visible-boxes.ts'
+
+const heartbeat: MessageFlow = {
+  from: { machine: 'w0', process: 'kubelet' },
+  to: { machine: 'cp', process: 'kube-apiserver' },
+  kind: 'heartbeat',
+  label: 'PUT /lease',
+  count: 1,
+  bytes: 0,
+  sentAt: 0,
+  transitMs: 1,
+  spanId: 0,
+  user: false,
+}
+
+function machines(workers: number): MachineInput[] {
+  const agents = ['kubelet', 'kube-proxy', 'containerd']
+  return [
+    { name: 'cp', components: ['kube-apiserver', 'etcd', 'kube-scheduler'], agents, pods: 5 },
+    ...Array.from({ length: workers }, (_, index) => ({ name: `w${index}`, components: [], agents, pods: 2 })),
+  ]
+}
+
+function setHidden(hidden: boolean): void {
+  Object.defineProperty(document, 'hidden', { value: hidden, configurable: true })
+  document.dispatchEvent(new Event('visibilitychange'))
+}
+
+describe('animation frames', () => {
+  beforeEach(() => vi.useFakeTimers())
+  afterEach(() => {
+    setHidden(false)
+    vi.useRealTimers()
+  })
+
+  function painting() {
+    const frames = vi.fn()
+    const context = new Proxy({}, { get: (_, name) => (name === 'clearRect' ? frames : () => {}) })
+    const canvas = { getContext: () => context } as unknown as HTMLCanvasElement
+    const route = polyline({ x: 0, y: 0 }, { x: 100, y: 0 })
+    const painter = new FlowPainter(canvas, { route: () => route, colour: () => 'red', hidden: () => false })
+    const framesIn = (ms: number): number => {
+      frames.mockClear()
+      vi.advanceTimersByTime(ms)
+      return frames.mock.calls.length
+    }
+    return { painter, framesIn, link: { route, ok: 5, failed: 0 } }
+  }
+
+  it('are drawn only while a message is animated', () => {
+    const { painter, framesIn } = painting()
+    painter.scrollTo(0, 10)
+    expect(framesIn(1_000)).toBe(0)
+    painter.add([heartbeat])
+    expect(framesIn(2_000)).toBeGreaterThan(5)
+    expect(framesIn(10_000)).toBe(0)
+  })
+
+  it('are drawn for live traffic, but not while hidden', () => {
+    const { painter, framesIn, link } = painting()
+    setHidden(true)
+    painter.showLoad([link])
+    painter.add([heartbeat])
+    expect(framesIn(2_000)).toBe(0)
+    setHidden(false)
+    painter.clear()
+    expect(framesIn(2_000)).toBeGreaterThan(20)
+    painter.stop()
+  })
+
+  it('batch heartbeats into a wave, but show a command immediately', () => {
+    const draw = vi.fn()
+    const routine = new RoutineTraffic(draw)
+    routine.add([heartbeat, heartbeat])
+    expect(draw).not.toHaveBeenCalled()
+    vi.advanceTimersByTime(3 * wavePeriodMs)
+    expect(draw.mock.calls).toEqual([[[heartbeat], true]])
+    const command = [{ ...heartbeat, user: true }]
+    routine.add(command)
+    expect(draw).toHaveBeenLastCalledWith(command, false)
+  })
+
+  it('pause while the page is hidden, and catch up once when it is shown', () => {
+    const run = vi.fn()
+    const update = coalesce(10, run)
+    setHidden(true)
+    for (let change = 0; change < 3; change++) {
+      update.schedule()
+      vi.advanceTimersByTime(100)
+    }
+    expect(run).not.toHaveBeenCalled()
+    setHidden(false)
+    expect(run).toHaveBeenCalledOnce()
+  })
+})
+
+it.each([190, 240, 300, 375, 500])('fits a map into a height of %i px', (height) => {
+  const scale = fitScale(1130, height, machines(3))
+  expect(layOut(1130 / scale, Math.floor(height / scale), machines(3)).height * scale).toBeLessThanOrEqual(
+    height + 0.01,
+  )
+  expect(scale === 1).toBe(height >= 300)
+})
+
+it('fits 5,000 nodes, with DOM elements only for unhealthy and selected nodes', () => {
+  const layout = layOut(1130, 420, machines(5_000))
+  expect(layout.height).toBe(420)
+  const marks = new Map<string, HealthMark>([['w77', 'failed']])
+  const boxes = visibleBoxes(layout.machines, { x: 0, y: 0, width: 1130, height: 420 }, marks, ['w4999', undefined])
+  expect(boxes.map(({ name }) => name)).toEqual(['cp', 'w77', 'w4999'])
+  expect(boxes[1]!.rect.width).toBe(15)
+})
+
+it('links the clients to the nodes that get requests, and counts those that reach no pod', () => {
+  const from = { from: 'w0', target: { kind: 'Service', namespace: 'default', name: 'web' } } as const
+  const pod = { namespace: 'default', name: 'web-a', node: 'w1' }
+  const load = sumLoad([
+    { ...from, pod, ok: 4, failed: 1 },
+    { ...from, pod, ok: 2, failed: 0 },
+    { ...from, ok: 0, failed: 3 },
+  ])
+  expect(load.targets.get('Service web')).toEqual({ ok: 6, failed: 4 })
+  expect(loadLinks(layOut(1130, 420, machines(3), true), load)).toMatchObject([{ ok: 6, failed: 1 }])
+})

@@ -1,0 +1,112 @@
+import type { MessageFlow } from '../../../preload/contract/observe.ts'
+
+/**
+ * The communication paths drawn on the map. The first eight are those of the Kubernetes architecture. Identities are
+ * kubeadm's defaults.
+ */
+export const paths = {
+  kubectl: {
+    title: 'kubectl → API server',
+    purpose: 'Every command is one or more API requests. kubectl talks to no other component.',
+    protocol: 'HTTPS, port 6443',
+    identity: 'The kubeconfig’s client certificate: user kubernetes-admin, group kubeadm:cluster-admins',
+    command: 'kubectl auth whoami',
+  },
+  'to-kubelet': {
+    title: 'API server → kubelet',
+    purpose: 'The API server calls the kubelet for logs, exec, attach and port forwarding.',
+    protocol: 'HTTPS, port 10250',
+    identity: 'Client certificate kube-apiserver-kubelet-client',
+    command: 'kubectl logs -n kube-system deploy/coredns',
+  },
+  proxy: {
+    title: 'API server → node, Pod or Service',
+    purpose:
+      'The API server proxies requests into the cluster, and calls webhooks and aggregated APIs. Pods that use the API share this line.',
+    protocol: 'HTTP or HTTPS, on the target’s port',
+    identity:
+      'None for a proxied Pod or Service; front-proxy-client for aggregated APIs. Pods use ServiceAccount tokens.',
+    command: 'kubectl get --raw /api/v1/namespaces/kube-system/services/kube-dns:metrics/proxy/metrics',
+  },
+  kubelet: {
+    title: 'kubelet → API server',
+    purpose: 'The kubelet watches the Pods bound to its node, reports their status and renews the node’s Lease.',
+    protocol: 'HTTPS, port 6443',
+    identity: 'Client certificate: user system:node:NAME, group system:nodes',
+    command: 'kubectl get leases -n kube-node-lease',
+  },
+  cri: {
+    title: 'kubelet → container runtime',
+    purpose: 'The kubelet has the runtime pull images and run sandboxes and containers.',
+    protocol: 'Container Runtime Interface (CRI): gRPC on a Unix socket',
+    identity: 'None. File permissions limit the socket to root.',
+    command: 'crictl ps',
+  },
+  'kube-proxy': {
+    title: 'kube-proxy → API server',
+    purpose: 'kube-proxy watches Services and EndpointSlices, and turns them into forwarding rules on its node.',
+    protocol: 'HTTPS, port 6443',
+    identity: 'ServiceAccount token: system:serviceaccount:kube-system:kube-proxy',
+    command: 'kubectl create service clusterip demo --tcp=80',
+  },
+  controllers: {
+    title: 'Controller manager → API server',
+    purpose: 'Each controller watches objects and writes changes that move the current state toward the desired state.',
+    protocol: 'HTTPS, port 6443',
+    identity: 'Client certificate system:kube-controller-manager. Each controller writes as its own ServiceAccount.',
+    command: 'kubectl create deployment demo --image=nginx',
+  },
+  scheduler: {
+    title: 'Scheduler → API server',
+    purpose: 'The scheduler watches for Pods without a node and creates a Binding for each. It never calls a kubelet.',
+    protocol: 'HTTPS, port 6443',
+    identity: 'Client certificate system:kube-scheduler',
+    command: 'kubectl run demo --image=nginx',
+  },
+  etcd: {
+    title: 'API server → etcd',
+    purpose: 'The API server is the only component that stores objects in etcd. Members replicate writes with Raft.',
+    protocol: 'gRPC over mutual TLS, port 2379; port 2380 between members',
+    identity: 'Client certificate kube-apiserver-etcd-client',
+    command: 'kubectl create configmap demo',
+  },
+  cloud: {
+    title: 'Cloud controller → API server',
+    purpose: 'In a cloud lab, it watches Nodes and Services and manages the provider’s routes and load balancers.',
+    protocol: 'HTTPS, port 6443, and the provider’s API',
+    identity: 'Its own credentials, separate from the controller manager’s',
+    command: 'kubectl create service loadbalancer demo-lb --tcp=80',
+  },
+  pods: {
+    title: 'Pod network',
+    purpose: 'Pods and nodes reach any Pod by its IP address. This traffic bypasses the control plane.',
+    protocol: 'TCP or UDP: application traffic, DNS and probes',
+    identity: 'None. NetworkPolicies filter by label, address and port.',
+    command: 'kubectl get pods -A -o wide',
+  },
+} as const
+
+export type PathId = keyof typeof paths
+export const isPathId = (id: string): id is PathId => Object.hasOwn(paths, id)
+
+/** The path between a process and the API server. */
+export const pathOfProcess: Readonly<Record<string, PathId>> = {
+  etcd: 'etcd',
+  kubelet: 'kubelet',
+  'kube-proxy': 'kube-proxy',
+  'kube-scheduler': 'scheduler',
+  'kube-controller-manager': 'controllers',
+  'cloud-controller-manager': 'cloud',
+}
+
+export function pathOfFlow({ from, to, kind, label }: MessageFlow): PathId | undefined {
+  if (kind === 'cri') return 'cri'
+  if (kind === 'raft') return 'etcd'
+  if (from.process.startsWith('cloud-') || to.process.startsWith('cloud-')) return 'cloud'
+  const other = to.process === 'kube-apiserver' ? from : from.process === 'kube-apiserver' ? to : undefined
+  if (!other) return from.pod || to.pod ? 'pods' : undefined
+  if (other.machine === '') return 'kubectl'
+  if (other.pod) return 'proxy'
+  const serverCalls = kind === 'log' || kind === 'stream' || (other === to && /^[A-Z]+ \//.test(label))
+  return other.process === 'kubelet' && serverCalls ? 'to-kubelet' : pathOfProcess[other.process]
+}

@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { Cable, Tag, TriangleAlert, Zap } from '@lucide/vue'
+import { computed, defineAsyncComponent, shallowRef } from 'vue'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import ExplainButton from '../explain/ExplainButton.vue'
+import { useFaults } from '../../shared/stores/faults.ts'
+import MapCanvas from '../canvas/MapCanvas.vue'
+import MapFrame from '../canvas/MapFrame.vue'
+import { usePathMessages } from './path-messages.ts'
+import { isPathId } from '../canvas/paths.ts'
+import { selects } from '../../shared/api/workloads.ts'
+import WorkloadStrip from './WorkloadStrip.vue'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useVersions } from '../../shared/stores/versions.ts'
+
+const ExplainView = defineAsyncComponent(() => import('../explain/ExplainView.vue'))
+const FaultPanel = defineAsyncComponent(() => import('./FaultPanel.vue'))
+const PathPanel = defineAsyncComponent(() => import('./PathPanel.vue'))
+const VersionPanel = defineAsyncComponent(() => import('./VersionPanel.vue'))
+
+const lab = useLab()
+const cluster = useCluster()
+const navigation = useNavigation()
+const settings = useSettings()
+const faults = useFaults()
+const versions = useVersions()
+usePathMessages()
+
+const mode = computed(() => (lab.can('simulation') ? navigation.place.path[0] : undefined))
+const argument = computed(() => navigation.place.path[1] ?? '')
+const path = computed(() => (mode.value === 'path' && isPathId(argument.value) ? argument.value : undefined))
+const pointed = shallowRef<ApiObject>()
+const highlighted = computed(() => {
+  const owner = pointed.value
+  return owner && new Set(cluster.pods.filter((pod) => selects(owner, pod)))
+})
+</script>
+
+<template>
+  <ExplainView v-if="mode === 'explain'" :key="argument" :root-id="Number(argument) || 0" />
+  <MapFrame v-else>
+    <template #bar>
+      <WorkloadStrip @point="pointed = $event" />
+      <button
+        v-if="versions.range.length"
+        class="button"
+        :class="versions.isUnsupported ? 'danger' : 'versions'"
+        title="Versions of the components"
+        @click="navigation.go('map', 'versions')"
+      >
+        <template v-if="versions.isUnsupported"><TriangleAlert :size="13" />Version skew</template>
+        <template v-else
+          ><Tag :size="13" />{{ versions.range[0]
+          }}{{ versions.range.length > 1 ? ` to ${versions.range.at(-1)}` : '' }}</template
+        >
+      </button>
+      <template v-if="lab.can('simulation')">
+        <ExplainButton v-if="!settings.terminalOpen" />
+        <button v-if="faults.active.length" class="button primary" @click="faults.healAll()">Heal all</button>
+        <button class="button" @click="navigation.go('map', 'path', 'kubectl')"><Cable :size="13" />Connections</button>
+        <button class="button" @click="navigation.go('map', 'faults')"><Zap :size="13" />Faults</button>
+      </template>
+    </template>
+    <MapCanvas :pods="cluster.pods" :highlighted="highlighted" :path="path" />
+    <template #side>
+      <PathPanel v-if="path" :id="path" />
+      <FaultPanel v-else-if="mode === 'faults'" :name="argument" />
+      <VersionPanel v-else-if="navigation.place.path[0] === 'versions'" />
+    </template>
+  </MapFrame>
+</template>
+
+<style scoped>
+/* The workloads need the room, and each node shows its version. */
+@container main (max-width: 600px) {
+  .versions {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,94 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { PathEnd } from '../../../preload/contract/observe.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import CommandHint from '../../shared/components/CommandHint.vue'
+import { requestText } from '../../shared/format/request.ts'
+import { clockText } from '../../shared/format/time.ts'
+import { usePathMessages } from './path-messages.ts'
+import { paths, type PathId } from '../canvas/paths.ts'
+import SidePanel from '../canvas/SidePanel.vue'
+import { trafficGroup } from '../../shared/stores/traffic-groups.ts'
+
+const props = defineProps<{ id: PathId }>()
+const navigation = useNavigation()
+const store = usePathMessages()
+const userOnly = ref(false)
+const chosen = computed({ get: () => props.id, set: (id) => navigation.go('map', 'path', id) })
+const messages = computed(() => store.recent(props.id, userOnly.value))
+const opposite = computed(() =>
+  props.id === 'kubelet' ? 'to-kubelet' : props.id === 'to-kubelet' ? 'kubelet' : undefined,
+)
+const endText = (end: PathEnd): string => end.pod ?? [end.process, end.machine].filter(Boolean).join('@')
+</script>
+
+<template>
+  <SidePanel label="Connection">
+    <div class="body">
+      <select v-model="chosen" class="field" aria-label="Kind of connection">
+        <option v-for="(path, key) in paths" :key="key" :value="key">{{ path.title }}</option>
+      </select>
+      <p>{{ paths[id].purpose }}</p>
+      <button v-if="opposite" class="button" @click="chosen = opposite">
+        Other direction: {{ paths[opposite].title }}
+      </button>
+      <dl class="selectable">
+        <dt class="label">Protocol</dt>
+        <dd>{{ paths[id].protocol }}</dd>
+        <dt class="label">Default identity</dt>
+        <dd>{{ paths[id].identity }}</dd>
+      </dl>
+      <CommandHint :command="paths[id].command" wrap />
+      <div class="row">
+        <h3 class="label">Recent messages</h3>
+        <label class="row label"><input v-model="userOnly" type="checkbox" />Only from my commands</label>
+      </div>
+      <ul v-if="messages.length" class="selectable" aria-label="Recent messages">
+        <li
+          v-for="(flow, index) in messages"
+          :key="index"
+          :style="{ borderColor: `var(--traffic-${trafficGroup(flow.kind)})` }"
+        >
+          <p class="fact">{{ flow.count > 1 ? `${flow.count} × ` : '' }}{{ requestText(flow.label) }}</p>
+          <p class="label">
+            {{ clockText(flow.sentAt) }} from {{ endText(flow.from)
+            }}{{ flow.transitMs < 0 ? ', blocked by a partition' : '' }}
+          </p>
+        </li>
+      </ul>
+      <p v-else class="second">None yet. Messages are recorded while the window is visible.</p>
+    </div>
+  </SidePanel>
+</template>
+
+<style scoped>
+.body {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 10px;
+  padding: 12px 14px;
+  overflow: auto;
+  overflow-wrap: anywhere;
+}
+select {
+  font-weight: 600;
+}
+dd {
+  margin-bottom: 4px;
+  font-size: var(--size-2);
+}
+.row {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+}
+input {
+  accent-color: var(--accent);
+}
+li {
+  margin-bottom: 7px;
+  padding-left: 8px;
+  border-left: 2px solid;
+  font-size: var(--size-2);
+}
+</style>

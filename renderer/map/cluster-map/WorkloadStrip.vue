@@ -1,0 +1,72 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { usePath } from '../../shared/api/collection.ts'
+import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { showRehearseMenu } from '../../shared/stores/rehearsal.ts'
+import CommandHint from '../../shared/components/CommandHint.vue'
+import ScrollRow from '../../shared/design/ScrollRow.vue'
+import StateMark from '../../shared/design/StateMark.vue'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { isSystem, summaryOf } from '../../shared/api/workloads.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+
+/** The user's workloads and Services. Hovering over one highlights its pods. */
+const emit = defineEmits<{ point: [owner: ApiObject | undefined] }>()
+const lab = useLab()
+const cluster = useCluster()
+const lesson = useLesson()
+const navigation = useNavigation()
+const shownMax = 20
+const collections = [
+  '/apis/apps/v1/deployments',
+  '/apis/apps/v1/statefulsets',
+  '/apis/apps/v1/daemonsets',
+  '/apis/batch/v1/jobs',
+  '/api/v1/services',
+].map((path) => usePath(() => path))
+const workloads = computed(() => collections.flatMap(({ items }) => items.value.filter((item) => !isSystem(item))))
+const empty = computed(() => workloads.value.length === 0 && collections.every(({ state }) => state.value === 'live'))
+</script>
+
+<template>
+  <ScrollRow class="strip" role="group" aria-label="Your workloads">
+    <template v-if="empty && !lesson.state && !lab.remote">
+      <span class="second">Start a workload:</span>
+      <CommandHint command="kubectl create deployment web --image=nginx --replicas=3" />
+    </template>
+    <button
+      v-for="item in workloads.slice(0, shownMax)"
+      :key="item.metadata.uid"
+      class="button"
+      :title="`${item.metadata.namespace}/${item.metadata.name}: ${cluster.health(item).sentence}`"
+      @click="navigation.selectObject(referenceTo(item))"
+      @contextmenu="showRehearseMenu($event, referenceTo(item))"
+      @pointerenter="emit('point', item)"
+      @focus="emit('point', item)"
+      @pointerleave="emit('point', undefined)"
+      @blur="emit('point', undefined)"
+    >
+      <StateMark :mark="cluster.health(item).mark" :size="10" />
+      <span class="third">{{ item.kind }}</span>
+      <b class="fact clip">{{ item.metadata.name }}</b>
+      <span class="fact second">{{ summaryOf(item) }}</span>
+    </button>
+    <button v-if="workloads.length > shownMax" class="button" @click="navigation.go('objects', 'deployments.apps')">
+      {{ workloads.length - shownMax }} more
+    </button>
+  </ScrollRow>
+</template>
+
+<style scoped>
+.strip {
+  flex: 1;
+  align-self: stretch;
+  font-size: var(--size-2);
+  white-space: nowrap;
+}
+b {
+  max-width: 220px;
+}
+</style>

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { CirclePlay } from '@lucide/vue'
+import { keyText } from '../../shared/design/keys.ts'
+import BranchBeforeButton from '../../experiments/branch/BranchBeforeButton.vue'
+import GoBackButton from '../../experiments/branch/GoBackButton.vue'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { useExplain } from '../../shared/stores/explain.ts'
+
+const store = useExplain()
+const branches = useBranches()
+</script>
+
+<template>
+  <button
+    v-if="store.latest"
+    class="button explain"
+    :title="`Play this command on the map, step by step (${keyText('mod+.').join(' ')})`"
+    @click="store.explain(store.latest)"
+  >
+    <CirclePlay :size="14" />Explain <span class="fact clip">{{ store.latest.title }}</span>
+  </button>
+  <component
+    :is="branches.inLesson ? GoBackButton : BranchBeforeButton"
+    v-if="store.latestWrite"
+    :command="store.latestWrite"
+    :named="store.latestWrite !== store.latest"
+  />
+</template>
+
+<style scoped>
+.explain {
+  flex: none;
+  align-self: center;
+  max-width: 320px;
+  min-height: 24px;
+  margin: 0 6px;
+  border-color: var(--accent);
+  background: var(--depth-chosen);
+  color: var(--accent-text);
+}
+@container terminal-bar (width < 680px) {
+  .fact {
+    display: none;
+  }
+}
+</style>

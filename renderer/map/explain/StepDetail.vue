@@ -1,0 +1,71 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { ExplainStep } from '../../../preload/contract/explain.ts'
+import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import DeltaDiff from '../../shared/components/DeltaDiff.vue'
+
+/** A step's details, and the diff of each object that it changed. */
+const props = defineProps<{ step: ExplainStep }>()
+const navigation = useNavigation()
+const chosen = ref(0)
+const objects = computed(() => props.step.deltas.map(({ before, after }) => (after ?? before) as ApiObject))
+const object = computed(() => objects.value[chosen.value])
+</script>
+
+<template>
+  <div class="detail selectable" role="group" aria-label="Step details" tabindex="0">
+    <div v-if="object" class="object">
+      <span class="third">{{ object.kind }}</span>
+      <select v-if="objects.length > 1" v-model="chosen" class="field fact" aria-label="Changed object">
+        <option v-for="(each, index) in objects" :key="index" :value="index">{{ each.metadata.name }}</option>
+      </select>
+      <b v-else class="fact">{{ object.metadata.name }}</b>
+      <button class="link" @click="navigation.selectObject(referenceTo(object))">Inspect</button>
+    </div>
+    <DeltaDiff v-if="object" :delta="step.deltas[chosen] ?? {}" />
+    <dl>
+      <template v-for="[name, value] in step.facts" :key="name">
+        <dt class="label">{{ name }}</dt>
+        <dd class="fact">{{ value }}</dd>
+      </template>
+    </dl>
+    <p v-if="!object && step.facts.length === 0" class="third none">This step changes no object.</p>
+  </div>
+</template>
+
+<style scoped>
+.detail {
+  flex: 1 0 40%;
+  min-height: 0;
+  border-top: 1px solid var(--hairline);
+  overflow: auto;
+  outline-offset: -2px;
+  font-size: var(--size-2);
+  overflow-wrap: anywhere;
+}
+.object {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  min-height: 34px;
+  padding: 4px 14px;
+}
+.object > * {
+  flex: none;
+}
+.object > .fact {
+  flex: 1;
+  min-width: 0;
+}
+.link {
+  color: var(--accent-text);
+}
+dl,
+.none {
+  padding: 2px 14px 6px;
+}
+dt {
+  margin-top: 6px;
+}
+</style>

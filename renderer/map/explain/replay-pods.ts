@@ -1,0 +1,20 @@
+import type { ExplainStep } from '../../../preload/contract/explain.ts'
+import { identityOf, type ApiObject } from '../../shared/api/object.ts'
+
+/** The live pods, with those that the command changed put back to their state after step `index`. */
+export function podsAtStep(live: readonly ApiObject[], steps: readonly ExplainStep[], index: number): ApiObject[] {
+  const versions = new Map<string, ApiObject | undefined>()
+  for (const [at, { deltas }] of steps.entries()) {
+    for (const delta of deltas) {
+      const { before, after } = delta as { before?: ApiObject; after?: ApiObject }
+      const object = after ?? before
+      if (object?.kind !== 'Pod') continue
+      if (at <= index) versions.set(identityOf(object), after)
+      else if (!versions.has(identityOf(object))) versions.set(identityOf(object), before)
+    }
+  }
+  return [
+    ...[...versions.values()].flatMap((pod) => pod ?? []),
+    ...live.filter((pod) => !versions.has(identityOf(pod))),
+  ]
+}

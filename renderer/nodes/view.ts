@@ -1,4 +1,0 @@
-import { Server } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../design/view-content.ts'
-
-export const view: ViewContent = { icon: Server, component: lazyView(() => import('./Nodes.vue')) }

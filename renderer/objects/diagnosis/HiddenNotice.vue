@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { EyeOff } from '@lucide/vue'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+
+const visibility = useDiagnosisVisibility()
+
+function reveal(event: Event): void {
+  // The button is about to be removed, so move the focus to its container.
+  ;(event.target as HTMLElement).closest<HTMLElement>('[tabindex]')?.focus()
+  visibility.reveal()
+}
+</script>
+
+<template>
+  <p class="notice second">
+    <EyeOff :size="14" aria-hidden="true" />Diagnosis is hidden for this task.
+    <button class="button" @click="reveal">Show diagnosis</button>
+  </p>
+</template>
+
+<style scoped>
+.notice {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+  font-size: var(--size-2);
+}
+</style>

@@ -1,0 +1,51 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { MissingImage } from '../../../preload/contract/images.ts'
+import { useImages } from '../../shared/stores/images.ts'
+
+/** `brief` moves the explanations into tooltips. */
+const props = defineProps<{ missing: MissingImage; brief?: boolean }>()
+const images = useImages()
+
+const remedies = computed(() => {
+  const { image, origin } = props.missing
+  const download = origin && {
+    label: 'Allow download',
+    effect: `Allows downloads from ${origin.replace('https://', '')} while this lab is open.`,
+    flag: `--allow-downloads ${origin}`,
+    run: () => images.allowDownload(origin),
+  }
+  const placeholder = {
+    label: 'Run as a placeholder',
+    effect: 'The container starts and answers HTTP requests, but runs no application.',
+    flag: '--unknown-images placeholder',
+    run: () => images.runAsPlaceholder(image),
+  }
+  return download ? [download, placeholder] : [placeholder]
+})
+</script>
+
+<template>
+  <div class="remedies" :class="{ brief }">
+    <div v-for="{ label, effect, flag, run } in remedies" :key="label">
+      <button class="button" :title="`${effect}\nFor a whole lab: orrery serve ${flag}`" @click="run">
+        {{ label }}
+      </button>
+      <p v-if="!brief" class="second">{{ effect }}</p>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.remedies {
+  display: grid;
+  gap: var(--space-2);
+}
+.brief {
+  display: flex;
+  flex: none;
+}
+p {
+  margin-top: 3px;
+}
+</style>

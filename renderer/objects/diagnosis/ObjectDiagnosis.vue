@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import { computed, toRaw } from 'vue'
+import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import ObjectLink from '../../shared/components/ObjectLink.vue'
+import CauseText from './CauseText.vue'
+import { createDiagnoser } from './diagnose.ts'
+import FindingDetails from './FindingDetails.vue'
+import HiddenNotice from './HiddenNotice.vue'
+import ReasonLabel from './ReasonLabel.vue'
+import { useSnapshot } from './use-snapshot.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+
+const props = defineProps<{ object: ApiObject }>()
+const visibility = useDiagnosisVisibility()
+const { snapshot } = useSnapshot()
+const lab = useLab()
+// Outside the listed namespace, everything that the object refers to would look missing.
+const inScope = computed(
+  () => !lab.remote?.namespace || [undefined, lab.remote.namespace].includes(props.object.metadata.namespace),
+)
+const diagnosis = computed(() =>
+  visibility.visible && inScope.value ? createDiagnoser(snapshot)(toRaw(props.object)) : undefined,
+)
+</script>
+
+<template>
+  <!-- Healthy objects show the notice too. Otherwise its presence would reveal which object is faulty. -->
+  <section v-if="diagnosis || visibility.mode !== 'shown'" class="diagnosis" aria-label="Diagnosis" tabindex="-1">
+    <HiddenNotice v-if="!visibility.visible" />
+    <template v-else-if="diagnosis">
+      <div class="summary" :class="{ warning: diagnosis.warning }">
+        <h2><ReasonLabel :finding="diagnosis" /></h2>
+        <p v-if="diagnosis.effect" class="second effect">
+          <CauseText :text="diagnosis.effect" /> Traced to {{ diagnosis.origin.kind }}
+          <ObjectLink :reference="referenceTo(diagnosis.origin)" />
+        </p>
+        <p class="selectable"><CauseText :text="diagnosis.cause" /></p>
+      </div>
+      <FindingDetails :key="diagnosis.origin.metadata.name" :finding="diagnosis" />
+    </template>
+    <p v-else class="second">No problem found with this object.</p>
+  </section>
+</template>
+
+<style scoped>
+.diagnosis {
+  border: 1px solid var(--hairline-strong);
+  border-radius: var(--radius-large);
+  background: var(--depth-2);
+  overflow: hidden;
+}
+.diagnosis > * {
+  padding: 10px var(--space-3);
+}
+.summary {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 3px;
+  background: color-mix(in srgb, var(--danger) 9%, var(--depth-2));
+}
+.summary.warning {
+  background: color-mix(in srgb, var(--warning) 9%, var(--depth-2));
+}
+.effect {
+  font-size: var(--size-2);
+}
+</style>

@@ -1,0 +1,108 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import Dashboard from '../../shared/design/Dashboard.vue'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import { counted } from '../../shared/format/number.ts'
+import { useApiOutage } from './api-outage.ts'
+import HiddenNotice from './HiddenNotice.vue'
+import ProblemCard from './ProblemCard.vue'
+import { checkedKinds, findProblems } from './problems.ts'
+import { notInCatalogue } from './rules/container.ts'
+import { describeFailures, useSnapshot } from './use-snapshot.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+
+const lab = useLab()
+const scope = computed(() => (lab.remote?.namespace ? `namespace ${lab.remote.namespace}` : 'all namespaces'))
+const visibility = useDiagnosisVisibility()
+const live = useSnapshot([...checkedKinds, 'Event', 'StorageClass'])
+const { snapshot, loading } = live
+const failures = computed(() => [...live.failures.value, ...live.otherFailures.value])
+const outage = useApiOutage(live)
+
+const pageSize = 50
+const limit = ref(pageSize)
+const filter = ref('')
+const problems = computed(() => (visibility.visible && !loading.value ? findProblems(snapshot) : []))
+const matching = computed(() => {
+  const wanted = filter.value.trim().toLowerCase()
+  return problems.value.filter(({ diagnosis: { origin, reason, cause }, affected }) => {
+    const names = [origin, ...affected].map(
+      ({ kind, metadata }) => `${kind} ${metadata.namespace ?? ''}/${metadata.name}`,
+    )
+    return [reason, cause, ...names].some((text) => text.toLowerCase().includes(wanted))
+  })
+})
+const sentence = computed(() => {
+  if (problems.value.length === 0) return `Unhealthy objects in ${scope.value}, grouped by root cause.`
+  const warnings = problems.value.filter(({ diagnosis }) => diagnosis.warning).length
+  const errors = problems.value.length - warnings + (outage.value ? 1 : 0)
+  return `${counted(errors, 'error')} and ${counted(warnings, 'warning')} in ${scope.value}, grouped by root cause.`
+})
+
+function moveFocus(event: KeyboardEvent, by: number): void {
+  const rows = [...(event.currentTarget as HTMLElement).children]
+  const index = rows.findIndex((row) => row.contains(event.target as Node))
+  rows[index + by]?.querySelector('button')?.focus()
+}
+</script>
+
+<template>
+  <Dashboard title="Problems" :sentence="sentence">
+    <template v-if="visibility.visible" #tools>
+      <input
+        v-model="filter"
+        type="search"
+        class="field"
+        size="28"
+        placeholder="Name, namespace or cause"
+        aria-label="Filter problems"
+      />
+    </template>
+    <EmptyState v-if="!visibility.visible" title="Find the cause yourself"><HiddenNotice /></EmptyState>
+    <template v-else>
+      <p v-if="failures[0] && !outage" class="second" role="status">
+        Could not check everything: {{ describeFailures(failures) }}
+      </p>
+      <ul
+        v-if="outage || matching.length"
+        class="problems"
+        aria-label="Root causes"
+        @keydown.down.prevent="moveFocus($event, 1)"
+        @keydown.up.prevent="moveFocus($event, -1)"
+      >
+        <ProblemCard v-if="outage" :finding="outage" :objects="[]" initially-open />
+        <ProblemCard
+          v-for="{ id, diagnosis, affected } in matching.slice(0, limit)"
+          :key="id"
+          :finding="diagnosis"
+          :objects="[diagnosis.origin, ...affected]"
+          :initially-open="problems.length === 1 || diagnosis.cause.includes(notInCatalogue)"
+        />
+      </ul>
+      <EmptyState v-else-if="loading" title="Checking the cluster" busy />
+      <EmptyState v-else-if="problems.length" title="No problem matches the filter" />
+      <EmptyState v-else-if="!failures.length" title="No problems found">
+        Checked {{ counted(snapshot.list('Node').length, 'node') }}, {{ counted(snapshot.list('Pod').length, 'pod') }},
+        {{ lab.remote ? '' : 'the control plane,' }} workloads, Services, routes{{
+          lab.remote ? ' and storage' : ', storage and custom resources'
+        }}. The list updates as the cluster changes.
+      </EmptyState>
+      <EmptyState v-else title="No problems in what could be read" />
+      <button v-if="matching.length > limit" class="button" @click="limit += pageSize">
+        Show more ({{ matching.length - limit }} left)
+      </button>
+    </template>
+  </Dashboard>
+</template>
+
+<style scoped>
+.problems {
+  flex: none;
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius-large);
+  background: var(--depth-1);
+  overflow: hidden;
+  container-type: inline-size;
+}
+</style>

@@ -1,0 +1,99 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { show, withLab } from '../../testing/mount.ts'
+import ProblemCount from './ProblemCount.vue'
+import { findProblems } from './problems.ts'
+import Problems from './Problems.vue'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+
+vi.mock('./problems.ts', { spy: true })
+afterEach(() => vi.useRealTimers())
+const pass = (): Promise<unknown> => vi.advanceTimersByTimeAsync(2_500)
+
+test('counts the entries in Problems, and none while a lesson hides diagnoses', async () => {
+  vi.useFakeTimers()
+  withLab('broken')
+  const badge = show(ProblemCount)
+  const list = show(Problems)
+  await pass()
+  const entries = list.findAll('[aria-label="Root causes"] > li').length
+  expect(entries).toBeGreaterThan(1)
+  expect(badge.text()).toBe(String(entries))
+  expect(list.text()).toContain(badge.get('[role=img]').attributes('aria-label'))
+
+  const visibility = useDiagnosisVisibility()
+  useNavigation().go('problems')
+  visibility.setMode('on-request')
+  await pass()
+  expect(badge.text()).toBe('')
+  visibility.reveal()
+  await pass()
+  expect(badge.text()).toBe(String(entries))
+  badge.unmount()
+  list.unmount()
+})
+
+test('every object in Problems has a status mark that says so, until it is repaired', async () => {
+  vi.useFakeTimers()
+  const lab = withLab('broken')
+  const service = (app: string) =>
+    lab.cluster.put({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'lost', namespace: 'default', uid: 'lost' },
+      spec: app ? { selector: { app } } : { type: 'ExternalName', externalName: 'example.test' },
+    })
+  service('typo')
+  const badge = show(ProblemCount)
+  await pass()
+  const { health } = useCluster()
+  const problems = vi.mocked(findProblems).mock.results.at(-1)!.value as ReturnType<typeof findProblems>
+  expect(new Set(problems.map(({ diagnosis }) => diagnosis.origin.kind)).size).toBeGreaterThan(2)
+  for (const { diagnosis, affected } of problems) {
+    const { mark } = health(diagnosis.origin)
+    if (mark !== 'terminating') expect(mark).toBe(diagnosis.warning ? 'pending' : 'failed')
+    for (const object of affected) expect(health(object).mark).not.toBe('running')
+  }
+  const lost = problems.find(({ diagnosis }) => diagnosis.origin.metadata.name === 'lost')!.diagnosis.origin
+  expect(health(lost).mark).toBe('failed')
+
+  // A lesson shows the symptom, but not the cause.
+  useDiagnosisVisibility().setMode('on-request')
+  await pass()
+  expect(health(lost)).toEqual({ mark: 'pending', sentence: 'No ready endpoints' })
+
+  useDiagnosisVisibility().setMode('shown')
+  service('')
+  await pass()
+  expect(health({ ...lost, spec: { type: 'ExternalName' } }).mark).toBe('running')
+  badge.unmount()
+})
+
+test('does not count again for Lease renewals, but does for an expired Lease', async () => {
+  vi.useFakeTimers()
+  const { cluster, requestLog } = withLab('empty')
+  const renew = (name: string, agoSeconds: number) =>
+    cluster.put({
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: { name, namespace: 'kube-system' },
+      spec: { holderIdentity: 'a', renewTime: new Date(cluster.now - agoSeconds * 1_000).toISOString() },
+    })
+  renew('apiserver-a', 0)
+  renew('kube-scheduler', 2)
+  const badge = show(ProblemCount)
+  await pass()
+  expect(requestLog).not.toContainEqual(expect.stringContaining('/v1/leases'))
+  expect(findProblems).toHaveBeenCalled()
+  vi.mocked(findProblems).mockClear()
+  renew('kube-scheduler', 1)
+  await pass()
+  expect(findProblems).not.toHaveBeenCalled()
+  expect(badge.text()).toBe('')
+
+  renew('kube-scheduler', 60)
+  await pass()
+  expect(badge.text()).toBe('1')
+  badge.unmount()
+})

@@ -1,0 +1,114 @@
+import { computed, effectScope, onScopeDispose, ReactiveEffect, shallowRef, watch, type ShallowRef } from 'vue'
+import { coalesce } from '../../shared/api/shared.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useFindings } from '../../shared/stores/findings.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { usePageHidden } from '../../shared/bridge/page-hidden.ts'
+import { useApiOutage } from './api-outage.ts'
+import { createDiagnoser, mayMatter } from './diagnose.ts'
+import { checkedKinds, findProblems } from './problems.ts'
+import { Snapshot, type OtherKinds, type Stored } from './snapshot.ts'
+import { useSnapshot } from './use-snapshot.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+
+export interface ProblemCount {
+  readonly errors: number
+  readonly warnings: number
+}
+
+/** Counting watches most kinds, which is too expensive to do in the background on a real cluster or in a larger lab. */
+const backgroundPodsMax = 2_000
+const recountMs = 1_000
+
+/** The number of entries in Problems; undefined while it is hidden or not counted. Also feeds the status marks. */
+export function useProblemCount(): Readonly<ShallowRef<ProblemCount | undefined>> {
+  const lab = useLab()
+  const cluster = useCluster()
+  const navigation = useNavigation()
+  const visibility = useDiagnosisVisibility()
+  const hidden = usePageHidden()
+  const count = shallowRef<ProblemCount>()
+  const affordable = (): boolean =>
+    !lab.remote &&
+    lab.state?.phase === 'ready' &&
+    cluster.state !== 'loading' &&
+    cluster.pods.length <= backgroundPodsMax
+
+  watch(
+    () => visibility.visible && !hidden.value && (navigation.place.view === 'problems' || affordable()),
+    (active, _, onCleanup) => {
+      count.value = undefined
+      if (!active) return
+      const scope = effectScope(true)
+      scope.run(() => keepCounting(count))
+      onCleanup(() => scope.stop())
+    },
+    { immediate: true },
+  )
+  return count
+}
+
+function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
+  // The API server's own Lease is in kube-system too, so the nodes' heartbeats need no watch.
+  const live = useSnapshot(checkedKinds, { Lease: 'kube-system' })
+  const findings = useFindings()
+  const outage = useApiOutage(live)
+  const down = computed(() => outage.value !== undefined)
+
+  // Leases are all that changes in an idle cluster. Only an expiry or a recovery is a reason to count again.
+  const leases = computed<{ expired: string; items: readonly Stored<'Lease'>[] }>((before) => {
+    const items = live.snapshot.list('Lease')
+    const diagnose = createDiagnoser(live.snapshot)
+    const expired = items.flatMap((lease) => (diagnose(lease) ? lease.metadata.name : [])).join()
+    return before?.expired === expired ? before : { expired, items }
+  })
+  const others = computed<OtherKinds>((before) => {
+    const diagnose = createDiagnoser(live.snapshot)
+    const next = new Map(
+      [...live.snapshot.otherKinds()].map(([key, items]) => [key, items.filter((each) => mayMatter(each, diagnose))]),
+    )
+    return before && haveSameObjects(before, next) ? before : next
+  })
+  const snapshot = new Snapshot(
+    (kind) => {
+      if (kind === 'Lease') return leases.value.items
+      return live.snapshot.knows(kind) ? live.snapshot.list(kind) : undefined
+    },
+    live.snapshot.now,
+    live.snapshot.refusalOf,
+    () => others.value,
+  )
+
+  const effect = new ReactiveEffect(() => {
+    const diagnose = createDiagnoser(snapshot)
+    const problems = live.loading.value ? [] : findProblems(snapshot, diagnose)
+    findings.publish(
+      problems
+        .flatMap(({ diagnosis, affected }) => [diagnosis.origin, ...affected])
+        .map((object) => {
+          const { reason, warning, effect } = diagnose(object)!
+          return [object.metadata.uid ?? '-', { reason, warning, effect }]
+        }),
+    )
+    const warnings = problems.filter(({ diagnosis }) => diagnosis.warning).length
+    count.value = { errors: problems.length - warnings + Number(down.value), warnings }
+  })
+  const recount = coalesce(recountMs, () => effect.dirty && effect.run())
+  effect.scheduler = () => recount.schedule()
+  effect.run()
+  onScopeDispose(() => {
+    recount.cancel()
+    findings.publish([])
+  })
+}
+
+function haveSameObjects(a: OtherKinds, b: OtherKinds): boolean {
+  return (
+    a.size === b.size &&
+    [...a].every(
+      ([key, items]) =>
+        b.get(key)?.length === items.length && items.every((each, index) => each === b.get(key)![index]),
+    )
+  )
+}

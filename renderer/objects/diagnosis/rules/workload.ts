@@ -1,0 +1,145 @@
+import type { ApiObject } from '../../../shared/api/object.ts'
+import { buildCommand } from '../../../shared/commands/build-command.ts'
+import {
+  causedBy,
+  code,
+  condition,
+  conditionEvidence,
+  eventEvidence,
+  evidence,
+  kubectl,
+  listStep,
+  type Context,
+  type RuleResult,
+} from '../diagnosis.ts'
+import { isKind, type Stored } from '../snapshot.ts'
+
+type Replicated = Stored<'Deployment'> | Stored<'ReplicaSet'> | Stored<'StatefulSet'> | Stored<'DaemonSet'>
+
+export function isReplicated(object: ApiObject): object is Replicated {
+  return (['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'] as const).some((kind) => isKind(object, kind))
+}
+
+export function replicasOf(workload: Replicated): { readonly desired: number; readonly ready: number } {
+  if (workload.kind === 'DaemonSet') {
+    const { status } = workload as Stored<'DaemonSet'>
+    return { desired: status?.desiredNumberScheduled ?? 0, ready: status?.numberReady ?? 0 }
+  }
+  const { spec, status } = workload as Stored<'ReplicaSet'>
+  return { desired: spec?.replicas ?? 1, ready: status?.readyReplicas ?? 0 }
+}
+
+export function revisionOf(object: ApiObject): number {
+  return Number(object.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0)
+}
+
+export function diagnoseReplicated(workload: Replicated, context: Context): RuleResult {
+  const { snapshot } = context
+  if ((workload.status?.observedGeneration ?? 0) < (workload.metadata.generation ?? 0)) {
+    const lease = snapshot.get('Lease', 'kube-controller-manager', 'kube-system')
+    const stopped = causedBy(context, [lease], 'The latest change has not been reconciled.')
+    if (stopped) return stopped
+  }
+  const { desired, ready } = replicasOf(workload)
+  const effect = ready < desired ? `Ready replicas: ${ready} of ${desired}.` : 'One of its pods has a problem.'
+  if (workload.kind === 'Deployment') return diagnoseRollout(workload as Stored<'Deployment'>, context, effect)
+  // Ignores Failed pods once enough replicas are ready: they stay listed after being replaced.
+  const pods = snapshot.ownedBy('Pod', workload).filter((pod) => ready < desired || pod.status?.phase !== 'Failed')
+  return (pods.length < desired ? failedCreate(workload, context) : undefined) ?? causedBy(context, pods, effect)
+}
+
+function diagnoseRollout(deployment: Stored<'Deployment'>, context: Context, effect: string): RuleResult {
+  const sets = context.snapshot.ownedBy('ReplicaSet', deployment).toSorted((a, b) => revisionOf(b) - revisionOf(a))
+  const { replicas = 0, updatedReplicas = 0 } = deployment.status ?? {}
+  const rolling = updatedReplicas < replicas
+  const stuck = rolling
+    ? causedBy(context, [sets[0]], `The rollout of revision ${revisionOf(deployment)} is stuck.`)
+    : undefined
+  const inherited = stuck ?? causedBy(context, sets, effect)
+  if (inherited) return inherited
+  if (deployment.spec?.paused && rolling) {
+    return {
+      reason: 'Rollout paused',
+      warning: true,
+      cause: 'The Deployment is paused, so its new pod template is not rolled out.',
+      evidence: [
+        ...evidence('spec.paused', 'true'),
+        ...evidence('Updated replicas', `${updatedReplicas} of ${replicas}`),
+      ],
+      next: kubectl('rollout resume', deployment, 'Resume the rollout'),
+    }
+  }
+  const stalled = condition(deployment, 'Progressing', 'False')
+  return (
+    stalled && {
+      reason: stalled.reason ?? 'Rollout stuck',
+      cause:
+        stalled.reason === 'ProgressDeadlineExceeded'
+          ? `The rollout made no progress for ${deployment.spec?.progressDeadlineSeconds} seconds.`
+          : 'The Deployment cannot create its new ReplicaSet.',
+      evidence: conditionEvidence(stalled),
+      next: kubectl('describe', deployment, 'Check its ReplicaSets and events'),
+    }
+  )
+}
+
+function failedCreate(owner: ApiObject, { snapshot }: Context): RuleResult {
+  const failure = condition(owner, 'ReplicaFailure', 'True')
+  // These two kinds report a failed create as a condition. The others emit an Event.
+  const [event] = /^Replica(Set|tionController)$/.test(owner.kind)
+    ? []
+    : snapshot.events(owner, /^(Failed|Successful)Create$/)
+  if (!failure && event?.reason !== 'FailedCreate') return undefined
+  const message = (failure ?? event)?.message ?? ''
+  const { namespace } = owner.metadata
+  const finding = (why: string, next = kubectl('describe', owner, 'Read the rejection in its events')): RuleResult => ({
+    reason: 'FailedCreate',
+    cause: `New pods are rejected ${why}.`,
+    evidence: failure ? conditionEvidence(failure) : eventEvidence(event),
+    next,
+  })
+  const [, how, quota] = /(exceeded|failed) quota: ([\w.-]+)/.exec(message) ?? []
+  if (quota) {
+    const why = how === 'exceeded' ? 'they would exceed' : 'they lack the requests or limits required by'
+    const command = buildCommand('kubectl describe resourcequota', [quota], { '-n': namespace })
+    return finding(`because ${why} ResourceQuota ${code(quota)}`, {
+      purpose: 'Compare usage with the hard limits',
+      command,
+    })
+  }
+  const account = /serviceaccount "(.+?)" not found/.exec(message)?.[1]
+  if (account)
+    return finding(
+      `because ServiceAccount ${code(account)} does not exist`,
+      listStep('serviceaccounts', namespace, 'List the accounts that exist'),
+    )
+  const level = /violates PodSecurity "(.+?)"/.exec(message)?.[1]
+  if (level) return finding(`because they violate Pod Security level ${code(level)}`)
+  const webhook = /webhook "(.+?)"/.exec(message)?.[1]
+  if (webhook) return finding(`at admission webhook ${code(webhook)}`)
+  return finding(/usage per (Container|Pod)/.test(message) ? 'because they violate a LimitRange' : 'by the API server')
+}
+
+export function diagnoseJob(job: Stored<'Job'>, context: Context): RuleResult {
+  if (condition(job, 'Complete', 'True') || job.spec?.suspend) return undefined
+  const pods = context.snapshot.ownedBy('Pod', job)
+  const failed = condition(job, 'Failed', 'True')
+  if (!failed) return failedCreate(job, context) ?? causedBy(context, pods, 'The Job has not completed.')
+  const late = failed.reason === 'DeadlineExceeded'
+  return (
+    causedBy(context, late ? [] : pods, `The Job failed with ${failed.reason}.`) ?? {
+      reason: failed.reason ?? 'Failed',
+      cause: late
+        ? `The Job ran longer than its activeDeadlineSeconds of ${job.spec?.activeDeadlineSeconds}.`
+        : 'The Job stopped retrying after its pods failed.',
+      evidence: conditionEvidence(failed),
+      next: kubectl('describe', job, 'Check its limits and events'),
+    }
+  )
+}
+
+export function diagnoseCronJob(cronJob: ApiObject, context: Context): RuleResult {
+  const created = (job: ApiObject): number => Date.parse(job.metadata.creationTimestamp ?? '')
+  const [latest] = context.snapshot.ownedBy('Job', cronJob).toSorted((a, b) => created(b) - created(a))
+  return causedBy(context, [latest], 'The latest Job has not succeeded.')
+}

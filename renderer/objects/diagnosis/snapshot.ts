@@ -1,0 +1,163 @@
+import type * as Api from '../../../main/api/generated/types.ts'
+import type { RouteState } from '../../../preload/contract/routing.ts'
+import { groupOf, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
+import { sortEvents } from '../../shared/api/events.ts'
+
+/** Group and plural of the kinds that diagnoses and the resource graph read. All are served at v1. */
+export const snapshotKinds = {
+  Pod: ['', 'pods'],
+  Node: ['', 'nodes'],
+  Service: ['', 'services'],
+  ConfigMap: ['', 'configmaps'],
+  Secret: ['', 'secrets'],
+  Event: ['', 'events'],
+  Namespace: ['', 'namespaces'],
+  PersistentVolume: ['', 'persistentvolumes'],
+  PersistentVolumeClaim: ['', 'persistentvolumeclaims'],
+  Deployment: ['apps', 'deployments'],
+  ReplicaSet: ['apps', 'replicasets'],
+  StatefulSet: ['apps', 'statefulsets'],
+  DaemonSet: ['apps', 'daemonsets'],
+  Job: ['batch', 'jobs'],
+  CronJob: ['batch', 'cronjobs'],
+  Ingress: ['networking.k8s.io', 'ingresses'],
+  IngressClass: ['networking.k8s.io', 'ingressclasses'],
+  StorageClass: ['storage.k8s.io', 'storageclasses'],
+  Lease: ['coordination.k8s.io', 'leases'],
+} as const
+export type KindName = keyof typeof snapshotKinds
+
+interface Shapes extends Record<KindName, unknown> {
+  Pod: Api.Pod
+  Node: Api.Node
+  Service: Api.Service
+  Event: Api.CoreEvent
+  PersistentVolume: Api.PersistentVolume
+  PersistentVolumeClaim: Api.PersistentVolumeClaim
+  Deployment: Api.Deployment
+  ReplicaSet: Api.ReplicaSet
+  StatefulSet: Api.StatefulSet
+  DaemonSet: Api.DaemonSet
+  Job: Api.Job
+  CronJob: Api.CronJob
+  Ingress: Api.Ingress
+  StorageClass: Api.StorageClass
+  Lease: Api.Lease
+}
+export type Stored<K extends KindName> = ApiObject & Shapes[K]
+
+export function isKind<K extends KindName>(object: ApiObject, kind: K): object is Stored<K> {
+  return object.kind === kind && groupOf(object.apiVersion) === snapshotKinds[kind][0]
+}
+
+export function keyOf({ group, kind, namespace, name }: ObjectReference): string {
+  return `${group}/${kind}/${namespace}/${name}`
+}
+
+const indexers = {
+  name: ({ metadata }) => [`${metadata.namespace ?? ''}/${metadata.name}`],
+  namespace: ({ metadata }) => [metadata.namespace ?? ''],
+  owner: ({ metadata }) => (metadata.ownerReferences ?? []).map(({ uid }) => uid),
+  label: ({ metadata }) =>
+    Object.entries(metadata.labels ?? {}).map(([key, value]) => `${metadata.namespace}/${key}=${value}`),
+  subject: (event) => [(event as Stored<'Event'>).involvedObject.uid ?? ''],
+} satisfies Record<string, (object: ApiObject) => string[]>
+type IndexName = keyof typeof indexers
+
+/** Keyed by list, so that a change to one kind keeps the indexes of the others. */
+const indexes = new WeakMap<readonly ApiObject[], Partial<Record<IndexName, Map<string, ApiObject[]>>>>()
+
+/** Returns `undefined` for a kind that is still loading or cannot be listed. */
+export type ListSource = (kind: KindName) => readonly ApiObject[] | undefined
+
+/** The loaded objects of kinds outside `snapshotKinds`, such as autoscalers and custom resources, by `group/Kind`. */
+export type OtherKinds = ReadonlyMap<string, readonly ApiObject[]>
+
+export const gatewayGroup = 'gateway.networking.k8s.io'
+
+type RefusalSource = (route: ApiObject) => RouteState['refusal']
+
+/** Indexed read access to a cluster's objects. */
+export class Snapshot {
+  readonly #source: ListSource
+  readonly now: () => number
+  /** Why a proxy fails a rule of an Ingress or HTTPRoute, by its route table. */
+  readonly refusalOf: RefusalSource
+  readonly otherKinds: () => OtherKinds
+
+  constructor(
+    source: ListSource,
+    now: () => number,
+    refusalOf: RefusalSource = () => undefined,
+    otherKinds: () => OtherKinds = () => new Map(),
+  ) {
+    this.otherKinds = otherKinds
+    this.refusalOf = refusalOf
+    this.#source = source
+    this.now = now
+  }
+
+  knows(kind: KindName): boolean {
+    return this.#source(kind) !== undefined
+  }
+
+  list<K extends KindName>(kind: K, namespace = ''): readonly Stored<K>[] {
+    return namespace ? this.#lookUp(kind, 'namespace', namespace) : ((this.#source(kind) ?? []) as Stored<K>[])
+  }
+
+  /** Undefined for a kind that is still loading or cannot be listed. */
+  listOther(group: string, kind: string): readonly ApiObject[] | undefined {
+    return this.otherKinds().get(`${group}/${kind}`)
+  }
+
+  get<K extends KindName>(kind: K, name: string, namespace = ''): Stored<K> | undefined {
+    return this.#lookUp(kind, 'name', `${namespace}/${name}`)[0]
+  }
+
+  /** False when the kind cannot be listed: an unreadable object is not a missing one. */
+  lacks(kind: KindName, name: string, namespace = ''): boolean {
+    return this.knows(kind) && !this.get(kind, name, namespace)
+  }
+
+  ownedBy<K extends KindName>(kind: K, owner: ApiObject): readonly Stored<K>[] {
+    return this.#lookUp(kind, 'owner', owner.metadata.uid ?? '')
+  }
+
+  podsOf(service: Stored<'Service'>): readonly Stored<'Pod'>[] {
+    const wanted = Object.entries(service.spec?.selector ?? {})
+    if (!wanted[0] || service.spec?.type === 'ExternalName') return []
+    return this.#lookUp('Pod', 'label', `${service.metadata.namespace}/${wanted[0].join('=')}`).filter((pod) =>
+      wanted.every(([key, value]) => pod.metadata.labels?.[key] === value),
+    )
+  }
+
+  /** Newest first. */
+  events(object: ApiObject, reason: RegExp): readonly Stored<'Event'>[] {
+    const all = this.#lookUp('Event', 'subject', object.metadata.uid ?? '-')
+    return sortEvents(all.filter((event) => reason.test(event.reason ?? ''))) as Stored<'Event'>[]
+  }
+
+  secondsSince(timestamp: string | null | undefined): number {
+    return timestamp ? (this.now() - Date.parse(timestamp)) / 1_000 : 0
+  }
+
+  #lookUp<K extends KindName>(kind: K, by: IndexName, key: string): readonly Stored<K>[] {
+    const list = this.#source(kind)
+    if (!list) return []
+    if (!indexes.has(list)) indexes.set(list, {})
+    const index = (indexes.get(list)![by] ??= groupBy(list, indexers[by]))
+    return (index.get(key) ?? []) as Stored<K>[]
+  }
+}
+
+/** Groups items by key. An item with several keys is in several groups. */
+export function groupBy<T>(items: Iterable<T>, keysOf: (item: T) => readonly string[]): Map<string, T[]> {
+  const groups = new Map<string, T[]>()
+  for (const item of items) {
+    for (const key of keysOf(item)) {
+      if (groups.has(key)) groups.get(key)!.push(item)
+      else groups.set(key, [item])
+    }
+  }
+  return groups
+}

@@ -1,0 +1,88 @@
+import { computed, watch, type ComputedRef } from 'vue'
+import type { CustomResourceDefinition } from '../../../main/api/generated/types.ts'
+import { useCollection, usePaths } from '../../shared/api/collection.ts'
+import { resourcePath, useDiscovery, type Resource } from '../../shared/api/discovery.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { condition } from './diagnosis.ts'
+import { gatewayGroup, type OtherKinds } from './snapshot.ts'
+
+export interface ListFailure {
+  readonly plural: string
+  readonly error: Error
+}
+
+type Listed = Pick<Resource, 'group' | 'version' | 'kind' | 'plural' | 'namespaced'>
+
+/** A real cluster can have hundreds of custom kinds, so only these and the Gateway API are checked there. */
+const workloadResources = [
+  'horizontalpodautoscalers.autoscaling',
+  'poddisruptionbudgets.policy',
+  'replicationcontrollers',
+]
+const definitionResource = 'customresourcedefinitions.apiextensions.k8s.io'
+/** The remaining built-in kinds whose status can fail. A Warning Event is evidence, and no problem of its own. */
+const clusterResources = [
+  definitionResource,
+  'apiservices.apiregistration.k8s.io',
+  'certificatesigningrequests.certificates.k8s.io',
+  'flowschemas.flowcontrol.apiserver.k8s.io',
+  'podcertificaterequests.certificates.k8s.io',
+  'servicecidrs.networking.k8s.io',
+  'validatingadmissionpolicies.admissionregistration.k8s.io',
+  'volumeattachments.storage.k8s.io',
+]
+
+/** Prefers the storage version, which needs no conversion webhook. */
+function resourceOf(definition: ApiObject): Listed[] {
+  const { group, names, scope, versions } = (definition as CustomResourceDefinition).spec
+  const served = versions.filter((version) => version.served)
+  const version = served.find(({ storage }) => storage) ?? served[0]
+  if (!version || !condition(definition, 'Established', 'True')) return []
+  return [{ group, version: version.name, kind: names.kind, plural: names.plural, namespaced: scope === 'Namespaced' }]
+}
+
+/** Watches the kinds that Problems checks besides `snapshotKinds`, while `active`. Follows CRDs as they come and go. */
+export function useOtherKinds(active: () => boolean): {
+  readonly kinds: ComputedRef<OtherKinds>
+  readonly failures: ComputedRef<readonly ListFailure[]>
+} {
+  const lab = useLab()
+  const discovery = useDiscovery()
+  const definitions = useCollection(() => (active() && !lab.remote ? discovery.named(definitionResource) : undefined))
+  const custom = computed(() => definitions.items.value.flatMap(resourceOf))
+  // The inspector needs discovery to open an object of a new kind.
+  watch(
+    () => custom.value.map((resource) => resourcePath(resource)).join(),
+    () => discovery.refresh(),
+  )
+  const named = (names: readonly string[]): Listed[] => names.flatMap((name) => discovery.named(name) ?? [])
+  const resources = computed((): readonly Listed[] => {
+    if (!active()) return []
+    return lab.remote
+      ? [...named(workloadResources), ...discovery.listable.filter(({ group }) => group === gatewayGroup)]
+      : [...named([...workloadResources, ...clusterResources]), ...custom.value]
+  })
+  const collections = usePaths(() => resources.value.map((resource) => resourcePath(resource)))
+  const watched = computed(() =>
+    resources.value.flatMap((resource) => {
+      const collection = collections.value.get(resourcePath(resource))
+      return collection ? [{ resource, collection }] : []
+    }),
+  )
+  return {
+    kinds: computed(
+      () =>
+        new Map(
+          watched.value
+            .filter(({ collection: { state, items } }) => state.value === 'live' || items.value.length > 0)
+            .map(({ resource, collection }) => [`${resource.group}/${resource.kind}`, collection.items.value]),
+        ),
+    ),
+    failures: computed(() =>
+      watched.value.flatMap(({ resource: { plural }, collection: { error } }) =>
+        error.value ? [{ plural, error: error.value }] : [],
+      ),
+    ),
+  }
+}

@@ -1,0 +1,155 @@
+<script setup lang="ts">
+import { computed, nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue'
+import { resourceName, useDiscovery } from '../../shared/api/discovery.ts'
+import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { buildCommand } from '../../shared/commands/build-command.ts'
+import Dashboard from '../../shared/design/Dashboard.vue'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import { vFocus } from '../../shell/labs/labs.ts'
+import DraftEditor from './DraftEditor.vue'
+import { draftKey, drafts, setDraft, shortName, type DraftSource } from './drafts.ts'
+
+/** Edits one workspace file, lesson file or draft. Use the source as the Vue `key`. */
+const props = defineProps<{ source: DraftSource }>()
+const [lab, navigation, toasts, discovery] = [useLab(), useNavigation(), useToasts(), useDiscovery()]
+const editor = useTemplateRef('editor')
+
+const draft = computed(() => drafts.get(draftKey(props.source)))
+const foreign = props.source.lab !== '' && props.source.lab !== lab.state?.name
+const onNode = props.source.type === 'node-file' && useLesson().state?.files?.includes(props.source.name) === true
+const isFile = onNode || (props.source.type === 'file' && !foreign)
+const saved = ref(draft.value?.base)
+const readError = ref('')
+const saveError = ref('')
+/** Set while the Save as form is open. */
+const newPath = ref<string>()
+const nodePath = onNode ? props.source.name : `/root/workspace/${props.source.name}`
+const command = buildCommand('kubectl apply', [], { '-f': isFile ? nodePath : '-' })
+const sentence = computed(() => {
+  if (lab.remote) return `Draft. Applying it changes the real cluster ${lab.remote.context}.`
+  if (foreign) return `Draft from lab ${props.source.lab}. Applying or saving it changes lab ${lab.state?.name}.`
+  const place = onNode ? `On ${lab.state?.nodes[0]}` : '~/workspace'
+  return isFile ? `${place} · ${draft.value ? 'unsaved changes' : 'saved'}` : 'Draft, not applied yet'
+})
+
+async function read(): Promise<void> {
+  try {
+    if (isFile) saved.value = await call(onNode ? 'lesson.readFile' : 'workspace.read', { path: props.source.name })
+  } catch (error) {
+    readError.value = (error as Error).message
+  }
+}
+const refresh = (): void => void read()
+
+async function write(path: string): Promise<void> {
+  const { text, base } = draft.value ?? { text: saved.value ?? '', base: saved.value ?? '' }
+  const inPlace = isFile && path === props.source.name
+  try {
+    if (onNode) await call('lesson.writeFile', { path, text, base })
+    else await call('workspace.write', { path, text, ...(inPlace && { base }) })
+  } catch (error) {
+    saveError.value = `Not saved. ${(error as Error).message}`
+    return
+  }
+  saveError.value = ''
+  newPath.value = undefined
+  if (inPlace) saved.value = text
+  // Keeps any edits typed while the save was in progress.
+  if (!draft.value || draft.value.text === text) setDraft(props.source)
+  else if (inPlace) setDraft(props.source, { base: text, text: draft.value.text })
+  if (onNode) return
+  if (!inPlace) toasts.note('Saved', path)
+  navigation.go('editor', 'file', path)
+}
+
+function save(): void {
+  if (isFile) void write(props.source.name)
+  else newPath.value = 'manifest.yaml'
+}
+
+function cancel(): void {
+  newPath.value = undefined
+  saveError.value = ''
+  editor.value?.edit()
+}
+
+function discarded(): void {
+  saveError.value = ''
+  if (isFile) refresh()
+  else navigation.go('editor')
+}
+
+function showApplied(objects: readonly ApiObject[]): void {
+  // A lesson checks the file as well as the object.
+  if (onNode && draft.value) save()
+  if (isFile || draft.value) return
+  const reference = referenceTo(objects.at(-1)!)
+  const resource = discovery.forKind(reference)
+  navigation.go('objects', resource ? resourceName(resource) : 'pods')
+  navigation.selectObject(reference)
+}
+
+onMounted(async () => {
+  window.addEventListener('focus', refresh)
+  await read()
+  await nextTick()
+  editor.value?.edit()
+})
+onBeforeUnmount(() => window.removeEventListener('focus', refresh))
+</script>
+
+<template>
+  <Dashboard class="document" :title="shortName(source)" :sentence="sentence" @focusin="refresh">
+    <template v-if="saved !== undefined && !lab.remote" #tools>
+      <form v-if="newPath !== undefined" @submit.prevent="write(newPath.trim())" @keydown.esc.stop="cancel">
+        <input v-model="newPath" v-focus class="field" aria-label="File name" required spellcheck="false" />
+        <button class="button primary">Save</button>
+        <button class="button" type="button" @click="cancel">Cancel</button>
+      </form>
+      <template v-else>
+        <button v-if="isFile" class="button" :disabled="!draft" @click="save">Save</button>
+        <button v-if="!onNode" class="button" @click="newPath = isFile ? source.name : 'manifest.yaml'">
+          Save as…
+        </button>
+      </template>
+    </template>
+    <p v-if="saveError" class="failure selectable" role="alert">{{ saveError }}</p>
+    <DraftEditor
+      v-if="saved !== undefined"
+      ref="editor"
+      class="frame"
+      :source="source"
+      :saved="saved"
+      :command="command"
+      :plain="source.type.endsWith('file') && !/\.(ya?ml|json)$/i.test(source.name)"
+      @save="save"
+      @applied="showApplied"
+      @discarded="discarded"
+    />
+    <EmptyState v-else-if="readError" title="The file cannot be opened">{{ readError }}</EmptyState>
+  </Dashboard>
+</template>
+
+<style scoped>
+.document {
+  overflow-wrap: anywhere;
+}
+form {
+  display: flex;
+  gap: 6px;
+}
+.failure {
+  color: var(--danger);
+}
+.frame {
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius-large);
+  background: var(--depth-1);
+  overflow: auto;
+}
+</style>

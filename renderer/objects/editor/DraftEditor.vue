@@ -1,0 +1,172 @@
+<script setup lang="ts">
+import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { useDiscovery } from '../../shared/api/discovery.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { useLabSignal } from '../../shared/stores/lab-signal.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import CommandHint from '../../shared/components/CommandHint.vue'
+import { counted } from '../../shared/format/number.ts'
+import { vFocus } from '../../shell/labs/labs.ts'
+import { apply, dryRun, type Change } from './apply.ts'
+import ChangeList from './ChangeList.vue'
+import { draftKey, drafts, memoryOnly, setDraft, useDraftText, type DraftSource } from './drafts.ts'
+import YamlEditor from './YamlEditor.vue'
+
+/** The edit, dry-run and apply workflow. Use the source as the Vue `key`. */
+const props = defineProps<{ source: DraftSource; saved: string; command: string; notice?: string; plain?: boolean }>()
+const emit = defineEmits<{ save: []; applied: [objects: readonly ApiObject[]]; discarded: [] }>()
+const [lab, time, toasts, discovery, signal] = [useLab(), useTime(), useToasts(), useDiscovery(), useLabSignal()]
+const editor = useTemplateRef('editor')
+
+const key = draftKey(props.source)
+const text = useDraftText(props.source, () => props.saved)
+const changes = shallowRef<readonly Change[]>()
+const errors = shallowRef<readonly string[]>([])
+const busy = ref(false)
+const discarding = ref(false)
+let closed = false
+
+const offline = computed(() => !lab.connected || !['ready', 'degraded'].includes(lab.state?.phase ?? ''))
+const editsObject = computed(() => props.source.type === 'object' && props.source.lab === lab.state?.name)
+const base = computed(() => (editsObject.value ? drafts.get(key)?.base : undefined))
+const canReview = computed(() => !props.plain && (drafts.has(key) || props.source.type.endsWith('file')))
+const status = computed(() => {
+  if (memoryOnly.value.has(key)) return 'This draft could not be stored. Apply or save it before closing the window.'
+  if (offline.value && drafts.has(key)) return 'The lab is not running. Your draft is kept.'
+  if (busy.value && time.paused) return 'The clock is paused. The request waits until you resume.'
+  return props.notice
+})
+
+function edit(): void {
+  changes.value = undefined
+  void nextTick(() => editor.value?.focus())
+}
+
+async function attempt(work: () => Promise<void>): Promise<void> {
+  if (busy.value || offline.value || !canReview.value) return
+  busy.value = true
+  errors.value = []
+  try {
+    await work()
+  } catch (error) {
+    if (closed) toasts.failure(`${props.source.name} was not applied`, error)
+    errors.value = [(error as Error).message]
+    edit()
+  } finally {
+    busy.value = false
+  }
+}
+
+const review = (): Promise<void> =>
+  attempt(async () => {
+    const reviewed = text.value
+    const result = await dryRun(reviewed, base.value, signal)
+    errors.value = result
+      .filter(({ outcome }) => outcome === 'Rejected')
+      .map(({ title, message }) => `${title}: ${message}`)
+    if (errors.value.length === 0 && reviewed === text.value) changes.value = result
+  })
+
+const submit = (): Promise<void> =>
+  attempt(async () => {
+    const sent = text.value
+    const objects = await apply(sent, base.value, signal)
+    const only = objects.length === 1 && objects[0]
+    toasts.note('Applied', only ? `${only.kind} ${only.metadata.name}` : counted(objects.length, 'object'))
+    if (objects.some(({ kind }) => kind === 'CustomResourceDefinition')) await discovery.refresh()
+    // Only object and new-manifest drafts are cleared. A file's draft, or another lab's, is still unsaved.
+    if ((editsObject.value || props.source.type === 'new') && drafts.get(key)?.text === sent) setDraft(props.source)
+    edit()
+    emit('applied', objects)
+  })
+
+function discard(): void {
+  discarding.value = !discarding.value
+  if (discarding.value) return
+  setDraft(props.source)
+  errors.value = []
+  edit()
+  emit('discarded')
+}
+
+watch(text, () => (changes.value = undefined))
+onBeforeUnmount(() => (closed = true))
+defineExpose({ edit, review })
+</script>
+
+<template>
+  <div class="draft-editor" @keydown.esc="changes && ($event.stopPropagation(), edit())">
+    <YamlEditor v-show="!changes" ref="editor" v-model="text" :plain="plain" @save="emit('save')" @review="review" />
+    <ChangeList v-if="changes" :changes="changes" />
+    <div v-if="errors.length" class="error selectable" role="alert" tabindex="0">
+      <p v-for="(error, index) in errors" :key="index">
+        {{ error.length > 2000 ? `${error.slice(0, 2000)}…` : error }}
+      </p>
+    </div>
+    <p v-if="status" class="status" role="status">{{ status }}</p>
+    <!-- The second click of a double click must not confirm the first. -->
+    <div class="foot" @click.capture="$event.detail > 1 && $event.stopPropagation()">
+      <CommandHint v-if="!plain" class="command" :command="command" />
+      <div v-if="changes" class="buttons">
+        <button class="button" @click="edit">Back to editing</button>
+        <button v-focus class="button primary" :disabled="offline" @click="submit">
+          {{ busy ? 'Applying…' : 'Apply' }}
+        </button>
+      </div>
+      <div v-else class="buttons">
+        <button
+          v-if="drafts.has(key)"
+          class="button"
+          :class="{ danger: discarding }"
+          @click="discard"
+          @blur="discarding = false"
+        >
+          {{ discarding ? 'Confirm discard' : 'Discard' }}
+        </button>
+        <button v-if="canReview" class="button" :class="{ primary: !offline }" :disabled="offline" @click="review">
+          {{ busy ? 'Checking…' : 'Review and apply' }}
+        </button>
+      </div>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.draft-editor {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 0;
+}
+.error,
+.status,
+.foot {
+  flex: none;
+  padding: 6px var(--space-4);
+  border-top: 1px solid var(--hairline);
+  font-size: var(--size-2);
+}
+.error {
+  max-height: 100px;
+  background: var(--danger-quiet);
+  color: var(--danger);
+  overflow: auto;
+  overflow-wrap: anywhere;
+}
+.status {
+  color: var(--warning);
+}
+.foot,
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: flex-end;
+  gap: 2px 6px;
+}
+.foot .command {
+  flex: 1 1 260px;
+}
+</style>

@@ -1,0 +1,119 @@
+<script setup lang="ts">
+import { Plus } from '@lucide/vue'
+import { computed, ref, shallowRef, watch } from 'vue'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import DocumentPane from './DocumentPane.vue'
+import { draftKey, drafts, shortName, type DraftSource } from './drafts.ts'
+import { openNewManifest } from './new-manifest.ts'
+
+const lab = useLab()
+const lesson = useLesson()
+const navigation = useNavigation()
+const files = shallowRef<readonly string[]>([])
+const error = ref('')
+
+const fileSource = (name: string): DraftSource => ({ type: 'file', lab: lab.state?.name ?? '', name })
+const nodeFileSource = (name: string): DraftSource => ({ ...fileSource(name), type: 'node-file' })
+const lessonFiles = computed(() => lesson.state?.files ?? [])
+const isLessonFile = ({ type, name }: DraftSource): boolean => type === 'node-file' && lessonFiles.value.includes(name)
+const source = computed<DraftSource | undefined>((previous) => {
+  const [type, name] = navigation.place.path
+  if (!lab.state || !name) return undefined
+  if (type === 'file') return fileSource(name)
+  if (type === 'node-file') return lessonFiles.value.includes(name) ? nodeFileSource(name) : undefined
+  // Undoing every change removes the draft, and must not close its editor.
+  return previous && draftKey(previous) === name ? previous : drafts.get(name)
+})
+const openKey = computed(() => source.value && draftKey(source.value))
+const groups = computed(() =>
+  [
+    { title: 'Lesson files', sources: lessonFiles.value.map(nodeFileSource) },
+    { title: 'Drafts', sources: [...drafts.values()].filter((draft) => !isLessonFile(draft)) },
+    { title: 'Workspace files', sources: files.value.map(fileSource) },
+  ].filter(({ sources }) => sources.length > 0),
+)
+
+function open(next: DraftSource): void {
+  if (next.type === 'file' && next.lab === lab.state?.name) navigation.go('editor', 'file', next.name)
+  else if (isLessonFile(next)) navigation.go('editor', 'node-file', next.name)
+  else navigation.go('editor', 'draft', draftKey(next))
+}
+
+async function list(): Promise<void> {
+  if (!lab.connected || !lab.state || lab.remote) return
+  try {
+    files.value = await call('workspace.list', null)
+    error.value = ''
+  } catch (cause) {
+    error.value = (cause as Error).message
+  }
+}
+watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate: true })
+</script>
+
+<template>
+  <div class="editor" @pointerenter="list">
+    <nav aria-label="Files and drafts">
+      <button class="button" @click="openNewManifest()" @focus="list"><Plus :size="13" />New manifest</button>
+      <section v-for="group in groups" :key="group.title" :aria-label="group.title">
+        <h2 class="label">{{ group.title }}</h2>
+        <button
+          v-for="each in group.sources"
+          :key="draftKey(each)"
+          class="entry"
+          :title="each.name"
+          :aria-current="draftKey(each) === openKey"
+          @click="open(each)"
+        >
+          {{ shortName(each) }}
+          <span v-if="each.lab && each.lab !== lab.state?.name" class="third">in lab {{ each.lab }}</span>
+        </button>
+      </section>
+      <p v-if="error" class="third">The workspace cannot be listed: {{ error }}</p>
+    </nav>
+    <DocumentPane v-if="source" :key="draftKey(source)" :source="source" />
+    <EmptyState v-else-if="lab.remote" title="Start a manifest">Applying it changes the real cluster.</EmptyState>
+    <EmptyState v-else title="Open a file or start a manifest">
+      These are the files in the terminal's <code class="fact">~/workspace</code>. To start from a template, choose a
+      kind in Objects and select Create.
+    </EmptyState>
+  </div>
+</template>
+
+<style scoped>
+.editor {
+  display: grid;
+  grid-template: minmax(0, 1fr) / min(220px, 28%) minmax(0, 1fr);
+  height: 100%;
+}
+nav {
+  padding: var(--space-3) var(--space-2);
+  border-right: 1px solid var(--hairline);
+  font-size: var(--size-2);
+  overflow: auto;
+}
+nav button {
+  width: 100%;
+}
+h2 {
+  padding: var(--space-3) 8px 2px;
+  font-weight: 400;
+}
+.entry {
+  padding: 4px 8px;
+  border-radius: 5px;
+  color: var(--text-second);
+  overflow-wrap: anywhere;
+}
+.entry:hover {
+  background: var(--depth-hover);
+}
+.entry[aria-current='true'] {
+  background: var(--depth-chosen);
+  color: var(--accent-text);
+}
+</style>

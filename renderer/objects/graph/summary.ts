@@ -1,0 +1,28 @@
+import type { ApiObject } from '../../shared/api/object.ts'
+import type { RouteSpec } from '../diagnosis/references.ts'
+import { isReplicated, replicasOf, revisionOf } from '../diagnosis/rules/workload.ts'
+import { isKind } from '../diagnosis/snapshot.ts'
+import { counted } from '../../shared/format/number.ts'
+
+/** The line under a card's name. */
+export function summaryOf(object: ApiObject): string {
+  if (isReplicated(object)) {
+    const { ready, desired } = replicasOf(object)
+    return `${ready}/${desired} ready${revisionOf(object) ? ` · rev ${revisionOf(object)}` : ''}`
+  }
+  if (isKind(object, 'Service'))
+    return (
+      object.spec?.externalName ??
+      (object.spec?.ports ?? []).map(({ port, targetPort }) => `${port} → ${targetPort}`).join(', ')
+    )
+  if (isKind(object, 'Ingress'))
+    return object.spec?.rules?.map(({ host }) => host ?? '*').join(', ') ?? 'default backend'
+  if (object.kind === 'HTTPRoute') return (object.spec as RouteSpec | undefined)?.hostnames?.join(', ') || '*'
+  if (isKind(object, 'PersistentVolumeClaim'))
+    return `${object.status?.phase} · ${object.spec?.resources?.requests?.['storage']}`
+  if (isKind(object, 'PersistentVolume')) return `${object.status?.phase} · ${object.spec?.capacity?.['storage']}`
+  if (isKind(object, 'Job')) return `${object.status?.succeeded ?? 0}/${object.spec?.completions ?? 1} complete`
+  if (isKind(object, 'CronJob')) return object.spec?.schedule ?? ''
+  const { data, binaryData } = object as { data?: object; binaryData?: object }
+  return counted(Object.keys({ ...data, ...binaryData }).length, 'key')
+}

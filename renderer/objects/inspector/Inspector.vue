@@ -1,0 +1,65 @@
+<script setup lang="ts">
+import { ChevronLeft, ChevronRight, X } from '@lucide/vue'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import ObjectInspector from './ObjectInspector.vue'
+import ProcessInspector from './ProcessInspector.vue'
+
+const navigation = useNavigation()
+</script>
+
+<template>
+  <div class="inspector">
+    <div class="bar">
+      <button
+        class="icon-button"
+        :disabled="!navigation.canGoBack"
+        aria-label="Back"
+        title="Back (Alt ←)"
+        @click="navigation.back()"
+      >
+        <ChevronLeft :size="16" />
+      </button>
+      <button
+        class="icon-button"
+        :disabled="!navigation.canGoForward"
+        aria-label="Forward"
+        title="Forward (Alt →)"
+        @click="navigation.forward()"
+      >
+        <ChevronRight :size="16" />
+      </button>
+      <button
+        class="icon-button close"
+        aria-label="Close the inspector"
+        title="Close (Esc)"
+        @click="navigation.clear()"
+      >
+        <X :size="16" />
+      </button>
+    </div>
+    <template v-if="navigation.selection">
+      <ObjectInspector
+        v-if="navigation.selection.type === 'object'"
+        :key="JSON.stringify(navigation.selection.reference)"
+        :reference="navigation.selection.reference"
+      />
+      <ProcessInspector v-else :key="navigation.selection.processId" :process-id="navigation.selection.processId" />
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.inspector {
+  position: relative;
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+.bar {
+  position: absolute;
+  z-index: 3;
+  top: 6px;
+  right: 6px;
+  display: flex;
+}
+</style>

@@ -1,0 +1,150 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue'
+import { usePath } from '../../shared/api/collection.ts'
+import { resourcePath, useDiscovery } from '../../shared/api/discovery.ts'
+import { withFieldSelector } from '../../shared/api/field-selector.ts'
+import { healthOf } from '../../shared/api/kinds.ts'
+import type { ObjectReference } from '../../shared/api/object.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import StateMark from '../../shared/design/StateMark.vue'
+import { draftKey, drafts, objectSource } from '../editor/drafts.ts'
+import { ageSince } from '../../shared/format/time.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import EventList from './EventList.vue'
+import { hasLogs } from './logs/log-sources.ts'
+import LogView from './logs/LogView.vue'
+import ObjectOverview from './ObjectOverview.vue'
+import TabRow from '../../shared/design/TabRow.vue'
+
+/** The inspector for one object. When the object is deleted, it shows the last state with a notice. */
+const props = defineProps<{ reference: ObjectReference }>()
+const YamlView = defineAsyncComponent(() => import('./YamlView.vue'))
+const HistoryView = defineAsyncComponent(() => import('./history/HistoryView.vue'))
+
+const discovery = useDiscovery()
+const cluster = useCluster()
+const lab = useLab()
+const time = useTime()
+const resource = computed(() => discovery.forKind(props.reference))
+const found = usePath(() => {
+  const { name, namespace } = props.reference
+  return resource.value && withFieldSelector(resourcePath(resource.value, namespace), { 'metadata.name': name })
+})
+const current = computed(() => found.items.value[0])
+/** The last version seen, kept after the object is deleted. */
+const object = shallowRef(current.value)
+watch(current, (next) => next && (object.value = next), { immediate: true })
+watch(found.deleted, (last) => last && !current.value && (object.value = last))
+const gone = computed(() => object.value !== undefined && current.value === undefined && found.state.value === 'live')
+const nowSecond = computed(() => Math.floor(time.now / 1_000) * 1_000)
+const health = computed(() => object.value && cluster.health(object.value, healthOf(object.value, nowSecond.value)))
+
+/** The Node's status lags behind a power-off, so this reads the lab's machine state. */
+const isOff = computed(
+  () =>
+    props.reference.group === '' &&
+    props.reference.kind === 'Node' &&
+    lab.machines.find((machine) => machine.name === props.reference.name)?.poweredOn === false,
+)
+
+const liveTabs = computed(() => [
+  ...(object.value && hasLogs(object.value) ? ['Logs'] : []),
+  ...(lab.can('simulation') ? ['History'] : []),
+])
+const tabs = computed(() => ['Overview', 'YAML', 'Events', ...(isPast.value ? [] : liveTabs.value)])
+const hasDraft = drafts.has(draftKey(objectSource(lab.state?.name ?? '', props.reference)))
+const tab = ref(hasDraft ? 'YAML' : 'Overview')
+watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview'))
+</script>
+
+<template>
+  <header class="head">
+    <p class="label">
+      {{ reference.kind }}<template v-if="reference.namespace"> in {{ reference.namespace }}</template>
+    </p>
+    <h1 class="fact selectable" :class="{ long: reference.name.length > 80 }">{{ reference.name }}</h1>
+    <p v-if="gone" class="state">
+      <StateMark mark="completed" :size="12" /><span>{{
+        isPast ? 'Did not exist at this time.' : 'Deleted. This is its last state.'
+      }}</span>
+    </p>
+    <p v-else-if="health" class="state">
+      <StateMark :mark="health.mark" :size="12" :label="health.mark" /><span>{{ health.sentence }}</span>
+    </p>
+    <p v-if="object && found.state.value === 'stale'" class="state" role="status">
+      <StateMark mark="unknown" :size="12" /><span>Not live: the API server cannot be reached.</span>
+    </p>
+    <p v-if="isOff" class="state">
+      <StateMark mark="failed" :size="12" /><span
+        >Its machine is powered off. Until the node controller notices, the API server shows the last reported
+        status.</span
+      >
+    </p>
+    <p v-if="object?.metadata.creationTimestamp" class="third age">
+      created {{ ageSince(object.metadata.creationTimestamp, nowSecond) }} ago · revision
+      {{ object.metadata.resourceVersion }}
+    </p>
+  </header>
+  <EmptyState v-if="discovery.loaded && !resource" :title="`The server does not serve ${reference.kind}`"
+    >Its group may have been removed since.</EmptyState
+  >
+  <EmptyState v-else-if="!object && found.error.value" title="The object could not be read"
+    ><span class="fact selectable">{{ found.error.value.message }}</span></EmptyState
+  >
+  <EmptyState v-else-if="!object && found.state.value === 'live'" title="There is no such object"
+    >Nothing of that name exists at this time.</EmptyState
+  >
+  <EmptyState v-else-if="!object" title="Reading" busy />
+  <template v-else-if="resource">
+    <TabRow v-model="tab" :tabs="tabs" label="About this object" />
+    <div class="body">
+      <ObjectOverview v-if="tab === 'Overview'" :object="object" :resource="resource" :gone="gone" />
+      <YamlView v-else-if="tab === 'YAML'" :object="object" :resource="resource" :gone="gone" />
+      <EventList v-else-if="tab === 'Events'" :reference="reference" />
+      <HistoryView v-else-if="tab === 'History'" :object="object" :resource="resource" :gone="gone" />
+      <LogView v-else-if="tab === 'Logs'" :object="object" />
+    </div>
+  </template>
+</template>
+
+<style scoped>
+.head {
+  flex: none;
+  padding: 11px var(--space-4) 10px;
+}
+.label {
+  min-height: 18px;
+  padding-right: 90px;
+  overflow-wrap: anywhere;
+}
+h1 {
+  font-size: var(--size-4);
+  overflow-wrap: anywhere;
+}
+.long {
+  font-size: var(--size-1);
+}
+.state {
+  display: flex;
+  align-items: flex-start;
+  gap: 8px;
+  margin-top: 7px;
+}
+.state :deep(.mark) {
+  margin-top: 3px;
+}
+.age {
+  margin-top: 4px;
+  font-size: var(--size-1);
+}
+.body {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 0;
+  overflow: auto;
+}
+</style>

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { useImages } from '../../shared/stores/images.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+
+const props = defineProps<{ pod: ApiObject }>()
+const images = useImages()
+const containers = computed(() => images.placeholdersOf(props.pod))
+</script>
+
+<template>
+  <section v-if="containers.length > 0" class="placeholders" aria-label="Placeholder">
+    <h2>Placeholder</h2>
+    <div v-for="{ container, image, reason, chosen } in containers" :key="container">
+      <p class="selectable">
+        Container <span class="fact">{{ container }}</span> runs a placeholder for
+        <span class="fact">{{ image }}</span>: {{ reason }}.
+      </p>
+      <button v-if="chosen && !isPast" class="button" @click="images.stopUsingPlaceholder(image)">
+        Stop using a placeholder
+      </button>
+    </div>
+    <p class="second">A placeholder answers on the container's ports, so probes pass and Services reach it.</p>
+  </section>
+</template>
+
+<style scoped>
+.placeholders {
+  display: grid;
+  gap: 6px;
+  padding: 10px var(--space-3);
+  border: 1px dashed var(--warning);
+  border-radius: var(--radius-large);
+  font-size: var(--size-2);
+  overflow-wrap: anywhere;
+}
+h2 {
+  color: var(--warning);
+  font-size: var(--size-2);
+  font-weight: 600;
+}
+.button {
+  margin-top: 6px;
+}
+</style>

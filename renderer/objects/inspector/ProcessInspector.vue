@@ -1,0 +1,142 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { ViewName } from '../../../preload/contract/views.ts'
+import { useActivity } from '../../shared/stores/activity.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import Sparkline from '../../shared/design/Sparkline.vue'
+import StateMark from '../../shared/design/StateMark.vue'
+import { rateText } from '../../shared/format/number.ts'
+import { ageText } from '../../shared/format/time.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import JournalView from './JournalView.vue'
+import ObjectLink from '../../shared/components/ObjectLink.vue'
+import { processFacts } from './process-facts.ts'
+import TabRow from '../../shared/design/TabRow.vue'
+import TopicView from './TopicView.vue'
+
+/** The inspector for a cluster process: its role, message rate, journal and topics. */
+const props = defineProps<{ processId: string }>()
+const lab = useLab()
+const navigation = useNavigation()
+const activity = useActivity()
+const time = useTime()
+const toasts = useToasts()
+
+const name = computed(() => props.processId.split('@')[0]!)
+const machine = computed(() => props.processId.slice(props.processId.indexOf('@') + 1))
+const process = computed(() => lab.process(props.processId))
+const facts = computed(() => processFacts(name.value))
+const tab = ref('Overview')
+const tabs = computed(() => ['Overview', 'Journal', ...(process.value?.topics.length ? ['State'] : [])])
+const confirming = ref(false)
+
+function openDashboard(): void {
+  const view = facts.value.view as ViewName | undefined
+  if (view === 'nodes') navigation.go('nodes', machine.value, facts.value.tab ?? 'kubelet')
+  else if (view) navigation.go(view)
+}
+
+function kill(): void {
+  if (!confirming.value) {
+    confirming.value = true
+    return
+  }
+  confirming.value = false
+  call('faults.kill', { processId: props.processId }).catch((error: unknown) =>
+    toasts.failure(`${name.value} was not killed`, error),
+  )
+}
+</script>
+
+<template>
+  <header class="head">
+    <p class="label">process on {{ machine }}</p>
+    <h1 class="fact">{{ name }}</h1>
+    <p class="state">
+      <StateMark :mark="process ? 'running' : 'failed'" :size="12" />
+      <span v-if="process && isPast">Running at this time. Its journal and state are not on the timeline.</span>
+      <span v-else-if="process"
+        >Running for {{ ageText(time.now - process.startedAt) }}, {{ rateText(activity.rate(processId)) }} messages a
+        second.</span
+      >
+      <span v-else>Not running.</span>
+    </p>
+  </header>
+  <TabRow v-if="!isPast" v-model="tab" :tabs="tabs" label="About this process" />
+  <div v-if="!isPast" class="body">
+    <div v-if="tab === 'Overview'" class="overview">
+      <p v-if="facts.description" class="second">{{ facts.description }}</p>
+      <div class="graph"><Sparkline :values="activity.history(processId)" colour="var(--accent)" /></div>
+      <p class="third small">messages in and out, last 40 seconds</p>
+      <p>
+        <span class="third">runs on </span
+        ><ObjectLink :reference="{ group: '', kind: 'Node', namespace: '', name: machine }" />
+      </p>
+      <div class="actions">
+        <button v-if="facts.view" class="button" @click="openDashboard">Open its dashboard</button>
+        <button
+          v-if="process"
+          class="button danger"
+          title="Like kill -9. systemd or the kubelet restarts it."
+          @click="kill"
+          @blur="confirming = false"
+        >
+          {{ confirming ? 'Confirm kill' : 'Kill process' }}
+        </button>
+      </div>
+    </div>
+    <JournalView v-else-if="tab === 'Journal'" :process-id="processId" />
+    <template v-else
+      ><TopicView v-for="topic in process?.topics ?? []" :key="topic" :process-id="processId" :topic="topic"
+    /></template>
+  </div>
+</template>
+
+<style scoped>
+.head {
+  flex: none;
+  padding: 11px var(--space-4) 10px;
+}
+h1 {
+  font-size: var(--size-4);
+}
+.label {
+  min-height: 18px;
+}
+.state {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  margin-top: 7px;
+}
+.body {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 0;
+  overflow: auto;
+}
+.overview {
+  display: grid;
+  gap: var(--space-2);
+  padding: var(--space-3) var(--space-4);
+}
+.graph {
+  height: 56px;
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius);
+  overflow: hidden;
+}
+.small {
+  font-size: var(--size-1);
+}
+.actions {
+  display: flex;
+  gap: var(--space-2);
+  margin-top: var(--space-2);
+}
+</style>

@@ -1,0 +1,88 @@
+import { resourceName, type Resource } from '../../shared/api/discovery.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { buildCommand } from '../../shared/commands/build-command.ts'
+import { containersOf } from './containers.ts'
+
+/** An action on an object, with its equivalent command. With `run`, the window sends the request itself. */
+export interface Action {
+  readonly title: string
+  readonly command: string
+  /** Set for actions that open a new terminal in a container. */
+  readonly terminal?: { readonly namespace: string; readonly pod: string; readonly container?: string }
+  readonly run?: 'delete' | 'cordon' | 'uncordon'
+  readonly danger?: boolean
+  /** The action is read-only. */
+  readonly reads?: boolean
+}
+
+export const restartable = new Set(['apps/Deployment', 'apps/DaemonSet', 'apps/StatefulSet'])
+
+const longWord = 14
+
+/**
+ * The resource name to use in a command: the singular, or the short name if that is long. Custom resources include
+ * their group, to be unambiguous.
+ */
+export function wordFor(resource: Resource): string {
+  const isOwn = !resource.group.includes('.') || resource.group.endsWith('.k8s.io')
+  if (!isOwn || (resource.group !== '' && resource.plural === 'events')) return resourceName(resource)
+  const word = resource.singular || resource.plural
+  return word.length > longWord ? (resource.shortNames[0] ?? word) : word
+}
+
+/** The actions that an object's resource supports. */
+export function actionsFor(object: ApiObject, resource: Resource): Action[] {
+  const name = object.metadata.name
+  const where = { '-n': object.metadata.namespace }
+  const target = [wordFor(resource), name]
+  const actions: Action[] = [
+    { title: 'Describe', reads: true, command: buildCommand('kubectl describe', target, where) },
+  ]
+  if (resource.group === '' && resource.kind === 'Node') {
+    const cordoned = (object.spec as { unschedulable?: boolean } | undefined)?.unschedulable === true
+    actions.push(
+      cordoned
+        ? { title: 'Uncordon', command: buildCommand('kubectl uncordon', [name]), run: 'uncordon' }
+        : { title: 'Cordon', command: buildCommand('kubectl cordon', [name]), run: 'cordon' },
+      {
+        title: 'Drain',
+        command: buildCommand('kubectl drain', [name], { '--ignore-daemonsets': true, '--delete-emptydir-data': true }),
+      },
+    )
+  }
+  if (resource.subresources.includes('log')) {
+    const containers = containersOf(object)
+    const flags = { ...where, '-c': containers.length > 1 && containers[0] }
+    actions.push({ title: 'Follow logs', reads: true, command: buildCommand('kubectl logs -f', [name], flags) })
+  }
+  if (resource.subresources.includes('exec')) {
+    const container = containersOf(object)[0]
+    actions.push({
+      title: 'Open a shell in it',
+      command: buildCommand('kubectl exec -it', [name], where, { trailing: ['sh'] }),
+      terminal: { namespace: object.metadata.namespace ?? '', pod: name, ...(container && { container }) },
+    })
+  }
+  if (resource.subresources.includes('scale')) {
+    const replicas = (object.spec as { replicas?: number } | undefined)?.replicas ?? 1
+    const flags = { ...where, '--replicas=': replicas + 1 }
+    actions.push({ title: 'Scale', command: buildCommand('kubectl scale', target, flags) })
+  }
+  if (restartable.has(`${resource.group}/${resource.kind}`)) {
+    const short = [`${resource.singular || resource.plural}/${name}`]
+    actions.push(
+      { title: 'Restart', command: buildCommand('kubectl rollout restart', short, where) },
+      { title: 'Undo', command: buildCommand('kubectl rollout undo', short, where) },
+    )
+  }
+  actions.push({
+    title: 'As YAML',
+    reads: true,
+    command: buildCommand('kubectl get', target, { ...where, '-o': 'yaml' }),
+  })
+  if (resource.verbs.includes('delete')) {
+    const command = buildCommand('kubectl delete', target, where)
+    actions.push({ title: 'Delete', command, run: 'delete', danger: true })
+  }
+  return actions
+}

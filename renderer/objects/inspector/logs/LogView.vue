@@ -1,0 +1,149 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import type { ApiObject } from '../../../shared/api/object.ts'
+import { buildCommand } from '../../../shared/commands/build-command.ts'
+import CommandHint from '../../../shared/components/CommandHint.vue'
+import { counted } from '../../../shared/format/number.ts'
+import { containersOf } from '../containers.ts'
+import { linesMax, type LogLine } from './log-buffer.ts'
+import { logSources, usePodsOf } from './log-sources.ts'
+import LogLines from './LogLines.vue'
+import { useLogs } from './use-logs.ts'
+
+/** The merged logs of a pod's containers, or of all pods of a workload or Service. */
+const props = defineProps<{ object: ApiObject }>()
+
+const streamsMax = 50
+const container = ref('')
+const search = ref('')
+const follow = ref(true)
+const previous = ref(false)
+const timestamps = ref(false)
+
+const pods = usePodsOf(() => props.object)
+const containers = computed(() => [...new Set(pods.value.flatMap(containersOf))])
+const sources = computed(() =>
+  pods.value
+    .flatMap((pod) => logSources(pod, previous.value))
+    .filter((source) => !container.value || source.container === container.value),
+)
+const selection = (): string => `${container.value} ${previous.value}`
+const { lines, errors } = useLogs(() => sources.value.slice(0, streamsMax), selection)
+watch(selection, () => (follow.value = true))
+watch(containers, (names) => names.includes(container.value) || (container.value = ''))
+
+const displayed = computed((before?: readonly LogLine[]) => (follow.value || !before ? lines.value : before))
+const pattern = computed(() =>
+  search.value ? new RegExp(`(${search.value.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')})`, 'i') : undefined,
+)
+const matching = computed(() =>
+  displayed.value.filter((line) => pattern.value?.test(`${prefix(line)} ${line.text}`) ?? true),
+)
+
+function prefix(line: LogLine): string {
+  const pod = props.object.kind === 'Pod' ? '' : (/-([a-z0-9]{5})$/.exec(line.pod)?.[1] ?? line.pod)
+  return [pod, containers.value.length > 1 && !container.value && line.container].filter(Boolean).join('/')
+}
+
+const summary = computed(() => {
+  const total = `${displayed.value.length === linesMax ? 'last ' : ''}${counted(displayed.value.length, 'line')}`
+  return search.value ? `${matching.value.length} of ${total}` : total
+})
+const emptyText = computed(() => {
+  if (displayed.value.length > 0) return 'No line matches.'
+  if (pods.value.length === 0) return `This ${props.object.kind} has no pods.`
+  if (sources.value.length > 0) return 'No output yet.'
+  return previous.value ? 'No container has restarted.' : 'No container has started yet.'
+})
+const command = computed(() => {
+  // kubectl cannot read a CronJob's logs, only those of its pods.
+  const target = props.object.kind === 'CronJob' ? pods.value.at(-1) : props.object
+  if (!target) return undefined
+  const { name, namespace } = target.metadata
+  const isPod = target.kind === 'Pod'
+  const follows = follow.value && !previous.value
+  return buildCommand('kubectl logs', [isPod ? name : `${target.kind.toLowerCase()}/${name}`], {
+    '-n': namespace,
+    '-c': container.value,
+    '--all-pods': !isPod,
+    '--all-containers': !container.value && containers.value.length > 1,
+    '-f': follows,
+    '--max-log-requests=': follows && sources.value.length > 5 && sources.value.length,
+    '--previous': previous.value,
+    '--timestamps': timestamps.value,
+  })
+})
+</script>
+
+<template>
+  <div class="logs">
+    <div class="tools">
+      <input
+        v-model="search"
+        class="field"
+        type="search"
+        placeholder="Search"
+        aria-label="Search the log"
+        maxlength="500"
+        spellcheck="false"
+      />
+      <select v-if="containers.length > 1" v-model="container" class="field" aria-label="Container">
+        <option value="">All containers</option>
+        <option v-for="name in containers" :key="name">{{ name }}</option>
+      </select>
+    </div>
+    <div class="tools second">
+      <label><input v-model="follow" type="checkbox" />Follow</label>
+      <label title="The log before the last restart"><input v-model="previous" type="checkbox" />Previous</label>
+      <label><input v-model="timestamps" type="checkbox" />Timestamps</label>
+      <span class="third summary">{{ summary }}</span>
+    </div>
+    <LogLines v-model:follow="follow" :lines="matching" :pattern="pattern" :timestamps="timestamps" :prefix="prefix">{{
+      emptyText
+    }}</LogLines>
+    <p v-if="sources.length > streamsMax" class="warning">
+      Reading {{ streamsMax }} of {{ sources.length }} containers.
+    </p>
+    <p v-if="errors.size" class="warning selectable" role="status">
+      {{ counted(errors.size, 'log') }} cannot be read. {{ [...errors.values()][0] }}
+    </p>
+    <CommandHint v-if="command" wrap :command="command" />
+  </div>
+</template>
+
+<style scoped>
+.logs {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  gap: 6px;
+  min-height: 0;
+  padding: var(--space-2) var(--space-4);
+  font-size: var(--size-2);
+}
+.tools,
+label {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 2px var(--space-2);
+}
+label {
+  gap: 4px;
+}
+label input {
+  margin: 0;
+  accent-color: var(--accent);
+}
+.field {
+  flex: 1;
+  min-width: 0;
+}
+.summary {
+  margin-left: auto;
+}
+.warning {
+  color: var(--warning);
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,67 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useLab } from '../../../shared/stores/lab.ts'
+import { useTime } from '../../../shared/stores/time.ts'
+import { useToasts } from '../../../shared/stores/toasts.ts'
+import { call } from '../../../shared/bridge/bridge.ts'
+import { useLatest } from '../../../shared/bridge/stream.ts'
+import StateMark from '../../../shared/design/StateMark.vue'
+
+/** The port forwards of one object, or all of them. */
+const props = defineProps<{ only?: { readonly namespace: string; readonly object: string } }>()
+const [lab, time, toasts] = [useLab(), useTime(), useToasts()]
+const { value: all } = useLatest('forward.state', () => null)
+const forwards = computed(() =>
+  (all.value ?? []).filter(
+    ({ namespace, object }) => !props.only || (props.only.namespace === namespace && props.only.object === object),
+  ),
+)
+
+function open(event: Event, url: string): void {
+  if (lab.state?.host !== 'desktop') return
+  event.preventDefault()
+  call('lab.openExternal', { url }).catch((error: unknown) => toasts.failure('The browser did not open', error))
+}
+
+function stop(id: number): void {
+  call('forward.stop', { id }).catch((error: unknown) => toasts.failure('The port forward did not stop', error))
+}
+</script>
+
+<template>
+  <ul v-if="forwards.length && lab.connected" aria-label="Port forwards" aria-live="polite">
+    <li v-for="{ id, url, error, object, namespace, port } in forwards" :key="id">
+      <StateMark :mark="url ? 'running' : error ? 'failed' : 'pending'" :size="10" />
+      <p class="fact selectable">
+        <a v-if="url" :href="url" target="_blank" rel="noreferrer" @click="open($event, url)">{{ url }}</a>
+        <template v-else>{{ error ? 'Ended' : time.paused ? 'Starts when the clock resumes' : 'Starting' }}</template>
+        → {{ only ? port : `${object}:${port} in ${namespace}` }}
+        <span v-if="error" class="error">{{ error }}</span>
+      </p>
+      <button class="button" @click="stop(id)">{{ error ? 'Dismiss' : 'Stop' }}</button>
+    </li>
+  </ul>
+</template>
+
+<style scoped>
+ul {
+  flex: none;
+  max-height: 120px;
+  overflow: auto;
+}
+li {
+  display: grid;
+  grid-template-columns: 10px minmax(0, max-content) max-content;
+  align-items: center;
+  gap: 8px;
+  padding: 3px 3px 3px 0;
+  overflow-wrap: anywhere;
+}
+a {
+  text-decoration: underline;
+}
+.error {
+  display: block;
+  color: var(--danger);
+}
+</style>

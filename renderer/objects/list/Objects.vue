@@ -1,0 +1,296 @@
+<script setup lang="ts">
+import { Plus, Search } from '@lucide/vue'
+import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { everything, matchesSelector, nothing, parseSelector } from '../../../main/api/machinery/labels.ts'
+import { useCollection } from '../../shared/api/collection.ts'
+import { useDiscovery } from '../../shared/api/discovery.ts'
+import { cellPrinter } from '../../shared/api/kinds.ts'
+import { identityOf, referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { rowIdentity, type TableRow } from '../../shared/api/table.ts'
+import { useShortcuts } from '../../shared/design/keys.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { showRehearseMenu } from '../../shared/stores/rehearsal.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { buildCommand } from '../../shared/commands/build-command.ts'
+import Dashboard from '../../shared/design/Dashboard.vue'
+import DataTable from '../../shared/design/DataTable.vue'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import { counted } from '../../shared/format/number.ts'
+import CommandHint from '../../shared/components/CommandHint.vue'
+import { openNewManifest } from '../editor/new-manifest.ts'
+import ForwardList from '../inspector/ports/ForwardList.vue'
+import { isPast } from '../../shared/bridge/past.ts'
+import BulkActions from './BulkActions.vue'
+import KindList from './KindList.vue'
+import NamespaceFilter from './NamespaceFilter.vue'
+import { matchesRow, tableColumns } from './table-columns.ts'
+import { useRows } from './use-rows.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { ApiError } from '../../shared/api/client.ts'
+
+const cluster = useCluster()
+const lab = useLab()
+const discovery = useDiscovery()
+const navigation = useNavigation()
+const time = useTime()
+const labels = ref('')
+const checked = shallowRef<ReadonlySet<string>>(new Set())
+const search = ref('')
+const wide = ref(false)
+const searchBox = useTemplateRef('searchBox')
+const frame = useTemplateRef('frame')
+
+const name = computed(() => navigation.place.path[0] ?? 'pods')
+const resource = computed(() => discovery.named(name.value))
+const scope = computed(() => (lab.remote?.namespace ? [lab.remote.namespace] : navigation.namespaces))
+const namespaces = computed(() => (resource.value?.namespaced ? scope.value : []))
+const table = useRows(() => resource.value)
+const definitions = useCollection(() => discovery.named('customresourcedefinitions.apiextensions.k8s.io'))
+watch(definitions.items, () => discovery.refresh())
+
+const nowSecond = computed(() => Math.floor(time.now / 1_000) * 1_000)
+const printer = computed(() => resource.value && cellPrinter(resource.value.group, resource.value.kind))
+const columns = computed(() =>
+  tableColumns(table.columns.value, {
+    namespaced: resource.value?.namespaced === true && namespaces.value.length !== 1,
+    wide: wide.value,
+    now: () => nowSecond.value,
+    print: printer.value && ((column, row, now) => printer.value?.(column, row.object, now)),
+    health: (row) => cluster.health(row.object),
+  }),
+)
+const labelFilter = computed(() => {
+  try {
+    return { selector: labels.value ? parseSelector(labels.value) : everything }
+  } catch (error) {
+    return { selector: nothing, error: (error as Error).message }
+  }
+})
+const inNamespaces = computed(() => {
+  const wanted = new Set(namespaces.value)
+  return table.rows.value.filter((row) => wanted.size === 0 || wanted.has(row.object.metadata.namespace ?? ''))
+})
+const rows = computed<readonly TableRow[]>(() => {
+  const text = search.value.trim().toLowerCase()
+  const { selector } = labelFilter.value
+  return inNamespaces.value.filter(
+    (row) => matchesSelector(selector, row.object.metadata.labels) && (!text || matchesRow(row, text)),
+  )
+})
+/** Rows hidden by a filter are excluded from bulk actions. */
+const targets = computed(() => rows.value.filter((row) => checked.value.has(rowIdentity(row))).map((row) => row.object))
+const chosen = computed(() => {
+  if (!navigation.selection) return undefined
+  const row = table.rows.value.find(
+    (candidate) => candidate.object.metadata.name && navigation.isSelected(referenceOf(candidate)),
+  )
+  return row && rowIdentity(row)
+})
+const sentence = computed(() => {
+  if (!resource.value) return ''
+  const where = resource.value.namespaced ? ` in ${namespaces.value.join(', ') || 'all namespaces'}` : ''
+  const total = inNamespaces.value.length
+  return `${rows.value.length === total ? '' : `${rows.value.length} of `}${counted(total, 'object')}${where}`
+})
+const command = computed(() =>
+  (namespaces.value.length > 0 ? namespaces.value : [''])
+    .map((namespace) =>
+      buildCommand('kubectl get', [name.value], {
+        '-n': namespace,
+        '-A': resource.value?.namespaced && !namespace,
+        '-l': labels.value,
+        '-o': wide.value && 'wide',
+      }),
+    )
+    .join('; '),
+)
+const isRefused = computed(() => table.error.value instanceof ApiError && [403, 413].includes(table.error.value.code))
+const hasWide = computed(() => table.columns.value.some((column) => column.priority > 0))
+
+/** A Table row may carry only partial metadata, so the kind and group come from the resource. */
+function referenceOf(row: TableRow) {
+  return {
+    ...referenceTo(row.object),
+    kind: resource.value?.kind ?? row.object.kind,
+    group: resource.value?.group ?? '',
+  }
+}
+
+function keepChecked(objects: readonly ApiObject[]): void {
+  checked.value = new Set(objects.map(identityOf))
+  const focusIsHere = document.activeElement === document.body || frame.value?.contains(document.activeElement)
+  if (focusIsHere) frame.value?.querySelector<HTMLElement>('[role=grid]')?.focus()
+}
+
+watch(name, () => {
+  search.value = ''
+  checked.value = new Set()
+})
+useShortcuts(() => [{ keys: '/', description: 'Search', group: 'Tables and map', run: () => searchBox.value?.focus() }])
+</script>
+
+<template>
+  <div class="objects">
+    <KindList :chosen="name" @choose="(next) => navigation.go('objects', next)" />
+    <Dashboard :title="resource?.kind ?? name">
+      <template #badge
+        ><span v-if="resource" class="third fact badge">{{
+          resource.group ? `${resource.group}/${resource.version}` : resource.version
+        }}</span></template
+      >
+      <template v-if="!isRefused" #sentence>
+        {{ table.state.value === 'loading' && table.columns.value.length === 0 ? 'Reading' : sentence }}
+        <span v-if="table.state.value === 'stale'" class="stale"> · not live: trying to reach the server</span>
+      </template>
+      <template #tools>
+        <label v-if="hasWide" class="check"><input v-model="wide" type="checkbox" /> wide</label>
+        <button
+          v-if="resource?.verbs.includes('create') && !isPast && lab.can('write')"
+          class="button primary"
+          title="Opens a manifest for kubectl apply"
+          @click="openNewManifest(resource, namespaces[0])"
+        >
+          <Plus :size="13" />Create
+        </button>
+      </template>
+      <div class="filters">
+        <NamespaceFilter v-if="resource?.namespaced && !lab.remote?.namespace" v-model="navigation.namespaces" />
+        <input
+          v-model.trim="labels"
+          class="field"
+          type="search"
+          placeholder="Labels: app=web"
+          aria-label="Label selector"
+          :aria-invalid="!!labelFilter.error"
+          maxlength="2000"
+          spellcheck="false"
+        />
+        <label class="search">
+          <Search :size="13" aria-hidden="true" />
+          <input
+            ref="searchBox"
+            v-model="search"
+            class="field"
+            type="search"
+            placeholder="Search"
+            aria-label="Search in this table"
+            spellcheck="false"
+            @keydown.esc.stop="search ? (search = '') : searchBox?.blur()"
+          />
+        </label>
+      </div>
+      <section ref="frame" class="frame">
+        <EmptyState v-if="discovery.loaded && !resource" :title="`The server has no resource ${name}`"
+          >Choose a kind on the left. The list comes from API discovery.</EmptyState
+        >
+        <EmptyState v-else-if="table.error.value && rows.length === 0" title="The list could not be read"
+          ><span class="fact selectable">{{ table.error.value.message }}</span></EmptyState
+        >
+        <EmptyState
+          v-else-if="table.state.value === 'loading' && table.columns.value.length === 0"
+          title="Reading the list"
+          busy
+        />
+        <DataTable
+          v-else
+          :checked="lab.can('write') ? checked : undefined"
+          :label="`${resource?.kind ?? ''} objects`"
+          :columns="columns"
+          :rows="rows"
+          :row-key="rowIdentity"
+          :chosen="chosen"
+          @update:checked="checked = $event!"
+          @choose="(row) => navigation.selectObject(referenceOf(row))"
+          @menu="(row, event) => showRehearseMenu(event, referenceOf(row))"
+        >
+          <template #empty>
+            <EmptyState v-if="labelFilter.error" title="The label selector is not valid">{{
+              labelFilter.error
+            }}</EmptyState>
+            <EmptyState v-else-if="search || labels" title="Nothing matches"
+              >Change or clear the search and the label selector.</EmptyState
+            >
+            <EmptyState v-else-if="table.state.value === 'loading'" title="Reading the list" busy />
+            <EmptyState v-else :title="`No ${resource?.plural ?? 'objects'} here`"
+              >New objects appear here automatically.</EmptyState
+            >
+          </template>
+        </DataTable>
+        <BulkActions
+          v-if="resource && !isPast && lab.can('write')"
+          :resource="resource"
+          :objects="targets"
+          @done="keepChecked"
+        />
+      </section>
+      <ForwardList />
+      <CommandHint v-if="resource" :command="command" />
+    </Dashboard>
+  </div>
+</template>
+
+<style scoped>
+.objects {
+  display: grid;
+  grid-template-columns: 184px minmax(0, 1fr);
+  height: 100%;
+}
+@container main (max-width: 820px) {
+  .objects {
+    grid-template-columns: 140px minmax(0, 1fr);
+  }
+}
+.badge {
+  font-size: var(--size-2);
+  font-weight: 400;
+}
+.frame {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 0;
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius-large);
+  background: var(--depth-1);
+  overflow: hidden;
+}
+.filters {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  padding-top: 3px;
+}
+.filters > .field,
+.search {
+  flex: 1 1 120px;
+  min-width: 0;
+  max-width: 320px;
+}
+.search {
+  position: relative;
+}
+.search svg {
+  position: absolute;
+  top: 7px;
+  left: 8px;
+  color: var(--text-third);
+}
+.search input {
+  width: 100%;
+  padding-left: 26px;
+}
+.check {
+  display: flex;
+  align-items: center;
+  gap: 5px;
+  color: var(--text-second);
+  font-size: var(--size-2);
+}
+.check input {
+  accent-color: var(--accent);
+}
+.stale {
+  color: var(--warning);
+}
+</style>

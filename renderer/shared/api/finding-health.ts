@@ -1,0 +1,20 @@
+import type { Health } from '../../../main/api/kinds/kind.ts'
+
+/** The part of a diagnosis that decides an object's status mark. */
+export interface FindingSummary {
+  readonly reason: string
+  readonly warning?: boolean | undefined
+  /** Set if the cause lies in another object. */
+  readonly effect?: string | undefined
+}
+
+/** An object's own health, corrected by what Problems lists for it: an error is failed, and a warning is pending. */
+export function withFinding(own: Health, finding: FindingSummary | undefined): Health {
+  if (!finding || own.mark === 'terminating') return own
+  const isFailed = !finding.warning && (!finding.effect || own.mark === 'failed')
+  const looksWell = own.mark === 'running' || own.mark === 'completed'
+  return {
+    mark: isFailed ? 'failed' : 'pending',
+    sentence: looksWell ? (finding.effect ?? finding.reason).replaceAll('`', '') : own.sentence,
+  }
+}

@@ -1,0 +1,92 @@
+import { onScopeDispose, ref, shallowRef, watch, type Ref, type ShallowRef } from 'vue'
+import type { BridgeError } from '../../../preload/contract/bridge.ts'
+import type { ArgumentOf, EventOf, StreamName, Streams } from '../../../preload/contract/services.ts'
+import { usePageHidden } from './page-hidden.ts'
+import { bridge } from './bridge.ts'
+
+const retryMs = 700
+
+/**
+ * Streams that are closed while the page is hidden. They send even in an idle lab, and resend their full state on
+ * subscription.
+ */
+const pausedWhileHidden: ReadonlySet<StreamName> = new Set([
+  'time.state',
+  'time.timeline',
+  'observe.topic',
+  'observe.metrics',
+  'observe.traces',
+])
+
+/** Whether the error is transient, such as during a lab restart, rather than a rejection. */
+function isTransient(error: BridgeError): boolean {
+  return (error.code === 'unavailable' || error.code === 'disconnected') && (error.status?.code ?? 500) >= 500
+}
+
+/**
+ * Subscribes to a stream until the calling scope is disposed. Resubscribes when the port reopens, the lab restarts or
+ * the argument changes. An undefined argument pauses it.
+ */
+export function useEvents<N extends StreamName>(
+  name: N,
+  argument: () => ArgumentOf<Streams[N]> | undefined,
+  onEvent: (event: EventOf<Streams[N]>) => void,
+  options: { readonly onStart?: () => void; readonly onEnd?: (error?: BridgeError) => void } = {},
+): void {
+  let stop: (() => void) | undefined
+  const open = ref(false)
+  const attempt = ref(0)
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const ended = (error?: BridgeError): void => {
+    stop = undefined
+    options.onEnd?.(error)
+    if (error && isTransient(error)) timer = setTimeout(() => attempt.value++, retryMs)
+  }
+  const leave = bridge().onState((state) => (open.value = state === 'open'))
+  watch(
+    [() => JSON.stringify(argument()), open, attempt],
+    ([text, isOpen]) => {
+      clearTimeout(timer)
+      stop?.()
+      stop = undefined
+      options.onStart?.()
+      if (text === undefined || !isOpen) return
+      stop = bridge().listen(name, JSON.parse(text) as ArgumentOf<Streams[N]>, onEvent, ended)
+    },
+    { immediate: true, flush: 'sync' },
+  )
+  onScopeDispose(() => {
+    leave()
+    clearTimeout(timer)
+    stop?.()
+  })
+}
+
+export interface Latest<T> {
+  /** The newest event, kept while the port is closed or the page is hidden. */
+  readonly value: Readonly<ShallowRef<T | undefined>>
+  /** Why the stream ended, if it did. */
+  readonly ended: Readonly<Ref<BridgeError | true | undefined>>
+}
+
+/** Subscribes to a state stream and keeps its latest event. */
+export function useLatest<N extends StreamName>(
+  name: N,
+  argument: () => ArgumentOf<Streams[N]> | undefined,
+): Latest<EventOf<Streams[N]>> {
+  const value = shallowRef<EventOf<Streams[N]>>()
+  const ended = shallowRef<BridgeError | true>()
+  let argumentKey = ''
+  const hidden = usePageHidden()
+  const wanted = () => (hidden.value && pausedWhileHidden.has(name) ? undefined : argument())
+  useEvents(name, wanted, (event) => (value.value = event), {
+    onStart: () => {
+      ended.value = undefined
+      const next = JSON.stringify(argument()) ?? ''
+      if (next !== argumentKey) value.value = undefined
+      argumentKey = next
+    },
+    onEnd: (error) => (ended.value = error ?? true),
+  })
+  return { value, ended }
+}

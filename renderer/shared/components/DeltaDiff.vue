@@ -1,0 +1,39 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { ObjectDelta } from '../../../preload/contract/explain.ts'
+import { deltaLines } from './delta-lines.ts'
+
+const props = defineProps<{ delta: ObjectDelta }>()
+const linesMax = 300
+const lines = computed(() => deltaLines(props.delta))
+</script>
+
+<template>
+  <div class="diff fact">
+    <p
+      v-for="({ sign, text }, index) in lines.slice(0, linesMax)"
+      :key="index"
+      :data-sign="sign"
+      v-text="`${sign} ${text}`"
+    />
+    <p v-if="lines.length > linesMax">{{ lines.length - linesMax }} more lines</p>
+    <p v-if="lines.length === 0">No net change in the fields shown.</p>
+  </div>
+</template>
+
+<style scoped>
+.diff p {
+  padding: 0 8px 0 40px;
+  color: var(--text-second);
+  text-indent: -26px;
+  white-space: pre-wrap;
+}
+.diff [data-sign='+'] {
+  background: var(--added-quiet);
+  color: var(--added);
+}
+.diff [data-sign='-'] {
+  background: var(--danger-quiet);
+  color: var(--danger);
+}
+</style>

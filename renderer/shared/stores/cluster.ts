@@ -1,0 +1,71 @@
+import { defineStore } from 'pinia'
+import { computed } from 'vue'
+import type { ServiceSpec } from '../../../main/api/generated/types.ts'
+import type { Health } from '../../../main/api/kinds/kind.ts'
+import { useCore } from '../api/collection.ts'
+import { withFinding } from '../api/finding-health.ts'
+import { conditionsOf } from '../api/health.ts'
+import { cachedHealth } from '../api/kinds.ts'
+import type { ApiObject } from '../api/object.ts'
+import { selects } from '../api/workloads.ts'
+import { useFindings } from './findings.ts'
+import { useTime } from './time.ts'
+
+const isReady = (object: ApiObject): boolean =>
+  conditionsOf(object).some(({ type, status }) => type === 'Ready' && status === 'True')
+
+/** The watched nodes and pods, shared by the top bar, the map and other views. */
+export const useCluster = defineStore('cluster', () => {
+  const time = useTime()
+  const findings = useFindings()
+  const nodes = useCore('nodes')
+  const pods = useCore('pods')
+
+  const podsByNode = computed(() => {
+    const byNode = new Map<string, ApiObject[]>()
+    for (const pod of pods.items.value) {
+      const node = (pod.spec as { nodeName?: string } | undefined)?.nodeName ?? ''
+      const list = byNode.get(node)
+      if (list) list.push(pod)
+      else byNode.set(node, [pod])
+    }
+    return byNode
+  })
+  const readyNodes = computed(() => nodes.items.value.filter(isReady).length)
+
+  /** A Service has no status that says so. This is a symptom, so it also shows while diagnoses are hidden. */
+  const lacksEndpoints = (service: ApiObject): boolean => {
+    const { type, selector, publishNotReadyAddresses } = (service.spec ?? {}) as ServiceSpec
+    if (type === 'ExternalName' || Object.keys(selector ?? {}).length === 0 || pods.state.value !== 'live') return false
+    return !pods.items.value.some((pod) => selects(service, pod) && (publishNotReadyAddresses || isReady(pod)))
+  }
+
+  /**
+   * The source of every object's status mark. Unless `own` is given, the kind's health is recomputed when the object
+   * changes, not when the clock ticks.
+   */
+  const health = (object: ApiObject, own: Health = cachedHealth(object, time.moment())): Health => {
+    const isIdle =
+      object.kind === 'Service' && object.apiVersion === 'v1' && own.mark === 'running' && lacksEndpoints(object)
+    return withFinding(isIdle ? { mark: 'pending', sentence: 'No ready endpoints' } : own, findings.of(object))
+  }
+
+  return {
+    nodes: nodes.items,
+    pods: pods.items,
+    state: computed(() =>
+      nodes.state.value === 'live' && pods.state.value === 'live'
+        ? 'live'
+        : nodes.state.value === 'loading' || pods.state.value === 'loading'
+          ? 'loading'
+          : 'stale',
+    ),
+    error: computed(() => nodes.error.value ?? pods.error.value),
+    /** True if the node list is empty because the request failed. */
+    nodesUnknown: computed(() => nodes.error.value !== undefined && nodes.items.value.length === 0),
+    podsError: pods.error,
+    podsByNode,
+    readyNodes,
+    health,
+  }
+})

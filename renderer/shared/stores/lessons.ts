@@ -1,0 +1,53 @@
+import { defineStore } from 'pinia'
+import { computed, watch } from 'vue'
+import type { LessonSummary } from '../../../preload/contract/lessons.ts'
+import { useSettings } from './settings.ts'
+import { useToasts } from './toasts.ts'
+import { call } from '../bridge/bridge.ts'
+import { useLatest } from '../bridge/stream.ts'
+import { useDiagnosisVisibility, type DiagnosisMode } from './diagnosis-visibility.ts'
+import { randomSeed } from './seed.ts'
+
+/** The open lesson, if any. */
+export const useLesson = defineStore('lesson', () => {
+  const { value: state } = useLatest('lesson.state', () => null)
+  const toasts = useToasts()
+  const settings = useSettings()
+  const diagnosis = useDiagnosisVisibility()
+  watch(
+    [
+      (): DiagnosisMode => {
+        const lesson = state.value
+        return lesson && lesson.kind !== 'tour' && !lesson.completed ? 'on-request' : 'shown'
+      },
+      // Resets on each step, so that revealing one step's diagnosis does not reveal the next.
+      () => state.value?.pageIndex,
+    ],
+    ([mode]) => diagnosis.setMode(mode),
+  )
+  const attempt = (failure: string, action: Promise<unknown>): Promise<unknown> =>
+    action.catch((error: unknown) => toasts.failure(failure, error))
+  const open = (id: string, path?: string) => attempt('The lesson did not open', call('lesson.open', { id, path }))
+
+  return {
+    state,
+    /** A login opened during setup would miss what the lesson adds to ~/.bashrc. */
+    terminalAllowed: computed(() => state.value !== undefined && state.value?.phase !== 'starting'),
+    showWelcome: computed(() => state.value === null && settings.loaded && settings.all.welcomed !== true),
+    dismissWelcome: () => attempt('The choice was not saved', call('settings.set', { welcomed: true })),
+    /** Opens a lesson. `path` becomes the learner's study path. */
+    open,
+    openListed: ({ id, error }: LessonSummary, path?: string) =>
+      error ? toasts.failure('The lesson did not open', new Error(error)) : open(id, path),
+    openDrill: (seed: number = randomSeed()) => attempt('The drill did not open', call('lesson.openDrill', { seed })),
+    resume: (id: string) => attempt('The lesson did not continue', call('lesson.continue', { id })),
+    discard: (id: string) => attempt('The lesson was not discarded', call('lesson.discard', { id })),
+    removeCourse: (id: string) => attempt('The course was not removed', call('lesson.removeCourse', { id })),
+    restart: () => attempt('The lesson did not restart', call('lesson.restart', null)),
+    close: () => attempt('The lesson did not close', call('lesson.close', null)),
+    goTo: (pageIndex: number) => attempt('The page did not open', call('lesson.goTo', { pageIndex })),
+    check: () => attempt('The check did not run', call('lesson.check', { live: false })),
+    reveal: (help: 'hint' | 'solution') => attempt('The help did not open', call('lesson.reveal', { help })),
+    skipTime: (seconds: number) => attempt('The clock did not advance', call('lesson.skipTime', { seconds })),
+  }
+})

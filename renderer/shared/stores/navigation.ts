@@ -1,0 +1,90 @@
+import { defineStore } from 'pinia'
+import { computed, ref } from 'vue'
+import { viewDeclarations, type ViewName } from '../../../preload/contract/views.ts'
+import { sameReference, type ObjectReference } from '../api/object.ts'
+
+/** A route: a view and a path within it (`objects/deployments.apps`, `nodes/worker-1/runtime`). */
+export interface Place {
+  readonly view: ViewName
+  readonly path: readonly string[]
+}
+
+/** The object or process that the inspector shows. */
+export type Selection =
+  | { readonly type: 'object'; readonly reference: ObjectReference }
+  | { readonly type: 'process'; readonly processId: string }
+
+const historyMax = 50
+
+/**
+ * The current route and the inspector's selection. The route is mirrored in the URL hash, so that back and forward
+ * work.
+ */
+export const useNavigation = defineStore('navigation', () => {
+  const place = ref<Place>(placeOf(window.location.hash))
+  const history = ref<readonly Selection[]>([])
+  const index = ref(-1)
+  const namespaces = ref<string[]>([])
+  const selection = computed<Selection | undefined>(() => history.value[index.value])
+
+  window.addEventListener('hashchange', () => (place.value = placeOf(window.location.hash)))
+
+  const go = (view: ViewName, ...path: string[]): void => {
+    const next = hashOf({ view, path })
+    if (next === window.location.hash) return
+    window.location.hash = next
+    place.value = { view, path }
+  }
+  const select = (next: Selection): void => {
+    if (sameSelection(selection.value, next)) return
+    history.value = [...history.value.slice(Math.max(0, index.value + 2 - historyMax), index.value + 1), next]
+    index.value = history.value.length - 1
+  }
+
+  return {
+    place,
+    /** The namespaces that tables are limited to; none means all. */
+    namespaces,
+    selection,
+    go,
+    selectObject: (reference: ObjectReference) => select({ type: 'object', reference }),
+    selectProcess: (processId: string) => select({ type: 'process', processId }),
+    clear: () => (index.value = -1),
+    isSelected: (reference: ObjectReference) =>
+      selection.value?.type === 'object' && sameReference(selection.value.reference, reference),
+    canGoBack: computed(() => index.value > 0),
+    canGoForward: computed(() => index.value >= 0 && index.value < history.value.length - 1),
+    back: () => {
+      if (index.value > 0) index.value--
+    },
+    forward: () => {
+      if (index.value < history.value.length - 1) index.value++
+    },
+  }
+})
+
+export function placeOf(hash: string): Place {
+  const [view = '', ...path] = hash
+    .replace(/^#\/?/, '')
+    .split('/')
+    .map((part) => safeDecode(part))
+  const declared = viewDeclarations.find(({ name }) => name === view)
+  return declared ? { view: declared.name, path: path.filter((part) => part !== '') } : { view: 'map', path: [] }
+}
+
+export function hashOf(place: Place): string {
+  return `#/${[place.view, ...place.path].map(encodeURIComponent).join('/')}`
+}
+
+function safeDecode(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return ''
+  }
+}
+
+function sameSelection(a: Selection | undefined, b: Selection): boolean {
+  if (a?.type === 'object' && b.type === 'object') return sameReference(a.reference, b.reference)
+  return a?.type === 'process' && b.type === 'process' && a.processId === b.processId
+}

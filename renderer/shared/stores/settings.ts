@@ -1,0 +1,97 @@
+import { defineStore } from 'pinia'
+import { computed, ref, watch, watchEffect } from 'vue'
+import type { Settings } from '../../../preload/contract/settings.ts'
+import { call } from '../bridge/bridge.ts'
+import { useLatest } from '../bridge/stream.ts'
+import { reportFailure } from './report-failure.ts'
+
+const saveAfterMs = 400
+export const defaultHeights = { traffic: 172, terminal: 228 } as const
+
+/** The user's settings. Changes apply immediately, and the lab saves them shortly after. */
+export const useSettings = defineStore('settings', () => {
+  const { value: saved } = useLatest('settings.state', () => null)
+  const changes = ref<{ [K in keyof Settings]: Settings[K] | null }>({})
+  const all = computed<Settings>(() => ({ ...saved.value, ...(changes.value as Settings) }))
+  const systemDark = useMedia('(prefers-color-scheme: dark)')
+  const systemReduced = useMedia('(prefers-reduced-motion: reduce)')
+  const notSaved = reportFailure('Settings were not saved')
+  let timer: ReturnType<typeof setTimeout> | undefined
+
+  const set = (change: { [K in keyof Settings]: Settings[K] | null }): void => {
+    changes.value = { ...changes.value, ...change }
+    clearTimeout(timer)
+    // Only layout changes are debounced, because dragging produces many. Others are saved immediately, in case the user
+    // quits.
+    const delayMs = change.layout ? saveAfterMs : 0
+    timer = setTimeout(() => {
+      const sent = changes.value
+      call('settings.set', sent).then(() => {
+        if (changes.value === sent) changes.value = {}
+      }, notSaved)
+    }, delayMs)
+  }
+
+  const theme = computed<'dark' | 'light'>(() => {
+    const chosen = all.value.theme
+    return chosen === 'dark' || chosen === 'light' ? chosen : systemDark.value ? 'dark' : 'light'
+  })
+  const reducedMotion = computed(() =>
+    all.value.motion === 'full' ? false : all.value.motion === 'reduced' || systemReduced.value,
+  )
+  watchEffect(() => {
+    document.documentElement.dataset['theme'] = theme.value
+    document.documentElement.dataset['motion'] = reducedMotion.value ? 'reduced' : 'full'
+  })
+
+  /** A persisted layout value, such as a panel's size or open state. */
+  const layout = <T extends number | boolean | string>(key: string, initial: T) => {
+    const value = ref(initial) as { value: T }
+    watch(
+      () => saved.value?.layout?.[key],
+      (known) => {
+        if (typeof known === typeof initial && changes.value.layout?.[key] === undefined) value.value = known as T
+      },
+      { immediate: true },
+    )
+    return computed<T>({
+      get: () => value.value,
+      set: (next) => {
+        value.value = next
+        set({ layout: { ...saved.value?.layout, ...changes.value.layout, [key]: next } })
+      },
+    })
+  }
+
+  const savedTerminalOpen = layout<boolean>('terminalOpen', true)
+  const unsavedTerminalOpen = ref<boolean>()
+
+  return {
+    all,
+    loaded: computed(() => saved.value !== undefined),
+    theme,
+    reducedMotion,
+    set,
+    railOpen: layout<boolean>('railOpen', true),
+    inspectorWidth: layout<number>('inspectorWidth', 372),
+    examTaskWidth: layout<number>('examTaskWidth', 400),
+    lessonWidth: layout<number>('lessonWidth', 360),
+    terminalOpen: computed({
+      get: () => unsavedTerminalOpen.value ?? savedTerminalOpen.value,
+      set: (open) => ((unsavedTerminalOpen.value === undefined ? savedTerminalOpen : unsavedTerminalOpen).value = open),
+    }),
+    /** Opens the terminal, and stops saving its open state until the next lab switch. */
+    openTerminalTemporarily: () => void (unsavedTerminalOpen.value = true),
+    overviewOpen: layout<boolean>('overviewOpen', true),
+    trafficOpen: layout<boolean>('trafficOpen', true),
+    trafficHeight: layout<number>('trafficHeight', defaultHeights.traffic),
+    terminalHeight: layout<number>('terminalHeight', defaultHeights.terminal),
+  }
+})
+
+function useMedia(query: string) {
+  const media = window.matchMedia(query)
+  const matches = ref(media.matches)
+  media.addEventListener('change', (event) => (matches.value = event.matches))
+  return matches
+}

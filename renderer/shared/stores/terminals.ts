@@ -1,0 +1,212 @@
+import { defineStore } from 'pinia'
+import { computed, ref, shallowRef, watch, watchEffect } from 'vue'
+import { BridgeError } from '../../../preload/contract/bridge.ts'
+import type { TerminalSession, TerminalTarget } from '../../../preload/contract/terminal.ts'
+import { call } from '../bridge/bridge.ts'
+import { hashOf, useNavigation } from './navigation.ts'
+import { reportFailure } from './report-failure.ts'
+import { useSettings } from './settings.ts'
+import { loadLayout, saveLayout } from './terminal-layout.ts'
+import { useToasts } from './toasts.ts'
+
+/** A login on the first control-plane node. */
+export const defaultTarget: TerminalTarget = { kind: 'node', machine: '' }
+const panesMax = 4
+/** After Ctrl-C, a program such as `watch` gets this long to leave the screen. */
+const interruptWaitsMs = [100, 300, 600]
+
+/** Panes side by side. All have one target, so a tab is never part host and part simulation. */
+export interface TerminalTab {
+  readonly id: string
+  readonly panes: [TerminalSession, ...TerminalSession[]]
+}
+
+export const isHost = (session: TerminalSession): boolean => session.target.kind === 'shell'
+export const labelOf = (session: TerminalSession): string => (isHost(session) ? 'This computer' : session.title)
+
+/** The open terminals, as tabs. Sessions run in the lab, so a reloaded window can reattach to them. */
+export const useTerminals = defineStore('terminals', () => {
+  const settings = useSettings()
+  const toasts = useToasts()
+  const layout = loadLayout()
+  const sessions = shallowRef<readonly TerminalSession[]>([])
+  const activeId = ref(layout.activeId)
+  const tabOf = ref(layout.tabOf)
+  const exited = ref(new Set<string>())
+  /** Incremented to request keyboard focus for the terminal. */
+  const focusRequests = ref(0)
+  /** The user moves through the window by keyboard, so single keys are shortcuts and not text for the terminal. */
+  const isLeft = ref(false)
+  /** The sessions with text that has been typed but not entered. */
+  const midLine = ref(new Set<string>())
+  let size = { columns: 100, rows: 14 }
+  watchEffect(() => saveLayout({ tabOf: tabOf.value, activeId: activeId.value }))
+
+  const tabs = computed(() => {
+    const byId = new Map<string, TerminalTab>()
+    for (const session of sessions.value) {
+      const id = tabOf.value[session.id] ?? session.id
+      const key = `${id} ${session.target.kind}`
+      if (byId.has(key)) byId.get(key)!.panes.push(session)
+      else byId.set(key, { id, panes: [session] })
+    }
+    return [...byId.values()]
+  })
+  const activeTab = computed(() => tabs.value.find(({ panes }) => panes.some(({ id }) => id === activeId.value)))
+  const canSplit = computed(() => (activeTab.value?.panes.length ?? panesMax) < panesMax)
+
+  const focus = (): void => {
+    settings.terminalOpen = true
+    focusRequests.value++
+  }
+
+  const maximised = ref(false)
+  /** A maximised terminal takes the place of the main view and the inspector. */
+  const setMaximised = (next: boolean): void => {
+    maximised.value = next
+    if (next || settings.terminalOpen) focus()
+  }
+  // Any navigation restores the terminal, even to the view that it currently covers.
+  const navigation = useNavigation()
+  navigation.$onAction(({ name }) => {
+    if (name === 'go' || name === 'selectObject' || name === 'selectProcess') maximised.value = false
+  })
+  watch(
+    () => navigation.place,
+    (place, before) => hashOf(place) === hashOf(before) || (maximised.value = false),
+    { flush: 'sync' },
+  )
+  watch(
+    () => settings.terminalOpen,
+    (open) => open || (maximised.value = false),
+  )
+
+  const open = async (target: TerminalTarget, tab?: string): Promise<TerminalSession | undefined> => {
+    try {
+      const session = await call('terminal.open', { target, ...size })
+      tabOf.value[session.id] = tab ?? session.id
+      exited.value.delete(session.id)
+      sessions.value = [...sessions.value.filter((other) => other.id !== session.id), session]
+      activeId.value = session.id
+      return session
+    } catch (error) {
+      toasts.failure('No terminal could be opened', error)
+      return undefined
+    }
+  }
+
+  const close = async (id: string): Promise<void> => {
+    const index = sessions.value.findIndex((session) => session.id === id)
+    const sibling = activeTab.value?.panes.find((session) => session.id !== id)
+    sessions.value = sessions.value.filter((session) => session.id !== id)
+    delete tabOf.value[id]
+    if (activeId.value === id) {
+      activeId.value = (sibling ?? sessions.value[index] ?? sessions.value[index - 1])?.id ?? ''
+    }
+    await call('terminal.close', { id }).catch(reportFailure('The terminal did not close', 'not-found'))
+  }
+
+  const load = async (): Promise<void> => {
+    const listed = await call('terminal.list', null).catch(reportFailure('The terminals were not listed'))
+    sessions.value = [...(listed ?? [])]
+    if (sessions.value.length === 0) await open(defaultTarget)
+    else if (!activeTab.value) activeId.value = sessions.value[0]!.id
+  }
+  let loading: Promise<void> | undefined
+  /** Reattaches to the lab's sessions, or opens the default tab if there are none. */
+  const restore = (): Promise<void> => (loading ??= load().finally(() => (loading = undefined)))
+
+  const openAndFocus = async (target: TerminalTarget, tab?: string): Promise<void> => {
+    if (await open(target, tab)) focus()
+  }
+
+  const refuse = (error: unknown): void => void toasts.failure('The command was not sent to the terminal', error)
+
+  const write = async (id: string, data: string, isCommand = false): Promise<void> => {
+    if (['\r', '\x03', '\x15'].includes(data.slice(-1))) midLine.value.delete(id)
+    else midLine.value.add(id)
+    await call('terminal.write', { id, data, ...(isCommand && { isCommand }) })
+  }
+
+  const notTyped = reportFailure('The terminal is not responding', 'not-found', 'unsupported')
+  /** Gives the active terminal keys that were typed elsewhere, and the focus for those that follow. */
+  const forward = (data: string): void => {
+    focus()
+    const deliver = (): void => {
+      if (activeTab.value && !exited.value.has(activeId.value)) write(activeId.value, data).catch(notTyped)
+    }
+    if (activeTab.value && !loading) deliver()
+    else void restore().then(deliver)
+  }
+
+  /** Writes to a control-plane login, never the host's shell. */
+  const send = async (data: string, interrupt = false): Promise<void> => {
+    if (sessions.value.length === 0) await restore()
+    const logins = sessions.value.filter(
+      ({ id, target }) => target.kind === 'node' && target.machine === '' && !exited.value.has(id),
+    )
+    const login = logins.find(({ id }) => id === activeId.value) ?? logins[0] ?? (await open(defaultTarget))
+    if (!login) return
+    activeId.value = login.id
+    focus()
+    if (interrupt) await write(login.id, '\x03').catch(refuse)
+    const waitsMs = interrupt ? [...interruptWaitsMs] : []
+    for (;;) {
+      try {
+        return await write(login.id, data, true)
+      } catch (error) {
+        const waitMs = error instanceof BridgeError && error.code === 'unavailable' ? waitsMs.shift() : undefined
+        if (waitMs === undefined) return refuse(error)
+        await new Promise((resolve) => setTimeout(resolve, waitMs))
+      }
+    }
+  }
+
+  /** Types a command. The user presses Enter. */
+  const type = async (command: string): Promise<void> =>
+    /\p{Cc}/u.test(command) ? refuse(new Error('It contains control characters.')) : send(command)
+
+  /** Runs lines of a lesson, after Ctrl-C if `interrupt` is set. */
+  const run = async (lines: string, interrupt: boolean): Promise<void> => {
+    // Replaces control characters, because a tab would trigger completion.
+    await send(`${lines.replace(/[^\P{Cc}\n]/gu, ' ').replaceAll('\n', '\r')}\r`, interrupt)
+  }
+
+  return {
+    sessions,
+    tabs,
+    activeId,
+    activeTab,
+    canSplit,
+    exited,
+    focusRequests,
+    focus,
+    isLeft,
+    isMidLine: computed(() => midLine.value.has(activeId.value)),
+    write,
+    forward,
+    maximised: computed(() => maximised.value),
+    setMaximised,
+    /** Restores a maximised terminal without giving it the focus. */
+    uncover: () => void (maximised.value = false),
+    open,
+    openAndFocus,
+    close,
+    restore,
+    type,
+    run,
+    markExited: (id: string) => exited.value.add(id),
+    setSize: (columns: number, rows: number) => (size = { columns, rows }),
+    split: async (): Promise<void> => {
+      const tab = activeTab.value
+      if (tab && canSplit.value) await openAndFocus(tab.panes[0].target, tab.id)
+    },
+    /** Replaces an ended session with a new one in the same tab. */
+    reopen: async ({ id, target }: TerminalSession): Promise<void> => {
+      if (!exited.value.delete(id)) return
+      if (await open(target, tabOf.value[id] ?? id)) await close(id)
+      else exited.value.add(id)
+      focus()
+    },
+  }
+})

@@ -1,0 +1,100 @@
+import { defineStore } from 'pinia'
+import { computed, onScopeDispose, ref, watch } from 'vue'
+import type { TimeState } from '../../../preload/contract/time.ts'
+import { call } from '../bridge/bridge.ts'
+import { useLatest } from '../bridge/stream.ts'
+import { viewedAt } from '../bridge/past.ts'
+import { usePageHidden } from '../bridge/page-hidden.ts'
+import { useToasts } from './toasts.ts'
+
+/** The speed presets; 0 is maximum speed. */
+export const speeds: readonly number[] = [0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 0]
+
+export function speedText(speed: number): string {
+  return speed === 0 ? 'max' : `${speed}×`
+}
+
+const tickMs = 200
+
+/** The lab's clock, extrapolated between the lab's updates so that it advances smoothly. */
+export const useTime = defineStore('time', () => {
+  const toasts = useToasts()
+  const { value: state } = useLatest('time.state', () => null)
+  const now = ref(0)
+  const speed = computed(() => state.value?.speed ?? 1)
+  const paused = computed(() => state.value?.paused ?? false)
+  const shown = computed(() => viewedAt.value ?? now.value)
+  let receivedAt = 0
+  let plainNow = 0
+  watch(shown, (next) => (plainNow = next), { flush: 'sync' })
+
+  watch(
+    state,
+    (next) => {
+      if (!next) return
+      receivedAt = performance.now()
+      // An update within the displayed second needs no redraw, and a late update must not move the clock backwards.
+      const secondsAhead = Math.floor(now.value / 1_000) - Math.floor(next.now / 1_000)
+      const isShown = !next.paused && next.speed === 1 && (secondsAhead === 0 || secondsAhead === 1)
+      if (!isShown) now.value = next.now
+    },
+    { flush: 'sync' },
+  )
+  const hidden = usePageHidden()
+  const running = computed(() => state.value !== undefined && !paused.value && speed.value > 0 && !hidden.value)
+  const estimate = (aheadMaxMs = 2_000): number =>
+    (state.value?.now ?? 0) + Math.min(performance.now() - receivedAt, aheadMaxMs) * speed.value
+  /** Wall ms until the clock shows its next second, and at least `minMs`. */
+  const untilNextSecond = (minMs: number): number => {
+    const period = 1_000 / speed.value
+    const wait = (1_000 - (estimate() % 1_000)) / speed.value + 2
+    return wait + Math.max(0, Math.ceil((minMs - wait) / period)) * period
+  }
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const schedule = (): void => {
+    clearTimeout(timer)
+    if (!running.value) return
+    timer = setTimeout(() => ((now.value = estimate()), schedule()), untilNextSecond(tickMs))
+  }
+  watch([running, speed], schedule)
+  // When the page becomes visible, changed objects are evaluated before the lab's next time update, so estimate the
+  // time.
+  watch(hidden, () => running.value && (now.value = estimate(Infinity)), { flush: 'sync' })
+  onScopeDispose(() => clearTimeout(timer))
+
+  const send = (what: Promise<TimeState>): Promise<void> =>
+    what.then(
+      () => {},
+      (error: Error) => toasts.failure('The clock could not be changed', error),
+    )
+
+  return {
+    state,
+    /** Virtual ms. Updated each second, and when the lab reports the time. */
+    present: now,
+    /** The instant that the window shows: the present, or one on the timeline. */
+    now: shown,
+    /** Like `now`, but not reactive. */
+    moment: (): number => plainNow,
+    /** Wall ms until the next once-a-second update. Aligned with the clock's tick, so that both share a frame. */
+    untilBeat: (): number => (running.value && speed.value === 1 ? untilNextSecond(500) : 1_000),
+    epoch: computed(() => state.value?.epoch ?? 0),
+    speed,
+    paused,
+    known: computed(() => state.value !== undefined),
+    behindMs: computed(() => state.value?.behindMs ?? 0),
+    toggle: () => send(paused.value ? call('time.resume', null) : call('time.pause', null)),
+    /** Pauses the clock first if it is running. */
+    step: async (by: { events: number } | { durationMs: number }) => {
+      if (!paused.value) await send(call('time.pause', null))
+      await send(call('time.step', by))
+    },
+    setSpeed: (next: number) => send(call('time.setSpeed', { speed: next })),
+    /** Selects the next slower (-1) or faster (1) speed preset. */
+    shift: (by: number) => {
+      const index = speeds.indexOf(speed.value)
+      const next = speeds[Math.min(speeds.length - 1, Math.max(0, (index < 0 ? speeds.indexOf(1) : index) + by))]
+      return next === undefined ? Promise.resolve() : send(call('time.setSpeed', { speed: next }))
+    },
+  }
+})

@@ -1,0 +1,35 @@
+import { defineStore } from 'pinia'
+import { computed } from 'vue'
+import type { Node, Pod } from '../../../main/api/generated/types.ts'
+import { compareVersions } from '../../../main/api/machinery/releases.ts'
+import { useCluster } from './cluster.ts'
+import { componentVersions, type ComponentVersion } from './version-skew.ts'
+
+const isSame = (one: ComponentVersion, other: ComponentVersion | undefined): boolean =>
+  one.component === other?.component &&
+  one.node === other.node &&
+  one.version === other.version &&
+  one.reason === other.reason
+
+/** The version of each component, and its skew. */
+export const useVersions = defineStore('versions', () => {
+  const cluster = useCluster()
+  // Keeps its value while no version changes, so that a pod's update does not redraw every card.
+  const all = computed<readonly ComponentVersion[]>((previous) => {
+    const next = componentVersions(cluster.nodes as readonly Node[], cluster.pods as readonly Pod[])
+    return previous?.length === next.length && next.every((each, at) => isSame(each, previous[at])) ? previous : next
+  })
+  const byId = computed(() => new Map(all.value.map((each) => [`${each.component}@${each.node}`, each])))
+  return {
+    all,
+    of: (component: string, node: string): ComponentVersion | undefined => byId.value.get(`${component}@${node}`),
+    /** The distinct versions of Kubernetes, oldest first. */
+    range: computed(() =>
+      [...new Set(all.value.filter(({ component }) => component !== 'etcd').map(({ version }) => version))].sort(
+        compareVersions,
+      ),
+    ),
+    isMixed: computed(() => all.value.some(({ skew }) => skew !== undefined)),
+    isUnsupported: computed(() => all.value.some(({ skew }) => skew === 'unsupported')),
+  }
+})

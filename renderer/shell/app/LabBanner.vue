@@ -1,0 +1,77 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import CommandHint from '../../shared/components/CommandHint.vue'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { restartLab } from './restart-lab.ts'
+
+/** A banner for problems of a running lab. Unlike ConnectionNotice, it does not cover the view. */
+const lab = useLab()
+const cluster = useCluster()
+const lesson = useLesson()
+const state = computed(() => (lab.connected ? lab.state : undefined))
+const dismissed = ref<string[]>([])
+const warnings = computed(() => state.value?.warnings?.filter((warning) => !dismissed.value.includes(warning)))
+</script>
+
+<template>
+  <div v-if="state?.unresponsive" class="banner" role="alert">
+    <p><strong>The cluster is not responding.</strong> It is stopped if it does not recover within a minute.</p>
+    <button v-if="!state.ephemeral" class="button" @click="restartLab('lab.safeStart')">
+      Restart with workloads stopped
+    </button>
+  </div>
+  <div v-else-if="state?.blocked" class="banner" role="alert">
+    <p>
+      <strong>The lab cannot save its changes.</strong> Commands continue once it can.<br />
+      <span class="fact selectable">{{ state.blocked }}</span>
+    </p>
+  </div>
+  <!-- A continued lesson starts with its fault, which the learner has to find. -->
+  <div v-else-if="state?.phase === 'degraded' && lesson.state === null" class="banner" role="alert">
+    <p>
+      <strong>The lab is degraded.</strong> Repair it in the terminal, or reset it in Settings.<br />
+      <span class="fact selectable">{{ state.cause }}</span>
+    </p>
+  </div>
+  <div v-else-if="state?.safe && state.phase === 'ready'" class="banner" role="status">
+    <p><strong>Safe start: workloads are stopped.</strong> Delete or fix what caused the problem, then restart.</p>
+    <button class="button" @click="restartLab('lab.restart')">Restart normally</button>
+  </div>
+  <div
+    v-else-if="state?.initCommand && state.phase === 'ready' && cluster.nodes.length === 0 && !lesson.state"
+    class="banner install"
+    role="status"
+  >
+    <strong>There is no cluster yet. Create one:</strong>
+    <CommandHint :command="state.initCommand" wrap />
+  </div>
+  <div v-for="warning in warnings" :key="warning" class="banner" role="alert">
+    <p class="selectable">{{ warning }}</p>
+    <button class="button" @click="dismissed.push(warning)">Dismiss</button>
+  </div>
+</template>
+
+<style scoped>
+.banner {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--space-4);
+  padding: var(--space-2) var(--space-4);
+  border-bottom: 1px solid var(--hairline-strong);
+  background: color-mix(in srgb, var(--warning) 14%, var(--depth-1));
+}
+.install {
+  flex-wrap: wrap;
+  row-gap: 0;
+}
+.install > * {
+  max-width: 100%;
+}
+p {
+  flex: 1;
+  overflow-wrap: anywhere;
+}
+</style>

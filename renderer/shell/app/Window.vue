@@ -1,0 +1,246 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watchEffect } from 'vue'
+import { useDiscovery } from '../../shared/api/discovery.ts'
+import BranchBar from '../../experiments/branch/BranchBar.vue'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import DownloadPrompt from '../downloads/DownloadPrompt.vue'
+import ResumeBanner from '../../learning/exam/ResumeBanner.vue'
+import ContinueBanner from '../../learning/lessons/ContinueBanner.vue'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { useReplay } from '../../experiments/rehearsal/replay-store.ts'
+import { rehearseMenu } from '../../shared/stores/rehearsal.ts'
+import Welcome from '../../learning/lessons/Welcome.vue'
+import TimeBanner from '../timeline/TimeBanner.vue'
+import { useTraffic } from '../../experiments/traffic/store.ts'
+import LabBanner from './LabBanner.vue'
+import ConnectionNotice from './ConnectionNotice.vue'
+import { useShortcuts } from '../../shared/design/keys.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import Rail from './Rail.vue'
+import { defaultHeights, useSettings } from '../../shared/stores/settings.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+import { windowShortcuts } from './shortcuts.ts'
+import Splitter from '../../shared/design/Splitter.vue'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+import { useTyping } from '../terminal/typing.ts'
+import Toasts from '../../shared/components/Toasts.vue'
+import TopBar from './TopBar.vue'
+import { availableViews, views } from './views.ts'
+import SettingWarnings from './SettingWarnings.vue'
+
+const Inspector = defineAsyncComponent(() => import('../../objects/inspector/Inspector.vue'))
+const TerminalPanel = defineAsyncComponent(() => import('../terminal/TerminalPanel.vue'))
+const LessonPanel = defineAsyncComponent(() => import('../../learning/lessons/LessonPanel.vue'))
+const loadPalette = () => import('./CommandPalette.vue')
+const CommandPalette = defineAsyncComponent(loadPalette)
+const LabsDialog = defineAsyncComponent(() => import('../labs/LabsDialog.vue'))
+const ConnectDialog = defineAsyncComponent(() => import('../remote/ConnectDialog.vue'))
+const RemoteBanner = defineAsyncComponent(() => import('../remote/RemoteBanner.vue'))
+const TrafficStrip = defineAsyncComponent(() => import('../../experiments/traffic/TrafficStrip.vue'))
+const TrafficDialog = defineAsyncComponent(() => import('../../experiments/traffic/TrafficDialog.vue'))
+const RehearseDialog = defineAsyncComponent(() => import('../../experiments/rehearsal/RehearseDialog.vue'))
+const RehearseMenu = defineAsyncComponent(() => import('../../experiments/rehearsal/RehearseMenu.vue'))
+const ReplayBar = defineAsyncComponent(() => import('../../experiments/rehearsal/ReplayBar.vue'))
+const NotesDialog = defineAsyncComponent(() => import('./NotesDialog.vue'))
+const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
+
+const navigation = useNavigation()
+const settings = useSettings()
+const lab = useLab()
+const lesson = useLesson()
+const branches = useBranches()
+const terminals = useTerminals()
+const traffic = useTraffic()
+const replay = useReplay()
+useDiscovery()
+/** An open overlay handles its own keys: Escape closes the overlay, not the inspector. */
+useShortcuts(() => (overlay.value ? windowShortcuts().filter((shortcut) => shortcut.always) : windowShortcuts()))
+
+const hasTerminal = computed(() => settings.terminalOpen && lab.state !== undefined && lab.can('terminal'))
+useTyping({
+  shortcuts: windowShortcuts,
+  terminal: () => {
+    if (!lab.state || !lab.can('terminal') || !lesson.terminalAllowed) return 'none'
+    return settings.terminalOpen ? 'shown' : 'hidden'
+  },
+})
+/** When the lab is down, the main view shows recovery actions, which the terminal must not cover. */
+const labIsDown = computed(() => !lab.connected || lab.state?.phase === 'failed' || lab.state?.phase === 'stopped')
+const maximised = computed(() => hasTerminal.value && terminals.maximised && !labIsDown.value)
+/**
+ * In a short window, the traffic strip and the terminal give way until the view has this height, at which the map is
+ * near its full size. Dragging either above its default height takes the difference from the view.
+ */
+const viewHeight = computed(() => {
+  const overTerminal = Math.max(0, settings.terminalHeight - defaultHeights.terminal)
+  const overTraffic = traffic.exists ? Math.max(0, settings.trafficHeight - defaultHeights.traffic) : 0
+  return Math.max(200, 350 - overTerminal - overTraffic)
+})
+const view = computed(() => availableViews().find((candidate) => candidate.name === navigation.place.view) ?? views[0]!)
+watchEffect(
+  () => (document.title = `${view.value.title} · ${lab.remote ? `${lab.remote.context} (real cluster) · ` : ''}Orrery`),
+)
+// `orrery connect` opens this URL.
+if (location.hash === '#/connect') {
+  navigation.go('map')
+  overlay.value = 'connect'
+}
+/** Background work waits this long, so that it does not compete with the first view. */
+const backgroundAfterMs = 1_200
+const isSettled = ref(false)
+let settleTimer: ReturnType<typeof setTimeout> | undefined
+onMounted(() => {
+  settleTimer = setTimeout(() => {
+    isSettled.value = true
+    // The user types as soon as the palette opens.
+    void loadPalette()
+  }, backgroundAfterMs)
+})
+onBeforeUnmount(() => clearTimeout(settleTimer))
+</script>
+
+<template>
+  <div class="window" :class="{ real: lab.remote, writable: lab.remote?.writable }">
+    <a class="skip" href="#main" @click.prevent="($refs['main'] as HTMLElement).focus()">Skip to the main view</a>
+    <TopBar />
+    <div class="below">
+      <Rail :current="view.name" :counts-problems="isSettled || view.name === 'problems'" />
+      <div class="stage">
+        <RemoteBanner v-if="lab.remote" :remote="lab.remote" />
+        <Welcome v-else-if="lesson.showWelcome && !replay.exists" />
+        <ContinueBanner />
+        <ResumeBanner v-if="lab.state && !lab.remote && lesson.state === null && !replay.exists && !branches.branch" />
+        <ReplayBar v-if="replay.exists" />
+        <BranchBar />
+        <LabBanner />
+        <SettingWarnings />
+        <TimeBanner />
+        <div v-show="!maximised" class="upper" :style="{ flexBasis: `${viewHeight}px` }">
+          <main id="main" ref="main" tabindex="-1" :aria-label="view.title">
+            <EmptyState
+              v-if="lab.remote && !lab.remote.version && view.name !== 'manual'"
+              :title="`Not connected to ${lab.remote.context} yet`"
+              :busy="lab.remote.status === 'connecting'"
+              >{{ lab.remote.server }}</EmptyState
+            >
+            <component :is="(lab.remote && view.remote) || view.component" v-else :key="view.name" />
+            <ConnectionNotice v-if="view.name !== 'manual'" />
+          </main>
+          <aside v-if="navigation.selection" :style="{ width: `${settings.inspectorWidth}px` }" aria-label="Inspector">
+            <Splitter
+              v-model="settings.inspectorWidth"
+              label="Width of the inspector"
+              side="right"
+              :min="300"
+              :max="720"
+            />
+            <Inspector />
+          </aside>
+        </div>
+        <TrafficStrip v-if="traffic.exists" />
+        <DownloadPrompt />
+        <section
+          v-if="hasTerminal"
+          class="terminal"
+          :class="{ maximised }"
+          :style="{ height: `${settings.terminalHeight}px`, minHeight: `${Math.min(settings.terminalHeight, 168)}px` }"
+          aria-label="Terminal"
+        >
+          <Splitter
+            v-if="!maximised"
+            v-model="settings.terminalHeight"
+            label="Height of the terminal"
+            side="bottom"
+            :min="96"
+            :max="640"
+          />
+          <TerminalPanel v-if="lesson.terminalAllowed" />
+          <EmptyState v-else-if="maximised" title="Setting up the cluster" busy />
+        </section>
+        <Toasts />
+      </div>
+      <LessonPanel v-if="lesson.state && !lesson.state.exam" :state="lesson.state" />
+    </div>
+    <CommandPalette v-if="overlay === 'palette'" @close="overlay = undefined" />
+    <LabsDialog v-if="overlay === 'labs'" @close="overlay = undefined" />
+    <ConnectDialog v-if="overlay === 'connect'" />
+    <TrafficDialog v-if="overlay === 'traffic'" />
+    <RehearseDialog v-if="overlay === 'rehearse'" />
+    <RehearseMenu v-if="rehearseMenu" :key="`${rehearseMenu.x},${rehearseMenu.y}`" v-bind="rehearseMenu" />
+    <NotesDialog v-if="overlay === 'notes'" @close="overlay = undefined" />
+    <ShortcutList v-if="overlay === 'shortcuts'" @close="overlay = undefined" />
+  </div>
+</template>
+
+<style scoped>
+.window {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+.real {
+  --frame: var(--real-cluster);
+  border: 3px solid var(--frame);
+}
+.writable {
+  --frame: var(--danger);
+}
+.skip {
+  position: absolute;
+  z-index: 50;
+  top: 6px;
+  left: 6px;
+  padding: 6px 10px;
+  border-radius: var(--radius);
+  background: var(--depth-2);
+  transform: translateY(-60px);
+}
+.skip:focus-visible {
+  transform: none;
+}
+.below {
+  display: flex;
+  flex: 1;
+  min-height: 0;
+}
+/* Positions the toasts, which must not cover a lesson's checks and buttons. */
+.stage {
+  position: relative;
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-width: 0;
+}
+.upper {
+  display: flex;
+  flex: 1;
+  min-height: 0;
+}
+main {
+  position: relative;
+  flex: 1;
+  min-width: 0;
+  min-height: 0;
+  outline: none !important;
+  container: main / size;
+}
+aside {
+  position: relative;
+  flex: none;
+  max-width: max(300px, 100% - 470px);
+  min-height: 0;
+  background: var(--depth-1);
+}
+.terminal {
+  position: relative;
+  flex: 0 1000 auto;
+  max-height: 70%;
+  background: var(--depth-1);
+}
+.maximised {
+  flex: 1;
+  max-height: none;
+}
+</style>

@@ -1,0 +1,140 @@
+import { afterEach, describe, expect, it } from 'vitest'
+import { settle, show, withLab } from '../../testing/mount.ts'
+import { keyOf, keyText } from '../../shared/design/keys.ts'
+import { hashOf, placeOf, useNavigation } from '../../shared/stores/navigation.ts'
+import { matchScore } from './palette-entries.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+import { speedText, useTime } from '../../shared/stores/time.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import TopBar from './TopBar.vue'
+
+afterEach(() => (document.body.innerHTML = ''))
+
+describe('routes', () => {
+  it('round-trip through the URL hash', () => {
+    for (const place of [
+      { view: 'objects', path: ['deployments.apps'] },
+      { view: 'nodes', path: ['worker-1', 'runtime'] },
+      { view: 'network', path: ['a b', 'c/d'] },
+    ] as const)
+      expect(placeOf(hashOf(place))).toEqual(place)
+  })
+  it('fall back to the map', () => {
+    for (const hash of ['', '#/', '#/nothing/here', '#/%E0%A4%A'])
+      expect(placeOf(hash)).toEqual({ view: 'map', path: [] })
+  })
+})
+
+it("navigates back and forward through the inspector's history", () => {
+  withLab()
+  const navigation = useNavigation()
+  const pod = (name: string) => ({ group: '', kind: 'Pod', namespace: 'default', name })
+  navigation.selectObject(pod('a'))
+  navigation.selectObject(pod('a'))
+  navigation.selectObject(pod('b'))
+  navigation.selectProcess('etcd@controlplane')
+  navigation.back()
+  navigation.back()
+  expect(navigation.isSelected(pod('a'))).toBe(true)
+  expect(navigation.canGoBack).toBe(false)
+  navigation.forward()
+  navigation.selectObject(pod('c'))
+  expect(navigation.canGoForward).toBe(false)
+  navigation.clear()
+  expect(navigation.selection).toBeUndefined()
+})
+
+describe('the palette', () => {
+  const entry = { title: 'nginx-deployment-1', hint: 'Pod in default', fact: true }
+  it('matches all words of a query, and ranks title matches first', () => {
+    expect(matchScore('pod ngi', entry)).toBeGreaterThan(0)
+    expect(matchScore('redis', entry)).toBe(0)
+    expect(matchScore('nginx', entry)).toBeGreaterThan(matchScore('pod', entry))
+    expect(matchScore('', { title: 'Cluster map', hint: 'view' })).toBeGreaterThan(matchScore('', entry))
+  })
+})
+
+it('converts key events to shortcut notation, and shortcuts to key labels', () => {
+  expect(keyOf(new KeyboardEvent('keydown', { key: 'K', ctrlKey: true }))).toBe('mod+k')
+  expect(keyText('mod+k')).toEqual(['Ctrl', 'K'])
+  expect(keyText('+')).toEqual(['+'])
+  expect(keyText('g then m')).toEqual(['G', 'then', 'M'])
+})
+
+describe('the clock', () => {
+  it('pauses before it steps, and shifts between the preset speeds', async () => {
+    withLab()
+    const time = useTime()
+    await settle(20)
+    const before = time.now
+    await time.step({ durationMs: 100 })
+    await settle(20)
+    expect(time.paused).toBe(true)
+    expect(time.now).toBe(before + 100)
+    await time.shift(1)
+    await settle(20)
+    expect(speedText(time.speed)).toBe('2×')
+    await time.setSpeed(0)
+    await settle(20)
+    expect(speedText(time.speed)).toBe('max')
+    await time.shift(1)
+    await settle(20)
+    expect(time.speed).toBe(0)
+  })
+})
+
+it('types no command into the host shell, and none with control characters', async () => {
+  const lab = withLab()
+  const terminals = useTerminals()
+  await terminals.open({ kind: 'shell' })
+  await terminals.type('kubectl get pods\necho hi')
+  await terminals.type('kubectl get nodes')
+  expect(terminals.activeTab?.panes[0].target).toEqual({ kind: 'node', machine: '' })
+  expect(lab.requestLog.filter((line) => line.startsWith('type'))).toEqual(['type kubectl get nodes'])
+})
+
+it('types a command without running it, and opens a terminal if there is none', async () => {
+  const lab = withLab()
+  const terminals = useTerminals()
+  await terminals.type('kubectl get pods')
+  expect(terminals.sessions).toHaveLength(1)
+  expect(lab.requestLog).toContain('type kubectl get pods')
+  await terminals.close(terminals.activeId)
+  expect(terminals.activeId).toBe('')
+})
+
+it('applies a setting immediately, then saves it in the lab', async () => {
+  withLab()
+  const settings = useSettings()
+  await settle(20)
+  settings.set({ theme: 'light' })
+  expect(settings.theme).toBe('light')
+  await settle(20)
+  expect(document.documentElement.dataset['theme']).toBe('light')
+  settings.terminalHeight = 300
+  await settle(600)
+  expect(settings.all.layout).toEqual({ terminalHeight: 300 })
+  expect(settings.theme).toBe('light')
+})
+
+it('shows one toast for repeated failures', () => {
+  withLab()
+  const toasts = useToasts()
+  toasts.failure('No', new Error('reason'))
+  toasts.failure('No', new Error('reason'))
+  expect(toasts.toasts).toMatchObject([{ tone: 'failure', detail: 'reason' }])
+})
+
+it('shows node health and the lab name in the top bar', async () => {
+  withLab('broken')
+  const bar = show(TopBar)
+  await settle()
+  expect(bar.find('.health').text()).toContain('3/4')
+  expect(bar.find('.health').attributes('aria-label')).toBe('3 of 4 nodes are Ready')
+  expect(bar.find('.lab').text()).toContain('standard')
+  await bar.find('button[aria-label=Pause]').trigger('click')
+  await settle(30)
+  expect(bar.find('button[aria-label=Resume]').exists()).toBe(true)
+  bar.unmount()
+})

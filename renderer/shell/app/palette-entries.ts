@@ -1,0 +1,208 @@
+import { Boxes, CircleSlash, FlaskConical, Plug, Power, RefreshCw, SquareTerminal, SunMoon, Timer } from '@lucide/vue'
+import { computed, type ComputedRef } from 'vue'
+import { resourceName, useDiscovery } from '../../shared/api/discovery.ts'
+import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { useBranchEntries } from '../../experiments/branch/palette-entries.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { toggleTerminalKeys } from '../../shared/design/keys.ts'
+import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
+import { useHelpEntries } from '../help/palette-entries.ts'
+import { showLabs } from '../labs/labs.ts'
+import { useLessonEntries } from '../../learning/lessons/palette-entries.ts'
+import { useRehearsalEntries } from '../../experiments/rehearsal/palette-entries.ts'
+import { useTrafficEntries } from '../../experiments/traffic/palette-entries.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+import { windowShortcuts } from './shortcuts.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+import { speeds, speedText, useTime } from '../../shared/stores/time.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import { availableViews } from './views.ts'
+
+/** Scores an entry against `query`; 0 is no match. With an empty query, views and commands rank above objects. */
+export function matchScore(query: string, entry: Pick<PaletteEntry, 'title' | 'hint' | 'fact' | 'keywords'>): number {
+  const base = entry.keywords !== undefined ? 0.5 : entry.fact ? 1 : 2
+  if (query === '') return base
+  const title = entry.title.toLowerCase()
+  let score = 0
+  for (const word of query.toLowerCase().split(/\s+/)) {
+    if (title === word) score += 50
+    else if (title.startsWith(word)) score += 20
+    else if (title.includes(word)) score += 10
+    else if (entry.hint.toLowerCase().includes(word)) score += 4
+    else if (entry.keywords?.toLowerCase().includes(word)) score += 2
+    else return 0
+  }
+  return score + base
+}
+
+/** The palette's current entries: views, lessons, kinds, nodes, pods, clock, theme and terminals. */
+export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
+  const navigation = useNavigation()
+  const discovery = useDiscovery()
+  const cluster = useCluster()
+  const settings = useSettings()
+  const terminals = useTerminals()
+  const time = useTime()
+  const lab = useLab()
+  const toasts = useToasts()
+  const shortcuts = windowShortcuts()
+  const traffic = useTrafficEntries()
+  const rehearsals = useRehearsalEntries()
+  const help = useHelpEntries()
+  const branches = useBranchEntries()
+  const lessons = useLessonEntries()
+
+  const object = (item: ApiObject): PaletteEntry => ({
+    id: `object ${item.kind} ${item.metadata.namespace ?? ''}/${item.metadata.name}`,
+    title: item.metadata.name,
+    hint: `${item.kind}${item.metadata.namespace ? ` in ${item.metadata.namespace}` : ''}`,
+    mark: cluster.health(item).mark,
+    fact: true,
+    run: () => navigation.selectObject(referenceTo(item)),
+  })
+  const attempt = (what: string, promise: Promise<unknown>): void =>
+    void promise.catch((error: unknown) => toasts.failure(what, error))
+
+  const connection = (title: string, run: () => void): PaletteEntry => ({
+    id: title,
+    title,
+    hint: 'real cluster',
+    icon: Plug,
+    run,
+  })
+
+  const entries = computed((): PaletteEntry[] => [
+    ...availableViews().map((view): PaletteEntry => ({
+      id: `view ${view.name}`,
+      title: view.title,
+      hint: view.name === 'manual' ? 'help and documentation' : 'view',
+      icon: view.icon,
+      keys: `g then ${view.key}`,
+      run: () => navigation.go(view.name),
+    })),
+    ...shortcuts
+      .filter(
+        (shortcut) => shortcut.group === 'Time' || [toggleTerminalKeys, 'mod+shift+Enter', '?'].includes(shortcut.keys),
+      )
+      .map((shortcut): PaletteEntry => ({
+        id: `key ${shortcut.keys}`,
+        title: shortcut.description,
+        hint: shortcut.group === 'Time' ? 'time' : '',
+        icon: shortcut.group === 'Time' ? Timer : SquareTerminal,
+        keys: shortcut.keys,
+        run: shortcut.run,
+      })),
+    ...speeds.map((speed): PaletteEntry => ({
+      id: `speed ${speed}`,
+      title: `Speed ${speedText(speed)}`,
+      hint: 'time',
+      icon: Timer,
+      run: () => void time.setSpeed(speed),
+    })),
+    {
+      id: 'theme',
+      title: settings.theme === 'dark' ? 'Light theme' : 'Dark theme',
+      hint: 'appearance',
+      icon: SunMoon,
+      run: () => settings.set({ theme: settings.theme === 'dark' ? 'light' : 'dark' }),
+    },
+    {
+      id: 'terminal',
+      title: 'New terminal',
+      hint: 'terminal',
+      icon: SquareTerminal,
+      run: () => void terminals.openAndFocus({ kind: 'node', machine: '' }),
+    },
+    {
+      id: 'shell',
+      title: 'New shell on this computer',
+      hint: 'terminal',
+      icon: SquareTerminal,
+      run: () => void terminals.openAndFocus({ kind: 'shell' }),
+    },
+    ...lab.machines.map((machine): PaletteEntry => ({
+      id: `ssh ${machine.name}`,
+      title: `Log in to ${machine.name}`,
+      hint: 'terminal',
+      icon: SquareTerminal,
+      run: () => void terminals.openAndFocus({ kind: 'node', machine: machine.name }),
+    })),
+    ...lab.machines.map((machine): PaletteEntry =>
+      machine.poweredOn
+        ? {
+            id: `power ${machine.name}`,
+            title: `Power off ${machine.name}`,
+            hint: 'fault',
+            icon: Power,
+            run: () =>
+              attempt(`${machine.name} was not powered off`, call('faults.powerOff', { machine: machine.name })),
+          }
+        : {
+            id: `power ${machine.name}`,
+            title: `Power on ${machine.name}`,
+            hint: 'fault',
+            icon: Power,
+            run: () => attempt(`${machine.name} was not powered on`, call('faults.powerOn', { machine: machine.name })),
+          },
+    ),
+    { id: 'labs', title: 'Switch or manage labs', hint: 'lab', icon: FlaskConical, run: () => showLabs() },
+    {
+      id: 'checkpoints',
+      title: 'Save, restore, export or import a checkpoint',
+      hint: 'lab',
+      icon: FlaskConical,
+      run: () => showLabs(),
+    },
+    {
+      id: 'add-ons',
+      title: 'Enable or disable add-ons',
+      hint: 'lab',
+      icon: Boxes,
+      run: () => navigation.go('settings'),
+    },
+    {
+      id: 'notes',
+      title: 'Show what was not simulated',
+      hint: 'lab',
+      icon: CircleSlash,
+      run: () => (overlay.value = 'notes'),
+    },
+    { id: 'new lab', title: 'New lab', hint: 'lab', icon: FlaskConical, run: () => showLabs('standard') },
+    {
+      id: 'restart',
+      title: 'Restart the lab',
+      hint: 'lab',
+      icon: RefreshCw,
+      run: () => attempt('The lab did not restart', call('lab.restart', null)),
+    },
+    connection('Connect to a cluster', () => (overlay.value = 'connect')),
+    ...(lab.remote
+      ? [
+          connection('Copy a namespace into a lab', () => (overlay.value = 'copy')),
+          connection('Disconnect', () => attempt('Not disconnected', call('remote.disconnect', {}))),
+        ]
+      : []),
+    ...traffic.value,
+    ...branches.value,
+    ...rehearsals.value,
+    ...help.value,
+    ...lessons.value,
+    ...discovery.listable.map((resource): PaletteEntry => ({
+      id: `kind ${resourceName(resource)}`,
+      title: resourceName(resource),
+      hint: `${resource.kind} objects${resource.shortNames.length ? ` · ${resource.shortNames.join(', ')}` : ''}`,
+      icon: Boxes,
+      fact: true,
+      run: () => navigation.go('objects', resourceName(resource)),
+    })),
+    ...cluster.nodes.map(object),
+    ...cluster.pods.map(object),
+  ])
+  return computed(() =>
+    entries.value.filter(({ hint }) => lab.can('simulation') || !['time', 'terminal', 'lab'].includes(hint)),
+  )
+}

@@ -1,0 +1,66 @@
+import '../../shared/design/tokens.css'
+import '../../shared/design/base.css'
+import { createPinia, disposePinia } from 'pinia'
+import { createApp, watch } from 'vue'
+import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
+import type { FramePort } from '../../../preload/contract/frames.ts'
+import { loadKinds } from '../../shared/api/kinds.ts'
+import { useBridge } from '../../shared/bridge/bridge.ts'
+import App from './App.vue'
+import { useLab } from '../../shared/stores/lab.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+
+/** Mounts the app, connected to a lab through `port`. */
+export function startWindow(port: FramePort, selector: string): void {
+  const bridge = bridgeOver(port)
+  // Most views need these large chunks, which can load while the port opens.
+  void loadKinds()
+  whenConnected(bridge, () => mount(bridge, selector))
+}
+
+const connectWaitMs = 250
+
+/**
+ * Waits briefly for the port to open, so that the first lists are requested during mounting and load in parallel with
+ * the window.
+ */
+function whenConnected(bridge: Bridge, start: () => void): void {
+  let isConnecting = true
+  const unsubscribe = bridge.onState((state) => {
+    isConnecting = state === 'connecting'
+    if (!isConnecting) queueMicrotask(startOnce)
+  })
+  const timer = setTimeout(startOnce, connectWaitMs)
+  let hasStarted = false
+  function startOnce(): void {
+    if (hasStarted) return
+    hasStarted = true
+    clearTimeout(timer)
+    unsubscribe()
+    start()
+  }
+  if (!isConnecting) startOnce()
+}
+
+/** Mounts again with new stores after a lab switch, so that no view shows the previous cluster. */
+function mount(bridge: Bridge, selector: string): void {
+  // Shared watches are cached per bridge object: a copy starts without them.
+  useBridge({ ...bridge })
+  const stores = createPinia()
+  const app = createApp(App).use(stores)
+  app.mount(selector)
+  const lab = useLab(stores)
+  const stop = watch(
+    () => lab.state?.generation,
+    (_, previous) => {
+      if (previous === undefined) return
+      stop()
+      overlay.value = undefined
+      queueMicrotask(() => {
+        app.unmount()
+        disposePinia(stores)
+        mount(bridge, selector)
+      })
+    },
+  )
+}

@@ -1,0 +1,27 @@
+import type { Component } from 'vue'
+import { viewDeclarations, type ViewDeclaration } from '../../../preload/contract/views.ts'
+import type { ViewContent } from '../../shared/design/view-content.ts'
+import { remoteDashboards } from '../remote/remote-dashboards.ts'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+
+export interface View extends ViewDeclaration, ViewContent {
+  /** Replaces `component` on a real cluster. */
+  readonly remote: Component | undefined
+}
+
+const contents = import.meta.glob<ViewContent>('./*/*/view.ts', { base: '../..', eager: true, import: 'view' })
+
+/** The views, in sidebar order. */
+export const views: readonly View[] = viewDeclarations.map((declaration) => {
+  const content = contents[`./${declaration.folder}/view.ts`]
+  if (!content) throw new Error(`the view "${declaration.name}" needs renderer/${declaration.folder}/view.ts`)
+  return { ...declaration, ...content, remote: remoteDashboards[declaration.name] }
+})
+
+/** The views that the lab or real cluster in the window supports. */
+export function availableViews(): readonly View[] {
+  const lab = useLab()
+  const { branch } = useBranches()
+  return views.filter(({ name, needs }) => (name === 'compare' ? branch : !needs || lab.can(needs)))
+}

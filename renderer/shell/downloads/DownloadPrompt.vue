@@ -1,0 +1,115 @@
+<script setup lang="ts">
+import { Download } from '@lucide/vue'
+import { computed, ref, watch } from 'vue'
+import type { DownloadAnswer } from '../../../preload/contract/downloads.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { useDownloads } from './downloads.ts'
+
+/** Asks for consent to a download. It takes no focus, so that typing in the terminal cannot answer it. */
+const downloads = useDownloads()
+const toasts = useToasts()
+const prompt = computed(() => downloads.prompts[0])
+
+/** A double click must not answer the next prompt too. */
+const armMs = 400
+const armed = ref(false)
+watch(
+  () => prompt.value?.origin,
+  (_, __, onCleanup) => {
+    armed.value = false
+    const timer = setTimeout(() => (armed.value = true), armMs)
+    onCleanup(() => clearTimeout(timer))
+  },
+  { immediate: true },
+)
+
+function answer(choice: DownloadAnswer): void {
+  if (!prompt.value) return
+  call('downloads.answer', { origin: prompt.value.origin, answer: choice }).catch((error: unknown) =>
+    toasts.failure('The answer was not saved', error),
+  )
+  document.querySelector<HTMLElement>('[data-session] .xterm textarea')?.focus()
+}
+</script>
+
+<template>
+  <section v-if="prompt" class="download-prompt" aria-label="Download request">
+    <Download :size="18" class="icon" aria-hidden="true" />
+    <div role="alert" class="words">
+      <p class="title">
+        Allow downloads from <span class="fact">{{ prompt.origin }}</span>?
+        <span v-if="downloads.prompts.length > 1" class="second more">1 of {{ downloads.prompts.length }}</span>
+      </p>
+      <p class="second request" :title="prompt.url">
+        {{ prompt.requester }} is waiting for <span class="fact selectable">{{ prompt.url }}</span>
+      </p>
+      <p v-if="prompt.redirectedFrom" class="second note">Redirected from {{ prompt.redirectedFrom }}.</p>
+      <p v-if="prompt.redirectHosts.length > 0" class="second note">
+        Includes its redirects to {{ prompt.redirectHosts.join(', ') }}.
+      </p>
+      <p v-if="downloads.untrusted" class="second note">
+        This lab runs a lesson folder or was imported, so your saved permissions do not apply.
+      </p>
+    </div>
+    <div class="buttons">
+      <button class="button" :disabled="!armed" title="Until this lab is closed" @click="answer('deny')">Deny</button>
+      <button class="button" :disabled="!armed" title="For this command only" @click="answer('once')">
+        Allow once
+      </button>
+      <button
+        class="button"
+        :class="{ primary: armed }"
+        :disabled="!armed"
+        title="You can revoke this in Settings"
+        @click="answer(downloads.untrusted ? 'session' : 'always')"
+      >
+        {{ downloads.untrusted ? 'Allow in this lab' : 'Always allow' }}
+      </button>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.download-prompt {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2) var(--space-3);
+  padding: var(--space-2) var(--space-4);
+  border-top: 2px solid var(--accent);
+  background: var(--depth-2);
+}
+.icon {
+  flex: none;
+  color: var(--accent-text);
+}
+.words {
+  flex: 1 1 320px;
+  min-width: 0;
+}
+.title {
+  font-weight: 600;
+  overflow-wrap: anywhere;
+}
+.request {
+  display: -webkit-box;
+  overflow: hidden;
+  overflow-wrap: anywhere;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 4;
+}
+.more {
+  font-weight: normal;
+}
+.note {
+  font-size: var(--size-2);
+  overflow-wrap: anywhere;
+}
+.buttons {
+  display: flex;
+  gap: 6px;
+  margin-left: auto;
+}
+</style>

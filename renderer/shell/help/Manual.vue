@@ -1,0 +1,162 @@
+<script setup lang="ts">
+import { ArrowLeft } from '@lucide/vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
+import { useShortcuts } from '../../shared/design/keys.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import ManualArticle from './ManualArticle.vue'
+import { groups, pages } from './pages.ts'
+import { manualLink } from './render.ts'
+import { searchManual } from './search.ts'
+
+/** The manual: the pages of docs/. The route is `manual/PAGE/ANCHOR`. */
+const navigation = useNavigation()
+const searchBox = useTemplateRef('searchBox')
+const contents = useTemplateRef('contents')
+const query = ref('')
+const name = computed(() => navigation.place.path[0] ?? 'getting-started')
+const page = computed(() => pages.get(name.value))
+const isSearching = computed(() => query.value.trim() !== '')
+const results = computed(() => searchManual(query.value))
+
+watch(
+  () => navigation.place,
+  () => (query.value = ''),
+)
+watch([contents, name], () => contents.value?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }), {
+  flush: 'post',
+})
+useShortcuts(() => [
+  { keys: '/', description: 'Search the manual', group: 'Everywhere', run: () => searchBox.value?.focus() },
+])
+
+/** Navigates back, because the desktop app has no browser buttons. */
+function goBack(): void {
+  if (isSearching.value) query.value = ''
+  else history.back()
+}
+
+function openFirstResult(): void {
+  const [first] = results.value
+  if (!first) return
+  location.hash = first.link
+  query.value = ''
+}
+</script>
+
+<template>
+  <div class="manual">
+    <div class="side">
+      <div class="tools">
+        <button class="icon-button" aria-label="Back" title="Back" @click="goBack"><ArrowLeft :size="15" /></button>
+        <input
+          ref="searchBox"
+          v-model="query"
+          class="field"
+          type="search"
+          placeholder="Search the manual"
+          aria-label="Search the manual"
+          maxlength="200"
+          spellcheck="false"
+          @keydown.enter="openFirstResult"
+        />
+      </div>
+      <nav ref="contents" aria-label="Manual pages">
+        <template v-for="group in groups" :key="group.title">
+          <p class="label">{{ group.title }}</p>
+          <a
+            v-for="each in group.pages"
+            :key="each.name"
+            :href="manualLink(each.name)"
+            :aria-current="each === page ? 'page' : undefined"
+            @click="query = ''"
+            >{{ each.title }}</a
+          >
+        </template>
+      </nav>
+    </div>
+    <section v-if="isSearching" :key="query" class="content" aria-label="Search results">
+      <ul v-if="results.length > 0">
+        <li v-for="{ link, title, excerpt } in results" :key="link">
+          <a :href="link" @click="query = ''">{{ title }}</a>
+          <p class="second">
+            <component :is="index % 2 ? 'mark' : 'span'" v-for="(part, index) in excerpt" :key="index">{{
+              part
+            }}</component>
+          </p>
+        </li>
+      </ul>
+      <EmptyState v-else title="No matches">No section contains all of these words.</EmptyState>
+    </section>
+    <section v-else class="content" tabindex="0" aria-label="Manual page">
+      <ManualArticle v-if="page" :page="page" :anchor="navigation.place.path[1]" />
+      <EmptyState v-else title="No such page">Choose a page from the list, or search.</EmptyState>
+    </section>
+  </div>
+</template>
+
+<style scoped>
+.manual {
+  display: flex;
+  height: 100%;
+}
+.side {
+  display: flex;
+  flex: none;
+  flex-direction: column;
+  width: min(232px, 32%);
+  border-right: 1px solid var(--hairline);
+}
+.tools {
+  display: flex;
+  gap: var(--space-1);
+  margin: var(--space-3) var(--space-3) var(--space-1) 6px;
+}
+.field {
+  flex: 1;
+  min-width: 0;
+}
+nav {
+  padding: 0 6px var(--space-3);
+  overflow-y: auto;
+}
+nav p {
+  padding: var(--space-3) var(--space-2) var(--space-1);
+}
+nav a {
+  display: block;
+  padding: 3px var(--space-2);
+  border-radius: var(--radius);
+  color: var(--text-second);
+}
+nav a:hover {
+  background: var(--depth-hover);
+  text-decoration: none;
+}
+nav a[aria-current] {
+  background: var(--depth-chosen);
+  color: var(--accent-text);
+}
+.content {
+  flex: 1;
+  min-width: 0;
+  padding: var(--space-5) 32px;
+  outline-offset: -2px;
+  overflow: auto;
+}
+.content > * {
+  max-width: 860px;
+}
+li {
+  margin-bottom: var(--space-4);
+  overflow-wrap: anywhere;
+}
+li a {
+  font-size: var(--size-4);
+}
+mark {
+  border-radius: 2px;
+  background: var(--accent-quiet);
+  color: var(--text);
+}
+</style>

@@ -1,0 +1,61 @@
+import { Marked, type Token, type Tokens } from 'marked'
+import { hashOf } from '../../shared/stores/navigation.ts'
+import { pictureUrl, type ManualPage } from './pages.ts'
+
+const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)
+
+export const manualLink = (page: string, anchor = ''): string =>
+  hashOf({ view: 'manual', path: anchor ? [page, anchor] : [page] })
+
+/** Generates a page's heading anchors as GitHub does, so that the same links work in both places. */
+export function anchorMaker(): (heading: string) => string {
+  const counts = new Map<string, number>()
+  return (heading) => {
+    const slug = heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-')
+    const count = counts.get(slug) ?? 0
+    counts.set(slug, count + 1)
+    return count > 0 ? `${slug}-${count}` : slug
+  }
+}
+
+/** A token's text without markup. */
+export function plainText(token: Token): string {
+  const cells = (row: Tokens.TableCell[]): string => row.map(({ tokens }) => tokens.map(plainText).join('')).join(' · ')
+  if (token.type === 'table') return (token as Tokens.Table).rows.map(cells).join(' · ')
+  if (token.type === 'list') return (token as Tokens.List).items.map(plainText).join(' ')
+  if (token.type === 'html' && token.raw.startsWith('<!--')) return ''
+  if ('tokens' in token && token.tokens) return token.tokens.map(plainText).join('')
+  return 'text' in token ? (token.text as string) : ' '
+}
+
+/** HTML in the source is shown as text, so the result needs no sanitizing. */
+export function renderPage({ name, markdown }: ManualPage): string {
+  const anchorOf = anchorMaker()
+  const marked = new Marked({
+    renderer: {
+      html: ({ text }) => (text.startsWith('<!--') ? '' : escapeHtml(text)),
+      heading(token) {
+        const anchor = anchorOf(plainText(token))
+        return `<h${token.depth} data-anchor="${anchor}">${this.parser.parseInline(token.tokens)}</h${token.depth}>`
+      },
+      code: ({ text }) =>
+        `<div class="code"><pre><code>${escapeHtml(text)}</code></pre><button class="button">Copy</button></div>`,
+      image({ href, text }) {
+        const url = pictureUrl(href)
+        return url ? `<img src="${escapeHtml(url)}" alt="${escapeHtml(text)}">` : `<em>${escapeHtml(text)}</em>`
+      },
+      link({ href, tokens }) {
+        const text = this.parser.parseInline(tokens)
+        if (/^https?:\/\//.test(href)) return `<a href="${escapeHtml(href)}" rel="external">${text}</a>`
+        const local = /^(?:([\w-]+)\.md)?(?:#(.+))?$/.exec(href)
+        if (local) return `<a href="${manualLink(local[1] ?? name, local[2])}">${text}</a>`
+        // Links to source files become plain text, because the manual does not include them.
+        return `<span title="${escapeHtml(href.replace('../', ''))} in the source code">${text}</span>`
+      },
+    },
+  })
+  return marked.parse(markdown, { async: false })
+}

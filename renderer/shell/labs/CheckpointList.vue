@@ -1,0 +1,142 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { undoCheckpoint, type CheckpointSummary } from '../../../preload/contract/checkpoints.ts'
+import type { LabSummary } from '../../../preload/contract/lab.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { freeName, nameInput, vFocus } from './labs.ts'
+import { downloadLab } from './transfer.ts'
+
+const props = defineProps<{ lab: LabSummary; run: (change: () => Promise<unknown>) => Promise<boolean> }>()
+
+const checkpoints = ref<readonly CheckpointSummary[]>([])
+const pending = ref<{ action: 'Restore' | 'Delete'; name: string }>()
+const status = ref('')
+const typedName = ref<string>()
+const newName = computed({
+  get: () => typedName.value ?? freeName('checkpoint', checkpoints.value),
+  set: (value: string) => (typedName.value = value),
+})
+const notes = {
+  Restore: `Restarts the lab with this cluster and workspace. The present state is kept as “${undoCheckpoint}”.`,
+  Delete: 'Permanently deletes this checkpoint.',
+}
+
+const notListed = reportFailure('The checkpoints were not listed')
+// Reloads the checkpoints whenever the dialog reloads its labs, which is periodically and after each change.
+watch(
+  () => props.lab,
+  async () => (checkpoints.value = (await call('checkpoint.list', null).catch(notListed)) ?? checkpoints.value),
+  { immediate: true },
+)
+
+function act(work: () => Promise<string>): void {
+  status.value = ''
+  void props.run(async () => (status.value = await work()))
+}
+
+function save(name: string): void {
+  act(async () => {
+    await call('checkpoint.save', { name })
+    typedName.value = undefined
+    return `Saved “${name}”.`
+  })
+}
+
+function confirm(restore: boolean, name: string): void {
+  act(async () => {
+    await call(restore ? 'checkpoint.restore' : 'checkpoint.delete', { name })
+    pending.value = undefined
+    return `${restore ? 'Restored' : 'Deleted'} “${name}”.`
+  })
+}
+
+function download(name?: string): void {
+  act(async () => {
+    const file = `${props.lab.name}${name ? `-${name}` : ''}.orrery`
+    const skipped = await downloadLab(file, name)
+    const note = skipped.length > 0 ? ` Left out: ${skipped.join(', ')}.` : ''
+    return `${file} contains the lab's Secrets and private keys.${note}`
+  })
+}
+
+function describe({ savedAt, bytes }: CheckpointSummary): string {
+  const time = new Date(savedAt).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' })
+  return `${time} · ${(bytes / 1024 ** 2).toFixed(1)} MiB`
+}
+</script>
+
+<template>
+  <section aria-label="Checkpoints">
+    <form class="line" @submit.prevent="save(newName)">
+      <b class="name">Checkpoints</b>
+      <input v-model="newName" class="field fact" aria-label="Checkpoint name" v-bind="nameInput" />
+      <button class="button" :title="`orrery lab save ${lab.name} ${newName}`">Save checkpoint</button>
+      <button type="button" class="button" :title="`orrery lab export ${lab.name} FILE`" @click="download()">
+        Export lab
+      </button>
+    </form>
+    <p v-if="checkpoints.length === 0" class="second">Save the cluster and workspace now, to return to them later.</p>
+    <div v-for="each in checkpoints" :key="each.name" class="line" role="group" :aria-label="each.name">
+      <span class="fact name">{{ each.name }}</span>
+      <template v-if="pending?.name === each.name">
+        <button class="button danger" @click="confirm(pending.action === 'Restore', each.name)">
+          {{ pending.action }}
+        </button>
+        <button v-focus class="button" @click="pending = undefined">Cancel</button>
+        <p>{{ notes[pending.action] }}</p>
+      </template>
+      <template v-else>
+        <small class="second">{{ describe(each) }}</small>
+        <button
+          class="button"
+          :title="`orrery lab restore ${lab.name} ${each.name}`"
+          @click="pending = { action: 'Restore', name: each.name }"
+        >
+          Restore…
+        </button>
+        <button
+          class="button"
+          :title="`orrery lab export ${lab.name} FILE --checkpoint ${each.name}`"
+          @click="download(each.name)"
+        >
+          Export
+        </button>
+        <button
+          class="button"
+          :title="`orrery lab checkpoints ${lab.name} --delete ${each.name}`"
+          @click="pending = { action: 'Delete', name: each.name }"
+        >
+          Delete…
+        </button>
+      </template>
+    </div>
+    <p v-if="status" class="second" role="status">{{ status }}</p>
+  </section>
+</template>
+
+<style scoped>
+section {
+  display: grid;
+  gap: var(--space-2);
+  margin-top: var(--space-1);
+  padding-top: var(--space-3);
+  border-top: 1px solid var(--hairline-strong);
+  overflow-wrap: anywhere;
+}
+.line {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 6px;
+}
+.name {
+  flex: 1;
+}
+small {
+  font-size: var(--size-2);
+}
+p {
+  width: 100%;
+}
+</style>

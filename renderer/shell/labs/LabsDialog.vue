@@ -1,0 +1,181 @@
+<script setup lang="ts">
+import { X } from '@lucide/vue'
+import {
+  DialogClose,
+  DialogContent,
+  DialogDescription,
+  DialogOverlay,
+  DialogPortal,
+  DialogRoot,
+  DialogTitle,
+} from 'reka-ui'
+import { onBeforeUnmount, ref } from 'vue'
+import type { LabSummary } from '../../../preload/contract/lab.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import ImportLabForm from './ImportLabForm.vue'
+import LabRow from './LabRow.vue'
+import { creating } from './labs.ts'
+import NewLabForm from './NewLabForm.vue'
+import { uploadLab } from './transfer.ts'
+
+/** The list is polled, because other processes also create, open and delete labs. */
+const refreshMs = 2_000
+
+const emit = defineEmits<{ close: [] }>()
+const lab = useLab()
+const branches = useBranches()
+const labs = ref<readonly LabSummary[]>([])
+const busy = ref(false)
+const picker = ref<HTMLInputElement>()
+const importing = ref<File>()
+const error = ref('')
+
+function showError({ message }: Error): false {
+  error.value = message.charAt(0).toUpperCase() + message.slice(1)
+  return false
+}
+
+async function refresh(): Promise<void> {
+  await call('lab.list', null).then((list) => (labs.value = list), showError)
+}
+
+async function run(change: () => Promise<unknown>): Promise<boolean> {
+  busy.value = true
+  error.value = ''
+  const succeeded = await change().then(() => true, showError)
+  await refresh()
+  busy.value = false
+  return succeeded
+}
+
+function showForm(shown: boolean): void {
+  error.value = ''
+  creating.value = shown ? 'standard' : undefined
+}
+
+function showImport(file?: File): void {
+  error.value = ''
+  importing.value = file
+  // Clears the input, or choosing the same file again would fire no event.
+  picker.value!.value = ''
+}
+
+async function importAs(name: string): Promise<void> {
+  if (await run(() => uploadLab(importing.value!, name))) importing.value = undefined
+}
+
+void refresh()
+const timer = setInterval(() => void refresh(), refreshMs)
+onBeforeUnmount(() => clearInterval(timer))
+</script>
+
+<template>
+  <DialogRoot open @update:open="(open) => !open && emit('close')">
+    <DialogPortal>
+      <DialogOverlay class="labs-shade" />
+      <DialogContent class="labs-dialog">
+        <div class="heading">
+          <DialogTitle as="h1">{{ creating ? 'New lab' : importing ? 'Import lab' : 'Labs' }}</DialogTitle>
+          <span class="second" role="status">{{ busy ? 'Working…' : '' }}</span>
+          <template v-if="!creating && !importing">
+            <button class="button" title="orrery connect" @click="overlay = 'connect'">Connect to a cluster…</button>
+            <button class="button" title="orrery lab import NAME FILE" @click="picker?.click()">Import…</button>
+            <button class="button primary" @click="showForm(true)">New lab</button>
+          </template>
+          <input ref="picker" type="file" hidden @change="showImport(picker?.files?.[0])" />
+          <DialogClose class="icon-button" aria-label="Close"><X :size="16" /></DialogClose>
+        </div>
+        <DialogDescription v-if="branches.branch && !branches.inLesson" class="second">
+          The lab “{{ branches.branch.original }}” has a branch. Keep or discard it before you open another lab.
+        </DialogDescription>
+        <DialogDescription v-else-if="lab.state?.ephemeral" class="problem">
+          The current lab is ephemeral. Opening another lab discards it and its workspace.
+        </DialogDescription>
+        <DialogDescription v-else class="second">
+          A lab is a cluster and its files. Opening another lab saves and stops this one, and closes its “This computer”
+          tabs.
+        </DialogDescription>
+        <p v-if="error" class="problem selectable" role="alert">{{ error }}</p>
+        <fieldset :disabled="busy">
+          <NewLabForm
+            v-if="creating"
+            :initial="creating"
+            :labs="labs"
+            @create="(request) => run(() => call('lab.create', request))"
+            @cancel="showForm(false)"
+          />
+          <ImportLabForm
+            v-else-if="importing"
+            :file="importing"
+            :labs="labs"
+            @import="importAs"
+            @cancel="showImport()"
+          />
+          <ul v-else-if="labs.length > 0">
+            <LabRow
+              v-for="each in labs"
+              :key="each.name"
+              :lab="each"
+              :labs="labs"
+              :run="run"
+              :current="each.name === lab.state?.name && !lab.state.ephemeral"
+            />
+          </ul>
+          <p v-else class="second">No stored labs.</p>
+        </fieldset>
+      </DialogContent>
+    </DialogPortal>
+  </DialogRoot>
+</template>
+
+<style>
+.labs-shade {
+  position: fixed;
+  z-index: 30;
+  inset: 0;
+  background: rgb(0 0 0 / 45%);
+}
+.labs-dialog {
+  position: fixed;
+  z-index: 31;
+  top: 10vh;
+  left: 50%;
+  display: flex;
+  flex-direction: column;
+  gap: var(--space-3);
+  width: min(700px, calc(100vw - 32px));
+  max-height: 80vh;
+  padding: var(--space-4) var(--space-5) var(--space-5);
+  border: 1px solid var(--hairline-strong);
+  border-radius: 12px;
+  background: var(--depth-2);
+  box-shadow: var(--shadow-float);
+  transform: translateX(-50%);
+}
+.labs-dialog .heading {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+}
+.labs-dialog h1 {
+  flex: 1;
+}
+.labs-dialog .problem {
+  color: var(--danger);
+  overflow-wrap: anywhere;
+}
+.labs-dialog fieldset {
+  min-width: 0;
+  margin: -4px;
+  padding: 4px;
+  border: 0;
+  overflow: auto;
+}
+.labs-dialog ul {
+  display: grid;
+  gap: var(--space-2);
+}
+</style>

@@ -1,0 +1,102 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import type { RemoteState } from '../../../preload/contract/remote.ts'
+import { listProgress, retryListsNow } from '../../shared/api/reflector.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import CommandHint from '../../shared/components/CommandHint.vue'
+
+/** The state of the connection to a real cluster. */
+const props = defineProps<{ remote: RemoteState }>()
+const toasts = useToasts()
+const failures: Partial<Record<RemoteState['status'], { title: string; next?: string }>> = {
+  unreachable: { title: 'The cluster cannot be reached.', next: 'Reconnecting automatically.' },
+  unauthorized: { title: 'Not authenticated.', next: 'Log in or update the kubeconfig, then try again.' },
+  failed: { title: 'The connection failed.' },
+}
+const failure = computed(() => failures[props.remote.status])
+/** Odd-indexed parts are URLs. */
+const promptParts = computed(() => props.remote.prompt?.split(/(https?:\/\/[^\s"<>]*[^\s"<>.,)])/) ?? [])
+const openPage = (url: string): void =>
+  void call('lab.openExternal', { url }).catch((error: unknown) => toasts.failure('The browser did not open', error))
+const progress = computed(() => [...listProgress.values()][0])
+const retry = (): void =>
+  void call('remote.retry', null).catch((error: unknown) => toasts.failure('Not connected', error))
+watch(
+  () => props.remote.status,
+  (status) => status === 'connected' && retryListsNow(),
+)
+</script>
+
+<template>
+  <div v-if="remote.prompt" class="banner" role="alert">
+    <div>
+      <p><strong>The credential plugin is waiting.</strong> Its message:</p>
+      <p class="prompt fact selectable">
+        <template v-for="(part, index) in promptParts" :key="index">
+          <a v-if="index % 2" :href="part" @click.prevent="openPage(part)">{{ part }}</a>
+          <template v-else>{{ part }}</template>
+        </template>
+      </p>
+    </div>
+  </div>
+  <div v-else-if="failure" class="banner failure" role="alert">
+    <div>
+      <p class="selectable">
+        <strong>{{ failure.title }}</strong> {{ remote.message }} {{ failure.next }}
+      </p>
+      <p v-if="remote.version">The window shows the last known state.</p>
+      <CommandHint v-if="remote.status !== 'unreachable'" command="kubectl version" wrap />
+    </div>
+    <button class="button" @click="retry">Try again</button>
+  </div>
+  <p v-else-if="remote.status === 'connecting'" class="banner" role="status">
+    Connecting to {{ remote.server }}… If a login page opens, finish it there.
+  </p>
+  <p v-if="remote.restricted" class="banner" role="status">
+    Showing namespace {{ remote.namespace }} only: this user may not list all namespaces. Enter another one in the top
+    bar.
+  </p>
+  <p v-if="remote.insecure" class="banner failure" role="status">
+    The server's identity is not verified: the context uses plain HTTP or insecure-skip-tls-verify.
+  </p>
+  <p v-if="progress && !failure" class="progress" role="status">{{ progress }}</p>
+</template>
+
+<style scoped>
+.banner {
+  display: flex;
+  flex: none;
+  align-items: center;
+  justify-content: space-between;
+  gap: var(--space-4);
+  padding: var(--space-2) var(--space-4);
+  border-bottom: 1px solid var(--hairline-strong);
+  background: var(--depth-1);
+  overflow-wrap: anywhere;
+}
+.prompt {
+  max-height: 8lh;
+  overflow-y: auto;
+  white-space: pre-wrap;
+}
+.prompt a {
+  color: var(--accent-text);
+  text-decoration: underline;
+}
+.failure {
+  background: color-mix(in srgb, var(--warning) 12%, var(--depth-1));
+}
+.progress {
+  position: fixed;
+  z-index: 20;
+  bottom: var(--space-4);
+  left: 50%;
+  padding: 6px 14px;
+  border: 1px solid var(--hairline-strong);
+  border-radius: 99px;
+  background: var(--depth-2);
+  transform: translateX(-50%);
+  pointer-events: none;
+}
+</style>

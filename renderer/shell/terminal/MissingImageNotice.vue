@@ -1,0 +1,65 @@
+<script setup lang="ts">
+import { X } from '@lucide/vue'
+import { computed, reactive } from 'vue'
+import type { Pod } from '../../../main/api/generated/types.ts'
+import type { MissingImage } from '../../../preload/contract/images.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useImages } from '../../shared/stores/images.ts'
+import ImageRemedies from '../../objects/diagnosis/ImageRemedies.vue'
+import { notInCatalogue } from '../../objects/diagnosis/rules/container.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+
+/** kubectl shows only ImagePullBackOff, which would make a limit of Orrery look like the user's error. */
+const cluster = useCluster()
+const images = useImages()
+const visibility = useDiagnosisVisibility()
+const dismissed = reactive(new Set<string>())
+
+const waiting = computed(() => {
+  if (images.missing.length === 0 || isPast.value) return []
+  const found = new Map<MissingImage, string>()
+  for (const pod of cluster.pods) {
+    const { initContainerStatuses = [], containerStatuses = [] } = (pod as Pod).status ?? {}
+    for (const { image, state } of [...initContainerStatuses, ...containerStatuses]) {
+      const { reason = '', message = '' } = state?.waiting ?? {}
+      const missing = reason.includes('ImagePull') && images.missingFor(image)
+      if (!missing || dismissed.has(missing.image)) continue
+      if (message.includes(notInCatalogue)) found.set(missing, notInCatalogue)
+      // A rejection by the registry may be the fault that a lesson asks the user to find.
+      else if (visibility.visible) found.set(missing, 'cannot be pulled from its registry')
+    }
+  }
+  return [...found].map(([missing, problem]) => ({ missing, problem }))
+})
+</script>
+
+<template>
+  <section v-if="waiting[0]" class="notice" aria-label="Missing image">
+    <p role="status">
+      <span class="fact selectable">{{ waiting[0].missing.image }}</span> {{ waiting[0].problem }}.
+      <span v-if="waiting.length > 1" class="second">{{ waiting.length - 1 }} more missing.</span>
+    </p>
+    <ImageRemedies :missing="waiting[0].missing" brief />
+    <button class="icon-button" aria-label="Dismiss" title="Dismiss" @click="dismissed.add(waiting[0].missing.image)">
+      <X :size="14" />
+    </button>
+  </section>
+</template>
+
+<style scoped>
+.notice {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--space-2);
+  padding: 3px 6px 3px var(--space-3);
+  background: color-mix(in srgb, var(--warning) 9%, var(--depth-2));
+  font-size: var(--size-2);
+}
+p {
+  flex: 1;
+  min-width: 0;
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,265 @@
+<script setup lang="ts">
+import { Columns2, Laptop, Maximize2, Minimize2, Plus, SquareTerminal, X } from '@lucide/vue'
+import { computed, nextTick, onMounted, useTemplateRef, watch } from 'vue'
+import { keyText, leaveTerminalKeys } from '../../shared/design/keys.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import { defaultTarget, isHost, labelOf, useTerminals, type TerminalTab } from '../../shared/stores/terminals.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import ExplainButton from '../../map/explain/ExplainButton.vue'
+import MissingImageNotice from './MissingImageNotice.vue'
+import TerminalPanes from './TerminalPanes.vue'
+
+/** In an exam, the panel is always maximised and offers only node logins. */
+const props = defineProps<{ exam?: boolean }>()
+const terminals = useTerminals()
+const settings = useSettings()
+const lab = useLab()
+const time = useTime()
+const list = useTemplateRef('list')
+
+onMounted(() => void terminals.restore())
+watch(
+  () => lab.connected,
+  (connected) => connected && void terminals.restore(),
+)
+
+const status = computed(() => {
+  const session = terminals.activeTab?.panes[0]
+  if (!session || props.exam) return { text: '', warning: false }
+  if (isHost(session)) return { text: 'Not simulated: commands run on your computer', warning: true }
+  if (isPast.value) return { text: 'Commands run in the present', warning: true }
+  if (time.paused) return { text: 'Paused: reads work, writes and timers wait', warning: true }
+  return { text: `Simulated ${session.target.kind}`, warning: false }
+})
+
+const maximiseKeys = keyText('mod+shift+Enter').join('+')
+const leaveKeys = keyText(leaveTerminalKeys).join('+')
+
+function closeTab(tab: TerminalTab): void {
+  for (const { id } of tab.panes) void terminals.close(id)
+}
+
+function move(by: number): void {
+  const { tabs } = terminals
+  const index = tabs.findIndex((tab) => tab === terminals.activeTab)
+  const next = tabs[(index + by + tabs.length) % tabs.length]
+  if (!next) return
+  terminals.activeId = next.panes[0].id
+  void nextTick(() => list.value?.querySelector<HTMLElement>('[aria-selected=true]')?.focus())
+}
+</script>
+
+<template>
+  <div class="panel">
+    <div class="tabs">
+      <div ref="list" role="tablist" aria-label="Terminals" class="list">
+        <button
+          v-for="tab in terminals.tabs"
+          :key="tab.id"
+          role="tab"
+          class="tab fact"
+          :class="{
+            here: tab === terminals.activeTab,
+            warning: isHost(tab.panes[0]),
+            exited: tab.panes.every(({ id }) => terminals.exited.has(id)),
+          }"
+          :aria-selected="tab === terminals.activeTab"
+          :tabindex="tab === terminals.activeTab ? 0 : -1"
+          aria-keyshortcuts="Delete"
+          :title="`${labelOf(tab.panes[0])} (Delete closes it)`"
+          @click="((terminals.activeId = tab.panes[0].id), terminals.focus())"
+          @click.middle.prevent="closeTab(tab)"
+          @keydown.delete.prevent="closeTab(tab)"
+          @keydown.right.prevent="move(1)"
+          @keydown.left.prevent="move(-1)"
+        >
+          <component :is="isHost(tab.panes[0]) ? Laptop : SquareTerminal" :size="13" aria-hidden="true" />
+          {{ labelOf(tab.panes[0]) }}
+          <span class="close" title="Close" @click.stop="closeTab(tab)"><X :size="12" aria-hidden="true" /></span>
+        </button>
+      </div>
+      <button
+        class="icon-button"
+        aria-label="New terminal"
+        :title="exam ? 'New terminal' : 'New terminal on the simulated control-plane node'"
+        @click="terminals.openAndFocus(defaultTarget)"
+      >
+        <Plus :size="15" />
+      </button>
+      <button
+        v-if="!exam"
+        class="icon-button"
+        aria-label="New shell on this computer"
+        title="New shell on this computer, for Helm, k9s and editors"
+        @click="terminals.openAndFocus({ kind: 'shell' })"
+      >
+        <Laptop :size="15" />
+      </button>
+      <ExplainButton v-if="!exam" />
+      <span class="kind" :class="{ warning: status.warning }" role="status" :title="status.text">{{
+        status.text
+      }}</span>
+      <span v-if="!exam" class="leave second" :title="`${leaveKeys} moves the focus out of the terminal and back`"
+        ><kbd>{{ leaveKeys }}</kbd> <span class="out">to leave</span><span class="in">to focus</span></span
+      >
+      <button
+        class="icon-button"
+        aria-label="Split the terminal"
+        title="Split (Ctrl+Shift+5), up to four panes"
+        :disabled="!terminals.canSplit"
+        @click="terminals.split()"
+      >
+        <Columns2 :size="15" />
+      </button>
+      <button
+        v-if="!exam"
+        class="icon-button"
+        :aria-label="terminals.maximised ? 'Restore the terminal' : 'Maximise the terminal'"
+        :title="`${terminals.maximised ? 'Restore' : 'Maximise'} (${maximiseKeys})`"
+        @click="terminals.setMaximised(!terminals.maximised)"
+      >
+        <component :is="terminals.maximised ? Minimize2 : Maximize2" :size="14" />
+      </button>
+      <button
+        v-if="!exam"
+        class="icon-button"
+        aria-label="Hide the terminal"
+        title="Hide"
+        @click="settings.terminalOpen = false"
+      >
+        <X :size="15" />
+      </button>
+    </div>
+    <MissingImageNotice v-if="!exam" />
+    <div class="screens">
+      <TerminalPanes v-for="tab in terminals.tabs" v-show="tab === terminals.activeTab" :key="tab.id" :tab="tab" />
+      <p v-if="terminals.sessions.length === 0" class="second none">
+        No terminal is open.
+        <button class="button" @click="terminals.openAndFocus(defaultTarget)">Open a terminal</button>
+      </p>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.panel {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  min-height: 0;
+}
+.tabs {
+  display: flex;
+  flex: none;
+  align-items: center;
+  height: 32px;
+  padding: 0 6px;
+  container: terminal-bar / inline-size;
+}
+.list {
+  display: flex;
+  flex: none;
+  max-width: 45%;
+  overflow: auto hidden;
+  scrollbar-width: none;
+}
+.tab {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 6px;
+  height: 26px;
+  padding: 0 5px 0 9px;
+  border-radius: var(--radius);
+  color: var(--text-second);
+  font-size: var(--size-2);
+}
+.tab:hover {
+  color: var(--text);
+}
+.here {
+  background: var(--depth-hover);
+  color: var(--text);
+}
+.exited {
+  text-decoration: line-through;
+}
+.close {
+  display: grid;
+  place-items: center;
+  width: 18px;
+  height: 18px;
+  border-radius: 4px;
+  opacity: 0;
+}
+.close:hover {
+  background: var(--depth-2);
+}
+.tab:hover .close,
+.here .close {
+  opacity: 1;
+}
+.leave {
+  flex: none;
+  margin-right: var(--space-1);
+  font-size: var(--size-1);
+  white-space: nowrap;
+}
+.leave span {
+  display: inline-block;
+  min-width: 4em;
+  margin-left: 2px;
+}
+.panel:has(.xterm:focus-within) .in,
+.panel:not(:has(.xterm:focus-within)) .out {
+  display: none;
+}
+/* The buttons for the last command shorten before the tabs do. */
+.tabs > :deep(.button) {
+  flex: 0 10 auto;
+  min-width: 30px;
+  justify-content: flex-start;
+  overflow: hidden;
+}
+.tabs > :deep(.button svg) {
+  flex: none;
+}
+.kind:not(.warning) {
+  flex-shrink: 1000;
+}
+.kind {
+  flex: 1 1 auto;
+  overflow: hidden;
+  margin: 0 var(--space-2);
+  color: var(--text-second);
+  font-size: var(--size-2);
+  text-align: right;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+/* A label that the buttons would cut to a few letters is left out. */
+@container terminal-bar (width < 900px) {
+  .button ~ .kind:not(.warning) {
+    flex-basis: 0;
+    margin: 0;
+    visibility: hidden;
+  }
+}
+.warning,
+.warning:hover {
+  color: var(--warning);
+}
+.icon-button {
+  flex: none;
+}
+.screens {
+  position: relative;
+  flex: 1;
+  min-height: 0;
+}
+.none {
+  padding: var(--space-3) var(--space-4);
+}
+</style>

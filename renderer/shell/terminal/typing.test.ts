@@ -1,0 +1,108 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { effectScope, type EffectScope } from 'vue'
+import { useShortcuts, type Shortcut } from '../../shared/design/keys.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+import { withLab } from '../../testing/mount.ts'
+import { useTyping } from './typing.ts'
+
+let scope: EffectScope
+let fired: string[]
+let terminal: 'shown' | 'hidden' | 'none'
+let typed: () => string
+
+beforeEach(async () => {
+  const lab = withLab()
+  await useTerminals().restore()
+  ;[fired, terminal] = [[], 'shown']
+  typed = () => lab.requestLog.flatMap((line) => (line.startsWith('type ') ? line.slice(5) : [])).join('')
+  const shortcuts = () =>
+    [' ', '?', '.', '-', '/', 'g then e', 'g then r'].map((keys): Shortcut => ({
+      keys,
+      description: '',
+      group: 'Everywhere',
+      run: () => void fired.push(keys),
+    }))
+  document.body.innerHTML = `<main></main><button></button><select></select><input><input type="checkbox">
+    <aside data-instructions><a></a></aside><div role="dialog"><p></p></div>`
+  scope = effectScope()
+  scope.run(() => {
+    useShortcuts(shortcuts)
+    useTyping({ shortcuts, terminal: () => terminal })
+  })
+})
+afterEach(() => scope.stop())
+
+const click = (selector: string) =>
+  ['pointerdown', 'click'].forEach((type) =>
+    document.querySelector(selector)!.dispatchEvent(new Event(type, { bubbles: true })),
+  )
+
+/** Types slowly: each key comes long after the last one, unless `gapMs` says otherwise. */
+let now = 0
+function press(selector: string, keys: Iterable<string>, gapMs = 5_000) {
+  for (const key of keys) {
+    const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true })
+    Object.defineProperty(event, 'timeStamp', { value: (now += gapMs) })
+    document.querySelector(selector)!.dispatchEvent(event)
+  }
+}
+const expectTyped = (text: string) => vi.waitFor(() => expect(typed()).toBe(text))
+
+test.each(['main', 'button', 'select', '[type=checkbox]', 'a'])(
+  'text after a click on %s goes to the terminal',
+  async (on) => {
+    click(on)
+    press(on, [...'./grep -e a?b', 'Backspace', 'Enter'])
+    await expectTyped('./grep -e a?b\x7f\r')
+    expect(fired).toEqual([])
+  },
+)
+
+test('Space and ? are shortcuts while the command line is empty, and fields and dialogs keep their text', async () => {
+  click('main')
+  press('main', ' ?')
+  press('input', 'abc')
+  press('p', 'abc')
+  press('main', 'x ')
+  await expectTyped('x ')
+  expect(fired).toEqual([' ', '?'])
+})
+
+test('Tab turns the shortcuts on, until text is typed or a lesson button is pressed', async () => {
+  press('main', ['Tab', '.', ...'ge', ...'git -'], 100)
+  await expectTyped('git -')
+  press('main', ['Tab'])
+  document.querySelector('a')!.dispatchEvent(new Event('click', { bubbles: true }))
+  press('a', 'gr')
+  await expectTyped('git -gr')
+  expect(fired).toEqual(['.', 'g then e'])
+})
+
+test.each(['hidden', 'none'] as const)(
+  'with the terminal %s, shortcuts work, but not inside a command',
+  async (state) => {
+    terminal = state
+    click('main')
+    press('main', '-kubectl get -A', 100)
+    await expectTyped(state === 'none' ? '' : 'kubectl get -A')
+    expect(fired).toEqual(['-'])
+  },
+)
+
+test.each([
+  ['a', 'shown', 1],
+  ['input', 'shown', 0],
+  ['[role=dialog] p', 'shown', 0],
+  ['a', 'hidden', 0],
+] as const)('a paste on %s, with the terminal %s, asks for its focus %i times', (on, state, requests) => {
+  terminal = state
+  const event = new KeyboardEvent('keydown', {
+    key: 'V',
+    ctrlKey: true,
+    shiftKey: true,
+    bubbles: true,
+    cancelable: true,
+  })
+  document.querySelector(on)!.dispatchEvent(event)
+  expect([useTerminals().focusRequests, event.defaultPrevented]).toEqual([requests, false])
+})

@@ -1,0 +1,107 @@
+import { onScopeDispose } from 'vue'
+import { chordMs, isMac, keyOf, type Shortcut } from '../../shared/design/keys.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+
+export interface TypingOptions {
+  readonly shortcuts: () => readonly Shortcut[]
+  /** With `none`, such as on a real cluster, typed text is dropped. */
+  readonly terminal: () => 'shown' | 'hidden' | 'none'
+}
+
+/** Elements that take text, or keep the focus until they are closed. */
+const takesKeys = `textarea, [contenteditable=true], .xterm, .cm-editor, [role=menu], [role=dialog], [role=alertdialog],
+  input:not([type=checkbox], [type=radio], [type=range], [type=file], [type=button])`
+/** No command starts with these, so they keep their meaning while the command line is empty. */
+const neverFirst = [' ', '?']
+const editingKeys: Readonly<Record<string, string>> = { Enter: '\r', Backspace: '\x7f' }
+
+/**
+ * Sends text that is typed or pasted outside any field to the terminal, until the calling scope is disposed. A command is full of
+ * single-key shortcuts, so those work only while the user moves through the window by keyboard, or sees no terminal.
+ * In an element marked `data-instructions`, a click or a pressed button means that a command comes next.
+ */
+export function useTyping({ shortcuts, terminal }: TypingOptions): void {
+  const terminals = useTerminals()
+  let clicked: Node | undefined
+  let typedAt = -Infinity
+  /** The first key of a two-key shortcut, which is text after all if the second does not fit. */
+  let held: { readonly key: string; readonly at: number } | undefined
+
+  const isBound = (keys: string): boolean => shortcuts().some((shortcut) => shortcut.keys === keys)
+
+  function textOf(event: KeyboardEvent, target: Element): string | undefined {
+    const { key, timeStamp } = event
+    const first = held && timeStamp - held.at < chordMs ? held.key : ''
+    const isMidText = timeStamp - typedAt < chordMs
+    const inInstructions = target.closest('[data-instructions]') !== null
+    const isNavigating = terminals.isLeft || (terminal() !== 'shown' && !inInstructions)
+    held = undefined
+
+    if (Object.hasOwn(editingKeys, key) && !hasModifier(event)) {
+      const afterClick = !isNavigating && target.contains(clicked ?? null)
+      return isMidText || (afterClick && (terminals.isMidLine || inInstructions)) ? editingKeys[key] : undefined
+    }
+    if ([...key].length !== 1 || hasModifier(event)) return undefined
+    if (isMidText) return key
+    if (!isNavigating) {
+      const pressesButton = key === ' ' && inInstructions && target.contains(clicked ?? null)
+      return neverFirst.includes(key) && !terminals.isMidLine && !pressesButton ? undefined : key
+    }
+    // A select has its own type-ahead.
+    if (target.matches('select')) return undefined
+    if (first) return isBound(`${first} then ${keyOf(event)}`) ? undefined : first + key
+    if (!shortcuts().some(({ keys }) => keys.startsWith(`${key} then `))) return /\p{L}/u.test(key) ? key : undefined
+    held = { key, at: timeStamp }
+    return undefined
+  }
+
+  function onKey(event: KeyboardEvent): void {
+    const target = event.target instanceof Element ? event.target : document.body
+    if (target.closest('.xterm')) {
+      terminals.isLeft = false
+      typedAt = -Infinity
+      return
+    }
+    if (event.key === 'Tab') {
+      terminals.isLeft = true
+      typedAt = -Infinity
+    }
+    // The focus moves before the browser pastes.
+    if (isPaste(event) && terminal() === 'shown' && !target.closest(takesKeys)) return terminals.focus()
+    const text = target.closest(takesKeys) ? undefined : textOf(event, target)
+    if (text === undefined) return
+    event.preventDefault()
+    event.stopImmediatePropagation()
+    typedAt = event.timeStamp
+    terminals.isLeft = false
+    if (terminal() !== 'none') terminals.forward(text)
+  }
+
+  const listening = new AbortController()
+  const options = { capture: true, signal: listening.signal }
+  window.addEventListener('keydown', onKey, options)
+  window.addEventListener(
+    'pointerdown',
+    ({ target }) => {
+      clicked = target instanceof Node ? target : undefined
+      terminals.isLeft = false
+      typedAt = -Infinity
+    },
+    options,
+  )
+  window.addEventListener(
+    'click',
+    ({ target }) => target instanceof Element && target.closest('[data-instructions]') && (terminals.isLeft = false),
+    options,
+  )
+  onScopeDispose(() => listening.abort())
+}
+
+const isPaste = (event: KeyboardEvent): boolean =>
+  event.key.toLowerCase() === 'v' && (isMac ? event.metaKey : event.ctrlKey) && !event.altKey
+
+/** AltGr, and Option on a Mac, type characters such as `|` and `~`. */
+function hasModifier(event: KeyboardEvent): boolean {
+  if (event.getModifierState('AltGraph') && !event.metaKey) return false
+  return event.ctrlKey || event.metaKey || (event.altKey && !isMac)
+}

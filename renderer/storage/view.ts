@@ -1,4 +1,0 @@
-import { HardDrive } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../design/view-content.ts'
-
-export const view: ViewContent = { icon: HardDrive, component: lazyView(() => import('./Storage.vue')) }
