@@ -35,6 +35,7 @@ const ordered: readonly string[] = [
   'experiments/traffic',
   'dashboards/network',
   'experiments/branch',
+  'objects/answers',
   'objects/inspector',
   'objects/list',
   'map/canvas',
