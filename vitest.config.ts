@@ -1,20 +1,25 @@
 import vue from '@vitejs/plugin-vue'
+import picomatch from 'picomatch'
 import { defineConfig } from 'vitest/config'
-import { quickTests, slowUnitTests } from './test/quick.ts'
+import { testFiles, tierOf } from './test/runner/select-files.ts'
 
-/** `quick` and `rest` divide the test files between them; without a tier, all run. */
+/** Without a tier, every file runs. */
 const tier = process.env.ORRERY_TEST_TIER
 // Transforming the sources takes longer than most tests.
 const experimental = { fsModuleCache: true }
 const setupFiles = ['test/seed.ts']
 
-function clusterSuite(name: keyof typeof quickTests, folders: string = name) {
-  const quick = quickTests[name].map((file) => `test/${name}/${file}.test.ts`)
-  const include = tier === 'quick' ? quick : [`test/${folders}/**/*.test.ts`]
+const tierFiles = tier ? testFiles(import.meta.dirname).filter((file) => tierOf(file) === tier) : undefined
+
+function testsIn(folders: string): string[] {
+  const pattern = `${folders}/**/*.test.ts`
+  return tierFiles?.filter((file) => picomatch.isMatch(file, pattern)) ?? [pattern]
+}
+
+function clusterSuite(name: string, folders: string = name) {
   return {
     name,
-    include,
-    exclude: tier === 'rest' ? quick : [],
+    include: testsIn(`test/${folders}`),
     setupFiles: [...setupFiles, 'test/native-crypto.ts'],
     experimental,
     testTimeout: 120_000,
@@ -30,8 +35,7 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
-          include: tier === 'rest' ? [...slowUnitTests] : ['{main,preload,test/architecture,test/runner}/**/*.test.ts'],
-          exclude: tier === 'quick' ? [...slowUnitTests] : [],
+          include: testsIn('{main,preload,test/architecture,test/runner}'),
           setupFiles,
           experimental,
           testTimeout: 60_000,
@@ -43,7 +47,7 @@ export default defineConfig({
         test: {
           name: 'window',
           environment: 'happy-dom',
-          include: ['renderer/**/*.test.ts'],
+          include: testsIn('renderer'),
           setupFiles: [...setupFiles, 'renderer/testing/setup.ts'],
           testTimeout: 60_000,
           // Each file gets a new context and DOM, without loading happy-dom in a new process.

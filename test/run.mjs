@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** Runs every suite, or the named ones. `--quick` runs the subset in test/quick.ts, `--rest` what that leaves out.
+/** Runs every suite, or the named ones. `--quick` runs the subset in test/tiers.ts, `--rest` what that leaves out.
  *  `--sample-lessons` is described in test/lessons/sample.ts, and `--shard=1/3` divides each suite's files.
  *  A suite that cannot run is reported as NOT RUN; in CI that, or a skipped test, is a failure. */
 import { spawn, spawnSync } from 'node:child_process'
@@ -51,8 +51,8 @@ const suites = [
   { name: 'lessons', lane: 'cpu', noneQuick: true, ...vitest('lessons') },
   { name: 'simulation', lane: 'cpu', ...vitest('simulation') },
   { name: 'unit', lane: 'cpu', need: wantEtcdctl, ...vitest('unit') },
-  { name: 'window', lane: 'cpu', allQuick: true, ...vitest('window') },
-  { name: 'parity', lane: 'realTime', need: needRealTools, ...vitest('parity') },
+  { name: 'window', lane: 'cpu', ...vitest('window') },
+  { name: 'parity', lane: 'realTime', noneQuick: true, need: needRealTools, ...vitest('parity') },
   { name: 'e2e', lane: 'realTime', need: needChromium, ...vitest('e2e') },
 ]
 
