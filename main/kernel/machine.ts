@@ -69,6 +69,8 @@ export class Machine {
   readonly name: string
   readonly stack: NetworkStack
   readonly disk: SimulatedDisk
+  /** Called once for each process that stops or crashes, while its state is still whole. It must only read. */
+  beforeExit: ((process: RunningProcess) => void) | undefined
   readonly #processes = new Map<string, RunningProcess>()
   readonly #listeners = new Set<(event: MachineEvent) => void>()
   #incarnations = 0
@@ -103,8 +105,8 @@ export class Machine {
   ): RunningProcess {
     if (!this.#poweredOn) throw new Error(`machine ${this.name} is powered off, cannot start ${name}`)
     if (this.#processes.has(name)) throw new Error(`process ${name} is already running on ${this.name}`)
-    const scope = new Scope()
-    const running = new RunningProcess(
+    const scope = new ProcessScope(() => this.beforeExit?.(running))
+    const running: RunningProcess = new RunningProcess(
       this,
       name,
       scope,
@@ -165,6 +167,25 @@ export class Machine {
 export type MachineEvent =
   | { readonly type: 'process-started' | 'process-ended'; readonly process: RunningProcess }
   | { readonly type: 'changed'; readonly process: RunningProcess; readonly topic: string }
+
+class ProcessScope extends Scope {
+  #beforeExit: (() => void) | undefined
+
+  constructor(beforeExit: () => void) {
+    super()
+    this.#beforeExit = beforeExit
+  }
+
+  announceExit(): void {
+    this.#beforeExit?.()
+    this.#beforeExit = undefined
+  }
+
+  override close(): void {
+    this.announceExit()
+    super.close()
+  }
+}
 
 export class RunningProcess implements Process {
   readonly machine: Machine
@@ -244,6 +265,7 @@ export class RunningProcess implements Process {
 
   /** Stops the program gracefully, then closes its scope. */
   async stop(): Promise<void> {
+    if (this.scope instanceof ProcessScope) this.scope.announceExit()
     await this.program?.stop?.()
     this.scope.close()
   }

@@ -6,6 +6,7 @@ import type { Network } from '../kernel/network/network.ts'
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { JournalLine, MachineryView, NoteList, SpanView, TraceSummary } from '../../preload/contract/observe.ts'
 import { Coalescer, CoalescerGroup } from './coalesce.node.ts'
+import { hasStarted, LastKnownTopics } from './last-known.ts'
 import { MessageFeed } from './message-feed.ts'
 import { TraceFeed } from './trace-feed.ts'
 import { WriteLog } from './write-log.ts'
@@ -34,6 +35,7 @@ export class Observer {
   /** Topics update together. Sampled at different instants, an etcd follower could appear ahead of its leader. */
   readonly #topicUpdates = new CoalescerGroup(250)
   readonly #endListeners = new Map<string, Set<() => void>>()
+  readonly #lastKnown = new LastKnownTopics()
   readonly #stops: (() => void)[] = []
 
   constructor(kernel: Kernel, network: Network, machines: ReadonlyMap<string, Machine>, warningsOf: WarningsOf) {
@@ -51,11 +53,13 @@ export class Observer {
 
   watchMachine(machine: Machine): void {
     this.#warningsOf(machine).onChange = () => this.machineryChanged()
+    machine.beforeExit = (process) => this.#lastKnown.keep(process)
     this.#stops.push(
+      () => (machine.beforeExit = undefined),
       machine.onEvent((event) => {
         if (event.type === 'changed') {
           if (this.#topicListeners.size === 0) return
-          if (event.topic === 'health') this.machineryChanged()
+          if (event.topic === 'health' || event.topic === 'leader-election') this.machineryChanged()
           for (const poke of this.#topicListeners.get(`${event.process.id}/${event.topic}`) ?? []) poke()
           return
         }
@@ -120,18 +124,29 @@ export class Observer {
     emit: (snapshot: TopicSnapshot) => void,
     end: (error?: unknown) => void,
   ): () => void {
+    const lastKnown = this.#lastKnown.get(processId, topic)
+    if (lastKnown && !this.#find(processId)?.topics().length) {
+      emit(lastKnown)
+      return () => {}
+    }
     const process = this.#process(processId)
-    if (!process.topics().includes(topic))
+    const isStale = (): boolean => topic !== 'leader-election' && !hasStarted(process)
+    if (!(lastKnown && isStale()) && !process.topics().includes(topic))
       throw new BridgeError({
         code: 'not-found',
         message: `${processId} has no topic ${topic}; its topics are: ${process.topics().join(', ') || 'none'}`,
       })
-    const send = (): void => emit({ time: this.#kernel.now(), value: process.view(topic) ?? null })
+    const send = (): void => {
+      if (lastKnown && (isStale() || !process.topics().includes(topic))) emit(lastKnown)
+      else emit({ time: this.#kernel.now(), value: process.view(topic) ?? null })
+    }
+    const forgetStart = add(this.#topicListeners, `${processId}/leader-election`, () => this.#topicUpdates.poke(send))
     const forgetTopic = add(this.#topicListeners, `${processId}/${topic}`, () => this.#topicUpdates.poke(send))
     const forgetEnd = add(this.#endListeners, processId, () => end())
     send()
     return () => {
       this.#topicUpdates.cancel(send)
+      forgetStart()
       forgetTopic()
       forgetEnd()
     }
@@ -185,9 +200,13 @@ export class Observer {
     this.metrics.close()
   }
 
-  #process(id: string): RunningProcess {
+  #find(id: string): RunningProcess | undefined {
     const at = id.lastIndexOf('@')
-    const process = this.#machines.get(id.slice(at + 1))?.process(id.slice(0, at))
+    return this.#machines.get(id.slice(at + 1))?.process(id.slice(0, at))
+  }
+
+  #process(id: string): RunningProcess {
+    const process = this.#find(id)
     if (!process) throw new BridgeError({ code: 'not-found', message: `no process ${id} is running` })
     return process
   }

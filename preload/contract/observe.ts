@@ -126,7 +126,7 @@ export interface ObserveStreams extends DashboardStreams {
   /**
    * Emits immediately, then on changes, at most 4 times a second. Ends with `not-found` if there is no such process or
    * topic, and without an error when the process exits. A restarted process may have the same id: subscribe again when
-   * `observe.machinery` lists it.
+   * `observe.machinery` lists it. Until it has started work, the stream gives its predecessor's last snapshot.
    */
   'observe.topic': {
     readonly argument: { readonly processId: string; readonly topic: TopicName }

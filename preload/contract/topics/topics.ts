@@ -44,4 +44,6 @@ export type TopicName = keyof Topics
 export interface TopicSnapshot {
   readonly time: number
   readonly value: Topics[TopicName]
+  /** The value is from a process that has exited, at `time`. */
+  readonly lastKnown?: true
 }

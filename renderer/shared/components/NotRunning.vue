@@ -3,7 +3,7 @@ import { useLab } from '../stores/lab.ts'
 import EmptyState from '../design/EmptyState.vue'
 
 /** A dashboard's empty state, for when its process is not running or has no data. */
-defineProps<{ name: string; running: boolean; state: 'loading' | 'live' | 'absent' }>()
+defineProps<{ name: string; running: boolean; state: 'loading' | 'live' | 'last-known' | 'absent' }>()
 const lab = useLab()
 </script>
 

@@ -1,39 +1,44 @@
 import { computed, type ComputedRef } from 'vue'
-import type { TopicName, Topics } from '../../../preload/contract/topics/topics.ts'
+import type { TopicName, Topics, TopicSnapshot } from '../../../preload/contract/topics/topics.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { isPast } from '../bridge/past.ts'
 import { useLab } from './lab.ts'
 
+/**
+ * `last-known`: the value is from just before the process exited, and no successor has started work.
+ * `absent`: there is no value, because the process has not run since the lab opened, or does not expose the topic.
+ */
+export type TopicState = 'loading' | 'live' | 'last-known' | 'absent'
+
 export interface TopicView<T extends TopicName> {
   readonly value: ComputedRef<Topics[T] | undefined>
-  /** `absent`: the process is not running, or does not expose the topic. */
-  readonly state: ComputedRef<'loading' | 'live' | 'absent'>
+  readonly state: ComputedRef<TopicState>
+  /** The virtual time of the value. */
+  readonly time: ComputedRef<number | undefined>
 }
 
 /** Subscribes to a topic that a process exposes, across process restarts. Topics have no history. */
 export function useTopic<T extends TopicName>(processId: () => string | undefined, topic: T): TopicView<T> {
   const lab = useLab()
-  const found = computed(() => {
-    const id = processId()
-    const process = id === undefined || isPast.value ? undefined : lab.process(id)
-    return process?.topics.includes(topic) ? process : undefined
+  const id = computed(() => (isPast.value || !lab.machineryKnown || lab.remote ? undefined : processId()))
+  const { value: latest, ended } = useLatest('observe.topic', () => {
+    if (id.value === undefined) return undefined
+    const process = lab.process(id.value)
+    // The extra fields renew the subscription.
+    return { processId: id.value, topic, startedAt: process?.startedAt, exposed: process?.topics.includes(topic) }
   })
-  const { value, ended } = useLatest(
-    'observe.topic',
-    () => found.value && { processId: found.value.id, topic, startedAt: found.value.startedAt },
-  )
+  // Bridges the gap between two subscriptions, so that a picture does not blink in a crash loop.
+  const held = computed<{ id?: string; snapshot?: TopicSnapshot }>((before) => {
+    const isPending = !ended.value && before?.id === id.value
+    return { id: id.value, snapshot: latest.value ?? (isPending ? before?.snapshot : undefined) }
+  })
   return {
-    value: computed(() => value.value?.value as Topics[T] | undefined),
-    state: computed(() =>
-      !found.value
-        ? lab.machineryKnown
-          ? 'absent'
-          : 'loading'
-        : value.value
-          ? 'live'
-          : ended.value
-            ? 'absent'
-            : 'loading',
-    ),
+    value: computed(() => held.value.snapshot?.value as Topics[T] | undefined),
+    time: computed(() => held.value.snapshot?.time),
+    state: computed(() => {
+      const { snapshot } = held.value
+      if (snapshot) return snapshot.lastKnown ? 'last-known' : 'live'
+      return lab.machineryKnown && (id.value === undefined || ended.value) ? 'absent' : 'loading'
+    }),
   }
 }
