@@ -2,6 +2,7 @@ import type { RequestsView } from './api-server.ts'
 import type { CloudView } from './cloud.ts'
 import type { ControllerView, ElectionView, WorkQueueMetrics } from './controllers.ts'
 import type { EtcdView } from './etcd.ts'
+import type { EvictionView } from './eviction.ts'
 import type { CriView, KubeletPod, ProbeView, ProxyView, WorkerView } from './node.ts'
 import type { RoutesView } from './routing.ts'
 import type { Decision, QueuesView } from './scheduler.ts'
@@ -24,6 +25,7 @@ export interface Topics {
   pods: readonly KubeletPod[]
   workers: readonly WorkerView[]
   probes: readonly ProbeView[]
+  eviction: EvictionView
   cri: CriView
   rules: ProxyView
   routes: RoutesView

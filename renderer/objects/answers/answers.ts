@@ -6,6 +6,8 @@ export interface Answer {
   readonly id: string
   readonly question: string
   readonly appliesTo: (object: ApiObject) => boolean
+  /** Whether the object's state raises the question now. */
+  readonly pressing?: (object: ApiObject) => boolean
   /** Loaded on first use. Takes the prop `object`, and starts its watches when mounted. */
   readonly component: Component
 }

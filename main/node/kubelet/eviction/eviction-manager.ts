@@ -1,3 +1,4 @@
+import type { EvictionSignal, EvictionView } from '../../../../preload/contract/topics/eviction.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import type { Process } from '../../../kernel/machine.ts'
@@ -9,6 +10,7 @@ import {
   limitsLocalStorage,
   localStorageViolation,
   rankForEviction,
+  rankingView,
   type PodUsage,
 } from './ranking.ts'
 import {
@@ -67,10 +69,12 @@ export class EvictionManager {
   readonly #firstSeen = new Map<EvictionThreshold, number>()
   readonly #conditionSeen = new Map<PressureCondition, number>()
   #conditions: ReadonlySet<PressureCondition> = new Set()
+  #reclaiming: { readonly signal: EvictionSignal; readonly usages: readonly PodUsage[] } | undefined
   #busy = false
 
   constructor(options: EvictionManagerOptions) {
     this.#options = options
+    options.process.expose('eviction', () => this.#view())
   }
 
   start(): void {
@@ -126,6 +130,30 @@ export class EvictionManager {
       this.#options.process.journal.error('Eviction manager: failed to synchronize', { err: error })
     } finally {
       this.#busy = false
+      this.#options.process.changed('eviction')
+    }
+  }
+
+  #view(): EvictionView {
+    const { runtime, capacity, settings } = this.#options
+    const footprint = runtime.footprint()
+    const signals = observe(footprint, capacity)
+    // Volumes are costly to measure, and do not count towards memory.
+    const { signal, usages } = this.#reclaiming ?? {
+      signal: 'memory.available',
+      usages: this.#usages({ containers: footprint.containers, volumes: new Map() }),
+    }
+    return {
+      signals,
+      thresholds: settings.thresholds.map((threshold) => ({
+        signal: threshold.signal,
+        amount: thresholdAmount(threshold.value, signals[threshold.signal].capacity),
+        graceMs: threshold.graceMs,
+        metSince: this.#firstSeen.get(threshold),
+      })),
+      conditions: [...this.#conditions],
+      rankedBy: signal,
+      ranking: rankingView(signal, usages),
     }
   }
 
@@ -147,11 +175,13 @@ export class EvictionManager {
     }
     this.#updateConditions(low, now)
     const due = low.filter((threshold) => now - this.#firstSeen.get(threshold)! >= threshold.graceMs)
+    this.#reclaiming = undefined
     if (due.length === 0) return
     // Memory comes first, because running out of it affects the node soonest.
     due.sort((a, b) => Number(b.signal === 'memory.available') - Number(a.signal === 'memory.available'))
     const threshold = due[0]!
-    await this.#reclaim(threshold, observations, usages ?? this.#usages(footprint))
+    this.#reclaiming = { signal: threshold.signal, usages: usages ?? this.#usages(footprint) }
+    await this.#reclaim(threshold, observations, this.#reclaiming.usages)
   }
 
   async #reclaim(threshold: EvictionThreshold, observations: Observations, usages: readonly PodUsage[]): Promise<void> {
@@ -228,7 +258,7 @@ export class EvictionManager {
   }
 
   /** The resource usage of each active pod. */
-  #usages(footprint: MachineFootprint): PodUsage[] {
+  #usages(footprint: Pick<MachineFootprint, 'containers' | 'volumes'>): PodUsage[] {
     const byPod = new Map<
       string,
       PodUsage & { containers: Map<string, { memoryBytes: number; processes: number; storageBytes: number }> }

@@ -1,4 +1,6 @@
+import type { RankedPod } from '../../../../preload/contract/topics/eviction.ts'
 import type { Container, Pod } from '../../../api/generated/types.ts'
+import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import { canonicalQuantity, quantityValue } from '../../../api/machinery/quantity.ts'
 import { podRequests } from '../lifecycle/admission.ts'
 import type { EvictionSignal } from './thresholds.ts'
@@ -30,7 +32,28 @@ export function isCriticalPod(pod: Pod): boolean {
  * (upstream's rankMemoryPressure, rankDiskPressureFunc and rankPIDPressure).
  */
 export function rankForEviction(signal: EvictionSignal, pods: readonly PodUsage[]): PodUsage[] {
-  const rank = pods.map((usage) => {
+  return ranksOf(signal, pods).map(({ usage }) => usage)
+}
+
+/** The eviction order, with the figures that decide it. */
+export function rankingView(signal: EvictionSignal, pods: readonly PodUsage[]): RankedPod[] {
+  return ranksOf(signal, pods).map(({ usage, ...rank }) => ({
+    namespace: usage.pod.metadata.namespace ?? '',
+    name: usage.pod.metadata.name,
+    uid: usage.pod.metadata.uid ?? '',
+    qosClass: podQosClass(usage.pod.spec!),
+    critical: isCriticalPod(usage.pod),
+    memoryBytes: usageOf('memory.available', usage),
+    ...rank,
+  }))
+}
+
+interface Rank extends Pick<RankedPod, 'used' | 'requested' | 'exceeds' | 'priority'> {
+  readonly usage: PodUsage
+}
+
+function ranksOf(signal: EvictionSignal, pods: readonly PodUsage[]): Rank[] {
+  const ranks = pods.map((usage) => {
     const used = usageOf(signal, usage)
     const requests = podRequests(usage.pod)
     const requested =
@@ -39,17 +62,17 @@ export function rankForEviction(signal: EvictionSignal, pods: readonly PodUsage[
       usage,
       exceeds: signal !== 'pid.available' && used > requested,
       priority: usage.pod.spec?.priority ?? 0,
-      over: used - requested,
+      used,
+      requested,
     }
   })
-  rank.sort(
+  return ranks.sort(
     (a, b) =>
       Number(b.exceeds) - Number(a.exceeds) ||
       a.priority - b.priority ||
-      b.over - a.over ||
+      b.used - b.requested - (a.used - a.requested) ||
       ((a.usage.pod.metadata.uid ?? '') < (b.usage.pod.metadata.uid ?? '') ? -1 : 1),
   )
-  return rank.map(({ usage }) => usage)
 }
 
 function usageOf(signal: EvictionSignal, { pod, containers, volumes }: PodUsage): number {

@@ -1,7 +1,8 @@
+import type { EvictionSignal } from '../../../../preload/contract/topics/eviction.ts'
 import type { MachineFootprint } from '../../cri.ts'
 import { processesMax, systemDiskBytes, systemMemoryBytes, systemProcesses } from '../../machine-usage.ts'
 
-export type EvictionSignal = 'memory.available' | 'nodefs.available' | 'imagefs.available' | 'pid.available'
+export type { EvictionSignal }
 export type PressureCondition = 'MemoryPressure' | 'DiskPressure' | 'PIDPressure'
 
 /** The minimum for an eviction signal: bytes (or PIDs), or a fraction of the capacity. */
