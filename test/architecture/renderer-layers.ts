@@ -13,6 +13,7 @@ const ordered: readonly string[] = [
   'shared/stores',
   'shared/components',
   'dashboards/charts',
+  'dashboards/picture',
   // Features.
   'shell/addons',
   'shell/downloads',
@@ -23,6 +24,7 @@ const ordered: readonly string[] = [
   'shell/settings',
   'objects/editor',
   'objects/diagnosis',
+  'dashboards/frame',
   'dashboards/api-server',
   'dashboards/etcd',
   'dashboards/scheduler',

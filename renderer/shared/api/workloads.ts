@@ -2,6 +2,8 @@ import type { ApiObject } from './object.ts'
 
 const systemNamespaces = new Set(['kube-system', 'kube-public', 'kube-node-lease', 'local-path-storage'])
 
+export const isSystemNamespace = (namespace: string): boolean => systemNamespaces.has(namespace)
+
 /** Whether an object is in a system namespace, or is the `kubernetes` Service. */
 export function isSystem({ kind, metadata }: ApiObject): boolean {
   if (kind === 'Service' && metadata.namespace === 'default') return metadata.name === 'kubernetes'

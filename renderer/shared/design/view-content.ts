@@ -4,6 +4,20 @@ import { defineAsyncComponent, type Component } from 'vue'
 export interface ViewContent {
   readonly icon: Component
   readonly component: Component
+  /** A dashboard's tabs after its picture. */
+  readonly tabs?: readonly ViewTab[]
+}
+
+export interface ViewTab {
+  /** Its name in routes, and the dashboard's slot for it. */
+  readonly id: string
+  readonly title: string
+}
+
+/** A component's own tabs, given as titles by id, followed by those that every component has. */
+export function componentTabs(own: Readonly<Record<string, string>>): readonly ViewTab[] {
+  const all = { ...own, log: 'Log', configuration: 'Configuration', identity: 'Identity' }
+  return Object.entries(all).map(([id, title]) => ({ id, title }))
 }
 
 /** A component that loads when it is first shown. */

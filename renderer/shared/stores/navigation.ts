@@ -7,6 +7,10 @@ import { sameReference, type ObjectReference } from '../api/object.ts'
 export interface Place {
   readonly view: ViewName
   readonly path: readonly string[]
+  /** A dashboard's tab (`?tab=log`); its picture when absent. */
+  readonly tab?: string | undefined
+  /** A dashboard's instance (`?on=worker-1`). */
+  readonly on?: string | undefined
 }
 
 /** The object or process that the inspector shows. */
@@ -29,11 +33,11 @@ export const useNavigation = defineStore('navigation', () => {
 
   window.addEventListener('hashchange', () => (place.value = placeOf(window.location.hash)))
 
-  const go = (view: ViewName, ...path: string[]): void => {
-    const next = hashOf({ view, path })
-    if (next === window.location.hash) return
-    window.location.hash = next
-    place.value = { view, path }
+  const open = (next: Place): void => {
+    const hash = hashOf(next)
+    if (hash === window.location.hash) return
+    window.location.hash = hash
+    place.value = next
   }
   const select = (next: Selection): void => {
     if (sameSelection(selection.value, next)) return
@@ -46,7 +50,10 @@ export const useNavigation = defineStore('navigation', () => {
     /** The namespaces that tables are limited to; none means all. */
     namespaces,
     selection,
-    go,
+    open,
+    go: (view: ViewName, ...path: string[]): void => open({ view, path }),
+    /** Changes part of the route, and stays in the view. */
+    adjust: (change: Partial<Omit<Place, 'view'>>): void => open({ ...place.value, ...change }),
     selectObject: (reference: ObjectReference) => select({ type: 'object', reference }),
     selectProcess: (processId: string) => select({ type: 'process', processId }),
     clear: () => (index.value = -1),
@@ -64,16 +71,21 @@ export const useNavigation = defineStore('navigation', () => {
 })
 
 export function placeOf(hash: string): Place {
-  const [view = '', ...path] = hash
+  const [route = '', search] = hash.split('?')
+  const { tab, on } = Object.fromEntries(new URLSearchParams(search))
+  const [view = '', ...path] = route
     .replace(/^#\/?/, '')
     .split('/')
     .map((part) => safeDecode(part))
   const declared = viewDeclarations.find(({ name }) => name === view)
-  return declared ? { view: declared.name, path: path.filter((part) => part !== '') } : { view: 'map', path: [] }
+  return declared
+    ? { view: declared.name, path: path.filter((part) => part !== ''), tab, on }
+    : { view: 'map', path: [] }
 }
 
-export function hashOf(place: Place): string {
-  return `#/${[place.view, ...place.path].map(encodeURIComponent).join('/')}`
+export function hashOf({ view, path, tab, on }: Place): string {
+  const search = new URLSearchParams({ ...(tab && { tab }), ...(on && { on }) }).toString()
+  return `#/${[view, ...path].map(encodeURIComponent).join('/')}${search && `?${search}`}`
 }
 
 function safeDecode(text: string): string {

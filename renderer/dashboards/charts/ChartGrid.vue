@@ -1,0 +1,43 @@
+<script setup lang="ts">
+import VitalRow from '../../shared/design/VitalRow.vue'
+import { countText } from '../../shared/format/number.ts'
+import type { Chart } from './series.ts'
+import TimeChart from './TimeChart.vue'
+import { useMetrics } from './use-samples.ts'
+
+/** A dashboard's Metrics tab. `totals` maps labels to metric keys, whose newest values stand above the charts. */
+const props = defineProps<{
+  source: string | undefined
+  charts: readonly Chart[]
+  totals?: Readonly<Record<string, string>>
+}>()
+const samples = useMetrics(() => props.source)
+const newest = (key: string): string => {
+  const value = samples.value.at(-1)?.values[key]
+  return value === undefined ? '–' : countText(value)
+}
+</script>
+
+<template>
+  <VitalRow v-if="totals" :vitals="Object.entries(totals).map(([label, key]) => ({ label, value: newest(key) }))" />
+  <section class="charts" aria-label="Charts">
+    <TimeChart v-for="chart in charts" :key="chart.title" :chart="chart" :samples="samples" />
+    <slot />
+  </section>
+</template>
+
+<style scoped>
+.charts {
+  display: grid;
+  flex: none;
+  grid-template-columns: repeat(auto-fit, minmax(260px, 1fr));
+  gap: var(--space-4) var(--space-5);
+  padding: var(--space-3);
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius-large);
+  background: var(--depth-1);
+}
+.charts :deep(.plot) {
+  height: clamp(120px, 36cqh, 300px);
+}
+</style>

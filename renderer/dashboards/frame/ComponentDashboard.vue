@@ -1,0 +1,186 @@
+<script setup lang="ts">
+import { Cpu } from '@lucide/vue'
+import { computed, provide } from 'vue'
+import { componentDeclarations } from '../../../preload/contract/components.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import StandbyNotice from '../../shared/design/StandbyNotice.vue'
+import StateMark from '../../shared/design/StateMark.vue'
+import TabRow from '../../shared/design/TabRow.vue'
+import type { ViewTab } from '../../shared/design/view-content.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { lastKnownKey } from '../picture/last-known.ts'
+import InstanceSwitch from './InstanceSwitch.vue'
+import type { Suggestion } from './suggestion.ts'
+import SuggestionRow from './SuggestionRow.vue'
+import type { InstanceChoice } from './use-instance.ts'
+
+/** The frame of a component's dashboard. The default slot is its picture, and each tab has a slot named by its id. */
+const props = defineProps<{
+  instance: InstanceChoice
+  tabs: readonly ViewTab[]
+  suggestions: readonly Suggestion[]
+  /** The tab for a route that names none in its query. */
+  routedTab?: string | undefined
+  /** Tabs that need only API objects, so they also work in the past and without an instance. */
+  objectTabs?: readonly string[]
+}>()
+const lab = useLab()
+const lesson = useLesson()
+const navigation = useNavigation()
+const overview: ViewTab = { id: 'overview', title: 'Overview' }
+const declaration = computed(() => componentDeclarations[props.instance.component])
+const chosen = computed(() => props.instance.chosen)
+const allTabs = computed(() => [overview, ...props.tabs])
+const tab = computed(() => allTabs.value.find(({ id }) => id === (navigation.place.tab ?? props.routedTab)) ?? overview)
+const isHealthy = computed(() => chosen.value?.state === 'running')
+const isStandby = computed(() => {
+  const { leader } = props.instance
+  return declaration.value.electsLeader && isHealthy.value && leader !== undefined && leader !== chosen.value
+})
+provide(
+  lastKnownKey,
+  computed(() => chosen.value?.state === 'down'),
+)
+</script>
+
+<template>
+  <div class="dashboard">
+    <header>
+      <h1>{{ declaration.title }}</h1>
+      <p class="second">{{ declaration.purpose }}</p>
+      <span v-if="chosen && !isPast" class="state second">
+        <StateMark :mark="isHealthy ? 'running' : 'failed'" :size="10" />
+        {{ isStandby ? 'standby' : chosen.summary }}
+        <span class="where"
+          >on <span class="fact">{{ chosen.machine }}</span></span
+        >
+      </span>
+    </header>
+    <div class="bar">
+      <TabRow
+        :tabs="allTabs.map(({ title }) => title)"
+        :label="`${declaration.title} dashboard`"
+        :model-value="tab.title"
+        @update:model-value="(title) => navigation.adjust({ tab: allTabs.find((each) => each.title === title)!.id })"
+      />
+      <div class="tools">
+        <slot name="tools" />
+        <InstanceSwitch v-if="instance.all.length > 1" :instance="instance" />
+        <button
+          v-if="chosen"
+          class="icon-button"
+          aria-label="Inspect process"
+          title="Inspect process"
+          @click="navigation.selectProcess(chosen.processId)"
+        >
+          <Cpu :size="15" />
+        </button>
+      </div>
+    </div>
+    <div class="content" role="tabpanel" :aria-label="tab.title" tabindex="0">
+      <slot v-if="objectTabs?.includes(tab.id)" :name="tab.id" />
+      <EmptyState v-else-if="isPast" title="Dashboards show only the present"
+        >A component’s internal state has no history.</EmptyState
+      >
+      <EmptyState v-else-if="!chosen && !lab.machineryKnown" title="Loading" busy />
+      <slot v-else-if="!chosen" name="absent">
+        <EmptyState :title="`${declaration.process} is not installed`">No machine in this lab runs it yet.</EmptyState>
+      </slot>
+      <StandbyNotice v-else-if="isStandby" :process="chosen.processId" :leader="instance.leader!.processId" />
+      <template v-else-if="tab === overview">
+        <slot />
+        <SuggestionRow v-if="isHealthy && !lesson.state" :suggestions="suggestions" />
+      </template>
+      <slot v-else :name="tab.id" />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.dashboard {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+header {
+  display: flex;
+  flex: none;
+  align-items: baseline;
+  gap: var(--space-3);
+  padding: var(--space-3) var(--space-4) 0;
+}
+h1 {
+  white-space: nowrap;
+}
+header p {
+  flex: 1;
+  line-height: 1.25;
+}
+.state {
+  display: flex;
+  align-items: center;
+  align-self: center;
+  gap: 5px;
+  font-size: var(--size-2);
+  white-space: nowrap;
+}
+.bar {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  padding: 0 var(--space-3) 0 var(--space-4);
+}
+.bar .tabs {
+  flex: 0 1 auto;
+  flex-wrap: wrap;
+  row-gap: 0;
+  padding: 0;
+  border: 0;
+}
+.tools {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+  margin-left: auto;
+}
+.content {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  gap: var(--space-3);
+  min-height: 0;
+  padding: var(--space-2) var(--space-3) var(--space-3);
+  overflow: auto;
+  outline-offset: -2px;
+}
+@container main (max-height: 560px) {
+  header {
+    padding-top: 7px;
+  }
+  h1 {
+    font-size: var(--size-4);
+  }
+  header p {
+    font-size: var(--size-2);
+  }
+  .bar .tabs :deep(button) {
+    height: 26px;
+  }
+  .content {
+    gap: 5px;
+    padding-block: 4px 5px;
+  }
+}
+@container main (max-width: 860px) {
+  .where {
+    display: none;
+  }
+  .bar .tabs {
+    column-gap: var(--space-3);
+  }
+}
+</style>

@@ -1,0 +1,44 @@
+import { computed, reactive } from 'vue'
+import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
+import { useComponents, type ComponentInstance } from '../../shared/stores/components.ts'
+import { useLeader } from '../../shared/stores/leader.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+
+/** The instance that a dashboard shows. Reactive, so do not destructure it. */
+export interface InstanceChoice {
+  readonly component: ComponentName
+  readonly all: readonly ComponentInstance[]
+  readonly chosen: ComponentInstance | undefined
+  readonly processId: string | undefined
+  readonly leader: ComponentInstance | undefined
+}
+
+/** Each function gives an instance's name. */
+export interface InstanceOptions {
+  /** One that the route's path names. */
+  readonly routed?: () => string | undefined
+  /** The one to show while all are healthy, such as the node of the user's last pod. */
+  readonly preferred?: () => string | undefined
+  /** The leader of a component that does not elect one through a Lease. */
+  readonly leader?: () => string | undefined
+}
+
+/** Follows the user's choice, else an unhealthy instance, else the preferred one or the leader. */
+export function useInstance(component: ComponentName, options: InstanceOptions = {}): InstanceChoice {
+  const components = useComponents()
+  const navigation = useNavigation()
+  const { process, electsLeader } = componentDeclarations[component]
+  const leaseHolder = electsLeader ? useLeader(process) : undefined
+  const all = computed(() => components.instancesOf(component))
+  const named = (name: string | undefined): ComponentInstance | undefined =>
+    all.value.find((each) => each.name === name)
+  const leader = computed(
+    () => named(options.leader?.()) ?? all.value.find(({ processId }) => processId === leaseHolder?.value),
+  )
+  const chosen = computed(() => {
+    const usual = named(options.preferred?.()) ?? leader.value ?? all.value[0]
+    const unhealthy = [usual, ...all.value].find((each) => each?.state === 'down' || each?.state === 'degraded')
+    return named(navigation.place.on) ?? named(options.routed?.()) ?? unhealthy ?? usual
+  })
+  return reactive({ component, all, chosen, leader, processId: computed(() => chosen.value?.processId) })
+}

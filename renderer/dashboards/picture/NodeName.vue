@@ -1,0 +1,38 @@
+<script setup lang="ts">
+import { Server } from '@lucide/vue'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import ShortName from './ShortName.vue'
+
+/** A node, which a click opens in the inspector. */
+defineProps<{ name: string }>()
+const navigation = useNavigation()
+</script>
+
+<template>
+  <button
+    class="node-name"
+    :title="`Node ${name}`"
+    @click="navigation.selectObject({ group: '', kind: 'Node', namespace: '', name })"
+  >
+    <Server :size="14" /><ShortName :name="name" />
+  </button>
+</template>
+
+<style scoped>
+.node-name {
+  display: inline-flex;
+  align-items: center;
+  gap: 6px;
+  min-width: 0;
+  max-width: 100%;
+  min-height: 24px;
+  font-weight: 600;
+}
+.node-name:hover {
+  color: var(--accent-text);
+}
+svg {
+  flex: none;
+  color: var(--text-third);
+}
+</style>

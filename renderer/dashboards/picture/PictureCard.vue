@@ -1,0 +1,147 @@
+<script setup lang="ts">
+import { History, Play, StepForward, X } from '@lucide/vue'
+import { inject, ref, useTemplateRef } from 'vue'
+import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import StateMark from '../../shared/design/StateMark.vue'
+import { clockText } from '../../shared/format/time.ts'
+import { lastKnownKey } from './last-known.ts'
+import './picture.css'
+import type { Playback } from './use-playback.ts'
+import { useSize } from './use-size.ts'
+import type { Wire } from './wire.ts'
+import WireLayer from './WireLayer.vue'
+
+/** A picture under a caption that says what happened and why. The default slot gets the room that it has, in px. */
+defineProps<{
+  label: string
+  /** How the action in the caption ended. */
+  mark?: HealthMark | undefined
+  /** When it happened. */
+  time?: number | undefined
+  wires?: readonly Wire[]
+  playback?: Playback
+}>()
+const isLastKnown = inject(lastKnownKey, ref(false))
+const size = useSize(useTemplateRef('room'))
+</script>
+
+<template>
+  <figure class="picture" :class="{ 'last-known': isLastKnown }" :aria-label="label">
+    <figcaption data-part="caption">
+      <span v-if="isLastKnown" class="badge"><History :size="12" /> Last known</span>
+      <StateMark v-else-if="mark && playback?.step === undefined" :mark="mark" />
+      <p class="selectable" :aria-live="playback?.step === undefined ? 'off' : 'polite'">
+        <template v-if="playback?.step !== undefined">
+          <span class="third">{{ playback.step + 1 }} of {{ playback.steps.length }}</span>
+          {{ playback.steps[playback.step] }}
+        </template>
+        <slot v-else name="caption" />
+      </p>
+      <time v-if="time" class="fact third">{{ clockText(time) }}</time>
+      <slot name="tools" />
+      <template v-if="playback?.steps.length">
+        <button v-if="playback.step !== undefined" class="button" aria-label="End the replay" @click="playback.stop()">
+          <X :size="12" />
+        </button>
+        <button
+          class="button"
+          data-part="replay"
+          @click="playback.step === undefined ? playback.play() : playback.next()"
+        >
+          <template v-if="playback.step === undefined"><Play :size="11" /> Replay slowly</template>
+          <template v-else><StepForward :size="11" /> Next step</template>
+        </button>
+      </template>
+    </figcaption>
+    <div ref="room" class="room">
+      <div class="drawing">
+        <slot :width="size.width" :height="size.height" />
+        <WireLayer v-if="wires" :wires="wires" />
+      </div>
+    </div>
+  </figure>
+</template>
+
+<style scoped>
+.picture {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 220px;
+  margin: 0;
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius-large);
+  background: var(--depth-1);
+}
+figcaption {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--space-2);
+  min-height: 34px;
+  padding: 3px 6px 3px var(--space-3);
+  border-bottom: 1px solid var(--hairline);
+}
+figcaption p {
+  flex: 1;
+  min-width: 0;
+  line-height: 1.25;
+  overflow-wrap: anywhere;
+}
+figcaption :deep(.button) {
+  min-height: 24px;
+  padding: 0 var(--space-2);
+}
+time {
+  font-size: var(--size-1);
+}
+.badge {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 4px;
+  padding: 1px 7px;
+  border-radius: 10px;
+  background: var(--text-second);
+  color: var(--depth-0);
+  font-size: var(--size-1);
+  font-weight: 600;
+}
+.last-known {
+  border: 1px dashed var(--text-third);
+  --accent: var(--text-third);
+  --accent-text: var(--text-second);
+  --accent-quiet: var(--hairline);
+  --depth-chosen: var(--depth-hover);
+}
+.room {
+  flex: 1;
+  min-height: 0;
+  overflow: auto;
+  container: picture / size;
+}
+.drawing {
+  position: relative;
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  min-height: 100%;
+  padding: var(--space-2) var(--space-3);
+  font-size: var(--size-2);
+  line-height: 1.3;
+  isolation: isolate;
+}
+@container main (min-width: 1500px) and (min-height: 620px) {
+  .room,
+  figcaption {
+    zoom: 1.3;
+  }
+}
+@container main (max-width: 860px) {
+  figcaption {
+    font-size: var(--size-2);
+  }
+  time {
+    display: none;
+  }
+}
+</style>

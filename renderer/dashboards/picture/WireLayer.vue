@@ -1,0 +1,106 @@
+<script setup lang="ts">
+import { onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
+import { wireShape, type Box, type Wire, type WireShape } from './wire.ts'
+
+/** Draws wires between the anchors in its parent, so that CSS can lay a picture out. */
+const props = defineProps<{ wires: readonly Wire[] }>()
+const layer = useTemplateRef('layer')
+const drawn = shallowRef<readonly (Wire & WireShape)[]>([])
+let frame = 0
+
+function measure(): void {
+  frame = 0
+  if (!layer.value) return
+  const { x, y, width } = layer.value.getBoundingClientRect()
+  // A large view zooms the picture.
+  const zoom = width / layer.value.clientWidth || 1
+  const elements = layer.value.parentElement!.querySelectorAll<HTMLElement>('[data-anchor]')
+  const anchors = new Map([...elements].map((element) => [element.dataset['anchor'], element]))
+  const boxOf = (name: string): Box | undefined => {
+    const box = anchors.get(name)?.getBoundingClientRect()
+    if (!box || box.width + box.height === 0) return undefined
+    return {
+      left: (box.left - x) / zoom,
+      right: (box.right - x) / zoom,
+      top: (box.top - y) / zoom,
+      bottom: (box.bottom - y) / zoom,
+    }
+  }
+  drawn.value = props.wires.flatMap((wire) => {
+    const [from, to] = [boxOf(wire.from), boxOf(wire.to)]
+    return from && to ? { ...wire, ...wireShape(from, to) } : []
+  })
+}
+
+const schedule = (): void => void (frame ||= requestAnimationFrame(measure))
+const resizes = new ResizeObserver(schedule)
+const mutations = new MutationObserver((records) => {
+  if (records.some(({ target }) => !layer.value?.contains(target))) schedule()
+})
+watch(() => JSON.stringify(props.wires), schedule)
+onMounted(() => {
+  const parent = layer.value!.parentElement!
+  resizes.observe(parent)
+  mutations.observe(parent, { subtree: true, childList: true, attributeFilter: ['data-anchor', 'class'] })
+  parent.addEventListener('scroll', schedule, { capture: true, passive: true })
+})
+onBeforeUnmount(() => {
+  resizes.disconnect()
+  mutations.disconnect()
+  cancelAnimationFrame(frame)
+})
+</script>
+
+<template>
+  <div ref="layer" class="wires" aria-hidden="true">
+    <svg>
+      <g v-for="wire in drawn" :key="`${wire.from} ${wire.to}`" :class="wire.tone ?? 'quiet'">
+        <path class="line" :d="wire.line" />
+        <path v-if="!wire.plain" :d="wire.head" />
+        <circle v-if="wire.travelling" r="4.5" :style="{ offsetPath: `path('${wire.line}')` }" />
+      </g>
+    </svg>
+  </div>
+</template>
+
+<style scoped>
+.wires,
+svg {
+  position: absolute;
+  inset: 0;
+  z-index: -1;
+  width: 100%;
+  height: 100%;
+  pointer-events: none;
+}
+g {
+  color: var(--hairline-strong);
+  fill: currentColor;
+  stroke-width: 1.25;
+}
+.line {
+  fill: none;
+  stroke: currentColor;
+}
+.accent {
+  color: var(--accent);
+  stroke-width: 2;
+}
+.failed {
+  color: var(--state-failed);
+  stroke-width: 1.5;
+}
+.failed,
+.missing {
+  stroke-dasharray: 4 4;
+}
+circle {
+  offset-distance: 100%;
+  animation: travel calc(var(--motion) * 8) ease-in-out;
+}
+@keyframes travel {
+  from {
+    offset-distance: 0%;
+  }
+}
+</style>

@@ -1,0 +1,25 @@
+import { onBeforeUnmount, onMounted, reactive, type Ref } from 'vue'
+
+export interface Size {
+  readonly width: number
+  readonly height: number
+}
+
+/** An element's size with its scrollbars, so that content chosen by size cannot change it. */
+export function useSize(element: Readonly<Ref<HTMLElement | null>>): Size {
+  const size = reactive({ width: 1_100, height: 300 })
+  const measure = (): void => {
+    const { offsetWidth: width, offsetHeight: height } = element.value ?? {}
+    if (width && height) Object.assign(size, { width, height })
+  }
+  const observer = new ResizeObserver(() => requestAnimationFrame(measure))
+  onMounted(() => {
+    measure()
+    observer.observe(element.value!)
+  })
+  onBeforeUnmount(() => observer.disconnect())
+  return size
+}
+
+/** How many items of `each` px fit into `room` px; at least one. */
+export const fitting = (room: number, each: number): number => Math.max(1, Math.floor(room / each))
