@@ -24,6 +24,7 @@ const ordered: readonly string[] = [
   'shell/settings',
   'objects/editor',
   'objects/diagnosis',
+  'objects/parts',
   'dashboards/frame',
   'dashboards/api-server',
   'dashboards/etcd',

@@ -1,14 +1,21 @@
 <script setup lang="ts">
-import { ChevronLeft, ChevronRight, X } from '@lucide/vue'
+import { ChevronLeft, ChevronRight, Maximize2, Minimize2, X } from '@lucide/vue'
+import { ref, watch } from 'vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ObjectInspector from './ObjectInspector.vue'
 import ProcessInspector from './ProcessInspector.vue'
 
 const navigation = useNavigation()
+const filled = ref(false)
+// A view that the user opens must not stay covered.
+watch(
+  () => navigation.place,
+  () => (filled.value = false),
+)
 </script>
 
 <template>
-  <div class="inspector">
+  <div class="inspector" :class="{ filled }">
     <div class="bar">
       <button
         class="icon-button"
@@ -27,6 +34,15 @@ const navigation = useNavigation()
         @click="navigation.forward()"
       >
         <ChevronRight :size="16" />
+      </button>
+      <button
+        class="icon-button"
+        aria-label="Fill the view"
+        :aria-pressed="filled"
+        :title="filled ? 'Show beside the view' : 'Fill the view'"
+        @click="filled = !filled"
+      >
+        <component :is="filled ? Minimize2 : Maximize2" :size="14" />
       </button>
       <button
         class="icon-button close"
@@ -54,12 +70,17 @@ const navigation = useNavigation()
   display: flex;
   flex-direction: column;
   height: 100%;
+  container: inspector / inline-size;
 }
 .bar {
   position: absolute;
   z-index: 3;
-  top: 6px;
+  top: 3px;
   right: 6px;
   display: flex;
+}
+.icon-button {
+  width: 24px;
+  height: 24px;
 }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, provide, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { usePath } from '../../shared/api/collection.ts'
 import { resourcePath, useDiscovery } from '../../shared/api/discovery.ts'
 import { withFieldSelector } from '../../shared/api/field-selector.ts'
@@ -13,6 +13,9 @@ import StateMark from '../../shared/design/StateMark.vue'
 import { draftKey, drafts, objectSource } from '../editor/drafts.ts'
 import { ageSince } from '../../shared/format/time.ts'
 import { isPast } from '../../shared/bridge/past.ts'
+import { fieldHelpKey } from '../parts/context.ts'
+import { fieldHelpFor } from './field-help.ts'
+import QuestionPane from './questions/QuestionPane.vue'
 import EventList from './EventList.vue'
 import { hasLogs } from './logs/log-sources.ts'
 import LogView from './logs/LogView.vue'
@@ -29,6 +32,11 @@ const cluster = useCluster()
 const lab = useLab()
 const time = useTime()
 const resource = computed(() => discovery.forKind(props.reference))
+provide(
+  fieldHelpKey,
+  fieldHelpFor(() => resource.value!),
+)
+const questions = useTemplateRef('questions')
 const found = usePath(() => {
   const { name, namespace } = props.reference
   return resource.value && withFieldSelector(resourcePath(resource.value, namespace), { 'metadata.name': name })
@@ -63,7 +71,10 @@ watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview')
 <template>
   <header class="head">
     <p class="label">
-      {{ reference.kind }}<template v-if="reference.namespace"> in {{ reference.namespace }}</template>
+      {{ reference.kind }}<template v-if="reference.namespace"> in {{ reference.namespace }}</template
+      ><template v-if="object?.metadata.creationTimestamp">
+        · {{ ageSince(object.metadata.creationTimestamp, nowSecond) }} old</template
+      >
     </p>
     <h1 class="fact selectable" :class="{ long: reference.name.length > 80 }">{{ reference.name }}</h1>
     <p v-if="gone" class="state">
@@ -83,10 +94,6 @@ watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview')
         status.</span
       >
     </p>
-    <p v-if="object?.metadata.creationTimestamp" class="third age">
-      created {{ ageSince(object.metadata.creationTimestamp, nowSecond) }} ago · revision
-      {{ object.metadata.resourceVersion }}
-    </p>
   </header>
   <EmptyState v-if="discovery.loaded && !resource" :title="`The server does not serve ${reference.kind}`"
     >Its group may have been removed since.</EmptyState
@@ -99,9 +106,11 @@ watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview')
   >
   <EmptyState v-else-if="!object" title="Reading" busy />
   <template v-else-if="resource">
-    <TabRow v-model="tab" :tabs="tabs" label="About this object" />
+    <TabRow v-model="tab" :tabs="tabs" label="About this object" @click="questions?.close()" />
     <div class="body">
-      <ObjectOverview v-if="tab === 'Overview'" :object="object" :resource="resource" :gone="gone" />
+      <QuestionPane v-if="tab === 'Overview'" ref="questions" :object="object" :gone="gone">
+        <ObjectOverview :object="object" :resource="resource" :gone="gone" />
+      </QuestionPane>
       <YamlView v-else-if="tab === 'YAML'" :object="object" :resource="resource" :gone="gone" />
       <EventList v-else-if="tab === 'Events'" :reference="reference" />
       <HistoryView v-else-if="tab === 'History'" :object="object" :resource="resource" :gone="gone" />
@@ -113,7 +122,7 @@ watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview')
 <style scoped>
 .head {
   flex: none;
-  padding: 11px var(--space-4) 10px;
+  padding: 8px var(--space-4) 0;
 }
 .label {
   min-height: 18px;
@@ -131,14 +140,10 @@ h1 {
   display: flex;
   align-items: flex-start;
   gap: 8px;
-  margin-top: 7px;
+  margin-top: 3px;
 }
 .state :deep(.mark) {
   margin-top: 3px;
-}
-.age {
-  margin-top: 4px;
-  font-size: var(--size-1);
 }
 .body {
   display: flex;

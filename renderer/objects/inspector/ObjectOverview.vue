@@ -155,7 +155,6 @@ const isGood = (type: string | undefined, status: string | undefined): boolean =
   display: grid;
   align-content: start;
   gap: var(--space-4);
-  padding: var(--space-3) var(--space-4) var(--space-5);
 }
 h2 {
   margin-bottom: 5px;

@@ -233,6 +233,14 @@ aside {
   min-height: 0;
   background: var(--depth-1);
 }
+aside:has(> .filled) {
+  flex: 1;
+  max-width: none;
+}
+main:has(+ aside > .filled),
+aside:has(> .filled) > :not(.filled) {
+  display: none;
+}
 .terminal {
   position: relative;
   flex: 0 1000 auto;

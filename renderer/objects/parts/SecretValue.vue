@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { Copy, Eye, EyeOff } from '@lucide/vue'
+import { ref } from 'vue'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import LongText from './LongText.vue'
+
+const props = defineProps<{ text: string }>()
+const toasts = useToasts()
+const shown = ref(false)
+
+function copy(): void {
+  navigator.clipboard.writeText(props.text).then(
+    () => toasts.note('Copied', 'The value is on the clipboard.'),
+    (error: unknown) => toasts.failure('Copy failed', error),
+  )
+}
+</script>
+
+<template>
+  <div class="secret">
+    <div class="text fact"><LongText v-if="shown" :text="text" /><span v-else class="third">••••••••</span></div>
+    <button @click="shown = !shown">
+      <component :is="shown ? EyeOff : Eye" :size="13" aria-hidden="true" />{{ shown ? 'Hide' : 'Show' }}
+    </button>
+    <button @click="copy"><Copy :size="12" aria-hidden="true" />Copy</button>
+  </div>
+</template>
+
+<style scoped>
+.secret {
+  display: flex;
+  align-items: flex-start;
+  gap: var(--space-3);
+}
+.text {
+  flex: 1;
+  min-width: 0;
+}
+button {
+  display: flex;
+  align-items: center;
+  gap: 4px;
+  color: var(--accent-text);
+  white-space: nowrap;
+}
+</style>

@@ -1,0 +1,25 @@
+import type { Locator, Page } from 'playwright-core'
+
+export const inspectorOf = (page: Page): Locator => page.getByRole('complementary', { name: 'Inspector' })
+
+/** Opens an object from its list, by the resource's full name such as `deployments.apps`. */
+export async function inspect(page: Page, resource: string, name: string): Promise<Locator> {
+  const close = page.getByRole('button', { name: 'Close the inspector' })
+  if (await close.isVisible()) await close.click()
+  await page.evaluate(`location.hash = ${JSON.stringify(`#/objects/${resource}`)}`)
+  await page.locator('main').getByText(`kubectl get ${resource}`).waitFor()
+  await page.getByLabel('Search in this table').fill(name)
+  await page.locator('main [role=rowgroup] [role=row]').getByText(name).first().click()
+  await inspectorOf(page).getByRole('tab', { name: 'Overview' }).waitFor()
+  return inspectorOf(page)
+}
+
+/** Opens an answer from the Overview, in at most two clicks. */
+export async function ask(page: Page, question: string | RegExp): Promise<Locator> {
+  const questions = inspectorOf(page).getByRole('navigation', { name: 'Questions' })
+  const button = questions.getByText(question)
+  await button.waitFor({ state: 'attached' })
+  if (!(await button.isVisible())) await questions.getByText('more questions').click()
+  await button.click()
+  return inspectorOf(page).getByRole('region', { name: question })
+}
