@@ -2,6 +2,7 @@ import { parentPort } from 'node:worker_threads'
 import { serveWindow } from '../../preload/contract/serve.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import { useNativeCrypto } from '../api/machinery/x509/native-crypto.node.ts'
+import { entropyOf, newEntropyKey } from '../kernel/entropy.node.ts'
 import { nodeHost } from '../kernel/host.node.ts'
 import { openGate } from '../kernel/output-gate.ts'
 import { createPki } from '../control-plane/apiserver/pki/pki.node.ts'
@@ -15,6 +16,7 @@ import { publishPort } from './listeners/port-forwarder.node.ts'
 import type { PublishPort } from '../node-commands/clients/listening.ts'
 import { openPortForwarders, type PortForwarders } from './listeners/port-forwarders.node.ts'
 import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
+import { hasExplicitSeed } from '../cluster/spec/seed.ts'
 import { openApiListener, type ApiListener } from './listeners/api-listener.node.ts'
 import type { EtcdEndpoints } from './listeners/etcd-listener.node.ts'
 import type { FromThread, ThreadOptions, ToThread } from './thread.ts'
@@ -82,7 +84,7 @@ async function run(): Promise<void> {
   const rehearsals = options.isReplay ? await import('./rehearsal-start.node.ts') : undefined
   const { rehearsal } = options
   const start = options.branch?.plan.start ?? (rehearsal && rehearsals?.runStartOf(rehearsal)) ?? newRun(options)
-  const { epoch, pki, revisionFloor } = start
+  const { epoch, pki, revisionFloor, entropy } = start
   const branch = options.branch && new BranchStart(options.branch)
   if (branch && stored) await branch.copyDisksTo(stored)
   const disks = branch && !stored ? branch.disks : store
@@ -94,6 +96,7 @@ async function run(): Promise<void> {
     spec: options.spec,
     host: nodeHost,
     epoch,
+    randomness: entropy && { entropy: entropyOf(entropy.key), isRestart: entropy.isRestart },
     safe: options.safe,
     tokens: es256Tokens(pki.tokenKey),
     verifyRequest: requestSignatureProblem,
@@ -211,10 +214,13 @@ async function run(): Promise<void> {
 
 function newRun({ pki, folder, spec }: ThreadOptions): RunStart {
   const epoch = Math.max(Date.now() - bootMs, clock?.bound ?? 0)
+  // A stored count of starts would repeat after a restore or an import.
+  const isRestart = pki !== undefined || Boolean(clock?.bound)
   return {
     epoch,
     pki: pki ? renewKeyPairs(pki, epoch) : createPki({ now: Date.now(), nodeName: spec.machines[0]?.name }),
     revisionFloor: readRevisionFloor(folder),
+    entropy: isRestart || !hasExplicitSeed(spec) ? { key: newEntropyKey(), isRestart } : undefined,
   }
 }
 

@@ -88,7 +88,8 @@ export class Cluster {
   readonly #stored: StoredObjects
   readonly #history: History
   readonly #storedNotes: StoredNotes
-  readonly #bootstrapToken: ReturnType<typeof randomToken>
+  /** The token with which machines join. Undefined until the API server has it. */
+  #joinToken: string | undefined
   /** Counts removed machines too, so that no address is reused. */
   #machineCount = 0
   readonly #timeListeners = new Set<() => void>()
@@ -96,11 +97,15 @@ export class Cluster {
   constructor(options: ClusterOptions) {
     const { spec } = options
     this.options = options
-    this.kernel = new Kernel({ host: options.host, seed: spec.seed, epoch: options.epoch })
+    this.kernel = new Kernel({
+      host: options.host,
+      seed: spec.seed,
+      randomness: options.randomness,
+      epoch: options.epoch,
+    })
     this.network = new Network(this.kernel)
     const notesDisk = new SimulatedDisk(this.kernel, 'not-simulated', options.backingOf?.('not_simulated'))
     this.#storedNotes = new StoredNotes(this.kernel.notes, notesDisk)
-    this.#bootstrapToken = randomToken(this.kernel.random.stream('kubeadm/token'))
     this.pacer = new Pacer(this.kernel, options.host)
     this.initProgress = { step: 'waiting for the API server', at: options.epoch }
     this.ready = new Promise((resolve) => {
@@ -174,7 +179,7 @@ export class Cluster {
             this.observer.watchMachine(node.machine)
             this.timeline.machinery.watch(node.machine)
             node.boot()
-            node.join(tokenText(this.#bootstrapToken))
+            if (this.#joinToken) node.join(this.#joinToken)
             this.observer.machineryChanged()
             return address
           },
@@ -276,12 +281,12 @@ export class Cluster {
       return
     }
     const url = `https://${server.address}:${server.port}`
-    const token = this.#bootstrapToken
+    const token = randomToken(this.kernel.random.stream('kubeadm/token').secure)
     const joining = [...this.nodes.values()].some((node) => node.joins)
     const templates = preJoinTemplates(this.options)
     const join = (nodes: Iterable<ClusterNode>): void => {
       // One event per node, so that a large lab stays responsive and reports progress.
-      for (const node of nodes) this.kernel.schedule(0, () => node.join(tokenText(token)))
+      for (const node of nodes) this.kernel.schedule(0, () => node.join(this.#joinToken!))
     }
     const version = clusterVersion(spec, this.#controlPlanes)
     const forAddons = { spec, serverUrl: url, version }
@@ -302,7 +307,9 @@ export class Cluster {
               },
             }
           : {}),
-        onServing: () => {
+        isRestart: this.options.randomness?.isRestart ?? false,
+        onServing: (stored) => {
+          this.#joinToken = tokenText(stored ?? token)
           controlPlane.finalizeKubelet()
           join([...this.nodes.values()].filter((node) => !templates.has(node.spec.name)))
         },

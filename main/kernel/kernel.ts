@@ -5,7 +5,7 @@ import type { Host, HostThread } from './host.ts'
 import { InputLog, type RecordedInput } from './input-log.ts'
 import { InstantQueue } from './instant-queue.ts'
 import { NoteLog } from './not-simulated.ts'
-import { RandomSource } from './random.ts'
+import { RandomSource, type StartRandomness } from './random.ts'
 import { Trace } from './trace.ts'
 
 /** A handle on a scheduled event. Cancelling twice, or after it ran, does nothing. */
@@ -16,6 +16,7 @@ export interface Timer {
 export interface KernelOptions {
   readonly host: Host
   readonly seed: number
+  readonly randomness?: StartRandomness
   /** Virtual time at which the run starts, in ms since the epoch. */
   readonly epoch: number
 }
@@ -29,8 +30,8 @@ const replaySlack = 5
  * Invariants: (1) time never goes back; (2) events run in (time, sequence) order, instant ones first; (3) no simulation
  * code runs between events, so `trace.current` is always the cause of the running code; (4) external data enters only
  * as a recorded input or host reading; (5) the wall clock orders nothing, and a pacer only sets how far to run. The
- * order of events therefore follows from the seed, the starting state (epoch, keys and disks), the inputs and the
- * readings. The seed and inputs alone are not enough.
+ * order of events therefore follows from the seed, the starting state (epoch, entropy, keys and disks), the inputs and
+ * the readings. The seed and inputs alone are not enough.
  */
 export class Kernel {
   readonly random: RandomSource
@@ -61,7 +62,7 @@ export class Kernel {
   constructor(options: KernelOptions) {
     this.#host = options.host
     this.#now = options.epoch
-    this.random = new RandomSource(options.seed)
+    this.random = new RandomSource(options.seed, options.randomness)
     this.trace = new Trace(() => this.#now)
     this.#onFault = (error) => {
       throw error

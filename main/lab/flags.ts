@@ -8,7 +8,9 @@ import { homeFolder, labNameProblem, productFolder } from './host/paths.ts'
 import { readTextFile } from './host/read-text-file.ts'
 import {
   bareSpec,
+  defaultSeed,
   haSpec,
+  markExplicitSeed,
   parseSpec,
   runtimeNamed,
   singleSpec,
@@ -75,7 +77,7 @@ Flags:
   --port N             port of the API server (default: a free one, kept for the lab)
   --window-port N      port of the window's page (default: a free one)
   --speed X            virtual seconds per real second; 0 or "max": as fast as it can (default 1)
-  --seed N             seed of the run (default 1)
+  --seed N             make the lab's first start reproducible, /dev/urandom included
 ${downloadFlagsUsage}
   --unknown-images ask|placeholder|fail
                        an image outside the catalogue that cannot be downloaded: fail and offer remedies (default),
@@ -133,9 +135,9 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
     (values.ephemeral ? ephemeralName(text('spec')) : 'standard')
   const problem = labNameProblem(lab)
   if (problem) throw new UsageError(`--lab: ${problem}`)
-  const seed = whole(text('seed'), 'seed', 0, 2 ** 32 - 1) ?? 1
+  const seed = whole(text('seed'), 'seed', 0, 2 ** 32 - 1) ?? defaultSeed
   const spec = withKubernetesVersion(
-    await specOf(text('spec'), whole(text('nodes'), 'nodes', 0, workersMax), lab, seed),
+    markExplicitSeed(await specOf(text('spec'), whole(text('nodes'), 'nodes', 0, workersMax), lab, seed), text('seed')),
     specValue(versionNamed, 'kubernetes-version', text('kubernetes-version')),
   )
   if (spec.bare && values.cloud) throw new UsageError('--cloud cannot be used with a bare lab')
@@ -164,7 +166,8 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
 
 /** A stored lab keeps its own cluster. Returns a warning if the flags asked for a different one. */
 export function unappliedFlagsWarning(flags: ServeFlags, actual: LabOptions['spec']): string | undefined {
-  if (flags.specFlags.length === 0 || JSON.stringify(flags.spec) === JSON.stringify(actual)) return undefined
+  const cluster = (spec: LabSpec): string => JSON.stringify({ ...spec, explicitSeed: undefined })
+  if (flags.specFlags.length === 0 || cluster(flags.spec) === cluster(actual)) return undefined
   const names = flags.specFlags.join(', ')
   return `Lab "${flags.lab}" already exists and keeps its own cluster. To apply ${names}, use --lab with a new name.`
 }

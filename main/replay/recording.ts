@@ -7,6 +7,8 @@ export interface RunStart {
   readonly epoch: number
   readonly pki: Pki
   readonly revisionFloor: number | undefined
+  /** Absent if every random value follows from the seed. */
+  readonly entropy?: { readonly key: string; readonly isRestart: boolean }
 }
 
 /** Everything that a second thread needs to replay a run up to a moment. */

@@ -2,8 +2,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, test, vi } from 'vitest'
+import { nodeKind } from '../../main/api/kinds/core/cluster/node.ts'
+import { secretKind } from '../../main/api/kinds/core/config/secret.ts'
 import { parseSpec } from '../../main/cluster/spec/spec.ts'
 import { FileBacking } from '../../main/kernel/disk.node.ts'
+import { entropyOf } from '../../main/kernel/entropy.node.ts'
 import { FileInode } from '../../main/node/runtime/files/inode.ts'
 import { runtimeState } from '../../main/node/runtime/state.ts'
 import type { Systemd } from '../../main/node/systemd/systemd.ts'
@@ -109,9 +112,24 @@ test('the cloud keeps its instances, their files, and its addresses', async () =
   for (const name of ['a', 'b']) provider.putLoadBalancer(name, request)
   provider.deleteLoadBalancer('a')
   provider.terminate('worker-1')
+  const identities = async (lab: SimulatedLab) => {
+    const { status } = await lab.settle(lab.client.get(nodeKind, 'controlplane'))
+    const { items } = await lab.settle(lab.client.list(secretKind, { namespace: 'kube-system' }))
+    const { machineID, bootID } = status!.nodeInfo!
+    return {
+      machineID,
+      bootID,
+      tokens: items.map(({ data }) => data),
+      instance: lab.cluster.cloud!.provider.instance('controlplane').id,
+    }
+  }
+  const { bootID, ...lasting } = await identities(before)
   await before.cluster.stop()
 
-  const after = await bootedLab({ spec, backingOf, epoch: before.cluster.kernel.now() })
+  const randomness = { entropy: entropyOf('second'), isRestart: true }
+  const after = await bootedLab({ spec, backingOf, randomness, epoch: before.cluster.kernel.now() })
+  await after.pollEachSecond(async () => (await identities(after)).bootID !== bootID, 60_000)
+  expect(await identities(after)).toMatchObject(lasting)
   const reopened = after.cluster.cloud!.provider
   expect([...after.cluster.nodes.keys()]).toEqual(['controlplane', member])
   expect(reopened.instance(member)).toEqual(provider.instance(member))

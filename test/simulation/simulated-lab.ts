@@ -46,13 +46,17 @@ export function createLab(
     backingOf?: (machine: string) => DiskBacking
     performOutbound?: OutboundTransport
     pki?: Pki
-  } & Pick<ClusterOptions, 'unknownImages' | 'workspace' | 'publishPort' | 'download' | 'commandGate'> = {},
+  } & Pick<
+    ClusterOptions,
+    'unknownImages' | 'workspace' | 'publishPort' | 'download' | 'commandGate' | 'randomness'
+  > = {},
 ): SimulatedLab {
   const pki = options.pki ?? standardPki
   const cluster = new Cluster({
     spec: options.spec ?? standardSpec('test', options.seed ?? 1, options.workers ?? 3),
     host: nodeHost,
     epoch: options.epoch ?? epoch,
+    randomness: options.randomness,
     tokens: es256Tokens(tokenKey),
     caCertificate: pki.ca.certificate,
     keyPairs: pki,

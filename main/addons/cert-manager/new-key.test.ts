@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
+import { entropyOf } from '../../kernel/entropy.node.ts'
 import type { Process } from '../../kernel/machine.ts'
 import { Random } from '../../kernel/random.ts'
 import { newKey } from './private-keys.ts'
 
-test('generates a different key from the same random stream at a different time', async () => {
+test('generates a different key from the same seed at another start', async () => {
   const spec = { secretName: 'a', issuerRef: { name: 'a' }, privateKey: { algorithm: 'ECDSA' } } as const
-  const keyAt = (time: number) =>
-    newKey({ clock: { now: () => time } as Process['clock'], random: new Random(1) }, spec)
-  expect(await keyAt(1.8e12)).toEqual(await keyAt(1.8e12))
-  expect(await keyAt(1.8e12 + 60_000)).not.toEqual(await keyAt(1.8e12))
+  const keyAt = (start: string) =>
+    newKey({ clock: {} as Process['clock'], random: new Random(1, entropyOf(start)('a')) }, spec)
+  expect(await keyAt('first')).toEqual(await keyAt('first'))
+  expect(await keyAt('second')).not.toEqual(await keyAt('first'))
 })

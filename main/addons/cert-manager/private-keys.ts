@@ -2,7 +2,6 @@ import { curves } from '../../api/machinery/x509/ecdsa.ts'
 import { generateKey, privateKeyPem, traditionalKeyPem, type PrivateKey } from '../../api/machinery/x509/keys.ts'
 import { rsaGeneration } from '../../api/machinery/x509/rsa.ts'
 import type { Process } from '../../kernel/machine.ts'
-import { Random } from '../../kernel/random.ts'
 import type { CertificateSpec } from './kinds.ts'
 
 export const rsaBitsMax = 4096
@@ -14,9 +13,7 @@ export function keyParameters({ privateKey }: CertificateSpec): { algorithm: str
 
 /** Sleeps between RSA's primality tests, about as long as one takes, so that the lab keeps running. */
 export async function newKey(process: Pick<Process, 'clock' | 'random'>, spec: CertificateSpec): Promise<PrivateKey> {
-  const { clock } = process
-  // A reopened lab repeats its random streams, and would issue its first key again.
-  const random = new Random((process.random.uint32() + Math.floor(clock.now())) % 2 ** 32)
+  const { clock, random } = process
   const { algorithm, size } = keyParameters(spec)
   if (algorithm !== 'RSA') return generateKey(random, { curve: curves.find(({ name }) => name === `P-${size}`)! })
   const generation = rsaGeneration(random, size)

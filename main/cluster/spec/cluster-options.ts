@@ -5,6 +5,7 @@ import type { DiskBacking } from '../../kernel/disk.ts'
 import type { Downloader } from '../../kernel/downloads.ts'
 import type { Host } from '../../kernel/host.ts'
 import type { OutputGate } from '../../kernel/output-gate.ts'
+import type { StartRandomness } from '../../kernel/random.ts'
 import type { CatalogueData } from '../../node/runtime/images/catalogue.ts'
 import type { UnknownImagePolicy } from '../../node/runtime/images/remote/lab-registries.ts'
 import type { SharedFolder } from '../../node/runtime/files/shared-folder.ts'
@@ -16,6 +17,8 @@ export interface ClusterOptions {
   readonly host: Host
   /** The start time of the run, in virtual ms since the Unix epoch. */
   readonly epoch: number
+  /** If absent, every random value follows from the seed. Disks that have run before need it, or UIDs repeat. */
+  readonly randomness?: StartRandomness
   readonly tokens: Tokens
   /** Verifies the signatures of certificate signing requests. If absent, they are not verified. */
   readonly verifyRequest?: RequestVerifier

@@ -5,15 +5,15 @@ import { bundledImages } from '../../node/runtime/images/bundled-catalogue.ts'
 import { parseNodeLabels } from './node-labels.ts'
 import { parseRateLimits } from './rate-limits.ts'
 import { SpecError } from './spec-error.ts'
+import { markExplicitSeed, type Seeded } from './seed.ts'
 import { versionNamed, withKubernetesVersion } from './version-spec.ts'
 
 export { SpecError } from './spec-error.ts'
 import type { RateLimitsSpec } from '../../node-commands/kubeadm/rate-limits.ts'
 
 /** A cluster's definition, as plain data. */
-export interface ClusterSpec {
+export interface ClusterSpec extends Seeded {
   readonly name: string
-  readonly seed: number
   /** The version at creation, such as `v1.35.6`. Absent for the default: read it with `versionOfSpec`. */
   readonly kubernetesVersion?: string
   /** One CIDR, or an IPv4 and an IPv6 CIDR separated by a comma, as in --cluster-cidr. */
@@ -229,7 +229,7 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
   const withOptions = (made: ClusterSpec): ClusterSpec =>
     withDualStack(
       {
-        ...withKubernetesVersion(made, version),
+        ...withKubernetesVersion(markExplicitSeed(made, given.seed), version),
         ...(cloud ? { cloud } : {}),
         ...(images ? { images } : {}),
         ...(bare ? { bare } : {}),

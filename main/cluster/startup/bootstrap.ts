@@ -41,8 +41,9 @@ export interface BootstrapOptions {
   readonly controlPlanes: readonly string[]
   /** The bootstrap token to create, for the machines that are waiting to join. */
   readonly bootstrapToken?: BootstrapToken
-  /** Called when the API server is ready and the bootstrap token exists. */
-  readonly onServing: () => void
+  readonly isRestart: boolean
+  /** Called when the API server is ready and the bootstrap token exists. It may be that of an earlier start. */
+  readonly onServing: (token: BootstrapToken | undefined) => void
   /**
    * Runs concurrently with the wait for nodes, after the add-ons are installed. `isNew` is true at the lab's first
    * start.
@@ -67,8 +68,10 @@ export function bootstrapCluster(options: BootstrapOptions): (process: Process) 
     void (async () => {
       await untilServing(process, client)
       options.onProgress({ step: 'installing add-ons', at: process.clock.now() })
-      if (options.bootstrapToken) await createBootstrapToken(process, client, options.bootstrapToken)
-      options.onServing()
+      let token = options.bootstrapToken
+      if (token && options.isRestart) token = await withEarlierValue(client, token)
+      if (token) await createBootstrapToken(process, client, token)
+      options.onServing(token)
       const written = Promise.all(options.configMaps.map((object) => install(process, client, object)))
       const created: KubeObject[] = []
       for (const object of options.addons) if (await install(process, client, object)) created.push(object)
@@ -131,6 +134,17 @@ async function install(process: Process, client: ApiClient, object: KubeObject):
       await process.clock.sleep(retryMs)
     }
   }
+}
+
+/** Keeps the default token of an earlier start, so that tokens do not pile up and a saved join command still works. */
+async function withEarlierValue(client: ApiClient, token: BootstrapToken): Promise<BootstrapToken> {
+  const { type, metadata } = bootstrapTokenSecret(token)
+  const list = await client
+    .list(secretKind, { namespace: metadata.namespace, fieldSelector: `type=${type}` })
+    .catch(() => undefined)
+  const data = list?.items.find((secret) => secret.data?.description === btoa(token.description ?? ''))?.data
+  const [id, secret] = [data?.['token-id'], data?.['token-secret']]
+  return id && secret ? { ...token, id: atob(id), secret: atob(secret) } : token
 }
 
 /** Creates the token's Secret. It replaces one from an earlier start, which may have expired. */

@@ -148,7 +148,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
         onChange: options.onChange,
         hooksFor: (kind) => hooks.get(`${kind.group}/${kind.plural}`),
       },
-      new Encryption(stored, process.random, configuration.encryption.rules),
+      new Encryption(stored, process.random.secure, configuration.encryption.rules),
     )
     const kinds = options.kinds ?? kindsOf(runningRelease(process))
     for (const kind of kinds)

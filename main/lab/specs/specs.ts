@@ -14,3 +14,4 @@ export {
   type ClusterSpec as LabSpec,
 } from '../../cluster/spec/spec.ts'
 export { versionNamed, withKubernetesVersion } from '../../cluster/spec/version-spec.ts'
+export { defaultSeed, markExplicitSeed } from '../../cluster/spec/seed.ts'

@@ -68,7 +68,7 @@ export class HostSession {
     this.processes = new PidNamespace({
       kernel: facts.machine.kernel,
       stack: facts.machine.stack,
-      random: this.process.random,
+      random: this.process.random.secure,
       hostname: facts.machine.name,
       place: `node ${facts.machine.name}`,
       noteOutput: new NoteOutput((line) => this.#output(...asOutput(line, options.tty)), this.terminal),

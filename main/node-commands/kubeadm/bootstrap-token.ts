@@ -18,22 +18,9 @@ export const tokenPattern = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 
 const alphabet = '0123456789abcdefghijklmnopqrstuvwxyz'
 
-/**
- * Generates a bootstrap token. A reopened lab repeats its random streams, so the time is mixed in to avoid duplicating
- * a stored token.
- */
-export function randomToken(
-  random: { below(bound: number): number },
-  now: number = 0,
-): {
-  readonly id: string
-  readonly secret: string
-} {
-  const base = alphabet.length
+export function randomToken(random: { below(bound: number): number }): Pick<BootstrapToken, 'id' | 'secret'> {
   const text = (length: number): string =>
-    Array.from({ length }, (_, place) => alphabet[(random.below(base) + Math.floor(now / base ** place)) % base]).join(
-      '',
-    )
+    Array.from({ length }, () => alphabet[random.below(alphabet.length)]).join('')
   return { id: text(6), secret: text(16) }
 }
 

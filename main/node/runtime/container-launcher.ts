@@ -55,7 +55,7 @@ export class ContainerLauncher {
     const processes = new PidNamespace({
       kernel: this.#process.kernel,
       stack,
-      random: this.#process.random,
+      random: this.#process.random.secure,
       hostname: sandbox.config.hostname,
       place: placeOf(container, sandbox),
       noteOutput: container.noteOutput,

@@ -1,6 +1,7 @@
 import type { CloudView } from '../../../../preload/contract/topics/cloud.ts'
 import { serveHttp } from '../../../kernel/http.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
+import type { Random } from '../../../kernel/random.ts'
 import {
   CloudError,
   cloudProviderName,
@@ -74,6 +75,10 @@ export const cloudPort = 443
 const launchMs = 15_000
 const balancersMax = 250
 
+function instanceId(random: Random): string {
+  return `i-${random.uint32().toString(16).padStart(8, '0')}${random.uint32().toString(16).padStart(8, '0')}`
+}
+
 /**
  * The simulated cloud: instances in zones, a route table, load balancers and node groups. It runs outside the cluster
  * and has no knowledge of Kubernetes. Injected faults apply to all clients.
@@ -104,11 +109,15 @@ export class CloudProvider {
       this.#process = process
       if (this.#instances.size === 0) {
         const ids: string[] = []
+        // These IDs are not saved, and stored Nodes name them. Every release has drawn them from this stream.
+        const stable = process.kernel.random.stableStream(`${process.id}#1`)
         for (const [position, { slot = position, ...instance }] of this.options.instances.entries()) {
-          while (ids.length <= slot) ids.push(this.#newId())
+          while (ids.length <= slot) ids.push(instanceId(stable))
           const launchedAt = process.clock.now()
           this.#instances.set(instance.name, { id: ids[slot]!, ...instance, group: '', launchedAt })
         }
+        // At a seeded first start, the process's own stream begins with the same IDs.
+        ids.forEach(() => instanceId(process.random))
         if (this.options.saved) this.#restore(this.options.saved)
       }
       serveHttp(process.stack, cloudPort, cloudHandler(process, this), { scope: process.scope })
@@ -315,8 +324,7 @@ export class CloudProvider {
       const process = this.#process!
       const zone = this.#emptiestZone(group)
       let name: string, id: string
-      // A reopened lab draws the same random numbers again, so a name or ID may be taken.
-      do [name, id] = [`${group}-${process.random.suffix(5)}`, this.#newId()]
+      do [name, id] = [`${group}-${process.random.suffix(5)}`, instanceId(process.random)]
       while ([...this.#instances.values()].some((other) => other.name === name || other.id === id))
       const record: InstanceRecord = {
         id,
@@ -384,11 +392,6 @@ export class CloudProvider {
     if (wanted !== '' && own.test(wanted) && !taken.has(wanted)) return wanted
     for (let last = 1; last <= balancersMax; last++) if (!taken.has(`${prefix}.${last}`)) return `${prefix}.${last}`
     throw new CloudError(429, 'AddressLimitExceeded', `all ${balancersMax} addresses for load balancers are in use`)
-  }
-
-  #newId(): string {
-    const { random } = this.#process!
-    return `i-${random.uint32().toString(16).padStart(8, '0')}${random.uint32().toString(16).padStart(8, '0')}`
   }
 
   #log(text: string, fields: Record<string, unknown>): void {

@@ -56,7 +56,7 @@ export function certificateSigningController(
           )
           return undefined
         }
-        const serial = Uint8Array.from({ length: 16 }, () => process.random.below(256))
+        const serial = Uint8Array.from({ length: 16 }, () => process.random.secure.below(256))
         const certificate = issue(authority, {
           request,
           usages,

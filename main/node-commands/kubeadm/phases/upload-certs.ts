@@ -40,7 +40,7 @@ export async function uploadCerts(run: Run, key: string): Promise<void> {
     data[file.replace('/', '-')] = encodeBase64(Uint8Array.from([...nonce, ...sealed]))
   }
   const token = bootstrapTokenSecret({
-    ...randomToken(run.context.random, run.now),
+    ...randomToken(run.context.random),
     expiresAt: run.now + lifetimeMs,
     description: 'Proxy for managing TTL for the kubeadm-certs secret',
     usages: [],

@@ -2,7 +2,7 @@ import type { Lease, Node, NodeAddress, NodeCondition, NodeStatus, Taint } from 
 import { kubernetesVersion } from '../../../api/machinery/kubernetes-version.ts'
 import { canonicalQuantity } from '../../../api/machinery/quantity.ts'
 import { formatMicroTime, formatTime } from '../../../api/machinery/time.ts'
-import type { Random } from '../../../kernel/random.ts'
+import type { RandomSource } from '../../../kernel/random.ts'
 import type { ImageStatus, RuntimeVersion } from '../../cri.ts'
 import type { DeviceCount } from '../managers/device-manager.ts'
 import type { NodeReservation } from '../managers/node-reservation.ts'
@@ -35,8 +35,8 @@ export interface NodeIdentity {
 
 export type MachineIds = Pick<NodeIdentity, 'machineId' | 'systemUuid' | 'bootId'>
 
-export function machineIds(streams: { stream(name: string): Random }, nodeName: string, boots: number): MachineIds {
-  const random = streams.stream(`machine/${nodeName}`)
+export function machineIds(streams: RandomSource, nodeName: string, boots: number): MachineIds {
+  const random = streams.stableStream(`machine/${nodeName}`)
   return {
     machineId: random.uuid().replaceAll('-', ''),
     systemUuid: random.uuid(),
