@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
 import { build } from 'rolldown'
+import { findBrowser } from '../support/find-browser.mjs'
 import { measureApi } from './api.mjs'
 import { measureExec } from './exec.mjs'
 import { connectTo, cpuSeconds, memoryMiB, startLab } from './lab.mjs'
@@ -71,7 +72,7 @@ await part('start', async () => {
 
 await part('window', async () => {
   // The browser is already running, as a person's is: from launching the product to its window showing every node Ready.
-  const chromiumPath = [process.env.CHROMIUM_PATH, '/usr/bin/chromium', '/usr/bin/google-chrome'].find((path) => path && existsSync(path))
+  const chromiumPath = findBrowser()
   if (!chromiumPath) report('launch to a painted window', 'not measured: no Chromium')
   else {
     const browser = await chromium.launch({ executablePath: chromiumPath, args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'] })

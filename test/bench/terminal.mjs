@@ -7,13 +7,13 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { chromium } from 'playwright-core'
+import { findBrowser } from '../support/find-browser.mjs'
 
-const browsers = [process.env.CHROMIUM_PATH, '/usr/bin/chromium', '/usr/bin/google-chrome']
 const kubectl =
   process.env.KUBECTL ?? join(import.meta.dirname, '../../node_modules/.cache/orrery/real-tools/kubectl/kubectl')
 
 export async function measureTerminal(bundle, report) {
-  const executablePath = browsers.find((path) => path && existsSync(path))
+  const executablePath = findBrowser()
   if (!executablePath || !existsSync(kubectl)) return report('terminal', 'not measured: needs Chromium and KUBECTL')
   const browser = await chromium.launch({
     executablePath,

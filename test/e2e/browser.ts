@@ -1,12 +1,7 @@
-import { existsSync } from 'node:fs'
 import { chromium, type Browser } from 'playwright-core'
+import { findBrowser } from '../support/find-browser.mjs'
 
-export const chromiumPath = [
-  process.env.CHROMIUM_PATH,
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-].find((path) => path && existsSync(path))
+export const chromiumPath: string | undefined = findBrowser()
 
 export function launchBrowser(): Promise<Browser> {
   return chromium.launch({

@@ -2,11 +2,11 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { until } from '../support/until.ts'
 import { axeViolations, outsideTerminal } from './accessibility.ts'
-import { launchBrowser } from './browser.ts'
+import { chromiumPath, launchBrowser } from './browser.ts'
 import { orrery, startLab, type LabProcess } from './lab-process.ts'
 
 /** The built window against a real lab, in a real browser, served by the Node shell. */
-describe('the window', () => {
+describe.skipIf(!chromiumPath)('the window', () => {
   let lab: LabProcess
   let browser: Browser
   let page: Page

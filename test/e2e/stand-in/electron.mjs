@@ -5,6 +5,7 @@ import { EventEmitter } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
 import { chromium } from 'playwright-core'
+import { findBrowser } from '../../support/find-browser.mjs'
 import { allows, cancellable, destroy, markReady } from './guards.ts'
 import { clickMenuItem, shown } from './native-ui.ts'
 import { ipcCodec } from './page-runtime.ts'
@@ -12,7 +13,7 @@ import { mainWorldScript, preloadScript } from './page-scripts.ts'
 import { grantedPermissions, isPermitted, setSystemProxy } from './session.ts'
 import { takeSingleInstanceLock } from './single-instance.ts'
 
-const chromiumPath = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium'
+const chromiumPath = findBrowser()
 const world = 'electron-preload'
 const codec = ipcCodec()
 
