@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os'
 import vue from '@vitejs/plugin-vue'
 import picomatch from 'picomatch'
 import { defineConfig } from 'vitest/config'
@@ -7,7 +8,7 @@ import { testFiles, tierOf } from './test/runner/select-files.ts'
 const tier = process.env.ORRERY_TEST_TIER
 // Transforming the sources takes longer than most tests.
 const experimental = { fsModuleCache: true }
-const setupFiles = ['test/seed.ts']
+const setupFiles = ['test/seed.ts', 'test/runner/cpu-time.ts']
 
 const tierFiles = tier ? testFiles(import.meta.dirname).filter((file) => tierOf(file) === tier) : undefined
 
@@ -59,6 +60,6 @@ export default defineConfig({
       { test: { ...clusterSuite('parity'), isolate: false } },
       { test: clusterSuite('e2e') },
     ],
-    maxWorkers: 2,
+    maxWorkers: availableParallelism(),
   },
 })

@@ -1,21 +1,24 @@
 #!/usr/bin/env node
-/** Runs every suite, or the named ones. `--quick` runs the subset in test/tiers.ts, `--rest` what that leaves out.
- *  `--sample-lessons` is described in test/lessons/sample.ts, and `--shard=1/3` divides each suite's files.
+/** Runs every suite, or the named ones. `--quick`, `--rest` or `--slow` runs one part of the files (see test/tiers.ts),
+ *  and `--shard=1/3` divides each suite's files.
  *  A suite that cannot run is reported as NOT RUN; in CI that, or a skipped test, is a failure. */
 import { spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { constants, getPriority, setPriority, tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { availableParallelism, constants, getPriority, setPriority, tmpdir } from 'node:os'
+import { join, relative } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { runInLanes } from './runner/lanes.mjs'
+import { readHistory } from './runner/recent-files.mjs'
 import { slowestFiles } from './runner/slowest-files.mjs'
+import { findBrowser } from './support/find-browser.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const node = process.execPath
-const tier = ['quick', 'rest'].find((name) => process.argv.includes(`--${name}`))
+const tier = ['quick', 'rest', 'slow'].find((name) => process.argv.includes(`--${name}`))
 process.env.ORRERY_TEST_TIER = tier ?? ''
-if (process.argv.includes('--sample-lessons')) process.env.ORRERY_SAMPLE_LESSONS = '1'
+const times = (process.env.ORRERY_TEST_TIMES = join(root, 'test-results', `times-${tier ?? 'all'}.tsv`))
+const cores = availableParallelism()
 const shard = process.argv.filter((word) => word.startsWith('--shard='))
 const reports = mkdtempSync(join(tmpdir(), 'orrery-test-'))
 const bin = (name, file) => join(root, 'node_modules', name, file)
@@ -23,14 +26,14 @@ const vueTsc = (project) => [node, bin('vue-tsc', 'bin/vue-tsc.js'), '-p', proje
 const tsc = (project) => [node, bin('typescript-7', 'bin/tsc'), '-p', project]
 
 function wantEtcdctl() {
-  if (spawnSync('etcdctl', ['version']).error) console.log('No etcdctl found (Debian: apt-get install etcd-client): the tests that compare with it are skipped.')
+  if (tier !== 'quick' && spawnSync('etcdctl', ['version']).error) console.log('No etcdctl found (Debian: apt-get install etcd-client): the tests that compare with it are skipped.')
 }
+
+const noBrowser = 'no Chromium, Chrome or Edge found: install one, or set CHROMIUM_PATH'
 
 /** Answers why a suite cannot run here, or undefined. */
 function needChromium() {
-  const known = [process.env.CHROMIUM_PATH, '/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome', '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome']
-  if (known.some((path) => path && existsSync(path))) return undefined
-  return 'no Chromium found: install one (Debian: apt-get install chromium) or set CHROMIUM_PATH'
+  return tier === 'quick' || findBrowser() ? undefined : noBrowser
 }
 
 function needRealTools() {
@@ -42,18 +45,22 @@ const vitest = (project) => ({ vitest: project })
 const types = [vueTsc('renderer/tsconfig.json'), tsc('main/tsconfig.json'), tsc('main/tsconfig.pure.json'), tsc('preload/tsconfig.json')]
 // ESLint's cache misses findings that follow from a type in another file, so CI does without it.
 const lintCache = process.env.CI ? [] : ['--cache', '--cache-location', 'node_modules/.cache/eslint']
-const lint = [[node, '--max-old-space-size=8192', '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), ...lintCache, '.'], [node, '--max-semi-space-size=64', bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', '**/*.{ts,vue}']]
+const eslint = [node, '--max-old-space-size=8192', '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), ...lintCache, '.']
+// A file's format depends on no other file, so CI checks the latest changes only.
+const recentSources = tier === 'rest' ? readHistory(root, ['*.ts', '*.vue'])?.changed.filter((file) => existsSync(join(root, file))).slice(0, 600) : undefined
+const formatted = recentSources ?? ['**/*.{ts,vue}']
+const prettier = [node, '--max-semi-space-size=64', bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', ...formatted]
 const suites = [
-  { name: 'generate', allQuick: true, run: [[node, 'main/api/generate/generate.mjs']] },
-  { name: 'build', allQuick: true, run: [[node, bin('electron-vite', 'bin/electron-vite.js'), 'build', '--logLevel', 'warn']] },
+  { name: 'generate', notIn: ['quick', 'rest', 'slow'], run: [[node, 'main/api/generate/generate.mjs']] },
+  { name: 'build', run: [[node, 'main/desktop/start.mjs', '--prepare']] },
   // Longest time limits first: this lane gets little CPU until the other has finished.
-  { name: 'source', lane: 'cpu', run: [...(tier === 'quick' ? [] : lint), ...(tier === 'rest' ? [] : types)] },
-  { name: 'lessons', lane: 'cpu', noneQuick: true, ...vitest('lessons') },
+  { name: 'source', lane: 'cpu', notIn: ['quick', 'slow'], run: [eslint, ...types, ...(formatted.length > 0 ? [prettier] : [])] },
+  { name: 'lessons', lane: 'cpu', notIn: ['quick'], ...vitest('lessons') },
   { name: 'simulation', lane: 'cpu', ...vitest('simulation') },
   { name: 'unit', lane: 'cpu', need: wantEtcdctl, ...vitest('unit') },
-  { name: 'window', lane: 'cpu', ...vitest('window') },
-  { name: 'parity', lane: 'realTime', noneQuick: true, need: needRealTools, ...vitest('parity') },
+  { name: 'parity', lane: 'realTime', notIn: ['quick'], need: needRealTools, ...vitest('parity') },
   { name: 'e2e', lane: 'realTime', need: needChromium, ...vitest('e2e') },
+  { name: 'window', lane: 'realTime', ...vitest('window') },
 ]
 
 /** How many characters of a command's last output are kept, to say at the end what failed. */
@@ -95,7 +102,10 @@ const fileResults = []
 async function runVitest(suite) {
   const project = suite.vitest
   const report = join(reports, `${project}.json`)
-  const { code, output } = await execute([node, bin('vitest', 'vitest.mjs'), 'run', '--project', project, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...shard], suite)
+  // A real-time test keeps a lab and a browser busy too.
+  const workers = suite.lane === 'cpu' ? cores : Math.max(2, cores >> 1)
+  const options = [`--maxWorkers=${workers}`, '--reporter=./test/runner/reporter.ts', ...shard, ...(tier === 'slow' ? ['--passWithNoTests'] : [])]
+  const { code, output } = await execute([node, bin('vitest', 'vitest.mjs'), 'run', '--project', project, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...options], suite)
   if (!existsSync(report)) return { passed: 0, failed: 1, skipped: 0, failures: [output.slice(-keptOutput)] }
   const result = JSON.parse(readFileSync(report, 'utf8'))
   fileResults.push(...result.testResults)
@@ -111,11 +121,15 @@ async function runCommands(suite) {
   const waiting = [...suite.run]
   const lane = async () => {
     for (let command = waiting.shift(); command; command = waiting.shift()) {
+      const started = Date.now()
       const { code, output } = await execute(command, suite)
+      const name = command.slice(1).filter((word) => !word.startsWith('--max-')).slice(0, 3).join(' ').replace(root, '')
+      appendFileSync(times, `${((Date.now() - started) / 1000).toFixed(1)}\t\t${code === 0 ? 'passed' : 'failed'}\t${name}\n`)
       if (code === 0) result.passed++
       else {
         result.failed++
-        result.failures.push(`${command.slice(1).join(' ')}\n${output.slice(-6_000)}`)
+        console.log(`FAILED ${name}`)
+        result.failures.push(`${name}\n${output.slice(-6_000)}`)
       }
     }
   }
@@ -123,7 +137,7 @@ async function runCommands(suite) {
   return result
 }
 
-const wanted = process.argv.slice(2).filter((word) => ![`--${tier}`, '--sample-lessons', ...shard].includes(word))
+const wanted = process.argv.slice(2).filter((word) => ![`--${tier}`, ...shard].includes(word))
 const unknown = wanted.filter((name) => !suites.some((suite) => suite.name === name))
 if (unknown.length > 0) {
   console.error(`no such suite: ${unknown.join(', ')}; there are ${suites.map((suite) => suite.name).join(', ')}`)
@@ -131,7 +145,9 @@ if (unknown.length > 0) {
 }
 const total = { passed: 0, failed: 0, skipped: 0 }
 const failures = []
-const chosen = suites.filter((suite) => (wanted.length === 0 || wanted.includes(suite.name)) && !(tier === 'rest' && suite.allQuick) && !(tier === 'quick' && suite.noneQuick))
+const chosen = suites.filter((suite) => (wanted.length === 0 || wanted.includes(suite.name)) && !suite.notIn?.includes(tier))
+mkdirSync(join(root, 'test-results'), { recursive: true })
+writeFileSync(times, 'seconds\tworker CPU seconds\tresult\tfile\n')
 const runStarted = Date.now()
 const lines = await runInLanes(chosen, async (suite) => {
   const started = Date.now()
@@ -149,9 +165,13 @@ const lines = await runInLanes(chosen, async (suite) => {
 })
 lines.push(`${'total'.padEnd(12)} ${((Date.now() - runStarted) / 1000).toFixed(1)} s`)
 rmSync(reports, { recursive: true })
-if (fileResults.length > 0) console.log(`\n== slowest files\n${slowestFiles(fileResults, root).join('\n')}`)
+if (fileResults.length > 0) console.log(`\n== slowest files (all are in ${relative(root, times)})\n${slowestFiles(fileResults, root).join('\n')}`)
 if (failures.length > 0) console.log(`\n== what failed\n${failures.join('\n')}`)
 console.log(`\n${lines.join('\n')}\n`)
+if (tier === 'quick' && !findBrowser()) console.log(`Skipped the window in a browser: ${noBrowser}.`)
+if (tier === 'quick') console.log('This was a sample of each layer. Left out: the other test files, lint, types, lessons and comparisons with real tools.')
+if (tier === 'rest') console.log('Left out: the slow files in test/tiers.ts, and the lessons outside the sample.')
+if (tier) console.log('`npm run test:all` runs everything.\n')
 console.log(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`)
 const incomplete = process.env.CI && total.skipped > 0
 if (incomplete) console.error('In CI every suite and test has to run.')

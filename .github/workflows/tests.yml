@@ -51,4 +51,21 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           # shellcheck source=/dev/null
           . .ci/tools
+          if ${{ startsWith(matrix.suites, 'e2e') }}; then .ci/platforms; fi
           npm run test:all -- generate build ${{ matrix.suites }}
+
+  quick:
+    name: npm test (${{ matrix.os }}, Node ${{ matrix.node }})
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-latest, windows-latest]
+        node: [20, 24]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm test

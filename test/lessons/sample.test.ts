@@ -3,24 +3,29 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { readHistory, sampleLessons, shareCount } from './sample.ts'
+import { readHistory } from '../runner/recent-files.mjs'
+import { lessonsFolder, sampleLessons, withinBudget } from './sample.ts'
 
 const ids = Array.from({ length: 30 }, (_, index) => `tasks/t${index}`)
+const checkOf = (id: string): string => `${lessonsFolder}/${id}/verify.sh`
 
-test('consecutive commits cover every lesson once', () => {
-  const samples = Array.from({ length: shareCount }, (_, n) => sampleLessons(ids, { commitCount: 5 + n, changed: [] }))
-  expect(samples.flat().sort()).toEqual([...ids].sort())
+test.each([0, 30])(
+  'with %i changed lessons, samples keep their size, and consecutive ones cover every lesson',
+  (count) => {
+    const changed = ids.slice(0, count).map(checkOf)
+    const samples = Array.from({ length: 15 }, (_, n) => sampleLessons(ids, { commitCount: 5 + n, changed }, 6))
+    for (const sample of samples) expect(new Set(sample).size).toBe(6)
+    expect(new Set(samples.flat())).toEqual(new Set(ids))
+  },
+)
+
+test('changed lessons come first, and one whose name only starts alike does not', () => {
+  const changed = ['tasks/t21', 'tasks/t21', 'tasks/t11'].map(checkOf)
+  expect(sampleLessons(ids, { commitCount: 0, changed }, 3)).toEqual(['tasks/t21', 'tasks/t11', 'tasks/t0'])
 })
 
-test('a changed lesson is added, and one whose name only starts alike is not', () => {
-  const sample = (changed) => sampleLessons(ids, { commitCount: 0, changed })
-  const added = sample(['resources/lessons/tasks/t11/verify.sh']).filter((id) => !sample([]).includes(id))
-  expect(added).toEqual(['tasks/t11'])
-})
-
-test('every lesson is taken when the shared helpers changed, or there is no history', () => {
-  expect(sampleLessons(ids, { commitCount: 1, changed: ['resources/lessons/lesson.sh'] })).toEqual(ids)
-  expect(sampleLessons(ids, undefined)).toEqual(ids)
+test('an item that exceeds the budget is passed over', () => {
+  expect(withinBudget([3, 9, 2, 2, 1], (cost) => cost, 6)).toEqual([3, 2, 1])
 })
 
 test('the history lists recent, modified and new files, and not older ones', () => {
@@ -40,7 +45,7 @@ test('the history lists recent, modified and new files, and not older ones', () 
     git(['add', '.'])
     git(['commit', '-m', name], time)
   }
-  expect(readHistory(root)).toBeUndefined()
+  expect(readHistory(root, [lessonsFolder])).toBeUndefined()
   git(['init', '-q', '-b', 'main'])
   commit('old', '01:00')
   commit('modified', '02:00')
@@ -48,5 +53,8 @@ test('the history lists recent, modified and new files, and not older ones', () 
   commit('last', '12:00')
   write('modified', 'true')
   write('new')
-  expect(readHistory(root)).toEqual({ commitCount: 4, changed: ['last', 'recent', 'modified', 'new'].map(file) })
+  expect(readHistory(root, [lessonsFolder])).toEqual({
+    commitCount: 4,
+    changed: ['modified', 'new', 'last', 'recent'].map(file),
+  })
 })

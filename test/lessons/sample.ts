@@ -1,40 +1,27 @@
-import { execFileSync } from 'node:child_process'
-
-const lessonsFolder = 'resources/lessons'
-/** Every lesson's checks use these shell helpers. */
-const sharedFiles = [`${lessonsFolder}/lesson.sh`, `${lessonsFolder}/findings.sh`]
-const recentSeconds = 6 * 3600
-export const shareCount = 16
+export const lessonsFolder = 'resources/lessons'
 
 export interface History {
   readonly commitCount: number
-  /** Paths under the lessons folder that are uncommitted or recently committed. */
+  /** The recently changed paths, newest first. */
   readonly changed: readonly string[]
 }
 
-/** The changed lessons, and a share of the others that moves on with each commit. Without a history, all of them. */
-export function sampleLessons(ids: readonly string[], history: History | undefined): string[] {
-  if (!history || sharedFiles.some((file) => history.changed.includes(file))) return [...ids]
-  return ids.filter(
-    (id, index) =>
-      (index + history.commitCount) % shareCount === 0 ||
-      history.changed.some((path) => path.startsWith(`${lessonsFolder}/${id}/`)),
-  )
+/** `count` lessons: up to two thirds recently changed, and the others by a rotation that moves on with each commit. */
+export function sampleLessons(ids: readonly string[], { commitCount, changed }: History, count: number): string[] {
+  const step = Math.ceil(count / 3)
+  const recent = new Set(changed.flatMap((path) => ids.filter((id) => path.startsWith(`${lessonsFolder}/${id}/`))))
+  const rotation = ids.map((_, index) => ids[(commitCount * step + index) % ids.length]!)
+  return [...new Set([...[...recent].slice(0, count - step), ...rotation])].slice(0, count)
 }
 
-/** "Recent" counts back from the last commit, not from now, so that a commit always gets the same sample. */
-export function readHistory(root: string): History | undefined {
-  const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' })
-  const paths = (...args: string[]) => git(...args, '-z', '--', lessonsFolder).split('\0')
-  try {
-    const since = Number(git('log', '-1', '--format=%ct')) - recentSeconds
-    const changed = [
-      ...paths('log', `--since=@${since}`, '--name-only', '--no-renames', '--format='),
-      ...paths('diff', 'HEAD', '--name-only', '--no-renames'),
-      ...paths('ls-files', '--others'),
-    ]
-    return { commitCount: Number(git('rev-list', '--count', 'HEAD')), changed: changed.filter(Boolean) }
-  } catch {
-    return undefined
+/** Takes each item in turn if its cost fits what is left of the budget. */
+export function withinBudget<T>(items: readonly T[], costOf: (item: T) => number, budget: number): T[] {
+  const taken: T[] = []
+  for (const item of items) {
+    const cost = costOf(item)
+    if (cost > budget) continue
+    budget -= cost
+    taken.push(item)
   }
+  return taken
 }

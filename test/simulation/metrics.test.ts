@@ -37,7 +37,7 @@ const stress = {
   },
 } as Pod
 
-test('metrics-server measures nodes and pods, and kubectl top shows it', async () => {
+test('metrics-server measures nodes and pods, and kubectl top shows it', async ({ skip }) => {
   const lab = await bootedLab()
   await lab.settle(lab.client.create(podKind, stress))
   const available = async (): Promise<boolean> =>
@@ -81,7 +81,7 @@ test('metrics-server measures nodes and pods, and kubectl top shows it', async (
   )
 
   const binary = realKubectl()
-  if (!binary) return
+  if (!binary) return skip('the real kubectl runs only on Linux x64')
   const pki = createPki({ now: Date.now() })
   const edge = await openApiListener(lab.cluster, pki, 0)
   const kubectl = new Kubectl(binary, edge.kubeconfig)

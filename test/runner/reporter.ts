@@ -1,0 +1,23 @@
+import { appendFileSync } from 'node:fs'
+import type { Reporter, TestCase, TestModule } from 'vitest/node'
+
+/** Prints each failure when it happens, and appends each file's times to the table that `run.mjs` has started. */
+export default class ProgressReporter implements Reporter {
+  onTestCaseResult(test: TestCase): void {
+    const { state, errors } = test.result()
+    if (state === 'failed') printFailure(`${test.module.relativeModuleId} > ${test.fullName}`, errors)
+  }
+
+  onTestModuleEnd(file: TestModule): void {
+    for (const suite of [file, ...file.children.allSuites()]) printFailure(file.relativeModuleId, suite.errors())
+    const { duration, collectDuration } = file.diagnostic()
+    const { cpuMs = 0 } = file.meta() as { cpuMs?: number }
+    const seconds = [duration + collectDuration, cpuMs].map((ms) => (ms / 1000).toFixed(1))
+    appendFileSync(process.env.ORRERY_TEST_TIMES!, `${[...seconds, file.state(), file.relativeModuleId].join('\t')}\n`)
+  }
+}
+
+function printFailure(name: string, errors: readonly { message: string; stack?: string; diff?: unknown }[]): void {
+  for (const { message, stack, diff = '' } of errors)
+    console.log(`FAILED ${name}\n${(stack ?? message).slice(0, 2_000)}\n${String(diff).slice(0, 2_000)}`)
+}
