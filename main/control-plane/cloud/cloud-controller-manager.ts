@@ -10,6 +10,7 @@ import { runningRelease, runningVersion } from '../../api/machinery/kubernetes-v
 import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
+import { actionLog, type TrackAction } from './action-log.ts'
 import { cloudClient, type Cloud } from './cloud-client.ts'
 import { cloudMetricsText } from './metrics.ts'
 import { cloudNodeController } from './node/cloud-node-controller.ts'
@@ -38,12 +39,12 @@ export interface CloudControllerManagerOptions {
 }
 
 /** The controllers, in start order. */
-function cloudControllers(cloud: Cloud, clusterCidr: string): ControllerDefinition[] {
+function cloudControllers(cloud: Cloud, clusterCidr: string, track: TrackAction): ControllerDefinition[] {
   return [
-    cloudNodeController(cloud),
-    cloudNodeLifecycleController(cloud),
-    serviceController(cloud),
-    routeController(cloud, clusterCidr),
+    cloudNodeController(cloud, track),
+    cloudNodeLifecycleController(cloud, track),
+    serviceController(cloud, track),
+    routeController(cloud, clusterCidr, track),
   ]
 }
 
@@ -85,7 +86,7 @@ export function cloudControllerManager(options: CloudControllerManagerOptions): 
       const informers = new InformerSet(process, restClient(transport, { userAgent: agent('shared-informers') }))
       process.expose('informers', () => informers.snapshot())
       process.expose('controllers', () => running.map(({ queue }) => queue.metrics()))
-      for (const definition of cloudControllers(cloud, options.clusterCidr)) {
+      for (const definition of cloudControllers(cloud, options.clusterCidr, actionLog(process))) {
         const client = restClient(transport, {
           userAgent: agent('cloud-controllers'),
           limiter: limiters.create(rateLimit),

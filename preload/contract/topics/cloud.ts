@@ -3,7 +3,7 @@ export interface CloudView {
   readonly zones: readonly string[]
   readonly trouble: { readonly latencyMs: number; readonly errorRate: number }
   readonly instances: readonly InstanceRow[]
-  readonly routes: readonly object[]
+  readonly routes: readonly RouteRow[]
   readonly loadBalancers: readonly LoadBalancerRow[]
   readonly nodeGroups: readonly {
     readonly name: string
@@ -34,4 +34,28 @@ export interface LoadBalancerRow {
   readonly healthyTargets: readonly string[]
   readonly connections: number
   readonly hostPorts: readonly { readonly port: number; readonly hostPort: number }[]
+}
+
+export interface RouteRow {
+  readonly name: string
+  readonly target: string
+  readonly destination: string
+}
+
+export type CloudPairKind = 'service' | 'node' | 'route'
+
+/** A call by which the cloud controller manager brings an object and its cloud resource into agreement. */
+export interface CloudAction {
+  readonly id: number
+  readonly kind: CloudPairKind
+  /** A Service's `namespace/name`, a node's name or a pod CIDR. */
+  readonly key: string
+  readonly operation: string
+  /** Why the call was made, as a clause. */
+  readonly reason: string
+  readonly state: 'pending' | 'done' | 'failed'
+  /** What came of it, or the error. */
+  readonly result: string
+  readonly at: number
+  readonly byUser: boolean
 }

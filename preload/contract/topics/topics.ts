@@ -1,5 +1,5 @@
 import type { RequestsView } from './api-server.ts'
-import type { CloudView } from './cloud.ts'
+import type { CloudAction, CloudView } from './cloud.ts'
 import type { ControllerView, ElectionView, WorkQueueMetrics } from './controllers.ts'
 import type { EtcdView } from './etcd.ts'
 import type { EvictionView } from './eviction.ts'
@@ -22,6 +22,7 @@ export interface Topics {
   [controller: ControllerTopic]: ControllerView
   'leader-election': ElectionView
   cloud: CloudView
+  'cloud-actions': readonly CloudAction[]
   pods: readonly KubeletPod[]
   workers: readonly WorkerView[]
   probes: readonly ProbeView[]

@@ -7,14 +7,10 @@ export function hostAddresses(row: LoadBalancerRow): string {
     .join(', ')
 }
 
-/** Describes the injected provider fault in one sentence. */
+/** The injected provider fault in a few words; '' without one. */
 export function faultText({ latencyMs, errorRate }: CloudView['trouble']): string {
-  if (latencyMs === 0 && errorRate === 0) return 'The provider’s API is healthy.'
-  const parts = [
-    ...(latencyMs > 0 ? [`${latencyMs / 1_000} s of added latency`] : []),
-    ...(errorRate > 0
-      ? [errorRate >= 1 ? 'every request fails' : `${Math.round(errorRate * 100)} % of the requests fail`]
-      : []),
-  ]
-  return `Provider fault: ${parts.join(', ')}.`
+  if (errorRate >= 1) return 'API outage: every call fails'
+  return [latencyMs > 0 && `${latencyMs / 1_000} s latency`, errorRate > 0 && `${Math.round(errorRate * 100)} % errors`]
+    .filter(Boolean)
+    .join(', ')
 }

@@ -1,4 +1,11 @@
 import { Cloud } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../../shared/design/view-content.ts'
+import { componentTabs, lazyView, type ViewContent } from '../../shared/design/view-content.ts'
 
-export const view: ViewContent = { icon: Cloud, component: lazyView(() => import('./Cloud.vue')) }
+export const tabs = componentTabs({
+  balancers: 'Load balancers',
+  instances: 'Instances',
+  routes: 'Routes',
+  metrics: 'Metrics',
+})
+
+export const view: ViewContent = { icon: Cloud, tabs, component: lazyView(() => import('./Cloud.vue')) }

@@ -5,6 +5,7 @@ import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import type { Instance } from '../cloud-api.ts'
 import { instanceIdOf } from '../cloud-api.ts'
+import { untracked, type TrackAction } from '../action-log.ts'
 import type { Cloud } from '../cloud-client.ts'
 
 /**
@@ -21,7 +22,7 @@ const updatePeriodMs = 300_000
  * taint, and keeps addresses and labels up to date. Follows k8s.io/cloud-provider/controllers/node, with a timer per
  * node instead of a periodic scan.
  */
-export function cloudNodeController(cloud: Cloud): ControllerDefinition {
+export function cloudNodeController(cloud: Cloud, track: TrackAction = untracked): ControllerDefinition {
   return defineController({
     name: 'cloud-node-controller',
     noun: 'node',
@@ -39,7 +40,20 @@ export function cloudNodeController(cloud: Cloud): ControllerDefinition {
       return async (name) => {
         const node = nodes.get(undefined, name)
         if (!node) return undefined
-        const instance = await instanceOf(cloud, node)
+        const lookup = instanceOf(cloud, node)
+        const instance = await (isUninitialized(node)
+          ? track(
+              {
+                kind: 'node',
+                key: name,
+                operation: 'DescribeInstances',
+                reason: `Node ${name} registered without a zone`,
+              },
+              lookup,
+              (found) =>
+                found ? `Its instance is in ${found.zone}, which becomes a label of the Node` : 'It has no instance',
+            )
+          : lookup)
         if (!instance) {
           if (!isUninitialized(node)) return { requeueAfterMs: updatePeriodMs }
           throw new Error(`failed to get instance metadata for node ${name}: instance not found`)

@@ -3,6 +3,7 @@ import type { Node } from '../../../api/generated/types.ts'
 import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
+import { untracked, type TrackAction } from '../action-log.ts'
 import type { Cloud } from '../cloud-client.ts'
 import { instanceOf } from './cloud-node-controller.ts'
 
@@ -15,7 +16,7 @@ const monitorPeriodMs = 5_000
  * Deletes nodes whose instance no longer exists, and taints those whose instance is stopped. Checks only nodes that are
  * not Ready. Follows k8s.io/cloud-provider/controllers/nodelifecycle.
  */
-export function cloudNodeLifecycleController(cloud: Cloud): ControllerDefinition {
+export function cloudNodeLifecycleController(cloud: Cloud, track: TrackAction = untracked): ControllerDefinition {
   return defineController({
     name: 'cloud-node-lifecycle-controller',
     noun: 'node',
@@ -32,7 +33,12 @@ export function cloudNodeLifecycleController(cloud: Cloud): ControllerDefinition
         const node = nodes.get(undefined, name)
         if (!node) return undefined
         if (isReady(node)) {
-          if (hasShutdownTaint(node)) await setTaint(node, false)
+          if (hasShutdownTaint(node))
+            await track(
+              { kind: 'node', key: name, operation: 'PATCH node', reason: `Node ${name} is Ready again` },
+              setTaint(node, false),
+              () => 'Its shutdown taint is gone',
+            )
           return undefined
         }
         const instance = await instanceOf(cloud, node)
@@ -44,19 +50,27 @@ export function cloudNodeLifecycleController(cloud: Cloud): ControllerDefinition
             'DeletingNode',
             `Deleting node ${name} because it does not exist in the cloud provider`,
           )
-          await client
-            .delete(
-              nodeKind,
-              name,
-              undefined,
-              node.metadata.uid === undefined ? {} : { preconditions: { uid: node.metadata.uid } },
-            )
-            .catch((error: unknown) => {
-              if (!isNotFound(error)) throw error
-            })
+          const deletion = client.delete(
+            nodeKind,
+            name,
+            undefined,
+            node.metadata.uid === undefined ? {} : { preconditions: { uid: node.metadata.uid } },
+          )
+          await track(
+            { kind: 'node', key: name, operation: 'DELETE node', reason: `The instance of ${name} no longer exists` },
+            deletion,
+            () => 'The Node is gone too',
+          ).catch((error: unknown) => {
+            if (!isNotFound(error)) throw error
+          })
           return undefined
         }
-        if (instance.state === 'stopped' && !hasShutdownTaint(node)) await setTaint(node, true)
+        if (instance.state === 'stopped' && !hasShutdownTaint(node))
+          await track(
+            { kind: 'node', key: name, operation: 'PATCH node', reason: `The instance of ${name} is stopped` },
+            setTaint(node, true),
+            () => 'The Node has the shutdown taint',
+          )
         return { requeueAfterMs: monitorPeriodMs }
       }
 

@@ -305,8 +305,8 @@ export class CloudProvider {
       region: this.region,
       zones: this.options.zones,
       trouble: this.faults,
-      instances: this.instances().slice(0, 1_000),
-      routes: this.routes().slice(0, 1_000),
+      instances: this.instances(),
+      routes: this.routes(),
       loadBalancers: [...this.#balancers.values()].map((balancer) => ({
         ...balancer.view(),
         connections: balancer.connections,

@@ -4,6 +4,7 @@ import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { conditionOf, withCondition } from '../../../api/machinery/conditions.ts'
 import { formatDuration, formatTime } from '../../../api/machinery/time.ts'
 import type { Route } from '../cloud-api.ts'
+import { untracked, type TrackAction } from '../action-log.ts'
 import type { Cloud } from '../cloud-client.ts'
 import { inRanges } from '../provider/source-ranges.ts'
 
@@ -17,7 +18,11 @@ const batchMs = 100
  * Follows k8s.io/cloud-provider/controllers/route with watch-based reconciliation: node changes trigger it instead of a
  * timer.
  */
-export function routeController(cloud: Cloud, clusterCidr: string): ControllerDefinition {
+export function routeController(
+  cloud: Cloud,
+  clusterCidr: string,
+  track: TrackAction = untracked,
+): ControllerDefinition {
   return defineController({
     name: 'route-controller',
     eventSource: 'route_controller',
@@ -42,7 +47,16 @@ export function routeController(cloud: Cloud, clusterCidr: string): ControllerDe
         for (const route of create) {
           const startedAt = process.clock.now()
           try {
-            await cloud.putRoute(route)
+            await track(
+              {
+                kind: 'route',
+                key: route.destination,
+                operation: 'PutRoute',
+                reason: `The pod range of ${route.target} had no route`,
+              },
+              cloud.putRoute(route),
+              () => `The cloud now routes ${route.destination} to ${route.target}`,
+            )
           } catch (error) {
             failed.set(route.target, error as Error)
             const node = nodes.get(undefined, route.target)
@@ -51,7 +65,17 @@ export function routeController(cloud: Cloud, clusterCidr: string): ControllerDe
             if (node) events.event(node, 'Warning', 'FailedToCreateRoute', text)
           }
         }
-        for (const route of remove) await cloud.deleteRoute(route.name)
+        for (const route of remove)
+          await track(
+            {
+              kind: 'route',
+              key: route.destination,
+              operation: 'DeleteRoute',
+              reason: `No Node has the pod range ${route.destination} any more`,
+            },
+            cloud.deleteRoute(route.name),
+            () => `The route to ${route.target} is gone`,
+          )
         for (const node of nodes.list()) {
           if (rangesOf(node).length > 0) await updateNetworkingCondition(node, !failed.has(node.metadata.name))
         }

@@ -12,6 +12,8 @@ import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { hasFinalizer, isBeingDeleted, keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
+import { untracked, type TrackAction } from '../action-log.ts'
+import type { LoadBalancer, LoadBalancerRequest } from '../cloud-api.ts'
 import type { Cloud } from '../cloud-client.ts'
 import {
   changesOf,
@@ -33,7 +35,7 @@ const nodeBatchMs = 100
  * Creates a cloud load balancer for each Service of type LoadBalancer, keeps its settings and target nodes in sync, and
  * deletes it before the Service is removed. Follows k8s.io/cloud-provider/controllers/service, including its events.
  */
-export function serviceController(cloud: Cloud): ControllerDefinition {
+export function serviceController(cloud: Cloud, track: TrackAction = untracked): ControllerDefinition {
   return defineController({
     name: 'service-controller',
     eventSource: 'service-controller',
@@ -42,7 +44,7 @@ export function serviceController(cloud: Cloud): ControllerDefinition {
     actsAsManager: true,
     queue: { baseDelayMs: retryMinMs, maxDelayMs: retryMaxMs },
     setUp: (context, queue) => {
-      const controller = new ServiceController(context, queue, cloud)
+      const controller = new ServiceController(context, queue, cloud, track)
       return (key) => controller.sync(key)
     },
   })
@@ -52,6 +54,7 @@ class ServiceController {
   readonly #context: ControllerContext
   readonly #queue: WorkQueue
   readonly #cloud: Cloud
+  readonly #track: TrackAction
   readonly #services: Informer<Service>
   readonly #nodes: Informer<Node>
   /** The version of each Service for which this process last ensured a load balancer. */
@@ -62,7 +65,8 @@ class ServiceController {
   readonly #cleaned = new Map<string, string>()
   #batching = false
 
-  constructor(context: ControllerContext, queue: WorkQueue, cloud: Cloud) {
+  constructor(context: ControllerContext, queue: WorkQueue, cloud: Cloud, track: TrackAction) {
+    this.#track = track
     this.#context = context
     this.#queue = queue
     this.#cloud = cloud
@@ -125,7 +129,19 @@ class ServiceController {
         await wrapError('failed to check if load balancer exists before cleanup', this.#cloud.loadBalancer(balancer))
       ) {
         events.event(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer')
-        await wrapError('failed to delete load balancer', this.#cloud.deleteLoadBalancer(balancer))
+        await wrapError(
+          'failed to delete load balancer',
+          this.#track(
+            {
+              kind: 'service',
+              key,
+              operation: 'DeleteLoadBalancer',
+              reason: `Service ${name} ${isBeingDeleted(service) ? 'was deleted' : 'is no longer of type LoadBalancer'}`,
+            },
+            this.#cloud.deleteLoadBalancer(balancer),
+            () => 'Its load balancer is gone',
+          ),
+        )
       }
       this.#applied.delete(key)
       const { loadBalancer } = service.status ?? {}
@@ -179,7 +195,7 @@ class ServiceController {
       events.event(service, 'Warning', 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer')
     const { address } = await wrapError(
       'failed to ensure load balancer',
-      this.#cloud.putLoadBalancer(loadBalancerNameOf(service), request),
+      this.#put(service, request, `Service ${name} ${this.#applied.has(key) ? 'changed' : 'is of type LoadBalancer'}`),
     )
     const ingress = ingressOf(address)
     if (!semanticEqual(service.status?.loadBalancer?.ingress ?? [], ingress))
@@ -204,7 +220,7 @@ class ServiceController {
     const { events } = this.#context
     const request = requestFor(service, this.#nodes.list())
     try {
-      await this.#cloud.putLoadBalancer(loadBalancerNameOf(service), request)
+      await this.#put(service, request, `The nodes behind Service ${service.metadata.name} changed`)
     } catch (error) {
       this.#hosts.add(key)
       events.event(
@@ -218,6 +234,14 @@ class ServiceController {
     if (request.targets.length === 0)
       events.event(service, 'Warning', 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer')
     else events.event(service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
+  }
+
+  #put(service: Service, request: LoadBalancerRequest, reason: string): Promise<LoadBalancer> {
+    return this.#track(
+      { kind: 'service', key: keyOf(service), operation: 'PutLoadBalancer', reason },
+      this.#cloud.putLoadBalancer(loadBalancerNameOf(service), request),
+      ({ address }) => `Its external IP is ${address}`,
+    )
   }
 
   #nodesChanged(): void {

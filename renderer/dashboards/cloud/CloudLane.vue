@@ -1,0 +1,194 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { CloudAction } from '../../../preload/contract/topics/cloud.ts'
+import { countText } from '../../shared/format/number.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import ShortName from '../picture/ShortName.vue'
+import type { Lane } from './lanes.ts'
+import { isUnpaired, shownPairs, type Pair } from './pairs.ts'
+
+/** One controller, with the objects above it joined to their cloud resources below it. */
+const props = defineProps<{
+  lane: Lane
+  pairs: readonly Pair[]
+  columns: number
+  focus: CloudAction | undefined
+  /** The replay's step: the cause, the call or the result. */
+  step: number
+  manager: 'running' | 'down' | 'absent'
+  /** Whether the provider's resources are known. */
+  hasCloud: boolean
+}>()
+const emit = defineEmits<{ choose: [pair: Pair] }>()
+const navigation = useNavigation()
+
+const shown = computed((): Pair[] =>
+  props.pairs.length > 0 ? shownPairs(props.pairs, props.columns, props.focus) : [{ key: '' }],
+)
+const call = computed(() => (props.focus?.kind === props.lane.kind && props.step > 0 ? props.focus : undefined))
+const unpaired = computed(() => (props.hasCloud ? props.pairs.filter(isUnpaired).length : 0))
+const isFocus = (pair: Pair): boolean => props.focus !== undefined && pair.action === props.focus
+const isStuck = (pair: Pair): boolean =>
+  pair.action?.state === 'failed' || (props.manager === 'down' && isUnpaired(pair))
+
+/** An instance is the truth for its Node. Otherwise the object is the truth, and the cloud follows. */
+const source = computed(() => (props.lane.kind === 'node' ? 'resource' : 'object'))
+const sides = ['object', 'resource'] as const
+type Side = (typeof sides)[number]
+
+function toneOf(pair: Pair, side: Side): Record<string, boolean> {
+  const isSource = side === source.value
+  return {
+    missing: !pair[side],
+    lit: isFocus(pair) && (isSource || props.step > 1),
+    broken: pair[side]?.failed === true || (!isSource && isStuck(pair)),
+  }
+}
+
+function countOf(side: Side): string {
+  const [all, drawn] = [props.pairs, shown.value].map((pairs) => pairs.filter((pair) => pair[side]).length)
+  return drawn === all ? '' : `+${countText(all! - drawn!)} more`
+}
+
+function gapText(pair: Pair, side: Side): string {
+  if (side === 'resource' && !props.hasCloud && props.manager !== 'absent') return 'unknown'
+  if (!pair.key) return `no ${props.lane[side]} yet`
+  if (!pair.object && !pair.resource) return `${side === 'object' ? pair.key : props.lane.resource} deleted`
+  return pair.action?.state === 'pending' && side !== source.value ? 'creating…' : `no ${props.lane[side]}`
+}
+
+function choose(pair: Pair, side: Side): void {
+  emit('choose', pair)
+  if (side === 'object') navigation.selectObject(pair.object!.reference)
+  else navigation.adjust({ tab: props.lane.tab })
+}
+</script>
+
+<template>
+  <section class="lane" :aria-label="lane.controller" :data-part="lane.part" :style="{ '--pairs': shown.length }">
+    <p class="heading clip objects">
+      {{ lane.objects }}<small>{{ countOf('object') }}</small>
+    </p>
+    <template v-for="(pair, index) in shown" :key="pair.key">
+      <template v-for="side in sides" :key="side">
+        <button
+          v-if="pair[side]"
+          class="tile half"
+          :class="[side, toneOf(pair, side)]"
+          :style="{ gridColumn: index + 1 }"
+          :title="`${lane[side]} ${pair[side].name}, ${pair[side].detail}`"
+          @click="choose(pair, side)"
+        >
+          <ShortName :name="pair[side].name" />
+          <span class="small second clip">{{ pair[side].detail }}</span>
+        </button>
+        <p v-else class="tile half small" :class="[side, toneOf(pair, side)]" :style="{ gridColumn: index + 1 }">
+          {{ gapText(pair, side) }}
+        </p>
+      </template>
+      <i
+        class="link"
+        :class="{
+          up: source === 'resource',
+          open: !pair.object || !pair.resource,
+          active: isFocus(pair) && step > 0,
+          stuck: isStuck(pair),
+        }"
+        :style="{ gridColumn: index + 1 }"
+      />
+    </template>
+    <p
+      class="tile controller"
+      :class="{ missing: manager !== 'running', lit: call && manager === 'running', broken: call?.state === 'failed' }"
+    >
+      <b>{{ lane.controller }}</b>
+      <span v-if="manager === 'down'" class="small error">not running</span>
+      <span v-else-if="call" class="small"
+        ><span class="fact">{{ call.operation }}</span>
+        {{ step < 2 ? '…' : { pending: '…', done: '✓', failed: 'failed' }[call.state] }}</span
+      >
+      <span v-else class="small second">{{ unpaired ? `${countText(unpaired)} unpaired` : lane.job }}</span>
+    </p>
+    <p class="heading clip resources">
+      {{ lane.resources }}<small>{{ countOf('resource') }}</small>
+    </p>
+  </section>
+</template>
+
+<style scoped>
+.lane {
+  display: grid;
+  grid-row: 1 / -1;
+  grid-template: subgrid / repeat(var(--pairs), minmax(0, 1fr));
+  column-gap: 4px;
+  text-align: center;
+}
+.heading,
+.controller {
+  grid-column: 1 / -1;
+  align-self: center;
+}
+.objects {
+  grid-row: 1;
+}
+.object {
+  grid-row: 2;
+}
+.resource {
+  grid-row: 6;
+}
+.resources {
+  grid-row: 7;
+}
+.lane .half.tile {
+  display: flex;
+  flex-direction: column;
+  align-items: center;
+  justify-content: center;
+  justify-self: center;
+  width: min(100%, 180px);
+  padding: 1px 3px;
+  overflow: hidden;
+}
+.half > * {
+  max-width: 100%;
+}
+.lane .controller.tile {
+  z-index: 1;
+  display: flex;
+  grid-row: 4;
+  flex-direction: column;
+  padding: 2px 4px;
+  border-radius: 14px;
+}
+.link {
+  position: relative;
+  grid-row: 3 / 6;
+  justify-self: center;
+  border-left: 1.5px solid;
+  color: var(--text-third);
+}
+.link::after {
+  content: '';
+  position: absolute;
+  bottom: -1px;
+  left: -5.5px;
+  border: 5px solid transparent;
+  border-top: 7px solid;
+  border-bottom: 0;
+}
+.up {
+  scale: 1 -1;
+}
+.open {
+  border-left-style: dotted;
+  color: var(--hairline-strong);
+}
+.active {
+  border-left-width: 2px;
+  color: var(--accent);
+}
+.stuck {
+  color: var(--danger);
+}
+</style>

@@ -1,0 +1,183 @@
+<script setup lang="ts">
+import { Boxes, Cloud } from '@lucide/vue'
+import { computed, ref, watch } from 'vue'
+import type { CloudAction, CloudView } from '../../../preload/contract/topics/cloud.ts'
+import { useCore } from '../../shared/api/collection.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import type { ComponentInstance } from '../../shared/stores/components.ts'
+import { showLabs } from '../../shell/labs/labs.ts'
+import DependencyFault from '../picture/DependencyFault.vue'
+import PictureCard from '../picture/PictureCard.vue'
+import { usePlayback } from '../picture/use-playback.ts'
+import { fitting } from '../picture/use-size.ts'
+import { faultText } from './cloud-view.ts'
+import CloudLane from './CloudLane.vue'
+import { lanes } from './lanes.ts'
+import { focusOf, pairsOf, shareColumns } from './pairs.ts'
+
+/** The cluster above, the cloud below, and the controllers that keep them in step. */
+const props = defineProps<{
+  cloud: CloudView | undefined
+  actions: readonly CloudAction[]
+  manager: ComponentInstance | undefined
+  hasProvider: boolean
+}>()
+const cluster = useCluster()
+const services = useCore('services')
+
+const pairs = computed(() => pairsOf(cluster.nodes, services.items.value, props.cloud, props.actions))
+const latest = computed(() => focusOf(pairs.value, props.actions))
+const chosenId = ref<number>()
+watch(
+  () => latest.value?.id,
+  () => (chosenId.value = undefined),
+)
+const focus = computed(() => props.actions.find(({ id }) => id === chosenId.value) ?? latest.value)
+const outcome = computed(() => {
+  const { state, result } = focus.value ?? {}
+  return state === 'done'
+    ? `${result}.`
+    : state === 'failed'
+      ? `It failed, and will be retried: ${result}.`
+      : 'It waits for the answer.'
+})
+const playback = usePlayback(
+  () => focus.value?.id,
+  () =>
+    focus.value
+      ? [`${focus.value.reason}.`, `The ${focus.value.kind} controller calls ${focus.value.operation}.`, outcome.value]
+      : [],
+)
+const marks = { pending: 'pending', done: 'completed', failed: 'failed' } as const
+const state = computed(() => (!props.manager ? 'absent' : props.manager.state === 'down' ? 'down' : 'running'))
+const isCloudLab = computed(() => props.hasProvider || props.manager !== undefined)
+const providerFault = computed(() =>
+  isCloudLab.value && !props.hasProvider ? 'unreachable' : props.cloud && faultText(props.cloud.trouble),
+)
+const columnsIn = (width: number) => shareColumns(pairs.value, fitting(width - 150, 97))
+const tracksIn = (width: number): string =>
+  lanes.map(({ kind }) => `minmax(108px, ${columnsIn(width)[kind]}fr)`).join(' ')
+</script>
+
+<template>
+  <PictureCard
+    label="Cluster objects and their cloud resources"
+    :mark="focus && marks[focus.state]"
+    :time="focus?.at"
+    :playback="playback"
+  >
+    <template #caption>
+      <template v-if="!isCloudLab"
+        ><b>This lab has no cloud, and needs no cloud controller manager.</b> In a cloud lab, it pairs each object here
+        with a cloud resource.</template
+      >
+      <template v-else-if="focus"
+        >{{ focus.reason }}, so the {{ focus.kind }} controller called <b class="fact">{{ focus.operation }}</b>.
+        {{ outcome }}</template
+      >
+      <template v-else-if="state === 'running'"
+        >The cloud controller manager has changed nothing since it started.</template
+      >
+      <template v-else>The cloud controller manager is not running, so no missing half is created.</template>
+    </template>
+    <template v-if="!isCloudLab" #tools
+      ><button class="button primary" @click="showLabs('cloud')">Open a cloud lab…</button></template
+    >
+    <template #default="{ width }">
+      <div class="worlds" :style="{ '--lanes': tracksIn(width) }">
+        <div class="world cluster" data-part="cluster">
+          <div class="legend">
+            <b><Boxes :size="15" />Cluster</b>
+            <DependencyFault component="api-server" />
+            <span class="small second note">API objects</span>
+          </div>
+        </div>
+        <p class="manager small second">Cloud controller manager</p>
+        <div class="world provider" :class="{ none: !isCloudLab, faulty: providerFault }" data-part="provider">
+          <div class="legend">
+            <b><Cloud :size="15" />Cloud</b>
+            <span v-if="providerFault" class="small error">{{ providerFault }}</span>
+            <span v-else class="small second">{{ isCloudLab ? cloud?.region : 'none in this lab' }}</span>
+          </div>
+        </div>
+        <CloudLane
+          v-for="(lane, index) in lanes"
+          :key="lane.kind"
+          :style="{ gridColumn: index + 2 }"
+          :lane="lane"
+          :pairs="pairs[lane.kind]"
+          :columns="columnsIn(width)[lane.kind]"
+          :focus="focus"
+          :step="playback.step ?? 2"
+          :manager="state"
+          :has-cloud="!!cloud"
+          @choose="chosenId = $event.action?.id"
+        />
+      </div>
+    </template>
+  </PictureCard>
+</template>
+
+<style scoped>
+.worlds {
+  --gap: 20px;
+  --legend: 88px;
+  --edge: clamp(16px, 9cqh, 30px);
+  --half: clamp(33px, 17cqh, 64px);
+  --rim: clamp(4px, 3cqh, 12px);
+  display: grid;
+  grid-template:
+    var(--edge) var(--half) var(--rim) minmax(52px, 1fr) var(--rim) var(--half) var(--edge) /
+    var(--legend) var(--lanes);
+  column-gap: var(--gap);
+  padding-right: 8px;
+}
+.world {
+  display: flex;
+  grid-column: 1 / -1;
+  align-items: center;
+  margin-right: -8px;
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius-large);
+}
+.cluster {
+  grid-row: 1 / 4;
+  background: var(--depth-0);
+}
+.provider {
+  grid-row: 5 / 8;
+  background: color-mix(in srgb, var(--state-pending) 9%, var(--depth-1));
+}
+.none {
+  border: 1px dashed var(--hairline-strong);
+  background: none;
+}
+.faulty {
+  border-color: var(--danger);
+}
+.legend,
+.manager {
+  display: grid;
+  width: calc(var(--legend) + var(--gap) - 4px);
+  padding-left: 8px;
+}
+.legend b {
+  display: flex;
+  align-items: center;
+  gap: 5px;
+  font-size: var(--size-3);
+}
+.dependency-fault + .note {
+  display: none;
+}
+.manager {
+  grid-area: 4 / 1;
+  align-self: center;
+}
+@container picture (width < 800px) {
+  .worlds {
+    --gap: 10px;
+    --legend: 76px;
+  }
+}
+</style>

@@ -1,0 +1,28 @@
+<script setup lang="ts">
+import type { CloudView, RouteRow } from '../../../preload/contract/topics/cloud.ts'
+import type { DataColumn } from '../../shared/design/data-table.ts'
+import DataTable from '../../shared/design/DataTable.vue'
+import Panel from '../../shared/design/Panel.vue'
+import { counted } from '../../shared/format/number.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+
+defineProps<{ view: CloudView }>()
+const navigation = useNavigation()
+const columns: readonly DataColumn<RouteRow>[] = [
+  { title: 'Route', text: (row) => row.name, grows: true },
+  { title: 'Destination', text: (row) => row.destination, whole: true },
+  { title: 'Next hop', text: (row) => row.target },
+]
+</script>
+
+<template>
+  <Panel title="Routes" :note="counted(view.routes.length, 'route')" fill>
+    <DataTable
+      label="Routes"
+      :columns="columns"
+      :rows="view.routes"
+      :row-key="(row) => row.name"
+      @choose="(row) => navigation.selectObject({ group: '', kind: 'Node', namespace: '', name: row.target })"
+    />
+  </Panel>
+</template>

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import type { CloudAction, CloudView } from '../../../preload/contract/topics/cloud.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { focusOf, isUnpaired, pairsOf, shareColumns, shownPairs } from './pairs.ts'
+
+const names = Array.from({ length: 1_000 }, (_, index) => `n${index}`)
+const nodes = names.map((name) => ({ apiVersion: 'v1', kind: 'Node', metadata: { name } }) as ApiObject)
+const action = (change: Partial<CloudAction>): CloudAction => ({
+  id: 1,
+  kind: 'service',
+  key: 'default/web',
+  operation: '',
+  reason: '',
+  state: 'done',
+  result: '',
+  at: 0,
+  byUser: false,
+  ...change,
+})
+
+test('of 1,000 nodes, the one without an instance is drawn', () => {
+  const instances = names.filter((name) => name !== 'n700').map((name) => ({ name, id: name, state: 'running' }))
+  const pairs = pairsOf(nodes, [], { instances } as unknown as CloudView, [])
+  const shown = shownPairs(pairs.node, shareColumns(pairs, 6).node, undefined)
+  expect(shown.map((pair) => [pair.key, isUnpaired(pair)])).toEqual([
+    ['n0', false],
+    ['n1', false],
+    ['n700', true],
+  ])
+})
+
+test('the user’s deletion stays in the caption until a call fails', () => {
+  const deletion = action({ byUser: true })
+  const focusAfter = (later: CloudAction) => focusOf(pairsOf([], [], undefined, [later, deletion]), [later, deletion])
+  expect(focusAfter(action({ kind: 'route' }))).toBe(deletion)
+  expect(focusAfter(action({ kind: 'route', state: 'failed' }))?.kind).toBe('route')
+})

@@ -1,0 +1,103 @@
+import type { NodeSpec, ServiceSpec, ServiceStatus } from '../../../main/api/generated/types.ts'
+import type { CloudAction, CloudPairKind, CloudView } from '../../../preload/contract/topics/cloud.ts'
+import { referenceTo, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
+
+export interface Half {
+  readonly name: string
+  readonly detail: string
+  readonly failed?: boolean
+}
+
+/** An object and the cloud resource that belongs to it. Either can be missing. */
+export interface Pair {
+  readonly key: string
+  object?: Half & { readonly reference: ObjectReference }
+  resource?: Half
+  action?: CloudAction
+}
+
+export type Pairs = Readonly<Record<CloudPairKind, readonly Pair[]>>
+
+/** Joins the API's objects, the provider's resources and the manager's calls by their names. */
+export function pairsOf(
+  nodes: readonly ApiObject[],
+  services: readonly ApiObject[],
+  cloud: CloudView | undefined,
+  actions: readonly CloudAction[],
+): Pairs {
+  const found = { service: new Map<string, Pair>(), node: new Map<string, Pair>(), route: new Map<string, Pair>() }
+  const pair = (kind: CloudPairKind, key: string): Pair =>
+    found[kind].get(key) ?? found[kind].set(key, { key }).get(key)!
+  for (const service of services) {
+    const { type, loadBalancerClass } = service.spec as ServiceSpec
+    if (type !== 'LoadBalancer' || loadBalancerClass) continue
+    const { namespace, name, deletionTimestamp } = service.metadata
+    const address = (service.status as ServiceStatus | undefined)?.loadBalancer?.ingress?.[0]?.ip
+    pair('service', `${namespace}/${name}`).object = {
+      name,
+      detail: deletionTimestamp ? 'terminating' : `IP ${address ?? 'pending'}`,
+      reference: referenceTo(service),
+    }
+  }
+  for (const node of nodes) {
+    const { name, labels } = node.metadata
+    const zone = labels?.['topology.kubernetes.io/zone']
+    const reference = referenceTo(node)
+    pair('node', name).object = { name, detail: zone ? `zone ${zone}` : 'no zone', reference }
+    for (const range of (node.spec as NodeSpec | undefined)?.podCIDRs ?? [])
+      pair('route', range).object = { name: range, detail: `of ${name}`, reference }
+  }
+  for (const { description, address, healthyTargets, targets } of cloud?.loadBalancers ?? [])
+    pair('service', description).resource = {
+      name: address,
+      detail: `${healthyTargets.length}/${targets.length} targets up`,
+    }
+  for (const { name, id, zone, state } of cloud?.instances ?? [])
+    pair('node', name).resource = {
+      name: `${id.slice(0, 9)}…`,
+      detail: state === 'running' ? `zone ${zone}` : state,
+      failed: state === 'stopped',
+    }
+  for (const { destination, target } of cloud?.routes ?? [])
+    pair('route', destination).resource = { name: destination, detail: `to ${target}` }
+  for (const action of actions) {
+    // A pair that was just deleted keeps its place.
+    const isLatest = action === actions.find(({ kind }) => kind === action.kind)
+    if (isLatest || found[action.kind].has(action.key)) pair(action.kind, action.key).action = action
+  }
+  return { service: [...found.service.values()], node: [...found.node.values()], route: [...found.route.values()] }
+}
+
+export const isUnpaired = ({ object, resource }: Pair): boolean => !object !== !resource
+
+/** The pairs that fit, in their own order. The one in the caption comes first for a place, then those out of step. */
+export function shownPairs(pairs: readonly Pair[], count: number, focus: CloudAction | undefined): Pair[] {
+  const rank = (pair: Pair): number =>
+    focus && pair.action === focus ? 3 : isUnpaired(pair) || pair.resource?.failed ? 2 : pair.object ? 1 : 0
+  const kept = new Set([...pairs].sort((a, b) => rank(b) - rank(a)).slice(0, count))
+  return pairs.filter((pair) => kept.has(pair))
+}
+
+/** Deals columns to the kinds in turn, until each has all that it needs. Services get two, for their long call names. */
+export function shareColumns(pairs: Pairs, total: number): Record<CloudPairKind, number> {
+  const columns = { service: 2, node: 1, route: 1 }
+  let left = total - 4
+  for (let wanted = 2; wanted <= total; wanted++)
+    for (const kind of ['service', 'node', 'route'] as const)
+      if (left > 0 && columns[kind] < Math.min(wanted, pairs[kind].length)) {
+        columns[kind]++
+        left--
+      }
+  return columns
+}
+
+/** The call to describe: one that failed, else the user's last, unless a node has come or gone since. */
+export function focusOf(pairs: Pairs, actions: readonly CloudAction[]): CloudAction | undefined {
+  const current = actions.filter((action) => pairs[action.kind].some((pair) => pair.action === action))
+  return (
+    current.find(({ state }) => state === 'failed') ??
+    current.find(({ byUser, kind }) => byUser || kind === 'node') ??
+    current.find(({ kind }) => kind === 'service') ??
+    current[0]
+  )
+}
