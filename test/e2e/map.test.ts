@@ -120,6 +120,49 @@ test('names kubectl exec on the Explain button', async () => {
   await page.keyboard.press('Escape')
 })
 
+test('draws workloads, revisions, requests and a Service’s endpoints', async () => {
+  const count = (selector: string) => expect.poll(() => page.locator(selector).count(), { timeout: 30_000 })
+  await type(
+    'kubectl run other --image=nginx; kubectl patch deployment web -p ' +
+      `'{"spec":{"template":{"spec":{"readinessGates":[{"conditionType":"a.b/never"}],` +
+      `"containers":[{"name":"nginx","resources":{"requests":{"cpu":"1"}}}]}}}}'`,
+  )
+  await count('.pod.new').toBe(1)
+  await count('.pod.old').toBe(3)
+  await button(/^Pod default\/other/).waitFor()
+  const colours = await page
+    .locator('.pod:not(.system)')
+    .evaluateAll((pods) => pods.map((pod) => pod.style.getPropertyValue('--workload')))
+  expect([colours.length, new Set(colours).size]).toEqual([5, 2])
+  await page.getByRole('img', { name: /^CPU requests: 1(\d00m)? of 4 \([23]\d%\)/ }).waitFor()
+  await count('.map .version').toBe(0)
+
+  await button('Service web :80').click()
+  await page.getByText('3 ready endpoints, 1 not ready').waitFor()
+  await count('svg.endpoints g.ready').toBe(3)
+  await expectAccessible(page)
+  await button('Close the inspector').click()
+  await type('kubectl rollout undo deployment web; kubectl delete pod other')
+  await count('.pod.old, .pod.new, svg.endpoints').toBe(0)
+})
+
+test('a card opens its dashboard, and its icon the inspector', async () => {
+  await button('Scheduler on controlplane').click()
+  await page
+    .getByRole('complementary', { name: 'Inspector' })
+    .getByRole('heading', { name: 'kube-scheduler' })
+    .waitFor()
+  await button('Close the inspector').click()
+  for (const [card, view, machine] of [
+    ['Scheduler', 'scheduler', 'controlplane'],
+    ['containerd', 'runtime', 'worker-2'],
+  ]) {
+    await button(`Open the ${card} dashboard for ${machine}`).click()
+    await page.waitForURL(({ hash }) => hash === `#/${view}?on=${machine}`)
+    await button('Cluster map').click()
+  }
+})
+
 test('offers scroll buttons when the workloads do not fit', async () => {
   await button('Service web :80').waitFor()
   expect(await button('Scroll right').count()).toBe(0)
@@ -138,6 +181,9 @@ test('injects and heals faults', async () => {
   await button('Faults on worker-2').click()
   await button('Power off').click()
   await page.getByText('worker-2 is powered off').waitFor()
+  await button('kubelet')
+    .getByRole('img', { name: /down|degraded/ })
+    .waitFor()
   await expectAccessible(page)
   await button('Heal all').click()
   await button('Heal all').waitFor({ state: 'detached' })

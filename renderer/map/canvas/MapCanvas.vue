@@ -24,9 +24,11 @@ import { useTime } from '../../shared/stores/time.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useTraffic } from '../../experiments/traffic/store.ts'
+import { useSelectedEndpoints } from './endpoints.ts'
 import { FlowPainter } from './flow-painter.ts'
 import { fitScale, layOut, place, type MachineBox } from './layout.ts'
 import { loadLinks, sumLoad } from './load.ts'
+import MapEndpoints from './MapEndpoints.vue'
 import MapLoad from './MapLoad.vue'
 import MapMachine from './MapMachine.vue'
 import MapSpotlight from './MapSpotlight.vue'
@@ -35,6 +37,7 @@ import { cloudMachine, mapMachines } from './model.ts'
 import NodeFinder from './NodeFinder.vue'
 import NodeOverview from './NodeOverview.vue'
 import type { PathId } from './paths.ts'
+import { useRevisions } from './revisions.ts'
 import { joined } from './route.ts'
 import { RoutineTraffic } from './routine-traffic.ts'
 import { ensureTabStop, setTabStop, moveFocus } from './spatial-focus.ts'
@@ -113,6 +116,13 @@ const boxNames = computed(() => new Set(boxes.value.map(({ name }) => name)))
 const nodeByName = computed(() => new Map(cluster.nodes.map((node) => [node.metadata.name, node])))
 const machineByName = computed(() => new Map(lab.machines.map((machine) => [machine.name, machine])))
 const wiring = computed(() => new Wiring(layout.value))
+const revisionOf = useRevisions(() => props.pods)
+const selectedService = useSelectedEndpoints()
+const lit = computed(() => {
+  const endpoints = selectedService.value?.endpoints
+  if (!endpoints || props.step) return props.highlighted
+  return new Set(props.pods.filter(({ metadata }) => endpoints.get(metadata.uid ?? '')?.ready))
+})
 const noPods: readonly ApiObject[] = []
 const unscheduled = computed(() => podsByNode.value.get('') ?? noPods)
 
@@ -282,7 +292,13 @@ function keydown(event: KeyboardEvent): void {
         >
           <Cloud :size="14" /><b>Cloud provider</b>
         </button>
-        <MapWires v-if="lab.can('simulation')" :wiring="wiring" :chosen="path" :machines="boxNames" />
+        <MapWires
+          v-if="lab.can('simulation')"
+          :wiring="wiring"
+          :chosen="path"
+          :class="{ faint: selectedService }"
+          :machines="boxNames"
+        />
         <MapLoad v-if="load && layout.clients" :load="load" :links="links" :at="layout.clients" />
         <NodeOverview
           v-if="tiles.length"
@@ -290,6 +306,12 @@ function keydown(event: KeyboardEvent): void {
           :marks="marks"
           @point="pointed = $event"
           @choose="chooseNode"
+        />
+        <MapEndpoints
+          v-if="selectedService && !step"
+          :of="selectedService"
+          :layout="layout"
+          :pods-by-node="podsByNode"
         />
         <MapSpotlight v-if="step" :wiring="wiring" :step="step" />
         <MapMachine
@@ -299,7 +321,8 @@ function keydown(event: KeyboardEvent): void {
           :node="nodeByName.get(box.name)"
           :pods="podsByNode.get(box.name) ?? noPods"
           :machine="box.detail === 'full' ? machineByName.get(box.name) : undefined"
-          :highlighted="highlighted"
+          :highlighted="lit"
+          :revision-of="revisionOf"
           :load="box.detail === 'full' || load?.nodes.has(box.name) ? load : undefined"
           :quiet="!!step || isPast"
           :off="machineByName.get(box.name)?.poweredOn === false"
@@ -379,6 +402,9 @@ function keydown(event: KeyboardEvent): void {
 }
 .ground {
   position: relative;
+}
+.faint {
+  opacity: 0.3;
 }
 .pool,
 .junction {

@@ -1,39 +1,37 @@
 <script setup lang="ts">
+import { ChevronRight } from '@lucide/vue'
 import { computed, shallowRef, watch } from 'vue'
 import { useActivity } from '../../shared/stores/activity.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import Sparkline from '../../shared/design/Sparkline.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useTopic } from '../../shared/stores/topic.ts'
-import { rateText } from '../../shared/format/number.ts'
 import { componentSummary, leaderElected, summaryTopics } from './component-summary.ts'
+import ProcessCard from './ProcessCard.vue'
 import VersionTag from './VersionTag.vue'
 import { useVersions } from '../../shared/stores/versions.ts'
 import { healthProblem } from '../../shared/stores/api-server-health.ts'
 
-/** A control-plane component's card: its role, request rate and, if there is space, its latest requests. */
+/** A control-plane component's card: what it does and, if there is space, its state and latest requests. */
 const props = defineProps<{ name: string; title: string; machine: string; height: number; quiet: boolean }>()
 
 const roles: Readonly<Record<string, string>> = {
-  'kube-apiserver': 'Checks every request, stores objects and notifies watchers',
+  'kube-apiserver': 'Checks and serves every request',
   etcd: 'Stores the cluster’s state',
-  'kube-scheduler': 'Chooses a node for each Pod',
+  'kube-scheduler': 'Chooses a node for each pod',
   'kube-controller-manager': 'Reconcile to the desired state',
+  'cloud-controller-manager': 'Syncs with the cloud',
 }
 
 const activity = useActivity()
 const lab = useLab()
-const navigation = useNavigation()
 const versions = useVersions()
 
-const version = computed(() => (props.quiet ? undefined : versions.of(props.name, props.machine)))
+const version = computed(() => (props.quiet || !versions.differ ? undefined : versions.of(props.name, props.machine)))
 const id = computed(() => `${props.name}@${props.machine}`)
 const process = computed(() => lab.process(id.value))
 const problem = computed(() => (process.value ? healthProblem(process.value) : 'not running'))
-const chosen = computed(() => navigation.selection?.type === 'process' && navigation.selection.processId === id.value)
-const rate = computed(() => rateText(activity.rate(id.value)))
 const topic = useTopic(() => (summaryTopics[props.name] ? id.value : undefined), summaryTopics[props.name] ?? 'etcd')
 const election = useTopic(() => (leaderElected.has(props.name) ? id.value : undefined), 'leader-election')
 const isStandby = computed(() => election.value.value?.isLeader === false)
@@ -43,37 +41,33 @@ const sampled = shallowRef(topic.value.value)
 watch([() => activity.tick, topic.state, () => time.paused && topic.value.value], () => {
   sampled.value = topic.value.value
 })
-const facts = computed(
-  () => problem.value ?? (isStandby.value ? 'standby' : componentSummary(summaryTopics[props.name], sampled.value)),
+const role = computed(() => problem.value ?? (isStandby.value ? 'standby' : roles[props.name]))
+const facts = computed(() =>
+  props.quiet || problem.value || isStandby.value ? '' : componentSummary(summaryTopics[props.name], sampled.value),
 )
 /** The number of lines that fit between the summary and the chart. */
-const lines = computed(() => Math.max(0, Math.floor((props.height - (props.name === 'kube-apiserver' ? 84 : 68)) / 18)))
+const lines = computed(() => Math.max(0, Math.floor((props.height - (props.name === 'kube-apiserver' ? 62 : 70)) / 18)))
 const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slice(0, lines.value)))
 </script>
 
 <template>
-  <button
+  <ProcessCard
     class="component"
-    :class="{
-      chosen,
-      hub: name === 'kube-apiserver',
-      small: height < 48,
-      down: problem,
-      mixed: version && versions.isMixed,
-    }"
-    data-map-item
-    tabindex="-1"
-    :aria-label="`${title} on ${machine}, ${problem ?? `${rate} messages a second`}`"
-    @click="navigation.selectProcess(id)"
+    :class="{ hub: name === 'kube-apiserver', small: height < 36, roomy: height >= 48 }"
+    :name="name"
+    :label="title"
+    :machine="machine"
+    :problem="problem"
   >
     <span class="top">
       <StateMark :mark="problem ? 'failed' : 'running'" :size="9" />
       <span class="title clip" :class="{ third: isStandby }">{{ title }}</span>
+      <ChevronRight class="third arrow" :size="13" aria-hidden="true" />
       <VersionTag v-if="version" :of="version" />
-      <span v-if="!quiet" class="fact third rate">{{ !process ? 'down' : isStandby ? 'standby' : `${rate}/s` }}</span>
+      <span v-else-if="height < 36" class="second role clip" :class="{ state: problem || isStandby }">{{ role }}</span>
     </span>
-    <span v-if="quiet && height >= 48" class="third facts">{{ roles[name] }}</span>
-    <span v-else-if="facts && height >= 48" class="third facts clip">{{ facts }}</span>
+    <span v-if="height >= 36" class="second facts" :class="{ clip: name !== 'kube-apiserver' }">{{ role }}</span>
+    <span v-if="facts && height >= 58" class="third facts clip">{{ facts }}</span>
     <ul v-if="recent.length" class="recent" aria-hidden="true">
       <li
         v-for="request in recent"
@@ -86,65 +80,55 @@ const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slic
       </li>
     </ul>
     <Sparkline
-      v-if="!quiet && height >= 62"
+      v-if="!quiet && height >= 76"
       class="spark"
       :values="activity.history(id)"
       :colour="name === 'kube-apiserver' ? 'var(--accent)' : 'var(--text-third)'"
     />
-  </button>
+  </ProcessCard>
 </template>
 
 <style scoped>
-.component {
-  position: absolute;
-  z-index: 2;
-  display: flex;
-  flex-direction: column;
-  border: 1px solid var(--hairline-strong);
-  border-radius: 6px;
-  background: var(--depth-2);
-  overflow: hidden;
-  container-type: inline-size;
-}
-.component:hover {
-  border-color: var(--text-third);
-}
-.down {
-  border: 1px dashed var(--danger) !important;
-}
 .hub {
-  border-color: color-mix(in srgb, var(--accent) 45%, var(--hairline-strong));
-}
-.chosen {
-  border-color: var(--accent);
-  box-shadow: inset 0 0 0 1px var(--accent);
+  --edge: color-mix(in srgb, var(--accent) 45%, var(--hairline-strong));
 }
 .top {
   display: flex;
   flex: none;
   align-items: center;
   gap: 7px;
-  padding: 8px 10px 0;
+  padding: 2px 10px 0;
+  line-height: 16px;
+}
+.roomy .top {
+  padding-top: 5px;
 }
 .small .top {
   height: 100%;
   padding-top: 0;
 }
 .title {
-  flex: 1;
   font-weight: 600;
 }
-.rate {
+.arrow {
   flex: none;
+  margin: 0 -4px;
+}
+.role {
+  flex: 1;
+  font-size: var(--size-1);
+}
+.down :is(.role, .facts) {
+  color: var(--danger);
 }
 .facts {
   flex: none;
-  padding: 3px 10px 0 26px;
+  padding: 0 6px 0 26px;
   font-size: var(--size-1);
 }
 .recent {
   flex: none;
-  padding: 7px 10px 0;
+  padding: 3px 10px 0;
 }
 .recent li {
   height: 18px;
@@ -167,11 +151,12 @@ const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slic
   min-height: 0;
   margin-top: auto;
 }
-/* Without room for both, the version replaces the rate only while versions differ. The tall card has a line for it. */
 @container (max-width: 270px) {
-  .component:not(.hub).mixed .rate,
-  .component:not(.hub, .mixed) .version {
+  .role:not(.state) {
     display: none;
+  }
+  .facts {
+    padding-left: 10px;
   }
   .hub .top {
     flex-wrap: wrap;
@@ -191,14 +176,14 @@ const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slic
   .title {
     font-size: var(--size-2);
   }
-  .rate,
-  .recent,
-  .facts {
+  .arrow,
+  .role,
+  .recent {
     display: none;
   }
   .top {
     gap: 5px;
-    padding: 8px 4px 0 5px;
+    padding-inline: 5px 4px;
   }
 }
 @container (max-width: 135px) {

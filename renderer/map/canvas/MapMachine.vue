@@ -4,18 +4,21 @@ import { computed } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { MachineView } from '../../../preload/contract/observe.ts'
 import { healthMarks } from '../../shared/api/health.ts'
-import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
-import { useImages } from '../../shared/stores/images.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { counted } from '../../shared/format/number.ts'
 import { useFaults } from '../../shared/stores/faults.ts'
-import { place, podRect, type MachineBox } from './layout.ts'
-import { loadText, type Load } from './load.ts'
+import { place, type MachineBox } from './layout.ts'
+import type { Load } from './load.ts'
 import LoadRate from './LoadRate.vue'
 import MapComponent from './MapComponent.vue'
+import MapPod from './MapPod.vue'
 import { componentTitles } from './model.ts'
+import ProcessCard from './ProcessCard.vue'
+import RequestBars from './RequestBars.vue'
+import type { RevisionOf } from './revisions.ts'
 import VersionTag from './VersionTag.vue'
 import { useVersions } from '../../shared/stores/versions.ts'
 import { isSystem } from '../../shared/api/workloads.ts'
@@ -30,13 +33,13 @@ const props = defineProps<{
   /** Hides live figures during an explanation. */
   quiet: boolean
   off: boolean
+  revisionOf: RevisionOf
   /** Given only if requests go to this machine or its pods. */
   load?: Load | undefined
 }>()
 
 const faults = useFaults()
 const cluster = useCluster()
-const images = useImages()
 const navigation = useNavigation()
 const versions = useVersions()
 
@@ -73,17 +76,9 @@ const reference = computed(() => ({ group: '', kind: 'Node', namespace: '', name
 const lit = computed(() => props.pods.some((pod) => props.highlighted?.has(pod)))
 const fault = computed(() => faults.active.find(({ machine }) => machine === props.box.name))
 const isDown = (name: string): boolean => !props.machine?.processes.some((process) => process.name === name)
-/** A static pod's name ends with its node's name, so only the prefix distinguishes it. */
-const isStatic = (pod: ApiObject): boolean => pod.metadata.name.endsWith(`-${props.box.name}`)
-const isPlaceholder = (pod: ApiObject): boolean => images.placeholdersOf(pod).length > 0
 const nodeLoad = computed(() => props.load?.nodes.get(props.box.name))
 const podLoad = ({ metadata }: ApiObject) => props.load?.pods.get(`${metadata.namespace}/${metadata.name}`)
 const loadClass = (counts: { failed: number } | undefined) => counts && (counts.failed ? 'failing' : 'serving')
-const podLabel = (pod: ApiObject): string =>
-  `Pod ${pod.metadata.namespace}/${pod.metadata.name}: ${cluster.health(pod).sentence}` +
-  (podLoad(pod) ? ` It gets ${loadText(podLoad(pod)!)}.` : '') +
-  (isPlaceholder(pod) ? ' It runs a placeholder.' : '') +
-  (props.off ? ' This is its last reported status: its machine is off.' : '')
 </script>
 
 <template>
@@ -123,7 +118,7 @@ const podLabel = (pod: ApiObject): string =>
     <span class="counts"
       ><span v-for="entry in counts" :key="entry.mark" class="fact"
         ><StateMark :mark="entry.mark" :size="9" />{{ entry.count }}</span
-      ><VersionTag v-if="kubelet?.skew" :of="kubelet"
+      ><VersionTag v-if="kubelet?.skew" :of="kubelet" /><RequestBars v-if="node" :node="node" :pods="pods"
     /></span>
   </button>
   <template v-else>
@@ -137,21 +132,17 @@ const podLabel = (pod: ApiObject): string =>
         data-map-item
         tabindex="-1"
         :aria-label="label"
-        :title="health.sentence"
+        :title="label"
         @click="navigation.selectObject(reference)"
       >
         <StateMark :mark="health.mark" :size="11" />
         <span class="fact name clip">{{ box.name }}</span>
-        <VersionTag v-if="kubelet && (versions.isMixed || box.rect.width > 300)" :of="kubelet" />
+        <VersionTag v-if="kubelet && versions.differ" :of="kubelet" />
         <span v-if="fault" class="fault">{{ off ? 'off' : 'partitioned' }}</span>
         <LoadRate v-if="nodeLoad" :counts="nodeLoad" />
-        <span v-else-if="!fault && box.rect.width > (box.controlPlane ? 540 : 300)" class="third fact clip address">{{
-          machine?.address
-        }}</span>
-        <span v-if="!box.controlPlane || box.rect.width > 540" class="third total">{{
-          counted(pods.length, 'pod')
-        }}</span>
+        <span v-else-if="!fault && box.rect.width > 480" class="third fact address">{{ machine?.address }}</span>
       </button>
+      <RequestBars v-if="node" :node="node" :pods="pods" />
       <button
         v-if="machine && !quiet"
         class="icon-button"
@@ -174,20 +165,19 @@ const podLabel = (pod: ApiObject): string =>
       :style="place(component.rect)"
       :height="component.rect.height"
     />
-    <button
+    <ProcessCard
       v-for="agent in box.agents"
       :key="agent.name"
-      class="agent clip"
-      :class="{ down: isDown(agent.name) }"
+      :name="agent.name"
+      :label="agent.name"
+      :machine="box.name"
+      :problem="isDown(agent.name) ? 'not running' : undefined"
       :style="place(agent.rect)"
-      data-map-item
-      tabindex="-1"
-      :aria-label="`${agent.name} on ${box.name}${isDown(agent.name) ? ', not running' : ''}`"
-      :title="`${agent.name} on ${box.name} ${versions.of(agent.name, box.name)?.version ?? ''}`.trim()"
-      @click="navigation.selectProcess(`${agent.name}@${box.name}`)"
     >
-      {{ componentTitles[agent.name] ?? agent.name }}
-    </button>
+      <span class="agent clip" :class="{ down: isDown(agent.name) }">{{
+        componentTitles[agent.name] ?? agent.name
+      }}</span>
+    </ProcessCard>
     <template v-if="box.podGrid">
       <div v-if="box.podGrid.style === 'counts'" class="tally" :style="place(box.podGrid.area)">
         <span v-for="entry in counts" :key="entry.mark" class="fact"
@@ -196,44 +186,19 @@ const podLabel = (pod: ApiObject): string =>
         >
       </div>
       <template v-else>
-        <button
+        <MapPod
           v-for="(pod, index) in pods"
           :key="pod.metadata.uid"
-          class="pod"
+          :class="{ lit: highlighted?.has(pod) }"
           :data-load="loadClass(podLoad(pod))"
-          :class="{
-            named: index < box.podGrid.named,
-            system: isSystem(pod),
-            lit: highlighted?.has(pod),
-            stale: off,
-            placeholder: isPlaceholder(pod),
-            chosen: navigation.isSelected(referenceTo(pod)),
-          }"
-          :style="place(podRect(box.podGrid, index))"
-          data-map-item
-          tabindex="-1"
-          :aria-label="podLabel(pod)"
-          :title="podLabel(pod)"
-          @click="navigation.selectObject(referenceTo(pod))"
-        >
-          <StateMark
-            :mark="cluster.health(pod).mark"
-            :size="isSystem(pod) ? 8 : box.podGrid.style === 'named' ? 11 : box.podGrid.cellWidth - 6"
-          />
-          <template v-if="index < box.podGrid.named">
-            <span v-if="isStatic(pod)" class="fact clip"
-              >{{ pod.metadata.name.slice(0, -box.name.length - 1) }}<span class="third">-{{ box.name }}</span></span
-            >
-            <span v-else class="fact ends"
-              ><span class="clip">{{ pod.metadata.name.slice(0, -6) }}</span
-              ><span>{{ pod.metadata.name.slice(-6) }}</span></span
-            >
-            <LoadRate v-if="podLoad(pod)" class="rate" :counts="podLoad(pod)!" />
-            <span v-else-if="isPlaceholder(pod) && podRect(box.podGrid, index).width > 150" class="tag"
-              >placeholder</span
-            >
-          </template>
-        </button>
+          :pod="pod"
+          :node="box.name"
+          :grid="box.podGrid"
+          :index="index"
+          :revision="revisionOf(pod)"
+          :load="podLoad(pod)"
+          :stale="off"
+        />
       </template>
     </template>
   </template>
@@ -242,13 +207,9 @@ const podLabel = (pod: ApiObject): string =>
 <style scoped>
 .machine,
 .tile,
-.agent,
-.pod,
 .tally {
   position: absolute;
 }
-.agent,
-.pod,
 .tally {
   z-index: 2;
 }
@@ -269,17 +230,15 @@ const podLabel = (pod: ApiObject): string =>
   display: flex;
   align-items: center;
   gap: 7px;
-  flex: 1;
   min-width: 0;
   height: 26px;
-  padding: 0 10px;
+  padding: 0 6px 0 10px;
   border-radius: var(--radius-large);
 }
 .head .name {
   font-weight: 600;
 }
 .head .address {
-  flex: 1;
   font-size: var(--size-1);
 }
 .full {
@@ -290,6 +249,7 @@ const podLabel = (pod: ApiObject): string =>
   align-items: flex-start;
 }
 .full .icon-button {
+  flex: none;
   height: 26px;
 }
 .fault {
@@ -297,13 +257,21 @@ const podLabel = (pod: ApiObject): string =>
   font-size: var(--size-1);
 }
 .agent.down {
-  border: 1px dashed var(--danger);
   text-decoration: line-through;
 }
-.total {
+.requests {
+  flex: 1;
+  align-content: center;
+  max-width: 220px;
   margin-left: auto;
-  flex: none;
-  font-size: var(--size-1);
+}
+.full .requests {
+  height: 26px;
+}
+.compact .counts .requests {
+  display: grid;
+  gap: 0;
+  max-width: 60px;
 }
 .compact {
   display: flex;
@@ -344,74 +312,22 @@ const podLabel = (pod: ApiObject): string =>
   background: var(--danger-quiet);
 }
 .agent {
+  margin: auto 0;
   padding: 0 3px;
-  border: 1px solid var(--hairline);
-  border-radius: 5px;
-  background: var(--depth-2);
   color: var(--text-second);
   font-size: var(--size-1);
   text-align: center;
 }
 .machine button:hover,
-.agent:hover,
-.pod:hover,
 .compact:hover,
 .tile:hover {
   background: var(--depth-hover);
 }
-.pod {
-  display: grid;
-  place-items: center;
-  border-radius: 4px;
-}
-.pod.named {
-  display: flex;
-  align-items: center;
-  gap: 6px;
-  padding: 0 5px;
-  font-size: var(--size-2);
-}
-.stale :deep(.mark) {
-  opacity: 0.45;
-}
-.stale .ends {
-  color: var(--text-third);
-}
-.ends {
-  display: flex;
-  min-width: 0;
-  white-space: pre;
-}
-.pod.named:not(.system) {
-  border: 1px solid var(--depth-1);
-  background: color-mix(in srgb, var(--state-pending) 14%, var(--depth-1));
-}
-.pod.placeholder,
-.pod.named.placeholder {
-  border: 1px dashed var(--warning);
-}
-.tag {
-  flex: none;
-  margin-left: auto;
-  color: var(--text-second);
-  font-size: var(--size-1);
-}
-.pod.system {
-  color: var(--text-third);
-  font-size: var(--size-1);
-}
-.pod.system.named {
-  padding-left: 8px;
-}
 .compact:not(.system, .off) {
   background: color-mix(in srgb, var(--state-pending) 14%, var(--depth-1));
 }
-.system .counts :deep(.running),
-.pod.system :deep(.running) {
+.system .counts :deep(.running) {
   color: var(--traffic-heartbeat);
-}
-.rate {
-  margin-left: auto;
 }
 [data-load='serving'] {
   box-shadow: inset 0 0 0 1px var(--traffic-user);
@@ -422,11 +338,6 @@ const podLabel = (pod: ApiObject): string =>
 .tile.chosen {
   z-index: 2;
   box-shadow: 0 0 0 1px var(--accent);
-}
-.pod.lit,
-.pod.chosen {
-  background: var(--depth-chosen);
-  box-shadow: inset 0 0 0 1px var(--accent);
 }
 .tally {
   display: flex;

@@ -5,6 +5,7 @@ import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { counted } from '../../shared/format/number.ts'
+import { podColour } from './pod-colour.ts'
 
 /** Unscheduled pods, drawn outside the machines. */
 const props = defineProps<{ pods: readonly ApiObject[]; /** Whether there is space for pod names. */ wide: boolean }>()
@@ -22,6 +23,7 @@ const named = computed(() => props.wide && props.pods.length <= namedMax)
       v-for="pod in pods.slice(0, shownMax)"
       :key="pod.metadata.uid"
       :aria-label="`Pod ${pod.metadata.namespace}/${pod.metadata.name}: ${cluster.health(pod).sentence}`"
+      :style="{ background: `color-mix(in srgb, ${podColour(pod)} 25%, transparent)` }"
       :title="`${pod.metadata.name}: ${cluster.health(pod).sentence}`"
       @click="navigation.selectObject(referenceTo(pod))"
     >
@@ -58,7 +60,7 @@ button {
   border-radius: 4px;
 }
 button:hover {
-  background: var(--depth-hover);
+  box-shadow: inset 0 0 0 1px var(--text-third);
 }
 /* On a real cluster's map, the control plane is at the top and there is no legend, so this moves to the bottom. */
 .real .unscheduled {

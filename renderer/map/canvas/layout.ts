@@ -67,7 +67,11 @@ const headerHeight = 27
 const agentHeight = 22
 const inset = 9
 const nameWidth = 196
-const nameWidthMin = 150
+/** A narrower pod shows only its workload's name. */
+export const nameWidthMin = 150
+const workloadWidthMin = 100
+/** Between columns of pods, where a Service's lines run. */
+const gutter = 6
 const nameHeight = 22
 /** Below these widths titles would be cut, so the map scrolls instead. */
 const controlWidthMin = 248
@@ -107,17 +111,17 @@ export function layOut(
   const several = control.length > 1
   // A real cluster's nodes have no known processes, so no space is reserved for wires.
   const wired = control.length > 0 || workers.some(({ agents }) => agents.length > 0)
-  const top = !wired ? 50 : short && !several ? 38 : clamp(givenHeight * 0.1, several ? 56 : 48, 80)
+  const top = !wired ? 50 : short && !several ? 38 : clamp(givenHeight * 0.1, several ? 56 : 40, 80)
   const usable = givenHeight - top - below
   const narrow = span.width / control.length < narrowBelow
   const componentsMax = Math.max(0, ...control.map(({ components }) => components.length))
   const least = narrow ? 54 + (componentsMax + 1) * 22 : short ? 118 : 162
-  const partsHeight = control.length === 0 ? 0 : clamp(usable * (workers.length > 400 ? 0.2 : 0.44), least, 300)
+  const partsHeight = control.length === 0 ? 0 : clamp(usable * (workers.length > 400 ? 0.2 : 0.4), least, 300)
   const controlHeight = workers.length === 0 ? Math.max(usable, partsHeight + 80) : partsHeight
   const controlBoxes = rows(control, { ...span, y: top, height: controlHeight }, control.length, 10).map(
     ({ machine, rect }) => controlBox(machine, rect, partsHeight, narrow),
   )
-  const gap = !wired ? 0 : several ? clamp(usable * 0.08, 34, 70) : short ? 20 : clamp(usable * 0.13, 40, 120)
+  const gap = !wired ? 0 : several ? clamp(usable * 0.08, 34, 70) : short ? 20 : clamp(usable * 0.16 - 26, 26, 120)
   const area = {
     ...span,
     y: top + controlHeight + gap,
@@ -228,7 +232,7 @@ function fullWorker(machine: MachineInput, rect: Rect): MachineBox {
     width: name === 'kube-proxy' ? unit * 1.3 : unit,
     height: agentHeight,
   })
-  const podTop = machine.agents.length > 0 ? y + agentHeight + 10 : y
+  const podTop = machine.agents.length > 0 ? y + agentHeight + 8 : y
   const area = { x, y: podTop, width, height: rect.y + rect.height - headerHeight - podTop }
   return {
     ...bareBox(machine, rect, 'full'),
@@ -243,13 +247,19 @@ function bareBox(machine: MachineInput, rect: Rect, detail: Detail): MachineBox 
 
 /** Picks the most detailed style that fits: names for all pods, names for user pods only, icons, or counts. */
 function podGrid(pods: number, area: Rect, mayName: boolean, userPods = pods): PodGrid {
-  const markRows = Math.ceil((pods - userPods) / Math.floor(area.width / nameHeight))
-  for (const each of mayName ? [nameWidth, nameWidthMin] : []) {
+  for (const each of mayName ? [nameWidth, nameWidthMin, workloadWidthMin] : []) {
     const columns = Math.max(1, Math.floor(area.width / each))
-    const grid = { area, style: 'named' as const, columns, cellWidth: area.width / columns, cellHeight: nameHeight }
+    const grid = {
+      area,
+      style: 'named' as const,
+      columns,
+      cellWidth: (area.width + gutter) / columns,
+      cellHeight: nameHeight,
+    }
     const rowCount = Math.floor(area.height / nameHeight)
-    if (columns * rowCount >= pods) return { ...grid, named: pods }
-    if (columns * (rowCount - markRows) >= userPods) return { ...grid, named: userPods }
+    if (columns * rowCount >= pods && each >= nameWidthMin) return { ...grid, named: pods }
+    const markCells = Math.ceil((pods - userPods) / marksPerCell(grid.cellWidth))
+    if (columns * rowCount >= userPods + markCells) return { ...grid, named: userPods }
   }
   for (const cell of [20, 17, 15, 13]) {
     const across = Math.max(1, Math.floor(area.width / cell))
@@ -259,19 +269,24 @@ function podGrid(pods: number, area: Rect, mayName: boolean, userPods = pods): P
   return { area, style: 'counts', named: 0, columns: 1, cellWidth: area.width, cellHeight: 18 }
 }
 
+const marksPerCell = (cellWidth: number): number => Math.max(1, Math.floor((cellWidth - gutter) / nameHeight))
+
 /** Where the pod at `index` of a grid is drawn. */
 export function podRect(grid: PodGrid, index: number): Rect {
   if (grid.style === 'counts') return grid.area
   if (grid.style === 'named' && index >= grid.named) {
-    const across = Math.floor(grid.area.width / nameHeight)
-    const row = Math.ceil(grid.named / grid.columns) + Math.floor((index - grid.named) / across)
-    const x = grid.area.x + ((index - grid.named) % across) * nameHeight
-    return { x, y: grid.area.y + row * nameHeight, width: nameHeight, height: nameHeight }
+    const [across, mark] = [marksPerCell(grid.cellWidth), index - grid.named]
+    const cell = cellRect(grid, grid.named + Math.floor(mark / across))
+    return { ...cell, x: cell.x + (mark % across) * nameHeight, width: nameHeight }
   }
+  return cellRect(grid, index)
+}
+
+function cellRect(grid: PodGrid, index: number): Rect {
   return {
     x: grid.area.x + (index % grid.columns) * grid.cellWidth,
     y: grid.area.y + Math.floor(index / grid.columns) * grid.cellHeight,
-    width: grid.cellWidth,
+    width: grid.cellWidth - (grid.style === 'named' ? gutter : 0),
     height: grid.cellHeight,
   }
 }

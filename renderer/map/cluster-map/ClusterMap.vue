@@ -74,7 +74,7 @@ const highlighted = computed(() => {
 </template>
 
 <style scoped>
-/* The workloads need the room, and each node shows its version. */
+/* The workloads need the room, and cards show versions that differ. */
 @container main (max-width: 600px) {
   .versions {
     display: none;

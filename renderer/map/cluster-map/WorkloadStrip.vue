@@ -9,8 +9,9 @@ import CommandHint from '../../shared/components/CommandHint.vue'
 import ScrollRow from '../../shared/design/ScrollRow.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
-import { isSystem, summaryOf } from '../../shared/api/workloads.ts'
+import { isSystem, selects, summaryOf } from '../../shared/api/workloads.ts'
 import { useLab } from '../../shared/stores/lab.ts'
+import { podColour } from '../canvas/pod-colour.ts'
 
 /** The user's workloads and Services. Hovering over one highlights its pods. */
 const emit = defineEmits<{ point: [owner: ApiObject | undefined] }>()
@@ -28,6 +29,13 @@ const collections = [
 ].map((path) => usePath(() => path))
 const workloads = computed(() => collections.flatMap(({ items }) => items.value.filter((item) => !isSystem(item))))
 const empty = computed(() => workloads.value.length === 0 && collections.every(({ state }) => state.value === 'live'))
+const userPods = computed(() => cluster.pods.filter((pod) => !isSystem(pod)))
+
+/** The strip is the legend of the pods' colours. */
+function swatchOf(item: ApiObject): string | undefined {
+  const pod = item.kind === 'Service' ? undefined : userPods.value.find((each) => selects(item, each))
+  return pod && `inset 4px 0 ${podColour(pod)}`
+}
 </script>
 
 <template>
@@ -40,6 +48,7 @@ const empty = computed(() => workloads.value.length === 0 && collections.every((
       v-for="item in workloads.slice(0, shownMax)"
       :key="item.metadata.uid"
       class="button"
+      :style="{ boxShadow: swatchOf(item) }"
       :title="`${item.metadata.namespace}/${item.metadata.name}: ${cluster.health(item).sentence}`"
       @click="navigation.selectObject(referenceTo(item))"
       @contextmenu="showRehearseMenu($event, referenceTo(item))"

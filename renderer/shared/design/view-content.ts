@@ -1,4 +1,5 @@
 import { defineAsyncComponent, type Component } from 'vue'
+import type { Capability } from '../../../preload/contract/remote.ts'
 
 /** What a folder's `view.ts` exports as `view`. The file loads with the window, so it should import little. */
 export interface ViewContent {
@@ -6,6 +7,12 @@ export interface ViewContent {
   readonly component: Component
   /** A dashboard's tabs after its picture. */
   readonly tabs?: readonly ViewTab[]
+  /** Tabs and panels that have a path of their own, for the palette. */
+  readonly sections?: readonly {
+    readonly title: string
+    readonly path: readonly string[]
+    readonly needs?: Capability
+  }[]
 }
 
 export interface ViewTab {

@@ -1,10 +1,14 @@
-const colourCount = 8
+/** The most distinct hues come first. */
+const order = [0, 5, 3, 4, 2, 1, 7, 6]
+const workloadsMax = 10_000
+const assigned = new Map<string, number>()
 
-/** A workload's colour, as a CSS value. It depends only on the name, so every view agrees. */
+/** A workload's colour, as a CSS value. Colours are given out in turn, because hashes of even a few names collide. */
 export function workloadColour(namespace: string, workload: string): string {
-  let hash = 0
-  for (const character of `${namespace}/${workload}`) hash = (hash * 31 + character.codePointAt(0)!) % 65_521
-  return `var(--workload-${hash % colourCount})`
+  const key = `${namespace}/${workload}`
+  if (assigned.size > workloadsMax) assigned.clear()
+  if (!assigned.has(key)) assigned.set(key, order[assigned.size % order.length]!)
+  return `var(--workload-${assigned.get(key)})`
 }
 
 /** A pod's name without the suffixes that controllers add. It needs no API object, so it works while the API is down. */

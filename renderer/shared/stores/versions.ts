@@ -29,7 +29,10 @@ export const useVersions = defineStore('versions', () => {
         compareVersions,
       ),
     ),
-    isMixed: computed(() => all.value.some(({ skew }) => skew !== undefined)),
+    /** Whether the Kubernetes components run more than one version. */
+    differ: computed(
+      () => new Set(all.value.flatMap((each) => (each.component === 'etcd' ? [] : each.version))).size > 1,
+    ),
     isUnsupported: computed(() => all.value.some(({ skew }) => skew === 'unsupported')),
   }
 })

@@ -1,0 +1,12 @@
+import { componentDeclarations, viewOfComponent, type ComponentName } from '../../../preload/contract/components.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { runtimes } from './model.ts'
+
+/** Opens the dashboard of a process, at the instance on that machine. */
+export function openDashboard(process: string, machine: string): void {
+  const names = Object.keys(componentDeclarations) as ComponentName[]
+  const component = runtimes.has(process)
+    ? 'runtime'
+    : names.find((name) => componentDeclarations[name].process === process)
+  if (component) useNavigation().open({ view: viewOfComponent(component), path: [], on: machine })
+}

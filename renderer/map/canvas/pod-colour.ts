@@ -1,0 +1,7 @@
+import type { ApiObject } from '../../shared/api/object.ts'
+import { isSystem } from '../../shared/api/workloads.ts'
+import { workloadColour, workloadOfPod } from '../../shared/design/workload-colour.ts'
+
+/** The colour of a pod's workload. System pods are grey. */
+export const podColour = (pod: ApiObject): string =>
+  isSystem(pod) ? 'var(--text-third)' : workloadColour(pod.metadata.namespace ?? '', workloadOfPod(pod.metadata.name))
