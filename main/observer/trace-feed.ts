@@ -59,7 +59,14 @@ export class TraceFeed {
         if (summaries.length >= limit) break
         const user = tree.root.attributes.user === true
         if ((userOnly && !user) || tree.root.attributes.heartbeat === true) continue
-        summaries.push({ root: viewOf(tree.root), spanCount: tree.count, lastAt: tree.lastAt, user })
+        const changed = tree.changes.size > 0 || tree.partial
+        summaries.push({
+          root: viewOf(tree.root),
+          spanCount: tree.count,
+          lastAt: tree.lastAt,
+          user,
+          ...(changed && { changed }),
+        })
       }
       return summaries
     }

@@ -72,6 +72,8 @@ export interface LessonPage {
   readonly hints: readonly string[]
   readonly solution?: string
   readonly view?: string
+  /** The `data-part` name of what to outline in the view. */
+  readonly highlight?: string
   /** A file on the first node, which the Editor opens. */
   readonly open?: string
   /** `live` checks may be repeated automatically. */

@@ -153,7 +153,10 @@ test('the lesson on branches can be followed in the window', async () => {
   await typeCommand(page, 'kubectl delete pods -l app=web', 'deleted')
   await finishStep()
   await panel.getByText('Pods were deleted in this cluster').first().waitFor()
-  await button(page, 'Go back to before this command').waitFor()
+  expect(await button(page, /^Go back/).count()).toBe(1)
+  // Neither changes anything, so the dialog preselects the deletion.
+  await typeCommand(page, 'kubectl delete service nope', 'NotFound')
+  await typeCommand(page, 'ls /etc/kubernetes', 'manifests')
   await shot('mistake')
 
   await button(panel, 'Go back…').press('Enter')
@@ -178,8 +181,8 @@ test('the lesson on branches can be followed in the window', async () => {
   await button(region(page, 'Branch'), 'Keep…').click()
   await button(page.getByRole('dialog'), 'Keep').click()
   await region(page, 'Branch').waitFor({ state: 'detached' })
-  await button(page, 'Go back to before this command').click()
-  await page.getByRole('dialog', { name: 'Go back to before kubectl rollout' }).waitFor()
+  await button(panel, 'Go back…').click()
+  await page.getByRole('radio', { name: /kubectl rollout/, checked: true }).waitFor()
   await page.keyboard.press('Enter')
   await panel.getByText('You went back to before kubectl rollout').waitFor()
   await panel.getByText('No restart of web has been requested').first().waitFor()

@@ -1,5 +1,6 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { viewDeclarations } from '../../preload/contract/views.ts'
 import { until } from '../support/until.ts'
 import { axeViolations, outsideTerminal } from './accessibility.ts'
 import { chromiumPath, launchBrowser } from './browser.ts'
@@ -43,6 +44,37 @@ describe.skipIf(!chromiumPath)('the window', () => {
     await until('the terminal shows the answer', 10_000, async () =>
       (await page.locator('.xterm').first().innerText()).includes('deployment.apps/nginx-deployment created'),
     )
+  })
+
+  test('its sidebar fits 720 pixels with the tools open', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 })
+    const sidebar = page.getByRole('navigation', { name: 'Views' })
+    expect(await sidebar.getByRole('button', { name: 'Helm' }).count()).toBe(0)
+    await sidebar.getByRole('button', { name: 'Tools' }).click()
+    for (const { name, title } of viewDeclarations)
+      if (name !== 'compare') await sidebar.getByRole('button', { name: title, exact: true }).waitFor()
+    expect(await sidebar.evaluate((each) => each.scrollHeight - each.clientHeight)).toBe(0)
+  })
+
+  test('the terminal grows while an editor is open', async () => {
+    const rows = () => expect.poll(() => page.locator('.xterm-rows > div').count(), { timeout: 30_000 })
+    await page.locator('.xterm').click()
+    await page.keyboard.type('nano notes\n')
+    await rows().toBeGreaterThan(18)
+    await page.keyboard.press('Control+x')
+    await rows().toBeLessThan(13)
+  })
+
+  test.each([
+    ['kube-scheduler flags', 'Configuration'],
+    ['trace a packet', 'Trace a packet'],
+    ['storage devices', 'Devices'],
+  ])('the palette finds the tab for "%s"', async (query, name) => {
+    await page.getByRole('button', { name: 'Command palette' }).click()
+    await page.getByRole('combobox', { name: 'Search' }).fill(query)
+    await page.keyboard.press('Enter')
+    await page.getByRole('tab', { name, selected: true }).waitFor()
+    await page.getByRole('button', { name: 'Cluster map', exact: true }).click()
   })
 
   test('has no error on the console', () => {

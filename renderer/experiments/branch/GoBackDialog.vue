@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import type { TypedCommand } from '../../../preload/contract/moment.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import OverlayDialog from '../../shared/components/OverlayDialog.vue'
@@ -20,7 +20,9 @@ const { commands } = useExplain()
 const typed = shallowRef<readonly TypedCommand[]>()
 if (!props.target) void run(async () => (typed.value = await call('branch.commands', null)))
 const choices = computed(() => typed.value && goBackChoices(typed.value, commands))
+const lastChange = computed(() => Math.max(0, choices.value?.findIndex((choice) => choice.mayHaveChanged) ?? 0))
 const index = ref(0)
+watch(lastChange, (at) => (index.value = at))
 const chosen = computed(() => props.target ?? choices.value?.[index.value])
 const title = computed(() =>
   props.target ? `Go back to ${props.target.label || 'this moment'}?` : 'Go back to before a command',
@@ -36,9 +38,9 @@ const title = computed(() =>
     <form @submit.prevent="chosen && branches.goBack(chosen)">
       <div v-if="choices?.length" class="choices" role="radiogroup" aria-label="Your commands, newest first">
         <label v-for="(choice, at) in choices" :key="at" :title="choice.text">
-          <input v-if="at === 0" v-model="index" v-focus type="radio" name="command" :value="at" />
+          <input v-if="at === lastChange" v-model="index" v-focus type="radio" name="command" :value="at" />
           <input v-else v-model="index" type="radio" name="command" :value="at" />
-          <span class="fact clip">{{ choice.text }}</span>
+          <span class="fact clip" :class="{ third: !choice.mayHaveChanged }">{{ choice.text }}</span>
           <span class="second">{{ choice.where }} · {{ clockText(choice.time) }}</span>
         </label>
       </div>

@@ -1,24 +1,47 @@
 import type { TypedCommand } from '../../../preload/contract/moment.ts'
 import { beforeCommand, type BranchTarget } from '../../shared/stores/branches.ts'
 import { isOutside, isRead, type TraceGroup } from '../../shared/stores/group-traces.ts'
+import { isReadOnlyLine } from './read-only-line.ts'
 
 export interface GoBackChoice extends BranchTarget {
   readonly text: string
   readonly where: string
   readonly time: number
+  /** False for reads and refused writes, which leave nothing to undo. */
+  readonly mayHaveChanged: boolean
 }
 
 const labelLengthMax = 60
 
+const wrote = ({ shown }: TraceGroup): boolean => shown.some((trace) => trace.changed && !isRead(trace))
+
 /** The lines typed on the nodes, and the writes from the window or the user's computer. Newest first. */
 export function goBackChoices(typed: readonly TypedCommand[], commands: readonly TraceGroup[]): GoBackChoice[] {
-  const lines = typed.map(({ machine, text, before }): GoBackChoice => {
+  const writers = new Set(
+    commands
+      .filter((group) => wrote(group) && !group.shown.some(isOutside))
+      .map(({ startedAt }) => typed.findIndex(({ before }) => before.time <= startedAt)),
+  )
+  const lines = typed.map(({ machine, text, before }, index): GoBackChoice => {
     const line = text.replace(/\s+/g, ' ')
     const label = `before ${line.length > labelLengthMax ? `${line.slice(0, labelLengthMax - 1)}…` : line}`
-    return { point: { type: 'exact', ...before }, label, text: line, where: machine, time: before.time }
+    return {
+      point: { type: 'exact', ...before },
+      label,
+      text: line,
+      where: machine,
+      time: before.time,
+      mayHaveChanged: writers.has(index) || !isReadOnlyLine(text),
+    }
   })
   const writes = commands
     .filter(({ shown }) => shown.some((trace) => isOutside(trace) && !isRead(trace)))
-    .map((group) => ({ ...beforeCommand(group), text: group.title, where: 'this computer', time: group.startedAt }))
+    .map((group) => ({
+      ...beforeCommand(group),
+      text: group.title,
+      where: 'this computer',
+      time: group.startedAt,
+      mayHaveChanged: wrote(group),
+    }))
   return [...lines, ...writes].sort((a, b) => b.time - a.time)
 }

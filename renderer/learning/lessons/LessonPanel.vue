@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { FastForward, RotateCcw, Route, Undo2, X } from '@lucide/vue'
+import { FastForward, RotateCcw, Undo2, X } from '@lucide/vue'
 import { computed, ref } from 'vue'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
 import Splitter from '../../shared/design/Splitter.vue'
@@ -7,12 +7,15 @@ import { useBranches } from '../../shared/stores/branches.ts'
 import { useExplain } from '../../shared/stores/explain.ts'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import Debrief from '../lesson-text/Debrief.vue'
+import { useHighlight } from './highlight.ts'
 import IncidentScore from './IncidentScore.vue'
 import { useLessonLayout } from './layout.ts'
 import LessonFinish from './LessonFinish.vue'
 import LessonText from '../lesson-text/LessonText.vue'
 import MoreBelow from './MoreBelow.vue'
+import { needsUndo } from './needs-undo.ts'
 import PageFile from './PageFile.vue'
+import { splitTask } from './split-task.ts'
 import StepChecks from './StepChecks.vue'
 import StepHelp from './StepHelp.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
@@ -27,9 +30,17 @@ const ready = computed(() => props.state.phase === 'ready')
 const isLast = computed(() => props.state.pageIndex === props.state.pageCount - 1)
 const done = computed(() => page.value.check === 'none' || page.value.result?.passed)
 const isBriefing = computed(() => props.state.incident !== undefined && page.value.check === 'none' && !isLast.value)
+const text = computed(() => (isLast.value ? { introduction: page.value.text, task: '' } : splitTask(page.value.text)))
+const help = computed(() => ({
+  hints: page.value.hints,
+  solution: props.state.kind === 'tour' ? undefined : page.value.solution,
+  inert: !ready.value,
+}))
+const suggestsUndo = computed(() => needsUndo(page.value.result?.checks ?? [], explain.commands))
 const skipping = ref(false)
 const confirming = ref<'restart' | 'close'>()
 const { width, isDebrief } = useLessonLayout(() => props.state)
+useHighlight(() => page.value)
 
 function discard(action: 'restart' | 'close'): void {
   const isKept = action === 'close' && props.state.saved
@@ -49,9 +60,15 @@ async function skipMinute(): Promise<void> {
   <aside class="lesson" :style="{ width: `${width}px` }" aria-label="Lesson" data-instructions>
     <Splitter v-model="width" label="Width of the lesson" side="right" :min="320" :max="720" />
     <header>
-      <h2>{{ state.title }}</h2>
+      <div class="title">
+        <h2>{{ state.title }}</h2>
+        <p class="label" role="status">
+          {{ ready || state.phase === 'failed' ? page.label : 'Setting up the cluster…' }}
+        </p>
+      </div>
       <button
         class="button"
+        :class="{ primary: suggestsUndo }"
         title="Undo: go back to before one of your commands"
         :disabled="state.phase === 'starting' || branches.replay !== undefined"
         @click="branches.askToGoBack()"
@@ -78,7 +95,7 @@ async function skipMinute(): Promise<void> {
       <button class="button" @click="confirming = undefined">Cancel</button>
     </div>
     <IncidentScore v-if="state.incident" :incident="state.incident" :best="state.bestScore" :briefing="isBriefing" />
-    <div :key="`page ${state.pageIndex}`" class="body" tabindex="0">
+    <div :key="`page ${state.pageIndex}`" class="body" :class="{ introduction: text.task }" tabindex="0">
       <pre v-if="state.error" class="error selectable" role="alert">{{ state.error }}</pre>
       <pre v-if="page.setup?.error" class="error selectable" role="alert">
 Setup is incomplete: {{ page.setup.error }}</pre>
@@ -86,47 +103,44 @@ Setup is incomplete: {{ page.setup.error }}</pre>
       <h3 v-if="page.title">{{ page.title }}</h3>
       <PageFile v-if="ready && page.open" :path="page.open" :has-view="page.view !== undefined" />
       <Debrief v-if="isDebrief" :markdown="page.text" :inert="!ready" />
-      <LessonText v-else :markdown="page.text" :inert="!ready" />
+      <LessonText v-else :markdown="text.introduction" :inert="!ready" />
       <details v-if="page.setup?.output">
         <summary class="second">Setup output</summary>
         <pre class="selectable">{{ page.setup.output }}</pre>
       </details>
-      <StepHelp
-        v-if="!isLast"
-        :hints="page.hints"
-        :solution="state.kind === 'tour' ? undefined : page.solution"
-        :inert="!ready"
-      />
+      <StepHelp v-if="!isLast && !text.task" v-bind="help" />
       <MoreBelow />
     </div>
+    <section v-if="text.task" :key="`task ${state.pageIndex}`" class="body task" aria-label="Your turn" tabindex="0">
+      <LessonText :markdown="text.task" :inert="!ready" />
+      <StepHelp v-bind="help" />
+      <MoreBelow />
+    </section>
     <div v-if="isLast" class="finish"><LessonFinish :state="state" /></div>
     <StepChecks v-if="ready && page.check !== 'none'" :key="`checks ${state.pageIndex}`" :page="page" />
-    <footer>
-      <div v-if="!isDebrief" class="row tools">
-        <button class="button" :disabled="!ready" @click="explain.explainLatest()">
-          <Route :size="13" aria-hidden="true" />Explain what happened
-        </button>
-        <button class="button" :disabled="!ready || skipping" title="Run the cluster's clock ahead" @click="skipMinute">
-          <FastForward :size="13" aria-hidden="true" />Skip 1 minute
-        </button>
-      </div>
-      <div class="row">
-        <p class="second" role="status">
-          {{ ready || state.phase === 'failed' ? page.label : 'Setting up the cluster…' }}
-        </p>
-        <button v-if="state.pageIndex > 0" class="button" :disabled="!ready" @click="lesson.goTo(state.pageIndex - 1)">
-          Back
-        </button>
-        <button
-          v-if="!isLast"
-          class="button"
-          :class="{ primary: ready && done }"
-          :disabled="!ready"
-          @click="lesson.goTo(state.pageIndex + 1)"
-        >
-          {{ isBriefing && !traffic.score ? 'Start the incident' : done ? 'Continue' : 'Skip this step' }}
-        </button>
-      </div>
+    <p v-if="suggestsUndo" class="confirm">If that was a mistake, <b>Go back…</b> at the top undoes it.</p>
+    <footer class="row">
+      <button
+        v-if="!isDebrief"
+        class="button skip"
+        :disabled="!ready || skipping"
+        title="Run the cluster's clock ahead"
+        @click="skipMinute"
+      >
+        <FastForward :size="13" aria-hidden="true" />Skip 1 minute
+      </button>
+      <button v-if="state.pageIndex > 0" class="button" :disabled="!ready" @click="lesson.goTo(state.pageIndex - 1)">
+        Previous
+      </button>
+      <button
+        v-if="!isLast"
+        class="button"
+        :class="{ primary: ready && done }"
+        :disabled="!ready"
+        @click="lesson.goTo(state.pageIndex + 1)"
+      >
+        {{ isBriefing && !traffic.score ? 'Start the incident' : done ? 'Continue' : 'Skip this step' }}
+      </button>
     </footer>
   </aside>
 </template>
@@ -143,12 +157,11 @@ Setup is incomplete: {{ page.setup.error }}</pre>
 header {
   display: flex;
   align-items: center;
-  padding: var(--space-2) var(--space-2) var(--space-2) var(--space-4);
+  padding: var(--space-1) var(--space-2) var(--space-1) var(--space-4);
   border-bottom: 1px solid var(--hairline);
 }
-h2,
-.row p,
-.tools .button {
+.title,
+.row p {
   flex: 1;
   overflow-wrap: anywhere;
 }
@@ -164,6 +177,19 @@ h3 {
   padding: var(--space-3) var(--space-4);
   overflow: auto;
   outline-offset: -2px;
+}
+.introduction {
+  flex: 0 1 auto;
+}
+/* The explanation scrolls, so that the task stays in view above its checks. */
+.task {
+  flex: 1 0 auto;
+  max-height: 42%;
+  margin-bottom: auto;
+  border-top: 1px solid var(--hairline-strong);
+}
+.skip {
+  margin-right: auto;
 }
 pre {
   margin: 0;
@@ -199,9 +225,8 @@ pre {
   max-width: 100%;
 }
 footer {
-  display: grid;
-  gap: var(--space-2);
-  padding: var(--space-3) var(--space-4);
+  justify-content: flex-end;
+  padding: var(--space-2) var(--space-3);
   border-top: 1px solid var(--hairline);
 }
 .row {

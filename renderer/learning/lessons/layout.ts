@@ -25,10 +25,7 @@ export function useLessonLayout(state: () => LessonState) {
       const isComparing = navigation.place.view === 'compare' && lastPage === `${id} ${pageIndex}`
       lastPage = `${id} ${pageIndex}`
       // The first page navigates, because the previous route belongs to another cluster.
-      if ((page.view || isFirst) && !isComparing) {
-        const { view, path } = placeOf(`#/${page.view ?? 'map'}`)
-        navigation.go(view, ...path)
-      }
+      if ((page.view || isFirst) && !isComparing) navigation.open(placeOf(`#/${page.view ?? 'map'}`))
       if (!handsOnKinds.includes(kind)) return
       if (isFirst) settings.openTerminalTemporarily()
       if (settings.terminalOpen) terminals.focus()

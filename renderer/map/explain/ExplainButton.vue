@@ -2,7 +2,6 @@
 import { CirclePlay } from '@lucide/vue'
 import { keyText } from '../../shared/design/keys.ts'
 import BranchBeforeButton from '../../experiments/branch/BranchBeforeButton.vue'
-import GoBackButton from '../../experiments/branch/GoBackButton.vue'
 import { useBranches } from '../../shared/stores/branches.ts'
 import { useExplain } from '../../shared/stores/explain.ts'
 
@@ -19,9 +18,8 @@ const branches = useBranches()
   >
     <CirclePlay :size="14" />Explain <span class="fact clip">{{ store.latest.title }}</span>
   </button>
-  <component
-    :is="branches.inLesson ? GoBackButton : BranchBeforeButton"
-    v-if="store.latestWrite"
+  <BranchBeforeButton
+    v-if="store.latestWrite && !branches.inLesson"
     :command="store.latestWrite"
     :named="store.latestWrite !== store.latest"
   />
@@ -38,7 +36,7 @@ const branches = useBranches()
   background: var(--depth-chosen);
   color: var(--accent-text);
 }
-@container terminal-bar (width < 680px) {
+@container terminal-bar (width < 560px) {
   .fact {
     display: none;
   }

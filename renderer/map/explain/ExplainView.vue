@@ -7,7 +7,6 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import BranchBeforeButton from '../../experiments/branch/BranchBeforeButton.vue'
-import GoBackButton from '../../experiments/branch/GoBackButton.vue'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import MapCanvas from '../canvas/MapCanvas.vue'
 import MapFrame from '../canvas/MapFrame.vue'
@@ -121,7 +120,6 @@ function keydown(event: KeyboardEvent): void {
         <p v-if="explanation?.partial" class="partial">
           This trace exceeds the recording limit. Steps may be missing and counts low.
         </p>
-        <GoBackButton v-if="command" class="branch" :command="command" />
         <BranchBeforeButton v-if="command" class="branch" :command="command" />
         <StepList :steps="steps" :index="player.index" @go="player.go" />
         <StepDetail v-if="player.step" :key="player.step.key" :step="player.step" />

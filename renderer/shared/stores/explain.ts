@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
+import { useLesson } from './lessons.ts'
 import { useNavigation } from './navigation.ts'
 import { useToasts } from './toasts.ts'
 import { useLatest } from '../bridge/stream.ts'
@@ -8,6 +9,7 @@ import { groupTraces, isRead, type TraceGroup } from './group-traces.ts'
 /** The user's recent commands, and the actions that play one on the map. */
 export const useExplain = defineStore('explain', () => {
   const navigation = useNavigation()
+  const lesson = useLesson()
   const toasts = useToasts()
   const { value: traces } = useLatest('observe.traces', () => ({ limit: 300, userOnly: true }))
   /** Newest first. */
@@ -17,13 +19,15 @@ export const useExplain = defineStore('explain', () => {
     navigation.clear()
     navigation.go('map', 'explain', String(command.shown[0]!.root.id))
   }
-  /** Plays the newest command whose name starts with `prefix`, preferring one that wrote something. */
-  const explainLatest = (prefix = ''): void => {
-    const matching = commands.value.filter(({ title }) => title.startsWith(prefix))
-    const command = matching.find(({ shown }) => !shown.every(isRead)) ?? matching[0]
-    if (command) explain(command)
-    else toasts.note('Nothing to explain yet', `Run ${prefix || 'a kubectl command'} first.`)
-  }
   const latestWrite = computed(() => commands.value.find(({ shown }) => !shown.every(isRead)))
-  return { commands, latest: computed(() => commands.value[0]), latestWrite, explain, explainLatest }
+  /** A learner looks at the result of a change before asking about it, so in a lesson `get` and `describe` do not count. */
+  const latest = computed(() => {
+    const [newest] = commands.value
+    return (lesson.state && /^kubectl (get|describe)/.test(newest?.title ?? '') && latestWrite.value) || newest
+  })
+  const explainLatest = (): void => {
+    if (latest.value) explain(latest.value)
+    else toasts.note('Nothing to explain yet', 'Run a kubectl command first.')
+  }
+  return { commands, latest, latestWrite, explain, explainLatest }
 })

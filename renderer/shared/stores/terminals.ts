@@ -39,6 +39,8 @@ export const useTerminals = defineStore('terminals', () => {
   const isLeft = ref(false)
   /** The sessions with text that has been typed but not entered. */
   const midLine = ref(new Set<string>())
+  /** The sessions in which an editor or a pager has the screen. */
+  const fullScreen = ref(new Set<string>())
   let size = { columns: 100, rows: 14 }
   watchEffect(() => saveLayout({ tabOf: tabOf.value, activeId: activeId.value }))
 
@@ -69,7 +71,7 @@ export const useTerminals = defineStore('terminals', () => {
   // Any navigation restores the terminal, even to the view that it currently covers.
   const navigation = useNavigation()
   navigation.$onAction(({ name }) => {
-    if (name === 'go' || name === 'selectObject' || name === 'selectProcess') maximised.value = false
+    if (name === 'go' || name === 'open' || name === 'selectObject' || name === 'selectProcess') maximised.value = false
   })
   watch(
     () => navigation.place,
@@ -179,6 +181,8 @@ export const useTerminals = defineStore('terminals', () => {
     activeTab,
     canSplit,
     exited,
+    fullScreen,
+    isEditing: computed(() => activeTab.value?.panes.some(({ id }) => fullScreen.value.has(id)) ?? false),
     focusRequests,
     focus,
     isLeft,

@@ -1,63 +1,84 @@
 <script setup lang="ts">
-import { PanelLeftClose, PanelLeftOpen } from '@lucide/vue'
-import { computed, defineAsyncComponent } from 'vue'
-import { useNavigation } from '../../shared/stores/navigation.ts'
+import { ChevronDown, ChevronRight, PanelLeftClose, PanelLeftOpen } from '@lucide/vue'
+import { computed, ref, watch } from 'vue'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
+import RailEntry from './RailEntry.vue'
+import { sidebarOf } from './sidebar.ts'
 import { availableViews } from './views.ts'
 
-const ProblemCount = defineAsyncComponent(() => import('../../objects/diagnosis/ProblemCount.vue'))
-
 const props = defineProps<{ current: string; countsProblems: boolean }>()
-const navigation = useNavigation()
 const settings = useSettings()
 const terminals = useTerminals()
 /** No view is highlighted while the maximised terminal covers it. */
 const shown = computed(() => (terminals.maximised ? undefined : props.current))
+const sidebar = computed(() => sidebarOf(availableViews()))
+const toolsOpen = ref(false)
+watch(
+  () => sidebar.value.tools.find(({ name }) => name === props.current),
+  (tool) => (toolsOpen.value ||= tool !== undefined),
+  { immediate: true },
+)
 </script>
 
 <template>
   <nav class="rail" :class="{ folded: !settings.railOpen }" aria-label="Views">
-    <ul>
-      <li v-for="view in availableViews()" :key="view.name" :class="{ last: view.name === 'settings' }">
-        <button
-          :class="{ here: shown === view.name }"
-          :aria-current="shown === view.name ? 'page' : undefined"
-          :aria-label="view.title"
-          :aria-describedby="view.name === 'problems' ? 'problem-count' : undefined"
-          :title="settings.railOpen ? undefined : view.title"
-          @click="navigation.go(view.name)"
-        >
-          <component :is="view.icon" :size="16" :stroke-width="1.75" aria-hidden="true" />
-          <span v-if="settings.railOpen" class="clip">{{ view.title }}</span>
-          <span v-if="view.name === 'problems'" id="problem-count" class="count"
-            ><ProblemCount v-if="countsProblems"
-          /></span>
-        </button>
+    <template v-for="{ title, rows } in sidebar.groups" :key="title">
+      <p v-if="title" class="heading label" aria-hidden="true">{{ settings.railOpen ? title : '' }}</p>
+      <ul :aria-label="title || undefined">
+        <li v-for="row in rows" :key="row[0]!.name">
+          <RailEntry
+            v-for="(view, index) in row"
+            :key="view.name"
+            :view="view"
+            :current="shown"
+            :shape="!settings.railOpen ? 'icon' : index ? 'beside' : 'row'"
+            :counts-problems="countsProblems"
+          />
+        </li>
+      </ul>
+    </template>
+    <button
+      v-if="sidebar.tools.length"
+      class="heading label"
+      aria-label="Tools"
+      :aria-expanded="toolsOpen"
+      :title="sidebar.tools.map(({ title }) => title).join(', ')"
+      @click="toolsOpen = !toolsOpen"
+    >
+      {{ settings.railOpen ? 'Tools' : '' }}
+      <component :is="toolsOpen ? ChevronDown : ChevronRight" :size="13" aria-hidden="true" />
+    </button>
+    <ul v-if="toolsOpen" aria-label="Tools">
+      <li v-for="view in sidebar.tools" :key="view.name">
+        <RailEntry :view="view" :current="shown" :shape="settings.railOpen ? 'row' : 'icon'" />
       </li>
     </ul>
-    <button
-      class="fold"
-      :aria-label="settings.railOpen ? 'Collapse the sidebar' : 'Expand the sidebar'"
-      :title="settings.railOpen ? 'Collapse the sidebar [' : 'Expand the sidebar ['"
-      @click="settings.railOpen = !settings.railOpen"
-    >
-      <component
-        :is="settings.railOpen ? PanelLeftClose : PanelLeftOpen"
-        :size="16"
-        :stroke-width="1.75"
-        aria-hidden="true"
-      />
-    </button>
+    <div class="icons">
+      <RailEntry v-for="view in sidebar.icons" :key="view.name" :view="view" :current="shown" shape="icon" />
+      <button
+        class="icon-button"
+        :aria-label="settings.railOpen ? 'Collapse the sidebar' : 'Expand the sidebar'"
+        :title="settings.railOpen ? 'Collapse the sidebar [' : 'Expand the sidebar ['"
+        @click="settings.railOpen = !settings.railOpen"
+      >
+        <component
+          :is="settings.railOpen ? PanelLeftClose : PanelLeftOpen"
+          :size="16"
+          :stroke-width="1.75"
+          aria-hidden="true"
+        />
+      </button>
+    </div>
   </nav>
 </template>
 
 <style scoped>
 .rail {
+  --row-height: 30px;
   display: flex;
   flex: none;
   flex-direction: column;
-  justify-content: space-between;
   width: 148px;
   padding: var(--space-2) 6px;
   border-right: 1px solid var(--hairline);
@@ -67,54 +88,44 @@ const shown = computed(() => (terminals.maximised ? undefined : props.current))
 .folded {
   width: 44px;
 }
-ul {
-  display: grid;
-  gap: 1px;
-}
-.last {
-  margin-top: var(--space-2);
-  padding-top: var(--space-2);
-  border-top: 1px solid var(--hairline);
-}
-button {
-  position: relative;
+li,
+.icons,
+.heading {
   display: flex;
+  flex: none;
   align-items: center;
-  gap: 9px;
-  width: 100%;
-  height: 30px;
+  gap: 0 2px;
+}
+.heading {
+  height: 22px;
+  margin-top: 6px;
   padding: 0 8px;
   border-radius: var(--radius);
-  color: var(--text-second);
+  font-weight: 600;
 }
-button:hover {
+button.heading:hover {
   background: var(--depth-hover);
-  color: var(--text);
 }
-.here {
-  background: var(--depth-chosen);
-  color: var(--accent-text);
-  font-weight: 550;
+.icons {
+  margin-top: auto;
 }
-button :deep(svg) {
-  flex: none;
-}
-.count {
+.icon-button {
   margin-left: auto;
 }
-.folded .count {
-  position: absolute;
-  top: -3px;
-  right: -5px;
+.folded :is(li, .icons) {
+  flex-direction: column;
 }
-.fold {
-  flex: none;
-  width: 32px;
-  color: var(--text-third);
+.folded p {
+  height: 1px;
+  margin: 3px 0;
+  background: var(--hairline);
 }
-@media (max-height: 760px) {
-  button {
-    height: 28px;
+@media (max-height: 780px) {
+  .rail {
+    --row-height: 27px;
+  }
+  .folded {
+    --row-height: 25px;
   }
 }
 </style>

@@ -69,12 +69,14 @@ useTyping({
 /** When the lab is down, the main view shows recovery actions, which the terminal must not cover. */
 const labIsDown = computed(() => !lab.connected || lab.state?.phase === 'failed' || lab.state?.phase === 'stopped')
 const maximised = computed(() => hasTerminal.value && terminals.maximised && !labIsDown.value)
+/** An editor or a pager gets about 20 lines while it is open. */
+const terminalHeight = computed(() => Math.max(settings.terminalHeight, terminals.isEditing ? 420 : 0))
 /**
  * In a short window, the traffic strip and the terminal give way until the view has this height, at which the map is
  * near its full size. Dragging either above its default height takes the difference from the view.
  */
 const viewHeight = computed(() => {
-  const overTerminal = Math.max(0, settings.terminalHeight - defaultHeights.terminal)
+  const overTerminal = Math.max(0, terminalHeight.value - defaultHeights.terminal)
   const overTraffic = traffic.exists ? Math.max(0, settings.trafficHeight - defaultHeights.traffic) : 0
   return Math.max(200, 350 - overTerminal - overTraffic)
 })
@@ -145,7 +147,7 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
           v-if="hasTerminal"
           class="terminal"
           :class="{ maximised }"
-          :style="{ height: `${settings.terminalHeight}px`, minHeight: `${Math.min(settings.terminalHeight, 168)}px` }"
+          :style="{ height: `${terminalHeight}px`, minHeight: `${Math.min(settings.terminalHeight, 168)}px` }"
           aria-label="Terminal"
         >
           <Splitter

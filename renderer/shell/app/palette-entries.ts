@@ -20,7 +20,7 @@ import { windowShortcuts } from './shortcuts.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { speeds, speedText, useTime } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
-import { availableViews } from './views.ts'
+import { viewEntries } from './view-entries.ts'
 
 /** Scores an entry against `query`; 0 is no match. With an empty query, views and commands rank above objects. */
 export function matchScore(query: string, entry: Pick<PaletteEntry, 'title' | 'hint' | 'fact' | 'keywords'>): number {
@@ -76,14 +76,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
   })
 
   const entries = computed((): PaletteEntry[] => [
-    ...availableViews().map((view): PaletteEntry => ({
-      id: `view ${view.name}`,
-      title: view.title,
-      hint: view.name === 'manual' ? 'help and documentation' : 'view',
-      icon: view.icon,
-      keys: `g then ${view.key}`,
-      run: () => navigation.go(view.name),
-    })),
+    ...viewEntries(),
     ...shortcuts
       .filter(
         (shortcut) => shortcut.group === 'Time' || [toggleTerminalKeys, 'mod+shift+Enter', '?'].includes(shortcut.keys),

@@ -33,7 +33,7 @@ export function windowShortcuts(): readonly Shortcut[] {
       description: 'Explain the last command',
       group: 'Everywhere',
       always: true,
-      run: () => (explain.latest ? explain.explain(explain.latest) : explain.explainLatest()),
+      run: () => explain.explainLatest(),
     },
     {
       keys: 'F1',

@@ -1,5 +1,6 @@
 import type { Component } from 'vue'
-import { viewDeclarations, type ViewDeclaration } from '../../../preload/contract/views.ts'
+import { componentDeclarations, viewOfComponent, type ComponentName } from '../../../preload/contract/components.ts'
+import { viewDeclarations, type ViewDeclaration, type ViewName } from '../../../preload/contract/views.ts'
 import type { ViewContent } from '../../shared/design/view-content.ts'
 import { remoteDashboards } from '../remote/remote-dashboards.ts'
 import { useBranches } from '../../shared/stores/branches.ts'
@@ -25,3 +26,7 @@ export function availableViews(): readonly View[] {
   const { branch } = useBranches()
   return views.filter(({ name, needs }) => (name === 'compare' ? branch : !needs || lab.can(needs)))
 }
+
+/** The component whose dashboard a view is. */
+export const componentOfView = (view: ViewName): ComponentName | undefined =>
+  (Object.keys(componentDeclarations) as ComponentName[]).find((name) => viewOfComponent(name) === view)

@@ -55,6 +55,9 @@ terminal.loadAddon(new WebLinksAddon((_, url) => void call('lab.openExternal', {
 
 useConnection(terminal, props.session)
 terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
+terminal.buffer.onBufferChange(({ type }) =>
+  terminals.fullScreen[type === 'alternate' ? 'add' : 'delete'](props.session.id),
+)
 terminal.onResize(({ cols, rows }) => {
   terminals.setSize(cols, rows)
   void call('terminal.resize', { id: props.session.id, columns: cols, rows }).catch(notResized)
@@ -112,6 +115,7 @@ onMounted(() => {
   if (props.active && terminals.focusRequests > 0) terminal.focus()
 })
 onBeforeUnmount(() => {
+  terminals.fullScreen.delete(props.session.id)
   observer.disconnect()
   terminal.dispose()
 })

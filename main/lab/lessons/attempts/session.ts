@@ -83,6 +83,7 @@ export class LessonSession {
         hintsShown,
         solution,
         view,
+        highlight: this.#page.highlight,
         open,
         result,
         setup,

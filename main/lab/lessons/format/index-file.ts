@@ -28,7 +28,7 @@ const parameter = v.pipe(
 const view = v.pipe(
   string,
   v.check(
-    (path) => lessonViews.some((name) => name === path.split('/')[0]),
+    (path) => lessonViews.some((name) => name === path.split(/[/?]/)[0]),
     `must start with one of ${lessonViews.join(', ')}`,
   ),
 )
@@ -41,6 +41,7 @@ const page = v.object({
   courseData: optionalString,
   code: optionalString,
   view: v.optional(view),
+  highlight: v.optional(v.pipe(string, v.regex(/^[a-z][a-z-]*$/, 'must be the name of a part, such as caption'))),
   open: v.optional(v.pipe(string, v.regex(/^[^\0]*[^\0/]$/, 'must be the path of a file'))),
 })
 const count = 'must be a whole number of requests'

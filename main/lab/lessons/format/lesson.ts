@@ -16,6 +16,8 @@ export interface Page {
   readonly foreground?: string
   /** A view and its path, such as `nodes/node01`. */
   readonly view?: string
+  /** A part of the view's picture. */
+  readonly highlight?: string
   /** The absolute path of a file on the first node, for the Editor. */
   readonly open?: string
 }

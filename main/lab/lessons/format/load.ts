@@ -22,6 +22,7 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
   const pageOf = (page: IndexPage, field: string): Page => ({
     title: page.title,
     view: page.view,
+    highlight: page.highlight,
     open: page.open && nodePath(page.open),
     file: page.text,
     text: read(page, field, 'text') ?? '',

@@ -1,0 +1,100 @@
+<script setup lang="ts">
+import { TriangleAlert } from '@lucide/vue'
+import { computed, defineAsyncComponent } from 'vue'
+import StateMark from '../../shared/design/StateMark.vue'
+import { useComponents } from '../../shared/stores/components.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { componentOfView, type View } from './views.ts'
+
+const ProblemCount = defineAsyncComponent(() => import('../../objects/diagnosis/ProblemCount.vue'))
+
+const props = defineProps<{
+  view: View
+  current: string | undefined
+  shape: 'row' | 'beside' | 'icon'
+  countsProblems?: boolean
+}>()
+const navigation = useNavigation()
+const components = useComponents()
+
+const fault = computed(() => {
+  const component = componentOfView(props.view.name)
+  const state = component && components.stateOf(component)
+  return state === 'down' || state === 'degraded' ? state : undefined
+})
+const badgeId = computed(() =>
+  props.view.name === 'problems' ? 'problem-count' : fault.value && `${props.view.name}-state`,
+)
+</script>
+
+<template>
+  <button
+    :class="[shape, fault, { here: current === view.name }]"
+    :aria-current="current === view.name ? 'page' : undefined"
+    :aria-label="view.title"
+    :aria-describedby="badgeId"
+    :title="fault ? `${view.title}: ${fault}` : shape === 'icon' ? view.title : undefined"
+    @click="navigation.go(view.name)"
+  >
+    <component :is="view.icon" v-if="shape !== 'beside'" :size="16" :stroke-width="1.75" aria-hidden="true" />
+    <span v-if="shape !== 'icon'" class="clip">{{ view.title }}</span>
+    <span v-if="badgeId" :id="badgeId" class="count">
+      <StateMark v-if="fault === 'down'" mark="failed" :size="13" :label="fault" />
+      <TriangleAlert v-else-if="fault" class="warning" :size="13" role="img" :aria-label="fault" />
+      <ProblemCount v-else-if="countsProblems" />
+    </span>
+  </button>
+</template>
+
+<style scoped>
+button {
+  position: relative;
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 8px;
+  min-width: 0;
+  height: var(--row-height);
+  padding: 0 8px;
+  border-radius: var(--radius);
+  color: var(--text-second);
+}
+.row {
+  flex: 1;
+  padding-right: 3px;
+}
+.beside {
+  gap: 2px;
+  height: 22px;
+  padding: 0 4px;
+  border: 1px solid var(--hairline-strong);
+  font-size: var(--size-1);
+}
+button:hover {
+  background: var(--depth-hover);
+  color: var(--text);
+}
+.down {
+  color: var(--danger);
+}
+.warning {
+  display: block;
+  color: var(--warning);
+}
+.here {
+  background: var(--depth-chosen);
+  color: var(--accent-text);
+  font-weight: 550;
+}
+svg {
+  flex: none;
+}
+.count {
+  margin-left: auto;
+}
+.icon .count {
+  position: absolute;
+  top: -2px;
+  right: -4px;
+}
+</style>

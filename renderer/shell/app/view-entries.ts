@@ -1,0 +1,49 @@
+import { componentDeclarations } from '../../../preload/contract/components.ts'
+import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation, type Place } from '../../shared/stores/navigation.ts'
+import { availableViews, componentOfView, type View } from './views.ts'
+
+const tabKeywords: Readonly<Record<string, string>> = {
+  log: 'logs journal',
+  configuration: 'flags files',
+  identity: 'certificates',
+  metrics: 'charts',
+}
+
+function hintOf({ name }: View): string {
+  const component = componentOfView(name)
+  if (!component) return name === 'manual' ? 'help and documentation' : 'view'
+  if (component === 'runtime') return 'container runtime dashboard'
+  return `${name === 'nodes' ? name : componentDeclarations[component].process} dashboard`
+}
+
+/** The palette's entries for each view and each of its tabs. */
+export function viewEntries(): PaletteEntry[] {
+  const navigation = useNavigation()
+  const lab = useLab()
+  return availableViews().flatMap((view) => {
+    const { name, icon, tabs = [], sections = [] } = view
+    const tab = (title: string, place: Omit<Place, 'view'>): PaletteEntry => ({
+      id: `view ${name} ${title}`,
+      title: `${view.title}: ${title}`,
+      hint: 'tab',
+      keywords: `${hintOf(view)} ${tabKeywords[place.tab ?? ''] ?? ''}`,
+      icon,
+      run: () =>
+        navigation.open({ view: name, ...place, on: navigation.place.view === name ? navigation.place.on : undefined }),
+    })
+    return [
+      {
+        id: `view ${name}`,
+        title: view.title,
+        hint: hintOf(view),
+        icon,
+        keys: `g then ${view.key}`,
+        run: () => navigation.go(name),
+      },
+      ...(lab.remote && view.remote ? [] : tabs).map(({ id, title }) => tab(title, { path: [], tab: id })),
+      ...sections.filter(({ needs }) => !needs || lab.can(needs)).map(({ title, path }) => tab(title, { path })),
+    ]
+  })
+}
