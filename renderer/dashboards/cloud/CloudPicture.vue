@@ -81,7 +81,7 @@ const tracksIn = (width: number): string =>
       <template v-else>The cloud controller manager is not running, so no missing half is created.</template>
     </template>
     <template v-if="!isCloudLab" #tools
-      ><button class="button primary" @click="showLabs('cloud')">Open a cloud lab…</button></template
+      ><button class="button primary" @click="showLabs('cloud')">Create a cloud lab</button></template
     >
     <template #default="{ width }">
       <div class="worlds" :style="{ '--lanes': tracksIn(width) }">
