@@ -83,6 +83,8 @@ export function threadServices(cluster: Cluster): ThreadServices {
         observer.listenJournal(processId, bounded(tail, 0, 2_000), emit, end),
       'observe.traces': ({ limit, userOnly }, emit) => observer.listenTraces(bounded(limit, 1, 400), userOnly, emit),
       'observe.request': ({ spanId }, emit) => observer.requests.listenRequest(spanId, emit),
+      'observe.requestFlow': (_, emit) => observer.requests.listenFlow(emit),
+      'observe.reconciles': ({ processId }, emit) => observer.reconciles.listen(processId, emit),
       'observe.reconcileWrites': ({ spanIds }, emit) => observer.requests.listenReconciles(spanIds, emit),
       'observe.metrics': ({ source }, emit) => observer.metrics.listen(source, emit),
       'observe.explanation': ({ rootIds }, emit) => observer.traces.listenExplanation(rootIds, emit),

@@ -246,7 +246,7 @@ export class RunningProcess implements Process {
 
   causedByUser(): boolean {
     const { trace } = this.kernel
-    return trace.root(trace.current)?.attributes.user === true
+    return trace.userRoot(trace.current) !== undefined
   }
 
   expose<T extends keyof ProcessTopics>(topic: T, snapshot: () => ProcessTopics[T]): void {

@@ -68,6 +68,12 @@ export class Trace {
     return this.get(id) && this.#roots[this.#placeOf(id)]
   }
 
+  /** The span's root, if that is a user's request. */
+  userRoot(id: number): Span | undefined {
+    const root = this.root(id)
+    return root?.attributes.user === true ? root : undefined
+  }
+
   /** The retained spans, oldest first. */
   *spans(): IterableIterator<Span> {
     for (let id = Math.max(1, this.#next - this.#capacity); id < this.#next; id++) yield this.#ring[this.#placeOf(id)]!

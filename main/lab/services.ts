@@ -159,6 +159,8 @@ export function labServices(
       'observe.journal': relayStream('observe.journal'),
       'observe.traces': relayStream('observe.traces'),
       'observe.request': relayStream('observe.request'),
+      'observe.requestFlow': relayStream('observe.requestFlow'),
+      'observe.reconciles': relayStream('observe.reconciles'),
       'observe.reconcileWrites': relayStream('observe.reconcileWrites'),
       'observe.metrics': relayStream('observe.metrics'),
       'observe.explanation': relayStream('observe.explanation'),

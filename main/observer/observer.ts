@@ -11,6 +11,7 @@ import { MessageFeed } from './message-feed.ts'
 import { TraceFeed } from './trace-feed.ts'
 import { WriteLog } from './write-log.ts'
 import { MetricSampler } from './metrics/sampler.node.ts'
+import { ReconcileFeed } from './reconcile-feed.ts'
 import { RequestFeed } from './request-feed.ts'
 
 /** A machine's warnings about settings that are not simulated. */
@@ -25,6 +26,7 @@ export class Observer {
   readonly traces: TraceFeed
   readonly writes: WriteLog
   readonly requests: RequestFeed
+  readonly reconciles: ReconcileFeed
   readonly metrics: MetricSampler
   readonly #machines: ReadonlyMap<string, Machine>
   readonly #network: Network
@@ -47,6 +49,7 @@ export class Observer {
     this.traces = new TraceFeed(kernel.trace)
     this.writes = new WriteLog(kernel.trace)
     this.requests = new RequestFeed(kernel.trace)
+    this.reconciles = new ReconcileFeed(kernel.trace, this.requests)
     this.metrics = new MetricSampler(() => kernel.now(), machines)
     for (const machine of machines.values()) this.watchMachine(machine)
   }
@@ -197,6 +200,7 @@ export class Observer {
     this.traces.close()
     this.writes.close()
     this.requests.close()
+    this.reconciles.close()
     this.metrics.close()
   }
 

@@ -1,10 +1,11 @@
 import { BridgeError } from '../../preload/contract/bridge.ts'
-import type { ReconcileWrite, RequestDetail } from '../../preload/contract/dashboards.ts'
+import type { ReconcileWrite, RequestDetail, RequestFlow } from '../../preload/contract/dashboards.ts'
 import type { ObjectChange } from '../api/contracts/object-change.ts'
 import type { RequestRecord, WatchDelivery } from '../control-plane/apiserver/pipeline/request-record.ts'
 import type { Span, Trace } from '../kernel/trace.ts'
 import { Queue } from '../kernel/queue.ts'
 import { Coalescer } from './coalesce.node.ts'
+import { requestFlow } from './request-flow.ts'
 import { isWrite, requestDetail, type ObservedRequest } from './request-stages.ts'
 
 const requestsMax = 1_000
@@ -12,8 +13,6 @@ const bytesMax = 8 * 1024 * 1024
 const listMax = 30
 
 interface Entry extends ObservedRequest {
-  /** The span of the reconcile that sent it, or 0. */
-  readonly reconcile: number
   readonly pool: Pool
   bytes: number
 }
@@ -28,7 +27,8 @@ interface Pool {
 export class RequestFeed {
   readonly #trace: Trace
   readonly #entries = new Map<number, Entry>()
-  // Two pools, so that reads and lease renewals do not evict writes.
+  // Separate pools, so that reads and lease renewals evict neither writes nor the user's requests.
+  readonly #users: Pool = { queue: new Queue(), bytes: 0, lastEvicted: 0 }
   readonly #writes: Pool = { queue: new Queue(), bytes: 0, lastEvicted: 0 }
   readonly #others: Pool = { queue: new Queue(), bytes: 0, lastEvicted: 0 }
   readonly #listeners = new Set<(entry: Entry) => void>()
@@ -56,6 +56,25 @@ export class RequestFeed {
       (changed) => changed === entry,
       () => emit(requestDetail(entry)),
     )
+  }
+
+  listenFlow(emit: (flow: RequestFlow) => void): () => void {
+    return this.#listen(
+      ({ pool, changeCount }) => pool === this.#users || (pool === this.#writes && changeCount > 0),
+      () => emit(requestFlow(this.#entries.values())),
+    )
+  }
+
+  get(spanId: number): ObservedRequest | undefined {
+    return this.#entries.get(spanId)
+  }
+
+  /** The request whose change a watch delivered under the given span. */
+  writerBehind(spanId: number): Entry | undefined {
+    let span = this.#trace.get(spanId)
+    // Other API servers see the change under etcd's own span.
+    if (span?.where.startsWith('etcd@')) span = this.#trace.get(span.parent)
+    return span?.name.startsWith('etcd ') ? this.#entries.get(span.parent) : undefined
   }
 
   listenReconciles(spanIds: readonly number[], emit: (writes: Record<number, ReconcileWrite[]>) => void): () => void {
@@ -103,11 +122,15 @@ export class RequestFeed {
     const reconcile = this.#trace.get(span.parent)?.name.startsWith('sync ')
       ? span.parent
       : (this.#entries.get(span.parent)?.reconcile ?? 0)
-    const pool = isWrite(span) && span.attributes.resource !== 'leases' ? this.#writes : this.#others
+    const root = this.#trace.userRoot(span.id)
+    const userRoot = root?.id === span.parent ? root : undefined
+    const isChange = isWrite(span) && span.attributes.resource !== 'leases'
+    const pool = userRoot ? this.#users : isChange ? this.#writes : this.#others
     const entry: Entry = {
       span,
       record,
       reconcile,
+      userRoot,
       pool,
       bytes: 0,
       changes: [],
@@ -128,10 +151,7 @@ export class RequestFeed {
   }
 
   #delivered(spanId: number, watcher: WatchDelivery): void {
-    let span = this.#trace.get(spanId)
-    // Other API servers see the change under etcd's own span.
-    if (span?.where.startsWith('etcd@')) span = this.#trace.get(span.parent)
-    const entry = span?.name.startsWith('etcd ') && this.#entries.get(span.parent)
+    const entry = this.writerBehind(spanId)
     if (!entry) return
     if (entry.deliveryCount++ < listMax) entry.watchers.push(watcher)
     this.#changed(entry, 0)

@@ -5,11 +5,17 @@ import { mastersGroup } from '../control-plane/apiserver/authn/user.ts'
 import type { Attributes } from '../control-plane/apiserver/authz/attributes.ts'
 import type { RequestRecord, WatchDelivery } from '../control-plane/apiserver/pipeline/request-record.ts'
 import type { Span } from '../kernel/trace.ts'
+import { clientName } from './client-name.ts'
 import { shortened } from './explain/shorten.ts'
+import { requestSummary } from './request-flow.ts'
 
 export interface ObservedRequest {
   readonly span: Span
   readonly record: RequestRecord
+  /** The span of the reconcile that sent it, or 0. */
+  readonly reconcile: number
+  /** The client's own span, if the user sent it. */
+  readonly userRoot: Span | undefined
   /** `changes` and `watchers` are capped, but their counts are complete. */
   readonly changes: ObjectChange[]
   readonly watchers: WatchDelivery[]
@@ -124,6 +130,7 @@ function storage({ span, record, changes, changeCount }: ObservedRequest): Resul
       deltas: changes.map(({ key, before, after }) => ({ label: `${after ? 'put' : 'delete'} ${key}`, before, after })),
     }
   if (span.attributes.code === 409) return { outcome: 'failed', summary: 'Conflict' }
+  if (/^etcdserver:|^rpc error/.test(record.error)) return { outcome: 'failed', summary: 'Failed' }
   if (record.error || span.end === undefined) return undefined
   return { outcome: 'skipped', summary: record.dryRun ? 'Dry run' : 'No write' }
 }
@@ -150,7 +157,11 @@ export function requestDetail(request: ObservedRequest): RequestDetail {
   ]
   const reached = results.findLastIndex(([, result]) => result)
   const stopped = isWrite(span) && (record.error !== '' || span.end === undefined)
+  const watchers = request.watchers.map(({ user, userAgent }) => clientName(user, userAgent))
   return {
+    summary: requestSummary(request),
+    key: request.changes[0]?.key ?? '',
+    watchers: [...new Set(watchers)].map((name) => ({ name, count: watchers.filter((each) => each === name).length })),
     title: span.name,
     code: Number(span.attributes.code ?? 0),
     ...(span.end !== undefined && { durationMs: span.end - span.start }),

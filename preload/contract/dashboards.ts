@@ -1,4 +1,5 @@
 import type { ObjectDelta } from './explain.ts'
+import type { Comparison } from './topics/controllers.ts'
 
 export type StageName =
   | 'Authentication'
@@ -22,7 +23,35 @@ export interface RequestStage {
   readonly deltas: readonly LabelledDelta[]
 }
 
+export interface RequestSummary {
+  readonly spanId: number
+  /** The API server's process id. */
+  readonly server: string
+  readonly time: number
+  /** The user's command, or a component's name. */
+  readonly client: string
+  readonly verb: string
+  /** With its subresource; the path for a non-resource request. */
+  readonly resource: string
+  readonly name: string
+  /** 0 while the request is in flight. */
+  readonly code: number
+}
+
+export interface RequestFlow {
+  /** The main request of each of the user's last commands, newest first. */
+  readonly commands: readonly RequestSummary[]
+  /** One request for each of the other clients; the newest writes come first. */
+  readonly clients: readonly RequestSummary[]
+  readonly clientCount: number
+}
+
 export interface RequestDetail {
+  readonly summary: RequestSummary
+  /** The first key that it wrote. */
+  readonly key: string
+  /** The first clients whose watches received its change, each with its number of watches. */
+  readonly watchers: readonly { readonly name: string; readonly count: number }[]
   /** Method and path. */
   readonly title: string
   readonly code: number
@@ -40,6 +69,40 @@ export interface ReconcileWrite {
   readonly error: string
 }
 
+/** A controller, the scheduler, a kubelet or kube-proxy that a write woke. */
+export interface WokenLoop {
+  readonly name: string
+  readonly spanId: number
+}
+
+export interface ObservedWrite {
+  readonly spanId: number
+  readonly client: string
+  readonly action: 'create' | 'update' | 'scale' | 'status' | 'delete'
+  readonly object: { readonly group: string; readonly kind: string; readonly namespace: string; readonly name: string }
+  /** Before and after scaling. */
+  readonly replicas?: readonly [number, number]
+  readonly woke: readonly WokenLoop[]
+}
+
+export interface ObservedReconcile {
+  readonly spanId: number
+  readonly time: number
+  readonly controller: string
+  readonly key: string
+  /** The user's command that led to it. */
+  readonly command: { readonly id: string; readonly title: string; readonly time: number } | undefined
+  /** The write whose watch event queued the key. There is none after a start, a retry or a timer. */
+  readonly trigger: ObservedWrite | undefined
+  readonly comparison: Comparison | undefined
+  /** Whether it failed or changed more than a status. */
+  readonly corrects: boolean
+  /** The first of `writeCount`. */
+  readonly writes: readonly ObservedWrite[]
+  readonly writeCount: number
+  readonly error: string
+}
+
 /** Gauges and cumulative counters at one virtual time. */
 export interface MetricSample {
   readonly time: number
@@ -49,6 +112,12 @@ export interface MetricSample {
 export interface DashboardStreams {
   /** One API request by its span. Ends with `not-found` when it has expired. */
   'observe.request': { readonly argument: { readonly spanId: number }; readonly event: RequestDetail }
+  'observe.requestFlow': { readonly argument: null; readonly event: RequestFlow }
+  /** The last reconciles that the user caused, and the last notable one of each controller. Oldest first. */
+  'observe.reconciles': {
+    readonly argument: { readonly processId: string }
+    readonly event: readonly ObservedReconcile[]
+  }
   /** The write requests of each reconcile, by its span. An expired reconcile has no entry. */
   'observe.reconcileWrites': {
     readonly argument: { readonly spanIds: readonly number[] }

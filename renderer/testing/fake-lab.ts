@@ -385,6 +385,8 @@ export function fakeLab(
         return () => {}
       },
       'observe.request': () => () => {},
+      'observe.requestFlow': () => () => {},
+      'observe.reconciles': () => () => {},
       'observe.reconcileWrites': () => () => {},
       'observe.metrics': () => () => {},
       'observe.explanation': (_, emit) => {

@@ -1,7 +1,9 @@
-import type { ControllerView, Reconcile } from '../../../preload/contract/topics/controllers.ts'
+import type { Comparison, ControllerView, Reconcile } from '../../../preload/contract/topics/controllers.ts'
 import type { Process } from '../../kernel/machine.ts'
 import { quote } from '../machinery/go-text.ts'
 import { MetricSet } from '../machinery/metrics/metric-set.ts'
+import { isConflict } from '../machinery/status-error.ts'
+import type { ReconcileRecord } from './reconcile-record.ts'
 import type { ApiClient, EventRecorder, Informers } from './contract.ts'
 import { WorkQueue, type WorkQueueOptions } from './work-queue.ts'
 import type { Availability } from '../machinery/feature-gates/gates.ts'
@@ -15,6 +17,8 @@ export interface ControllerContext {
   readonly events: EventRecorder
   /** For the controller's own metrics, in addition to the work queue's. */
   readonly metrics: MetricSet
+  /** Reports what the running reconcile of a key compared, for the dashboard. */
+  compared(key: string, comparison: Comparison): void
 }
 
 /** The result of a reconcile: requeue after a delay, or undefined to wait for the next add. Errors are thrown. */
@@ -60,6 +64,7 @@ export function unhandled(err: string): LogEntry {
 
 const reconcilesKept = 50
 const errorsKept = 20
+const keysShown = 8
 
 export function defineController(definition: ControllerDefinition): ControllerDefinition {
   return definition
@@ -80,7 +85,7 @@ export interface RunningController {
 
 export function runController(
   definition: ControllerDefinition,
-  context: Omit<ControllerContext, 'metrics'>,
+  context: Omit<ControllerContext, 'metrics' | 'compared'>,
 ): RunningController {
   const { process } = context
   const { name, noun } = definition
@@ -88,17 +93,36 @@ export function runController(
   const topic = `controller/${name}` as const
   const queue = new WorkQueue(process, { ...definition.queue, name: definition.queueName ?? noun })
   const metrics = new MetricSet()
-  const sync = definition.setUp({ ...context, metrics }, queue)
+  const watches = new Set<string>()
+  const informers: Informers = {
+    of: (kind, options) => {
+      watches.add(kind.kind)
+      return context.informers.of(kind, options)
+    },
+    start: () => context.informers.start(),
+    whenSynced: () => context.informers.whenSynced(),
+  }
+  const records = new Map<string, ReconcileRecord>()
+  const compared = (key: string, comparison: Comparison): void => {
+    const record = records.get(key)
+    if (record) record.comparison ??= comparison
+  }
+  const sync = definition.setUp({ ...context, informers, metrics, compared }, queue)
   const lastReconciles: Reconcile[] = []
   const lastErrors: Reconcile[] = []
   let running = false
   let reconciles = 0
   let failures = 0
+  let conflicts = 0
 
   const work = async (key: string): Promise<void> => {
     const span = process.span(`sync ${noun} ${key}`)
     const at = process.clock.now()
+    const record: ReconcileRecord = { name: 'reconcile-record', controller: name, key, comparison: undefined }
+    records.set(key, record)
+    process.kernel.trace.emit(span.id, record)
     let error: string | undefined
+    let conflict = false
     try {
       const outcome = await sync(key)
       queue.forget(key)
@@ -107,6 +131,8 @@ export function runController(
       if (process.scope.closed) return
       error = thrown instanceof Error ? thrown.message : String(thrown)
       failures++
+      conflict = isConflict(thrown)
+      if (conflict) conflicts++
       const givesUp = definition.retriesMax !== undefined && queue.retriesOf(key) >= definition.retriesMax
       const entry = givesUp
         ? unhandled(error)
@@ -117,7 +143,8 @@ export function runController(
       if (givesUp) queue.forget(key)
       else queue.addRateLimited(key)
     }
-    process.endSpan(span, error === undefined ? undefined : { error })
+    records.delete(key)
+    process.endSpan(span, error === undefined ? undefined : { error, ...(conflict && { conflict }) })
     reconciles++
     const done: Reconcile = {
       key,
@@ -138,6 +165,9 @@ export function runController(
     running,
     reconciles,
     failures,
+    conflicts,
+    watches: [...watches],
+    queued: queue.peek(keysShown),
     queue: queue.metrics(),
     lastReconciles: lastReconciles.toReversed(),
     lastErrors: lastErrors.toReversed(),

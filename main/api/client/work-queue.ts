@@ -167,6 +167,13 @@ export class WorkQueue {
     this.#delayed.clear()
   }
 
+  /** The first keys that are ready for processing. */
+  peek(count: number): string[] {
+    const keys: string[] = []
+    for (const key of this.#queued.keys()) if (keys.push(key) === count) break
+    return keys
+  }
+
   metrics(): WorkQueueMetrics {
     const now = this.#host.clock.now()
     const running = [...this.#processing.values()].map((startedAt) => now - startedAt)

@@ -15,6 +15,7 @@ import { etcdErrors } from './errors.ts'
 import { crc32c } from './log/crc.ts'
 import type { SnapshotState } from './log/snapshot.ts'
 import { WatchHub } from './mvcc/watch-hub.ts'
+import { OperationLog } from './operation-log.ts'
 import type { Entry, Proposal } from './proposal.ts'
 import { StateMachine, type Applied } from './state-machine.ts'
 import type { Method, Methods, Outcome } from './wire.ts'
@@ -30,6 +31,8 @@ export interface MemberRuntime {
   /** The current trace cause. Applying a proposal sets it to that of the request. */
   cause(): number
   setCause(cause: number): void
+  /** The span of the user's request that led to a cause, or 0. */
+  userRequest(cause: number): number
   /** Runs `step` in a separate kernel event, with the current trace cause. */
   soon(step: () => void): void
   after(delayMs: number, step: () => void): { cancel(): void }
@@ -43,6 +46,7 @@ export function runtimeOf({ clock, random, kernel }: Pick<Process, 'clock' | 'ra
     setCause: (cause) => {
       kernel.trace.current = cause
     },
+    userRequest: (cause) => kernel.trace.userRoot(cause)?.id ?? 0,
     soon: (step) => void clock.after(0, step),
     after: (delayMs, step) => clock.afterUncaused(delayMs, step),
   }
@@ -56,17 +60,6 @@ export interface MemberOptions {
   readonly progressIntervalMs: number
 }
 
-/** An applied operation, for the dashboard. */
-export interface Operation {
-  readonly time: number
-  readonly revision: number
-  readonly type: Proposal['type']
-  readonly key: string
-  readonly outcome: 'ok' | 'compare failed' | string
-}
-
-const operationsKept = 100
-
 type Reply<M extends Method> = (outcome: Outcome<Methods[M]['response']>) => void
 
 /**
@@ -77,7 +70,7 @@ export class EtcdMember {
   readonly options: MemberOptions
   readonly state: StateMachine
   readonly hub: WatchHub
-  readonly operations: Operation[] = []
+  readonly operations = new OperationLog()
   readonly counters = { ranges: 0, puts: 0, deletes: 0, txns: 0, proposalsFailed: 0, watchEvents: 0, leasesExpired: 0 }
   pending = 0
   /** The term of the newest applied entry. */
@@ -364,12 +357,12 @@ export class EtcdMember {
   apply(entry: Entry): Applied {
     if (entry.proposal.type === 'revisionFloor') this.hub.resync(this.state.store.revision)
     const applied = this.recover(entry)
-    if (applied.type !== 'noop') this.#recordOperation(entry.proposal, applied)
+    if (applied.type !== 'noop') this.#recordOperation(entry, applied)
     this.#armExpiry()
     return applied
   }
 
-  #recordOperation(proposal: Proposal, applied: Applied): void {
+  #recordOperation({ index, term, proposal, request }: Entry, applied: Applied): void {
     if (proposal.type === 'put') this.counters.puts++
     else if (proposal.type === 'deleteRange') this.counters.deletes++
     else if (proposal.type === 'txn') this.counters.txns++
@@ -379,14 +372,13 @@ export class EtcdMember {
         : applied.type === 'txn' && !applied.response.succeeded
           ? 'compare failed'
           : 'ok'
-    this.operations.push({
-      time: this.#runtime.now(),
-      revision: this.state.store.revision,
-      type: proposal.type,
-      key: keyOf(proposal),
-      outcome,
-    })
-    if (this.operations.length > operationsKept * 2) this.operations.splice(0, operationsKept)
+    const { store } = this.state
+    const key = keyOf(proposal)
+    const version = store.current(key)?.version ?? 0
+    this.operations.add(
+      { index, term, time: this.#runtime.now(), revision: store.revision, type: proposal.type, key, version, outcome },
+      this.#runtime.userRequest(request?.cause ?? 0),
+    )
   }
 
   /** Keeps one timer, for the lease that expires first. */

@@ -10,7 +10,7 @@ import { serveMetrics } from './metrics.ts'
 import { discoverCluster, PeerTransport, type PeerOptions } from './peers.ts'
 import { SentMessages } from './raft-view.ts'
 import { etcdVersion, Replica, type ReplicaSettings } from './replica.ts'
-import { etcdView } from './view.ts'
+import { changesView, etcdView } from './view.ts'
 
 export interface EtcdServerOptions extends ReplicaSettings, PeerOptions {
   /** `etcd --name`. kubeadm uses the node's name. */
@@ -159,12 +159,14 @@ class EtcdServer implements Program {
       },
       onAdvance: ({ committed, mustSyncState }) => {
         if (committed.length > 0 || mustSyncState) process.changed('etcd')
+        if (committed.length > 0) process.changed('etcd-changes')
       },
       onFatal: (error) => this.#die('etcd server stopped', error),
     })
     const peers = new PeerTransport(process, replica, this.#options)
     const clients = new ClientListener(process, replica, this.#options.tls)
     process.expose('etcd', etcdView({ replica, sent, connections: () => clients.connectionCount }))
+    process.expose('etcd-changes', () => changesView(replica.member))
     await replica.started
     // A lone member commits the end of its log now. Even serializable reads should see it.
     while (!replica.log.isIdle) await process.clock.sleep(0.1)

@@ -1,10 +1,18 @@
-import type { EtcdView } from '../../../preload/contract/topics/etcd.ts'
+import type { EtcdChanges, EtcdView } from '../../../preload/contract/topics/etcd.ts'
+import { keyTree } from './key-tree.ts'
+import type { EtcdMember } from './member.ts'
 import { raftView } from './raft-view.ts'
 import type { ServerFacts } from './server.ts'
 
 const targetsShown = 60
 const leasesShown = 30
 const operationsShown = 50
+const operationsInTree = 12
+
+export function changesView({ operations: { lastByUser, recent }, state }: EtcdMember): EtcdChanges {
+  const keys = [...lastByUser, ...recent.slice(-operationsInTree)].map(({ key }) => key)
+  return { lastByUser: [...lastByUser], tree: keyTree(state.store, keys) }
+}
 
 export function etcdView({ replica, sent, connections }: ServerFacts): () => EtcdView {
   const { member, log } = replica
@@ -57,7 +65,7 @@ export function etcdView({ replica, sent, connections }: ServerFacts): () => Etc
           })),
       },
       counters: { ...member.counters },
-      operations: member.operations.slice(-operationsShown).reverse(),
+      operations: member.operations.recent.slice(-operationsShown).reverse(),
     }
   }
 }

@@ -1,28 +1,48 @@
-import type { Decision, NodeExplanation, PreemptionTrial } from '../../../preload/contract/topics/scheduler.ts'
+import type {
+  Decision,
+  NodeExplanation,
+  NodeLoad,
+  PreemptionTrial,
+} from '../../../preload/contract/topics/scheduler.ts'
 import type { Selection } from './cycle.ts'
+import { computeOf } from './node-loads.ts'
 import type { QueueEntry } from './queue/queue-entry.ts'
 
 const decisionsKept = 100
+const waitingKept = 100
 export const nodesShown = 40
 
 /** How an attempt went on. */
 export type Progress = Pick<Decision, 'outcome' | 'message' | 'endedAt' | 'queue' | 'wakes'>
 
+interface Attempt {
+  readonly uid: string
+  readonly decision: () => Decision
+  made: Decision | undefined
+  outcome: Progress
+}
+
+const decisionOf = (record: Attempt): Decision => ({ ...(record.made ??= record.decision()), ...record.outcome })
+
 /** A bounded log of the latest scheduling attempts. Each is converted to plain values only when it is read. */
 export class DecisionLog {
-  readonly #decisions: {
-    readonly uid: string
-    readonly decision: () => Decision
-    made: Decision | undefined
-    outcome: Progress
-  }[] = []
+  readonly #decisions: Attempt[] = []
+  /** The last attempts of pods that still wait, after they have left the log. */
+  readonly #waiting = new Map<string, Attempt>()
+  readonly #isQueued: (uid: string) => boolean
   #next = 1
+
+  constructor(isQueued: (uid: string) => boolean) {
+    this.#isQueued = isQueued
+  }
 
   /** Records an attempt, and returns a function that updates its outcome. */
   add(facts: {
     readonly time: number
     readonly entry: QueueEntry
     readonly profile: string
+    readonly byUser: boolean
+    readonly loads: readonly NodeLoad[]
     readonly nodeCount: number
     readonly selection: Selection
     readonly outcome: Decision['outcome']
@@ -42,7 +62,8 @@ export class DecisionLog {
       outcome,
     }
     this.#decisions.push(record)
-    if (this.#decisions.length > decisionsKept) this.#decisions.shift()
+    this.#waiting.delete(info.uid)
+    if (this.#decisions.length > decisionsKept) this.#retire(this.#decisions.shift()!)
     return (change) => {
       record.outcome = { ...record.outcome, ...change }
     }
@@ -51,12 +72,19 @@ export class DecisionLog {
   /** The newest attempt for a pod. */
   newestOf(uid: string): Decision | undefined {
     const record = this.#decisions.findLast((each) => each.uid === uid)
-    return record && { ...(record.made ??= record.decision()), ...record.outcome }
+    return record && decisionOf(record)
   }
 
   /** Newest first. */
   list(): Decision[] {
-    return this.#decisions.map((record) => ({ ...(record.made ??= record.decision()), ...record.outcome })).reverse()
+    const waiting = [...this.#waiting.values()].filter(({ uid }) => this.#isQueued(uid))
+    return [...waiting, ...this.#decisions].map(decisionOf).reverse()
+  }
+
+  #retire(record: Attempt): void {
+    if (!this.#isQueued(record.uid) || this.#decisions.some(({ uid }) => uid === record.uid)) return
+    this.#waiting.set(record.uid, record)
+    if (this.#waiting.size > waitingKept) this.#waiting.delete(this.#waiting.keys().next().value!)
   }
 }
 
@@ -69,7 +97,10 @@ function describe(
   uid: string,
 ): Decision {
   const { selection } = facts
-  const order = selection.totals.map((_, index) => index).sort((a, b) => selection.totals[b]! - selection.totals[a]!)
+  const isChosen = (index: number): number => Number(selection.feasible[index]!.name === selection.node)
+  const order = selection.totals
+    .map((_, index) => index)
+    .sort((a, b) => selection.totals[b]! - selection.totals[a]! || isChosen(b) - isChosen(a))
   const feasible = order.length > 0 ? order : selection.feasible.map((_, index) => index)
   const rejected = [...selection.nodeToStatus.byNode]
   return {
@@ -79,6 +110,9 @@ function describe(
     uid,
     attempt,
     profile: facts.profile,
+    byUser: facts.byUser,
+    requests: computeOf(facts.entry.info.requests),
+    loads: facts.loads,
     waitedMs,
     outcome: facts.outcome,
     node: selection.node,

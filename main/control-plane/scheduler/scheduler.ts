@@ -15,6 +15,7 @@ import type { FrameworkHandle } from './framework/plugin.ts'
 import { podInfoOf, type PodInfo } from './framework/pod-info.ts'
 import { isRejected, messageOf, type Status } from './framework/status.ts'
 import { SchedulerMetrics } from './metrics.ts'
+import { nodeLoads } from './node-loads.ts'
 import { WaitingPods } from './waiting-pods.ts'
 import { defaultPlugins, type PluginDependencies } from './plugins/default-plugins.ts'
 import { PodReports, type PodReportsOptions } from './pod-reports.ts'
@@ -57,7 +58,7 @@ export interface SchedulerOptions {
 export class Scheduler {
   readonly cache: SchedulerCache
   readonly queue: SchedulingQueue
-  readonly decisions = new DecisionLog()
+  readonly decisions: DecisionLog = new DecisionLog((uid) => this.queue.placeOf(uid) !== undefined)
   readonly frameworks: ReadonlyMap<string, Framework>
   readonly preemption: PreemptionExecutor
   readonly waitingPods: WaitingPods
@@ -252,6 +253,8 @@ export class Scheduler {
     this.metrics.attempted(framework.profileName, outcome, 0)
     const setOutcome = this.decisions.add({
       time: process.clock.now(),
+      byUser: process.causedByUser(),
+      loads: nodeLoads(selection, this.cache),
       entry,
       profile: framework.profileName,
       nodeCount: this.cache.nodes.length,
@@ -304,9 +307,12 @@ export class Scheduler {
     const { state, node } = selection
     // In large clusters, only failures are explained, because running every filter is expensive.
     const explained = this.cache.nodes.length <= nodesShown ? this.#explain(framework, info, selection) : []
+    const loads = nodeLoads(selection, this.cache)
     const record = (outcome: Decision['outcome'], message: string): ReturnType<DecisionLog['add']> =>
       this.decisions.add({
         explained,
+        loads,
+        byUser: process.causedByUser(),
         time: process.clock.now(),
         entry,
         profile: framework.profileName,

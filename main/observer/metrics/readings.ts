@@ -51,9 +51,10 @@ const readers: Readonly<Record<string, (view: never, now: number) => Reading>> =
     scheduled: attempts.scheduled ?? 0,
     failed: (attempts.unschedulable ?? 0) + (attempts.error ?? 0),
   }),
-  controller: ({ reconciles, failures, queue }: ControllerView) => ({
+  controller: ({ reconciles, failures, conflicts, queue }: ControllerView) => ({
     reconciles,
-    failures,
+    failures: failures - conflicts,
+    conflicts,
     depth: queue.depth,
     delayed: queue.waiting,
     adds: queue.adds,

@@ -26,7 +26,10 @@ export class MetricSampler {
   retain(): () => void {
     if (this.#users++ === 0) this.#timer = setInterval(() => this.#sample(), periodMs)
     return () => {
-      if (--this.#users === 0) this.close()
+      if (--this.#users > 0) return
+      this.close()
+      // An empty sample keeps charts from drawing a line across the time without samples.
+      for (const samples of this.#history.values()) samples.push({ time: this.#sampledAt, values: {} })
     }
   }
 

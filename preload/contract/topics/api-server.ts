@@ -24,6 +24,8 @@ export interface LoggedRequest {
   readonly agent: string
   readonly source: string
   readonly startedAt: number
+  /** Whether the user's own client sent it. */
+  readonly byUser: boolean
   readonly dryRun: boolean
   /** A server-side apply. */
   readonly isApply: boolean

@@ -5,11 +5,29 @@ export interface ControllerView {
   readonly workers: number
   readonly running: boolean
   readonly queue: WorkQueueMetrics
+  /** The kinds whose informers it uses. */
+  readonly watches: readonly string[]
+  /** The first keys that are ready for a worker. */
+  readonly queued: readonly string[]
   readonly reconciles: number
   readonly failures: number
+  /** The failures that were only a write from a stale cache, which a retry resolves. */
+  readonly conflicts: number
   /** Newest first. */
   readonly lastReconciles: readonly Reconcile[]
   readonly lastErrors: readonly Reconcile[]
+}
+
+/** The counts that a workload controller compared in one reconcile. */
+export interface Comparison {
+  /** What it counts, in the singular. */
+  readonly unit: string
+  readonly desired: number
+  readonly actual: number
+  /** Replicas of older revisions, which do not count as actual. */
+  readonly outdated?: number
+  /** The names of the first actual pods. */
+  readonly pods?: readonly string[]
 }
 
 export interface Reconcile {

@@ -45,7 +45,32 @@ export interface EtcdView {
   readonly operations: readonly EtcdOperation[]
 }
 
+/** What the dashboard needs to follow a change from the log to its key. */
+export interface EtcdChanges {
+  /** The first operation of the user's last request, and those that directly followed it in the log. */
+  readonly lastByUser: readonly EtcdOperation[]
+  /** Covers the keys of those and of the newest operations. */
+  readonly tree: KeyTree
+}
+
+/** Entries by folder. A folder's path ends with a slash, except for the root, ''. */
+export type KeyTree = Readonly<Record<string, readonly KeyTreeEntry[]>>
+
+export interface KeyTreeEntry {
+  readonly path: string
+  /** A folder's number of keys. */
+  readonly keys?: number
+  /** The revision of a key's last change; 0 if it was deleted. */
+  readonly revision?: number
+}
+
 export interface EtcdOperation {
+  /** Its place in the Raft log. */
+  readonly index: number
+  readonly term: number
+  readonly byUser: boolean
+  /** The key's version afterwards: 1 if it was created, 0 if it was deleted. */
+  readonly version: number
   readonly time: number
   readonly revision: number
   readonly type: string

@@ -6,6 +6,10 @@ export interface Decision {
   readonly uid: string
   readonly attempt: number
   readonly profile: string
+  readonly byUser: boolean
+  readonly requests: ComputeResources
+  /** The first nodes of `scored` and `rejected`, before the pod was placed. */
+  readonly loads: readonly NodeLoad[]
   /** The time that the pod waited before this attempt. */
   readonly waitedMs: number
   outcome: 'binding' | 'bound' | 'unschedulable' | 'error' | 'waiting'
@@ -47,6 +51,17 @@ export interface Decision {
   readonly wakes?: readonly { readonly plugin: string; readonly events: readonly string[] }[]
   /** When the binding succeeded or failed. */
   endedAt: number | undefined
+}
+
+export interface ComputeResources {
+  readonly milliCpu: number
+  readonly memory: number
+}
+
+export interface NodeLoad {
+  readonly node: string
+  readonly requested: ComputeResources
+  readonly allocatable: ComputeResources
 }
 
 export interface ScoredNode {

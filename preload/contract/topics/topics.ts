@@ -1,7 +1,7 @@
 import type { RequestsView } from './api-server.ts'
 import type { CloudAction, CloudView } from './cloud.ts'
 import type { ControllerView, ElectionView, WorkQueueMetrics } from './controllers.ts'
-import type { EtcdView } from './etcd.ts'
+import type { EtcdChanges, EtcdView } from './etcd.ts'
 import type { EvictionView } from './eviction.ts'
 import type { CriView, KubeletPod, ProbeView, ProxyView, WorkerView } from './node.ts'
 import type { RoutesView } from './routing.ts'
@@ -15,6 +15,7 @@ export interface Topics {
   /** The API server's failing health checks. */
   health: readonly string[]
   etcd: EtcdView
+  'etcd-changes': EtcdChanges
   /** Newest first. */
   decisions: readonly Decision[]
   queues: QueuesView

@@ -14,6 +14,7 @@ const request = (change: Partial<LoggedRequest>): LoggedRequest => ({
   source: '',
   startedAt: 0,
   user: 'kubernetes-admin',
+  byUser: true,
   code: 200,
   durationMs: 4,
   ...change,
@@ -25,7 +26,7 @@ it('filters out heartbeats, watches and system requests as selected', () => {
     request({ id: 1 }),
     request({ id: 2, resource: 'leases', verb: 'update' }),
     request({ id: 3, verb: 'watch' }),
-    request({ id: 4, user: 'system:kube-scheduler' }),
+    request({ id: 4, user: 'system:kube-scheduler', byUser: false }),
     request({ id: 5, path: '/healthz', resource: '' }),
   ]
   const ids = (change: object): number[] => filterRequests(log, { ...all, ...change }).map((entry) => entry.id)
@@ -47,9 +48,10 @@ it('computes the request rate and latency percentiles from the log', () => {
 
 it("does not count the window's own reads as user requests", () => {
   const log = [
-    request({ id: 1, agent: 'window' }),
+    request({ id: 1, agent: 'window', byUser: false }),
     request({ id: 2, agent: 'window', method: 'DELETE' }),
     request({ id: 3 }),
+    request({ id: 4, agent: 'kubeadm', byUser: false }),
   ]
   expect(filterRequests(log, { ...all, userOnly: true }).map(({ id }) => id)).toEqual([2, 3])
 })

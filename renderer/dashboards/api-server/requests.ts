@@ -17,18 +17,12 @@ export function isHeartbeat(request: LoggedRequest): boolean {
   )
 }
 
-/** Whether a request is the user's. Excludes components, which have `system:` names, and the window's own reads. */
-function isUserRequest(request: LoggedRequest): boolean {
-  if (request.method === 'GET' && request.agent === 'window') return false
-  return request.user !== '' && !request.user.startsWith('system:')
-}
-
 export function filterRequests(requests: readonly LoggedRequest[], filter: RequestFilter): LoggedRequest[] {
   const text = filter.text.trim().toLowerCase()
   return requests.filter((request) => {
     if (!filter.heartbeats && isHeartbeat(request)) return false
     if (!filter.watches && request.verb === 'watch') return false
-    if (filter.userOnly && !isUserRequest(request)) return false
+    if (filter.userOnly && !request.byUser) return false
     return (
       text === '' ||
       `${request.verb} ${request.path} ${request.user} ${request.agent} ${request.code}`.toLowerCase().includes(text)

@@ -15,6 +15,7 @@ const pausedWhileHidden: ReadonlySet<StreamName> = new Set([
   'time.timeline',
   'observe.topic',
   'observe.metrics',
+  'observe.requestFlow',
   'observe.traces',
 ])
 

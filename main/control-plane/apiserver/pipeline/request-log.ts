@@ -65,6 +65,7 @@ export class RequestLog {
 
   begin(info: RequestInfo, exchange: ServerExchange, agent: string, spanId: number): LoggedRequest {
     const process = this.#process
+    const { trace } = process.kernel
     // Names are slices of the path, so copy them to avoid retaining a long path in memory.
     const isLong = exchange.request.path.length > pathMax
     const kept = (name: string): string => (isLong ? copyText(name.slice(0, nameMax)) : name)
@@ -89,6 +90,7 @@ export class RequestLog {
       agent: shortText(agent, pathMax),
       source: exchange.source.address,
       startedAt: process.clock.now(),
+      byUser: trace.get(trace.get(spanId)?.parent ?? 0)?.attributes.user === true,
       dryRun: info.query.text !== '' && info.query.text.includes('dryRun=All'),
       isApply:
         info.verb === 'patch' && (exchange.request.headers['content-type'] ?? '').startsWith('application/apply-patch'),

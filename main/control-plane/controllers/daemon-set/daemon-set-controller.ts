@@ -140,6 +140,8 @@ class DaemonSetController {
   /** Puts a pod on every node that should have one; once expectations are met, takes a rolling update's next step. */
   async #reconcile(key: string, set: DaemonSet, hash: string): Promise<NodeLedger> {
     let ledger = await this.#ledgerOf(set, hash)
+    const { desiredNumberScheduled, currentNumberScheduled } = daemonStatus(set, ledger.counts(this.#now()), false)
+    this.#context.compared(key, { unit: 'pod', desired: desiredNumberScheduled, actual: currentNumberScheduled })
     if (await this.#manage(key, set, ledger)) ledger = await this.#ledgerOf(set, hash)
     if (!this.#expectations.satisfied(key) || set.spec?.updateStrategy?.type !== 'RollingUpdate') return ledger
     return (await this.#rollingUpdate(key, set, ledger)) ? this.#ledgerOf(set, hash) : ledger

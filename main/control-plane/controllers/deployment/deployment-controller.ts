@@ -106,6 +106,12 @@ class DeploymentController {
     deployment = await this.#recordPause(deployment)
     if (deployment.spec?.paused) return this.#scaleOnly(deployment, sets)
     const found = await this.#control.generations(deployment, sets, false)
+    this.#context.compared(key, {
+      unit: 'up-to-date replica',
+      desired: deployment.spec?.replicas ?? 1,
+      actual: found.newSet?.spec?.replicas ?? 0,
+      outdated: found.old.reduce((sum, set) => sum + (set.spec?.replicas ?? 0), 0),
+    })
     if (isScalingEvent(found.deployment, [...found.old, ...(found.newSet ? [found.newSet] : [])]))
       return this.#scaleOnly(found.deployment, sets, found)
     return isRolling(deployment) ? this.#rolloutRolling(found, sets) : this.#rolloutRecreate(found, sets)

@@ -1,4 +1,5 @@
 import { defineController, unhandled, type ControllerContext, type Outcome } from '../../../api/client/controller.ts'
+import { podComparison } from '../../../api/client/reconcile-record.ts'
 import type { Informer } from '../../../api/client/contract.ts'
 import { Expectations } from '../../../api/client/expectations.ts'
 import { slowStart } from '../../../api/client/slow-start.ts'
@@ -27,6 +28,7 @@ import {
   isComplete,
   isFinished,
   planPods,
+  wantedPods,
   suspendedConditions,
   terminalCondition,
   viewJob,
@@ -153,6 +155,7 @@ class Jobs {
       const managed = satisfied && !job.metadata.deletionTimestamp
       if (managed) {
         const plan = planPods(view, now)
+        this.#context.compared(key, podComparison(wantedPods(view), view.active))
         const removed =
           plan.remove.length > 0 ? await this.#remove(key, job, plan.remove, true) : { pods: [], failure: undefined }
         ;({ active, ready, terminating } = without(removed.pods, active, ready, terminating))

@@ -228,15 +228,9 @@ export interface JobPlan {
 
 /** Deletes or creates, never both in one sync. */
 export function planPods(view: JobView, now: number): JobPlan {
-  const { job, spec, active, succeeded } = view
+  const { job, spec, active } = view
   if (spec.suspend) return { create: [], remove: active.slice(0, burstPods) }
-  const parallelism = spec.parallelism ?? 1
-  const wanted =
-    spec.completions === undefined
-      ? succeeded > 0
-        ? active.length
-        : parallelism
-      : Math.max(0, Math.min(parallelism, spec.completions - succeeded - totalOf(view.failedIndexes ?? [])))
+  const wanted = wantedPods(view)
   const remove = activePodsForRemoval(view, Math.max(0, active.length - wanted))
   if (remove.length > 0) return { create: [], remove: remove.slice(0, burstPods) }
   const missing = Math.min(wanted - active.length - (replacesOnlyFailed(job) ? view.terminating : 0), burstPods)
@@ -246,6 +240,14 @@ export function planPods(view: JobView, now: number): JobPlan {
   if (waitMs > 0) return { create: [], remove: [], requeueAfterMs: waitMs }
   if (!isIndexed(job)) return { create: Array.from({ length: missing }, () => ({})), remove: [] }
   return { create: pendingIndexes(view, missing).map((index) => ({ index })), remove: [] }
+}
+
+/** How many pods should be active. */
+export function wantedPods({ spec, active, succeeded, failedIndexes }: JobView): number {
+  if (spec.suspend) return 0
+  const parallelism = spec.parallelism ?? 1
+  if (spec.completions === undefined) return succeeded > 0 ? active.length : parallelism
+  return Math.max(0, Math.min(parallelism, spec.completions - succeeded - totalOf(failedIndexes ?? [])))
 }
 
 /** Pods with a duplicate or out-of-range index first, then others in deletion order. */

@@ -4,6 +4,7 @@ import {
   type ControllerDefinition,
   type Outcome,
 } from '../../../api/client/controller.ts'
+import { podComparison } from '../../../api/client/reconcile-record.ts'
 import type { Informer } from '../../../api/client/contract.ts'
 import { Expectations } from '../../../api/client/expectations.ts'
 import { slowStart } from '../../../api/client/slow-start.ts'
@@ -128,6 +129,7 @@ class ReplicaCore<T extends KubeObject> {
     const terminating = this.#owner.countsTerminating
       ? controlledBy(this.#pods, set.metadata.uid!).filter(isPodTerminating).length
       : undefined
+    this.#context.compared(key, podComparison(view.replicas, active))
     let failure: unknown
     if (needsSync && !set.metadata.deletionTimestamp) failure = await this.#manageReplicas(key, set, view, active)
     const status = statusOf(

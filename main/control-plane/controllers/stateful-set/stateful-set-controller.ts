@@ -1,4 +1,5 @@
 import { defineController, type ControllerContext, type Outcome } from '../../../api/client/controller.ts'
+import { podComparison } from '../../../api/client/reconcile-record.ts'
 import type { Informer } from '../../../api/client/contract.ts'
 import { slowStart } from '../../../api/client/slow-start.ts'
 import type { WorkQueue } from '../../../api/client/work-queue.ts'
@@ -91,6 +92,7 @@ class StatefulSetController {
     if (waitMs > 0) this.#queue.addAfter(key, waitMs)
     // A rejected pod stays during the backoff, so its reason can be read.
     const isDue = (step: Step): boolean => waitMs === 0 || step.do !== 'delete' || step.pod.status?.phase !== 'Failed'
+    this.#context.compared(key, podComparison(set.spec?.replicas ?? 1, pods))
     const phases = planStatefulSet(set, history, pods, this.#podControl.facts(set), now)
     const failure = await this.#runSteps(
       phases.map((steps) => steps.filter(isDue)),

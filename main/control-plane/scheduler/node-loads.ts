@@ -1,0 +1,34 @@
+import type { ComputeResources, NodeLoad } from '../../../preload/contract/topics/scheduler.ts'
+import type { SchedulerCache } from './cache/cache.ts'
+import type { Selection } from './cycle.ts'
+
+/** Of the feasible nodes, and again of the rejected ones. */
+const nodesMax = 12
+
+export const computeOf = ({ milliCpu, memory }: ComputeResources): ComputeResources => ({ milliCpu, memory })
+
+/** The requests on the best and the first rejected nodes, as an attempt saw them. Call it before assuming the pod. */
+export function nodeLoads(selection: Selection, cache: SchedulerCache): NodeLoad[] {
+  const names = new Set([selection.node, ...bestNodes(selection)])
+  let rejected = 0
+  for (const name of selection.nodeToStatus.byNode.keys()) {
+    if (rejected++ === nodesMax) break
+    names.add(name)
+  }
+  return [...names].flatMap((name) => {
+    const node = cache.node(name)
+    return node ? { node: name, requested: computeOf(node.requested), allocatable: computeOf(node.allocatable) } : []
+  })
+}
+
+/** One pass instead of a sort, because it runs for every pod. */
+function bestNodes({ feasible, totals }: Selection): string[] {
+  const best: number[] = []
+  for (let index = 0; index < totals.length; index++) {
+    let place = best.length
+    while (place > 0 && totals[best[place - 1]!]! < totals[index]!) place--
+    if (place < nodesMax) best.splice(place, 0, index)
+    if (best.length > nodesMax) best.pop()
+  }
+  return best.map((index) => feasible[index]!.name)
+}
