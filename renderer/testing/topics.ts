@@ -193,6 +193,10 @@ function etcd(cluster: FakeCluster): EtcdView {
     operations: Array.from({ length: 50 }, (_, index) => ({
       time: cluster.now - index * 120,
       revision: cluster.revision - index,
+      index: cluster.revision - index,
+      term: 2,
+      byUser: false,
+      version: 2,
       type: index % 4 === 3 ? 'range' : 'txn',
       key: [
         '/registry/leases/kube-node-lease/worker-1',
@@ -232,6 +236,9 @@ function controller(cluster: FakeCluster, name: string): ControllerView {
     workers: 5,
     running: true,
     reconciles: 214,
+    conflicts: 0,
+    watches: ['Pod'],
+    queued: [],
     failures: failing ? 1 : 0,
     queue: {
       depth: name.startsWith('replica') ? 2 : 0,
@@ -354,6 +361,9 @@ function decisions(cluster: FakeCluster): readonly Decision[] {
         time: cluster.now - (pods.length - index) * 450,
         pod: `${pod.metadata.namespace}/${pod.metadata.name}`,
         attempt: node ? 1 : 4,
+        byUser: true,
+        requests: { milliCpu: 100, memory: 0 },
+        loads: [],
         profile: 'default-scheduler',
         waitedMs: 1.4 + index,
         outcome: node ? 'bound' : 'unschedulable',

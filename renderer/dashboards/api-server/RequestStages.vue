@@ -38,7 +38,7 @@ const note = computed(() => {
 <template>
   <Panel title="Request" :note="note" class="request">
     <template #tools>
-      <button ref="back" class="button" @click="navigation.go('api-server')">All requests</button>
+      <button ref="back" class="button" @click="navigation.adjust({ path: [], tab: 'requests' })">All requests</button>
       <button v-if="detail" class="button" @click="openTraceOf(spanId)">Open trace</button>
     </template>
     <div v-if="detail" class="selectable stages">

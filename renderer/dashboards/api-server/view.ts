@@ -1,4 +1,8 @@
 import { Cable } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../../shared/design/view-content.ts'
+import { componentTabs, lazyView, type ViewContent } from '../../shared/design/view-content.ts'
 
-export const view: ViewContent = { icon: Cable, component: lazyView(() => import('./ApiServer.vue')) }
+export const view: ViewContent = {
+  icon: Cable,
+  component: lazyView(() => import('./ApiServer.vue')),
+  tabs: componentTabs({ requests: 'Requests', metrics: 'Metrics' }),
+}

@@ -37,7 +37,7 @@ const newest = (key: string): string => {
   border-radius: var(--radius-large);
   background: var(--depth-1);
 }
-.charts :deep(.plot) {
+.charts :deep(figure) {
   height: clamp(120px, 36cqh, 300px);
 }
 </style>

@@ -51,7 +51,7 @@ const comparison = computed(() => comparisonOf(props.topic.slice(controllerTopic
       <ReconcileList :reconciles="view?.lastReconciles ?? []" />
     </Panel>
     <VitalRow :vitals="vitals" class="vitals" />
-    <Panel v-if="view?.lastErrors.length" title="Errors" class="failures">
+    <Panel v-if="view?.lastErrors.length" title="Errors and conflicts" class="failures">
       <ul class="errors" tabindex="0" aria-label="Last errors">
         <li v-for="error in view.lastErrors.slice(0, 6)" :key="`${error.at} ${error.key}`">
           <span class="third fact">{{ clockText(error.at) }}</span> <span class="fact">{{ error.key }}</span>

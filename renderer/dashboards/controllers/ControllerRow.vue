@@ -17,6 +17,8 @@ watch(
     now && emit('known', { topic: props.topic, runs: now.reconciles, lastRunAt: now.lastReconciles[0]?.at ?? -1 }),
   { immediate: true },
 )
+/** A conflict is the normal result of a stale cache, and the retry resolves it. */
+const errors = computed(() => view.value && view.value.failures - view.value.conflicts)
 const mark = computed(() => {
   const now = view.value
   if (!now?.running) return 'unknown' as const
@@ -46,7 +48,7 @@ const description = computed(
     <span class="fact">{{ view ? view.queue.depth + view.queue.processing : '' }}</span>
     <span class="fact">{{ view ? shortCount(view.reconciles) : '' }}</span>
     <span class="fact third">{{ view && view.reconciles ? durationText(meanMs(view.queue.workDuration)) : '–' }}</span>
-    <span class="fact" :class="view?.failures ? 'failures' : 'third'">{{ view?.failures ?? '' }}</span>
+    <span class="fact" :class="errors ? 'failures' : 'third'">{{ errors }}</span>
   </button>
 </template>
 

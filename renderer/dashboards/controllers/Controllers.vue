@@ -1,139 +1,47 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
-import type { ControllerTopic } from '../../../preload/contract/topics/topics.ts'
+import { computed } from 'vue'
 import { useLab } from '../../shared/stores/lab.ts'
-import { useLeader } from '../../shared/stores/leader.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
-import Dashboard from '../../shared/design/Dashboard.vue'
-import InstancePicker from '../../shared/design/InstancePicker.vue'
-import NotRunning from '../../shared/components/NotRunning.vue'
-import StandbyNotice from '../../shared/design/StandbyNotice.vue'
-import { counted } from '../../shared/format/number.ts'
-import ControllerDetail from './ControllerDetail.vue'
-import ControllerRow from './ControllerRow.vue'
-import { comparisonOf } from './desired-state.ts'
-import LeaseLine from './LeaseLine.vue'
-import { controllerTopic, mostRecentlyActive, type ControllerActivity } from './controller-view.ts'
-import ControllersOverview from './ControllersOverview.vue'
+import ChartGrid from '../charts/ChartGrid.vue'
+import { gaugeChart, outcomeChart } from '../charts/series.ts'
+import ComponentDashboard from '../frame/ComponentDashboard.vue'
+import type { Suggestion } from '../frame/suggestion.ts'
+import { useInstance } from '../frame/use-instance.ts'
+import { controllerTopic } from './controller-view.ts'
+import ControllersTab from './ControllersTab.vue'
+import LoopPicture from './LoopPicture.vue'
+import { view } from './view.ts'
 
 const lab = useLab()
-const navigation = useNavigation()
-const id = ref<string>()
-const instances = computed(() => lab.named('kube-controller-manager'))
-const leader = useLeader('kube-controller-manager')
-const isWorkload = (topic: string): boolean => comparisonOf(topic.slice(controllerTopic.length)) !== undefined
-const topics = computed(() =>
-  (instances.value.find((instance) => instance.id === id.value)?.topics ?? [])
-    .filter((topic): topic is ControllerTopic => topic.startsWith(controllerTopic))
-    .sort((a, b) => Number(isWorkload(b)) - Number(isWorkload(a)) || a.localeCompare(b)),
+const instance = useInstance('controllers')
+const running = computed(() =>
+  (lab.process(instance.processId ?? '')?.topics ?? []).flatMap((topic) =>
+    topic.startsWith(controllerTopic) ? topic.slice(controllerTopic.length) : [],
+  ),
 )
-/**
- * The default selection. Set once, after all controllers have reported, so that it does not change with every
- * reconcile.
- */
-const first = ref('')
-const known = new Map<string, ControllerActivity>()
-watch(id, () => {
-  known.clear()
-  first.value = ''
-})
-function recordActivity(facts: ControllerActivity): void {
-  if (first.value !== '') return
-  known.set(facts.topic, facts)
-  if (known.size >= topics.value.length)
-    first.value =
-      mostRecentlyActive([...known.values()].filter(({ topic }) => isWorkload(topic))) ?? topics.value[0] ?? ''
+const charts = [
+  outcomeChart('Reconciles', 'reconciles', 'failures'),
+  gaugeChart('Keys in work queues', { ready: 'depth', delayed: 'delayed' }),
+]
+const totals = {
+  'Keys added': 'adds',
+  Queued: 'depth',
+  Reconciles: 'reconciles',
+  'Conflicts retried': 'conflicts',
+  Errors: 'failures',
 }
-const chosen = computed(
-  () =>
-    topics.value.find((topic) => topic === `${controllerTopic}${navigation.place.path[0]}`) ??
-    topics.value.find((topic) => topic === first.value),
-)
+const suggestions: readonly Suggestion[] = [
+  { label: 'ask for three pods', command: 'kubectl create deployment loop --image=nginx --replicas=3' },
+  { label: 'then for five', command: 'kubectl scale deployment loop --replicas=5' },
+  { label: 'then delete them', command: 'kubectl delete pods -l app=loop' },
+]
 </script>
 
 <template>
-  <Dashboard
-    title="Controllers"
-    :sentence="
-      topics.length
-        ? `${counted(topics.length, 'controller')} in kube-controller-manager. Each moves the actual state toward the desired state.`
-        : 'The control loops of kube-controller-manager.'
-    "
-  >
-    <template #tools>
-      <InstancePicker v-model="id" :instances="instances" :leader="leader" label="Controller manager" />
-      <button v-if="id" class="button" @click="navigation.selectProcess(id)">Inspect process</button>
-    </template>
-    <StandbyNotice
-      v-if="id && leader && leader !== id && instances.some((instance) => instance.id === id)"
-      :process="id"
-      :leader="leader"
-    />
-    <NotRunning
-      v-else-if="!id || topics.length === 0"
-      name="kube-controller-manager"
-      :running="instances.length > 0"
-      :state="id ? 'absent' : 'loading'"
-    />
-    <template v-else>
-      <ControllersOverview :process-id="id" />
-      <div class="columns">
-        <div class="list" role="group" aria-label="Controllers">
-          <div class="head label">
-            <span>Controller</span><span>Queue</span><span>Reconciles</span><span>Mean</span><span>Errors</span>
-          </div>
-          <ControllerRow
-            v-for="topic in topics"
-            :key="topic"
-            :process-id="id"
-            :topic="topic"
-            :chosen="topic === chosen"
-            @known="recordActivity"
-            @choose="navigation.go('controllers', topic.slice(controllerTopic.length))"
-          />
-        </div>
-        <ControllerDetail v-if="chosen" :key="chosen" :process-id="id" :topic="chosen" />
-      </div>
-      <LeaseLine :process-id="id" />
-    </template>
-  </Dashboard>
+  <ComponentDashboard :instance="instance" :tabs="view.tabs!" :suggestions="suggestions">
+    <LoopPicture :process-id="instance.processId!" :running="running" />
+    <template #controllers
+      ><ControllersTab :id="instance.processId!" :key="instance.processId" :running="running"
+    /></template>
+    <template #metrics><ChartGrid :source="instance.processId" :charts="charts" :totals="totals" /></template>
+  </ComponentDashboard>
 </template>
-
-<style scoped>
-.columns {
-  display: grid;
-  flex: 1;
-  grid-template-columns: minmax(360px, 2fr) minmax(320px, 3fr);
-  gap: var(--space-3);
-  min-height: 560px;
-}
-.list {
-  border: 1px solid var(--hairline);
-  border-radius: var(--radius-large);
-  background: var(--depth-1);
-  overflow: auto;
-}
-.head {
-  position: sticky;
-  top: 0;
-  z-index: 1;
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) 36px 60px 52px 36px;
-  gap: 8px;
-  padding: 0 var(--space-3);
-  border-bottom: 1px solid var(--hairline);
-  background: var(--depth-1);
-  line-height: 28px;
-  text-align: right;
-}
-.head :first-child {
-  text-align: left;
-}
-@container main (max-width: 720px) {
-  .columns {
-    grid-template-columns: minmax(0, 1fr);
-    flex: none;
-    grid-template-rows: 200px 520px;
-  }
-}
-</style>

@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest'
+import { useNavigation } from '../../shared/stores/navigation.ts'
 import { settle, show, withLab } from '../../testing/mount.ts'
 import Controllers from './Controllers.vue'
 import { mostRecentlyActive } from './controller-view.ts'
@@ -13,6 +14,7 @@ it('picks the controller that reconciled last, then most often, and none if none
 
 it('selects one controller by default', async () => {
   withLab()
+  useNavigation().open({ view: 'controllers', path: [], tab: 'controllers' })
   const view = show(Controllers)
   await settle()
   expect(view.findAll('button.row.chosen')).toHaveLength(1)

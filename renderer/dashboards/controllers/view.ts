@@ -1,4 +1,8 @@
 import { Cog } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../../shared/design/view-content.ts'
+import { componentTabs, lazyView, type ViewContent } from '../../shared/design/view-content.ts'
 
-export const view: ViewContent = { icon: Cog, component: lazyView(() => import('./Controllers.vue')) }
+export const view: ViewContent = {
+  icon: Cog,
+  component: lazyView(() => import('./Controllers.vue')),
+  tabs: componentTabs({ controllers: 'All controllers', metrics: 'Metrics' }),
+}

@@ -13,7 +13,7 @@ import { bytesText, counted } from '../../shared/format/number.ts'
 import { breadcrumbs, foldersOf, formatValue } from './etcd-view.ts'
 
 /** Browses etcd's keys as folders. Reloads when the revision changes. */
-const props = defineProps<{ revision: number }>()
+const props = defineProps<{ revision: number; opened?: string | undefined }>()
 const prefix = defineModel<string>('prefix', { required: true })
 
 const readEveryMs = 1_000
@@ -56,6 +56,7 @@ watch(
   },
   { immediate: true },
 )
+chosen.value = props.opened ?? ''
 watch(chosen, () => {
   value.value = undefined
   if (chosen.value) readValue().catch((cause: unknown) => (error.value = cause as Error))

@@ -4,7 +4,7 @@ import type { EtcdView } from '../../../preload/contract/topics/etcd.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useFaults } from '../../shared/stores/faults.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { nameOf, type MemberColumn } from './members.ts'
+import { nameOf, roleOf, type MemberColumn } from './members.ts'
 
 const props = defineProps<{ member: MemberColumn; all: readonly MemberColumn[]; leader: EtcdView | undefined }>()
 const lab = useLab()
@@ -16,9 +16,7 @@ const peers = computed(() =>
 const isIsolated = computed(() =>
   peers.value.every((peer) => lab.partitions.some((cut) => cut.includes(peer) && cut.includes(node.value))),
 )
-const role = computed(
-  () => props.member.view?.raft.role ?? (props.member.machine?.poweredOn === false ? 'powered off' : 'not running'),
-)
+const role = computed(() => roleOf(props.member))
 const vote = computed(() => {
   const raft = props.member.view?.raft
   if (!raft) return ''

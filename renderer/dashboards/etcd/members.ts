@@ -33,6 +33,10 @@ export function leaderOf(views: Iterable<EtcdView>): EtcdView | undefined {
   return [...views].filter(({ raft }) => raft.role === 'leader').sort((a, b) => b.raftTerm - a.raftTerm)[0]
 }
 
+export function roleOf({ view, machine }: MemberColumn): string {
+  return view?.raft.role ?? (machine?.poweredOn === false ? 'powered off' : 'not running')
+}
+
 export interface LogCell {
   readonly state: 'committed' | 'uncommitted' | 'missing' | 'unknown'
   readonly term?: number
@@ -50,7 +54,7 @@ export function logRows(columns: readonly MemberColumn[], count: number): { inde
     .map((index) => ({ index, cells: columns.map(({ view }) => logCell(view, index)) }))
 }
 
-function logCell(view: EtcdView | undefined, index: number): LogCell {
+export function logCell(view: EtcdView | undefined, index: number): LogCell {
   if (!view) return { state: 'unknown', text: '–' }
   if (index > view.raft.lastIndex) return { state: 'missing', text: 'not received' }
   const entry = view.raft.entries.find((each) => each.index === index)

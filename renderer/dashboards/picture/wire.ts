@@ -8,6 +8,8 @@ export interface Wire {
   readonly tone?: WireTone
   /** Sends a dot along it, once. */
   readonly travelling?: boolean
+  /** Meets the larger box opposite the smaller one, instead of at its middle. */
+  readonly straight?: boolean
   /** Leaves out the arrowhead. */
   readonly plain?: boolean
 }
@@ -25,7 +27,7 @@ export interface WireShape {
 }
 
 /** SVG paths from one box's side to the facing side of another: sideways where there is room, else up or down. */
-export function wireShape(from: Box, to: Box): WireShape {
+export function wireShape(from: Box, to: Box, straight = false): WireShape {
   const isSideways = to.left >= from.right || to.right <= from.left
   const turn = (box: Box): Box =>
     isSideways ? box : { left: box.top, right: box.bottom, top: box.left, bottom: box.right }
@@ -34,7 +36,9 @@ export function wireShape(from: Box, to: Box): WireShape {
   const [a, b] = [turn(from), turn(to)]
   const direction = b.left >= a.left ? 1 : -1
   const [start, end] = direction > 0 ? [a.right, b.left] : [a.left, b.right]
-  const [startY, endY] = [(a.top + a.bottom) / 2, (b.top + b.bottom) / 2]
+  const [top, bottom] = [Math.max(a.top, b.top), Math.min(a.bottom, b.bottom)]
+  const across = (box: Box): number => (straight && top < bottom ? top + bottom : box.top + box.bottom) / 2
+  const [startY, endY] = [across(a), across(b)]
   const neck = end - 6 * direction
   const middle = (start + neck) / 2
   return {

@@ -1,4 +1,8 @@
 import { Split } from '@lucide/vue'
-import { lazyView, type ViewContent } from '../../shared/design/view-content.ts'
+import { componentTabs, lazyView, type ViewContent } from '../../shared/design/view-content.ts'
 
-export const view: ViewContent = { icon: Split, component: lazyView(() => import('./Scheduler.vue')) }
+export const view: ViewContent = {
+  icon: Split,
+  component: lazyView(() => import('./Scheduler.vue')),
+  tabs: componentTabs({ decisions: 'Decisions', metrics: 'Metrics' }),
+}

@@ -1,4 +1,4 @@
-import { computed, type ComputedRef } from 'vue'
+import { computed, toValue, type ComputedRef } from 'vue'
 import type { TopicName, Topics, TopicSnapshot } from '../../../preload/contract/topics/topics.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { isPast } from '../bridge/past.ts'
@@ -18,11 +18,12 @@ export interface TopicView<T extends TopicName> {
 }
 
 /** Subscribes to a topic that a process exposes, across process restarts. Topics have no history. */
-export function useTopic<T extends TopicName>(processId: () => string | undefined, topic: T): TopicView<T> {
+export function useTopic<T extends TopicName>(processId: () => string | undefined, name: T | (() => T)): TopicView<T> {
   const lab = useLab()
   const id = computed(() => (isPast.value || !lab.machineryKnown || lab.remote ? undefined : processId()))
   const { value: latest, ended } = useLatest('observe.topic', () => {
     if (id.value === undefined) return undefined
+    const topic = toValue(name)
     const process = lab.process(id.value)
     // The extra fields renew the subscription.
     return { processId: id.value, topic, startedAt: process?.startedAt, exposed: process?.topics.includes(topic) }

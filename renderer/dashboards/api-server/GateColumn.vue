@@ -1,0 +1,126 @@
+<script setup lang="ts">
+import { Check, X } from '@lucide/vue'
+import type { RequestStage } from '../../../preload/contract/dashboards.ts'
+import { stages } from './stages.ts'
+
+/** One gate on a request's track. It is open if the request passed, and shut if it was refused here. */
+defineProps<{ stage: RequestStage; code: number; arrived: boolean; left: boolean; chosen: boolean }>()
+</script>
+
+<template>
+  <button
+    class="gate"
+    :class="[arrived ? stage.outcome : 'skipped', { arrived, left }]"
+    :aria-pressed="chosen"
+    :data-part="stage.name.toLowerCase().replace(' ', '-')"
+    :title="`${stages[stage.name].text}: ${stage.summary}`"
+  >
+    <b class="small name">{{ stage.name }}</b>
+    <span class="small third question">{{ stages[stage.name].question }}</span>
+    <span class="track">
+      <i class="post" />
+      <span v-if="arrived && stage.outcome === 'failed'" class="token fact"><X :size="12" />{{ code }}</span>
+      <span v-else-if="arrived && stage.outcome === 'passed'" class="tick"><Check :size="12" :stroke-width="3" /></span>
+    </span>
+    <span class="small result">{{ arrived ? stage.summary : 'Not reached' }}</span>
+  </button>
+</template>
+
+<style scoped>
+.gate {
+  display: grid;
+  grid-template-rows: var(--above) auto var(--track) 30px;
+  grid-template-columns: minmax(0, 1fr);
+  border-radius: var(--radius) var(--radius) 0 0;
+  text-align: center;
+}
+.gate:hover,
+.gate[aria-pressed='true'] {
+  background: var(--depth-hover);
+}
+.name {
+  align-self: end;
+  padding: 0 2px;
+  line-height: 12px;
+}
+.question {
+  height: var(--question);
+  overflow: hidden;
+  white-space: nowrap;
+}
+.track {
+  --in: var(--hairline-strong);
+  --out: var(--hairline-strong);
+  position: relative;
+  display: grid;
+  place-items: center;
+  background: linear-gradient(to right, var(--in) 50%, var(--out) 50%) center / 100% 2px no-repeat;
+}
+.arrived .track {
+  --in: var(--accent);
+}
+.left .track {
+  --out: var(--accent);
+}
+.post {
+  position: absolute;
+  inset: 3px calc(50% - 3px);
+  color: var(--hairline-strong);
+}
+.post::before,
+.post::after {
+  content: '';
+  position: absolute;
+  inset: 0 0 calc(50% + 11px);
+  border-radius: 3px;
+  background: currentColor;
+}
+.post::after {
+  inset: calc(50% + 11px) 0 0;
+}
+.passed .post {
+  color: var(--text-second);
+}
+.failed .post {
+  border-radius: 3px;
+  background: currentColor;
+  color: var(--danger);
+}
+.tick {
+  display: grid;
+  place-items: center;
+  width: 17px;
+  height: 17px;
+  border-radius: 50%;
+  background: var(--accent);
+  color: var(--on-accent);
+}
+.token {
+  position: absolute;
+  right: calc(50% + 4px);
+  display: flex;
+  align-items: center;
+  padding: 2px 5px 2px 3px;
+  border-radius: 10px;
+  background: var(--danger);
+  color: var(--depth-1);
+  font-weight: 700;
+}
+.result {
+  display: -webkit-box;
+  align-self: start;
+  padding: 0 3px;
+  overflow: hidden;
+  overflow-wrap: anywhere;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+}
+.skipped {
+  color: var(--text-third);
+}
+.failed .result,
+.failed .name {
+  color: var(--danger);
+  font-weight: 600;
+}
+</style>

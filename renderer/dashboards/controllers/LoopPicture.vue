@@ -1,0 +1,231 @@
+<script setup lang="ts">
+import { RefreshCw } from '@lucide/vue'
+import { computed, ref, watch } from 'vue'
+import type { ObservedReconcile, WokenLoop } from '../../../preload/contract/dashboards.ts'
+import type { ViewName } from '../../../preload/contract/views.ts'
+import { useLatest } from '../../shared/bridge/stream.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { openTraceOf } from '../../shared/stores/open-trace.ts'
+import { useTopic } from '../../shared/stores/topic.ts'
+import PictureCard from '../picture/PictureCard.vue'
+import { useOutage } from '../picture/use-outage.ts'
+import { usePlayback } from '../picture/use-playback.ts'
+import { fitting } from '../picture/use-size.ts'
+import type { Wire } from '../picture/wire.ts'
+import { lastChain, mainReconcile } from './chain.ts'
+import ChainStrip from './ChainStrip.vue'
+import { goalOf } from './goals.ts'
+import LoopStages from './LoopStages.vue'
+import { reconcileCaption, reconcileSteps, wokenLoops, writeText } from './reconcile-text.ts'
+
+const props = defineProps<{ processId: string; running: readonly string[] }>()
+const navigation = useNavigation()
+const { value: observed } = useLatest('observe.reconciles', () => ({ processId: props.processId }))
+const all = computed(() => observed.value ?? [])
+const chain = computed(() => lastChain(all.value))
+/** Holds until the user's next command. */
+const picked = ref<number>()
+watch([() => chain.value[0]?.command?.id, () => navigation.place.path[0]], () => (picked.value = undefined))
+const reconcile = computed(() => {
+  const routed = navigation.place.path[0]
+  const newestOf = (name: string): ObservedReconcile | undefined =>
+    all.value.findLast(({ controller }) => controller === name)
+  const usual = routed ? newestOf(routed) : (mainReconcile(chain.value) ?? newestOf('replicaset-controller'))
+  return all.value.find(({ spanId }) => spanId === picked.value) ?? usual
+})
+const name = computed(() => reconcile.value?.controller ?? navigation.place.path[0] ?? 'replicaset-controller')
+const names = computed(() =>
+  [...new Set([name.value, ...props.running, ...all.value.map(({ controller }) => controller)])].sort(),
+)
+const isDisabled = computed(() => props.running.length > 0 && !props.running.includes(name.value))
+const { value: view } = useTopic(
+  () => props.processId,
+  () => `controller/${name.value}` as const,
+)
+const woken = computed(() => (reconcile.value ? wokenLoops(reconcile.value) : []))
+const outage = useOutage('api-server')
+const playback = usePlayback(
+  () => reconcile.value?.spanId,
+  () => (reconcile.value ? reconcileSteps(reconcile.value) : []),
+)
+
+const dashboards: Readonly<Record<string, ViewName>> = {
+  'kube-scheduler': 'scheduler',
+  kubelet: 'nodes',
+  'kube-proxy': 'kube-proxy',
+}
+function follow({ name: loop, spanId }: WokenLoop): void {
+  if (all.value.some((each) => each.spanId === spanId)) picked.value = spanId
+  else if (dashboards[loop]) navigation.go(dashboards[loop])
+  else openTraceOf(spanId)
+}
+function choose(event: Event): void {
+  picked.value = undefined
+  navigation.adjust({ path: [(event.target as HTMLSelectElement).value] })
+}
+const wires = computed(() => {
+  const { trigger, writeCount } = reconcile.value ?? {}
+  const wire = (from: string, to: string, step: number, isUsed: unknown): Wire => ({
+    from,
+    to,
+    tone: outage.value && [from, to].includes('api') ? 'failed' : isUsed && playback.reached(step) ? 'accent' : 'quiet',
+    travelling: Boolean(isUsed) && playback.step === step,
+    straight: true,
+  })
+  return [
+    wire('cause', 'api', 0, trigger),
+    wire('api', 'watch', 0, trigger),
+    wire('watch', 'queue', 1, trigger),
+    wire('queue', 'compare', 2, reconcile.value),
+    wire('compare', 'write', 3, writeCount),
+    wire('write', 'api', 3, writeCount),
+    wire('api', 'next', 4, woken.value.length),
+  ]
+})
+</script>
+
+<template>
+  <PictureCard
+    label="A controller’s loop"
+    :mark="reconcile && (reconcile.error ? 'failed' : 'completed')"
+    :time="reconcile?.time"
+    :wires="wires"
+    :playback="playback"
+  >
+    <template #caption>
+      <span v-if="reconcile && !reconcile.command">Earlier, </span><b>{{ name }}</b>
+      {{
+        reconcile
+          ? reconcileCaption(reconcile)
+          : isDisabled
+            ? 'does not run in this controller manager.'
+            : 'has had nothing to reconcile since it started.'
+      }}
+    </template>
+    <template #default="{ width, height }">
+      <div class="layout">
+        <ChainStrip
+          class="strip"
+          :chain="chain"
+          :chosen="reconcile?.spanId"
+          :max="fitting(width - 240, 200)"
+          @choose="picked = $event.spanId"
+        />
+        <div class="side cause" data-anchor="cause" data-part="cause">
+          <h2 class="heading">Woken by</h2>
+          <button
+            v-if="reconcile?.trigger"
+            class="tile"
+            @click="navigation.open({ view: 'api-server', path: [String(reconcile.trigger.spanId)], tab: 'overview' })"
+          >
+            <b>{{ reconcile.trigger.client }}</b><br /><span class="small second">{{
+              writeText(reconcile.trigger)
+            }}</span>
+          </button>
+          <span v-else class="tile missing small">{{
+            reconcile ? 'Its start, a timer or a retry' : 'Nothing yet'
+          }}</span>
+        </div>
+        <section class="loop" :aria-label="name">
+          <header>
+            <RefreshCw :size="14" class="third" />
+            <select class="field" aria-label="Controller" :value="name" data-part="controller" @change="choose">
+              <option v-for="each in names" :key="each">{{ each }}</option>
+            </select>
+            <b v-if="isDisabled" class="error">Not running</b>
+            <span v-else-if="goalOf(name)" class="second">Goal: {{ goalOf(name) }}</span>
+          </header>
+          <LoopStages
+            :view="view"
+            :reconcile="reconcile"
+            :playback="playback"
+            :rows="Math.min(6, fitting(height - (height > 230 ? 185 : 135) - (width > 900 ? 0 : 30), 27))"
+            :slots-max="fitting((width > 900 ? width - 420 : width - 90) * 0.385 - 100, 27)"
+          />
+        </section>
+        <div class="side next" :class="{ later: !playback.reached(4) }" data-anchor="next" data-part="next">
+          <h2 class="heading">
+            Wakes next <small v-if="woken.length > 3">3 of {{ woken.length }}</small>
+          </h2>
+          <button v-for="loop in woken.slice(0, 3)" :key="loop.name" class="tile" @click="follow(loop)">
+            <b>{{ loop.name }}</b>
+          </button>
+          <span v-if="woken.length === 0" class="tile missing small">No other loop</span>
+        </div>
+        <button
+          class="tile api"
+          :class="{ broken: outage }"
+          data-anchor="api"
+          data-part="api"
+          @click="navigation.go('api-server')"
+        >
+          <b>API server</b>&ensp;<span v-if="outage">{{ outage.summary }}: no loop can watch or write</span
+          ><span v-else class="second">Loops never call each other. They write here, and watch here.</span>
+        </button>
+      </div>
+    </template>
+  </PictureCard>
+</template>
+
+<style scoped>
+.layout {
+  display: grid;
+  grid-template: 'strip strip strip' auto 'cause loop next' 1fr 'api api api' auto / 140px minmax(0, 1fr) 130px;
+  column-gap: var(--space-4);
+}
+.strip {
+  grid-area: strip;
+  margin-bottom: var(--space-2);
+}
+.side {
+  display: flex;
+  flex-direction: column;
+  align-self: center;
+  gap: 3px;
+  overflow-wrap: anywhere;
+}
+.side button {
+  min-height: 24px;
+}
+.cause {
+  grid-area: cause;
+}
+.next {
+  grid-area: next;
+}
+.loop {
+  display: flex;
+  flex-direction: column;
+  grid-area: loop;
+  gap: 5px;
+  margin-bottom: 16px;
+  padding: 5px var(--space-3) 6px;
+  border: 1px solid var(--hairline-strong);
+  border-radius: 14px;
+}
+header {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+}
+header svg {
+  flex: none;
+}
+select {
+  max-width: 45%;
+  min-height: 24px;
+  font-weight: 600;
+  field-sizing: content;
+}
+.api {
+  grid-area: api;
+  align-self: center;
+  min-height: 26px;
+  text-align: center;
+}
+@container picture (max-width: 900px) {
+  .layout {
+    grid-template: 'strip strip strip' auto 'loop loop loop' 1fr 'cause api next' auto / 170px minmax(0, 1fr) 160px;
+  }
+}
+</style>

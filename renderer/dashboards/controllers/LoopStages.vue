@@ -1,0 +1,157 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { ObservedReconcile } from '../../../preload/contract/dashboards.ts'
+import type { ControllerView } from '../../../preload/contract/topics/controllers.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { openTraceOf } from '../../shared/stores/open-trace.ts'
+import PodChip from '../picture/PodChip.vue'
+import QueueTray from '../picture/QueueTray.vue'
+import ShortName from '../picture/ShortName.vue'
+import type { Playback } from '../picture/use-playback.ts'
+import { actionText, mainWrites } from './reconcile-text.ts'
+import ReplicaSlots from './ReplicaSlots.vue'
+
+/** The inside of one controller: watch, queue, compare and write. */
+const props = defineProps<{
+  view: ControllerView | undefined
+  reconcile: ObservedReconcile | undefined
+  playback: Playback
+  rows: number
+  slotsMax: number
+}>()
+const navigation = useNavigation()
+const changedKind = computed(() => props.reconcile?.trigger?.object.kind)
+const kinds = computed(() => [...new Set([changedKind.value ?? [], props.view?.watches ?? []].flat())])
+const queued = computed(() => props.view?.queued.slice(0, props.rows - 1) ?? [])
+const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : []))
+</script>
+
+<template>
+  <div class="stages">
+    <div class="stage" data-part="watch">
+      <h3 class="heading">
+        1 Watch <small v-if="kinds.length > rows + 1" :title="kinds.join(', ')">{{ kinds.length }} kinds</small>
+      </h3>
+      <div class="body" data-anchor="watch">
+        <span
+          v-for="kind in kinds.slice(0, rows + 1)"
+          :key="kind"
+          class="tile clip"
+          :class="kind === changedKind ? 'lit' : 'muted'"
+          :title="kind"
+          >{{ kind }}</span
+        >
+      </div>
+    </div>
+    <div class="stage" data-part="queue">
+      <h3 class="heading">
+        2 Queue <small v-if="view">{{ view.queue.depth }} waiting</small>
+      </h3>
+      <QueueTray
+        class="body"
+        label="Work queue"
+        :count="(view?.queue.depth ?? 0) + Number(!!reconcile)"
+        :shown="queued.length + 1"
+        data-anchor="queue"
+      >
+        <button
+          v-if="reconcile"
+          class="tile lit key"
+          :class="{ later: !playback.reached(1) }"
+          :title="`${reconcile.key}: open the trace`"
+          @click="openTraceOf(reconcile.spanId)"
+        >
+          <ShortName :name="reconcile.key.split('/').at(-1)!" />
+        </button>
+        <span v-for="key in queued" :key="key" class="tile key" :title="key"><ShortName :name="key" /></span>
+      </QueueTray>
+    </div>
+    <div class="stage" data-part="compare">
+      <h3 class="heading">
+        3 Compare <small v-if="reconcile?.comparison">{{ reconcile.comparison.unit }}s, before it acted</small>
+      </h3>
+      <div class="body tile compare" data-anchor="compare">
+        <div :class="{ later: !playback.reached(2) }">
+          <ReplicaSlots
+            v-if="reconcile?.comparison"
+            :comparison="reconcile.comparison"
+            :namespace="reconcile.key.split('/')[0]!"
+            :slots-max="slotsMax"
+          />
+          <b v-else-if="reconcile">{{
+            reconcile.error
+              ? 'The reconcile did not finish'
+              : reconcile.writeCount > 0
+                ? 'The actual state differed from the goal'
+                : 'Nothing had to change'
+          }}</b>
+          <span v-else class="third">Nothing to compare yet</span>
+        </div>
+      </div>
+    </div>
+    <div class="stage" data-part="write">
+      <h3 class="heading">4 Write</h3>
+      <div class="body" :class="{ later: !playback.reached(3) }" data-anchor="write">
+        <p v-if="reconcile?.error" class="tile broken small selectable failure" tabindex="0">{{ reconcile.error }}</p>
+        <span v-else-if="!reconcile || writes.length === 0" class="tile missing">No write</span>
+        <template v-else>
+          <b>{{ actionText(reconcile, true) }}</b>
+          <template v-for="{ spanId, object, action } in writes.slice(0, rows)" :key="spanId">
+            <PodChip
+              v-if="object.kind === 'Pod'"
+              :pod="`${object.namespace}/${object.name}`"
+              :mark="action === 'delete' ? 'terminating' : undefined"
+            />
+            <button
+              v-else
+              class="tile lit key"
+              :title="`${object.kind} ${object.name}`"
+              @click="navigation.selectObject(object)"
+            >
+              <ShortName :name="object.name" />
+            </button>
+          </template>
+        </template>
+      </div>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.stages {
+  display: grid;
+  flex: 1;
+  grid-template-columns: minmax(0, 4fr) minmax(0, 5.5fr) minmax(0, 10fr) minmax(0, 6.5fr);
+  gap: 22px;
+}
+.stage,
+.body {
+  display: flex;
+  flex-direction: column;
+  gap: 3px;
+}
+.body {
+  margin-block: auto;
+}
+.stages .compare {
+  padding: 6px 10px;
+}
+.key {
+  display: flex;
+  align-items: center;
+  min-height: 24px;
+}
+.failure {
+  max-height: 36cqh;
+  overflow: auto;
+  overflow-wrap: anywhere;
+}
+@container picture (max-width: 900px) {
+  .stages {
+    gap: 14px;
+  }
+  small {
+    display: none;
+  }
+}
+</style>

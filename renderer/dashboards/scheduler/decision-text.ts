@@ -1,0 +1,42 @@
+import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
+import { counted } from '../../shared/format/number.ts'
+import { pointsOf, scoreSegments, type ScoreSegment } from './node-rows.ts'
+import { outcomeText } from './scheduler-views.ts'
+
+function choiceReason(decision: Decision): string {
+  const [first, second] = decision.scored
+  if (!first || !second) return 'it was the only node that passed the filters'
+  if (first.total === second.total) return 'it tied for the highest score, and was picked at random'
+  const lead = (segment: ScoreSegment): number => pointsOf(first, segment) - pointsOf(second, segment)
+  const [decisive] = scoreSegments(decision).sort((a, b) => lead(b) - lead(a))
+  return `it scored highest of ${decision.feasible} feasible nodes, mainly for ${decisive!.label}`
+}
+
+const rejections = ({ message }: Decision): string =>
+  message.split(/\. (?:preemption|no new claims)/)[0]!.replace(/\.$/, '')
+
+/** What happened to the pod, as the rest of a sentence that starts with its name. */
+export function decisionCaption(decision: Decision): string {
+  if (decision.outcome === 'bound') return `was bound to ${decision.node}: ${choiceReason(decision)}.`
+  if (decision.outcome !== 'unschedulable') return `is not bound yet. ${outcomeText(decision)}`
+  if (decision.nominatedNode)
+    return `fits nowhere, so pods of lower priority are preempted on ${decision.nominatedNode}.`
+  return `fits nowhere and stays Pending. ${rejections(decision)}.`
+}
+
+export function decisionSteps(decision: Decision): string[] {
+  const { pod, feasible, evaluated, node } = decision
+  const start = [
+    `The scheduler takes ${pod} from its queue, because the pod has no node.`,
+    `Filters rule out the nodes that cannot run it. They count requests, not usage. ${feasible} of ${counted(evaluated, 'node')} passed.`,
+  ]
+  if (!node)
+    return [...start, 'No node is left to score. The pod returns to the queue, and waits for the cluster to change.']
+  return [
+    ...start,
+    feasible === 1
+      ? 'One node is left, so scoring is skipped.'
+      : 'Each score plugin rates the feasible nodes, and the weighted scores are added up.',
+    `It chooses ${node}, because ${choiceReason(decision)}, and sends a Binding to the API server.`,
+  ]
+}
