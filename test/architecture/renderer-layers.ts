@@ -25,6 +25,7 @@ const ordered: readonly string[] = [
   'objects/editor',
   'objects/diagnosis',
   'objects/parts',
+  'objects/relations',
   'dashboards/frame',
   'dashboards/api-server',
   'dashboards/etcd',

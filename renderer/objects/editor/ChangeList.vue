@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Change } from './apply.ts'
+import DiffLines from './DiffLines.vue'
 
 defineProps<{ changes: readonly Change[] }>()
 const openMax = 10
@@ -13,13 +14,7 @@ const openMax = 10
         <strong>{{ change.outcome }}</strong> <span class="fact">{{ change.title }}</span>
       </summary>
       <p v-if="change.message" class="message">{{ change.message }}</p>
-      <div
-        v-for="(line, number) in change.lines"
-        :key="number"
-        class="line fact"
-        :class="line.type"
-        v-text="line.text"
-      />
+      <DiffLines :lines="change.lines" />
     </details>
   </section>
 </template>
@@ -44,19 +39,5 @@ summary {
 }
 .message {
   color: var(--warning);
-}
-.line {
-  padding: 0 var(--space-4);
-  color: var(--text-second);
-  font-size: 12px;
-  white-space: pre-wrap;
-}
-.added {
-  background: var(--added-quiet);
-  color: var(--added);
-}
-.removed {
-  background: var(--danger-quiet);
-  color: var(--danger);
 }
 </style>

@@ -11,6 +11,7 @@ interface Schema {
   readonly required?: readonly string[]
   readonly properties?: Readonly<Record<string, Schema>>
   readonly additionalProperties?: Schema | boolean
+  readonly 'x-kubernetes-map-type'?: string
   readonly items?: Schema
   readonly 'x-kubernetes-group-version-kind'?: readonly { readonly kind: string }[]
 }
@@ -36,18 +37,7 @@ export class SchemaReader {
 
   /** The fields of the mapping at `path`; none if it is unknown. */
   async fields(apiVersion: string, kind: string, path: readonly string[]): Promise<Field[]> {
-    const schemas = await this.#load(apiVersion)
-    const resolve = (schema: Schema): Schema => {
-      const name = (schema.$ref ?? schema.allOf?.[0]?.$ref)?.split('/').at(-1)
-      return name ? { ...schemas[name], ...schema } : schema
-    }
-    let within = Object.values(schemas).find((schema) =>
-      schema['x-kubernetes-group-version-kind']?.some((each) => each.kind === kind),
-    )
-    for (const key of path) {
-      const next = within?.properties?.[key] ?? within?.additionalProperties
-      within = typeof next === 'object' ? resolve(resolve(next).items ?? next) : undefined
-    }
+    const { within, resolve } = await this.#find(apiVersion, kind, path)
     return Object.entries(within?.properties ?? {}).map(([name, property]) => {
       const schema = resolve(property)
       const element = resolve(schema.items ?? schema)
@@ -60,6 +50,31 @@ export class SchemaReader {
         values: type === 'boolean' ? ['true', 'false'] : (element.enum ?? []).map(String),
       }
     })
+  }
+
+  /** Whether one manager owns the whole mapping at `path`. */
+  async isAtomic(apiVersion: string, kind: string, path: readonly string[]): Promise<boolean> {
+    return (await this.#find(apiVersion, kind, path)).within?.['x-kubernetes-map-type'] === 'atomic'
+  }
+
+  async #find(
+    apiVersion: string,
+    kind: string,
+    path: readonly string[],
+  ): Promise<{ within: Schema | undefined; resolve: (schema: Schema) => Schema }> {
+    const schemas = await this.#load(apiVersion)
+    const resolve = (schema: Schema): Schema => {
+      const name = (schema.$ref ?? schema.allOf?.[0]?.$ref)?.split('/').at(-1)
+      return name ? { ...schemas[name], ...schema } : schema
+    }
+    let within = Object.values(schemas).find((schema) =>
+      schema['x-kubernetes-group-version-kind']?.some((each) => each.kind === kind),
+    )
+    for (const key of path) {
+      const next = within?.properties?.[key] ?? within?.additionalProperties
+      within = typeof next === 'object' ? resolve(resolve(next).items ?? next) : undefined
+    }
+    return { within, resolve }
   }
 
   async #load(apiVersion: string): Promise<Schemas> {

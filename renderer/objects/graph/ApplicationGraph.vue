@@ -44,7 +44,7 @@ const problems = computed(() => {
   return [...byCause.values()].slice(0, problemsMax)
 })
 
-const verbs = { traffic: 'Routes to', owns: 'Owns', uses: 'Uses' }
+const verbs = { traffic: 'Routes to', owns: 'Owns', scales: 'Scales', selects: 'Selects', uses: 'Uses', refers: 'Uses' }
 const cards = computed(() => {
   const { nodes, edges } = props.application
   const references = new Map(nodes.map(({ id, reference }) => [id, reference]))
@@ -53,7 +53,11 @@ const cards = computed(() => {
     .map((node) => ({
       node,
       ...layout.value.cards.get(node.id)!,
-      target: references.get(node.missing ? edges.find(({ to }) => to === node.id)!.from : node.id)!,
+      target: references.get(
+        node.missing
+          ? (edges.find(({ to }) => to === node.id)?.from ?? edges.find(({ from }) => from === node.id)!.to)
+          : node.id,
+      )!,
       links: edges
         .filter(({ from }) => from === node.id)
         .map(({ type, to, broken }) => {

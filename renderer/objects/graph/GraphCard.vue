@@ -1,5 +1,18 @@
 <script setup lang="ts">
-import { Box, Clock, Copy, FileText, Globe, HardDrive, KeyRound, Layers, Network } from '@lucide/vue'
+import {
+  Box,
+  Clock,
+  Copy,
+  FileText,
+  Globe,
+  HardDrive,
+  KeyRound,
+  Layers,
+  Network,
+  Scaling,
+  Shield,
+  UserRound,
+} from '@lucide/vue'
 import { computed, type Component } from 'vue'
 import { withFinding } from '../../shared/api/finding-health.ts'
 import { referenceTo, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
@@ -33,6 +46,11 @@ const icons: Readonly<Record<string, Component>> = {
   Ingress: Globe,
   HTTPRoute: Globe,
   Service: Network,
+  Gateway: Globe,
+  NetworkPolicy: Shield,
+  PodDisruptionBudget: Shield,
+  HorizontalPodAutoscaler: Scaling,
+  ServiceAccount: UserRound,
   Pod: Box,
   ReplicaSet: Copy,
   CronJob: Clock,
@@ -42,7 +60,12 @@ const icons: Readonly<Record<string, Component>> = {
   PersistentVolume: HardDrive,
   StorageClass: HardDrive,
 }
-const shortKinds: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'PVC', PersistentVolume: 'PV' }
+const shortKinds: Readonly<Record<string, string>> = {
+  PersistentVolumeClaim: 'PVC',
+  PersistentVolume: 'PV',
+  HorizontalPodAutoscaler: 'HPA',
+  PodDisruptionBudget: 'PDB',
+}
 const kind = computed(() => props.node.reference.kind)
 const object = computed(() => props.node.objects[0])
 /** Only the origin of a problem is highlighted. */
@@ -63,7 +86,7 @@ const pods = computed(() => {
 })
 const summary = computed(() => {
   if (props.node.missing) return kind.value === 'Pod' ? 'None has these labels' : 'Not found'
-  return fault.value?.reason ?? (object.value ? summaryOf(object.value) : '')
+  return fault.value?.reason ?? (object.value ? (summaryOf(object.value) ?? cluster.health(object.value).sentence) : '')
 })
 /** The graph has its own diagnoses, also where problems are not counted in the background. */
 const healthOf = (each: ApiObject) => withFinding(cluster.health(each), props.diagnoses.get(each))

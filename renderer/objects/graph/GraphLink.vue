@@ -37,14 +37,22 @@ defineProps<{ edge: Omit<GraphEdge, 'from' | 'to'>; route: Route; load?: Traffic
   color: var(--traffic-node);
   stroke-width: 2.2;
 }
-.uses {
+.selects {
+  color: var(--traffic-read);
+}
+.selects .line {
+  stroke-dasharray: 2 2;
+}
+.uses,
+.refers,
+.scales {
   color: var(--traffic-storage);
 }
 .bus {
   fill: none;
   stroke: var(--traffic-storage);
 }
-.uses .head {
+:is(.uses, .refers, .scales) .head {
   fill: var(--depth-1);
   stroke: currentColor;
 }

@@ -11,11 +11,15 @@ import HiddenNotice from '../diagnosis/HiddenNotice.vue'
 import { describeFailures, useSnapshot } from '../diagnosis/use-snapshot.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useTraffic } from '../../experiments/traffic/store.ts'
+import { typeFrom } from '../parts/object-reader.ts'
+import PartialNotice from '../parts/PartialNotice.vue'
+import { useLists } from '../parts/use-lists.ts'
 import ApplicationGraph from './ApplicationGraph.vue'
 import { splitApplications } from './applications.ts'
 import GraphLink from './GraphLink.vue'
 import { curve } from './link-route.ts'
 import { buildGraph, graphKinds } from './model.ts'
+import { neighbourhoodOf, withAttachments } from './related.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 
 const lab = useLab()
@@ -39,7 +43,7 @@ const limit = ref(pageSize)
 const filter = ref('')
 // `graph/NAMESPACE/NAME` opens with that filter.
 watch(
-  () => navigation.place.path[1],
+  () => navigation.place.path.length === 2 && navigation.place.path[1],
   (name) => name && (filter.value = name),
   { immediate: true },
 )
@@ -62,10 +66,24 @@ const matching = computed(() => {
     )
 })
 
+const { reader, gaps } = useLists()
+/** `graph/NAMESPACE/NAME/KIND` draws one object's links. */
+const focus = computed(() => {
+  const [namespace = '', name = '', type] = navigation.place.path
+  return type ? { ...typeFrom(type), namespace: namespace === '*' ? '' : namespace, name } : undefined
+})
+const shown = computed(() => {
+  if (!focus.value)
+    return matching.value.slice(0, limit.value).map((each) => withAttachments(each, reader, visibility.visible))
+  const object = reader.get(focus.value)
+  return object ? [neighbourhoodOf(object, reader, visibility.visible)] : []
+})
+
 const legend = [
   ['Routes to', { type: 'traffic' }],
   ['No ready pod', { type: 'traffic', idle: true }],
   ['Owns', { type: 'owns' }],
+  ['Selects', { type: 'selects' }],
   ['Uses', { type: 'uses' }],
   ['Broken', { type: 'traffic', broken: 'Broken' }],
 ] as const
@@ -90,7 +108,10 @@ onBeforeUnmount(() => observer.disconnect())
         >Requests
       </span>
     </template>
-    <template #tools>
+    <template v-if="focus" #tools>
+      <button class="button" @click="navigation.go('graph', scope)">Show all applications</button>
+    </template>
+    <template v-else #tools>
       <select v-if="!lab.remote?.namespace" v-model="scope" class="field" aria-label="Namespace">
         <option value="">User namespaces</option>
         <option value="*">All namespaces</option>
@@ -109,19 +130,23 @@ onBeforeUnmount(() => observer.disconnect())
     <p v-if="failures[0]" class="second" role="status">
       The graph may be incomplete or out of date: {{ describeFailures(failures) }}
     </p>
+    <PartialNotice v-else :gaps="gaps" />
     <div ref="area" class="applications" @keydown.exact="moveFocus(area!, $event.key) && $event.preventDefault()">
       <ApplicationGraph
-        v-for="application in matching.slice(0, limit)"
+        v-for="application in shown"
         :key="application.id"
         :application="application"
         :snapshot="snapshot"
         :available-width="width"
       />
     </div>
-    <button v-if="matching.length > limit" class="button" @click="limit += pageSize">
+    <button v-if="!focus && matching.length > limit" class="button" @click="limit += pageSize">
       Show more ({{ matching.length - limit }} left)
     </button>
-    <EmptyState v-if="loading" title="Loading objects" busy />
+    <template v-if="focus"
+      ><EmptyState v-if="reader.get(focus) === null" :title="`${focus.kind} ${focus.name} does not exist`"
+    /></template>
+    <EmptyState v-else-if="loading" title="Loading objects" busy />
     <EmptyState v-else-if="!matching.length && filter" title="No object matches the filter" />
     <EmptyState v-else-if="!matching.length && !failures.length" title="No workloads here yet">
       Create one to see how a Deployment, its ReplicaSet and its pods are linked.

@@ -34,7 +34,7 @@ function heightOf({ reference, objects }: GraphNode): number {
   return 30 + 22 * Math.min(objects.length, podRowsMax + 1)
 }
 
-export function shapeOf({ nodes, edges }: Graph): Shape {
+export function shapeOf({ nodes, edges, leftToRight }: Graph): Shape {
   const used = new Set(edges.filter(({ type }) => type === 'uses').map(({ to }) => to))
   const kept = nodes.slice(0, cardsMax)
   const order = new Map(kept.map(({ id }, index) => [id, index]))
@@ -43,7 +43,9 @@ export function shapeOf({ nodes, edges }: Graph): Shape {
     links: edges
       .filter(({ from, to }) => order.has(from) && order.has(to))
       // Owners are placed to the right of their dependents, which puts pods in the middle.
-      .map(({ from, to, type }) => (type === 'owns' ? ([to, from] as const) : ([from, to] as const)))
+      .map(({ from, to, type }) =>
+        !leftToRight && (type === 'owns' || type === 'scales') ? ([to, from] as const) : ([from, to] as const),
+      )
       .sort((a, b) => order.get(a[1])! - order.get(b[1])!),
   }
 }

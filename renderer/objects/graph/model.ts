@@ -16,7 +16,8 @@ export interface GraphNode {
 export interface GraphEdge {
   readonly from: string
   readonly to: string
-  readonly type: 'traffic' | 'owns' | 'uses'
+  /** `uses` leads to the rows below the application; `refers` is the same link to a card beside it. */
+  readonly type: 'traffic' | 'owns' | 'scales' | 'selects' | 'uses' | 'refers'
   /** Why the link does not work. */
   readonly broken?: string | undefined
   /** The Service selects these pods, but none of them is ready. */
@@ -26,6 +27,8 @@ export interface GraphEdge {
 export interface Graph {
   readonly nodes: readonly GraphNode[]
   readonly edges: readonly GraphEdge[]
+  /** Every link points right, an owner's too. */
+  readonly leftToRight?: boolean
 }
 
 const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const

@@ -2,10 +2,11 @@ import type { ApiObject } from '../../shared/api/object.ts'
 import type { RouteSpec } from '../diagnosis/references.ts'
 import { isReplicated, replicasOf, revisionOf } from '../diagnosis/rules/workload.ts'
 import { isKind } from '../diagnosis/snapshot.ts'
+import { valueAt } from '../parts/section.ts'
 import { counted } from '../../shared/format/number.ts'
 
-/** The line under a card's name. */
-export function summaryOf(object: ApiObject): string {
+/** The line under a card's name, for kinds that have a shorter one than their status. */
+export function summaryOf(object: ApiObject): string | undefined {
   if (isReplicated(object)) {
     const { ready, desired } = replicasOf(object)
     return `${ready}/${desired} ready${revisionOf(object) ? ` · rev ${revisionOf(object)}` : ''}`
@@ -23,6 +24,12 @@ export function summaryOf(object: ApiObject): string {
   if (isKind(object, 'PersistentVolume')) return `${object.status?.phase} · ${object.spec?.capacity?.['storage']}`
   if (isKind(object, 'Job')) return `${object.status?.succeeded ?? 0}/${object.spec?.completions ?? 1} complete`
   if (isKind(object, 'CronJob')) return object.spec?.schedule ?? ''
+  const field = (path: string): string => String(valueAt(object, path) ?? 0)
+  if (object.kind === 'HorizontalPodAutoscaler')
+    return `${field('spec.minReplicas')} to ${field('spec.maxReplicas')} pods`
+  if (object.kind === 'PodDisruptionBudget') return `${field('status.disruptionsAllowed')} evictable`
+  if (object.kind === 'NetworkPolicy' && valueAt(object, 'spec.policyTypes')) return field('spec.policyTypes')
+  if (object.kind !== 'ConfigMap' && object.kind !== 'Secret') return undefined
   const { data, binaryData } = object as { data?: object; binaryData?: object }
   return counted(Object.keys({ ...data, ...binaryData }).length, 'key')
 }

@@ -16,10 +16,11 @@ import { isPast } from '../../shared/bridge/past.ts'
 import { fieldHelpKey } from '../parts/context.ts'
 import { fieldHelpFor } from './field-help.ts'
 import QuestionPane from './questions/QuestionPane.vue'
+import ActionRow from './ActionRow.vue'
 import EventList from './EventList.vue'
 import { hasLogs } from './logs/log-sources.ts'
 import LogView from './logs/LogView.vue'
-import ObjectOverview from './ObjectOverview.vue'
+import ObjectOverview from './overview/ObjectOverview.vue'
 import TabRow from '../../shared/design/TabRow.vue'
 
 /** The inspector for one object. When the object is deleted, it shows the last state with a notice. */
@@ -110,6 +111,7 @@ watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview')
     <div class="body">
       <QuestionPane v-if="tab === 'Overview'" ref="questions" :object="object" :gone="gone">
         <ObjectOverview :object="object" :resource="resource" :gone="gone" />
+        <template #footer><ActionRow v-if="!gone && !isPast" :object="object" :resource="resource" /></template>
       </QuestionPane>
       <YamlView v-else-if="tab === 'YAML'" :object="object" :resource="resource" :gone="gone" />
       <EventList v-else-if="tab === 'Events'" :reference="reference" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, useTemplateRef } from 'vue'
+import { computed, ref, useTemplateRef } from 'vue'
 import type { Resource } from '../../shared/api/discovery.ts'
 import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -10,6 +10,7 @@ import { yamlOf } from '../editor/manifest.ts'
 import YamlEditor from '../editor/YamlEditor.vue'
 import { isPast } from '../../shared/bridge/past.ts'
 import { wordFor } from './actions.ts'
+import FieldManagers from './questions/managers/FieldManagers.vue'
 
 const props = defineProps<{ object: ApiObject; resource: Resource; gone: boolean }>()
 const editor = useTemplateRef('editor')
@@ -19,6 +20,7 @@ const isRedacted = computed(() => lab.remote && props.resource.group === '' && p
 const source = objectSource(lab.state?.name ?? '', referenceTo(props.object))
 const command = buildCommand('kubectl edit', [wordFor(props.resource), name], { '-n': namespace })
 
+const showsManagers = ref(false)
 const live = computed(() => (isRedacted.value ? '# Values and annotations are hidden.\n' : '') + yamlOf(props.object))
 const notice = computed(() => {
   const draft = drafts.get(draftKey(source))
@@ -29,7 +31,9 @@ const notice = computed(() => {
 </script>
 
 <template>
-  <YamlEditor v-if="isPast || isRedacted || !lab.can('write')" :model-value="live" read-only />
+  <label class="toggle second"><input v-model="showsManagers" type="checkbox" />Show who set each field</label>
+  <div v-if="showsManagers" class="managers"><FieldManagers :object="object" /></div>
+  <YamlEditor v-else-if="isPast || isRedacted || !lab.can('write')" :model-value="live" read-only />
   <DraftEditor
     v-else
     ref="editor"
@@ -40,3 +44,21 @@ const notice = computed(() => {
     @save="editor?.review()"
   />
 </template>
+
+<style scoped>
+.toggle {
+  display: flex;
+  align-items: center;
+  gap: 4px;
+  padding: 1px var(--space-3);
+  border-bottom: 1px solid var(--hairline);
+  font-size: var(--size-1);
+  accent-color: var(--accent);
+}
+.managers {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-3);
+  padding: var(--space-2) var(--space-4);
+}
+</style>

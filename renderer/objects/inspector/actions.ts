@@ -9,7 +9,7 @@ export interface Action {
   readonly command: string
   /** Set for actions that open a new terminal in a container. */
   readonly terminal?: { readonly namespace: string; readonly pod: string; readonly container?: string }
-  readonly run?: 'delete' | 'cordon' | 'uncordon'
+  readonly run?: 'delete' | 'cordon' | 'uncordon' | 'login'
   readonly danger?: boolean
   /** The action is read-only. */
   readonly reads?: boolean
@@ -58,7 +58,7 @@ export function actionsFor(object: ApiObject, resource: Resource): Action[] {
   if (resource.subresources.includes('exec')) {
     const container = containersOf(object)[0]
     actions.push({
-      title: 'Open a shell in it',
+      title: 'Shell',
       command: buildCommand('kubectl exec -it', [name], where, { trailing: ['sh'] }),
       terminal: { namespace: object.metadata.namespace ?? '', pod: name, ...(container && { container }) },
     })

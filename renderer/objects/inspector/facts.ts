@@ -26,18 +26,17 @@ export function containerStatesOf(object: ApiObject): ContainerFact[] {
   const spec = object.spec as
     | {
         initContainers?: readonly { name: string; image?: string }[]
+        ephemeralContainers?: readonly { name: string; image?: string }[]
         containers?: readonly { name: string; image?: string }[]
       }
     | undefined
-  const status = object.status as
-    { initContainerStatuses?: readonly ContainerStatus[]; containerStatuses?: readonly ContainerStatus[] } | undefined
+  const status = object.status as Readonly<Record<string, readonly ContainerStatus[]>> | undefined
   const statuses = new Map(
-    [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].map((entry) => [
-      entry.name,
-      entry,
-    ]),
+    ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses']
+      .flatMap((field) => status?.[field] ?? [])
+      .map((entry) => [entry.name, entry]),
   )
-  const declared = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
+  const declared = [...(spec?.initContainers ?? []), ...(spec?.containers ?? []), ...(spec?.ephemeralContainers ?? [])]
   if (!Array.isArray(spec?.containers)) return []
   return declared.map((container) => {
     const known = statuses.get(container.name)

@@ -3,6 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import { countText } from '../../shared/format/number.ts'
 import FieldHelp from './FieldHelp.vue'
 import FieldLabel from './FieldLabel.vue'
+import MeterBar from './MeterBar.vue'
 import type { Bar, Fact, Label, Section } from './section.ts'
 import { isPresent } from './value.ts'
 import ValueView from './ValueView.vue'
@@ -24,7 +25,6 @@ const grid = computed(() => {
   return { columns: props.section.columns.filter(isUsed), rows: rows.map((row) => row.filter(isUsed)) }
 })
 const tabStop = computed(() => (grid.value?.columns ?? entries.value).find(({ field }) => field))
-const shareOf = ({ used, total }: Bar): number => (total > 0 ? Math.min(1, used / total) : Number(used > 0))
 
 /** A section's labels are one tab stop, and the arrow keys move among them. */
 function moveFocus(event: KeyboardEvent): void {
@@ -40,14 +40,15 @@ function moveFocus(event: KeyboardEvent): void {
 <template>
   <section class="part" role="group" :aria-label="section.title || 'Summary'" @keydown.exact="moveFocus">
     <h2 v-if="section.title">
-      {{ section.title }}<span v-if="grid && section.count > 3" class="third">{{ countText(section.count) }}</span>
+      {{ section.title
+      }}<span v-if="grid && !section.uncounted && section.count > 3" class="third">{{ countText(section.count) }}</span>
     </h2>
     <p v-if="section.note" class="second note">{{ section.note }}</p>
     <p v-if="section.count === 0" class="second">{{ section.empty }}</p>
     <template v-else-if="grid">
       <FieldHelp v-if="open?.field" :key="open.field" :field="open.field" />
       <table>
-        <thead>
+        <thead :class="{ 'visually-hidden': section.headless }">
           <tr>
             <th v-for="column in grid.columns" :key="column.label" scope="col">
               <FieldLabel v-model="open" :of="column" :tab-stop="column === tabStop" />
@@ -71,12 +72,7 @@ function moveFocus(event: KeyboardEvent): void {
       <template v-for="entry in entries" :key="entry.label">
         <dt><FieldLabel v-model="open" :of="entry" :tab-stop="entry === tabStop" /></dt>
         <dd v-if="'value' in entry"><ValueView :value="entry.value" /></dd>
-        <dd v-else class="meter">
-          <span class="track" :class="{ progress: entry.progress, full: shareOf(entry) >= 0.9 }" aria-hidden="true">
-            <span :style="{ width: `${shareOf(entry) * 100}%` }" />
-          </span>
-          {{ entry.text }}
-        </dd>
+        <dd v-else><MeterBar :bar="entry" /></dd>
         <dd v-if="entry.field && open?.label === entry.label" class="across"><FieldHelp :field="entry.field" /></dd>
       </template>
     </dl>
@@ -121,6 +117,7 @@ th {
   color: var(--text-third);
 }
 .stacked > *,
+dd:has(> .block),
 .across {
   grid-column: 1 / -1;
 }
@@ -151,30 +148,11 @@ tr > :last-child {
 tr + tr {
   border-top: 1px solid var(--hairline);
 }
+td:has(> .kind) {
+  width: 36%;
+}
 .short {
   white-space: nowrap;
-}
-.meter {
-  display: grid;
-  grid-template-columns: 36% 1fr;
-  align-items: baseline;
-  gap: var(--space-2);
-}
-.track,
-.track span {
-  display: block;
-  height: 7px;
-  border-radius: 4px;
-  background: var(--hairline);
-}
-.track span {
-  background: var(--state-pending);
-}
-.full span {
-  background: var(--warning);
-}
-.progress span {
-  background: var(--state-running);
 }
 .more {
   margin-top: 3px;

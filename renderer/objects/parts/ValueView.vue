@@ -7,6 +7,7 @@ import { countText } from '../../shared/format/number.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { absenceKey } from './context.ts'
 import LongText from './LongText.vue'
+import MeterBar from './MeterBar.vue'
 import SecretValue from './SecretValue.vue'
 import TimeText from './TimeText.vue'
 import type { Value } from './value.ts'
@@ -37,6 +38,11 @@ const health = computed(() => (rich.value?.type === 'object' ? cluster.health(ri
     <StateMark v-if="rich.mark" :mark="rich.mark" :size="10" /><span><LongText :text="rich.text" /></span>
   </span>
   <TimeText v-else-if="rich.type === 'time'" :timestamp="rich.timestamp" :brief="rich.brief" />
+  <MeterBar v-else-if="rich.type === 'meter'" :bar="rich" />
+  <div v-else-if="rich.type === 'identifier'" class="fact clip selectable" :title="rich.text">{{ rich.text }}</div>
+  <span v-else-if="rich.type === 'kind'" class="kind third"
+    ><template v-for="(word, index) in rich.text.split(/(?=[A-Z][a-z])/)" :key="index">{{ word }}<wbr /></template
+  ></span>
   <SecretValue v-else-if="rich.type === 'secret'" class="block" :text="rich.text" />
   <div v-else-if="rich.type === 'code'" class="block fact"><LongText :text="rich.text" /></div>
   <div v-else-if="'items' in rich" :class="rich.type">

@@ -20,13 +20,17 @@ export interface Bar extends Label {
 }
 
 interface Options {
-  /** The schema path of the section's source. The paths of its facts and columns are relative to it. */
+  /** The schema path of the section's source. Its paths are relative to this, unless they start with `/`. */
   readonly field?: string
   /** Shown when the section has no entries. Without it, an empty section is left out. */
   readonly empty?: string
   readonly note?: string | undefined
   /** Puts each value below its label, for long keys and values. */
   readonly stacked?: boolean
+  /** The table's headings are for screen readers only. */
+  readonly headless?: boolean
+  /** The rows are groups, so their number is not shown. */
+  readonly uncounted?: boolean
 }
 
 export type Section = Options & { readonly title: string; readonly count: number } & (
@@ -39,8 +43,10 @@ export function valueAt(source: unknown, path: string): unknown {
   return path.split('.').reduce((at, key) => (isObject(at) ? at[key] : undefined), source)
 }
 
-const within = ({ field }: Options, path: string): string | undefined =>
-  path ? [field, path].filter(Boolean).join('.') : undefined
+function within({ field }: Options, path: string): string | undefined {
+  if (path.startsWith('/')) return path.slice(1)
+  return path ? [field, path].filter(Boolean).join('.') : undefined
+}
 
 export function factList(title: string, all: readonly Fact[], options: Options = {}): Section {
   return { type: 'facts', title, facts: all, count: all.filter(({ value }) => isPresent(value)).length, ...options }

@@ -10,7 +10,14 @@ export type RichValue =
   | { readonly type: 'words'; readonly text: string; readonly mark?: HealthMark | undefined }
   | { readonly type: 'chips'; readonly items: readonly string[] }
   | { readonly type: 'time'; readonly timestamp: string; readonly brief?: boolean }
-  | { readonly type: 'code' | 'secret'; readonly text: string }
+  | { readonly type: 'code' | 'secret' | 'identifier' | 'kind'; readonly text: string }
+  | {
+      readonly type: 'meter'
+      readonly used: number
+      readonly total: number
+      readonly text: string
+      readonly progress?: boolean
+    }
   | { readonly type: 'inline' | 'lines'; readonly items: readonly Value[] }
 
 /** What a fact or a table cell shows. Plain values are cluster data, in monospace. */
@@ -45,6 +52,18 @@ export const time = (timestamp: string | null | undefined): Value =>
 export const age = (timestamp: string | null | undefined): Value =>
   timestamp ? { type: 'time', timestamp, brief: true } : undefined
 export const code = (text: string): Value => ({ type: 'code', text })
+
+export const kindWord = (text: string): Value => ({ type: 'kind', text })
+export const progress = (used: number, total: number, text: string): Value => ({
+  type: 'meter',
+  used,
+  total,
+  text,
+  progress: true,
+})
+
+/** A long hash, kept to one line. */
+export const identifier = (text: string | undefined): Value => (text ? { type: 'identifier', text } : undefined)
 
 /** Stays out of the page until the user asks for it. */
 export const secret = (text: string): Value => ({ type: 'secret', text })

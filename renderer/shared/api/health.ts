@@ -23,7 +23,7 @@ export const readinessTypes = ['Available', 'Ready', 'Accepted', 'Programmed']
 
 export function conditionsOf(object: ApiObject): readonly Condition[] {
   const conditions = (object.status as { conditions?: unknown } | undefined)?.conditions
-  return Array.isArray(conditions) ? (conditions as Condition[]) : []
+  return Array.isArray(conditions) ? (conditions as Condition[]).filter((each) => typeof each?.type === 'string') : []
 }
 
 /**

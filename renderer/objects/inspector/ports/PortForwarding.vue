@@ -25,7 +25,7 @@ function start(next: number): void {
 
 <template>
   <section v-if="ports" aria-label="Port forwarding">
-    <h2 class="label">Port forwarding</h2>
+    <h2>Port forwarding</h2>
     <form @submit.prevent="start(port)">
       <button v-for="each in ports" :key="each" class="button" type="button" @click="start(each)">
         Forward {{ each }}
@@ -45,7 +45,7 @@ function start(next: number): void {
 
 <style scoped>
 h2 {
-  font-weight: 500;
+  font-size: var(--size-2);
 }
 form {
   display: flex;

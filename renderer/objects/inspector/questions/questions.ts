@@ -1,8 +1,49 @@
+import { defineAsyncComponent } from 'vue'
 import type { ApiObject } from '../../../shared/api/object.ts'
 import { answers, type Answer } from '../../answers/answers.ts'
+import { hasCertificates } from './certificate/sources.ts'
+import { hasRevisions, isRollingOut } from './rollout/revisions.ts'
+
+const isDeleting = ({ metadata }: ApiObject): boolean => Boolean(metadata.deletionTimestamp)
+
+const all: readonly Answer[] = [
+  {
+    id: 'finalizers',
+    question: 'Why is it still there?',
+    appliesTo: isDeleting,
+    pressing: isDeleting,
+    component: defineAsyncComponent(() => import('./deletion/StillThere.vue')),
+  },
+  {
+    id: 'rollout',
+    question: 'What changed in this rollout?',
+    appliesTo: hasRevisions,
+    pressing: isRollingOut,
+    component: defineAsyncComponent(() => import('./rollout/RolloutChanges.vue')),
+  },
+  {
+    id: 'certificate',
+    question: 'When does this certificate expire?',
+    appliesTo: hasCertificates,
+    component: defineAsyncComponent(() => import('./certificate/CertificateExpiry.vue')),
+  },
+  ...answers,
+  {
+    id: 'managers',
+    question: 'Who set this field?',
+    appliesTo: () => true,
+    component: defineAsyncComponent(() => import('./managers/FieldManagers.vue')),
+  },
+  {
+    id: 'deletion',
+    question: 'What would deleting it remove?',
+    appliesTo: (object) => !isDeleting(object),
+    component: defineAsyncComponent(() => import('./deletion/DeletionPreview.vue')),
+  },
+]
 
 /** The questions about an object, pressing ones first. */
 export function questionsFor(object: ApiObject): Answer[] {
   const rank = ({ pressing }: Answer): number => (pressing?.(object) ? 0 : 1)
-  return answers.filter(({ appliesTo }) => appliesTo(object)).sort((a, b) => rank(a) - rank(b))
+  return all.filter(({ appliesTo }) => appliesTo(object)).sort((a, b) => rank(a) - rank(b))
 }

@@ -1,0 +1,131 @@
+<script setup lang="ts">
+import { Workflow } from '@lucide/vue'
+import { computed, provide, ref } from 'vue'
+import TestRoute from '../../../dashboards/network/TestRoute.vue'
+import SendTraffic from '../../../experiments/traffic/SendTraffic.vue'
+import { resourcePath, type Resource } from '../../../shared/api/discovery.ts'
+import { withFieldSelector } from '../../../shared/api/field-selector.ts'
+import { kindsLoading } from '../../../shared/api/kinds.ts'
+import { referenceTo, sameReference, type ApiObject } from '../../../shared/api/object.ts'
+import { useTable } from '../../../shared/api/table.ts'
+import { isPast } from '../../../shared/bridge/past.ts'
+import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibility.ts'
+import { useLab } from '../../../shared/stores/lab.ts'
+import { useNavigation } from '../../../shared/stores/navigation.ts'
+import ObjectDiagnosis from '../../diagnosis/ObjectDiagnosis.vue'
+import { absenceKey } from '../../parts/context.ts'
+import { typeOf } from '../../parts/object-reader.ts'
+import PartialNotice from '../../parts/PartialNotice.vue'
+import SectionList from '../../parts/SectionList.vue'
+import { useLists } from '../../parts/use-lists.ts'
+import { findRelations } from '../../relations/relations.ts'
+import PodPlaceholders from '../PodPlaceholders.vue'
+import PodSettingWarnings from '../PodSettingWarnings.vue'
+import PortForwarding from '../ports/PortForwarding.vue'
+import MachineFaults from './MachineFaults.vue'
+import { kindSections, overviews } from './overviews.ts'
+import { conditionSection } from './sections/conditions.ts'
+import { columnSection } from './sections/generic.ts'
+import { metadataSections } from './sections/metadata.ts'
+import { relationSections } from './sections/related.ts'
+import { useUsage } from './use-usage.ts'
+
+const props = defineProps<{ object: ApiObject; resource: Resource; gone: boolean }>()
+const lab = useLab()
+const navigation = useNavigation()
+const visibility = useDiagnosisVisibility()
+const { reader, loading, gaps } = useLists()
+const usage = useUsage(props.object)
+const reference = referenceTo(props.object)
+const type = typeOf(props.object)
+const declared = overviews.get(type)
+const printed = useTable(() =>
+  declared
+    ? undefined
+    : withFieldSelector(resourcePath(props.resource, reference.namespace), { 'metadata.name': reference.name }),
+)
+
+const own = computed(() => [
+  ...(declared ? [] : [columnSection(printed.columns.value, printed.rows.value[0])]),
+  ...kindSections(props.object, {
+    reader,
+    verdicts: visibility.visible,
+    redacted: Boolean(lab.remote),
+    usage: usage.value,
+  }),
+])
+const machine = computed(() => type === 'Node' && lab.machines.find(({ name }) => name === reference.name))
+const leadingCount = declared?.leadingCount ?? 1
+
+// Finding the links can mean searching thousands of objects, so the object's own facts are painted first.
+const painted = ref(false)
+requestAnimationFrame(() => setTimeout(() => (painted.value = true)))
+const relations = computed(() =>
+  painted.value && !kindsLoading.value ? findRelations(props.object, reader) : undefined,
+)
+const links = computed(() => relations.value && relationSections(relations.value, visibility.visible))
+const hasLinks = computed(() =>
+  Object.values(links.value ?? {})
+    .flat()
+    .some(({ count }) => count > 0),
+)
+const conditions = computed(() => [conditionSection(props.object)])
+const metadata = computed(() => metadataSections(props.object, props.resource))
+
+provide(absenceKey, (target) => {
+  if (!visibility.visible || !relations.value) return undefined
+  const found = [...relations.value.uses, ...relations.value.ownedBy].find((each) =>
+    sameReference(each.reference, target),
+  )
+  return found?.object === null ? (found.optional ? 'optional' : 'required') : undefined
+})
+</script>
+
+<template>
+  <div class="overview" :aria-busy="!relations || loading">
+    <div class="column">
+      <ObjectDiagnosis v-if="!gone" :object="object" />
+      <PodPlaceholders v-if="type === 'Pod'" :pod="object" />
+      <PodSettingWarnings v-if="lab.can('simulation') && type === 'Pod'" :pod="object" />
+      <SectionList :sections="own.slice(0, leadingCount)" />
+      <div v-if="!gone" class="buttons"><SendTraffic :reference="reference" /><TestRoute :reference="reference" /></div>
+      <MachineFaults v-if="machine && !gone && !isPast" :machine="machine" />
+      <PartialNotice :gaps="gaps" />
+      <SectionList :sections="links?.leading ?? []" />
+      <SectionList :sections="own.slice(leadingCount)" />
+    </div>
+    <div class="column">
+      <SectionList :sections="conditions" />
+      <SectionList :sections="links?.others ?? []" />
+      <div v-if="hasLinks && !gone" class="buttons">
+        <button class="button" @click="navigation.go('graph', reference.namespace || '*', reference.name, type)">
+          <Workflow :size="12" aria-hidden="true" />Draw these links
+        </button>
+      </div>
+      <PortForwarding v-if="lab.can('simulation') && !gone && !isPast" :object="object" />
+      <SectionList :sections="metadata" />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.overview,
+.column {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  align-content: start;
+  gap: 14px 32px;
+}
+.buttons {
+  display: flex;
+  gap: 6px;
+}
+.buttons:empty {
+  display: none;
+}
+@container inspector (width >= 960px) {
+  .overview {
+    grid-template-columns: minmax(0, 6fr) minmax(0, 5fr);
+  }
+}
+</style>

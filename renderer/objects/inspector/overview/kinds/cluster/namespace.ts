@@ -1,0 +1,28 @@
+import type { ResourceQuota } from '../../../../../../main/api/generated/types.ts'
+import type { ApiObject } from '../../../../../shared/api/object.ts'
+import type { TypeName } from '../../../../parts/object-reader.ts'
+import { facts } from '../../../../parts/section.ts'
+import { chips, inline, linkTo, type Value } from '../../../../parts/value.ts'
+import { defineOverview } from '../../overview.ts'
+import { quotaSection } from '../../sections/amounts.ts'
+import { podSection } from '../../sections/related.ts'
+
+const securityPrefix = 'pod-security.kubernetes.io/'
+
+export const overview = defineOverview('Namespace', (namespace, { reader }) => {
+  const { name, labels = {} } = namespace.metadata
+  const all = (type: TypeName): readonly ApiObject[] => reader.list(type, name) ?? []
+  const links = (type: TypeName): Value => inline(...all(type).map(linkTo))
+  const security = Object.entries(labels).filter(([key]) => key.startsWith(securityPrefix))
+  return [
+    facts('', namespace, {
+      Phase: 'status.phase',
+      'Pod security': ['', chips(security.map((label) => label.join('=').slice(securityPrefix.length)))],
+      Quotas: ['', links('ResourceQuota')],
+      'Limit ranges': ['', links('LimitRange')],
+      'Network policies': ['', links('NetworkPolicy.networking.k8s.io')],
+    }),
+    ...all('ResourceQuota').map((quota) => quotaSection(`Quota ${quota.metadata.name}`, quota as ResourceQuota)),
+    podSection('Pods', all('Pod')),
+  ]
+})

@@ -1,0 +1,98 @@
+import type { Pod, RoleBinding } from '../../../../../main/api/generated/types.ts'
+import { cellPrinter } from '../../../../shared/api/kinds.ts'
+import type { ApiObject } from '../../../../shared/api/object.ts'
+import { counted } from '../../../../shared/format/number.ts'
+import { typeFrom, typeName } from '../../../parts/object-reader.ts'
+import { table, type Section } from '../../../parts/section.ts'
+import { inline, kindWord, lines, statusLink, words, type Value } from '../../../parts/value.ts'
+import type { Related, Relations } from '../../../relations/relations.ts'
+import { queryText } from '../../../relations/selectors.ts'
+
+export function relatedSection(title: string, all: readonly Related[]): Section {
+  return table(
+    title,
+    all,
+    {
+      Kind: ['', ({ reference }) => kindWord(reference.kind)],
+      Name: [
+        '',
+        ({ reference, object, role }) =>
+          inline(
+            object ? statusLink(object) : { type: 'link', reference },
+            words(role?.replaceAll(' ', '') === reference.kind.toLowerCase() ? undefined : role),
+            typeName(reference).includes('Binding.rbac') && object ? bindingDetail(object as RoleBinding) : undefined,
+          ),
+      ],
+    },
+    { headless: true },
+  )
+}
+
+const bindingDetail = ({ roleRef, metadata }: RoleBinding): Value =>
+  words(`· grants ${roleRef.name} in ${metadata.namespace ?? 'all namespaces'}`)
+
+export function podSection(title: string, pods: readonly ApiObject[]): Section {
+  const print = cellPrinter('', 'Pod')
+  const detail = (pod: ApiObject & Pod): Value => {
+    const restarts = (pod.status?.containerStatuses ?? []).reduce((sum, each) => sum + each.restartCount, 0)
+    const parts = [
+      print?.('Status', pod, 0),
+      restarts > 0 && counted(restarts, 'restart'),
+      pod.status?.podIP,
+      pod.spec?.nodeName,
+    ]
+    return words(parts.filter(Boolean).join(' · '))
+  }
+  return table(
+    title,
+    pods as readonly (ApiObject & Pod)[],
+    {
+      Pod: ['', (pod) => lines([statusLink(pod), detail(pod)])],
+      Ready: ['', (pod) => print && `${String(print('Ready', pod, 0))} ready`],
+    },
+    { headless: true },
+  )
+}
+
+function unmatchedSection({ query, nearest }: NonNullable<Relations['unmatched']>): Section {
+  const { kind } = typeFrom(query.type)
+  const verdict = `No ${kind} matches ${queryText(query) || 'the selector'}.`
+  return table(
+    'Selects nothing',
+    nearest,
+    {
+      Nearest: ['', ({ object }) => statusLink(object)],
+      Has: ['', ({ differences }) => lines(differences.map(({ found }) => found ?? words('no such label')))],
+      Needs: ['', ({ differences }) => lines(differences.map(({ wanted }) => wanted))],
+    },
+    { note: verdict, empty: `There is no ${kind} to compare it with.` },
+  )
+}
+
+/** `leading` has what an object exists for, its pods, and goes near the top. */
+export function relationSections(relations: Relations, verdicts: boolean): Record<'leading' | 'others', Section[]> {
+  const pods = relations.selects.flatMap(({ object }) => (object?.kind === 'Pod' ? [object] : []))
+  const owned = new Set(relations.owns.map(({ object }) => object))
+  const merged = new Set(pods.every((pod) => owned.has(pod)) ? pods : [])
+  // A status mark on the others would single out the missing one.
+  const named = (all: readonly Related[]): readonly Related[] =>
+    verdicts ? all : all.map((each) => ({ ...each, object: undefined }))
+  return {
+    leading: [
+      relations.unmatched && verdicts
+        ? unmatchedSection(relations.unmatched)
+        : podSection(merged.size > 0 ? 'Selects and owns' : 'Selects', pods),
+    ],
+    others: [
+      relatedSection('Owned by', named(relations.ownedBy)),
+      relatedSection(
+        'Owns',
+        relations.owns.filter(({ object }) => !merged.has(object!)),
+      ),
+      relatedSection('Selects', pods.length > 0 ? [] : relations.selects),
+      relatedSection('Selected by', relations.selectedBy),
+      relatedSection('Uses', named(relations.uses)),
+      relatedSection('Used by', relations.usedBy),
+    ],
+  }
+}

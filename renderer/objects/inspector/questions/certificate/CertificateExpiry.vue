@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { CertificateSigningRequest } from '../../../../../main/api/generated/types.ts'
+import type { ApiObject } from '../../../../shared/api/object.ts'
+import { buildCommand } from '../../../../shared/commands/build-command.ts'
+import CommandHint from '../../../../shared/components/CommandHint.vue'
+import { countText } from '../../../../shared/format/number.ts'
+import { useDiagnosisVisibility } from '../../../../shared/stores/diagnosis-visibility.ts'
+import { useLab } from '../../../../shared/stores/lab.ts'
+import { useTime } from '../../../../shared/stores/time.ts'
+import HiddenNotice from '../../../diagnosis/HiddenNotice.vue'
+import { typeOf } from '../../../parts/object-reader.ts'
+import PartialNotice from '../../../parts/PartialNotice.vue'
+import SectionList from '../../../parts/SectionList.vue'
+import { requestSection } from '../../overview/sections/certificate-request.ts'
+import { conditionSection } from '../../overview/sections/conditions.ts'
+import { certificateSection, certificatesMax, findCertificates } from './certificates.ts'
+import { certificateSources, isSigningRequest } from './sources.ts'
+
+const props = defineProps<{ object: ApiObject }>()
+const lab = useLab()
+const clock = useTime()
+const visibility = useDiagnosisVisibility()
+const now = computed(() => Math.ceil(clock.now / 1_000) * 1_000)
+const isRedacted = computed(() => lab.remote && typeOf(props.object) === 'Secret')
+const certificates = computed(() => findCertificates(props.object))
+const sections = computed(() => certificates.value.found.map((each) => certificateSection(each, now.value)))
+const command = computed(() => {
+  const [source] = certificateSources(props.object)
+  if (!source) return undefined
+  const { kind, metadata } = props.object
+  const [word, path] = isSigningRequest(props.object)
+    ? ['csr', source.key]
+    : [kind.toLowerCase(), `data.${source.key.replaceAll('.', '\\.')}`]
+  const get = buildCommand('kubectl get', [word, metadata.name], { '-n': metadata.namespace })
+  // The API server allows only letters, digits, `-`, `_` and `.` in a key.
+  const output = /^[\w.-]+$/.test(source.key) && `-o jsonpath='{.${path}}'`
+  return output && `${get} ${output}${source.isBase64 ? ' | base64 -d' : ''} | openssl x509 -noout -text`
+})
+</script>
+
+<template>
+  <HiddenNotice v-if="!visibility.visible" />
+  <p v-else-if="isRedacted" class="second">
+    The window does not receive the values of a real cluster's Secrets. This command prints the certificate.
+  </p>
+  <template v-else-if="sections.length">
+    <PartialNotice
+      v-if="certificates.total > certificatesMax"
+      :gaps="[`only the first ${certificatesMax} of ${countText(certificates.total)} certificates are shown.`]"
+    />
+    <SectionList :sections="sections" />
+  </template>
+  <template v-else-if="isSigningRequest(object)">
+    <p>No certificate has been issued. The signer sets the dates, after the request is approved.</p>
+    <SectionList :sections="[requestSection(object as CertificateSigningRequest), conditionSection(object)]" />
+  </template>
+  <p v-else class="second">It holds no certificate.</p>
+  <CommandHint v-if="command" wrap :command="command" />
+</template>

@@ -1,0 +1,81 @@
+import { certificatesOf, isSelfIssued, type Certificate } from '../../../../../main/api/machinery/x509/certificate.ts'
+import { nameText } from '../../../../../main/api/machinery/x509/name.ts'
+import { base64Bytes } from '../../../../../main/api/machinery/x509/pem.ts'
+import type { ApiObject } from '../../../../shared/api/object.ts'
+import { counted } from '../../../../shared/format/number.ts'
+import { ageText, clockText, dateText } from '../../../../shared/format/time.ts'
+import { factList, type Section } from '../../../parts/section.ts'
+import { inline, words, type Value } from '../../../parts/value.ts'
+import { namesValue } from '../../overview/sections/certificate-request.ts'
+import { certificateSources, pemHeader } from './sources.ts'
+
+export interface FoundCertificate {
+  readonly title: string
+  /** Undefined if it is malformed. */
+  readonly certificate: Certificate | undefined
+}
+
+export const certificatesMax = 20
+const blockLengthMax = 65_536
+const dayMs = 86_400_000
+
+function parse(block: string): Certificate | undefined {
+  try {
+    const [certificate] = certificatesOf(pemHeader + block.slice(0, blockLengthMax))
+    return certificate && Number.isFinite(certificate.notBefore + certificate.notAfter) ? certificate : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** Parses block by block, so that a malformed one in a chain is reported and not skipped. */
+export function findCertificates(object: ApiObject): { found: FoundCertificate[]; total: number } {
+  const all = certificateSources(object).flatMap(({ key, text, isBase64 }) => {
+    const blocks = (isBase64 ? new TextDecoder().decode(base64Bytes(text)) : text).split(pemHeader).slice(1)
+    if (blocks.length <= 1) return [{ title: key, block: blocks[0] ?? '' }]
+    return blocks.map((block, index) => ({ title: `${key}, ${index + 1} of ${blocks.length}`, block }))
+  })
+  return {
+    found: all.slice(0, certificatesMax).map(({ title, block }) => ({ title, certificate: parse(block) })),
+    total: all.length,
+  }
+}
+
+const spanText = (ms: number): string => (ms >= 2 * dayMs ? counted(Math.floor(ms / dayMs), 'day') : ageText(ms))
+
+export function validityOf({ notBefore, notAfter }: Certificate, now: number): Value {
+  if (now > notAfter) return words(`Expired ${spanText(now - notAfter)} ago`, 'failed')
+  if (now < notBefore) return words(`Not valid for another ${spanText(notBefore - now)}`, 'failed')
+  return words(`Expires in ${spanText(notAfter - now)}`, 'running')
+}
+
+export function certificateSection({ title, certificate }: FoundCertificate, now: number): Section {
+  if (!certificate) return factList(title, [], { empty: 'This is not a readable X.509 certificate in PEM format.' })
+  const { notBefore, notAfter, subject, issuer, publicKey, serial } = certificate
+  const instant = (ms: number): string => `${dateText(ms)} ${clockText(ms)} UTC`
+  const total = notAfter - notBefore
+  const used = Math.max(0, Math.min(total, now - notBefore))
+  return factList(title, [
+    { label: 'Validity', value: validityOf(certificate, now) },
+    {
+      label: 'Lifetime',
+      value:
+        total > 0
+          ? { type: 'meter', used, total, text: `${Math.floor((used / total) * 100)}% of ${spanText(total)} used` }
+          : undefined,
+    },
+    { label: 'Not before', value: instant(notBefore) },
+    { label: 'Not after', value: instant(notAfter) },
+    { label: 'Subject', value: nameText(subject) },
+    { label: 'Alternative names', value: namesValue(certificate.alternativeNames) },
+    { label: 'Issuer', value: inline(nameText(issuer), isSelfIssued(certificate) ? words('self-issued') : undefined) },
+    { label: 'CA', value: certificate.isAuthority ?? false },
+    {
+      label: 'Key',
+      value:
+        publicKey &&
+        (publicKey.type === 'rsa' ? `RSA ${publicKey.modulus.toString(2).length}` : `ECDSA ${publicKey.curve.name}`),
+    },
+    { label: 'Serial number', value: Array.from(serial, (byte) => byte.toString(16).padStart(2, '0')).join('') },
+  ])
+}

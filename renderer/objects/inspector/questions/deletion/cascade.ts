@@ -1,0 +1,139 @@
+import type {
+  CustomResourceDefinition,
+  PersistentVolumeClaim,
+  Pod,
+  Secret,
+} from '../../../../../main/api/generated/types.ts'
+import { groupOf, identityOf, referenceTo, type ApiObject } from '../../../../shared/api/object.ts'
+import { counted } from '../../../../shared/format/number.ts'
+import { dependenciesOf } from '../../../diagnosis/references.ts'
+import { groupBy } from '../../../diagnosis/snapshot.ts'
+import { typeFrom, typeOf, type ObjectReader, type TypeName } from '../../../parts/object-reader.ts'
+import { valueAt } from '../../../parts/section.ts'
+import { findOwner, isBuiltInType, ownersOf, podsOnNode } from '../../../relations/ownership.ts'
+import { usedObjectsOf } from '../../../relations/relations.ts'
+
+export interface Consequence {
+  readonly object: ApiObject
+  readonly reason: string
+}
+
+export interface Cascade {
+  readonly removed: readonly Consequence[]
+  /** Objects that one might expect to go too. */
+  readonly kept: readonly Consequence[]
+}
+
+/** A real cluster can have hundreds of custom kinds, and each takes a watch. */
+const customTypesMax = 40
+
+/** The kinds that may hold an object's dependents, and how many were left out. */
+export function searchedTypes(object: ApiObject, reader: ObjectReader): { types: TypeName[]; skipped: number } {
+  // A namespaced object cannot own a cluster-scoped one.
+  const all = reader
+    .types()
+    .filter(
+      (type) =>
+        !['Event', 'Event.events.k8s.io'].includes(type) && (!object.metadata.namespace || reader.isNamespaced(type)),
+    )
+  const isSibling = (type: TypeName): number => Number(typeFrom(type).group === groupOf(object.apiVersion))
+  const custom = all.filter((type) => !isBuiltInType(type)).sort((a, b) => isSibling(b) - isSibling(a))
+  return {
+    types: [...all.filter(isBuiltInType), ...custom.slice(0, customTypesMax)],
+    skipped: Math.max(0, custom.length - customTypesMax),
+  }
+}
+
+export const because = (reason: string, objects: readonly (ApiObject | null | undefined)[] = []): Consequence[] =>
+  objects.flatMap((object) => (object ? [{ object, reason }] : []))
+
+/** What controllers other than the garbage collector do when an object goes. */
+const effects: Readonly<
+  Record<TypeName, (object: ApiObject, reader: ObjectReader, types: readonly TypeName[]) => Partial<Cascade>>
+> = {
+  Namespace: ({ metadata }, reader, types) => ({
+    removed: because(
+      'in the namespace',
+      types.filter((type) => reader.isNamespaced(type)).flatMap((type) => reader.list(type, metadata.name) ?? []),
+    ),
+  }),
+  'CustomResourceDefinition.apiextensions.k8s.io': (definition, reader) => {
+    const { group, names } = (definition as CustomResourceDefinition).spec
+    return { removed: because('of this definition', reader.list(`${names.kind}.${group}`)) }
+  },
+  Node: (node, reader) => ({ removed: because('bound to the node', podsOnNode(node, reader)) }),
+  Service: (service, reader) => ({
+    removed: because('named after the Service', [reader.get({ ...referenceTo(service), kind: 'Endpoints' })]),
+  }),
+  ServiceAccount: ({ metadata }, reader) => ({
+    removed: because(
+      'a token of the account',
+      reader
+        .list('Secret', metadata.namespace)
+        ?.filter(
+          (each) =>
+            (each as Secret).type === 'kubernetes.io/service-account-token' &&
+            each.metadata.annotations?.['kubernetes.io/service-account.name'] === metadata.name,
+        ),
+    ),
+  }),
+  PersistentVolumeClaim: (claim, reader) => {
+    const name = (claim as PersistentVolumeClaim).spec?.volumeName
+    const volume = name ? reader.get({ group: '', kind: 'PersistentVolume', namespace: '', name }) : undefined
+    if (valueAt(volume, 'spec.claimRef.uid') !== claim.metadata.uid) return {}
+    const policy = String(valueAt(volume, 'spec.persistentVolumeReclaimPolicy'))
+    return policy === 'Delete'
+      ? { removed: because('with its data: reclaim policy Delete', [volume]) }
+      : { kept: because(`reclaim policy ${policy}`, [volume]) }
+  },
+  'VolumeSnapshot.snapshot.storage.k8s.io': (snapshot, reader) => {
+    const content = usedObjectsOf(snapshot, reader).find(({ role }) => role === 'content')?.object
+    const policy = String(valueAt(content, 'spec.deletionPolicy'))
+    return { [policy === 'Delete' ? 'removed' : 'kept']: because(`deletion policy ${policy}`, [content]) }
+  },
+  Pod: (pod, reader) => ({
+    kept: because(
+      'a claim outlives its pods',
+      dependenciesOf(pod as ApiObject & Pod)
+        .filter(({ kind }) => kind === 'PersistentVolumeClaim')
+        .map(({ kind, name }) => reader.get({ ...referenceTo(pod), kind, name })),
+    ),
+  }),
+}
+
+/** What a background deletion, kubectl's default, removes with an object. */
+export function cascadeOf(root: ApiObject, reader: ObjectReader): Cascade {
+  const { types } = searchedTypes(root, reader)
+  const scope = typeOf(root) === 'Namespace' ? root.metadata.name : root.metadata.namespace
+  const byOwner = groupBy(
+    types.flatMap((type) => reader.list(type, scope) ?? []),
+    ({ metadata }) => (metadata.ownerReferences ?? []).map(({ uid }) => uid),
+  )
+  const removed = new Map<string, Consequence>([[identityOf(root), { object: root, reason: '' }]])
+  const kept = new Map<string, Consequence>()
+  const add = (to: Map<string, Consequence>, entries: readonly Consequence[] = []): void => {
+    for (const entry of entries) if (!to.has(identityOf(entry.object))) to.set(identityOf(entry.object), entry)
+  }
+  // Also visits the entries that are added on the way.
+  for (const [uid, { object }] of removed) {
+    const effect = effects[typeOf(object)]?.(object, reader, types)
+    add(removed, effect?.removed)
+    add(kept, effect?.kept)
+    for (const dependent of byOwner.get(uid) ?? []) {
+      const other = ownersOf(dependent, reader).find(
+        (owner) => !removed.has(owner.uid) && findOwner(owner, reader) !== null,
+      )
+      if (other) add(kept, because(`also owned by ${other.reference.kind} ${other.reference.name}`, [dependent]))
+      else add(removed, because(`owned by ${object.kind} ${object.metadata.name}`, [dependent]))
+    }
+  }
+  return {
+    removed: [...removed.values()].slice(1),
+    kept: [...kept.values()].filter(({ object }) => !removed.has(identityOf(object))),
+  }
+}
+
+export function skippedGaps(object: ApiObject, reader: ObjectReader): string[] {
+  const { skipped } = searchedTypes(object, reader)
+  return skipped > 0 ? [`${counted(skipped, 'custom kind was', 'custom kinds were')} not searched.`] : []
+}
