@@ -1,11 +1,10 @@
 import type { RequestDetail, RequestStage, StageName } from '../../preload/contract/dashboards.ts'
 import type { ObjectChange } from '../api/contracts/object-change.ts'
-import type { PolicyRule } from '../api/generated/types.ts'
 import { mastersGroup } from '../control-plane/apiserver/authn/user.ts'
-import type { Attributes } from '../control-plane/apiserver/authz/attributes.ts'
 import type { RequestRecord, WatchDelivery } from '../control-plane/apiserver/pipeline/request-record.ts'
 import type { Span } from '../kernel/trace.ts'
 import { clientName } from './client-name.ts'
+import { nearestRuleText, requiredRule, ruleText } from './explain/rejection.ts'
 import { shortened } from './explain/shorten.ts'
 import { requestSummary } from './request-flow.ts'
 
@@ -59,20 +58,8 @@ function flowControl({ span, record: { flow, attributes } }: ObservedRequest): R
   }
 }
 
-const ruleText = (rule: PolicyRule): string =>
-  Object.entries(rule)
-    .map(([field, values]) => `${field}: ${JSON.stringify(values)}`)
-    .join('\n')
-
-function requiredRule({ isResource, group, resource, subresource, verb, path }: Attributes): PolicyRule {
-  if (!isResource) return { nonResourceURLs: [path], verbs: [verb] }
-  return { apiGroups: [group], resources: [subresource ? `${resource}/${subresource}` : resource], verbs: [verb] }
-}
-
-function authorization({
-  span,
-  record: { attributes, authorizationResult: result },
-}: ObservedRequest): Result | undefined {
+function authorization({ span, record }: ObservedRequest): Result | undefined {
+  const { attributes, authorizationResult: result } = record
   if (!attributes || !result)
     return span.attributes.code === 403 ? { outcome: 'failed', summary: 'Impersonation denied' } : undefined
   const { decision, reason, rule } = result
@@ -93,6 +80,7 @@ function authorization({
     summary: 'No rule allows it',
     facts: [
       ['Reason', result.error ?? reason],
+      ['Nearest rule', nearestRuleText(record)],
       ['Missing rule', ruleText(requiredRule(attributes))],
       ['Grant it with', namespace ? `a Role and RoleBinding in ${namespace}` : 'a ClusterRole and ClusterRoleBinding'],
     ],

@@ -4,8 +4,10 @@ import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { SpanView, TraceSummary } from '../../preload/contract/observe.ts'
 import type { Explanation } from '../../preload/contract/explain.ts'
 import type { ObjectChange } from '../api/contracts/object-change.ts'
+import type { RequestRecord } from '../control-plane/apiserver/pipeline/request-record.ts'
 import { Coalescer } from './coalesce.node.ts'
 import { explain } from './explain/explain.ts'
+import { rejectionOf, type Rejection } from './explain/rejection.ts'
 
 const treesMax = 400
 const spansPerTreeMax = 2_000
@@ -23,6 +25,9 @@ interface Tree {
   changes: Map<number, ObjectChange[]>
   changeBytes: number
   partial: boolean
+  /** The user's own request. Its record can be large, so it is dropped when the request ends. */
+  request?: { readonly spanId: number; record: RequestRecord | undefined }
+  rejection?: Rejection
 }
 
 /** Groups spans into trees by their root as they arrive. Adding a span costs one lookup, not a walk to the root. */
@@ -42,6 +47,7 @@ export class TraceFeed {
       trace.onSpan((span) => this.#note(span)),
       trace.onEvent((spanId, event) => {
         if (event.name === 'object-change') this.#keepChange(spanId, event as ObjectChange)
+        else if (event.name === 'request-record') this.#keepRequest(spanId, event as RequestRecord)
       }),
     ]
   }
@@ -124,6 +130,11 @@ export class TraceFeed {
     for (const stop of this.#stops) stop()
   }
 
+  #keepRequest(spanId: number, record: RequestRecord): void {
+    const tree = this.#treeOf.get(spanId)
+    if (tree?.root.attributes.user === true) tree.request ??= { spanId, record }
+  }
+
   #keepChange(spanId: number, change: ObjectChange): void {
     const tree = this.#treeOf.get(spanId)
     if (tree?.root.attributes.user !== true) return
@@ -157,6 +168,11 @@ export class TraceFeed {
         tree.spans.push(span)
         this.#treeOf.set(span.id, tree)
       } else tree.partial = true
+    }
+    if (tree.request?.record && tree.request.spanId === span.id && span.end !== undefined) {
+      const code = Number(span.attributes.code)
+      if (code >= 400) tree.rejection = rejectionOf(tree.request.record, code)
+      tree.request.record = undefined
     }
     tree.lastAt = span.end ?? span.start
     if (this.#pokes.size > 0) for (const poke of this.#pokes) poke(tree)

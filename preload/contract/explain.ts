@@ -24,6 +24,8 @@ export interface ExplainStep {
   /** A summary, such as `3 × Pod created`. */
   readonly title: string
   readonly sentence: string
+  /** For a request that RBAC refused. It is a diagnosis, which a lesson may hide. */
+  readonly nearestRule?: string
   readonly failed: boolean
   /** Virtual ms since the command's first request. */
   readonly offsetMs: number

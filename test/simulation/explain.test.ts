@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import type { Explanation, ExplainStep } from '../../preload/contract/explain.ts'
 import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 import { runOnMachine } from './test-terminal.ts'
@@ -68,6 +68,47 @@ test.each([
   ['delete deploy web', 'garbage collector: 2 × ReplicaSet deleted'],
 ])('explains kubectl %s', async (command, step) => {
   expect(titles(await explained(`kubectl ${command}`))).toContain(step)
+})
+
+describe('a Forbidden request', () => {
+  beforeAll(async () => {
+    for (const command of [
+      'role reader --verb=get,create --resource=secrets,roles',
+      'rolebinding read --role=reader --user=jane',
+      'quota none -n kube-public --hard=pods=0',
+    ])
+      await explained(`kubectl create ${command}`)
+  })
+
+  test.each([
+    [
+      'get secrets --as=jane',
+      'no RBAC rule allows jane to list secrets in namespace default',
+      'Role reader grants get and create, not list. It is bound by RoleBinding default/read.',
+    ],
+    [
+      'get nodes --as=joe',
+      'no RBAC rule allows joe to list nodes cluster-wide',
+      'None. No binding gives this user or its groups a related rule.',
+    ],
+    [
+      'create role all --verb=list --resource=pods --as=jane',
+      'RBAC lets users grant only the permissions that they hold',
+      undefined,
+    ],
+    ['run a --image=nginx -n kube-public', 'the ResourceQuota admission plugin refuses it', undefined],
+    [
+      'get --raw /api/v1/pods --kubeconfig=/etc/kubernetes/scheduler.conf --as=jane',
+      'system:kube-scheduler may not impersonate that identity',
+      undefined,
+    ],
+  ])('kubectl %s: %s', async (command, cause, nearestRule) => {
+    const step = (await explained(`kubectl ${command}`)).find(({ failed }) => failed)!
+    expect([step.sentence, step.nearestRule]).toEqual([
+      `The API server rejects the request because ${cause}.`,
+      nearestRule,
+    ])
+  })
 })
 
 test('explains a custom resource, and shortens long values', async () => {

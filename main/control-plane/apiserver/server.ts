@@ -255,6 +255,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       process,
       authenticator: authenticating,
       authorizer: authorization.authorizer,
+      refusalOf: authorization.refusalOf,
       log,
       ...running,
       route: aggregation?.inFrontOf(local) ?? local,

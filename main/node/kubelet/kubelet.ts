@@ -201,6 +201,7 @@ export class Kubelet implements Program {
       apiPodOf: (uid) => this.#apiPodOf(uid),
       onGone: (uid) => this.#registry.remove(uid),
     })
+    events.onPodEvent = status.recordEvent.bind(status)
     const cache = new PodRuntimeCache(runtime, (uid) => this.#registry.runtimeChanged(uid))
     const prober = new Prober({
       process,

@@ -14,6 +14,9 @@ export interface Action {
   readonly sentence: (group: Folded) => string
   readonly hops: readonly Hop[]
   readonly facts?: readonly (readonly [string, string])[]
+  readonly nearestRule?: string
+  /** Keeps actions with the same title apart, such as rejections for different causes. */
+  readonly variant?: string
   readonly change?: ObjectChange
   readonly failed?: boolean
   /** Orders the step by its last occurrence, because only the final value matters. */

@@ -1,17 +1,8 @@
 import type { Hop } from '../../../preload/contract/explain.ts'
 import type { Span } from '../../kernel/trace.ts'
 import { attribute, processOf, type Action } from './action.ts'
+import { causeOfCode } from './rejection.ts'
 import type { TraceIndex } from './trace-index.ts'
-
-const rejections: Readonly<Record<number, string>> = {
-  400: 'it is malformed or cannot be served in this state',
-  401: 'authentication failed',
-  403: 'authorization or an admission controller forbids it',
-  404: 'the object or its namespace does not exist',
-  409: 'the object already exists or was changed by someone else',
-  422: 'the object fails validation',
-  429: 'a rate limit or a disruption budget does not allow it now',
-}
 
 const subresourceVerbs = new Map([
   ['eviction', 'evict'],
@@ -66,8 +57,9 @@ export function clientActions(index: TraceIndex, request: Span): Action[] {
     failed: code >= 400,
   })
   if (code >= 400) {
-    const reason = rejections[code] ?? 'it could not be completed'
-    return [sent, answer(`Request rejected (${code})`, `The API server rejects the request because ${reason}.`)]
+    const { cause = causeOfCode(code), nearestRule = '', facts = [] } = index.trace.rejection ?? {}
+    const rejected = answer(`Request rejected (${code})`, `The API server rejects the request because ${cause}.`)
+    return [sent, { ...rejected, facts, nearestRule, variant: cause }]
   }
 
   const etcd = index.within(request, (span) => span.where.startsWith('etcd@'))

@@ -15,7 +15,7 @@ const deltasMax = 30
 export function explain(traces: readonly RecordedTrace[]): Explanation {
   const groups = new Map<string, Action[]>()
   for (const action of traces.flatMap(actionsOf).sort((a, b) => a.span.id - b.span.id)) {
-    const key = `${action.actor}/${action.title}`
+    const key = `${action.actor}/${action.title}${action.variant ? `/${action.variant}` : ''}`
     const group = groups.get(key)
     if (group) group.push(action)
     else groups.set(key, [action])
@@ -93,6 +93,7 @@ function stepOf(key: string, actions: readonly Action[], start: number): Explain
       details: listed(actions.flatMap(({ detail }) => detail ?? []).sort()),
       named: (kind) => (count > 1 ? `${count} ${plural(kind)}` : `${kind} ${first.subject}`),
     }),
+    ...(first.nearestRule && { nearestRule: first.nearestRule }),
     failed: first.failed ?? false,
     offsetMs: span.start - start,
     spanId: span.id,

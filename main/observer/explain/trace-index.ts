@@ -1,6 +1,7 @@
 import type { Hop } from '../../../preload/contract/explain.ts'
 import type { ObjectChange } from '../../api/contracts/object-change.ts'
 import type { Span } from '../../kernel/trace.ts'
+import type { Rejection } from './rejection.ts'
 
 export interface RecordedTrace {
   readonly root: Span
@@ -8,6 +9,8 @@ export interface RecordedTrace {
   /** Keyed by the id of the request's span. */
   readonly changes: ReadonlyMap<number, readonly ObjectChange[]>
   readonly partial: boolean
+  /** Set if the API server rejected the user's own request. */
+  readonly rejection?: Rejection
 }
 
 export const isRequest = (span: Span): boolean => span.where.startsWith('kube-apiserver@') && 'verb' in span.attributes

@@ -4,7 +4,9 @@ import type { ControllerView, ElectionView, WorkQueueMetrics } from './controlle
 import type { EtcdChanges, EtcdView } from './etcd.ts'
 import type { EvictionView } from './eviction.ts'
 import type { CriView, KubeletPod, ProbeView, ProxyView, WorkerView } from './node.ts'
+import type { ContainerHistory } from './restarts.ts'
 import type { RoutesView } from './routing.ts'
+import type { ScalingView } from './scaling.ts'
 import type { Decision, QueuesView } from './scheduler.ts'
 
 export type ControllerTopic = `controller/${string}`
@@ -14,6 +16,8 @@ export interface Topics {
   requests: RequestsView
   /** The API server's failing health checks. */
   health: readonly string[]
+  /** The types of the API server's authorizers, in order. */
+  authorizers: readonly string[]
   etcd: EtcdView
   'etcd-changes': EtcdChanges
   /** Newest first. */
@@ -21,12 +25,14 @@ export interface Topics {
   queues: QueuesView
   controllers: readonly WorkQueueMetrics[]
   [controller: ControllerTopic]: ControllerView
+  scaling: readonly ScalingView[]
   'leader-election': ElectionView
   cloud: CloudView
   'cloud-actions': readonly CloudAction[]
   pods: readonly KubeletPod[]
   workers: readonly WorkerView[]
   probes: readonly ProbeView[]
+  restarts: readonly ContainerHistory[]
   eviction: EvictionView
   cri: CriView
   rules: ProxyView

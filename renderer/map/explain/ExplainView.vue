@@ -3,6 +3,8 @@ import { ChevronLeft, ChevronRight, Pause, Play, X } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import type { ApiObject } from '../../shared/api/object.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import HiddenNotice from '../../objects/diagnosis/HiddenNotice.vue'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
@@ -28,6 +30,7 @@ const cluster = useCluster()
 const lab = useLab()
 const navigation = useNavigation()
 const store = useExplain()
+const diagnosis = useDiagnosisVisibility()
 
 const command = computed<TraceGroup | undefined>(
   (previous) =>
@@ -105,9 +108,13 @@ function keydown(event: KeyboardEvent): void {
       </button>
     </template>
     <div v-if="player.step" class="stage">
-      <p class="caption selectable" :class="{ failed: player.step.failed }" role="status" aria-label="Current step">
-        {{ player.step.sentence }}
-      </p>
+      <div class="caption selectable" :class="{ failed: player.step.failed }" role="status" aria-label="Current step">
+        <p>{{ player.step.sentence }}</p>
+        <template v-if="player.step.nearestRule">
+          <p v-if="diagnosis.visible" class="nearest"><b>Nearest rule:</b> {{ player.step.nearestRule }}</p>
+          <HiddenNotice v-else />
+        </template>
+      </div>
       <MapCanvas v-if="picture === 'Map'" :pods="pods" :highlighted="changed" :step="player.step" />
       <SequenceDiagram v-else :steps="steps" :index="player.index" @go="player.go" />
     </div>
@@ -138,8 +145,9 @@ function keydown(event: KeyboardEvent): void {
   grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
 }
 .caption {
-  display: flex;
-  align-items: center;
+  display: grid;
+  align-content: center;
+  gap: 2px;
   min-height: 50px;
   padding: 4px 16px;
   box-shadow: inset 3px 0 var(--accent);
@@ -147,6 +155,9 @@ function keydown(event: KeyboardEvent): void {
   font-size: clamp(15px, 1vw, 19px);
   line-height: 1.35;
   overflow-wrap: anywhere;
+}
+.nearest {
+  font-size: var(--size-3);
 }
 .caption.failed {
   box-shadow: inset 3px 0 var(--danger);

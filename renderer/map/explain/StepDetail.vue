@@ -65,6 +65,9 @@ dl,
 .none {
   padding: 2px 14px 6px;
 }
+dd {
+  white-space: pre-line;
+}
 dt {
   margin-top: 6px;
 }

@@ -15,6 +15,27 @@ export function metricTargetsText(
   return texts.length > shownMax ? `${shown} + ${texts.length - shownMax} more...` : shown
 }
 
+/** A metric's name, and its value and target in the same unit. The value is '' if it is unknown. */
+export function metricReading(
+  spec: V2MetricSpec,
+  status: V2MetricStatus | undefined,
+): { readonly name: string; readonly value: string; readonly target: string } {
+  const key = (['resource', 'containerResource', 'pods', 'object', 'external'] as const).find((each) => spec[each])
+  if (!key) return { name: spec.type, value: '', target: '' }
+  const source = spec[key]!
+  const field = (['averageValue', 'averageUtilization'] as const).find((each) => source.target[each] !== undefined)
+  const text = (amounts: V2MetricValueStatus | undefined): string => {
+    const amount = amounts?.[field ?? 'value']
+    return amount === undefined ? '' : `${amount}${field === 'averageUtilization' ? '%' : ''}`
+  }
+  const name = 'metric' in source ? source.metric.name : source.name
+  return {
+    name: spec.containerResource ? `${name} of ${spec.containerResource.container}` : name,
+    value: text(status?.[key]?.current),
+    target: text(source.target),
+  }
+}
+
 function metricText(spec: V2MetricSpec, status: V2MetricStatus | undefined): string {
   switch (spec.type) {
     case 'External':

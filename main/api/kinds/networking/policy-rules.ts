@@ -15,14 +15,14 @@ export interface CompiledPolicy {
   readonly egress?: readonly CompiledRule[]
 }
 
-interface CompiledRule {
+export interface CompiledRule {
   /** If absent, all peers match. */
   readonly peers?: readonly CompiledPeer[]
   /** If absent, all ports and protocols match. */
   readonly ports?: readonly CompiledPort[]
 }
 
-type CompiledPeer =
+export type CompiledPeer =
   | { readonly range: IpNetwork; readonly except: readonly IpNetwork[] }
   | { readonly namespaces: Selector | undefined; readonly pods: Selector | undefined }
 
@@ -120,7 +120,11 @@ export function evaluatePolicies(
   return { isolated }
 }
 
-function allowsPeer(peers: readonly CompiledPeer[] | undefined, policyNamespace: string, peer: PolicyPeer): boolean {
+export function allowsPeer(
+  peers: readonly CompiledPeer[] | undefined,
+  policyNamespace: string,
+  peer: PolicyPeer,
+): boolean {
   if (!peers) return true
   const address = parseIp(peer.address)
   return peers.some((each) => {
@@ -139,7 +143,7 @@ function allowsPeer(peers: readonly CompiledPeer[] | undefined, policyNamespace:
   })
 }
 
-function allowsPort(
+export function allowsPort(
   ports: readonly CompiledPort[] | undefined,
   target: PolicyPeer,
   protocol: string,
@@ -154,7 +158,7 @@ function allowsPort(
   })
 }
 
-function containerPorts(pod: Pod | undefined, name: string, protocol: string): number[] {
+export function containerPorts(pod: Pod | undefined, name: string, protocol: string): number[] {
   const sidecars = (pod?.spec?.initContainers ?? []).filter((container) => container.restartPolicy === 'Always')
   return [...(pod?.spec?.containers ?? []), ...sidecars].flatMap((container) =>
     (container.ports ?? [])

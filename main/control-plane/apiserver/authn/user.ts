@@ -1,3 +1,13 @@
+import {
+  authenticatedGroup,
+  mastersGroup,
+  serviceAccountGroups,
+  serviceAccountName,
+  serviceAccountPrefix,
+} from '../../../api/kinds/rbac/subjects.ts'
+
+export { authenticatedGroup, mastersGroup, serviceAccountGroups, serviceAccountName, serviceAccountPrefix }
+
 /** The identity of a client (upstream's `user.Info`). */
 export interface User {
   readonly name: string
@@ -8,26 +18,13 @@ export interface User {
 
 export const anonymousName = 'system:anonymous'
 export const unauthenticatedGroup = 'system:unauthenticated'
-export const authenticatedGroup = 'system:authenticated'
-export const mastersGroup = 'system:masters'
 export const nodesGroup = 'system:nodes'
 export const nodeUserPrefix = 'system:node:'
-const serviceAccountsGroup = 'system:serviceaccounts'
-export const serviceAccountPrefix = 'system:serviceaccount:'
 
 export const anonymous: User = { name: anonymousName, groups: [unauthenticatedGroup] }
 
 /** The server's own identity, for loopback requests. */
 export const apiserverUser: User = { name: 'system:apiserver', groups: [mastersGroup, authenticatedGroup] }
-
-export function serviceAccountName(namespace: string, name: string): string {
-  return `${serviceAccountPrefix}${namespace}:${name}`
-}
-
-/** The groups of a ServiceAccount in the namespace. */
-export function serviceAccountGroups(namespace: string): string[] {
-  return [serviceAccountsGroup, `${serviceAccountsGroup}:${namespace}`]
-}
 
 /** Namespace and name of a service account's user name, or undefined for other users. */
 export function splitServiceAccountName(

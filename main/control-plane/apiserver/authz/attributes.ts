@@ -1,21 +1,14 @@
 import type { PolicyRule } from '../../../api/generated/types.ts'
+import type { NearestRule } from '../../../api/kinds/rbac/nearest-rule.ts'
+import type { AccessRequest } from '../../../api/kinds/rbac/rule-match.ts'
 import type { FieldTerm } from '../../../api/machinery/fields.ts'
 import type { Requirement } from '../../../api/machinery/labels.ts'
 import type { User } from '../authn/user.ts'
 
 /** The request as authorizers see it (upstream's `authorizer.Attributes`). */
-export interface Attributes {
+export interface Attributes extends AccessRequest {
   readonly user: User
-  readonly verb: string
-  readonly isResource: boolean
-  readonly group: string
   readonly version: string
-  readonly resource: string
-  readonly subresource: string
-  readonly namespace: string
-  readonly name: string
-  /** The path of a non-resource request. */
-  readonly path: string
   /** The parseable selector terms of a list, watch or deletecollection. Absent if the request has none. */
   readonly fieldSelector?: readonly FieldTerm[] | undefined
   readonly labelSelector?: readonly Requirement[] | undefined
@@ -31,6 +24,13 @@ export interface AuthorizationResult {
   readonly rule?: PolicyRule
   /** The evaluation error, if any. */
   readonly error?: string
+}
+
+/** The policy as it was when a request was refused. It is for the window, and never reaches the client. */
+export interface Refusal {
+  /** The types of the authorizers in the chain. */
+  readonly authorizers: readonly string[]
+  readonly nearest: NearestRule | undefined
 }
 
 /** Local authorizers return synchronously. Those that call a webhook return a promise. */

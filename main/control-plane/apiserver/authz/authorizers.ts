@@ -1,4 +1,5 @@
 import type { PolicyRule } from '../../../api/generated/types.ts'
+import { nearestRule } from '../../../api/kinds/rbac/nearest-rule.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import { nodeNameOf } from '../authn/user.ts'
 import type { User } from '../authn/user.ts'
@@ -8,7 +9,7 @@ import type { AccessMetrics } from '../metrics/access.ts'
 import type { UrlCaller } from '../outbound/url-caller.ts'
 import type { Resources } from '../registry/resources.ts'
 import { AbacAuthorizer } from './abac-authorizer.ts'
-import type { Authorizer } from './attributes.ts'
+import type { Attributes, Authorizer, Refusal } from './attributes.ts'
 import { NodeAuthorizer } from './node-authorizer.ts'
 import { RbacAuthorizer } from './rbac-authorizer.ts'
 import { UnionAuthorizer } from './union-authorizer.ts'
@@ -27,6 +28,7 @@ export interface Authorization {
   readonly authorizer: Authorizer
   readonly rbac: RbacAuthorizer
   rulesFor(user: User, namespace: string): KnownRules
+  readonly refusalOf: (attributes: Attributes) => Refusal
   /** The authorizers in the chain, with their decision counts. */
   readonly members: () => readonly Member[]
 }
@@ -78,6 +80,8 @@ export function authorizers({
   const chainOf = (chain: readonly AuthorizerSettings[]): readonly Member[] =>
     chain.map((each) => ({ type: each.type, name: each.name, authorizer: authorizerOf(each), allowed: 0, denied: 0 }))
   const union = new UnionAuthorizer(chainOf(settings.authorizers))
+  const types = (): string[] => union.members.map(({ type }) => type)
+  process.expose('authorizers', types)
   const { file } = settings
   if (file) {
     const reloads = metrics.reloads('authorization')
@@ -90,6 +94,7 @@ export function authorizers({
         try {
           if (text === undefined) throw new Error(`open ${file.path}: no such file or directory`)
           union.members = chainOf(file.reread(text))
+          process.changed('authorizers')
           process.journal.info('reloaded authz config')
           reloads.reloaded(text)
         } catch (error) {
@@ -104,6 +109,10 @@ export function authorizers({
     rbac,
     authorizer: union,
     members: () => union.members,
+    refusalOf: (attributes) => ({
+      authorizers: types(),
+      nearest: nearestRule(rbac.grants, attributes.user, attributes),
+    }),
     rulesFor(user, namespace) {
       const found = union.members.map((member) => rulesOf(member, user, namespace))
       return {

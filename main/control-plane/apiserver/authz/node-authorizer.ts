@@ -7,7 +7,7 @@ import { nodeNameOf } from '../authn/user.ts'
 import type { Resources } from '../registry/resources.ts'
 import type { Attributes, Authorizer, AuthorizationResult } from './attributes.ts'
 import { NodeGraph } from './node-graph.ts'
-import { ruleAllows } from './rbac-rules.ts'
+import { ruleAllows } from '../../../api/kinds/rbac/rule-match.ts'
 
 const noOpinion: AuthorizationResult = { decision: 'no-opinion', reason: '' }
 const allow: AuthorizationResult = { decision: 'allow', reason: '' }

@@ -16,7 +16,7 @@ import type { Authenticated, AuthenticationNotes, Authenticator } from '../authn
 import { impersonatedUserOf } from '../authn/impersonation.ts'
 import { anonymous } from '../authn/user.ts'
 import type { User } from '../authn/user.ts'
-import type { Attributes, Authorizer, AuthorizationResult } from '../authz/attributes.ts'
+import type { Attributes, Authorizer, AuthorizationResult, Refusal } from '../authz/attributes.ts'
 import { entities, forbiddenError } from '../authz/forbidden.ts'
 import { Impersonation } from '../authz/impersonation.ts'
 import type { Impersonated } from '../authz/impersonation.ts'
@@ -38,6 +38,7 @@ export interface PipelineParts {
   readonly process: Process
   readonly authenticator: Authenticator
   readonly authorizer: Authorizer
+  readonly refusalOf?: (attributes: Attributes) => Refusal
   readonly log: RequestLog
   /** Limits concurrent requests. */
   readonly gate: Gate
@@ -194,6 +195,7 @@ export function pipeline(parts: PipelineParts): HttpHandler {
         parts.log.authorized(authorizationResult)
         audit?.authorized(authorizationResult)
         if (authorizationResult.decision !== 'allow') {
+          record.refusal = parts.refusalOf?.(attributes)
           if (authorizationResult.error !== undefined)
             return respondAuthorizationError(request, authorizationResult.error)
           throw forbiddenError(attributes, authorizationResult.reason)

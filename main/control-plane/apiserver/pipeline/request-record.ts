@@ -1,5 +1,5 @@
 import type { User } from '../authn/user.ts'
-import type { Attributes, AuthorizationResult } from '../authz/attributes.ts'
+import type { Attributes, AuthorizationResult, Refusal } from '../authz/attributes.ts'
 
 export interface AdmissionStep {
   readonly plugin: string
@@ -19,6 +19,7 @@ export class RequestRecord {
   flow: { level: string | undefined; schema: string | undefined; queued: boolean } | undefined
   attributes: Attributes | undefined
   authorizationResult: AuthorizationResult | undefined
+  refusal: Refusal | undefined
   readonly admission: AdmissionStep[] = []
   valid: boolean | undefined
   error = ''

@@ -13,26 +13,35 @@ import type {
   V2MetricStatus,
 } from '../../../api/generated/types.ts'
 import { horizontalPodAutoscalerKind } from '../../../api/kinds/autoscaling/horizontal-pod-autoscaler.ts'
+import { metricReading } from '../../../api/kinds/autoscaling/metric-targets.ts'
 import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
-import { withCondition, hasCondition } from '../../../api/machinery/conditions.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { listText } from '../../../api/machinery/go-text.ts'
 import { matchesSelector, parseSelector, type Selector } from '../../../api/machinery/labels.ts'
 import { keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { isConflict, isNotFound } from '../../../api/machinery/status-error.ts'
-import { formatTime } from '../../../api/machinery/time.ts'
 import { KindMapper } from '../framework/kind-mapper.ts'
 import { textOf } from '../framework/pod-control.ts'
 import { getScale, updateScale, type Scale } from '../framework/scale.ts'
-import { limit, periodMs, stabilize, windowMs, type Behavior, type Recommendation, type ScaleEvent } from './limits.ts'
-import { MetricFailure, proposalOf, tolerancesOf, type MetricProposal } from './metric-proposals.ts'
+import { DecisionLog } from './decision-log.ts'
+import {
+  limit,
+  periodMs,
+  stabilizationOf,
+  stabilize,
+  windowMs,
+  type Behavior,
+  type Recommendation,
+  type ScaleEvent,
+} from './limits.ts'
+import { MetricFailure, proposalOf, type MetricProposal } from './metric-proposals.ts'
 import { MetricsClient } from './metrics-client.ts'
 import { Monitor } from './monitor.ts'
+import { Reconciliation } from './reconciliation.ts'
 import { defaultAutoscalerSettings, type AutoscalerSettings } from './settings.ts'
-import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
 import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
-import { existsIn, type Release } from '../../../api/machinery/releases.ts'
+import { existsIn } from '../../../api/machinery/releases.ts'
 
 const rescaleTriesMax = 5
 /** Earlier releases make a new or edited HPA wait for a sync period. */
@@ -81,6 +90,7 @@ class Autoscaler {
   readonly #mapper: KindMapper
   readonly #metrics: MetricsClient
   readonly #monitor: Monitor
+  readonly #decisions: DecisionLog
   readonly #settings: AutoscalerSettings
   readonly #states = new Map<string, AutoscalerState>()
 
@@ -96,11 +106,13 @@ class Autoscaler {
     this.#pods = informers.of(podKind)
     this.#mapper = new KindMapper(client, process.clock)
     this.#metrics = new MetricsClient(client)
+    this.#decisions = new DecisionLog(process)
     this.#monitor = new Monitor(context.metrics, autoscalers)
   }
 
   forget(key: string): void {
     this.#states.delete(key)
+    this.#decisions.forget(key)
   }
 
   async sync(key: string): Promise<Outcome> {
@@ -108,13 +120,21 @@ class Autoscaler {
     const autoscaler = this.#autoscalers.get(namespace, name)
     if (!autoscaler) return undefined
     const { clock } = this.#context.process
-    const reconciliation = new Reconciliation(autoscaler, clock.now(), runningRelease(this.#context.process))
+    const reconciliation = new Reconciliation(
+      autoscaler,
+      clock.now(),
+      runningRelease(this.#context.process),
+      this.#settings.tolerance,
+    )
     let failure: unknown
     try {
       await this.#reconcile(reconciliation, key)
     } catch (error) {
       failure = error
+      reconciliation.decision.error = textOf(error)
     }
+    if (this.#autoscalers.get(namespace, name))
+      this.#decisions.record(key, autoscaler.metadata.uid!, reconciliation.decision)
     try {
       await this.#write(autoscaler, reconciliation.status)
     } catch (error) {
@@ -138,6 +158,7 @@ class Autoscaler {
       "the HPA controller was able to get the target's current scale",
     )
     const current = scale.spec?.replicas ?? 0
+    reconciliation.decision.current = current
     const state = this.#stateOf(key, current, now)
     let desired = current
     let why = ''
@@ -207,6 +228,7 @@ class Autoscaler {
       reconciliation.scaledToZero(desired === 0)
     }
     reconciliation.counts(current, desired)
+    reconciliation.decision.desired = desired
     if (failure !== undefined) throw failure
   }
 
@@ -275,7 +297,7 @@ class Autoscaler {
       selector: scale.status!.selector!,
       specReplicas: current,
       statusReplicas: scale.status?.replicas ?? 0,
-      tolerances: tolerancesOf(autoscaler, this.#settings.tolerance),
+      tolerances: reconciliation.decision.tolerances,
       settings: this.#settings,
       now,
       pods: () => (pods ??= this.#podsOf(namespace, selector)),
@@ -289,13 +311,16 @@ class Autoscaler {
       try {
         const proposal = await proposalOf(spec, context)
         this.#monitor.computed(spec.type, proposal.replicas - current, clock.now() - from)
-        statuses.push(proposal.status)
+        const { status, replicas, calculation } = proposal
+        statuses.push(status)
+        reconciliation.decision.metrics.push({ ...metricReading(spec, status), replicas, calculation })
         if (!best || best.replicas === 0 || proposal.replicas > best.replicas) best = proposal
       } catch (error) {
         if (!(error instanceof MetricFailure)) throw error
         this.#monitor.computed(spec.type, undefined, clock.now() - from)
         events.event(autoscaler, 'Warning', error.reason, error.detail)
         failures.push(error)
+        reconciliation.decision.metrics.push({ ...metricReading(spec, undefined), error: error.detail })
         statuses.push({ type: '' })
       }
     }
@@ -386,6 +411,13 @@ class Autoscaler {
     reconciliation.setCondition('AbleToScale', true, stable.reason, stable.message)
     const limited = limit(current, stable.replicas, min, autoscaler.spec.maxReplicas, state, behavior, now)
     reconciliation.setCondition('ScalingLimited', limited.replicas !== stable.replicas, limited.reason, limited.message)
+    const { decision } = reconciliation
+    decision.recommended = wanted
+    decision.stabilized = {
+      replicas: stable.replicas,
+      ...stabilizationOf(current, wanted, stable.replicas, state, behavior, downscaleStabilizationMs),
+    }
+    decision.limit = limited.reason
     return limited.replicas
   }
 
@@ -416,82 +448,6 @@ class Autoscaler {
       this.#context.events.event(autoscaler, 'Warning', 'FailedUpdateStatus', textOf(error))
       throw new Error(`failed to update status for ${autoscaler.metadata.name}: ${textOf(error)}`)
     }
-  }
-}
-
-/** One reconcile of an HPA, and the status that it builds. */
-class Reconciliation {
-  readonly autoscaler: V2HorizontalPodAutoscaler
-  readonly now: number
-  /** The change in the target's replicas. */
-  change = 0
-  #status: V2HorizontalPodAutoscalerStatus
-  readonly #scalesToZero: boolean
-  readonly #observed: { readonly observedGeneration?: number }
-
-  constructor(autoscaler: V2HorizontalPodAutoscaler, now: number, release: Release) {
-    const { generation } = autoscaler.metadata
-    this.#scalesToZero = isEnabled('HPAScaleToZero', release)
-    this.#observed = generation && isEnabled('HPAGeneration', release) ? { observedGeneration: generation } : {}
-    this.autoscaler = autoscaler
-    this.now = now
-    this.#status = { desiredReplicas: 0, ...autoscaler.status, ...this.#observed }
-  }
-
-  get status(): V2HorizontalPodAutoscalerStatus {
-    return this.#status
-  }
-
-  /** Whether the target is at zero because this HPA put it there. A target that a user scaled to zero stays there. */
-  get mayWake(): boolean {
-    const { spec, status } = this.autoscaler
-    const needsNoPods = spec.metrics?.some(({ type }) => type === 'Object' || type === 'External') ?? false
-    return (
-      this.#scalesToZero && hasCondition(status?.conditions, 'ScaledToZero') && (needsNoPods || spec.minReplicas !== 0)
-    )
-  }
-
-  scaledToZero(is: boolean): void {
-    if (!this.#scalesToZero) return
-    if (is) this.setCondition('ScaledToZero', true, 'ScaledToZero', 'the HPA controller scaled the workload to zero')
-    else
-      this.setCondition(
-        'ScaledToZero',
-        false,
-        'NotScaledToZero',
-        'the HPA controller did not scale the workload to zero',
-      )
-  }
-
-  setCondition(
-    type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited' | 'ScaledToZero',
-    is: boolean,
-    reason: string,
-    message: string,
-  ): void {
-    const time = formatTime(this.now)
-    this.#status = {
-      ...this.#status,
-      conditions: withCondition(
-        this.#status.conditions,
-        { type, status: is ? 'True' : 'False', reason, message, lastTransitionTime: time, ...this.#observed },
-        time,
-      ),
-    }
-  }
-
-  counts(currentReplicas: number, desiredReplicas: number): void {
-    this.#status = { ...this.#status, currentReplicas, desiredReplicas }
-  }
-
-  metrics(currentMetrics: readonly V2MetricStatus[]): void {
-    const { currentMetrics: _, ...rest } = this.#status
-    this.#status = currentMetrics.length > 0 ? { ...rest, currentMetrics: [...currentMetrics] } : rest
-  }
-
-  scaled(change: number): void {
-    this.change = change
-    this.#status = { ...this.#status, lastScaleTime: formatTime(this.now) }
   }
 }
 

@@ -93,13 +93,33 @@ describe('how many replicas a utilisation asks for', () => {
   })
 
   it('computes replicas for average, value and per-pod targets', () => {
+    const multiplied = (ratio: number): object => ({ ratio, pods: 3, outcome: 'multiplied' })
     expect(
       byAverage(3, 10_000, undefined, three, measured({ a: 20_000, b: 20_000, c: 20_000 }), tolerances, now),
-    ).toEqual({ replicas: 6, usage: 20_000 })
-    expect(byValue(3, 40_000, 20_000, three, tolerances)).toEqual({ replicas: 6, usage: 40_000 })
+    ).toEqual({ replicas: 6, usage: 20_000, calculation: multiplied(2) })
+    expect(byValue(3, 40_000, 20_000, three, tolerances)).toEqual({
+      replicas: 6,
+      usage: 40_000,
+      calculation: multiplied(2),
+    })
     expect(byValue(0, 40_000, 20_000, [], tolerances).replicas).toBe(2)
-    expect(byShare(3, 40_000, 10_000, tolerances)).toEqual({ replicas: 4, usage: 13_334 })
+    expect(byShare(3, 40_000, 10_000, tolerances)).toEqual({
+      replicas: 4,
+      usage: 13_334,
+      calculation: multiplied(4 / 3),
+    })
     expect(byShare(4, 41_000, 10_000, tolerances).replicas).toBe(4)
+  })
+
+  it.each([
+    [{ a: 105, b: 105, c: 105 }, 3, { ratio: 1.05, outcome: 'tolerated' }],
+    [{ a: 300, b: 300 }, 6, { ratio: 3, adjusted: { ratio: 2, missing: 1 }, pods: 3, outcome: 'multiplied' }],
+    [{ a: 150 }, 3, { ratio: 1.5, adjusted: { ratio: 0.5, missing: 2 }, outcome: 'reversed' }],
+  ])('reports its arithmetic for %j', (values, replicas, calculation) => {
+    expect(byAverage(3, 100, undefined, three, measured(values), tolerances, now)).toMatchObject({
+      replicas,
+      calculation,
+    })
   })
 
   it("uses the HPA's own tolerance", () => {

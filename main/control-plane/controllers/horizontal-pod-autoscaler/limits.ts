@@ -107,6 +107,21 @@ export function stabilize(
     : { replicas, reason: 'ScaleDownStabilized', message: stabilizedMessage('higher') }
 }
 
+/** The window that applies to a recommendation, and how long earlier ones will hold the count at `stable`. */
+export function stabilizationOf(
+  current: number,
+  desired: number,
+  stable: number,
+  { recommendations }: History,
+  behavior: Behavior | undefined,
+  defaultMs: number,
+): { readonly windowMs: number; readonly until: number | undefined } {
+  const isUp = desired > current && stable <= desired
+  const windowMs = behavior ? (isUp ? upWindowMs(behavior) : downWindowMs(behavior, defaultMs)) : isUp ? 0 : defaultMs
+  const holding = recommendations.findLast(({ replicas }) => (isUp ? replicas <= stable : replicas >= stable))
+  return { windowMs, until: stable !== desired && holding ? holding.at + windowMs : undefined }
+}
+
 /** Applies minReplicas, maxReplicas and the scaling policies, which gives the ScalingLimited condition. */
 export function limit(
   current: number,

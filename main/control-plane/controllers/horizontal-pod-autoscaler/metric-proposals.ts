@@ -1,3 +1,4 @@
+import type { ReplicaCalculation } from '../../../../preload/contract/topics/scaling.ts'
 import type {
   LabelSelector,
   Pod,
@@ -31,6 +32,7 @@ export interface MetricContext {
 
 export interface MetricProposal {
   readonly replicas: number
+  readonly calculation: ReplicaCalculation
   /** The name in events and conditions, such as `cpu resource utilization (percentage of request)`. */
   readonly name: string
   readonly status: V2MetricStatus
@@ -139,16 +141,16 @@ async function ofResource(
       ? { type: 'Resource', resource: { name, current } }
       : { type: 'ContainerResource', containerResource: { name, container, current } }
   if (target.averageValue !== undefined) {
-    const { replicas, usage } = await proposed('usage', (measured) =>
+    const { replicas, calculation, usage } = await proposed('usage', (measured) =>
       byAverage(specReplicas, milli(target.averageValue!), name, pods(), measured, tolerances, now, settings),
     )
-    return { replicas, name: `${name} resource`, status: status({ averageValue: amount(usage) }) }
+    return { replicas, calculation, name: `${name} resource`, status: status({ averageValue: amount(usage) }) }
   }
   if (target.averageUtilization === undefined)
     throw new Error(
       'invalid resource metric source: neither an average utilization target nor an average value (usage) target was set',
     )
-  const { replicas, usage, utilization } = await proposed('utilization', (measured) =>
+  const { replicas, calculation, usage, utilization } = await proposed('utilization', (measured) =>
     byUtilization(
       specReplicas,
       target.averageUtilization!,
@@ -163,6 +165,7 @@ async function ofResource(
   )
   return {
     replicas,
+    calculation,
     name: `${name} ${container === undefined ? '' : 'container '}resource utilization (percentage of request)`,
     status: status({ averageUtilization: utilization, averageValue: amount(usage) }),
   }
@@ -175,7 +178,7 @@ async function ofPods(
   const measured = await metrics.pods(metric.name, namespace, selector, metric.selector).catch((error: unknown) => {
     throw new Error(`unable to get metric ${metric.name}: ${textOf(error)}`)
   })
-  const { replicas, usage } = byAverage(
+  const { replicas, calculation, usage } = byAverage(
     specReplicas,
     milli(target.averageValue ?? '0'),
     undefined,
@@ -187,6 +190,7 @@ async function ofPods(
   )
   return {
     replicas,
+    calculation,
     name: `pods metric ${metric.name}`,
     status: { type: 'Pods', pods: { metric, current: { averageValue: text(usage) } } },
   }
@@ -212,6 +216,7 @@ async function ofObject(
     const proposal = byValue(specReplicas, usage, milli(target.value), pods(), tolerances)
     return {
       replicas: proposal.replicas,
+      calculation: proposal.calculation,
       name: `${describedObject.kind} metric ${metric.name}`,
       status: { type: 'Object', object: { describedObject, metric, current: { value: text(proposal.usage) } } },
     }
@@ -220,6 +225,7 @@ async function ofObject(
     const proposal = byShare(statusReplicas, usage, milli(target.averageValue), tolerances)
     return {
       replicas: proposal.replicas,
+      calculation: proposal.calculation,
       name,
       status: { type: 'Object', object: { describedObject, metric, current: { averageValue: text(proposal.usage) } } },
     }
@@ -250,6 +256,7 @@ async function ofExternal(
     const proposal = byShare(statusReplicas, usage, milli(target.averageValue), tolerances)
     return {
       replicas: proposal.replicas,
+      calculation: proposal.calculation,
       name,
       status: { type: 'External', external: { metric, current: { averageValue: text(proposal.usage) } } },
     }
@@ -257,6 +264,7 @@ async function ofExternal(
   const proposal = byValue(specReplicas, usage, milli(target.value!), pods(), tolerances)
   return {
     replicas: proposal.replicas,
+    calculation: proposal.calculation,
     name,
     status: { type: 'External', external: { metric, current: { value: text(proposal.usage) } } },
   }

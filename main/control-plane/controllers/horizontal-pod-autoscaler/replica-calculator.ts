@@ -1,3 +1,4 @@
+import type { ReplicaCalculation } from '../../../../preload/contract/topics/scaling.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { isPodReady, isSidecar } from '../../../api/machinery/pod.ts'
@@ -70,6 +71,7 @@ function isStarting(
 
 export interface Proposal {
   readonly replicas: number
+  readonly calculation: ReplicaCalculation
   /** In milli-units. */
   readonly usage: number
   /** As a percentage of the request. */
@@ -161,19 +163,24 @@ export function byValue(
   tolerances: Tolerances,
 ): Proposal {
   const ratio = usage / target
-  if (replicas === 0) return { replicas: Math.ceil(ratio), usage }
-  if (within(tolerances, ratio)) return { replicas, usage }
+  if (replicas === 0)
+    return { replicas: Math.ceil(ratio), usage, calculation: { ratio, pods: 1, outcome: 'multiplied' } }
+  if (within(tolerances, ratio))
+    return { replicas, usage, calculation: { ratio, pods: replicas, outcome: 'tolerated' } }
   if (pods.length === 0) throw new Error(noPods)
-  return {
-    replicas: Math.ceil(ratio * pods.filter((pod) => pod.status?.phase === 'Running' && isPodReady(pod)).length),
-    usage,
-  }
+  const ready = pods.filter((pod) => pod.status?.phase === 'Running' && isPodReady(pod)).length
+  return { replicas: Math.ceil(ratio * ready), usage, calculation: { ratio, pods: ready, outcome: 'multiplied' } }
 }
 
 /** The replicas for an object or external metric with an AverageValue target. */
 export function byShare(statusReplicas: number, usage: number, target: number, tolerances: Tolerances): Proposal {
-  const replicas = within(tolerances, usage / (target * statusReplicas)) ? statusReplicas : Math.ceil(usage / target)
-  return { replicas, usage: Math.ceil(usage / Math.max(1, statusReplicas)) }
+  const isTolerated = within(tolerances, usage / (target * statusReplicas))
+  const pods = Math.max(1, statusReplicas)
+  return {
+    replicas: isTolerated ? statusReplicas : Math.ceil(usage / target),
+    usage: Math.ceil(usage / pods),
+    calculation: { ratio: usage / (target * pods), pods, outcome: isTolerated ? 'tolerated' : 'multiplied' },
+  }
 }
 
 function measuredOf(metrics: PodMetrics, { ignored, unready }: PodGroups): Map<string, number> {
@@ -196,22 +203,27 @@ function propose(
   compute: (values: ReadonlyMap<string, number>) => Ratio,
 ): Proposal {
   const { ratio, usage, utilization } = compute(values)
-  const proposalFor = (count: number): Proposal => ({
-    replicas: count,
+  const proposalFor = (calculation: ReplicaCalculation, count: number): Proposal => ({
+    replicas: calculation.outcome === 'multiplied' ? count : replicas,
+    calculation,
     usage,
     ...(utilization === undefined ? {} : { utilization }),
   })
   const upWithUnready = unready.length > 0 && ratio > 1
   if (!upWithUnready && missing.length === 0)
-    return proposalFor(within(tolerances, ratio) ? replicas : Math.ceil(ratio * ready))
+    return proposalFor(
+      { ratio, pods: ready, outcome: within(tolerances, ratio) ? 'tolerated' : 'multiplied' },
+      Math.ceil(ratio * ready),
+    )
   if (ratio < 1) for (const name of missing) values.set(name, fullOf(name))
   else if (ratio > 1) for (const name of missing) values.set(name, 0)
   if (upWithUnready) for (const name of unready) values.set(name, 0)
   const { ratio: next } = compute(values)
-  if (within(tolerances, next) || (ratio < 1 && next > 1) || (ratio > 1 && next < 1)) return proposalFor(replicas)
   const count = Math.ceil(next * values.size)
-  if ((next < 1 && count > replicas) || (next > 1 && count < replicas)) return proposalFor(replicas)
-  return proposalFor(count)
+  const isReversed = (next > 1 && (ratio < 1 || count < replicas)) || (next < 1 && (ratio > 1 || count > replicas))
+  const outcome = within(tolerances, next) ? 'tolerated' : isReversed ? 'reversed' : 'multiplied'
+  const adjusted = { ratio: next, unready: upWithUnready ? unready.length : 0, missing: missing.length }
+  return proposalFor({ ratio, adjusted, pods: values.size, outcome }, count)
 }
 
 /** Each pod's request for a resource, in milli-units, by pod name. */

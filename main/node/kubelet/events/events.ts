@@ -1,8 +1,12 @@
 import type { EventRecorder } from '../../../api/client/contract.ts'
 import type { Container, Node, PersistentVolumeClaim, Pod } from '../../../api/generated/types.ts'
 
+/** Sees a pod's events before they are rate-limited. `container` is '' for the pod as a whole. */
+type PodEventListener = (uid: string, container: string, reason: string, message: string) => void
+
 /** Records the kubelet's events for pods, containers and the node. */
 export class KubeletEvents {
+  onPodEvent: PodEventListener | undefined
   readonly #recorder: EventRecorder
   readonly #nodeName: string
   readonly #isQuiet: (pod: Pod) => boolean
@@ -14,6 +18,7 @@ export class KubeletEvents {
   }
 
   pod(pod: Pod, type: 'Normal' | 'Warning', reason: string, message: string): void {
+    this.onPodEvent?.(pod.metadata.uid!, '', reason, message)
     this.#recorder.event(pod, type, reason, message, { host: this.#nodeName })
   }
 
@@ -25,6 +30,7 @@ export class KubeletEvents {
     reason: string,
     message: string,
   ): void {
+    this.onPodEvent?.(pod.metadata.uid!, container.name, reason, message)
     if (type === 'Normal' && this.#isQuiet(pod)) return
     this.#recorder.event(pod, type, reason, message, {
       host: this.#nodeName,

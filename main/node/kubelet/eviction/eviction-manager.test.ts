@@ -51,6 +51,15 @@ describe('a node under memory pressure', () => {
     b.runtime.used.set('large', { memoryBytes: 600 * mebibyte })
     b.runtime.used.set('important', { memoryBytes: 2 * gibibyte })
     b.runtime.used.set('critical', { memoryBytes: 1700 * mebibyte })
+    const { ranking, thresholds, signals } = b.process.view('eviction')!
+    expect(ranking.filter(({ critical }) => !critical).map(({ name }) => name)).toEqual([
+      'large',
+      'small',
+      'important',
+      'within',
+    ])
+    expect(ranking.at(-1)).toMatchObject({ qosClass: 'Burstable', used: 3 * gibibyte, requested: 4 * gibibyte })
+    expect([signals['memory.available'].available, thresholds[0]!.amount]).toEqual([0, 100 * mebibyte])
     await b.run(10_500)
     expect(evicted(b, 'within', 'small', 'large', 'important', 'critical')).toEqual(['large'])
     const message =

@@ -4,6 +4,7 @@ import type { Kind } from '../../../api/kinds/kind.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import type { Process } from '../../../kernel/machine.ts'
+import { RestartHistory } from './restart-history.ts'
 import { podStatusPatch } from './status-patch.ts'
 import type { KubeletMetrics } from '../metrics/kubelet-metrics.ts'
 
@@ -45,9 +46,11 @@ export interface StatusManagerOptions {
 export class StatusManager {
   readonly #options: StatusManagerOptions
   readonly #entries = new Map<string, Entry>()
+  readonly #history: RestartHistory
 
   constructor(options: StatusManagerOptions) {
     this.#options = options
+    this.#history = new RestartHistory(options.process)
   }
 
   get(uid: string): PodStatus | undefined {
@@ -62,6 +65,7 @@ export class StatusManager {
       return
     }
     this.#countTerminations(entry.version > 0 ? entry.status : {}, status)
+    this.#history.recordStatus(pod.metadata.uid!, status)
     entry.status = status
     entry.version++
     this.#options.process.changed('status')
@@ -94,7 +98,13 @@ export class StatusManager {
     } else if (entry.finished) this.#write(entry)
   }
 
+  /** Adds an event to a pod's restart history, which lasts as long as its status. */
+  recordEvent(uid: string, container: string, reason: string, message: string): void {
+    if (this.#entries.has(uid)) this.#history.recordEvent(uid, container, reason, message)
+  }
+
   forget(uid: string): void {
+    this.#history.forget(uid)
     this.#entries.get(uid)?.retry?.cancel()
     this.#entries.delete(uid)
   }

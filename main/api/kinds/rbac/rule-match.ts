@@ -1,7 +1,19 @@
-import type { PolicyRule } from '../../../api/generated/types.ts'
-import type { Attributes } from './attributes.ts'
+import type { PolicyRule } from '../../generated/types.ts'
 
-export function ruleAllows(attributes: Attributes, rule: PolicyRule): boolean {
+/** The attributes of a request that RBAC reads. */
+export interface AccessRequest {
+  readonly verb: string
+  readonly isResource: boolean
+  readonly group: string
+  readonly resource: string
+  readonly subresource: string
+  readonly namespace: string
+  readonly name: string
+  /** The path of a non-resource request. */
+  readonly path: string
+}
+
+export function ruleAllows(attributes: AccessRequest, rule: PolicyRule): boolean {
   if (!has(rule.verbs, attributes.verb)) return false
   if (!attributes.isResource) return rule.nonResourceURLs?.some((url) => pathMatches(url, attributes.path)) ?? false
   return (
@@ -11,7 +23,7 @@ export function ruleAllows(attributes: Attributes, rule: PolicyRule): boolean {
   )
 }
 
-function has(list: readonly string[] | undefined, wanted: string): boolean {
+export function has(list: readonly string[] | undefined, wanted: string): boolean {
   return list !== undefined && (list.includes('*') || list.includes(wanted))
 }
 
@@ -20,7 +32,7 @@ function pathMatches(pattern: string, path: string): boolean {
   return pattern.endsWith('*') && path.startsWith(pattern.replace(/\*+$/, ''))
 }
 
-function resourceMatches(rule: PolicyRule, resource: string, subresource: string): boolean {
+export function resourceMatches(rule: PolicyRule, resource: string, subresource: string): boolean {
   const combined = subresource ? `${resource}/${subresource}` : resource
   for (const entry of rule.resources ?? []) {
     if (entry === '*' || entry === combined) return true
@@ -29,6 +41,6 @@ function resourceMatches(rule: PolicyRule, resource: string, subresource: string
   return false
 }
 
-function nameMatches(rule: PolicyRule, name: string): boolean {
+export function nameMatches(rule: PolicyRule, name: string): boolean {
   return !rule.resourceNames || rule.resourceNames.length === 0 || rule.resourceNames.includes(name)
 }

@@ -1,0 +1,116 @@
+import type { PolicyRule, RbacSubject } from '../../generated/types.ts'
+import { appliesIn, bindingKindOf, type Grant, type Grants } from './grants.ts'
+import { has, nameMatches, resourceMatches, ruleAllows, type AccessRequest } from './rule-match.ts'
+import { isUniversalGroup, serviceAccountPrefix, type Identity } from './subjects.ts'
+
+/** What comes closest to allowing a refused request. */
+export interface NearestRule {
+  readonly grant: Grant
+  /** Absent if the binding's role does not exist. */
+  readonly rule: PolicyRule | undefined
+  /** `Role reader grants get, not list.` */
+  readonly sentence: string
+}
+
+interface Difference {
+  readonly distance: number
+  readonly text: string
+}
+
+/** One wrong field is a likelier cause than a missing role, and that than a rule for another resource. */
+const distances = { field: 2, missingRole: 3, otherResource: 5 }
+const listedMax = 6
+
+/** For a request that RBAC does not allow. Undefined if no binding is related to the user and the request. */
+export function nearestRule(grants: Grants, user: Identity, request: AccessRequest): NearestRule | undefined {
+  let nearest: NearestRule | undefined
+  let least = Infinity
+  const consider = (distance: number, grant: Grant, rule: PolicyRule | undefined, sentence: string): void => {
+    if (distance >= least) return
+    least = distance
+    nearest = { grant, rule, sentence }
+  }
+  for (const grant of grants.of(user)) {
+    const role = `${grant.roleRef.kind} ${grant.roleRef.name}`
+    const rules = grants.rulesOf(grant)
+    if (!rules && appliesIn(grant, request.namespace))
+      consider(
+        distances.missingRole,
+        grant,
+        undefined,
+        `${bindingText(grant)} refers to ${role}, which does not exist.`,
+      )
+    for (const rule of rules ?? []) {
+      const found = differences(grant, rule, request)
+      const distance = found.reduce((sum, each) => sum + each.distance, 0)
+      if (found.length > 0) consider(distance, grant, rule, `${role} ${found.map(({ text }) => text).join(', and ')}.`)
+    }
+  }
+  const own = subjectOf(user)
+  const name = own.name.toLowerCase()
+  for (const grant of grants.all) {
+    const rule = grant.subject.name.toLowerCase() === name && grants.allowingRule(grant, request)
+    if (!rule) continue
+    const sentence = `${bindingText(grant)} grants it to ${subjectText(grant.subject)}, not to ${subjectText(own)}.`
+    consider(distances.field, grant, rule, sentence)
+  }
+  return nearest
+}
+
+/** Empty for a rule that is unrelated to the request. */
+function differences(grant: Grant, rule: PolicyRule, request: AccessRequest): Difference[] {
+  const { verb, group, resource, subresource, namespace, name, isResource } = request
+  const targets = isResource ? rule.resources : rule.nonResourceURLs
+  if (!targets?.length) return []
+  const found: Difference[] = []
+  const add = (text: string, distance = distances.field): void => void found.push({ distance, text })
+  const matches = isResource
+    ? resourceMatches(rule, resource, subresource)
+    : ruleAllows(request, { ...rule, verbs: ['*'] })
+  const similar = isResource ? targets.filter((each) => stem(each) === stem(resource)) : []
+  const isRelated = matches || similar.length > 0
+  // Everyone has the discovery roles, which say nothing about what this user was meant to do.
+  if (!isRelated && grant.subject.kind === 'Group' && isUniversalGroup(grant.subject.name)) return []
+
+  if (!has(rule.verbs, verb)) add(`grants ${listed(rule.verbs)}, not ${verb}`)
+  const wanted = !isResource ? request.path : subresource ? `${resource}/${subresource}` : resource
+  if (!isRelated) add(`covers ${listed(targets)}, not ${wanted}`, distances.otherResource)
+  else if (!matches) add(`covers ${listed(similar)}, not ${wanted}`)
+  if (isResource && isRelated) {
+    if (!has(rule.apiGroups, group))
+      add(`names API group ${listed((rule.apiGroups ?? []).map((each) => `"${each}"`))}, not "${group}"`)
+    if (!nameMatches(rule, name))
+      add(`covers only ${resource} named ${listed(rule.resourceNames ?? [])}, not ${name || 'all of them'}`)
+  }
+  if (!appliesIn(grant, namespace))
+    add(`is bound in namespace ${grant.namespace}, not ${namespace ? `in ${namespace}` : 'cluster-wide'}`)
+  return found
+}
+
+/** Equal for `pods`, `Pod` and `pods/log`. */
+const stem = (resource: string): string =>
+  resource
+    .slice(0, 100)
+    .split('/')[0]!
+    .toLowerCase()
+    .replace(/[eisy]+$/, '')
+
+function listed(values: readonly string[]): string {
+  const shown =
+    values.length > listedMax ? [...values.slice(0, listedMax), `${values.length - listedMax} more`] : values
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
+}
+
+function subjectOf(user: Identity): RbacSubject {
+  if (!user.name.startsWith(serviceAccountPrefix)) return { kind: 'User', name: user.name }
+  const [namespace = '', name = ''] = user.name.slice(serviceAccountPrefix.length).split(':')
+  return { kind: 'ServiceAccount', namespace, name }
+}
+
+export function subjectText({ kind, namespace, name }: RbacSubject): string {
+  return `${kind} ${kind === 'ServiceAccount' ? `${namespace}/` : ''}${name}`
+}
+
+export function bindingText(grant: Grant): string {
+  return `${bindingKindOf(grant)} ${grant.namespace && `${grant.namespace}/`}${grant.binding}`
+}

@@ -1,0 +1,94 @@
+import type { PolicyRule } from '../../api/generated/types.ts'
+import { bindingText } from '../../api/kinds/rbac/nearest-rule.ts'
+import { nodeNameOf } from '../../control-plane/apiserver/authn/user.ts'
+import type { Attributes } from '../../control-plane/apiserver/authz/attributes.ts'
+import type { RequestRecord } from '../../control-plane/apiserver/pipeline/request-record.ts'
+import { shortText } from '../../kernel/short-text.ts'
+
+/** Which stage of the API server rejected a request, and why. Its size is bounded. */
+export interface Rejection {
+  /** Completes "The API server rejects the request because". */
+  readonly cause: string
+  readonly nearestRule: string
+  readonly facts: readonly (readonly [string, string])[]
+}
+
+const textMax = 600
+
+const causesByCode: Readonly<Record<number, string>> = {
+  400: 'it is malformed or cannot be served in this state',
+  401: 'authentication failed',
+  403: 'the operation is not permitted on this object',
+  404: 'the object or its namespace does not exist',
+  409: 'the object already exists or was changed by someone else',
+  422: 'the object fails validation',
+  429: 'a rate limit or a disruption budget does not allow it now',
+}
+
+export const causeOfCode = (code: number): string => causesByCode[code] ?? 'it could not be completed'
+
+export function rejectionOf(record: RequestRecord, code: number): Rejection {
+  const [by, cause] = refuserOf(record, code)
+  const { attributes, refusal } = record
+  const facts: [string, string][] = [
+    ['Refused by', by],
+    ['Missing rule', attributes && by.includes('RBAC') && refusal ? ruleText(requiredRule(attributes)) : ''],
+    ['Groups', attributes && refusal ? attributes.user.groups.join(', ') : ''],
+    ['Message', record.authenticationError ?? record.authorizationResult?.error ?? record.error],
+  ]
+  return {
+    cause: shortText(cause, textMax),
+    nearestRule: nearestRuleText(record),
+    facts: facts.map(([name, value]) => [name, shortText(value, textMax)]),
+  }
+}
+
+function refuserOf(record: RequestRecord, code: number): readonly [by: string, cause: string] {
+  const { attributes, authorizationResult: result, user, error } = record
+  if (record.authenticationError !== undefined) return ['Authentication', causeOfCode(401)]
+  if (code === 403 && user && !result) return ['Authorization', `${user.name} may not impersonate that identity`]
+  if (attributes && result && result.decision !== 'allow') {
+    const wish = `${attributes.user.name} to ${actionText(attributes)}`
+    if (result.decision === 'deny') return ['Webhook authorizer', `an authorization webhook forbids ${wish}`]
+    if (result.error !== undefined) return ['Authorization', 'an authorizer failed']
+    // The Node authorizer considers only kubelets.
+    const asked = (record.refusal?.authorizers ?? []).filter((type) => type !== 'Node' || nodeNameOf(attributes.user))
+    const by = asked.join(', ')
+    if (by === 'RBAC') return [by, `no RBAC rule allows ${wish}`]
+    return [by || 'Authorization', `no authorizer ${by && `(${by}) `}allows ${wish}`]
+  }
+  if (code === 403 && /attempting to grant RBAC permissions|must have cluster-admin privileges/.test(error))
+    return ['RBAC escalation prevention', 'RBAC lets users grant only the permissions that they hold']
+  const plugin = record.admission.findLast(({ rejected }) => rejected)?.plugin
+  if (!plugin) return ['', causeOfCode(code)]
+  const named = /admission webhook "[^"]+"|\w+AdmissionPolicy '[^']+'/.exec(error)?.[0]
+  return [
+    `Admission: ${plugin}`,
+    code === 404 ? causeOfCode(code) : `${named ?? `the ${plugin} admission plugin`} refuses it`,
+  ]
+}
+
+function actionText({ verb, isResource, path, resource, subresource, name, namespace }: Attributes): string {
+  if (!isResource) return `${verb} ${path}`
+  const scope = namespace ? `in namespace ${namespace}` : 'cluster-wide'
+  return `${verb} ${resource}${subresource && `/${subresource}`}${name && ` "${name}"`} ${scope}`
+}
+
+/** '' unless an RBAC rule could have allowed the request. */
+export function nearestRuleText({ refusal, authorizationResult }: RequestRecord): string {
+  if (!refusal?.authorizers.includes('RBAC') || authorizationResult?.decision !== 'no-opinion') return ''
+  if (!refusal.nearest) return 'None. No binding gives this user or its groups a related rule.'
+  const { sentence, grant } = refusal.nearest
+  const binding = bindingText(grant)
+  return shortText(sentence.startsWith(binding) ? sentence : `${sentence} It is bound by ${binding}.`, textMax)
+}
+
+export const ruleText = (rule: PolicyRule): string =>
+  Object.entries(rule)
+    .map(([field, values]) => `${field}: ${JSON.stringify(values)}`)
+    .join('\n')
+
+export function requiredRule({ isResource, group, resource, subresource, verb, path }: Attributes): PolicyRule {
+  if (!isResource) return { nonResourceURLs: [path], verbs: [verb] }
+  return { apiGroups: [group], resources: [subresource ? `${resource}/${subresource}` : resource], verbs: [verb] }
+}
