@@ -1,5 +1,7 @@
-import type { Component } from 'vue'
+import { defineAsyncComponent, type Component } from 'vue'
+import type { Pod } from '../../../main/api/generated/types.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
+import { typeOf } from '../parts/object-reader.ts'
 
 /** A question about an object, and the picture that answers it. */
 export interface Answer {
@@ -12,5 +14,90 @@ export interface Answer {
   readonly component: Component
 }
 
+const is =
+  (...types: readonly string[]) =>
+  (object: ApiObject): boolean =>
+    types.includes(typeOf(object))
+const isPodThat =
+  (test: (pod: Pod) => boolean) =>
+  (object: ApiObject): boolean =>
+    typeOf(object) === 'Pod' && test(object as Pod)
+
+const isPending = isPodThat(({ status }) => status?.phase === 'Pending')
+const hasRestarted = isPodThat(({ status }) =>
+  [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].some(
+    ({ restartCount }) => restartCount > 0,
+  ),
+)
+const isNode = is('Node')
+const isAutoscaler = is('HorizontalPodAutoscaler.autoscaling')
+const isScalable = is('Deployment.apps', 'StatefulSet.apps', 'ReplicaSet.apps', 'ReplicationController')
+const isScheduled = isPodThat(({ spec }) => Boolean(spec?.nodeName))
+
+const reachability = defineAsyncComponent(() => import('./reachability/WhoCanReach.vue'))
+const permissions = defineAsyncComponent(() => import('./access/Permissions.vue'))
+
 /** The most pressing questions first. */
-export const answers: readonly Answer[] = []
+export const answers: readonly Answer[] = [
+  {
+    id: 'pending',
+    question: 'Why is it Pending?',
+    appliesTo: isPending,
+    pressing: isPending,
+    component: defineAsyncComponent(() => import('./pending/WhyPending.vue')),
+  },
+  {
+    id: 'restarts',
+    question: 'Why did it restart?',
+    appliesTo: hasRestarted,
+    pressing: hasRestarted,
+    component: defineAsyncComponent(() => import('./restarts/WhyRestarted.vue')),
+  },
+  {
+    id: 'scaling',
+    question: 'Why did it scale, or not?',
+    appliesTo: (object) =>
+      isAutoscaler(object) || (isScalable(object) && object.metadata.ownerReferences?.[0]?.kind !== 'Deployment'),
+    pressing: isAutoscaler,
+    component: defineAsyncComponent(() => import('./scaling/WhyScaled.vue')),
+  },
+  { id: 'reachability', question: 'Who can reach this pod?', appliesTo: is('Pod'), component: reachability },
+  {
+    id: 'policy-reachability',
+    question: 'Who can reach its pods?',
+    appliesTo: is('NetworkPolicy.networking.k8s.io', 'Service'),
+    component: reachability,
+  },
+  {
+    id: 'capacity',
+    question: 'How full are the nodes?',
+    appliesTo: (object) => isNode(object) || (isPending(object) && !isScheduled(object)),
+    component: defineAsyncComponent(() => import('./nodes/NodeCapacity.vue')),
+  },
+  {
+    id: 'eviction',
+    question: 'Who is evicted first?',
+    appliesTo: (object) => isNode(object) || isScheduled(object),
+    pressing: isPodThat(({ status }) => status?.reason === 'Evicted'),
+    component: defineAsyncComponent(() => import('./nodes/EvictionOrder.vue')),
+  },
+  { id: 'permissions', question: 'What can this account do?', appliesTo: is('ServiceAccount'), component: permissions },
+  {
+    id: 'pod-permissions',
+    question: 'What can its account do?',
+    appliesTo: isPodThat(({ spec }) => Boolean(spec?.serviceAccountName)),
+    component: permissions,
+  },
+  {
+    id: 'subject-permissions',
+    question: 'What can its subjects do?',
+    appliesTo: is('RoleBinding.rbac.authorization.k8s.io', 'ClusterRoleBinding.rbac.authorization.k8s.io'),
+    component: permissions,
+  },
+  {
+    id: 'access',
+    question: 'Who can read or change this?',
+    appliesTo: () => true,
+    component: defineAsyncComponent(() => import('./access/WhoCanAccess.vue')),
+  },
+]

@@ -112,7 +112,7 @@ function creationFailure({ pod, status, title }: Subject): Finding | undefined {
   return finding(message || 'its configuration is invalid')
 }
 
-const exitMeanings: Readonly<Record<number, string>> = {
+export const exitMeanings: Readonly<Record<number, string>> = {
   126: ' (command not executable)',
   127: ' (command not found)',
   137: ' (SIGKILL)',

@@ -1,0 +1,87 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { PolicyRule } from '../../../../main/api/generated/types.ts'
+import { bindingKindOf } from '../../../../main/api/kinds/rbac/grants.ts'
+import ObjectLink from '../../../shared/components/ObjectLink.vue'
+import type { AccessPath } from './access.ts'
+
+/** Binding, role and rule, in the order in which they refer to each other. */
+const props = defineProps<{ path: AccessPath; /** Shown alone, where a rule lists many. */ resource: string }>()
+const links = computed(() => {
+  const { grant } = props.path
+  const {
+    namespace,
+    roleRef: { kind, name },
+  } = grant
+  const group = 'rbac.authorization.k8s.io'
+  return [
+    { group, kind: bindingKindOf(grant), namespace, name: grant.binding },
+    { group, kind, namespace: kind === 'Role' ? namespace : '', name },
+  ]
+})
+
+function targetText({ resources, nonResourceURLs = [], resourceNames }: PolicyRule): string {
+  const all = resources ?? nonResourceURLs
+  const text =
+    all.length > 3 && all.includes(props.resource) ? `${props.resource} and ${all.length - 1} more` : all.join(', ')
+  return resourceNames?.length ? `${text} named ${resourceNames.join(', ')}` : text
+}
+</script>
+
+<template>
+  <dl class="chain">
+    <div v-for="link in links" :key="link.kind">
+      <dt class="label">{{ link.kind }}</dt>
+      <dd><ObjectLink :reference="link" /></dd>
+    </div>
+    <div v-if="path.rules.length">
+      <dt class="label">Rule</dt>
+      <dd class="fact selectable">
+        <p v-for="(rule, index) in path.rules" :key="index">
+          {{ rule.verbs.join(', ') }} <span class="third">on</span> {{ targetText(rule) }}
+        </p>
+      </dd>
+    </div>
+  </dl>
+</template>
+
+<style scoped>
+.chain > div {
+  position: relative;
+  display: flex;
+  align-items: baseline;
+  gap: 0 6px;
+  padding-left: 20px;
+}
+.chain > div::before {
+  content: '↳' / '';
+  position: absolute;
+  left: 5px;
+  color: var(--text-third);
+}
+dt {
+  flex: none;
+}
+dd {
+  min-width: 0;
+}
+dd button {
+  white-space: normal;
+}
+@container answer (min-width: 640px) {
+  .chain {
+    display: grid;
+    grid-template-columns: 1fr 1fr 1.5fr;
+  }
+  .chain > div {
+    display: block;
+    padding-left: 34px;
+  }
+  .chain > div::before {
+    content: '→' / '';
+    top: 6px;
+    left: 8px;
+    font-size: var(--size-4);
+  }
+}
+</style>

@@ -1,0 +1,36 @@
+import { computed, type ComputedRef } from 'vue'
+import type { CoreEvent } from '../../../../main/api/generated/types.ts'
+import { usePath } from '../../../shared/api/collection.ts'
+import { sortEvents } from '../../../shared/api/events.ts'
+import { withFieldSelector } from '../../../shared/api/field-selector.ts'
+import type { ApiObject } from '../../../shared/api/object.ts'
+import { isPast } from '../../../shared/bridge/past.ts'
+import { useLab } from '../../../shared/stores/lab.ts'
+
+/** Why a component's published state is missing, as the start of a gap. */
+export function unpublished(component: string, state: string): string {
+  if (useLab().remote) return `a real ${component} does not publish its ${state}`
+  return isPast.value
+    ? `the timeline does not keep the ${component}'s ${state}`
+    : `the ${component} has published no ${state}`
+}
+
+/** The Events of a namespaced object, newest first. */
+export function useEvents(object: () => ApiObject | undefined): {
+  readonly items: ComputedRef<readonly CoreEvent[]>
+  readonly gaps: ComputedRef<readonly string[]>
+} {
+  const { items, error } = usePath(() => {
+    const known = object()
+    const path = `/api/v1/namespaces/${encodeURIComponent(known?.metadata.namespace ?? '')}/events`
+    return known && withFieldSelector(path, { 'involvedObject.uid': sourceUid(known) })
+  })
+  return {
+    items: computed(() => sortEvents(items.value) as readonly CoreEvent[]),
+    gaps: computed(() => (error.value ? ['its Events could not be read.'] : [])),
+  }
+}
+
+/** The UID by which components know an object. For a mirror pod, that of its static pod. */
+export const sourceUid = ({ metadata }: ApiObject): string =>
+  metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid ?? ''

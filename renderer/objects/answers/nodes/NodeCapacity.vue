@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { computed, toRaw } from 'vue'
+import type { Node, Pod } from '../../../../main/api/generated/types.ts'
+import type { ApiObject } from '../../../shared/api/object.ts'
+import { counted } from '../../../shared/format/number.ts'
+import { useCluster } from '../../../shared/stores/cluster.ts'
+import { useLists } from '../../parts/use-lists.ts'
+import AnswerFrame from '../frame/AnswerFrame.vue'
+import FirstFew from '../frame/FirstFew.vue'
+import { fillOf, percentText, requestsOf, sum, type NodeFill } from './fill.ts'
+import NodeCard from './NodeCard.vue'
+
+/** All nodes side by side, seen from one of them or from a pod that waits for one. */
+const props = defineProps<{ object: ApiObject }>()
+const cluster = useCluster()
+const { reader, loading, gaps } = useLists()
+const shownMax = 12
+const wanted = computed(() => (props.object.kind === 'Pod' ? requestsOf(toRaw(props.object) as Pod) : undefined))
+const isOwn = ({ node }: NodeFill): boolean => node.metadata.uid === props.object.metadata.uid
+const fills = computed(() => {
+  const nodes = ((reader.list('Pod') && reader.list('Node')) ?? []) as readonly Node[]
+  const all = nodes.map((node) => fillOf(node, (cluster.podsByNode.get(node.metadata.name) ?? []) as readonly Pod[]))
+  // A few nodes keep their places. Of many, a waiting pod needs the emptiest, and otherwise the fullest matter.
+  const order = all.length <= shownMax ? 0 : wanted.value ? -1 : 1
+  return all.sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)) || order * (b.fullness - a.fullness))
+})
+const verdict = computed(() => {
+  const all = fills.value
+  if (all.length === 0)
+    return gaps.value.length > 0 ? 'The nodes and their pods could not be read.' : 'The cluster has no nodes.'
+  const [requested, allocatable] = [sum(all.map((each) => each.requested)), sum(all.map((each) => each.allocatable))]
+  const fullest = all.reduce((most, each) => (each.fullness > most.fullness ? each : most))
+  const shares = `${percentText(requested.cpu, allocatable.cpu)} of the CPU and ${percentText(requested.memory, allocatable.memory)} of the memory`
+  return `Pods request ${shares} of ${counted(all.length, 'node')}.${all.length > 1 ? ` The fullest is ${fullest.node.metadata.name}.` : ''}`
+})
+</script>
+
+<template>
+  <AnswerFrame :verdict="verdict" :loading="loading" :gaps="gaps">
+    <FirstFew v-slot="{ shown }" :items="fills" :count="shownMax">
+      <ul class="cards" aria-label="Nodes">
+        <NodeCard
+          v-for="fill in shown"
+          :key="fill.node.metadata.name"
+          :class="{ lit: isOwn(fill) }"
+          :fill="fill"
+          :wanted="wanted"
+        />
+      </ul>
+    </FirstFew>
+    <p class="third">
+      The scheduler counts requests, not usage. Each colour is a workload, and system pods are grey.
+      {{ wanted ? 'Stripes show what this pod requests.' : '' }}
+    </p>
+  </AnswerFrame>
+</template>

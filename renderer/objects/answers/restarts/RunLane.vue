@@ -1,0 +1,108 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import StateMark from '../../../shared/design/StateMark.vue'
+import { counted } from '../../../shared/format/number.ts'
+import { ageText, clockText } from '../../../shared/format/time.ts'
+import type { ContainerRuns } from './runs.ts'
+
+/** One container's runs, probe failures, exits and waits between the instants `from` and `to`. */
+const props = defineProps<{ lane: ContainerRuns; from: number; to: number }>()
+const share = (time: number): number => 100 * Math.min(1, Math.max(0, (time - props.from) / (props.to - props.from)))
+const span = (start: number, end: number): Record<string, string> => ({
+  left: `${share(start)}%`,
+  width: `${share(end) - share(start)}%`,
+})
+const runs = computed(() => props.lane.runs.filter(({ end = Infinity }) => end >= props.from))
+const failures = computed(() => props.lane.probeFailures.filter(({ time }) => time >= props.from && time <= props.to))
+const waits = computed(() =>
+  runs.value.flatMap(({ end }, index) => {
+    const { waiting } = props.lane
+    const until = runs.value[index + 1]?.start ?? (waiting && (waiting.until ?? props.to))
+    return end && until && until > end ? { start: end, end: until } : []
+  }),
+)
+</script>
+
+<template>
+  <div>
+    <p class="spread">
+      <b class="fact">{{ lane.container.name }}</b><span class="third">{{ counted(lane.restarts, 'restart') }}</span>
+    </p>
+    <div
+      class="track"
+      role="img"
+      :aria-label="`${counted(runs.length, 'run')} and ${counted(failures.length, 'failed probe')}`"
+    >
+      <span
+        v-for="{ start, end } in waits"
+        :key="start"
+        class="wait small second"
+        :style="span(start, end)"
+        :title="`Back-off: ${ageText(end - start)}`"
+        ><span>{{ ageText(end - start) }}</span></span
+      >
+      <template v-for="({ start, end, exit, cause }, index) in runs" :key="index">
+        <span class="run" :style="span(start, end ?? to)" :title="`Started at ${clockText(start)}, and ${cause}`" />
+        <StateMark
+          v-if="end"
+          class="exit"
+          :mark="exit?.exitCode || cause.includes('killed') ? 'failed' : 'completed'"
+          :size="13"
+          :style="{ left: `${share(end)}%` }"
+        />
+      </template>
+      <span
+        v-for="({ time, message }, index) in failures"
+        :key="index"
+        class="probe"
+        :style="{ left: `${share(time)}%` }"
+        :title="`${clockText(time)} ${message}`"
+      />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.track {
+  position: relative;
+  height: 32px;
+  margin: 0 6px;
+}
+.track > * {
+  position: absolute;
+}
+.run {
+  top: 12px;
+  min-width: 3px;
+  height: 16px;
+  border-radius: 3px;
+  background: var(--state-running);
+}
+.wait {
+  container-type: inline-size;
+  top: 2px;
+  height: 19px;
+  border-bottom: 2px dotted var(--text-third);
+  text-align: center;
+  white-space: nowrap;
+}
+@container (max-width: 26px) {
+  .wait span {
+    display: none;
+  }
+}
+.exit {
+  z-index: 1;
+  top: 13.5px;
+  border-radius: 50%;
+  background: var(--depth-2);
+  box-shadow: 0 0 0 1px var(--depth-2);
+  translate: -2px;
+}
+.probe {
+  top: 2px;
+  width: 2px;
+  height: 8px;
+  background: var(--warning);
+}
+</style>

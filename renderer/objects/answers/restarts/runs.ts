@@ -1,0 +1,127 @@
+import type { Container, ContainerStatus, CoreEvent, Pod } from '../../../../main/api/generated/types.ts'
+import { containersOf } from '../../../../main/api/machinery/pod.ts'
+import { parseDuration } from '../../../../main/api/machinery/time.ts'
+import type { ContainerExit, ContainerHistory, RepeatedEvent } from '../../../../preload/contract/topics/restarts.ts'
+import { exitMeanings } from '../../diagnosis/rules/container.ts'
+
+export interface Run {
+  readonly start: number
+  /** Undefined while it runs. */
+  readonly end?: number
+  readonly exit?: ContainerExit
+  /** Completes "The container …". */
+  readonly cause: string
+  /** The probe's output or the termination message. */
+  readonly detail: string
+}
+
+export interface ContainerRuns {
+  readonly container: Container
+  readonly restarts: number
+  /** Oldest first. */
+  readonly runs: readonly Run[]
+  readonly probeFailures: readonly { readonly time: number; readonly message: string }[]
+  /** Set while the container waits for its next run. `until` is the end of its back-off. */
+  readonly waiting: { readonly reason: string; readonly until: number | undefined } | undefined
+}
+
+/** API timestamps are cut to whole seconds. */
+const roundingMs = 1_000
+/** A container that never started has the Unix epoch as its start. */
+const timeOf = (text: string | null | undefined): number | undefined => Math.max(0, Date.parse(text ?? '')) || undefined
+
+/** What Events tell of a pod's history: the first and last occurrence of each. */
+export function historyFromEvents(events: readonly CoreEvent[]): ContainerHistory[] {
+  return events.map(({ involvedObject, reason = '', message = '', firstTimestamp, lastTimestamp }) => ({
+    uid: involvedObject.uid ?? '',
+    container: /\{(.*)\}$/.exec(involvedObject.fieldPath ?? '')?.[1] ?? '',
+    exits: [],
+    events: [
+      { reason, message, times: [...new Set([firstTimestamp, lastTimestamp])].flatMap((each) => timeOf(each) ?? []) },
+    ],
+  }))
+}
+
+export function runsOf(pod: Pod, history: readonly ContainerHistory[]): ContainerRuns[] {
+  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]
+  return containersOf(pod).flatMap((container) => {
+    const status = statuses.find(({ name }) => name === container.name)
+    const own = history.filter((each) => each.container === container.name || each.container === '')
+    return status ? containerRuns(container, status, own) : []
+  })
+}
+
+function containerRuns(
+  container: Container,
+  { state, lastState, restartCount }: ContainerStatus,
+  history: readonly ContainerHistory[],
+): ContainerRuns {
+  const events = history.flatMap((each) => each.events)
+  const exits = [...history.flatMap((each) => each.exits), lastState?.terminated, state?.terminated].filter(
+    (exit) => exit !== undefined,
+  )
+  const runningSince = timeOf(state?.running?.startedAt)
+  const runs = [...new Map(exits.map((exit) => [exit.containerID ?? exit.finishedAt, exit])).values()]
+    .flatMap((exit): Run[] => {
+      const end = timeOf(exit.finishedAt) ?? runningSince
+      if (end === undefined) return []
+      const start = timeOf(exit.startedAt) ?? end
+      return [{ start, end, exit, ...causeOf(container, exit, events, start, end) }]
+    })
+    .sort((a, b) => a.start - b.start)
+  const lastEnd = runs.at(-1)?.end
+  // The kubelet's history can be ahead of the pod's status.
+  if (runningSince !== undefined && runningSince >= (lastEnd ?? 0))
+    runs.push({ start: runningSince, cause: 'is running', detail: '' })
+  const backOffMs = parseDuration(/^back-off (\S+) restarting/.exec(state?.waiting?.message ?? '')?.[1] ?? '')
+  return {
+    container,
+    restarts: restartCount,
+    runs,
+    probeFailures: events
+      .filter(({ reason }) => reason === 'Unhealthy')
+      .flatMap(({ message, times }) => times.map((time) => ({ time, message })))
+      .filter(({ time }) => time >= (runs[0]?.start ?? 0)),
+    waiting: state?.waiting && {
+      reason: state.waiting.reason ?? '',
+      until: lastEnd && backOffMs ? lastEnd + backOffMs : undefined,
+    },
+  }
+}
+
+function causeOf(
+  container: Container,
+  exit: ContainerExit,
+  events: readonly RepeatedEvent[],
+  start: number,
+  end: number,
+): Pick<Run, 'cause' | 'detail'> {
+  // The kill that ended the previous run can fall in this run's first second.
+  const from = end > start ? start + roundingMs : start
+  const during = (pattern: RegExp): string | undefined =>
+    events.findLast(
+      ({ message, times }) => pattern.test(message) && times.some((time) => time >= from && time < end + roundingMs),
+    )?.message
+  const because = (cause: string, detail = exit.message ?? ''): Pick<Run, 'cause' | 'detail'> => ({ cause, detail })
+
+  const limit = container.resources?.limits?.['memory']
+  if (exit.reason === 'OOMKilled')
+    return because(`ran out of memory (OOMKilled), with ${limit ? `a limit of ${limit}` : 'no limit'}`)
+  if (exit.reason === 'StartError' || exit.reason === 'ContainerCannotRun') return because('could not start')
+  if (exit.reason === 'RestartingAllContainers')
+    return because("was stopped by a rule that restarts all of the pod's containers")
+  if (exit.reason?.endsWith('Unknown')) return because('was lost without an exit status, as when its node restarts')
+  for (const probe of ['liveness', 'startup'])
+    if (during(new RegExp(`^Container \\S+ failed ${probe} probe`)))
+      return because(`was killed because its ${probe} probe failed`, during(new RegExp(`^${probe} probe`, 'i')))
+  const hook = events.find(({ message }) => message === 'FailedPostStartHook')
+  if (hook?.times.some((time) => time >= start && time < end + roundingMs))
+    return because('was killed because its postStart hook failed')
+  if (during(/^Container \S+ definition changed/)) return because('was stopped because its definition changed')
+  if (during(/^Container \S+ resize/)) return because('was stopped because a resize needs a restart')
+  if (during(/^Pod sandbox changed/)) return because("was stopped because the pod's sandbox was replaced")
+  const code = `code ${exit.exitCode}${exitMeanings[exit.exitCode] ?? ''}`
+  return because(
+    during(/^Stopping container/) ? `was stopped by the kubelet, and exited with ${code}` : `exited with ${code}`,
+  )
+}

@@ -1,0 +1,176 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { V2HorizontalPodAutoscaler } from '../../../../main/api/generated/types.ts'
+import { metricReading } from '../../../../main/api/kinds/autoscaling/metric-targets.ts'
+import type { ScalingPoint } from '../../../../preload/contract/topics/scaling.ts'
+import { lastSeen, type ClusterEvent } from '../../../shared/api/events.ts'
+import { referenceTo, type ApiObject } from '../../../shared/api/object.ts'
+import ObjectLink from '../../../shared/components/ObjectLink.vue'
+import { counted } from '../../../shared/format/number.ts'
+import { clockText } from '../../../shared/format/time.ts'
+import { useLab } from '../../../shared/stores/lab.ts'
+import { useLeader } from '../../../shared/stores/leader.ts'
+import { useTime } from '../../../shared/stores/time.ts'
+import { useTopic } from '../../../shared/stores/topic.ts'
+import { useLists } from '../../parts/use-lists.ts'
+import AnswerFrame from '../frame/AnswerFrame.vue'
+import { unpublished, useEvents } from '../frame/sources.ts'
+import { decisionText, stepsOf } from './decision-text.ts'
+import MetricGauge from './MetricGauge.vue'
+import ReplicaChart from './ReplicaChart.vue'
+
+type Autoscaler = V2HorizontalPodAutoscaler & ApiObject
+
+/** The decisions of a HorizontalPodAutoscaler, or of the one that targets a workload. */
+const props = defineProps<{ object: ApiObject }>()
+const [lab, time, lists] = [useLab(), useTime(), useLists()]
+const autoscaler = computed(() => {
+  const { kind, metadata } = props.object
+  if (kind === 'HorizontalPodAutoscaler') return props.object as Autoscaler
+  const all = lists.reader.list('HorizontalPodAutoscaler.autoscaling', metadata.namespace) as
+    readonly Autoscaler[] | undefined
+  return all?.find(({ spec: { scaleTargetRef: target } }) => target.kind === kind && target.name === metadata.name)
+})
+const leader = useLeader('kube-controller-manager')
+const { value: published, state } = useTopic(
+  () => leader.value ?? lab.named('kube-controller-manager')[0]?.id,
+  'scaling',
+)
+const view = computed(() => published.value?.find(({ uid }) => uid === autoscaler.value?.metadata.uid))
+const events = useEvents(() => (view.value ? undefined : autoscaler.value))
+const which = ref<'latest' | 'lastRescale'>('latest')
+const decision = computed(() => view.value?.[which.value] ?? view.value?.latest)
+const steps = computed(() => (decision.value ? stepsOf(decision.value) : []))
+/** The last step that changed the count. */
+const decisive = computed(() =>
+  steps.value.findLastIndex(
+    ({ replicas }, index, all) => index > 0 && replicas !== undefined && replicas !== all[index - 1]!.replicas,
+  ),
+)
+const metrics = computed(() => {
+  const { spec, status } = autoscaler.value ?? {}
+  return (
+    decision.value?.metrics ?? spec?.metrics?.map((each, index) => metricReading(each, status?.currentMetrics?.[index]))
+  )
+})
+const rescales = computed(() =>
+  events.items.value.flatMap((event) => {
+    const size = event.reason === 'SuccessfulRescale' && /^New size: (\d+)/.exec(event.message ?? '')?.[1]
+    if (!size) return []
+    return {
+      time: Date.parse(lastSeen(event as ClusterEvent) ?? ''),
+      replicas: Number(size),
+      recommended: undefined,
+      message: event.message,
+    }
+  }),
+)
+const points = computed((): readonly ScalingPoint[] => view.value?.history ?? rescales.value.toReversed())
+
+const verdict = computed(() => {
+  if (decision.value) return decisionText(decision.value)
+  if (!autoscaler.value)
+    return lists.gaps.value.length > 0
+      ? 'Its autoscalers could not be read.'
+      : `No HorizontalPodAutoscaler targets this ${props.object.kind}, so it scales only when a client sets spec.replicas.`
+  const { conditions = [], currentReplicas = 0, desiredReplicas = 0 } = autoscaler.value.status ?? {}
+  if (conditions.length === 0) return 'The autoscaler has not evaluated it yet.'
+  const failed = conditions.find(
+    ({ type, status }) => (type === 'AbleToScale' || type === 'ScalingActive') && status === 'False',
+  )
+  if (failed) return `It cannot scale: ${failed.message}.`
+  const held = conditions.find(
+    ({ type, status, reason }) => reason?.endsWith('Stabilized') || (type === 'ScalingLimited' && status === 'True'),
+  )
+  return `It has ${counted(currentReplicas, 'replica')} and wants ${desiredReplicas}${held ? `: ${held.message}` : ''}.`
+})
+const gaps = computed(() => [
+  ...lists.gaps.value,
+  ...(autoscaler.value && !view.value
+    ? [`${unpublished('autoscaler', 'arithmetic')}, so this shows its status and Events.`]
+    : []),
+  ...events.gaps.value,
+])
+</script>
+
+<template>
+  <AnswerFrame
+    :verdict="verdict"
+    :mark="decision?.error ? 'failed' : undefined"
+    :loading="state === 'loading' || lists.loading.value"
+    :gaps="gaps"
+  >
+    <template v-if="autoscaler">
+      <div class="stack halves">
+        <div class="stack">
+          <ul v-if="decision?.desired !== undefined" class="steps" aria-label="Steps of the decision">
+            <li
+              v-for="(step, index) in steps"
+              :key="step.title"
+              class="tile"
+              :class="{ lit: index === decisive, missing: step.replicas === undefined }"
+            >
+              <span class="heading">{{ step.title }}</span><b>{{ step.replicas ?? '–' }}</b
+              ><span class="second small">{{ step.note }}</span>
+            </li>
+          </ul>
+          <MetricGauge
+            v-for="(metric, index) in metrics"
+            :key="index"
+            :metric="metric"
+            :tolerances="decision?.tolerances"
+          />
+          <p v-for="(each, index) in rescales.slice(0, 5)" :key="index" class="second">
+            <span class="fact">{{ clockText(each.time) }}</span> {{ each.message }}
+          </p>
+        </div>
+        <ReplicaChart
+          v-if="points.length"
+          :points="points"
+          :to="time.now"
+          :min="autoscaler.spec.minReplicas ?? 1"
+          :max="autoscaler.spec.maxReplicas"
+        />
+      </div>
+      <p class="flow third">
+        <select v-if="view?.lastRescale" v-model="which" class="field second" aria-label="Decision">
+          <option value="latest">Latest decision</option>
+          <option value="lastRescale">Last change of replicas</option>
+        </select>
+        Decided{{ decision ? ` at ${clockText(decision.time)}` : '' }} by autoscaler
+        <ObjectLink :reference="referenceTo(autoscaler)" />
+      </p>
+    </template>
+  </AnswerFrame>
+</template>
+
+<style scoped>
+.steps {
+  display: grid;
+  grid-template-columns: repeat(4, 1fr);
+  gap: 16px;
+}
+.steps li.tile {
+  position: relative;
+  display: grid;
+  justify-items: center;
+  padding-inline: 0;
+  line-height: 1.2;
+}
+.steps li + li::before {
+  content: '→' / '';
+  position: absolute;
+  top: calc(50% - 8px);
+  left: -15px;
+  color: var(--text-third);
+}
+.steps b {
+  font-size: var(--size-5);
+}
+@container answer (min-width: 640px) {
+  .halves {
+    grid-template-columns: 2fr 3fr;
+    gap: var(--space-3);
+  }
+}
+</style>
