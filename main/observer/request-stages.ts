@@ -90,7 +90,8 @@ function authorization({ span, record }: ObservedRequest): Result | undefined {
 function admission(record: RequestRecord, type: 'admit' | 'validate'): Result | undefined {
   const steps = record.admission.filter((step) => step.type === type)
   const last = steps.at(-1)
-  if (!last) return undefined
+  const isReached = type === 'admit' ? record.valid !== undefined : record.valid === true && !record.error
+  if (!last) return isReached ? { summary: 'No plugin applies' } : undefined
   const plugins = [...new Set(steps.map(({ plugin }) => plugin))]
   const deltas = steps.flatMap(({ plugin, change }) =>
     change

@@ -195,7 +195,7 @@ function etcd(cluster: FakeCluster): EtcdView {
       revision: cluster.revision - index,
       index: cluster.revision - index,
       term: 2,
-      byUser: false,
+      command: '',
       version: 2,
       type: index % 4 === 3 ? 'range' : 'txn',
       key: [

@@ -1,4 +1,5 @@
 import type { Process } from '../../kernel/machine.ts'
+import type { Span } from '../../kernel/trace.ts'
 import type {
   EtcdWatch,
   Member as MemberFacts,
@@ -31,8 +32,8 @@ export interface MemberRuntime {
   /** The current trace cause. Applying a proposal sets it to that of the request. */
   cause(): number
   setCause(cause: number): void
-  /** The span of the user's request that led to a cause, or 0. */
-  userRequest(cause: number): number
+  /** The span of the user's request that led to a cause. */
+  userRequest(cause: number): Span | undefined
   /** Runs `step` in a separate kernel event, with the current trace cause. */
   soon(step: () => void): void
   after(delayMs: number, step: () => void): { cancel(): void }
@@ -46,7 +47,7 @@ export function runtimeOf({ clock, random, kernel }: Pick<Process, 'clock' | 'ra
     setCause: (cause) => {
       kernel.trace.current = cause
     },
-    userRequest: (cause) => kernel.trace.userRoot(cause)?.id ?? 0,
+    userRequest: (cause) => kernel.trace.userRoot(cause),
     soon: (step) => void clock.after(0, step),
     after: (delayMs, step) => clock.afterUncaused(delayMs, step),
   }

@@ -1,4 +1,5 @@
 import type { EtcdOperation } from '../../../preload/contract/topics/etcd.ts'
+import type { Span } from '../../kernel/trace.ts'
 
 const operationsKept = 100
 const userOperationsKept = 8
@@ -10,11 +11,14 @@ export class OperationLog {
   lastByUser: EtcdOperation[] = []
   #lastRequest = 0
 
-  /** `request` identifies the user's request that caused it, and is 0 if none did. Later requests have higher ids. */
-  add(applied: Omit<EtcdOperation, 'byUser'>, request: number): void {
-    // The API server writes only in transactions, so these come from etcdctl.
-    const isDirect = applied.type === 'put' || applied.type === 'deleteRange'
-    const operation = Object.assign(applied, { byUser: isDirect || request > 0 })
+  /** `root` is the span of the user's request that caused it, if one did. */
+  add(applied: Omit<EtcdOperation, 'command'>, root: Span | undefined): void {
+    // Apart from its own lease, the API server writes only in transactions.
+    const isDirect =
+      (applied.type === 'put' || applied.type === 'deleteRange') && !applied.key.includes('/masterleases/')
+    const request = root?.id ?? 0
+    const command = isDirect ? 'a direct request' : root ? String(root.attributes.command ?? 'an API request') : ''
+    const operation = Object.assign(applied, { command })
     if (this.recent.push(operation) > operationsKept * 2) this.recent.splice(0, operationsKept)
     if (isDirect || (request > this.#lastRequest && operation.key !== '')) {
       this.#lastRequest = Math.max(request, this.#lastRequest)

@@ -68,7 +68,8 @@ export interface EtcdOperation {
   /** Its place in the Raft log. */
   readonly index: number
   readonly term: number
-  readonly byUser: boolean
+  /** The user's command that led to it, or ''. */
+  readonly command: string
   /** The key's version afterwards: 1 if it was created, 0 if it was deleted. */
   readonly version: number
   readonly time: number

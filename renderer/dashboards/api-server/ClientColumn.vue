@@ -31,7 +31,7 @@ const shown = computed(() => {
 <template>
   <div class="clients" role="group" aria-label="Clients" data-part="clients">
     <h2 class="heading">
-      Clients <small v-if="shown.rest > 0">and {{ shown.rest }} more</small>
+      Clients <small v-if="shown.rest > 0">{{ shown.rest }} more not shown</small>
     </h2>
     <button
       v-for="each in shown.all"

@@ -67,7 +67,7 @@ const etcdFault = computed(() => {
   return outage.value?.summary ?? (isFailing || props.instance.summary.includes('etcd') ? 'unreachable' : '')
 })
 const watchers = computed(() => (reach.value === watchersIndex ? detail.value!.watchers : []))
-const watcherRows = (height: number): number => fitting(height - (height > 230 ? 178 : 120), 27)
+const watcherRows = (height: number): number => fitting(height - (height > 230 ? 190 : 120), 27)
 const wires = computed((): Wire[] => {
   const stage = (index: number): Partial<Wire> => ({
     tone: reach.value >= index ? 'accent' : 'quiet',
@@ -181,7 +181,7 @@ const mark = computed(
             >
               {{ name }}{{ count > 1 ? ` ×${count}` : '' }}
             </button>
-            <span v-if="watchers.length === 0" class="tile missing small">None was told</span>
+            <span v-if="watchers.length === 0" class="tile missing small">No event sent</span>
           </div>
         </div>
       </div>
@@ -193,7 +193,7 @@ const mark = computed(
 .layout {
   --above: 32px;
   --question: 16px;
-  --track: 64px;
+  --track: clamp(56px, 100cqh - 214px, 130px);
   --axis: calc(var(--above) + var(--question) + var(--track) / 2);
   display: grid;
   grid-template-columns: 190px minmax(0, 1fr) 180px;
@@ -290,7 +290,6 @@ i {
 @container picture (min-height: 380px) {
   .layout {
     --above: 48px;
-    --track: 110px;
   }
 }
 @container picture (max-height: 230px) {
@@ -304,7 +303,7 @@ i {
   .layout {
     --above: 28px;
     --question: 0px;
-    --track: 48px;
+    --track: clamp(40px, 100cqh - 220px, 100px);
     grid-template: auto 1fr / minmax(480px, 1fr) minmax(90px, 20%);
     column-gap: 20px;
   }

@@ -14,9 +14,10 @@ export const visitedStages = ({ stages: all }: RequestDetail): RequestStage[] =>
 export function requestOutcome(detail: RequestDetail): string {
   const { code, key, watchers, durationMs, error, summary } = detail
   const failed = failedStage(detail)
-  if (failed) return `${failed.name} refused it with ${code}.`
+  if (failed)
+    return `${failed.name} refused it with ${code}: ${failed.summary.charAt(0).toLowerCase()}${failed.summary.slice(1)}.`
   if (key)
-    return `It passed every gate, was stored in etcd, and ${
+    return `It passed the gates, was stored, and ${
       watchers.length > 0
         ? `sent to ${listText(
             watchers.map(({ name }) => name),

@@ -139,7 +139,7 @@ const wires = computed(() => {
             :view="view"
             :reconcile="reconcile"
             :playback="playback"
-            :rows="Math.min(6, fitting(height - (height > 230 ? 185 : 135) - (width > 900 ? 0 : 30), 27))"
+            :rows="Math.min(6, fitting(height - (height > 230 ? 185 : 135) - (width > 900 ? 0 : 42), 27))"
             :slots-max="fitting((width > 900 ? width - 420 : width - 90) * 0.385 - 100, 27)"
           />
         </section>
@@ -225,7 +225,24 @@ select {
 }
 @container picture (max-width: 900px) {
   .layout {
-    grid-template: 'strip strip strip' auto 'loop loop loop' 1fr 'cause api next' auto / 170px minmax(0, 1fr) 160px;
+    grid-template: 'strip strip' auto 'loop loop' 1fr 'api api' auto 'cause next' auto / 1fr 1fr;
+  }
+  .side {
+    flex-direction: row;
+    align-items: center;
+    gap: 6px;
+    margin-top: 14px;
+  }
+  .cause {
+    justify-self: start;
+  }
+  .next {
+    justify-self: end;
+  }
+  .side button :is(br, span),
+  .side button + button,
+  .side small {
+    display: none;
   }
 }
 </style>

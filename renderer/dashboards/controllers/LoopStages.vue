@@ -130,6 +130,12 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
   flex-direction: column;
   gap: 3px;
 }
+.stage {
+  margin-inline: -6px;
+  padding: 4px 6px;
+  border-radius: var(--radius);
+  background: color-mix(in srgb, var(--text) 3%, transparent);
+}
 .body {
   margin-block: auto;
 }
@@ -148,7 +154,7 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
 }
 @container picture (max-width: 900px) {
   .stages {
-    gap: 14px;
+    gap: 16px;
   }
   small {
     display: none;

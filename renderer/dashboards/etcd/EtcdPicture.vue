@@ -51,14 +51,14 @@ watch(
 )
 const kept = computed(() => {
   const followers = changes.value?.lastByUser.filter(
-    ({ index, byUser }) => byUser && index >= own.value!.index && index !== chosen.value?.index,
+    ({ index, command }) => command && index >= own.value!.index && index !== chosen.value?.index,
   )
   return chosen.value ? [chosen.value, ...(followers ?? [])] : []
 })
 const tree = computed(() => ({ ...picked.value?.tree, ...changes.value?.tree }))
 const origin = computed(() =>
-  chosen.value?.byUser
-    ? 'Your change'
+  chosen.value?.command
+    ? `A write caused by ${chosen.value.command}`
     : /leases\//.test(chosen.value?.key ?? '')
       ? 'A routine heartbeat'
       : 'One of the cluster’s own writes',

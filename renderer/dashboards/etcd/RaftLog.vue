@@ -65,7 +65,7 @@ const cellTexts = { committed: '', uncommitted: 'waiting', missing: 'missing', u
       <span v-if="entry.skipped" class="gap small third">⋯<br />{{ shortCount(entry.skipped) }}<br />more</span>
       <button
         class="column entry"
-        :class="{ own: entry.operation?.byUser }"
+        :class="{ own: entry.operation?.command }"
         :aria-pressed="entry.index === chosen"
         :title="`Entry ${entry.index}: ${entry.key}`"
         @click="$emit('choose', entry)"

@@ -15,7 +15,7 @@ export interface LogEntry {
 export function mainOperation(operations: readonly EtcdOperation[]): EtcdOperation | undefined {
   return (
     operations.find(
-      ({ key, byUser }) => byUser && key && !/^\/registry\/(ipaddresses|ranges|resourcequotas)\//.test(key),
+      ({ key, command }) => command && key && !/^\/registry\/(ipaddresses|ranges|resourcequotas)\//.test(key),
     ) ?? operations[0]
   )
 }

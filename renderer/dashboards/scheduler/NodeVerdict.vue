@@ -3,6 +3,7 @@ import { Check, X } from '@lucide/vue'
 import { computed } from 'vue'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
 import { cpuText, memoryText } from '../../shared/format/resources.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import MeterBar from '../picture/MeterBar.vue'
 import NodeName from '../picture/NodeName.vue'
 import type { Playback } from '../picture/use-playback.ts'
@@ -12,6 +13,11 @@ import { pointsOf, type NodeRow, type ScoreSegment } from './node-rows.ts'
 const props = defineProps<{ row: NodeRow; decision: Decision; segments: readonly ScoreSegment[]; playback: Playback }>()
 const isChosen = computed(() => props.row.node === props.decision.node && props.playback.reached(3))
 const rejection = computed(() => (props.playback.reached(1) ? props.row.rejection : undefined))
+const diagnoses = useDiagnosisVisibility()
+const advice = computed(() => {
+  const { plugin, remedy } = rejection.value ?? {}
+  return remedy && diagnoses.visible && !props.decision.node ? `To fit: ${remedy}` : `Filtered out by ${plugin}`
+})
 const resources = [
   { name: 'CPU', key: 'milliCpu', text: cpuText },
   { name: 'memory', key: 'memory', text: memoryText },
@@ -48,10 +54,10 @@ const widthOf = (segment: ScoreSegment): string =>
         >
       </template>
     </div>
-    <div v-if="rejection" class="rejection" :title="`${rejection.plugin}: ${rejection.remedy}`">
+    <div v-if="rejection" class="rejection" :title="advice">
       <X :size="16" class="error" />
       <b class="second">{{ rejection.reason }}</b>
-      <span v-if="rejection.remedy" class="small clip remedy">To fit: {{ rejection.remedy }}</span>
+      <span class="small clip remedy">{{ advice }}</span>
     </div>
     <template v-else-if="row.score && playback.reached(1)">
       <span class="passed"><Check :size="16" /> fits</span>
@@ -83,7 +89,7 @@ const widthOf = (segment: ScoreSegment): string =>
   grid-template-columns: var(--columns);
   align-items: center;
   gap: var(--space-3);
-  max-height: 56px;
+  max-height: 64px;
   padding-block: 0;
 }
 .meters {

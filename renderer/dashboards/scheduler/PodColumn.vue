@@ -26,10 +26,16 @@ const waiting = computed(() => {
   const pods = [...active, ...backoff, ...unschedulable].map(({ pod }) => pod)
   return { count: counts.active + counts.backoff + counts.unschedulable, pods }
 })
-const shown = computed(() => waiting.value.pods.slice(0, Math.max(1, props.rows - 2)))
+const shown = computed(() =>
+  waiting.value.pods
+    .toSorted((a, b) => Number(b === props.chosen?.pod) - Number(a === props.chosen?.pod))
+    .slice(0, Math.max(1, props.rows - 2)),
+)
 const placed = computed(() => {
   const taken = Math.max(1, shown.value.length) + Number(waiting.value.count > shown.value.length)
-  return props.decisions.filter(({ outcome }) => outcome === 'bound').slice(0, Math.max(0, props.rows - taken))
+  return props.decisions
+    .filter(({ outcome }) => outcome === 'bound')
+    .slice(0, Math.max(0, Math.min(6, props.rows - taken)))
 })
 function chooser(pod: string): (() => void) | undefined {
   const decision = props.decisions.find((each) => each.pod === pod)

@@ -57,9 +57,14 @@ const wires = computed((): Wire[] => {
       >
       <template v-else>It has placed no pod since it started. Pods that already have a node do not need it.</template>
     </template>
-    <template #default="{ height }">
+    <template #default="{ width, height }">
       <div class="layout">
-        <PodColumn :queues="queues" :decisions="decisions" :chosen="decision" :rows="fitting(height - 66, 28)" />
+        <PodColumn
+          :queues="queues"
+          :decisions="decisions"
+          :chosen="decision"
+          :rows="width > 960 ? fitting(height - 66, 28) : 1"
+        />
         <div v-if="decision" class="tile lit pod" data-anchor="pod" data-part="pod">
           <PodChip :pod="decision.pod" />
           <span class="small second">Requests</span>
@@ -184,7 +189,6 @@ dd {
     align-self: start;
     padding-block: 4px;
   }
-  .layout :deep(.pods > :nth-child(n + 6)),
   .layout :deep(small) {
     display: none;
   }
