@@ -9,6 +9,7 @@ import type { TimeCalls, TimeStreams } from '../../preload/contract/time.ts'
 import type { RoutingCalls, RoutingStreams } from '../../preload/contract/routing.ts'
 import type { TrafficCalls, TrafficStreams } from '../../preload/contract/traffic.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { listenDns, listenLastActions, listenNodeRules } from '../observer/node-feeds.ts'
 import { tracePacket } from '../external-input/packet-trace.ts'
 import { bounded } from './bounded.node.ts'
 import { sendOnce, stream, watch } from './api-service.node.ts'
@@ -86,6 +87,9 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'observe.requestFlow': (_, emit) => observer.requests.listenFlow(emit),
       'observe.reconciles': ({ processId }, emit) => observer.reconciles.listen(processId, emit),
       'observe.reconcileWrites': ({ spanIds }, emit) => observer.requests.listenReconciles(spanIds, emit),
+      'observe.lastActions': (_, emit) => listenLastActions(cluster.network, emit),
+      'observe.nodeRules': ({ machine }, emit) => listenNodeRules(cluster.machines.get(machine), emit),
+      'observe.dns': (_, emit) => listenDns(cluster.network, emit),
       'observe.metrics': ({ source }, emit) => observer.metrics.listen(source, emit),
       'observe.explanation': ({ rootIds }, emit) => observer.traces.listenExplanation(rootIds, emit),
       'observe.trace': ({ rootId }, emit) => observer.listenTrace(rootId, emit),

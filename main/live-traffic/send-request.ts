@@ -5,7 +5,7 @@ import { ConnectionLost, HttpClient } from '../kernel/http.ts'
 import { DialError } from '../kernel/network/connection.ts'
 import type { Random } from '../kernel/random.ts'
 import { Scope } from '../kernel/scope.ts'
-import { queryDns } from '../node/network/dns/client.ts'
+import { dnsResolver } from '../node/network/dns/client.ts'
 import type { Backends } from './backends.ts'
 import { diagnose, wrongAnswer, type Ending } from './causes.ts'
 import type { Client } from './clients.ts'
@@ -55,7 +55,7 @@ async function exchange(
   if (!server) {
     const question = plan.lookup!
     try {
-      const { status, answers } = await queryDns(stack, dnsAddress, question, 53, trace.lookup())
+      const { status, answers } = await dnsResolver.query(stack, dnsAddress, question, undefined, trace.lookup())
       const records = answers.filter(({ type }) => type === question.type)
       if (records.length === 0) return { type: 'unresolved', message: `${question.name} (${status})`, answered: true }
       server = { address: random.pick(records).data, port: plan.port }

@@ -310,7 +310,12 @@ export interface ContainerRuntime {
   footprint(): MachineFootprint
   /** Subscribes to system-wide OOM kills. Returns an unsubscribe function. */
   onSystemOutOfMemory(listener: (victim: { readonly process: string; readonly pid: number }) => void): () => void
-  pullImage(image: string, auth?: { readonly username: string; readonly password: string }): Promise<string>
+  /** `pod` is `namespace/name`, which the CRI passes in the sandbox's config. */
+  pullImage(
+    image: string,
+    auth?: { readonly username: string; readonly password: string },
+    pod?: string,
+  ): Promise<string>
   imageStatus(image: string): Promise<ImageStatus | undefined>
   listImages(): Promise<readonly ImageStatus[]>
   removeImage(image: string): Promise<void>

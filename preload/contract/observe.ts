@@ -8,6 +8,7 @@ import type { TrafficKind } from '../../main/kernel/traffic-kind.ts'
 import type { DashboardStreams } from './dashboards.ts'
 import type { Explanation } from './explain.ts'
 import type { SettingWarning } from './setting-warning.ts'
+import type { NodeStreams } from './topics/node-network.ts'
 import type { TopicName, TopicSnapshot } from './topics/topics.ts'
 
 export type { NoteEntry, NoteList, TrafficKind }
@@ -120,7 +121,7 @@ export interface ObserveCalls {
   'observe.rootOf': { readonly argument: { readonly spanId: number }; readonly result: { readonly rootId: number } }
 }
 
-export interface ObserveStreams extends DashboardStreams {
+export interface ObserveStreams extends DashboardStreams, NodeStreams {
   'observe.machinery': { readonly argument: null; readonly event: MachineryView }
   /** `observe.noteList`, sent again on changes, at most 4 times a second. */
   'observe.notes': { readonly argument: null; readonly event: NoteList }

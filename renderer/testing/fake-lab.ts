@@ -388,6 +388,9 @@ export function fakeLab(
       'observe.requestFlow': () => () => {},
       'observe.reconciles': () => () => {},
       'observe.reconcileWrites': () => () => {},
+      'observe.lastActions': () => () => {},
+      'observe.nodeRules': () => () => {},
+      'observe.dns': () => () => {},
       'observe.metrics': () => () => {},
       'observe.explanation': (_, emit) => {
         emit({ steps: [], partial: true })

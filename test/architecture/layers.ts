@@ -22,6 +22,7 @@ const contracts = [
   'main/node/machine-files.ts',
   'main/node/machine-usage.ts',
   'main/node/cpu-set.ts',
+  'main/node/user-actions.ts',
   'main/api/contracts/kubelet-streams.ts',
 ]
 const processInterface = ['processes', 'files', 'images', 'persisted-files.ts'].map(
@@ -209,7 +210,7 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'main/node/proxy',
-    may: [...api, 'main/node/proxy', 'main/node/network'],
+    may: [...api, 'main/node/proxy', 'main/node/network', 'main/node/user-actions.ts'],
     packages: [],
     instead: 'kube-proxy reads Services and EndpointSlices through informers',
   },

@@ -32,6 +32,7 @@ const ordered: readonly string[] = [
   'dashboards/scheduler',
   'dashboards/controllers',
   'dashboards/cloud',
+  'dashboards/node',
   'dashboards/kubelet',
   'dashboards/storage',
   'objects/helm',

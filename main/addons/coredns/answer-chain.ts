@@ -63,13 +63,30 @@ const plugins: readonly (readonly [name: string, plugin: Plugin<readonly Directi
 
 /** Builds a server block's plugin chain. */
 export function answerChain(directives: readonly Directive[], zones: readonly string[], parts: ChainParts): DnsHandler {
-  let chain: DnsHandler = () => Promise.resolve(serverFailure)
-  const ask: DnsHandler = (question) => chain(question)
+  let chain: DnsHandler = ({ attempt }) => {
+    if (attempt) attempt.unhandled = true
+    return Promise.resolve(serverFailure)
+  }
+  const ask: DnsHandler = ({ name, type }) => chain({ name, type })
   for (const [name, plugin] of [...plugins].reverse()) {
     const own = directives.filter((directive) => directive.name === name)
-    if (own.length > 0) chain = plugin(own, zones, { ...parts, ask }, chain)
+    if (own.length > 0) chain = recorded(name, plugin(own, zones, { ...parts, ask }, chain))
   }
   return chain
+}
+
+/** The plugins among `directives` that can answer, in execution order. */
+export function answeringPlugins(directives: readonly Directive[]): string[] {
+  return plugins.map(([name]) => name).filter((name) => directives.some((directive) => directive.name === name))
+}
+
+function recorded(plugin: string, handler: DnsHandler): DnsHandler {
+  return (question) => {
+    const { attempt, name } = question
+    attempt?.plugins.push(plugin)
+    if (attempt && name !== attempt.name && name !== normalName(attempt.name)) attempt.rewritten = name
+    return handler(question)
+  }
 }
 
 /** Whether the `fallthrough` option passes an unanswered query for this name to the next plugin. */
@@ -133,9 +150,19 @@ function kubernetes(
         ? undefined
         : answerFromCluster(question, zone.endsWith('.arpa') ? primary : zone, known)
     if (found && (found.status !== 'NXDOMAIN' || !fallsThrough(directive, name)))
-      return withAliasTarget(found, question, ask)
+      return withAliasTarget(question.attempt ? withService(found, name, zone, known) : found, question, ask)
     return fallsThrough(directive, name) ? next(question) : { status: 'NXDOMAIN', answers: [] }
   }
+}
+
+function withService(reply: DnsReply, name: string, zone: string, records: ClusterRecords): DnsReply {
+  const [kind, namespace = '', service = ''] = name
+    .slice(0, -zone.length - 1)
+    .split('.')
+    .reverse()
+  return kind === 'svc' && records.service(namespace, service)
+    ? { ...reply, service: `${namespace}/${service}` }
+    : reply
 }
 
 /** Resolves a CNAME's target, and appends its records. */

@@ -6,11 +6,13 @@ import { endpointSliceKind, serviceNameLabel } from '../../api/kinds/discovery/e
 import { objectKey } from '../../api/machinery/object.ts'
 import type { ClusterRecords } from './records.ts'
 
+export interface InformerRecords extends ClusterRecords {
+  readonly synced: () => boolean
+  readonly services: () => readonly Service[]
+}
+
 /** ClusterRecords backed by informers, which the caller must start. */
-export function informerRecords(
-  informers: Informers,
-  now: () => number,
-): ClusterRecords & { readonly synced: () => boolean } {
+export function informerRecords(informers: Informers, now: () => number, onChange?: () => void): InformerRecords {
   const services = informers.of(serviceKind)
   const slices = informers.of(endpointSliceKind)
   const namespaces = informers.of(namespaceKind)
@@ -26,6 +28,7 @@ export function informerRecords(
   let changedAtSeconds = Math.floor(now() / 1000)
   const changed = (): void => {
     changedAtSeconds = Math.floor(now() / 1000)
+    onChange?.()
   }
   services.onChange({ added: changed, updated: changed, deleted: changed })
   slices.onChange({ added: changed, updated: changed, deleted: changed })
@@ -34,6 +37,7 @@ export function informerRecords(
       return changedAtSeconds
     },
     synced: () => services.synced && slices.synced && namespaces.synced,
+    services: () => services.list(),
     namespaceExists: (namespace) => namespaces.get(undefined, namespace) !== undefined,
     service: (namespace, name) => services.get(namespace, name),
     slicesOf: (namespace, service) => slices.byIndex('service', objectKey(namespace, service)),

@@ -49,7 +49,9 @@ export function forward(
       const { address, port } = servers[(start + tried) % servers.length]!
       try {
         concurrent++
-        const reply = await queryDns(stack, address, question, port).finally(() => concurrent--)
+        const reply = await queryDns(stack, address, { name: question.name, type: question.type }, port).finally(
+          () => concurrent--,
+        )
         return passedOn.includes(reply.status) ? await next(question) : reply
       } catch (reason) {
         error = `read udp ${stack.sourceAddressFor(address)}:${stack.ephemeralPort()}->${address}:${port}: ${reason instanceof DialError && reason.code === 'refused' ? 'read: connection refused' : 'i/o timeout'}`

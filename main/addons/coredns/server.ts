@@ -5,9 +5,11 @@ import { serveWeb } from '../../kernel/web-server.ts'
 import type { Connection, Protocol } from '../../kernel/network/connection.ts'
 import type { DaemonHost } from '../../node/network/daemon-host.ts'
 import { answerChain, type DnsHandler, type ChainParts } from './answer-chain.ts'
-import { informerRecords } from './cluster-records.ts'
+import { informerRecords, type InformerRecords } from './cluster-records.ts'
 import { normalName, parseCorefile, zoneOf, type ServerBlock } from './corefile.ts'
 import type { DnsFrame, DnsQuestion, DnsReply } from '../../node/network/dns/message.ts'
+import { lookupLogOf } from '../../node/network/dns/lookup-log.ts'
+import { serverView } from './server-view.ts'
 import { validateCorefile } from './corefile-validation.ts'
 
 export interface DnsServerOptions {
@@ -42,7 +44,7 @@ export class DnsServer {
   /** Zones by the names of the loop plugin's probes. */
   readonly #probes = new Map<string, string>()
   #blocks: readonly ActiveBlock[] = []
-  #records: ReturnType<ChainParts['records']> | undefined
+  #records: InformerRecords | undefined
   #scope: DaemonHost['scope'] | undefined
   #readyScope: DaemonHost['scope'] | undefined
 
@@ -62,12 +64,16 @@ export class DnsServer {
       records: () => this.#informed(),
       readText: this.#options.readText,
       random: this.#host.random,
-      failed: () => {},
+      failed: ({ attempt }, error) => {
+        if (attempt) attempt.error = error
+      },
     }
     this.#blocks = blocks.map((block) => {
       const has = (name: string): boolean => block.directives.some((directive) => directive.name === name)
-      const failed = (question: DnsQuestion, error: string): void =>
+      const failed = (question: DnsQuestion, error: string): void => {
+        parts.failed(question, error)
         this.#options.print?.(`[ERROR] plugin/errors: 2 ${normalName(question.name)}. ${question.type}: ${error}`)
+      }
       return {
         ...block,
         answer: answerChain(block.directives, block.zones, has('errors') ? { ...parts, failed } : parts),
@@ -77,6 +83,9 @@ export class DnsServer {
     })
     this.#scope?.close()
     this.#scope = scope.child()
+    this.#scope.onClose(
+      lookupLogOf(stack.network).addServer(stack.name, (wanted) => serverView(blocks, this.#records, wanted)),
+    )
     for (const port of new Set(blocks.map((block) => block.port))) {
       for (const protocol of ['udp', 'tcp'] as const)
         this.#scope.onClose(stack.listen(port, (connection) => this.#accept(connection, port, protocol), protocol))
@@ -109,10 +118,14 @@ export class DnsServer {
     return this.#records?.synced() ?? true
   }
 
-  #informed(): ReturnType<ChainParts['records']> {
+  #informed(): InformerRecords {
     if (this.#records) return this.#records
     const informers = new InformerSet(this.#host, this.#options.client())
-    this.#records = informerRecords(informers, () => this.#host.clock.now())
+    this.#records = informerRecords(
+      informers,
+      () => this.#host.clock.now(),
+      lookupLogOf(this.#host.stack.network).changed,
+    )
     informers.start()
     return this.#records
   }
@@ -121,6 +134,7 @@ export class DnsServer {
     connection.onMessage((message) => {
       const { question } = message.body as Partial<DnsFrame>
       if (!question) return
+      if (question.attempt) question.attempt.server = this.#host.stack.name
       const zone = this.#probes.get(question.name)
       if (zone !== undefined) {
         const { remote } = connection

@@ -10,6 +10,10 @@ export interface Flow {
   destination: Endpoint
   /** Set if the flow is being traced. Filters call it to report what they did, and on which machine. */
   readonly note?: FlowObserver['note']
+  /** The name of the dialing process, if it gave one. */
+  readonly dialer?: string
+  /** A filter may set it to learn the outcome. It must have no side effects on the simulation. */
+  onRouted?: (obstacle: Obstacle | undefined) => void
 }
 
 /** A filter's decision in structured form, for observers that need more than its text. */

@@ -183,9 +183,19 @@ export class Network {
   ): Promise<Connection> {
     return new Promise((resolve, reject) => {
       const sourceAddress = source.sourceAddressFor(to.address)
-      const flow: Flow = { protocol, source, sourceAddress, destination: to, note: observer?.note }
+      const flow: Flow = {
+        protocol,
+        source,
+        sourceAddress,
+        destination: to,
+        note: observer?.note,
+        dialer,
+        onRouted: undefined,
+      }
       const attempt = (route: Route, waitedMs: number): void => {
-        observer?.routed(flow.destination, 'failure' in route ? route.obstacle : undefined)
+        const obstacle = 'failure' in route ? route.obstacle : undefined
+        observer?.routed(flow.destination, obstacle)
+        flow.onRouted?.(obstacle)
         if ('failure' in route) {
           const { failure, afterMs, retry } = route
           const delayMs = waitedMs + synRetryMs
@@ -226,6 +236,7 @@ export class Network {
     const flow: Flow = { protocol, source, sourceAddress: source.sourceAddressFor(to.address), destination: to, note }
     note('open', source.machine, `${source.name} (${flow.sourceAddress}) opens ${protocol} ${hostPort(to)}`)
     const route = this.#route(flow)
+    flow.onRouted?.('failure' in route ? route.obstacle : undefined)
     if ('failure' in route)
       note(
         'failure',

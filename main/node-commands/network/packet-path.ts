@@ -2,7 +2,7 @@ import { parseIp } from '../../api/machinery/ip.ts'
 import type { DialError, Protocol } from '../../kernel/network/connection.ts'
 import type { FlowStep } from '../../kernel/network/flow.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
-import { candidateNames, queryDns, type ResolverConfig } from '../../node/network/dns/client.ts'
+import { candidateNames, dnsResolver, type ResolverConfig } from '../../node/network/dns/client.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import type { Host } from '../host/host.ts'
 
@@ -71,9 +71,10 @@ async function lookUp(
     searches: [`${namespace}.svc.${domain}`, `svc.${domain}`, domain],
     options: ['ndots:5'],
   }
-  for (const candidate of candidateNames(name, config)) {
+  const search = { name, candidates: candidateNames(name, config) }
+  for (const candidate of search.candidates) {
     try {
-      const reply = await queryDns(stack, server, { name: candidate, type: 'A' })
+      const reply = await dnsResolver.query(stack, server, { name: candidate, type: 'A' }, search)
       const records = reply.answers.map(({ type, data }) => `${type} ${data}`).join(', ')
       say(`${candidate}: ${reply.status}${records === '' ? '' : ` ${records}`}`)
       const found = reply.answers.find(({ type }) => type === 'A')

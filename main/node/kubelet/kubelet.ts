@@ -536,6 +536,8 @@ export class Kubelet implements Program {
       }),
     )
     process.expose('workers', () => [...this.#registry.workers()].map((worker) => worker.view()))
+    process.expose('lanes', () => this.#registry.lanes())
+    process.expose('heartbeat', () => this.#agent.view())
     process.expose('probes', () => this.#dependencies.prober.snapshot())
     process.expose('status', () => ({
       node: {

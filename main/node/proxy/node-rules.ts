@@ -1,3 +1,4 @@
+import { isInternetAddress } from '../../api/machinery/internet.ts'
 import { isInNetwork } from '../../api/machinery/ip.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Flow, FlowFact, FlowFilter, FlowPart, Verdict } from '../../kernel/network/flow.ts'
@@ -5,6 +6,7 @@ import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { Random } from '../../kernel/random.ts'
 import { ipvsChoice } from './ipvs-schedulers.ts'
 import type { ProxyMode } from './proxy-mode.ts'
+import { activityOf, type RuleActivity } from './rule-activity.ts'
 import {
   externalEndpoints,
   familyOf,
@@ -52,6 +54,7 @@ export class NodeRules {
   readonly #stack: NetworkStack
   readonly #kernel: Kernel
   readonly #random: Random
+  readonly #activity: RuleActivity
   readonly #services = new Map<string, readonly ServicePortRules[]>()
   readonly #byAddress = new Map<string, Target>()
   readonly #byNodePort = new Map<string, Target>()
@@ -63,6 +66,7 @@ export class NodeRules {
 
   constructor(stack: NetworkStack) {
     this.#stack = stack
+    this.#activity = activityOf(stack)
     this.#kernel = stack.network.kernel
     this.#random = this.#kernel.random.stream(`service rules/${stack.name}`)
     const filter: FlowFilter = (flow) => this.#apply(flow)
@@ -99,6 +103,7 @@ export class NodeRules {
 
   /** Replaces the rules of one service (`namespace/name`); an empty list removes them. */
   replace(service: string, ports: readonly ServicePortRules[]): void {
+    this.#activity.replaced(service, this.rulesFor(service), ports)
     for (const old of this.#services.get(service) ?? []) this.#index(old, false)
     if (ports.length === 0) for (const old of this.#services.get(service) ?? []) this.#turns.delete(old.name)
     if (ports.length === 0) this.#services.delete(service)
@@ -125,7 +130,10 @@ export class NodeRules {
 
   #apply(flow: Flow): Verdict {
     const target = this.#targetOf(flow)
-    if (!target) return 'accept'
+    if (!target) {
+      if (this.#needsRule(flow.destination.address)) this.#activity.decided(flow, { obstacle: 'no-rule' })
+      return 'accept'
+    }
     const { rules, entrance } = target
     const note = (text: string, part: FlowPart = 'rule', fact?: FlowFact): void =>
       flow.note?.(part, this.#stack.machine, text, fact)
@@ -135,10 +143,12 @@ export class NodeRules {
       flow.note && { type: 'service', name: rules.name.split(':')[0]! },
     )
     if (!rules.anyEndpoints) {
+      this.#activity.decided(flow, { rules, obstacle: 'no-endpoints' })
       note('rejected: it has no endpoints', 'rule', { type: 'no-endpoints' })
       return 'reject'
     }
     if (entrance === 'loadBalancer' && !isAllowed(rules, flow.sourceAddress)) {
+      this.#activity.decided(flow, { rules, obstacle: 'source-range' })
       note(`dropped: ${flow.sourceAddress} is not in its loadBalancerSourceRanges`, 'rule', {
         type: 'source-range',
         source: flow.sourceAddress,
@@ -156,6 +166,7 @@ export class NodeRules {
           ? rules.clusterEndpoints
           : externalEndpoints(rules)
     if (endpoints.length === 0) {
+      this.#activity.decided(flow, { rules, obstacle: 'no-local-endpoints' })
       note('dropped: it has no endpoints on this node, and its traffic policy is Local', 'rule', {
         type: 'no-local-endpoints',
       })
@@ -163,6 +174,7 @@ export class NodeRules {
     }
     const endpoint = this.#choose(rules, endpoints, flow.sourceAddress, flow.destination.address)
     this.#counts.set(rules.name, (this.#counts.get(rules.name) ?? 0) + 1)
+    this.#activity.decided(flow, { rules, endpoint, choices: endpoints.length })
     flow.destination = { address: endpoint.address, port: endpoint.port }
     note(
       `endpoint ${endpoint.text} chosen of ${endpoints.length}${rules.affinitySeconds > 0 ? ', by client affinity' : ''}`,
@@ -175,6 +187,12 @@ export class NodeRules {
       flow.sourceAddress = own
     }
     return 'accept'
+  }
+
+  /** Whether only a rule could lead anywhere from this address, as from a cluster IP. */
+  #needsRule(address: string): boolean {
+    if (this.#stack.network.stackAt(address) || /^(\/|127\.|::1$)/.test(address)) return false
+    return !isInternetAddress(address) && !this.podCidrs.some((range) => isInNetwork(address, range))
   }
 
   #targetOf(flow: Flow): Target | undefined {
@@ -241,4 +259,9 @@ export function rulesOf(stack: NetworkStack): NodeRules {
   let rules = installed.get(stack)
   if (!rules) installed.set(stack, (rules = new NodeRules(stack)))
   return rules
+}
+
+/** For observers, which must not install filters. */
+export function installedRules(stack: NetworkStack): NodeRules | undefined {
+  return installed.get(stack)
 }

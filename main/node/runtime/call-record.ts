@@ -1,23 +1,45 @@
 import type { CallRecord } from '../../../preload/contract/topics/node.ts'
 
 const capacity = 300
+/** Exec probes repeat for ever, and would displace the calls that built the pods. */
+const execsMax = 50
+
+export type CallSubject = Pick<CallRecord, 'pod' | 'container'>
+
+const isExec = ({ method }: CallRecord): boolean => method === 'ExecSync'
 
 /** A ring buffer of recent calls. */
 export class CallRing {
   readonly #records: CallRecord[] = []
   #total = 0
   #failed = 0
+  #execs = 0
 
-  begin(time: number, method: string, about: string, pod?: string): CallRecord {
-    const record: CallRecord = { time, method, about, pod, durationMs: 0, error: undefined }
+  begin(time: number, method: string, about: string, { pod, container }: CallSubject, action: number): CallRecord {
+    const record: CallRecord = {
+      time,
+      method,
+      about,
+      pod,
+      container,
+      action,
+      pending: true,
+      durationMs: 0,
+      error: undefined,
+    }
     this.#records.push(record)
-    if (this.#records.length > capacity) this.#records.shift()
+    if (isExec(record)) this.#execs++
+    if (this.#records.length > capacity) {
+      const [dropped] = this.#records.splice(this.#execs > execsMax ? this.#records.findIndex(isExec) : 0, 1)
+      if (isExec(dropped!)) this.#execs--
+    }
     this.#total++
     return record
   }
 
   end(record: CallRecord, durationMs: number, error?: string): void {
     record.durationMs = durationMs
+    record.pending = false
     record.error = error
     if (error !== undefined) this.#failed++
   }

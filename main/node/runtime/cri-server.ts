@@ -1,6 +1,7 @@
 import type { Process } from '../../kernel/machine.ts'
 import type { Connection } from '../../kernel/network/connection.ts'
 import { CriError } from '../cri.ts'
+import { currentAction, userActionsOf } from '../user-actions.ts'
 import type { CallRing } from './call-record.ts'
 import { callNames, type AnswerFrame, type CallFrame } from './socket.ts'
 import type { SimulatedRuntime } from './runtime.ts'
@@ -35,7 +36,11 @@ export function serveCall(
   const span = process.span(`CRI ${name}`, about === '' ? {} : { about })
   const startedAt = process.kernel.now()
   const looks = quiet.has(call.method)
-  const record = looks ? undefined : calls.begin(startedAt, name, about, runtime.podOf(call))
+  const action = looks || call.method === 'execSync' ? 0 : currentAction(process.kernel)
+  const record = looks ? undefined : calls.begin(startedAt, name, about, runtime.subjectOf(call), action)
+  if (action !== 0) userActionsOf(process.kernel).record('runtime', process.machine.name, action)
+  // Processes and memory change without an event, so the kubelet's periodic status call refreshes them.
+  if (record || call.method === 'status') process.changed('cri')
   const answer = (frame: AnswerFrame): void => {
     if (record) {
       calls.end(record, process.kernel.now() - startedAt, frame.error?.message)

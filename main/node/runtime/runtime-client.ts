@@ -132,8 +132,12 @@ export class RuntimeClient implements ContainerRuntime {
       cancel()
     }
   }
-  pullImage(image: string, auth?: { readonly username: string; readonly password: string }): Promise<string> {
-    return this.#call('pullImage', image, image, auth)
+  pullImage(
+    image: string,
+    auth?: { readonly username: string; readonly password: string },
+    pod?: string,
+  ): Promise<string> {
+    return this.#call('pullImage', image, image, auth, pod)
   }
   imageStatus(image: string): Promise<ImageStatus | undefined> {
     return this.#call('imageStatus', image, image)

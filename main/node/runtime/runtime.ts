@@ -20,7 +20,7 @@ import {
   type RuntimeVersion,
   type StreamSession,
 } from '../cri.ts'
-import { CallRing } from './call-record.ts'
+import { CallRing, type CallSubject } from './call-record.ts'
 import { withCdiDevices } from './cdi.ts'
 import { Container } from './container.ts'
 import { ContainerSessions } from './container-sessions.ts'
@@ -134,7 +134,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
       this.#state.pauseEvents()
     })
     this.#state.resumeEvents()
-    process.expose('cri', () => runtimeView(this.identity, this.#state, this.#calls, this.#now()))
+    process.expose('cri', () => runtimeView(this.identity, this.#state, this.#calls, options.network, this.#now()))
     process.journal.info(`starting ${this.identity.name}`, { version: this.identity.version, socket: socketPath })
   }
 
@@ -171,15 +171,17 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     }
   }
 
-  /** The `namespace/name` of the pod whose sandbox or container a call names. */
-  podOf({ method, arguments: [subject] }: CallFrame): string | undefined {
+  /** The pod and container that a call is about. */
+  subjectOf({ method, arguments: [subject, second, third] }: CallFrame): CallSubject {
+    if (method === 'pullImage') return { pod: third as string | undefined }
     const { sandboxes, containers } = this.#state
     const id = typeof subject === 'string' ? subject : ''
     const config =
       method === 'runPodSandbox'
         ? (subject as PodSandboxConfig)
         : sandboxes.get(containers.get(id)?.sandboxId ?? id)?.config
-    return config && `${config.namespace}/${config.name}`
+    const container = method === 'createContainer' ? (second as ContainerConfig) : containers.get(id)?.config
+    return { pod: config && `${config.namespace}/${config.name}`, container: container?.name }
   }
 
   async runPodSandbox(config: PodSandboxConfig): Promise<string> {

@@ -64,9 +64,10 @@ export const dig: Program = async (context) => {
   const startedAt = context.clock.now()
   let asked = (name ?? '.').replace(/\.$/, '')
   let reply
-  for (const candidate of shown.search ? candidates(name ?? '.', conf) : [asked]) {
+  const search = { name: name ?? '.', candidates: shown.search ? candidates(name ?? '.', conf) : [asked] }
+  for (const candidate of search.candidates) {
     asked = candidate
-    reply = await askWithTries(context, server, { name: candidate, type: asking }, tries, waitMs)
+    reply = await askWithTries(context, server, { name: candidate, type: asking }, tries, waitMs, search)
     if (!reply || reply.answers.length > 0) break
   }
   if (!reply) {

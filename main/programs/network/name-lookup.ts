@@ -1,6 +1,6 @@
 import { nameKind } from '../../api/machinery/internet.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
-import type { DnsReply, ProcessContext } from '../../node/runtime/processes/program.ts'
+import type { DnsReply, NameSearch, ProcessContext } from '../../node/runtime/processes/program.ts'
 
 /** resolv.conf as the C library reads it. */
 export interface ResolvConf {
@@ -86,11 +86,12 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
   const all = candidates(name, conf)
   // musl skips the search list for a name with at least `ndots` dots.
   const names = musl && all[0] === asTyped ? [asTyped] : all
+  const search = { name, candidates: names }
   let searching = true
   let alias: string | undefined
   for (const candidate of names) {
     if (!searching && candidate !== asTyped) continue
-    const reply = await askServers(context, conf, candidate, 'A')
+    const reply = await askServers(context, conf, candidate, 'A', search)
     if (typeof reply === 'string') {
       reason = 'try-again'
       if (musl || (reply === 'refused' && candidate !== asTyped)) break
@@ -106,7 +107,7 @@ export async function lookUp(context: ProcessContext, name: string): Promise<Loo
     if (reply.status === 'REFUSED' && candidate !== asTyped) searching = false
     // The name may exist with only IPv6 addresses, so query AAAA too.
     if (reply.status !== 'NOERROR' || !hasIpv6(context)) continue
-    const others = await ask(context, conf, candidate, 'AAAA')
+    const others = await ask(context, conf, candidate, 'AAAA', search)
     if (others && addressesIn(others).length > 0)
       return { found: true, name: candidate, addresses: addressesIn(others) }
   }
@@ -136,8 +137,9 @@ export async function ask(
   conf: ResolvConf,
   name: string,
   type: string,
+  search?: NameSearch,
 ): Promise<DnsReply | undefined> {
-  const reply = await askServers(context, conf, name, type)
+  const reply = await askServers(context, conf, name, type, search)
   return typeof reply === 'string' ? undefined : reply
 }
 
@@ -146,6 +148,7 @@ async function askServers(
   conf: ResolvConf,
   name: string,
   type: string,
+  search?: NameSearch,
 ): Promise<DnsReply | NoReply> {
   const { servers, timeoutMs, attempts } = conf
   const musl = usesMusl(context)
@@ -153,7 +156,7 @@ async function askServers(
   for (let attempt = 0; attempt < attempts && servers.length > 0; attempt++) {
     if (musl) {
       // musl queries all servers in parallel, and its timeout covers all attempts.
-      const replies = servers.map((server) => askServer(context, server, name, type, timeoutMs / attempts))
+      const replies = servers.map((server) => askServer(context, server, name, type, timeoutMs / attempts, search))
       const first = await Promise.race(replies)
       if (first && !isFailure(first)) return first
       const answered = (await Promise.all(replies)).find((reply) => reply && !isFailure(reply))
@@ -163,7 +166,7 @@ async function askServers(
     }
     for (const [index, server] of servers.entries()) {
       const seconds = index === 0 ? timeoutMs / 1000 : Math.floor(((timeoutMs / 1000) << index) / servers.length)
-      const reply = await exchange(context, server, name, type, Math.max(1, seconds) * 1000)
+      const reply = await exchange(context, server, name, type, Math.max(1, seconds) * 1000, search)
       if (typeof reply !== 'string' && !isFailure(reply)) return reply
       if (typeof reply !== 'string' || outcome === 'refused') outcome = reply
     }
@@ -178,9 +181,10 @@ export async function askServer(
   name: string,
   type: string,
   timeoutMs: number,
+  search?: NameSearch,
 ): Promise<DnsReply | undefined> {
   const deadline = context.clock.now() + timeoutMs
-  const reply = await exchange(context, server, name, type, timeoutMs)
+  const reply = await exchange(context, server, name, type, timeoutMs, search)
   if (reply === 'refused') await context.sleep(Math.max(0, deadline - context.clock.now()))
   return typeof reply === 'string' ? undefined : reply
 }
@@ -192,9 +196,10 @@ export async function askWithTries(
   question: { readonly name: string; readonly type: string },
   tries: number,
   timeoutMs = 5_000,
+  search?: NameSearch,
 ): Promise<DnsReply | undefined> {
   for (let left = tries; left > 0; left--) {
-    const reply = await exchange(context, server, question.name, question.type, timeoutMs)
+    const reply = await exchange(context, server, question.name, question.type, timeoutMs, search)
     if (typeof reply !== 'string') return reply
     const why = reply === 'refused' ? 'connection refused' : 'timed out'
     await context.stdout.write(`;; communications error to ${server}#53: ${why}\n`)
@@ -209,6 +214,7 @@ function exchange(
   name: string,
   type: string,
   timeoutMs: number,
+  search?: NameSearch,
 ): Promise<DnsReply | NoReply> {
   return new Promise((resolve) => {
     const timer = context.clock.after(timeoutMs, () => resolve('timeout'))
@@ -216,7 +222,7 @@ function exchange(
       timer.cancel()
       context.clock.after(0, () => resolve(reply))
     }
-    context.resolver?.query(context.stack, server, { name, type }).then(settle, (error: Error) => {
+    context.resolver?.query(context.stack, server, { name, type }, search).then(settle, (error: Error) => {
       if (error.message.endsWith('connection refused')) settle('refused')
     })
   })

@@ -54,12 +54,13 @@ export const nslookup: Program = async (context) => {
   let heard = false
   let alias: string | undefined
   const failures: string[] = []
+  const search = { name, candidates: names }
   for (const each of names) {
     const question = { name: each, type: reverse ? 'PTR' : type }
     // Neither BusyBox nor BIND's tools use the timeout in resolv.conf.
     const reply = await (busybox
-      ? askServer(context, asked, each, question.type, timeoutMs)
-      : askWithTries(context, asked, question, Number(values.get('retry')) || 3, timeoutMs))
+      ? askServer(context, asked, each, question.type, timeoutMs, search)
+      : askWithTries(context, asked, question, Number(values.get('retry')) || 3, timeoutMs, search))
     if (!reply) {
       if (!heard) break
       continue
@@ -143,7 +144,8 @@ export const host: Program = async (context: ProcessContext) => {
   }
   const conf = readResolvConf(context)
   const reverse = isAddress(name)
-  for (const each of reverse ? [reverseOf(name)] : candidates(name, conf)) {
+  const search = { name, candidates: reverse ? [reverseOf(name)] : candidates(name, conf) }
+  for (const each of search.candidates) {
     const asked = server ?? conf.servers[0] ?? '127.0.0.1'
     const reply = await askWithTries(
       context,
@@ -151,6 +153,7 @@ export const host: Program = async (context: ProcessContext) => {
       { name: each, type: reverse ? 'PTR' : type },
       2,
       (Number(values.get('W')) || 5) * 1000,
+      search,
     )
     if (!reply) {
       await context.stdout.write(';; no servers could be reached\n')

@@ -37,6 +37,8 @@ export interface ProbeView {
   readonly type: 'liveness' | 'readiness' | 'startup'
   readonly result: string
   readonly lastOutput: string
+  /** Whether the last attempt failed. `result` changes only at the probe's threshold. */
+  readonly failing: boolean
   /** The number of consecutive attempts with the last result. */
   readonly run: number
   readonly lastAt: number | undefined
@@ -48,15 +50,22 @@ export interface CriView {
   readonly failed: number
   /** Oldest first. */
   readonly calls: readonly CallRecord[]
-  readonly sandboxes: readonly {
-    readonly id: string
-    readonly pod: string
-    readonly state: string
-    readonly ips: readonly string[]
-    readonly ageMs: number
-  }[]
+  readonly sandboxes: readonly CriSandbox[]
+  /** Why the network plugin cannot give a sandbox an IP. */
+  readonly networkProblem?: string
   readonly containers: readonly CriContainer[]
   readonly images: readonly CriImage[]
+}
+
+export interface CriSandbox {
+  readonly id: string
+  readonly pod: string
+  readonly state: string
+  readonly ips: readonly string[]
+  readonly ageMs: number
+  readonly hostNetwork: boolean
+  /** The ports that processes listen on in its own network namespace. */
+  readonly ports: readonly number[]
 }
 
 /** One CRI call, as the runtime records it for its dashboard. */
@@ -64,8 +73,13 @@ export interface CallRecord {
   readonly time: number
   readonly method: string
   readonly about: string
-  /** `namespace/name`, for a call about a sandbox or container. */
+  /** `namespace/name`, for a call made for a pod. */
   readonly pod: string | undefined
+  /** The container's name. */
+  readonly container?: string
+  /** Identifies the user's action that caused it, or is 0. Later actions have higher numbers. */
+  readonly action: number
+  pending: boolean
   durationMs: number
   error: string | undefined
 }
@@ -81,6 +95,13 @@ export interface CriContainer {
   readonly reason: string
   readonly cpuMs: number
   readonly memoryBytes: number
+  readonly imageId: string
+  /** 0 = none. */
+  readonly memoryLimitBytes: number
+  readonly cpuLimitMillis: number
+  readonly processes: readonly { readonly pid: number; readonly command: string }[]
+  /** `volume` is a pod volume's name, or a path on the node. */
+  readonly mounts: readonly { readonly volume: string; readonly path: string; readonly readOnly: boolean }[]
 }
 
 export interface CriImage {

@@ -5,6 +5,7 @@ import type { EtcdChanges, EtcdView } from './etcd.ts'
 import type { EvictionView } from './eviction.ts'
 import type { CriView, KubeletPod, ProbeView, ProxyView, WorkerView } from './node.ts'
 import type { ContainerHistory } from './restarts.ts'
+import type { HeartbeatView, PodLane } from './pod-lanes.ts'
 import type { RoutesView } from './routing.ts'
 import type { ScalingView } from './scaling.ts'
 import type { Decision, QueuesView } from './scheduler.ts'
@@ -34,6 +35,8 @@ export interface Topics {
   probes: readonly ProbeView[]
   restarts: readonly ContainerHistory[]
   eviction: EvictionView
+  lanes: readonly PodLane[]
+  heartbeat: HeartbeatView
   cri: CriView
   rules: ProxyView
   routes: RoutesView

@@ -60,14 +60,13 @@ const probeColumns: readonly DataColumn<ProbeView>[] = [
 
 <template>
   <NotRunning
-    v-if="podsTopic.state.value !== 'live'"
+    v-if="!podsTopic.value.value"
     name="kubelet"
     :running="lab.process(id) !== undefined"
     :state="podsTopic.state.value"
   />
   <template v-else>
     <Panel title="Pod workers" note="One per pod; it starts and stops the containers" fill class="grow">
-      <template #tools><button class="button" @click="navigation.selectProcess(id)">Inspect process</button></template>
       <DataTable
         label="Pod workers"
         :columns="columns"

@@ -8,15 +8,15 @@ it('marks cordoned nodes in the list', async () => {
   const lab = withLab()
   const nodes = show(Nodes)
   await settle()
-  expect(nodes.find('nav').text()).not.toContain('cordoned')
+  expect(nodes.text()).not.toContain('cordoned')
   const worker = lab.cluster.list('', 'Node').find(({ metadata }) => metadata.name === 'worker-2')!
   lab.cluster.put({ ...worker, spec: { ...(worker['spec'] as object), unschedulable: true } })
   await settle()
   expect(
     nodes
-      .findAll('nav button')
+      .findAll('[role=row]')
       .filter((entry) => entry.text().includes('cordoned'))
-      .map((entry) => entry.find('.fact').text()),
+      .map((entry) => /worker-\d/.exec(entry.text())?.[0]),
   ).toEqual(['worker-2'])
   nodes.unmount()
 })

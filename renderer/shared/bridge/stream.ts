@@ -16,6 +16,8 @@ const pausedWhileHidden: ReadonlySet<StreamName> = new Set([
   'observe.topic',
   'observe.metrics',
   'observe.requestFlow',
+  'observe.nodeRules',
+  'observe.dns',
   'observe.traces',
 ])
 

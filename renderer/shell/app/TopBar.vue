@@ -155,7 +155,7 @@ const paletteKeys = keyText('mod+k').join('+')
         class="health"
         :aria-label="health.description"
         :title="health.description"
-        @click="navigation.go('nodes')"
+        @click="navigation.open({ view: 'nodes', path: [], tab: 'nodes' })"
       >
         <StateMark :mark="health.mark" /><span class="fact">{{ health.text }}</span
         ><span class="third wide">nodes ready</span>

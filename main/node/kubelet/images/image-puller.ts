@@ -119,7 +119,7 @@ export class ImagePuller {
       const pulled = await this.#serialized(async () => {
         if (this.#limiter?.tryTake() === false) throw new Error('pull QPS exceeded')
         const startedAt = clock.now()
-        const id = await this.#pullWithCredentials(image, secrets)
+        const id = await this.#pullWithCredentials(pod, image, secrets)
         return { id, tookMs: clock.now() - startedAt }
       })
       const took = formatDuration(Math.trunc(pulled.tookMs))
@@ -143,12 +143,12 @@ export class ImagePuller {
     }
   }
 
-  async #pullWithCredentials(image: string, secrets: readonly Secret[]): Promise<string> {
+  async #pullWithCredentials({ metadata }: Pod, image: string, secrets: readonly Secret[]): Promise<string> {
     const credentials = registryCredentials(image, secrets)
     let failure: unknown
     for (const credential of credentials.length > 0 ? credentials : [undefined]) {
       try {
-        const id = await this.#runtime.pullImage(image, credential)
+        const id = await this.#runtime.pullImage(image, credential, `${metadata.namespace}/${metadata.name}`)
         this.#records.add(id, image, credential)
         return id
       } catch (error) {

@@ -10,6 +10,7 @@ import type { RecordEvent } from '../images/image-puller.ts'
 import { graceOf, killContainer, podGraceSeconds } from './pod-killer.ts'
 import { newestContainer, type PodRuntime } from '../pleg/pod-runtime.ts'
 import type { PodDependencies } from '../pod-workers/pod-dependencies.ts'
+import type { PodProgress } from '../pod-workers/pod-progress.ts'
 import type { PodVolumes } from '../volumes/pod-volumes.ts'
 import { StartError } from './start-error.ts'
 
@@ -24,6 +25,7 @@ export interface StartContext {
   readonly volumes: PodVolumes
   readonly secrets: readonly Secret[]
   readonly images: ImageVolumes
+  readonly progress: PodProgress
 }
 
 /** The image ID or pull error of each image volume, by volume name. */
@@ -38,7 +40,7 @@ export async function startContainer(
   cancellation: Cancellation,
 ): Promise<void> {
   const { events } = dependencies
-  const { sandboxId, podIps, runtime, volumes, secrets, images } = at
+  const { sandboxId, podIps, runtime, volumes, secrets, images, progress } = at
   const fail = (reason: string, message: string): never => {
     events.container(pod, container, 'Warning', 'Failed', `Error: ${message}`)
     throw new StartError(reason, message)
@@ -52,14 +54,19 @@ export async function startContainer(
   }
   let imageId: string
   try {
-    const recordEvent: RecordEvent = (type, reason, message) => events.container(pod, container, type, reason, message)
+    const recordEvent: RecordEvent = (type, reason, message) => {
+      if (reason === 'Pulling') progress.pullStarted(container.image ?? '')
+      events.container(pod, container, type, reason, message)
+    }
     imageId = await cancellation.race(
       dependencies.puller.ensure(
         { pod, image: container.image ?? '', policy: container.imagePullPolicy, recordEvent },
         secrets,
       ),
     )
+    progress.pullEnded(true)
   } catch (cause) {
+    progress.pullEnded(false)
     if (cause instanceof StartError) events.container(pod, container, 'Warning', 'Failed', `Error: ${cause.reason}`)
     throw cause
   }

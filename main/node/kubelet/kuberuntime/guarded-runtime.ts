@@ -53,7 +53,7 @@ export function guardedRuntime(
       guard('update_container', runtime.updateContainerResources(id, resources)),
     footprint: () => runtime.footprint(),
     onSystemOutOfMemory: (listener) => runtime.onSystemOutOfMemory(listener),
-    pullImage: (image, auth) => guard('pull_image', runtime.pullImage(image, auth)),
+    pullImage: (image, auth, pod) => guard('pull_image', runtime.pullImage(image, auth, pod)),
     imageStatus: (image) => guard('image_status', runtime.imageStatus(image)),
     listImages: () => guard('list_images', runtime.listImages()),
     removeImage: (image) => guard('remove_image', runtime.removeImage(image)),

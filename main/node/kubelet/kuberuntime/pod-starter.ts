@@ -10,6 +10,7 @@ import { applyResize, resizeActions } from '../allocation/pod-resizer.ts'
 import { containersToReset } from '../container/restart-all-containers.ts'
 import type { PodRuntime } from '../pleg/pod-runtime.ts'
 import type { PodDependencies } from '../pod-workers/pod-dependencies.ts'
+import type { PodProgress } from '../pod-workers/pod-progress.ts'
 import type { PodVolumes } from '../volumes/pod-volumes.ts'
 import { isRestartableInit } from '../container/restart-policy.ts'
 import { containerHash, sandboxConfig } from './sandbox-config.ts'
@@ -39,6 +40,7 @@ export async function syncPod(
   volumes: PodVolumes,
   dependencies: PodDependencies,
   cancellation: Cancellation,
+  progress: PodProgress,
 ): Promise<RuntimeSyncResult> {
   const decided = computePodActions(pod, runtime, dependencies.prober, containerHash)
   const resize = resizeActions(pod, runtime, decided)
@@ -103,6 +105,7 @@ export async function syncPod(
     try {
       await dependencies.devices.prepare(pod)
     } catch (cause) {
+      progress.set({ sandboxProblem: `Failed to prepare dynamic resources: ${(cause as Error).message}` })
       // This does not fail the sync, so it is retried at the next regular sync.
       dependencies.events.pod(
         pod,
@@ -131,7 +134,9 @@ export async function syncPod(
       )
       dependencies.metrics.podSandboxStarted()
       podIps = (await dependencies.runtime.podSandboxStatus(sandboxId)).ips
+      progress.set({ sandboxProblem: undefined, sandboxIps: podIps })
     } catch (cause) {
+      progress.set({ sandboxProblem: rpcText(cause) })
       dependencies.metrics.podSandboxFailed(rpcText(cause))
       dependencies.events.pod(
         pod,
@@ -159,7 +164,7 @@ export async function syncPod(
       await startContainer(
         pod,
         container,
-        { sandboxId: sandboxId!, podIps, runtime, volumes, secrets, images },
+        { sandboxId: sandboxId!, podIps, runtime, volumes, secrets, images, progress },
         dependencies,
         cancellation,
       )

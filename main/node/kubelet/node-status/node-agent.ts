@@ -1,3 +1,4 @@
+import type { HeartbeatView } from '../../../../preload/contract/topics/pod-lanes.ts'
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { Lease, Node } from '../../../api/generated/types.ts'
 import { leaseKind } from '../../../api/kinds/coordination/lease.ts'
@@ -35,6 +36,7 @@ const runtimeCheckTimeoutMs = 5_000
 const fastCheckMs = 100
 const fastCheckForMs = 120_000
 const registerRetryMaxMs = 7_000
+const beatsMax = 8
 
 export interface NodeAgentOptions {
   readonly process: Process
@@ -76,6 +78,9 @@ export class NodeAgent {
   #again = false
   #wasReady = false
   #unschedulable = false
+  readonly #beats: { readonly time: number; renewed: boolean }[] = []
+  #apiProblem: string | undefined
+  #runtimeProblem: string | undefined
 
   constructor(options: NodeAgentOptions) {
     this.#options = options
@@ -99,6 +104,17 @@ export class NodeAgent {
       )
     if (this.#options.shuttingDown()) problems.push('node is shutting down')
     return problems.length > 1 ? `[${problems.join(', ')}]` : problems[0]
+  }
+
+  view(): HeartbeatView {
+    return {
+      beats: this.#beats.map((beat) => ({ ...beat })),
+      apiProblem: this.#apiProblem,
+      runtimeProblem: this.#runtimeProblem,
+      // Until the runtime has answered, nothing is known about the network.
+      networkProblem: this.#runtimeVersion && this.#networkProblem,
+      notReady: this.notReady,
+    }
   }
 
   /** The last known Node object. */
@@ -174,6 +190,7 @@ export class NodeAgent {
       this.#runtimeVersion ??= await runtime.version()
       const status = await runtime.status()
       this.#runtimeRespondedAt = process.clock.now()
+      this.#runtimeProblem = undefined
       if (status.runtimeReady) this.#runtimeHandlers = status.handlers
       if (!status.runtimeReady)
         notReady = `container runtime not ready: RuntimeReady=false reason:${status.reason ?? 'ContainerRuntimeNotReady'} message:${status.message}`
@@ -186,6 +203,7 @@ export class NodeAgent {
       }
     } catch (error) {
       process.journal.error('Container runtime sanity check failed', { err: error })
+      this.#runtimeProblem = (error as Error).message
       // The runtime counts as down only after 30 s without a response.
       notReady = this.#notReady
       networkProblem = this.#networkProblem
@@ -193,6 +211,7 @@ export class NodeAgent {
     const changed = networkProblem !== this.#networkProblem || notReady !== this.#notReady
     this.#notReady = notReady
     this.#networkProblem = networkProblem
+    if (changed || this.#runtimeProblem) process.changed('heartbeat')
     if (changed) this.#options.onReadiness()
   }
 
@@ -230,6 +249,7 @@ export class NodeAgent {
         break
       } catch (error) {
         process.journal.error('Unable to register node with API server', { err: error, node: identity.nodeName })
+        this.#setApiProblem((error as Error).message)
         await process.clock.sleep(delayMs)
       }
     }
@@ -326,8 +346,17 @@ export class NodeAgent {
     )
   }
 
+  #setApiProblem(problem: string | undefined): void {
+    this.#apiProblem = problem
+    this.#options.process.changed('heartbeat')
+  }
+
   async #renewLease(): Promise<void> {
     const { process, heartbeatClient: client, identity } = this.#options
+    if (this.#beats.at(-1)?.renewed === false)
+      this.#setApiProblem(this.#apiProblem ?? 'the API server does not respond')
+    const beat = { time: process.clock.now(), renewed: false }
+    if (this.#beats.push(beat) > beatsMax) this.#beats.shift()
     for (let attempt = 0; attempt < 5; attempt++) {
       try {
         // A new Lease needs the Node as its owner, so it is not created without one.
@@ -336,6 +365,8 @@ export class NodeAgent {
         this.#lease = this.#lease
           ? await client.update(leaseKind, lease, { traffic: 'heartbeat' })
           : await client.create(leaseKind, lease, { traffic: 'heartbeat' })
+        beat.renewed = true
+        this.#setApiProblem(undefined)
         return
       } catch (error) {
         if (isAlreadyExists(error) || isConflict(error))
@@ -343,6 +374,7 @@ export class NodeAgent {
         else if (isNotFound(error) && this.#lease) this.#lease = undefined
         else {
           process.journal.error('Failed to update lease', { err: error })
+          this.#setApiProblem((error as Error).message)
           return
         }
       }

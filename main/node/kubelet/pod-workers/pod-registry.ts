@@ -1,3 +1,4 @@
+import type { PodLane } from '../../../../preload/contract/topics/pod-lanes.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import { objectKey } from '../../../api/machinery/object.ts'
 import { admitPod, type Rejection } from '../lifecycle/admission.ts'
@@ -17,6 +18,8 @@ import { notSimulatedMessage, settingNote } from '../../../api/machinery/setting
 /** The grace period for orphaned pods. */
 const orphanGraceSeconds = 1
 
+const lanesMax = 500
+
 const preemptedMessage = 'Preempted in order to admit critical pod'
 
 /**
@@ -31,6 +34,8 @@ export class PodRegistry {
   readonly #waiting = new Map<string, Pod>()
   readonly #removed = new Set<string>()
   #sourcesReady = false
+  /** The last pod that the user removed, which the dashboard still shows. */
+  #departed: PodLane | undefined
 
   constructor(dependencies: PodDependencies, node: () => Node | undefined) {
     this.#dependencies = dependencies
@@ -47,6 +52,15 @@ export class PodRegistry {
 
   get size(): number {
     return this.#workers.size
+  }
+
+  lanes(): PodLane[] {
+    const probes = this.#dependencies.prober.snapshot()
+    const lanes = [...this.#workers.values()].slice(-lanesMax).map((worker) => {
+      const key = objectKey(worker.pod.metadata.namespace, worker.pod.metadata.name)
+      return worker.lane(probes.filter(({ pod }) => pod === key))
+    })
+    return this.#departed ? [...lanes, this.#departed] : lanes
   }
 
   /** Handles a pod that a source added or updated. */
@@ -158,6 +172,7 @@ export class PodRegistry {
       const others = this.othersThan(uid)
       const rejection = this.#dependencies.extraAdmission(pod) ?? this.#admit(pod, others)
       if (rejection) {
+        worker.progress.set({ rejection })
         events.pod(pod, 'Warning', rejection.reason, rejection.message)
         status.set(pod, rejectedPodStatus(pod, rejection.reason, `Pod was rejected: ${rejection.message}`))
         worker.markTerminated()
@@ -202,6 +217,8 @@ export class PodRegistry {
   }
 
   #cleanUp(worker: PodWorker): void {
+    if (worker.progress.facts.userAt !== undefined) this.#departed = { ...worker.lane([]), outcome: 'removed' }
+    this.#dependencies.process.changed('lanes')
     worker.stop()
     this.#workers.delete(worker.uid)
     this.#removed.delete(worker.uid)

@@ -1,4 +1,5 @@
-import type { WorkerView } from '../../../../preload/contract/topics/node.ts'
+import type { PodLane } from '../../../../preload/contract/topics/pod-lanes.ts'
+import type { ProbeView, WorkerView } from '../../../../preload/contract/topics/node.ts'
 import type { Pod, PodStatus } from '../../../api/generated/types.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { timeOr0 } from '../../../api/machinery/time.ts'
@@ -15,6 +16,8 @@ import { generatePodStatus, isTerminalPhase, type StatusFacts } from '../status/
 import { nodeFacts } from '../kuberuntime/container-starter.ts'
 import { resetContainers, syncPod } from '../kuberuntime/pod-starter.ts'
 import type { PodDependencies } from './pod-dependencies.ts'
+import { podLane } from './pod-lane.ts'
+import { PodProgress } from './pod-progress.ts'
 import { PodVolumes } from '../volumes/pod-volumes.ts'
 import { isRestartableInit } from '../container/restart-policy.ts'
 import { VolumesTimedOut } from '../volumes/volume-errors.ts'
@@ -49,6 +52,8 @@ export interface PodTermination {
 /** Runs one pod's syncs, one at a time, until it terminates (upstream's pod worker). States never go back. */
 export class PodWorker {
   readonly uid: string
+  readonly progress: PodProgress
+  readonly #adopted: boolean
   readonly #dependencies: PodDependencies
   readonly #onTerminated: (worker: PodWorker) => void
   readonly #volumes: PodVolumes
@@ -78,13 +83,17 @@ export class PodWorker {
     this.#onTerminated = onTerminated
     this.#seenAt = dependencies.process.clock.now()
     this.#hasRun = pod.status?.phase === 'Running'
+    this.#adopted = dependencies.cache.known(this.uid).containers.some(({ state }) => state === 'running')
+    this.progress = new PodProgress(dependencies.process)
+    this.progress.touched()
     this.#allocation = new PodAllocation(pod, dependencies.process.clock, (type, reason, message) =>
       dependencies.events.pod(this.#pod, type, reason, message),
     )
     this.#cancellation = new Cancellation(dependencies.process.clock)
-    this.#volumes = new PodVolumes(dependencies, (message) =>
-      dependencies.events.pod(this.#pod, 'Warning', 'FailedMount', message),
-    )
+    this.#volumes = new PodVolumes(dependencies, (message) => {
+      this.progress.set({ volumeProblem: message })
+      dependencies.events.pod(this.#pod, 'Warning', 'FailedMount', message)
+    })
   }
 
   get pod(): Pod {
@@ -113,6 +122,7 @@ export class PodWorker {
   update(pod: Pod): void {
     const old = this.#pod
     this.#pod = pod
+    if (pod.metadata.generation !== old.metadata.generation) this.progress.touched()
     if (this.#state === 'terminating') {
       this.#grace?.shorten(podGraceSeconds(pod))
       return
@@ -173,6 +183,21 @@ export class PodWorker {
       syncs: this.#syncs,
       nextSyncAt: this.#nextSyncAt,
     }
+  }
+
+  lane(probes: readonly ProbeView[]): PodLane {
+    return podLane({
+      pod: this.#pod,
+      status: this.#dependencies.status.get(this.uid) ?? this.#pod.status ?? {},
+      runtime: this.#dependencies.cache.known(this.uid),
+      progress: this.progress.facts,
+      probes,
+      state: this.#state,
+      lastError: this.#lastError,
+      adopted: this.#adopted,
+      seenAt: this.#seenAt,
+      termination: this.#termination,
+    })
   }
 
   #terminate(): void {
@@ -237,6 +262,7 @@ export class PodWorker {
       )
     }
     process.changed('workers')
+    process.changed('lanes')
     if (this.#ended) return
     const pending = this.#pending as SyncCause | undefined
     this.#pending = undefined
@@ -285,12 +311,15 @@ export class PodWorker {
     const problem = dependencies.networkProblem()
     if (problem !== undefined && !this.#pod.spec!.hostNetwork) {
       dependencies.events.pod(this.#pod, 'Warning', 'NetworkNotReady', `network is not ready: ${problem}`)
+      this.progress.set({ sandboxProblem: `network is not ready: ${problem}` })
       throw new NetworkNotReady(`network is not ready: ${problem}`)
     }
     this.#acquireObjects()
     try {
       await this.#volumes.setUp(this.#pod, this.#volumeSources(status), this.#cancellation)
+      this.progress.facts.volumesMounted = true
     } catch (error) {
+      if (!(error instanceof Cancelled)) this.progress.facts.volumeProblem ??= (error as Error).message
       if (!(error instanceof Cancelled) && !(error instanceof VolumesTimedOut))
         dependencies.events.pod(
           this.#pod,
@@ -308,7 +337,14 @@ export class PodWorker {
       await resetContainers(this.allocated, runtime, dependencies)
       return 0
     }
-    const result = await syncPod(this.allocated, runtime, this.#volumes, dependencies, this.#cancellation)
+    const result = await syncPod(
+      this.allocated,
+      runtime,
+      this.#volumes,
+      dependencies,
+      this.#cancellation,
+      this.progress,
+    )
     if (result.resizeError !== undefined) this.#allocation.failed(result.resizeError)
     for (const [name, failure] of result.failures) this.#failures.set(name, failure)
     for (const name of result.started) this.#failures.delete(name)
@@ -390,6 +426,9 @@ export class PodWorker {
         ? generatePodStatus(this.allocated, runtime, { ...facts, holdsDevices: true })
         : status
     dependencies.status.set(this.#pod, before && jsonEqual(before, shown) ? before : shown)
+    if (status.conditions?.some((each) => each.type === 'Ready' && each.status === 'True'))
+      this.progress.facts.readyAt ??= facts.now
+    dependencies.process.changed('lanes')
     if (!this.#hasRun && status.phase === 'Running') {
       this.#hasRun = true
       dependencies.metrics.podRuns(facts.now - this.#seenAt)

@@ -194,6 +194,7 @@ class ProbeWorker {
       container: this.#container.name,
       type: this.type,
       result: this.#results[this.type].get(this.#containerId) ?? 'none',
+      failing: this.#lastOutcome === 'failure',
       lastOutput: (this.#lastResult?.output ?? '').slice(0, 500),
       run: this.#run,
       lastAt: this.#lastAt,
@@ -296,6 +297,7 @@ class ProbeWorker {
     else {
       this.#lastOutcome = outcome
       this.#run = 1
+      process.changed('lanes')
     }
     process.changed('probes')
     const threshold = outcome === 'failure' ? (this.#probe.failureThreshold ?? 3) : (this.#probe.successThreshold ?? 1)

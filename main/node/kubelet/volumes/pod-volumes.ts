@@ -200,7 +200,7 @@ export class PodVolumes {
 }
 
 /** The volumes that a container mounts. Others are never set up. */
-function usedVolumes({ spec }: Pod): Volume[] {
+export function usedVolumes({ spec }: Pod): Volume[] {
   const used = new Set<string>()
   for (const container of [
     ...(spec?.initContainers ?? []),

@@ -2,6 +2,7 @@ import { isInternetAddress, routerAddress } from '../../../api/machinery/interne
 import type { Connection } from '../../../kernel/network/connection.ts'
 import type { FlowObserver } from '../../../kernel/network/flow.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
+import { lookupLogOf, observeAttempt, type DnsSearch } from './lookup-log.ts'
 import { upstreamReply, type DnsFrame, type DnsQuestion, type DnsReply } from './message.ts'
 
 /** How long to wait for a response before closing the socket. */
@@ -13,11 +14,28 @@ const upstreamMs = 1
  * Implements the runtime's Resolver.
  */
 export const dnsResolver = {
-  query(stack: NetworkStack, server: string, question: DnsQuestion): Promise<DnsReply> {
-    return queryDns(stack, server, question)
+  query(
+    stack: NetworkStack,
+    server: string,
+    question: DnsQuestion,
+    search?: DnsSearch,
+    observer?: FlowObserver,
+  ): Promise<DnsReply> {
+    // A node's own lookups do not involve the cluster's DNS.
+    if (!stack.parent && server === routerAddress) return queryDns(stack, server, question, 53, observer)
+    const log = lookupLogOf(stack.network)
+    const attempt = log.begin(stack, server, question, search)
+    const { name, type } = question
+    const reply = queryDns(stack, server, { name, type, attempt }, 53, observeAttempt(attempt, observer))
+    reply.then(
+      (answer) => log.end(attempt, answer),
+      () => log.end(attempt, undefined),
+    )
+    return reply
   },
 }
 
+/** Like `dnsResolver.query`, but not shown on the DNS dashboard. */
 export async function queryDns(
   stack: NetworkStack,
   server: string,
@@ -88,11 +106,12 @@ export function candidateNames(name: string, config: ResolverConfig): string[] {
  */
 export async function resolve(stack: NetworkStack, config: ResolverConfig, name: string): Promise<readonly string[]> {
   let failure: unknown = new Error(`lookup ${name}: no such host`)
-  for (const candidate of candidateNames(name, config)) {
+  const search = { name, candidates: candidateNames(name, config) }
+  for (const candidate of search.candidates) {
     let answered = false
     for (const server of config.servers) {
       try {
-        const reply = await queryDns(stack, server, { name: candidate, type: 'A' })
+        const reply = await dnsResolver.query(stack, server, { name: candidate, type: 'A' }, search)
         answered = true
         const addresses = reply.answers.filter((record) => record.type === 'A').map((record) => record.data)
         if (addresses.length > 0) return addresses

@@ -1,9 +1,13 @@
+import type { DnsAttempt } from '../../../../preload/contract/topics/node-network.ts'
+
 /** DNS messages are passed as objects, not in wire format. */
 export interface DnsQuestion {
   /** Without the final dot; case does not matter. */
   readonly name: string
   /** 'A' | 'AAAA' | 'SRV' | 'PTR' | 'TXT' | 'CNAME' … */
   readonly type: string
+  /** Not in DNS: where the server records its work for the dashboard. */
+  readonly attempt?: DnsAttempt
 }
 
 export interface DnsRecord {
@@ -24,6 +28,8 @@ export interface DnsReply {
   readonly additional?: readonly DnsRecord[]
   /** The question reached a name server outside the lab, so only a download can tell whether the name exists. */
   readonly upstream?: true
+  /** Not in DNS: `namespace/name` of the Service that the name belongs to, for the dashboard. */
+  readonly service?: string
 }
 
 export const upstreamReply: DnsReply = { status: 'NXDOMAIN', answers: [], upstream: true }

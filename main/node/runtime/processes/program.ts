@@ -50,11 +50,18 @@ export interface DnsReply {
  * Sends one query to one name server over the simulated network. Rejects if there is no response. Programs handle
  * search lists and ndots themselves.
  */
+/** A name and the names that its search list makes of it. The queries of one lookup share this object. */
+export interface NameSearch {
+  readonly name: string
+  readonly candidates: readonly string[]
+}
+
 export interface Resolver {
   query(
     stack: NetworkStack,
     server: string,
     question: { readonly name: string; readonly type: string },
+    search?: NameSearch,
   ): Promise<DnsReply>
 }
 

@@ -2,7 +2,6 @@
 import { computed, ref } from 'vue'
 import type { ProxyRules } from '../../../preload/contract/topics/node.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
@@ -12,22 +11,18 @@ import NotRunning from '../../shared/components/NotRunning.vue'
 import Panel from '../../shared/design/Panel.vue'
 import { counted } from '../../shared/format/number.ts'
 import { ageText } from '../../shared/format/time.ts'
-import ServicePath from './ServicePath.vue'
+import { ruleKey } from './proxy-story.ts'
 
 /** kube-proxy's forwarding rules on this node, by Service. */
 const props = defineProps<{ machine: string }>()
+defineEmits<{ choose: [key: string] }>()
 const lab = useLab()
-const navigation = useNavigation()
 const time = useTime()
 const id = computed(() => `kube-proxy@${props.machine}`)
 const topic = useTopic(() => id.value, 'rules')
 const view = computed(() => topic.value.value)
 const raw = ref(false)
-const keyOf = (row: ProxyRules): string => `${row.name} ${row.protocol}`
-const chosenKey = ref('')
-const chosen = computed(
-  () => view.value?.services.find((row) => keyOf(row) === chosenKey.value) ?? view.value?.services.at(-1),
-)
+const keyOf = (row: ProxyRules): string => ruleKey(row.name, row.protocol, row.clusterIPs[0])
 
 const columns: readonly DataColumn<ProxyRules>[] = [
   {
@@ -54,22 +49,9 @@ const columns: readonly DataColumn<ProxyRules>[] = [
     tone: (row) => (row.endpoints.length === 0 ? 'failed' : undefined),
   },
 ]
-function open(row: ProxyRules): void {
-  const [namespace = '', rest = ''] = row.name.split('/')
-  navigation.go('network', namespace, rest.split(':')[0] ?? '')
-}
 </script>
 
 <template>
-  <Panel
-    v-if="view && chosen && !raw"
-    :title="chosen.name"
-    note="kube-proxy writes the rules; the kernel forwards the packets"
-    class="service"
-  >
-    <template #tools><button class="button" @click="open(chosen)">Open Service</button></template>
-    <ServicePath :rules="chosen" :mode="view.mode" />
-  </Panel>
   <NotRunning v-if="!view" name="kube-proxy" :running="lab.process(id) !== undefined" :state="topic.state.value" />
   <Panel
     v-else
@@ -80,7 +62,6 @@ function open(row: ProxyRules): void {
   >
     <template #tools>
       <button class="button" :aria-pressed="raw" @click="raw = !raw">{{ raw ? 'As a table' : 'As iptables' }}</button>
-      <button class="button" @click="navigation.selectProcess(id)">Inspect process</button>
     </template>
     <pre v-if="raw" class="fact selectable" tabindex="0">{{ view.iptables }}</pre>
     <DataTable
@@ -89,8 +70,7 @@ function open(row: ProxyRules): void {
       :columns="columns"
       :rows="view.services"
       :row-key="keyOf"
-      :chosen="chosen && keyOf(chosen)"
-      @choose="(row) => (chosenKey = keyOf(row))"
+      @choose="(row) => $emit('choose', keyOf(row))"
     >
       <template #empty><EmptyState title="No rules yet">kube-proxy adds rules for each Service.</EmptyState></template>
     </DataTable>
@@ -98,9 +78,6 @@ function open(row: ProxyRules): void {
 </template>
 
 <style scoped>
-.service {
-  flex: none;
-}
 .rules {
   flex: 1;
   min-height: 200px;

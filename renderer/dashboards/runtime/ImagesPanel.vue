@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import type { CriImage, CriLayer } from '../../../preload/contract/topics/node.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
@@ -8,7 +8,7 @@ import { bytesText, counted } from '../../shared/format/number.ts'
 
 /** A node's images; choosing one shows its layers. */
 const props = defineProps<{ images: readonly CriImage[] }>()
-const chosenId = ref<string>()
+const chosenId = defineModel<string | undefined>()
 const chosen = computed(() => props.images.find(({ id }) => id === chosenId.value))
 const layers = computed(() => chosen.value?.layers.map((layer, index) => ({ ...layer, index })) ?? [])
 const nameOf = (image: CriImage): string => image.repoTags[0] ?? image.id.slice(0, 19)

@@ -1,0 +1,34 @@
+import type { DnsServerView } from '../../../preload/contract/topics/node-network.ts'
+import { answeringPlugins } from './answer-chain.ts'
+import type { InformerRecords } from './cluster-records.ts'
+import { normalName, type ServerBlock } from './corefile.ts'
+
+const servicesMax = 200
+
+/** A bounded snapshot of a server, for the dashboard. Services with a `wanted` name are listed first. */
+export function serverView(
+  blocks: readonly ServerBlock[],
+  records: InformerRecords | undefined,
+  wanted: ReadonlySet<string>,
+): DnsServerView {
+  const zones = blocks.flatMap((block) =>
+    block.directives
+      .filter(({ name }) => name === 'kubernetes')
+      .flatMap(({ args }) => (args.length > 0 ? args.map(normalName) : block.zones)),
+  )
+  const services = zones.length > 0 ? (records?.services() ?? []) : []
+  return {
+    plugins: answeringPlugins(blocks.flatMap(({ directives }) => directives)),
+    domain: zones.find((zone) => !zone.endsWith('.arpa')),
+    synced: records?.synced() ?? true,
+    serviceCount: services.length,
+    services: [...services]
+      .sort((a, b) => Number(wanted.has(b.metadata.name)) - Number(wanted.has(a.metadata.name)))
+      .slice(0, servicesMax)
+      .map(({ metadata, spec }) => ({
+        namespace: metadata.namespace!,
+        name: metadata.name,
+        data: spec?.externalName ?? spec?.clusterIP ?? '',
+      })),
+  }
+}

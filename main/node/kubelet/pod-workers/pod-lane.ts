@@ -1,0 +1,167 @@
+import type { ProbeView } from '../../../../preload/contract/topics/node.ts'
+import type { PodLane, PodStage, PodStageName } from '../../../../preload/contract/topics/pod-lanes.ts'
+import type { ContainerStatus, Pod, PodStatus } from '../../../api/generated/types.ts'
+import { shortText } from '../../../kernel/short-text.ts'
+import { isRestartableInit } from '../container/restart-policy.ts'
+import type { PodRuntime } from '../pleg/pod-runtime.ts'
+import { usedVolumes } from '../volumes/pod-volumes.ts'
+import type { ProgressFacts } from './pod-progress.ts'
+import { isStaticPod } from './static-pods.ts'
+
+/** A pod worker's state. */
+export interface LaneSource extends Pick<PodLane, 'adopted' | 'seenAt' | 'termination'> {
+  readonly pod: Pod
+  readonly status: PodStatus
+  readonly runtime: PodRuntime
+  readonly progress: ProgressFacts
+  readonly probes: readonly ProbeView[]
+  readonly state: 'sync' | 'terminating' | 'terminated'
+  readonly lastError: string
+}
+
+type Result = readonly [state: PodStage['state'], label: string, detail: string]
+
+const pullFailure = /^(ErrImage|ImagePull|ImageInspect|InvalidImageName)/
+const detailMax = 500
+const names = (list: readonly { readonly name: string }[]): string => list.map(({ name }) => name).join(', ')
+const holds = ({ conditions }: PodStatus, type: string): boolean =>
+  conditions?.some((each) => each.type === type && each.status === 'True') ?? false
+const allStatuses = (status: PodStatus): ContainerStatus[] => [
+  ...(status.initContainerStatuses ?? []),
+  ...(status.containerStatuses ?? []),
+]
+const hasRun = (status: PodStatus): boolean => allStatuses(status).some(({ containerID }) => containerID)
+
+function admission({ progress: { rejection } }: LaneSource): Result {
+  return rejection ? ['failed', rejection.reason, rejection.message] : ['done', 'fits', 'the pod fits on this node']
+}
+
+function volumes({ pod, progress, status }: LaneSource): Result {
+  const used = usedVolumes(pod)
+  if (used.length === 0) return ['skipped', 'none', 'the pod mounts no volumes']
+  if (!progress.volumesMounted && progress.volumeProblem) return ['failed', 'FailedMount', progress.volumeProblem]
+  if (progress.volumesMounted || hasRun(status)) return ['done', `${used.length} mounted`, `mounted ${names(used)}`]
+  // Without a pod network, the kubelet does not begin.
+  return progress.sandboxProblem ? ['waiting', '', ''] : ['active', 'mounting', `attaching and mounting ${names(used)}`]
+}
+
+function sandbox({ pod, progress: { sandboxProblem, sandboxIps }, runtime, status }: LaneSource): Result {
+  const [newest] = runtime.sandboxes
+  if (newest?.state !== 'ready' && sandboxProblem)
+    return ['failed', sandboxProblem.startsWith('network is') ? 'NetworkNotReady' : 'No sandbox', sandboxProblem]
+  if (!newest && !sandboxIps && !hasRun(status)) return ['active', 'creating', 'asking the runtime for a sandbox']
+  if (pod.spec!.hostNetwork) return ['done', 'node’s IP', 'the runtime created a sandbox in the node’s own network']
+  const address = sandboxIps?.[0] ?? newest?.ips[0] ?? status.podIP ?? 'an IP'
+  return ['done', address, `the runtime created a sandbox, and the network plugin gave it ${address}`]
+}
+
+function pull({ pod, progress: { pulling, pulledMs }, status }: LaneSource): Result {
+  const failure = allStatuses(status).find(({ state }) => pullFailure.test(state?.waiting?.reason ?? ''))?.state
+    ?.waiting
+  if (failure) return ['failed', failure.reason!, failure.message ?? '']
+  if (pulling) return ['active', 'pulling', `pulling ${pulling.image}`]
+  const { initContainers = [], containers } = pod.spec!
+  const needed = holds(status, 'Initialized') ? [...initContainers, ...containers] : initContainers.slice(0, 1)
+  const images = [...new Set(needed.map(({ image }) => image))].join(', ')
+  return pulledMs === undefined
+    ? ['done', 'cached', `${images} was already on the node`]
+    : ['done', `${(pulledMs / 1_000).toFixed(1)} s`, `the runtime pulled ${images}`]
+}
+
+/** The first container that could not start, or has crashed. */
+function crashOf(statuses: readonly ContainerStatus[] = []): Result | undefined {
+  for (const { name, state, lastState } of statuses) {
+    const { reason = '', message = '' } = state?.waiting ?? {}
+    const exit = reason === 'CrashLoopBackOff' ? lastState?.terminated : state?.terminated
+    if (exit && (reason !== '' || exit.exitCode !== 0)) {
+      const text = `container ${name} exited with code ${exit.exitCode} (${exit.reason})`
+      return ['failed', reason || (exit.reason ?? 'Error'), exit.message ? `${text}: ${exit.message}` : text]
+    }
+    if (/Error|BackOff/.test(reason)) return ['failed', reason, message]
+  }
+  return undefined
+}
+
+function init({ pod, status }: LaneSource): Result {
+  const all = pod.spec!.initContainers ?? []
+  if (all.length === 0) return ['skipped', 'none', 'the pod has no init containers']
+  if (holds(status, 'Initialized')) return ['done', `${all.length} of ${all.length}`, `ran ${names(all)} first`]
+  const done = all.filter((container) => {
+    const own = status.initContainerStatuses?.find(({ name }) => name === container.name)
+    return isRestartableInit(container) ? own?.started : own?.state?.terminated?.exitCode === 0
+  }).length
+  const detail = `waiting for init container ${(all[done] ?? all.at(-1)!).name}`
+  return crashOf(status.initContainerStatuses) ?? ['active', `${done} of ${all.length}`, detail]
+}
+
+function start({ pod, status, termination, state }: LaneSource): Result {
+  const { containers } = pod.spec!
+  const statuses = status.containerStatuses ?? []
+  const stopped = termination !== undefined || pod.metadata.deletionTimestamp !== undefined
+  const crash = stopped ? undefined : crashOf(state === 'sync' ? allStatuses(status) : statuses)
+  if (crash) return crash
+  if (statuses.length === 0 || statuses.some((each) => each.state?.waiting))
+    return ['active', 'starting', `starting ${names(containers)}`]
+  const running = statuses.filter((each) => each.state?.running).length
+  return ['done', running > 0 ? `${running} running` : 'exited', `the runtime started ${names(containers)}`]
+}
+
+function probes({ status, probes: all, state }: LaneSource): Result {
+  if (state !== 'sync') return ['skipped', 'ended', 'the pod is no longer probed']
+  const failing = all.find((probe) => probe.failing && probe.type !== 'startup')
+  if (failing)
+    return [
+      'failed',
+      `${failing.type} fails`,
+      `the ${failing.type} probe of ${failing.container} failed: ${failing.lastOutput}`,
+    ]
+  if (holds(status, 'ContainersReady') && !holds(status, 'Ready'))
+    return ['active', 'readiness gate', 'waiting for the pod’s readiness gates']
+  if (all.length === 0) return ['skipped', 'none', 'the pod has no probes, so it is Ready once its containers run']
+  if (holds(status, 'Ready'))
+    return ['done', 'passing', `these probes pass: ${[...new Set(all.map(({ type }) => type))].join(', ')}`]
+  const type = all.some((probe) => probe.type === 'startup' && probe.result !== 'success') ? 'startup' : 'readiness'
+  const output = all.find((probe) => probe.failing)?.lastOutput
+  return ['active', type, `waiting for the ${type} probe to pass${output ? ` (${output})` : ''}`]
+}
+
+const stageReaders = { admission, volumes, sandbox, pull, init, start, probes }
+
+function outcomeOf({ pod, state, status, termination }: LaneSource, stages: readonly PodStage[]): PodLane['outcome'] {
+  if (pod.metadata.deletionTimestamp !== undefined) return 'terminating'
+  if (status.phase === 'Failed' || termination) return 'failed'
+  if (status.phase === 'Succeeded') return 'completed'
+  if (state !== 'sync') return 'terminating'
+  if (holds(status, 'Ready')) return 'ready'
+  return stages.some((stage) => stage.state === 'failed') ? 'stuck' : 'starting'
+}
+
+/** The stages of a pod's start, up to the first that is not finished. */
+export function podLane(source: LaneSource): PodLane {
+  const { pod, progress, status, seenAt, adopted, termination, lastError } = source
+  let stopped = false
+  const stages = (Object.keys(stageReaders) as PodStageName[]).map((name): PodStage => {
+    if (stopped) return { name, state: 'waiting', label: '', detail: '' }
+    const [state, label, detail] = stageReaders[name](source)
+    stopped = state === 'active' || state === 'failed'
+    if (state === 'active' && source.state !== 'sync') return { name, state: 'waiting', label: '', detail: '' }
+    if (state === 'active' && lastError.includes('code = Unavailable'))
+      return { name, state: 'failed', label: 'No runtime', detail: shortText(lastError, detailMax) }
+    return { name, state, label, detail: shortText(detail, detailMax) }
+  })
+  return {
+    namespace: pod.metadata.namespace!,
+    name: pod.metadata.name,
+    uid: pod.metadata.uid!,
+    static: isStaticPod(pod),
+    adopted,
+    stages,
+    outcome: outcomeOf(source, stages),
+    termination: termination && { reason: termination.reason, message: termination.message },
+    restarts: allStatuses(status).reduce((sum, { restartCount }) => sum + restartCount, 0),
+    seenAt,
+    readyAfterMs: progress.readyAt === undefined || adopted ? undefined : progress.readyAt - seenAt,
+    userAt: progress.userAt,
+    action: progress.action,
+  }
+}

@@ -1,0 +1,163 @@
+export type NodeComponent = 'kubelet' | 'runtime' | 'kube-proxy'
+
+/** The machine on which each component last worked for the user. */
+export type LastActions = Readonly<Partial<Record<NodeComponent, string>>>
+
+/** The origin of a connection or a lookup. */
+export interface NetworkClient {
+  readonly machine: string
+  /** `namespace/name`; absent for the machine's own network. */
+  readonly pod?: string
+  readonly address: string
+}
+
+/** The last of a client's connections or lookups to one destination. */
+export interface Recent {
+  readonly key: string
+  readonly time: number
+  readonly count: number
+  /** False for the cluster's own traffic. */
+  readonly user: boolean
+  /** When the user last started it. A program that repeats it does not move this. */
+  readonly startedAt: number
+}
+
+/** Why a connection reached no listener. */
+export type NetworkObstacle =
+  | 'no-rule'
+  | 'no-endpoints'
+  | 'no-local-endpoints'
+  | 'source-range'
+  | 'filter'
+  | 'down'
+  | 'partition'
+  | 'no-host'
+  | 'no-listener'
+
+export interface ServiceConnection {
+  readonly client: NetworkClient
+  readonly protocol: string
+  /** The address and port that the client dialed. */
+  readonly dialed: string
+  /** The matching rules' name and cluster IP. */
+  readonly service?: string
+  readonly clusterIp?: string
+  /** The destination after DNAT, and how many there were to choose from. */
+  readonly endpoint?: RuleEndpoint
+  readonly choices: number
+  /** The source address after masquerading. */
+  readonly source: string
+  readonly obstacle?: NetworkObstacle
+}
+
+export interface RuleEndpoint {
+  /** Address and port. */
+  readonly text: string
+  /** What has that address; absent if nothing does. */
+  readonly owner?: NetworkClient
+}
+
+export interface ServiceRule {
+  /** `namespace/service:port`. */
+  readonly name: string
+  readonly protocol: string
+  readonly clusterIp: string
+  readonly port: number
+  /** 0 = none. */
+  readonly nodePort: number
+  readonly endpointCount: number
+  /** The first of the endpoints. */
+  readonly endpoints: readonly RuleEndpoint[]
+  /** `random`, `affinity`, or the IPVS scheduler. */
+  readonly choice: string
+  /** It has endpoints, but may use only those on this node. */
+  readonly localOnly: boolean
+}
+
+export interface RuleChange {
+  readonly time: number
+  /** `namespace/name`. */
+  readonly service: string
+  readonly type: 'added' | 'updated' | 'removed'
+  readonly endpointsBefore: number
+  readonly endpoints: number
+}
+
+/** The Service rules in a node's kernel, which are there with or without kube-proxy. */
+export interface NodeRulesView {
+  readonly mode: string
+  readonly total: number
+  readonly rules: readonly ServiceRule[]
+  /** The most recently started first. */
+  readonly connections: readonly (ServiceConnection & Recent)[]
+  /** The last change to a user's Service. */
+  readonly change?: RuleChange
+}
+
+/** One name of a search list. The resolver and the server fill it in as the query proceeds. */
+export interface DnsAttempt {
+  readonly name: string
+  readonly type: string
+  readonly nameserver: string
+  /** A response code or `no reply`; absent while the client waits. */
+  status?: string
+  answers: readonly string[]
+  obstacle?: NetworkObstacle
+  /** The NetworkPolicies that dropped it. */
+  policies?: readonly string[]
+  /** The Service that the name server's address belongs to. */
+  via?: string
+  /** The CoreDNS pod that received it. */
+  server?: string
+  /** The plugins that it reached. The last one answered, unless `unhandled`. */
+  readonly plugins: string[]
+  unhandled?: boolean
+  /** The name after the rewrite plugin. */
+  rewritten?: string
+  /** `namespace/name` of the Service that the name belongs to. */
+  service?: string
+  /** A plugin's error. */
+  error?: string
+  /** It was forwarded out of the lab, where names are not simulated. */
+  leftLab?: boolean
+}
+
+export interface DnsLookup {
+  readonly client: NetworkClient
+  /** The name as the program gave it. */
+  readonly name: string
+  /** The names to try, in order. */
+  readonly candidates: readonly string[]
+  readonly attempts: DnsAttempt[]
+}
+
+export interface DnsServiceRecord {
+  readonly namespace: string
+  readonly name: string
+  /** A cluster IP, an external name, or `None`. */
+  readonly data: string
+}
+
+export interface DnsServerView {
+  /** The plugins that can answer, in execution order. */
+  readonly plugins: readonly string[]
+  /** The kubernetes plugin's zone. */
+  readonly domain?: string
+  readonly synced: boolean
+  readonly serviceCount: number
+  readonly services: readonly DnsServiceRecord[]
+}
+
+export interface DnsView {
+  /** The most recently started first. */
+  readonly lookups: readonly (DnsLookup & Recent)[]
+  /** The running CoreDNS pods or, if there is none, the last one that ran. */
+  readonly servers: readonly (DnsServerView & { readonly pod: string; readonly running: boolean })[]
+}
+
+/** State that belongs to no single process. Each is sent again on changes, at most 4 times a second. */
+export interface NodeStreams {
+  'observe.lastActions': { readonly argument: null; readonly event: LastActions }
+  'observe.nodeRules': { readonly argument: { readonly machine: string }; readonly event: NodeRulesView }
+  'observe.dns': { readonly argument: null; readonly event: DnsView }
+}

@@ -1,0 +1,260 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { DnsAttempt } from '../../../preload/contract/topics/node-network.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import ClientChip from '../node/ClientChip.vue'
+import { coreReference, nameIn, type Story } from '../node/story.ts'
+import StoryCard from '../node/StoryCard.vue'
+import { firstWith, useChoice } from '../node/use-choice.ts'
+import DependencyFault from '../picture/DependencyFault.vue'
+import PodChip from '../picture/PodChip.vue'
+import { usePlayback } from '../picture/use-playback.ts'
+import { fitting } from '../picture/use-size.ts'
+import type { Wire } from '../picture/wire.ts'
+import { attemptText, decisiveAttempt, dnsStory, namesake, replyText, type Lookup, type Server } from './dns-story.ts'
+import QueryRow from './QueryRow.vue'
+import ServiceRecords from './ServiceRecords.vue'
+
+const props = defineProps<{ lookup: Lookup | undefined; server: Server | undefined }>()
+const navigation = useNavigation()
+const visibility = useDiagnosisVisibility()
+const subject = (): string => `${props.lookup?.key} ${props.lookup?.startedAt}`
+const choice = useChoice(subject)
+const attempts = computed(() => props.lookup?.attempts ?? [])
+const decisive = computed(() => props.lookup && decisiveAttempt(props.lookup))
+const chosen = computed(() => attempts.value.find(({ name }) => name === choice.value))
+const story = computed<Story>(() => {
+  const whole = dnsStory(props.lookup, props.server, visibility.visible)
+  if (!chosen.value) return whole
+  return {
+    ...whole,
+    headline: `${chosen.value.name}: ${replyText(chosen.value)}.`,
+    reason: attemptText(chosen.value, visibility.visible),
+  }
+})
+const playback = usePlayback(subject, () => story.value.steps)
+const current = computed(() => (playback.step === undefined ? chosen.value : attempts.value[playback.step - 1]))
+const focus = computed(() => current.value ?? decisive.value)
+const attemptOf = (name: string): DnsAttempt | undefined =>
+  attempts.value.find((each, index) => each.name === name && playback.reached(index + 1))
+
+const domain = computed(() => props.server?.domain ?? 'cluster.local')
+/** Before the first lookup, the names that any pod's search list makes. */
+const candidates = computed(
+  () =>
+    props.lookup?.candidates ?? [
+      `NAME.default.svc.${domain.value}`,
+      `NAME.svc.${domain.value}`,
+      `NAME.${domain.value}`,
+      'NAME',
+    ],
+)
+const shown = (height: number): readonly string[] =>
+  firstWith(candidates.value, fitting(height - 72, 24), focus.value?.name)
+const plugins = computed(() => [
+  ...new Set([...(props.server?.plugins ?? []), ...attempts.value.flatMap((each) => each.plugins)]),
+])
+const roles = computed<Readonly<Record<string, string>>>(() => ({
+  cache: 'recent replies',
+  rewrite: 'changes names',
+  template: 'made-up replies',
+  hosts: 'fixed names',
+  kubernetes: `*.${domain.value}`,
+  forward: 'other names',
+}))
+const nameserver = computed(() => {
+  if (focus.value) return { address: focus.value.nameserver, service: focus.value.via }
+  const record = props.server?.services.find(
+    ({ namespace, name }) => namespace === 'kube-system' && name === 'kube-dns',
+  )
+  return { address: record?.data, service: record && 'kube-system/kube-dns' }
+})
+const serverPod = computed(() => (props.lookup ? focus.value?.server : props.server?.pod))
+const missed = computed(() => (props.lookup && visibility.visible ? namesake(props.lookup, props.server) : undefined))
+const wires = computed<Wire[]>(() => {
+  const { service, name } = decisive.value ?? {}
+  return service
+    ? [{ from: service, to: `reply ${name}`, tone: 'accent', travelling: current.value === decisive.value }]
+    : []
+})
+</script>
+
+<template>
+  <StoryCard v-slot="{ height }" label="How a pod looks up a name" :story="story" :playback="playback" :wires="wires">
+    <div class="dns" :style="{ height: `${height - 17}px` }">
+      <div class="path" :style="{ '--plugins': plugins.length || 1, '--rows': shown(height).length }">
+        <div class="client" data-part="search-list">
+          <span v-if="lookup" class="who"
+            ><ClientChip :client="lookup.client" lit /><span class="clip"
+              >asks for <b class="fact">{{ lookup.name }}</b></span
+            ></span
+          >
+          <span v-else class="who second">When a pod in “default” asks for NAME</span>
+          <span class="heading clip"
+            >Search list
+            <small>{{
+              candidates.length > 1 ? 'from /etc/resolv.conf, tried in turn' : 'not used for this name'
+            }}</small></span
+          >
+        </div>
+        <div class="gate" data-part="nameserver">
+          <DependencyFault v-if="lookup" component="kube-proxy" :machine="lookup.client.machine" />
+          <button
+            class="column small"
+            :disabled="!nameserver.service"
+            @click="navigation.selectObject(coreReference('Service', nameserver.service!))"
+          >
+            <b>{{ nameserver.service ? nameIn(nameserver.service) : 'nameserver' }}</b><span class="third">{{
+              nameserver.address
+            }}</span>
+          </button>
+        </div>
+        <i class="post" />
+        <div class="server" :class="{ down: !server?.running }" data-part="plugins" />
+        <div class="title">
+          <span class="heading">CoreDNS<span class="wide"> plugins</span></span>
+          <b v-if="!server?.running" class="small error">not running</b>
+          <PodChip v-else-if="serverPod" :pod="serverPod" />
+          <span v-else class="small third">not reached</span>
+        </div>
+        <template v-for="(plugin, index) in plugins" :key="plugin">
+          <i class="slab" :style="{ gridColumn: index + 3 }" />
+          <button
+            class="column plugin small"
+            :style="{ gridColumn: index + 3 }"
+            :title="`The ${plugin} plugin in the Corefile`"
+            @click="navigation.selectObject(coreReference('ConfigMap', 'kube-system/coredns'))"
+          >
+            <b class="clip">{{ plugin }}</b><span class="third clip wide">{{ roles[plugin] }}</span>
+          </button>
+        </template>
+        <QueryRow
+          v-for="(name, index) in shown(height)"
+          :key="index"
+          :style="{ gridRow: index + 3 }"
+          :position="candidates.indexOf(name) + 1"
+          :typed="lookup?.name ?? 'NAME'"
+          :name="name"
+          :attempt="attemptOf(name)"
+          :plugins="plugins"
+          :current="name === current?.name"
+          :note="lookup && playback.step === undefined && !attemptOf(name) ? 'not tried' : ''"
+          @click="choice = choice === name ? undefined : name"
+        />
+      </div>
+      <ServiceRecords
+        :server="server"
+        :home="lookup?.client.pod?.split('/')[0]"
+        :marked="missed ? `${missed.namespace}/${missed.name}` : decisive?.service"
+        :missed="missed !== undefined"
+        :lit="decisive !== undefined && attemptOf(decisive.name) !== undefined"
+        :height="Math.min(height - 17, 380)"
+      />
+    </div>
+  </StoryCard>
+</template>
+
+<style scoped>
+.dns {
+  display: grid;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr) 20%;
+  align-self: center;
+  gap: 2.6cqw;
+  min-height: 130px;
+  max-height: 380px;
+}
+.path {
+  display: grid;
+  grid-template-columns: minmax(0, 3.4fr) minmax(64px, 0.9fr) repeat(var(--plugins), minmax(0, 1fr));
+  grid-template-rows: auto auto repeat(var(--rows), minmax(24px, 1fr));
+}
+.client {
+  display: grid;
+  grid-area: 1 / 1 / 3;
+  align-content: space-between;
+}
+.who {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  min-width: 0;
+  min-height: 28px;
+}
+.gate {
+  display: flex;
+  grid-area: 1 / 2 / 3;
+  flex-direction: column;
+  align-items: center;
+  justify-content: end;
+}
+.gate .dependency-fault {
+  align-self: end;
+  margin-right: 8px;
+  white-space: nowrap;
+}
+.post {
+  z-index: -2;
+  grid-area: 3 / 2 / -1;
+  justify-self: center;
+  margin: 2px 0 6px;
+  border-left: 2px solid var(--hairline);
+}
+.column {
+  display: grid;
+  align-content: center;
+  min-height: 24px;
+  text-align: center;
+}
+b {
+  font-weight: 600;
+}
+.server {
+  z-index: -3;
+  grid-area: 1 / 3 / -1 / -1;
+  margin: 0 -3px -3px;
+  border: 1px solid var(--hairline-strong);
+  border-radius: var(--radius-large);
+  background: var(--depth-0);
+}
+.down {
+  border: 1px dashed var(--danger);
+}
+.title {
+  display: flex;
+  grid-area: 1 / 3 / 2 / -1;
+  align-items: center;
+  justify-content: space-between;
+  gap: var(--space-2);
+  height: 32px;
+  padding: 0 3px 0 6px;
+}
+.slab {
+  z-index: -2;
+  grid-row: 2 / -1;
+  margin: 0 3px 3px;
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius);
+  background: var(--depth-1);
+}
+.plugin {
+  grid-row: 2;
+  padding-top: 3px;
+}
+@container picture (max-width: 860px) {
+  .wide {
+    display: none;
+  }
+  .dns {
+    grid-template-columns: minmax(0, 1fr) 17%;
+  }
+}
+@container picture (max-height: 210px) {
+  .plugin .wide {
+    display: none;
+  }
+  .title {
+    height: 28px;
+  }
+}
+</style>

@@ -1,0 +1,112 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { DnsServiceRecord } from '../../../preload/contract/topics/node-network.ts'
+import { isSystemNamespace } from '../../shared/api/workloads.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { coreReference } from '../node/story.ts'
+import DependencyFault from '../picture/DependencyFault.vue'
+import { useOutage } from '../picture/use-outage.ts'
+import type { Server } from './dns-story.ts'
+
+/** The Services that CoreDNS knows, boxed by namespace. `marked` gave the answer, unless it was `missed`. */
+const props = defineProps<{
+  server: Server | undefined
+  home: string | undefined
+  marked: string | undefined
+  missed: boolean
+  lit: boolean
+  height: number
+}>()
+const navigation = useNavigation()
+const apiOutage = useOutage('api-server')
+const keyOf = ({ namespace, name }: DnsServiceRecord): string => `${namespace}/${name}`
+const groups = computed(() => {
+  const rank = (each: DnsServiceRecord): number =>
+    keyOf(each) === props.marked ? 0 : each.namespace === props.home ? 1 : isSystemNamespace(each.namespace) ? 3 : 2
+  const byNamespace = new Map<string, DnsServiceRecord[]>()
+  let room = props.height - (apiOutage.value ? 56 : 24)
+  for (const service of [...(props.server?.services ?? [])].sort((a, b) => rank(a) - rank(b))) {
+    room -= byNamespace.has(service.namespace) ? 26 : 54
+    if (room < 0) break
+    byNamespace.set(service.namespace, [...(byNamespace.get(service.namespace) ?? []), service])
+  }
+  return [...byNamespace].sort(([a], [b]) => Number(b === props.home) - Number(a === props.home))
+})
+const hidden = computed(
+  () => (props.server?.serviceCount ?? 0) - groups.value.flatMap(([, services]) => services).length,
+)
+</script>
+
+<template>
+  <div class="records" role="group" aria-label="Services" data-part="services">
+    <button class="heading" @click="navigation.adjust({ tab: 'records' })">
+      Services <small>{{ hidden > 0 ? `+${hidden} more` : 'by namespace' }}</small>
+    </button>
+    <DependencyFault component="api-server" />
+    <div class="groups">
+      <div v-for="[namespace, services] in groups" :key="namespace" class="namespace small">
+        <span class="second clip"
+          ><b>{{ namespace }}</b> <span v-if="namespace === home" class="wide">· the pod’s own</span></span
+        >
+        <button
+          v-for="service in services"
+          :key="service.name"
+          class="tile"
+          :class="{ lit: lit && keyOf(service) === marked, missing: lit && missed && keyOf(service) === marked }"
+          :data-anchor="keyOf(service)"
+          @click="navigation.selectObject(coreReference('Service', keyOf(service)))"
+        >
+          <b class="clip">{{ service.name }}</b>
+          <span class="fact second clip wide">{{
+            missed && keyOf(service) === marked ? 'not searched' : service.data === 'None' ? 'headless' : service.data
+          }}</span>
+        </button>
+      </div>
+      <span v-if="!server?.serviceCount" class="tile missing small">None known</span>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.records {
+  display: flex;
+  flex-direction: column;
+  min-width: 0;
+}
+.heading {
+  min-height: 24px;
+}
+.groups {
+  display: grid;
+  flex: 1;
+  align-content: space-evenly;
+  gap: 4px;
+}
+.namespace {
+  display: grid;
+  gap: 2px;
+  min-width: 0;
+  padding: 2px 6px 5px;
+  border: 1px dashed var(--text-third);
+  border-radius: var(--radius-large);
+}
+.tile {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: var(--space-2);
+  min-height: 24px;
+}
+.fact {
+  flex: none;
+  max-width: 60%;
+}
+b {
+  font-weight: 600;
+}
+@container picture (max-width: 860px) {
+  .wide {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,54 @@
+<script setup lang="ts">
+/** A packet's addresses, before or after the rules. */
+defineProps<{ label: string; from: string; to: string; failure?: string | undefined }>()
+</script>
+
+<template>
+  <div class="packet small" :class="{ failure }" role="group" :aria-label="label">
+    <span class="flap">{{ failure ? `Lost: ${failure}` : label }}</span>
+    <span class="third from">from</span><span class="fact second from address">{{ from }}</span>
+    <span class="third">to</span><b class="fact address">{{ to }}</b>
+  </div>
+</template>
+
+<style scoped>
+.packet {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  gap: 0 5px;
+  max-width: 100%;
+  padding: 0 6px 2px;
+  border: 1px solid var(--accent);
+  border-radius: 2px;
+  background: var(--depth-2);
+}
+.flap {
+  grid-column: 1 / -1;
+  margin: 0 -6px 2px;
+  padding: 0 6px;
+  background: var(--accent-quiet);
+  font-weight: 600;
+}
+.failure {
+  border-color: var(--danger);
+}
+.failure .flap {
+  background: var(--danger-quiet);
+}
+.address {
+  overflow-wrap: anywhere;
+}
+@container picture (max-width: 860px) {
+  .third {
+    display: none;
+  }
+  .address {
+    grid-column: 1 / -1;
+  }
+}
+@container picture (max-width: 860px) or (max-height: 230px) {
+  .from {
+    display: none;
+  }
+}
+</style>

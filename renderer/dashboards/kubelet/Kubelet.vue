@@ -1,0 +1,77 @@
+<script setup lang="ts">
+import { computed, watchEffect } from 'vue'
+import type { ViewName } from '../../../preload/contract/views.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { hashOf, useNavigation } from '../../shared/stores/navigation.ts'
+import ChartGrid from '../charts/ChartGrid.vue'
+import type { Chart } from '../charts/series.ts'
+import ComponentDashboard from '../frame/ComponentDashboard.vue'
+import type { Suggestion } from '../frame/suggestion.ts'
+import { useNodeInstance } from '../node/use-node-instance.ts'
+import KubeletPanel from './KubeletPanel.vue'
+import KubeletPicture from './KubeletPicture.vue'
+import Nodes from './Nodes.vue'
+import PodLifecycle from './PodLifecycle.vue'
+import { cpuText } from './resources.ts'
+import { tabs } from './view.ts'
+
+const cluster = useCluster()
+const lab = useLab()
+const navigation = useNavigation()
+const { instance, machine, elsewhere } = useNodeInstance('kubelet')
+
+/** Routes such as `nodes/worker-1/runtime`, which lessons and bookmarks use. */
+const ownViews = new Map<string | undefined, ViewName>([
+  ['proxy', 'kube-proxy'],
+  ['runtime', 'runtime'],
+])
+watchEffect(() => {
+  const [on, part] = navigation.place.path
+  const view = navigation.place.view === 'nodes' && ownViews.get(part)
+  if (view) window.location.replace(hashOf({ view, path: [], on }))
+})
+
+/** A Node object may have no kubelet. */
+const nodeName = computed(() => {
+  const routed = navigation.place.on ?? navigation.place.path[0]
+  const exists =
+    lab.machines.some(({ name }) => name === routed) || cluster.nodes.some(({ metadata }) => metadata.name === routed)
+  return exists ? routed! : machine.value
+})
+const routedTab = computed(() => {
+  if (navigation.place.path[1] === 'lifecycle') return 'lifecycle'
+  return isPast.value || nodeName.value !== machine.value ? 'nodes' : undefined
+})
+const suggestions: readonly Suggestion[] = [
+  { label: 'Start a pod', command: 'kubectl run site --image=nginx' },
+  { label: 'Start one that crashes', command: 'kubectl run crash --image=busybox -- false' },
+  { label: 'Stop a pod', command: 'kubectl delete pod site' },
+]
+const charts: readonly Chart[] = [
+  { title: 'Container CPU', format: cpuText, series: [{ label: 'usage', key: 'cpuMs', rate: true }] },
+  { title: 'Container memory', bytes: true, series: [{ label: 'usage', key: 'memoryBytes' }] },
+]
+</script>
+
+<template>
+  <ComponentDashboard
+    :instance="instance"
+    :tabs="tabs"
+    :suggestions="suggestions"
+    :routed-tab="routedTab"
+    :object-tabs="['lifecycle', 'nodes']"
+  >
+    <KubeletPicture
+      :key="machine"
+      :machine="machine"
+      :down="instance.chosen?.state === 'down'"
+      :elsewhere="elsewhere"
+    />
+    <template #pods><KubeletPanel :key="machine" :machine="machine" /></template>
+    <template #lifecycle><PodLifecycle :machine="nodeName" :pods="cluster.podsByNode.get(nodeName) ?? []" /></template>
+    <template #nodes><Nodes :chosen="nodeName" /></template>
+    <template #metrics><ChartGrid :source="lab.runtimeOf(machine)?.id" :charts="charts" /></template>
+  </ComponentDashboard>
+</template>

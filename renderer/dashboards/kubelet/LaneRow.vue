@@ -1,0 +1,173 @@
+<script setup lang="ts">
+import { Check, X } from '@lucide/vue'
+import { computed } from 'vue'
+import type { PodLane, PodStage, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
+import StateMark from '../../shared/design/StateMark.vue'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import PodChip from '../picture/PodChip.vue'
+import { outcomes, stageText, stageTitles } from './lane-story.ts'
+
+/** A pod's track through the stages. `step` is that of a replay. */
+const props = defineProps<{ lane: PodLane; lit: boolean; muted: boolean; step?: number | undefined }>()
+defineEmits<{ choose: [stage?: PodStageName] }>()
+const visibility = useDiagnosisVisibility()
+const stages = computed(() =>
+  props.lane.stages.map((stage, index): PodStage => {
+    if (index >= (props.step ?? Infinity)) return { ...stage, state: 'waiting', label: '' }
+    return stage.state === 'failed' && !visibility.visible ? { ...stage, label: 'stuck' } : stage
+  }),
+)
+</script>
+
+<template>
+  <div class="lane" :class="[lane.outcome, { lit, muted }]" role="group" :aria-label="`Pod ${lane.name}`">
+    <span class="pod"><PodChip :pod="`${lane.namespace}/${lane.name}`" :lit="lit" @choose="$emit('choose')" /></span>
+    <button
+      v-for="(stage, index) in stages"
+      :key="stage.name"
+      class="stage"
+      :class="[`is-${stage.state}`, { arriving: index + 1 === step }]"
+      :tabindex="lit ? 0 : -1"
+      :aria-label="`${stageTitles[stage.name][1]}: ${stage.label || 'not reached'}`"
+      :title="stageText(stage, visibility.visible)"
+      @click="$emit('choose', stage.name)"
+    >
+      <span class="station">
+        <X v-if="stage.state === 'failed'" :size="11" :stroke-width="3" />
+        <StateMark v-else-if="stage.state === 'active'" mark="pending" :size="11" />
+        <Check v-else-if="lit && stage.state === 'done'" :size="11" :stroke-width="3" />
+        <span v-if="lit || stage.state === 'failed' || stage.state === 'active'" class="text">{{ stage.label }}</span>
+      </span>
+    </button>
+    <span class="outcome" :class="{ later: step !== undefined && step <= stages.length }">
+      <StateMark :mark="outcomes[lane.outcome][0]" :size="10" />
+      <span class="clip">{{ lane.termination?.reason ?? outcomes[lane.outcome][1] }}</span>
+      <span v-if="lane.restarts" class="second" :title="`Restarts: ${lane.restarts}`">↻{{ lane.restarts }}</span>
+    </span>
+  </div>
+</template>
+
+<style scoped>
+.lane {
+  display: grid;
+  grid-column: 1 / -1;
+  grid-template-columns: subgrid;
+  align-items: center;
+  --track: var(--text-third);
+}
+.muted {
+  color: var(--text-third);
+  --track: var(--hairline-strong);
+}
+.lane.lit {
+  color: var(--text);
+  --track: var(--accent);
+}
+.pod {
+  display: flex;
+  align-items: center;
+  min-width: 0;
+}
+.removed .pod-chip {
+  border-style: dashed;
+  background: none;
+}
+.stage {
+  display: flex;
+  align-items: center;
+  justify-content: center;
+  min-width: 0;
+  height: 24px;
+}
+.pod::after,
+.stage::before,
+.stage::after {
+  flex: 1;
+  border-top: 2px solid var(--track);
+  content: '';
+}
+.stage.is-waiting::before,
+.stage:is(.is-waiting, .is-failed, .is-active)::after {
+  border-top: 2px dotted var(--hairline-strong);
+}
+.station {
+  position: relative;
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 3px;
+  min-width: 10px;
+  min-height: 10px;
+  border: 1.5px solid var(--track);
+  border-radius: 11px;
+  background: var(--track);
+  font-size: var(--size-1);
+  line-height: 18px;
+  white-space: nowrap;
+}
+.stage:hover .station {
+  outline: 2px solid var(--accent-quiet);
+}
+.is-waiting .station {
+  border-color: var(--hairline-strong);
+  background: var(--depth-1);
+}
+.is-skipped .station {
+  background: var(--depth-1);
+  color: var(--text-third);
+}
+.lit :is(.is-done, .is-skipped) .station,
+:is(.is-failed, .is-active) .station {
+  padding: 0 7px;
+}
+.lit .is-done .station {
+  background: var(--depth-chosen);
+}
+.is-done svg {
+  color: var(--accent-text);
+}
+.is-active .station {
+  z-index: 1;
+  border-color: var(--state-pending);
+  background: var(--depth-2);
+  color: var(--text);
+}
+.is-failed .station {
+  z-index: 1;
+  border-color: var(--danger);
+  background: var(--danger-quiet);
+  color: var(--danger);
+  font-weight: 600;
+}
+.arriving .station {
+  outline: 4px solid var(--accent-quiet);
+  animation: arrive calc(var(--motion) * 4) ease-out;
+}
+@keyframes arrive {
+  from {
+    translate: -60px;
+    opacity: 0;
+  }
+}
+.outcome {
+  display: flex;
+  align-items: center;
+  gap: 5px;
+  min-width: 0;
+  padding-left: 5px;
+}
+.lit .outcome {
+  font-weight: 600;
+}
+@container picture (max-width: 960px) {
+  :is(.is-done, .is-skipped) .text {
+    display: none;
+  }
+  .lit :is(.is-done, .is-skipped) .station {
+    padding: 2px;
+  }
+  .outcome {
+    font-size: var(--size-1);
+  }
+}
+</style>

@@ -1,0 +1,150 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { HeartbeatView, PodLane, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
+import { isSystemNamespace } from '../../shared/api/workloads.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import DependencyFault from '../picture/DependencyFault.vue'
+import PodChip from '../picture/PodChip.vue'
+import { useOutage } from '../picture/use-outage.ts'
+import { fitting } from '../picture/use-size.ts'
+import { orderLanes, outcomes, stageTitles } from './lane-story.ts'
+import LaneRow from './LaneRow.vue'
+
+/** As many lanes as fit. `unseen` has the pods that are assigned to the node, but that its kubelet has not heard of. */
+const props = defineProps<{
+  machine: string
+  lanes: readonly PodLane[]
+  unseen: readonly string[]
+  chosen: PodLane | undefined
+  step: number | undefined
+  heartbeat: HeartbeatView | undefined
+  width: number
+  height: number
+}>()
+defineEmits<{ choose: [lane: PodLane, stage?: PodStageName] }>()
+const navigation = useNavigation()
+const visibility = useDiagnosisVisibility()
+const runtimeOutage = useOutage('runtime', () => props.machine)
+const runtimeFault = computed(() => {
+  if (!visibility.visible) return undefined
+  if (props.heartbeat?.runtimeProblem) return 'The container runtime does not answer'
+  return props.heartbeat?.networkProblem && 'The network plugin (CNI) is not ready'
+})
+const rooms = computed(() => fitting(props.height - 42 - (props.unseen.length > 0 ? 27 : 0), 27))
+const shown = computed(() => {
+  const ordered = orderLanes(props.lanes)
+  const weight = (lane: PodLane): number => (lane === props.chosen ? 2 : Number(lane.outcome === 'stuck'))
+  const kept = new Set([...ordered].sort((a, b) => weight(b) - weight(a)).slice(0, rooms.value))
+  return ordered.filter((lane) => kept.has(lane))
+})
+const rest = computed(() => {
+  const hidden = props.lanes.filter((lane) => !shown.value.includes(lane))
+  return Object.entries(outcomes)
+    .flatMap(([outcome, [, title]]) => {
+      const { length } = hidden.filter((lane) => lane.outcome === outcome)
+      return length > 0 ? `${length} more ${title.toLowerCase()}` : []
+    })
+    .join(', ')
+})
+const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
+</script>
+
+<template>
+  <div class="lanes" data-part="lanes" :style="{ '--rows': Math.max(1, shown.length + firstRow - 3) }">
+    <div class="runtime small" :class="{ down: runtimeOutage || runtimeFault }">
+      <DependencyFault v-if="runtimeOutage" component="runtime" :machine="machine" />
+      <button
+        v-else
+        :class="runtimeFault ? 'error' : 'third'"
+        @click="navigation.open({ view: 'runtime', path: [], on: machine })"
+      >
+        {{ runtimeFault || 'through the container runtime' }}
+      </button>
+    </div>
+    <div class="corner">
+      <span class="heading clip">Pods on {{ machine }}</span>
+      <button v-if="rest" class="small second clip" :title="rest" @click="navigation.adjust({ tab: 'pods' })">
+        + {{ rest }}
+      </button>
+    </div>
+    <span
+      v-for="(titles, name, index) in stageTitles"
+      :key="name"
+      class="heading stage"
+      :data-part="name"
+      :style="{ gridColumn: index + 2 }"
+      >{{ titles[width > 960 ? 1 : 0] }}</span
+    >
+    <span class="heading status">Status</span>
+    <div v-if="unseen.length > 0" class="unseen">
+      <PodChip :pod="unseen[0]!" mark="pending" />
+      <span class="error"
+        >{{ unseen.length > 1 ? `and ${unseen.length - 1} more are` : 'is' }} assigned here, but the kubelet has not
+        seen {{ unseen.length > 1 ? 'them' : 'it' }}</span
+      >
+    </div>
+    <LaneRow
+      v-for="(lane, index) in shown"
+      :key="`${lane.uid} ${lane.seenAt}`"
+      :style="{ gridRow: firstRow + index }"
+      :lane="lane"
+      :lit="lane === chosen"
+      :muted="isSystemNamespace(lane.namespace) || lane.outcome === 'removed'"
+      :step="lane === chosen ? step : undefined"
+      @choose="(stage) => $emit('choose', lane, stage)"
+    />
+  </div>
+</template>
+
+<style scoped>
+.lanes {
+  display: grid;
+  grid-template-columns: minmax(130px, 2fr) repeat(7, minmax(0, 1fr)) 100px;
+  grid-template-rows: 24px 16px repeat(var(--rows), minmax(27px, 46px)) 2px;
+  align-content: center;
+  min-height: 0;
+}
+.runtime {
+  display: flex;
+  grid-area: 1 / 4 / -1 / 8;
+  align-items: start;
+  justify-content: center;
+  border: 1px solid transparent;
+  border-radius: var(--radius-large);
+  background: var(--depth-0);
+}
+.runtime > button {
+  min-height: 24px;
+  margin-top: -1px;
+}
+.runtime .error {
+  font-weight: 600;
+}
+.down {
+  border: 1px dashed var(--danger);
+}
+.corner {
+  display: grid;
+  grid-area: 1 / 1 / 3;
+  align-content: end;
+}
+.corner button {
+  height: 24px;
+  text-decoration: underline dotted;
+}
+.stage {
+  grid-row: 2;
+  text-align: center;
+}
+.status {
+  grid-area: 2 / 9;
+  padding-left: 5px;
+}
+.unseen {
+  display: flex;
+  grid-area: 3 / 1 / 4 / -1;
+  align-items: center;
+  gap: var(--space-2);
+}
+</style>

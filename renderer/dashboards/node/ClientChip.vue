@@ -1,0 +1,17 @@
+<script setup lang="ts">
+import type { NetworkClient } from '../../../preload/contract/topics/node-network.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import NodeName from '../picture/NodeName.vue'
+import PodChip from '../picture/PodChip.vue'
+import { clientName } from './obstacles.ts'
+
+/** One end of a connection: a pod, a node, or a machine outside the cluster. */
+defineProps<{ client: NetworkClient; lit?: boolean }>()
+const cluster = useCluster()
+</script>
+
+<template>
+  <PodChip v-if="client.pod" :pod="client.pod" :lit="lit" />
+  <NodeName v-else-if="cluster.nodes.some(({ metadata }) => metadata.name === client.machine)" :name="client.machine" />
+  <span v-else class="tile clip">{{ clientName(client) }}</span>
+</template>

@@ -1,0 +1,39 @@
+<script setup lang="ts">
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import PictureCard from '../picture/PictureCard.vue'
+import type { Playback } from '../picture/use-playback.ts'
+import type { Wire } from '../picture/wire.ts'
+import type { Story } from './story.ts'
+
+/** A picture that a story captions. `elsewhere` links to the node of the user's last action. */
+defineProps<{
+  label: string
+  story: Story
+  playback: Playback
+  wires?: readonly Wire[]
+  elsewhere?: string | undefined
+}>()
+const navigation = useNavigation()
+</script>
+
+<template>
+  <PictureCard :label="label" :mark="story.mark" :time="story.time" :wires="wires" :playback="playback">
+    <template #caption>
+      <b>{{ story.headline }}</b> {{ story.reason }}
+      <button v-if="elsewhere" class="elsewhere" @click="navigation.adjust({ on: elsewhere, path: [] })">
+        Your last action was on {{ elsewhere }}.
+      </button>
+    </template>
+    <template #default="size"><slot :width="size.width" :height="size.height" /></template>
+  </PictureCard>
+</template>
+
+<style scoped>
+b {
+  font-weight: 600;
+}
+.elsewhere {
+  color: var(--text-second);
+  text-decoration: underline;
+}
+</style>

@@ -1,0 +1,35 @@
+import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import type { ObjectReference } from '../../shared/api/object.ts'
+
+/** The words for a picture: what happened, why, and a sentence for each step of its replay. */
+export interface Story {
+  readonly mark: HealthMark
+  readonly headline: string
+  readonly reason: string
+  readonly time?: number | undefined
+  readonly steps: readonly string[]
+}
+
+export const hiddenReason = 'The reason is hidden for this task.'
+
+/** The name in `namespace/name` or `namespace/name:port`. */
+export const nameIn = (key: string): string => key.split(/[/:]/)[1] ?? key
+
+export function coreReference(kind: string, key: string): ObjectReference {
+  return { group: '', kind, namespace: key.split('/')[0]!, name: nameIn(key) }
+}
+
+export function sentence(clause: string): string {
+  return `${clause.replace(/^(the|container|network|failed|waiting|asking|pulling|starting|attaching)\b/, (word) => word[0]!.toUpperCase() + word.slice(1)).replace(/[.\s]+$/, '')}.`
+}
+
+const briefMax = 170
+
+/** Shortens a wrapped Go error to its first and last parts, which say what failed and why. */
+export function briefError(message: string): string {
+  const plain = message.replace(/rpc error: code = \w+ desc = /g, '').replace(/\b([0-9a-f]{12})[0-9a-f]{52}\b/g, '$1')
+  const parts = plain.split(': ')
+  while (parts.length > 2 && parts.join(': ').length > briefMax) parts.splice(1, 1)
+  const text = parts.join(': ')
+  return text.length > 1.5 * briefMax ? `${text.slice(0, briefMax)}…` : text
+}

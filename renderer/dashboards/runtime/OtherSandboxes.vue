@@ -1,0 +1,65 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { CriView } from '../../../preload/contract/topics/node.ts'
+import StateMark from '../../shared/design/StateMark.vue'
+import { counted } from '../../shared/format/number.ts'
+import { firstWith } from '../node/use-choice.ts'
+import PodChip from '../picture/PodChip.vue'
+import { containerMark, containersOf, sandboxesOf } from './runtime-story.ts'
+
+/** The node's sandboxes, with a mark for each container. Those that do not fit are in a menu. */
+const props = defineProps<{ view: CriView; chosen: string | undefined; rooms: number }>()
+defineEmits<{ choose: [pod: string] }>()
+const all = computed(() => sandboxesOf(props.view))
+const shown = computed(() =>
+  firstWith(
+    all.value,
+    props.rooms,
+    all.value.find(({ pod }) => pod === props.chosen),
+  ),
+)
+</script>
+
+<template>
+  <div class="sandboxes" role="group" aria-label="Sandboxes" data-part="sandboxes">
+    <span class="heading">{{ counted(all.length, 'sandbox', 'sandboxes') }} here</span>
+    <PodChip
+      v-for="sandbox in shown"
+      :key="sandbox.pod"
+      :pod="sandbox.pod"
+      :lit="sandbox.pod === chosen"
+      @choose="$emit('choose', sandbox.pod)"
+    >
+      <StateMark
+        v-for="container in containersOf(view, sandbox).slice(0, 4)"
+        :key="container.name"
+        :mark="containerMark(container)"
+        :size="8"
+      />
+    </PodChip>
+    <select
+      v-if="all.length > shown.length"
+      class="field small"
+      aria-label="More sandboxes"
+      :value="''"
+      @change="$emit('choose', ($event.target as HTMLSelectElement).value)"
+    >
+      <option value="" disabled>{{ all.length - shown.length }} more</option>
+      <option v-for="{ pod } in all" :key="pod">{{ pod }}</option>
+    </select>
+  </div>
+</template>
+
+<style scoped>
+.sandboxes {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  min-width: 0;
+}
+select {
+  flex: none;
+  width: 92px;
+  min-height: 24px;
+}
+</style>
