@@ -45,6 +45,7 @@ test("the window shows a release's revisions, values and objects, and an image's
   await page.emulateMedia({ colorScheme: 'light' })
   await page.keyboard.press('Escape')
   await page.evaluate(() => (location.hash = '#/nodes/controlplane/runtime'))
+  await page.getByRole('tab', { name: 'Images' }).click()
   await panel('Images').getByText('Catalogue').first().waitFor()
   await review('images')
   await panel('Images').getByText('Catalogue').first().click()
