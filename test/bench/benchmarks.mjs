@@ -85,6 +85,12 @@ export const benchmarks = [
     measures: 'Opening a long list of pods',
     args: '[PODS]',
   },
+  {
+    name: 'overview',
+    file: 'overview.ts',
+    measures: 'Opening an Overview in a large lab, against a standard one',
+    args: '[PODS [BINDINGS]]',
+  },
   { name: 'restore', file: 'restore.ts', measures: 'Restoring a checkpoint, against a start' },
   {
     name: 'rehearse',

@@ -1,29 +1,10 @@
 /** Time to open the list of pods. Run from the repository root; the argument is the number of pods. */
 import type { Page } from 'playwright-core'
-import { connectBridge } from '../e2e/bridge-client.ts'
 import { launchBrowser } from '../e2e/browser.ts'
+import { createIdlePods, nodesFor } from './fill-lab.ts'
 import { compareLabs } from './served-lab.ts'
 
 const pods = Number(process.argv[2] ?? 10_000)
-
-async function createPods(url: string): Promise<void> {
-  const bridge = await connectBridge(url)
-  // No scheduler handles these pods, so the lab is idle while the window is measured.
-  const spec = { schedulerName: 'none', containers: [{ name: 'web', image: 'nginx' }] }
-  let next = 0
-  const work = async (): Promise<void> => {
-    while (next < pods) {
-      const { status, body } = await bridge.call('api.request', {
-        method: 'POST',
-        path: '/api/v1/namespaces/default/pods',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify({ metadata: { name: `web-${next++}` }, spec }),
-      })
-      if (status !== 201) throw new Error(body)
-    }
-  }
-  await Promise.all(Array.from({ length: 32 }, work))
-}
 
 /** Page time in ms at the navigation, and after the first frame that has the rows. */
 function open(page: Page, rows: number): Promise<[number, number]> {
@@ -54,12 +35,10 @@ async function measure(url: string, rows: number): Promise<{ load: number; open:
 }
 
 const browser = await launchBrowser()
-// The pod limit grows with the number of nodes.
-const nodes = String(Math.max(3, Math.ceil((pods - 4_500) / 100)))
 try {
-  await compareLabs(`${pods} pods`, nodes, async ({ window }) => {
+  await compareLabs(`${pods} pods`, nodesFor(pods), async ({ window }) => {
     const small = await measure(window!, 1)
-    await createPods(window!)
+    await createIdlePods(window!, pods)
     const large = await measure(window!, pods)
     return {
       'from another view (ms)': large.open,

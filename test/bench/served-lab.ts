@@ -8,7 +8,7 @@ import type { ReadyLine } from '../e2e/lab-process.ts'
 
 type Measure<T> = (facts: ReadyLine, bundle: string) => Promise<T>
 
-async function withLab<T>(checkout: string, nodes: string, measure: Measure<T>): Promise<T> {
+export async function withLab<T>(checkout: string, nodes: string, measure: Measure<T>): Promise<T> {
   const bundle = resolve(checkout, 'out/main/orrery.js')
   const home = mkdtempSync(join(tmpdir(), 'orrery-bench-'))
   const lab = spawn(process.execPath, [bundle, 'serve', '--ephemeral', '--no-open', '--nodes', nodes], {

@@ -7,6 +7,7 @@ import { parse } from 'yaml'
 import { startRealControlPlane, type RealControlPlane } from '../support/real-control-plane.ts'
 import { launchBrowser } from './browser.ts'
 import { isolated, openWindow } from './connect-window.ts'
+import { ask, inspect } from './inspector-page.ts'
 import { orrery, root, startLab } from './lab-process.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -144,6 +145,7 @@ test('an administrator sees every view and copies a namespace, and the audit log
   await click(/^Pod shop\/report/)
   await page.getByTitle('kubectl --context=production describe pod report').waitFor()
   await check('admin-inspector')
+  await (await ask(page, 'Who set this field?')).getByRole('rowheader', { name: 'kube-scheduler' }).first().waitFor()
   await page.getByRole('tab', { name: 'Events' }).click()
   await see('FailedScheduling')
 
@@ -215,6 +217,13 @@ test('a namespace-only user gets clear states through an outage and an expired t
     await visit(view, text)
     await check(`team-${view}`)
   }
+
+  await inspect(page, 'deployments.apps', 'web')
+  const deletion = await ask(page, 'What would deleting it remove?')
+  await deletion.getByText(/This Deployment and at least \d other objects/).waitFor()
+  await deletion.getByText(/May be incomplete: this user may not list/).waitFor()
+  await click('Close the inspector')
+  await page.getByLabel('Search in this table').clear()
 
   await visit('objects/configmaps', 'kube-root-ca.crt')
   await real.stopApiserver()

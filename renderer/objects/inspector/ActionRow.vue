@@ -34,9 +34,7 @@ function hint(action: Action): string | undefined {
   return !action.run && !action.terminal && lab.can('terminal') ? 'Types the command into the terminal' : undefined
 }
 
-function title(action: Action): string {
-  return action.run === 'delete' && confirming.value ? 'Confirm delete' : action.title
-}
+const isArmed = (action: Action): boolean => action.run === 'delete' && confirming.value
 
 function act(action: Action): void {
   // Without a terminal, the button only chooses the command to copy.
@@ -74,7 +72,8 @@ function setUnschedulable(unschedulable: boolean): void {
         v-for="(action, index) in actions"
         :key="index"
         class="button"
-        :class="{ danger: action.danger, pointed: index === pointed }"
+        :class="{ danger: action.danger, pointed: index === pointed, armed: isArmed(action) }"
+        :aria-label="isArmed(action) ? 'Confirm delete' : undefined"
         :title="hint(action)"
         :aria-description="action.command"
         @pointerenter="pointed = index"
@@ -82,7 +81,7 @@ function setUnschedulable(unschedulable: boolean): void {
         @click="act(action)"
         @blur="confirming = false"
       >
-        {{ title(action) }}
+        {{ isArmed(action) ? 'Confirm' : action.title }}
       </button>
       <RehearseButton
         v-if="!object.metadata.ownerReferences?.some(isManager)"
@@ -109,9 +108,9 @@ function setUnschedulable(unschedulable: boolean): void {
 }
 .row .button {
   min-height: 24px;
-  padding: 0 4px;
+  padding: 0 2px;
   flex: 1 0 auto;
-  max-width: 96px;
+  max-width: 80px;
   font-size: var(--size-1);
 }
 .row :deep(svg) {
@@ -119,6 +118,10 @@ function setUnschedulable(unschedulable: boolean): void {
 }
 .pointed {
   border-color: var(--text-third);
+}
+.row .button.armed {
+  border-color: var(--danger);
+  background: var(--danger-quiet);
 }
 @container inspector (width >= 760px) {
   .actions {

@@ -76,7 +76,7 @@ export function actionsFor(object: ApiObject, resource: Resource): Action[] {
     )
   }
   actions.push({
-    title: 'As YAML',
+    title: 'YAML',
     reads: true,
     command: buildCommand('kubectl get', target, { ...where, '-o': 'yaml' }),
   })

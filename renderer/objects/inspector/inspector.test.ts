@@ -60,7 +60,7 @@ it('deletes only after a confirming click', async () => {
   const inspector = show(Inspector)
   navigation.selectObject({ group: '', kind: 'Service', namespace: 'default', name: 'nginx-service' })
   await settle(300)
-  const button = () => inspector.findAll('button.danger').find((candidate) => /elete/.test(candidate.text()))!
+  const button = () => inspector.findAll('button.danger').find((candidate) => /Delete|Confirm/.test(candidate.text()))!
   await button().trigger('click')
   expect(lab.requestLog.some((line) => line.startsWith('DELETE'))).toBe(false)
   await button().trigger('click')

@@ -1,12 +1,16 @@
 <script setup lang="ts">
 import { Copy, Eye, EyeOff } from '@lucide/vue'
-import { ref } from 'vue'
+import { ref, watch } from 'vue'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import LongText from './LongText.vue'
 
 const props = defineProps<{ text: string }>()
 const toasts = useToasts()
 const shown = ref(false)
+watch(
+  () => props.text,
+  () => (shown.value = false),
+)
 
 function copy(): void {
   navigator.clipboard.writeText(props.text).then(

@@ -19,6 +19,7 @@ const inNamespace = indexBy(({ metadata }) => [metadata.namespace ?? ''])
 const named = indexBy(({ metadata }) => [metadata.name])
 /** Beyond this many objects of a kind, one list is cheaper than a watch for each. */
 const singleWatchesMax = 6
+const namedFailuresMax = 4
 const isAlwaysWatched = ({ group, kind }: Resource): boolean => group === '' && (kind === 'Pod' || kind === 'Node')
 
 export function useLists(): LiveLists {
@@ -75,9 +76,15 @@ export function useLists(): LiveLists {
     const errors = new Map<string, Error>()
     for (const [path, { error }] of collections.value)
       if (error.value) errors.set(requested.get(path)!.plural, error.value)
+    const all = [...errors].map(([plural, error]) => ({ plural, error }))
+    const rest = all.slice(namedFailuresMax)
+    const failures =
+      rest.length > 1
+        ? [...all.slice(0, namedFailuresMax), { ...rest[0]!, plural: `and ${rest.length} other kinds` }]
+        : all
     const scope = lab.remote?.namespace ?? ''
     return [
-      ...(errors.size > 0 ? [describeFailures([...errors].map(([plural, error]) => ({ plural, error })))] : []),
+      ...(failures.length > 0 ? [describeFailures(failures)] : []),
       ...(narrowed.has(scope) ? [`only the namespace ${scope} was searched.`] : []),
     ]
   })

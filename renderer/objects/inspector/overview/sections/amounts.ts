@@ -1,6 +1,6 @@
 import type { ResourceQuota } from '../../../../../main/api/generated/types.ts'
 import { floatOf, parseQuantity } from '../../../../../main/api/machinery/quantity.ts'
-import { bytesText } from '../../../../shared/format/number.ts'
+import { cpuText, memoryText } from '../../../../shared/format/resources.ts'
 import { bars, type Bar, type Section } from '../../../parts/section.ts'
 import type { Value } from '../../../parts/value.ts'
 
@@ -10,8 +10,9 @@ export function amountOf(text: string | undefined): number {
 }
 
 export function amountText(resource: string, amount: number): string {
-  if (/memory|storage$|hugepages/.test(resource)) return bytesText(amount).replace('.0 ', ' ')
-  return Number.isInteger(amount) ? String(amount) : `${Math.round(amount * 1_000)}m`
+  return /memory|storage$|hugepages/.test(resource)
+    ? memoryText(amount)
+    : cpuText(Math.ceil(Math.round(amount * 1e9) / 1e6))
 }
 
 export function resourceBar(label: string, resource: string, used: number, total: number): Bar {

@@ -54,7 +54,7 @@ export function podSpecSections(object: ApiObject, context: OverviewContext): Se
         ...(template && { 'Pod labels': [`/${template}.metadata.labels`, labelChips(metadata.labels)] as const }),
         'Service account': [
           'serviceAccountName',
-          link('ServiceAccount', spec.serviceAccountName ?? 'default', metadata.namespace),
+          link('ServiceAccount', spec.serviceAccountName ?? (template && 'default'), metadata.namespace),
         ],
         'Node selector': 'nodeSelector',
         Affinity: 'affinity',
@@ -82,7 +82,7 @@ export function podSpecSections(object: ApiObject, context: OverviewContext): Se
 
 /** The facts that lead the Overview of a pod or workload. */
 export function workloadFacts(object: ApiObject): FactDeclarations {
-  const images = podOf(object)?.spec?.containers.map(({ image }) => image)
+  const images = podOf(object)?.spec?.containers?.map(({ image }) => image)
   const field = [templatePathOf(object), 'spec.containers.image'].filter(Boolean).join('.')
   const selector = valueAt(object, 'spec.selector') as LabelSelector | undefined
   return {

@@ -19,8 +19,7 @@ export function relatedSection(title: string, all: readonly Related[]): Section 
         ({ reference, object, role }) =>
           inline(
             object ? statusLink(object) : { type: 'link', reference },
-            words(role?.replaceAll(' ', '') === reference.kind.toLowerCase() ? undefined : role),
-            typeName(reference).includes('Binding.rbac') && object ? bindingDetail(object as RoleBinding) : undefined,
+            words(detailOf({ reference, object, role })),
           ),
       ],
     },
@@ -28,8 +27,14 @@ export function relatedSection(title: string, all: readonly Related[]): Section 
   )
 }
 
-const bindingDetail = ({ roleRef, metadata }: RoleBinding): Value =>
-  words(`· grants ${roleRef.name} in ${metadata.namespace ?? 'all namespaces'}`)
+function detailOf({ reference, object, role }: Related): string | undefined {
+  if (object && typeName(reference).endsWith('Binding.rbac.authorization.k8s.io')) {
+    const { roleRef, metadata } = object as RoleBinding
+    return `· grants ${roleRef.name} in ${metadata.namespace ?? 'all namespaces'}`
+  }
+  if (!role || role.replaceAll(' ', '') === reference.kind.toLowerCase()) return undefined
+  return `· ${role === 'scales' ? 'scale target' : role}`
+}
 
 export function podSection(title: string, pods: readonly ApiObject[]): Section {
   const print = cellPrinter('', 'Pod')

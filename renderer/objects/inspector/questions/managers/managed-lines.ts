@@ -19,7 +19,7 @@ interface Claim {
   readonly node: JsonObject
 }
 
-const valueLengthMax = 200
+const valueLengthMax = 60
 export const managedLinesMax = 5_000
 
 export const managedFieldsOf = (object: ApiObject): readonly ManagedFieldsEntry[] =>
@@ -95,17 +95,8 @@ export function managedLines(object: ApiObject, isAtomic: (path: readonly string
   // The server owns these, and tracks no manager for them.
   const untracked = ['name', 'namespace', 'uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields']
   const metadata = Object.fromEntries(Object.entries(object.metadata).filter(([key]) => !untracked.includes(key)))
-  visit(
-    {
-      ...object,
-      apiVersion: undefined,
-      kind: undefined,
-      metadata: Object.keys(metadata).length > 0 ? metadata : undefined,
-    },
-    [],
-    claims,
-    [],
-    '',
-  )
+  // The spec comes first, because it is what users ask about.
+  const body = Object.entries(object).filter(([key]) => !['apiVersion', 'kind', 'metadata'].includes(key))
+  visit({ ...Object.fromEntries(body), ...(Object.keys(metadata).length > 0 && { metadata }) }, [], claims, [], '')
   return result
 }

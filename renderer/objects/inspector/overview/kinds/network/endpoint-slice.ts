@@ -10,7 +10,7 @@ export const overview = defineOverview<EndpointSlice>('EndpointSlice.discovery.k
     'Endpoints',
     slice.endpoints,
     {
-      Address: ['addresses', (each) => lines([...each.addresses, each.hostname, endpointState(each.conditions)])],
+      Address: ['addresses', (each) => lines([lines(each.addresses), each.hostname, endpointState(each.conditions)])],
       Target: [
         'targetRef',
         (each) => lines([targetLink(each.targetRef), inline(link('Node', each.nodeName), words(each.zone))]),

@@ -1,0 +1,73 @@
+/** Time to open an Overview among many pods and bindings of the same namespace, against a standard lab. */
+import type { Page } from 'playwright-core'
+import { launchBrowser } from '../e2e/browser.ts'
+import { inspect } from '../e2e/inspector-page.ts'
+import { orrery } from '../e2e/lab-process.ts'
+import { createIdlePods, createMany, nodesFor } from './fill-lab.ts'
+import { median } from './median.ts'
+import { withLab } from './served-lab.ts'
+
+const [pods = 10_000, bindings = 1_000] = process.argv.slice(2).map(Number)
+const rbac = 'rbac.authorization.k8s.io'
+const targets = { pods: 'shop-', 'deployments.apps': 'shop', configmaps: 'settings', serviceaccounts: 'shop' }
+
+/** Ms from the click to the frame with the facts, and to the frame with all links. */
+function open(page: Page): Promise<[number, number]> {
+  return page.evaluate(`(async () => {
+    const start = performance.now()
+    const painted = (selector) => new Promise((resolve) => {
+      const check = () => document.querySelector(selector)
+        ? setTimeout(() => resolve(performance.now() - start))
+        : requestAnimationFrame(check)
+      requestAnimationFrame(check)
+    })
+    document.querySelector('main [role=rowgroup] [role=row]').click()
+    return Promise.all([painted('.overview'), painted('.overview[aria-busy=false]')])
+  })()`)
+}
+
+function measure(podCount: number, bindingCount: number): Promise<Map<string, number>> {
+  return withLab('.', nodesFor(podCount), async ({ window, kubeconfig }) => {
+    const applied = await orrery(['kubectl', 'apply', '-f', 'test/e2e/fixtures/inspector.yaml'], {
+      KUBECONFIG: kubeconfig,
+    })
+    if (applied.code !== 0) throw new Error(applied.stderr)
+    await createIdlePods(window!, podCount)
+    await createMany(window!, `/apis/${rbac}/v1/namespaces/default/rolebindings`, bindingCount, (index) => ({
+      metadata: { name: `team-${index}` },
+      roleRef: { apiGroup: rbac, kind: 'Role', name: 'shop' },
+      subjects: [{ kind: 'ServiceAccount', name: `team-${index}` }],
+    }))
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
+    page.setDefaultTimeout(180_000)
+    await page.goto(window!)
+    const figures = new Map<string, number>()
+    for (const [resource, name] of Object.entries(targets)) {
+      await inspect(page, resource, name)
+      const runs: [number, number][] = []
+      for (let run = 0; run < 3; run++) {
+        await page.getByLabel('Close the inspector').click()
+        // Longer than an unused list stays cached.
+        await page.waitForTimeout(4_500)
+        runs.push(await open(page))
+      }
+      figures.set(`${resource}, facts`, median(runs.map(([facts]) => facts)))
+      figures.set(`${resource}, with all links`, median(runs.map(([, links]) => links)))
+    }
+    await page.close()
+    return figures
+  })
+}
+
+const browser = await launchBrowser()
+try {
+  const standard = await measure(0, 0)
+  for (const [name, ms] of await measure(pods, bindings)) {
+    const base = standard.get(name)!
+    console.log(
+      `${pods} pods, ${bindings} bindings, ${name} (ms): ${ms.toFixed(0)}; standard ${base.toFixed(0)}, ratio ${(ms / base).toFixed(2)}`,
+    )
+  }
+} finally {
+  await browser.close()
+}
