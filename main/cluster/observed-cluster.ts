@@ -1,0 +1,30 @@
+import { systemNamespace, type ObservedCluster } from '../observer/health/facts/cluster.ts'
+import type { Cluster } from './cluster.ts'
+import { startupStatus } from './startup/status.ts'
+
+/** Gives the observer what it needs to judge the components' health. */
+export function observedCluster(cluster: Cluster): ObservedCluster {
+  const { network, nodes, timeline, options } = cluster
+  let hasStarted = false
+  void cluster.ready.then(() => (hasStarted = true))
+  const changes = new Map<string, { readonly newest: unknown; readonly time: number | undefined }>()
+  return {
+    network,
+    nodes,
+    cloud: cluster.cloud?.machine,
+    isBare: options.spec.bare === true,
+    clusterDomain: options.spec.clusterDomain,
+    objects: cluster.load.objects,
+    isStarting: () => !(hasStarted ||= startupStatus(cluster).cause !== undefined),
+    lastFaultAt: () => timeline.marks.findLast(({ type }) => type === 'fault')?.time ?? 0,
+    lastChangeAt(kind, name) {
+      const prefix = `${kind} ${systemNamespace}/${name} `
+      const newest = timeline.changes.at(-1)
+      // Every node's kube-proxy asks about the same DaemonSet.
+      if (changes.get(prefix)?.newest !== newest)
+        changes.set(prefix, { newest, time: timeline.changes.findLast(({ text }) => text.startsWith(prefix))?.time })
+      return changes.get(prefix)?.time
+    },
+    lastExit: (processId) => cluster.observer.lastKnown.exitOf(processId),
+  }
+}

@@ -1,0 +1,53 @@
+import type { Pod } from '../../../api/generated/types.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
+import type { Machine } from '../../../kernel/machine.ts'
+import type { Network } from '../../../kernel/network/network.ts'
+import type { Systemd } from '../../../node/systemd/systemd.ts'
+import type { LogLine } from '../../../kernel/journal.ts'
+
+export interface ObservedNode {
+  readonly machine: Machine
+  readonly spec: { readonly name: string; readonly address: string; readonly role: string }
+  readonly systemd: Systemd
+  /** Whether the lab has yet to join it to the cluster. */
+  readonly joins: boolean
+  readonly manifests: {
+    readonly directory: { names(): string[] }
+    podOf(name: string): Pod | undefined
+    textOf(name: string): string | undefined
+    problemOf(name: string): string | undefined
+  }
+}
+
+interface KindName {
+  readonly group: string
+  readonly kind: string
+}
+
+/** The parts of a cluster from which its components' health is read. */
+export interface ObservedCluster {
+  readonly network: Network
+  readonly nodes: ReadonlyMap<string, ObservedNode>
+  readonly cloud: Machine | undefined
+  readonly isBare: boolean
+  readonly clusterDomain: string
+  /** The objects as an API server last saw them. */
+  readonly objects: {
+    get<T extends KubeObject>(kind: KindName, namespace: string | undefined, name: string): T | undefined
+    list<T extends KubeObject>(kind: KindName, namespace?: string): T[]
+  }
+  /** True until the lab is ready, or its start has stalled. */
+  isStarting(): boolean
+  /** When the user last injected or ended a fault, such as a partition; 0 for never. */
+  lastFaultAt(): number
+  /** The end of the process's last run that got to work. */
+  lastExit(processId: string): { readonly time: number; readonly log: readonly LogLine[] } | undefined
+}
+
+export const systemNamespace = 'kube-system'
+export const manifestsFolder = '/etc/kubernetes/manifests'
+
+export const bootedAt = (node: ObservedNode): number => node.systemd.boots.at(-1) ?? node.machine.kernel.now()
+
+/** 0 for a missing timestamp. */
+export const timeOf = (timestamp: string | null | undefined): number => Date.parse(timestamp ?? '') || 0

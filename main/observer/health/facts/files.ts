@@ -1,0 +1,31 @@
+import { FileError } from '../../../node/file-error.ts'
+import type { Inode } from '../../../node/runtime/files/inode.ts'
+import { runtimeState } from '../../../node/runtime/state.ts'
+import { manifestsFolder, type ObservedNode } from './cluster.ts'
+
+const fileBytesMax = 65_536
+const decoder = new TextDecoder()
+
+export function findFile({ machine }: ObservedNode, path: string): Inode | undefined {
+  // Looking up a manifest creates its inode, which would change the run.
+  if (path.startsWith(`${manifestsFolder}/`)) return undefined
+  try {
+    return runtimeState(machine).files.find(path)
+  } catch (error) {
+    if (error instanceof FileError) return undefined
+    throw error
+  }
+}
+
+/** The start of a regular file. Devices and generated files are not read, because that can change the run. */
+export function readFile(node: ObservedNode, path: string): string | undefined {
+  if (path.startsWith(`${manifestsFolder}/`))
+    return node.manifests.textOf(path.slice(manifestsFolder.length + 1))?.slice(0, fileBytesMax)
+  const inode = findFile(node, path)
+  return inode?.kind === 'file' && !inode.generated ? decoder.decode(inode.slice(0, fileBytesMax)) : undefined
+}
+
+export function listFolder(node: ObservedNode, path: string): string[] {
+  const inode = findFile(node, path)
+  return inode?.kind === 'directory' ? inode.names().sort().slice(0, 20).map((name) => `${path}/${name}`) : []
+}

@@ -1,0 +1,146 @@
+import type { InstanceKey } from '../../../../preload/contract/component-health.ts'
+import { componentDeclarations, type ComponentName } from '../../../../preload/contract/components.ts'
+import type { Pod } from '../../../api/generated/types.ts'
+import { daemonSetKind } from '../../../api/kinds/apps/daemon-set.ts'
+import { deploymentKind } from '../../../api/kinds/apps/deployment.ts'
+import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
+import type { RunningProcess } from '../../../kernel/machine.ts'
+import type { Container } from '../../../node/runtime/container.ts'
+import { runtimeState } from '../../../node/runtime/state.ts'
+import { processOf } from '../../../node/systemd/systemd.ts'
+import { systemNamespace, timeOf, type ObservedCluster, type ObservedNode } from './cluster.ts'
+import { findFile } from './files.ts'
+
+/** A place where a component should run, whether or not it does. */
+export interface Instance extends InstanceKey {
+  readonly process: string
+  readonly node?: ObservedNode | undefined
+  /** Set for a systemd service. */
+  readonly unit?: string
+  /** Set for a static pod: its manifest's file name. */
+  readonly manifest?: string
+  readonly pod?: Pod | undefined
+  readonly podName?: string | undefined
+}
+
+export type PlacedInstance = Instance & { readonly node: ObservedNode }
+
+export const isPlaced = (instance: Instance): instance is PlacedInstance => instance.node !== undefined
+export const processIdOf = ({ process, node }: Instance): string => `${process}@${node?.spec.name ?? ''}`
+export const runningProcess = ({ process, node }: Instance): RunningProcess | undefined => node?.machine.process(process)
+
+/** The files that show that kubeadm has installed a component on a bare machine. */
+const installedFiles: Partial<Record<ComponentName, string>> = {
+  etcd: '/etc/kubernetes/pki/etcd/server.crt',
+  'api-server': '/etc/kubernetes/pki/apiserver.crt',
+  scheduler: '/etc/kubernetes/scheduler.conf',
+  controllers: '/etc/kubernetes/controller-manager.conf',
+}
+/** How long kubeadm may take between two steps of one installation. */
+const installMs = 60_000
+
+export function findInstances(cluster: ObservedCluster): Record<ComponentName, Instance[]> {
+  const nodes = [...cluster.nodes.values()]
+  const members = nodes.filter((node) => isMember(cluster, node))
+  const pods = cluster.objects.list<Pod>(podKind, systemNamespace)
+  const labelled = (app: string): Pod[] =>
+    pods.filter(({ metadata, status }) => metadata.labels?.['k8s-app'] === app && !/Failed|Succeeded/.test(status?.phase ?? ''))
+  const hosts = members.filter(({ spec }) => cluster.isBare || spec.role === 'control-plane')
+  const staticPods = (component: ComponentName): Instance[] =>
+    hosts.flatMap((node) => staticPodInstance(cluster, component, node) ?? [])
+  return {
+    etcd: staticPods('etcd'),
+    'api-server': staticPods('api-server'),
+    scheduler: staticPods('scheduler'),
+    controllers: staticPods('controllers'),
+    cloud: cluster.cloud ? staticPods('cloud') : [],
+    runtime: nodes.map(runtimeInstance),
+    kubelet: members.map(kubeletInstance),
+    'kube-proxy': proxyInstances(cluster, members, labelled('kube-proxy')),
+    dns: dnsInstances(cluster, labelled('kube-dns')),
+  }
+}
+
+/** False before `kubeadm init` or `join`, and once the node has been reset and deleted. */
+function isMember(cluster: ObservedCluster, node: ObservedNode): boolean {
+  if (node.machine.process('kubelet')?.topics().length || (node.joins && !cluster.isBare)) return true
+  if (findFile(node, '/var/lib/kubelet/config.yaml')) return true
+  return cluster.objects.get(nodeKind, undefined, node.spec.name) !== undefined
+}
+
+export function kubeletInstance(node: ObservedNode): PlacedInstance {
+  return { component: 'kubelet', name: node.spec.name, node, process: 'kubelet', unit: 'kubelet' }
+}
+
+export function runtimeInstance(node: ObservedNode): PlacedInstance {
+  const { unit } = runtimeState(node.machine).identity
+  const process = processOf(node.systemd.status(unit).declaration)
+  return { component: 'runtime', name: node.spec.name, node, process, unit }
+}
+
+function staticPodInstance(cluster: ObservedCluster, component: ComponentName, node: ObservedNode): Instance | undefined {
+  const { process } = componentDeclarations[component]
+  const { manifests, spec, machine } = node
+  const usual = `${process}.yaml`
+  const names = manifests.directory.names().filter((name) => !name.startsWith('.'))
+  const manifest = manifests.podOf(usual)
+    ? usual
+    : (names.find((name) => manifests.podOf(name)?.metadata.name === process) ?? usual)
+  if (cluster.isBare && !names.includes(manifest)) {
+    const installed = installedFiles[component] && findFile(node, installedFiles[component])
+    if (!installed) return undefined
+    const hasRun = (cluster.lastExit(`${process}@${spec.name}`)?.time ?? 0) > installed.mtime
+    if (!hasRun && machine.kernel.now() - installed.mtime < installMs) return undefined
+  }
+  const pod = manifests.podOf(manifest)
+  return { component, name: spec.name, node, process, manifest, pod, podName: `${pod?.metadata.name ?? process}-${spec.name}` }
+}
+
+/** In a bare lab, an add-on's ConfigMap shows that it was installed, even after its workload is deleted. */
+function isInstalled({ isBare, objects, network }: ObservedCluster, kind: { group: string; kind: string }, name: string): boolean {
+  if (!isBare || objects.get(kind, systemNamespace, name)) return true
+  const configMap = objects.get(configMapKind, systemNamespace, name)
+  return configMap !== undefined && network.kernel.now() - timeOf(configMap.metadata.creationTimestamp) > installMs
+}
+
+function proxyInstances(cluster: ObservedCluster, members: readonly ObservedNode[], pods: readonly Pod[]): Instance[] {
+  if (!isInstalled(cluster, daemonSetKind, 'kube-proxy')) return []
+  const byNode = new Map(pods.map((pod) => [pod.spec?.nodeName ?? targetNodeOf(pod), pod]))
+  return members.map((node) => {
+    const pod = byNode.get(node.spec.name)
+    return { component: 'kube-proxy', name: node.spec.name, node, process: 'kube-proxy', pod, podName: pod?.metadata.name }
+  })
+}
+
+/** The node for which a DaemonSet created a pod. */
+function targetNodeOf({ spec }: Pod): string | undefined {
+  const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
+  return required?.nodeSelectorTerms[0]?.matchFields?.[0]?.values?.[0]
+}
+
+const dnsPodsMax = 50
+
+function dnsInstances(cluster: ObservedCluster, pods: readonly Pod[]): Instance[] {
+  const current = pods.filter(({ metadata }) => !metadata.deletionTimestamp).slice(0, dnsPodsMax)
+  if (current.length === 0)
+    return isInstalled(cluster, deploymentKind, 'coredns') ? [{ component: 'dns', name: 'coredns', process: 'coredns' }] : []
+  return current.map((pod) => {
+    const name = pod.metadata.name!
+    const node = cluster.nodes.get(pod.spec?.nodeName ?? '')
+    return { component: 'dns', name, node, process: `coredns-${name}`, pod, podName: name }
+  })
+}
+
+/** The attempts of the instance's main container, newest first. A static pod's earlier manifests do not count. */
+export function containersOf({ node, podName, pod }: Instance): Container[] {
+  if (!node || !podName) return []
+  const { containers, sandboxes } = runtimeState(node.machine)
+  const namespace = pod?.metadata.namespace ?? systemNamespace
+  const uid = [...sandboxes.values()].findLast(({ config }) => config.name === podName && config.namespace === namespace)?.config.uid
+  const name = pod?.spec?.containers[0]?.name
+  return [...containers.values()]
+    .filter(({ sandboxId, config }) => uid && sandboxes.get(sandboxId)?.config.uid === uid && (!name || config.name === name))
+    .reverse()
+}

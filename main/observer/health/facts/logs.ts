@@ -1,0 +1,40 @@
+import type { LogLevel, LogLine } from '../../../kernel/journal.ts'
+import type { ContainerLog } from '../../../node/runtime/container-log.ts'
+import type { ObservedCluster } from './cluster.ts'
+import { containersOf, processIdOf, type Instance } from './instances.ts'
+
+export const logLinesMax = 500
+const klogHeader = /^([IWEF])\d{4} [\d:.]+ +\d+ /
+const levels: Readonly<Record<string, LogLevel>> = { W: 'warning', E: 'error', F: 'error' }
+const decoder = new TextDecoder()
+const decoded = new WeakMap<ContainerLog, { readonly sizeBytes: number; readonly lines: readonly LogLine[] }>()
+
+/** A container's newest log lines, without their klog headers. */
+export function containerLines(log: ContainerLog): readonly LogLine[] {
+  const known = decoded.get(log)
+  if (known?.sizeBytes === log.sizeBytes) return known.lines
+  const lines = log.lines().slice(-logLinesMax).map(({ time, bytes }) => {
+    const text = decoder.decode(bytes)
+    const letter = (klogHeader.exec(text) ?? /^\[([WEF])[A-Z]+\]/.exec(text))?.[1]
+    return { time, level: levels[letter ?? ''] ?? 'info', text: text.replace(klogHeader, '') }
+  })
+  decoded.set(log, { sizeBytes: log.sizeBytes, lines })
+  return lines
+}
+
+/** A unit's journal, or the logs of the last two containers. Once those are removed, the end of the last run's log. */
+export function logOf(cluster: ObservedCluster, instance: Instance): readonly LogLine[] {
+  if (instance.unit) return instance.node!.systemd.status(instance.unit).journal.lines()
+  const containers = containersOf(instance).slice(0, 2).reverse()
+  if (containers.length === 0) return cluster.lastExit(processIdOf(instance))?.log ?? []
+  return containers.flatMap(({ log }) => containerLines(log))
+}
+
+/** A structured line's message and error, without quotes and other fields. */
+export function errorText({ text }: LogLine): string {
+  const unquote = (quoted = ''): string => quoted.replace(/\\(.)/g, (_, next: string) => ('nt'.includes(next) ? ' ' : next))
+  const message = unquote(/^"((?:[^"\\]|\\.)*)"/.exec(text)?.[1])
+  const error = unquote(/ err(?:or)?="((?:[^"\\]|\\.)*)"/.exec(text)?.[1])
+  if (!error) return message || text
+  return /^(|command failed|Unhandled Error)$/.test(message) ? error : `${message}: ${error}`
+}

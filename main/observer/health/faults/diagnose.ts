@@ -1,0 +1,55 @@
+import { isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
+import { flagsOf, valueOf } from '../facts/settings.ts'
+import { dnsFault, workloadFault } from './addons.ts'
+import { apiServerOutage, clientFault, credentialFault } from './connection.ts'
+import { apiTlsFault, disabledControllersFault, etcdFault, providerFault, storageFault } from './control-plane.ts'
+import { code, faultOf, type Context, type Verdict } from './fault.ts'
+import { criFault, kubeletFault, podNetworkFault, powerFault, registrationFault } from './node.ts'
+import { containerFault, probeFault } from './pod.ts'
+import { kubeconfigOf } from '../facts/identity.ts'
+
+/** Checks in an administrator's order: the machine, the process, what it depends on, then its own work. */
+export function diagnose(context: Context, instance: Instance): Verdict {
+  if (!isPlaced(instance)) return workloadFault(context, instance)
+  return powerFault(instance.node) ?? diagnoseOnNode(context, instance)
+}
+
+function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
+  const asClient = (): Verdict => {
+    const outage = apiServerOutage(context, instance)
+    return outage ? faultOf(outage) : clientFault(context, instance)
+  }
+  const inPod = (dependency: () => Verdict): Verdict => containerFault(context, instance, dependency) ?? dependency()
+  const probes = (): Verdict => probeFault(context, instance)
+  switch (instance.component) {
+    case 'runtime':
+      return criFault(context, instance.node) ?? podNetworkFault(context, instance)
+    case 'kubelet':
+      return explainBootstrap(context, instance, kubeletFault(context, instance)) ?? asClient() ?? registrationFault(context, instance)
+    case 'etcd':
+      return containerFault(context, instance, () => undefined) ?? etcdFault(context, instance) ?? probes()
+    case 'api-server':
+      return inPod(() => storageFault(context, instance)) ?? apiTlsFault(context, instance) ?? probes()
+    case 'scheduler':
+      return inPod(asClient) ?? probes()
+    case 'controllers':
+      return inPod(asClient) ?? probes() ?? disabledControllersFault(instance)
+    case 'cloud':
+      return inPod(asClient) ?? providerFault(context, instance) ?? probes()
+    case 'kube-proxy':
+      return instance.pod?.spec?.nodeName || runningProcess(instance) ? inPod(asClient) : workloadFault(context, instance)
+    case 'dns':
+      return inPod(asClient) ?? dnsFault(context, instance) ?? probes()
+  }
+}
+
+/** A kubelet without usable credentials exits on the bootstrap kubeconfig, which is not the file to repair. */
+function explainBootstrap(context: Context, instance: PlacedInstance, verdict: Verdict): Verdict {
+  const fault = faultOf(verdict)
+  if (!fault?.cause.includes('unable to load bootstrap kubeconfig')) return verdict
+  const certificate = credentialFault(context, instance)
+  if (certificate) return { ...fault, cause: certificate.cause, next: certificate.next }
+  const path = code(valueOf(flagsOf(instance), '--kubeconfig') ?? '')
+  const problem = kubeconfigOf(context.cluster, instance) ? 'has no usable certificate and key' : 'is missing or invalid'
+  return { ...fault, cause: `The kubeconfig ${path} on ${instance.name} ${problem}, and the kubelet cannot bootstrap a new one.` }
+}

@@ -1,0 +1,68 @@
+import type { ComponentFault, ShellCommand } from '../../../../preload/contract/component-health.ts'
+import { componentDeclarations, type ComponentName } from '../../../../preload/contract/components.ts'
+import { bootedAt, type ObservedCluster } from '../facts/cluster.ts'
+import { processIdOf, type Instance } from '../facts/instances.ts'
+
+/** Undefined for an instance that works. */
+export type Verdict = ComponentFault | 'starting' | undefined
+
+export const faultOf = (verdict: Verdict): ComponentFault | undefined => (verdict === 'starting' ? undefined : verdict)
+
+/** One reading of the cluster, which the rules share. */
+export interface Context {
+  readonly cluster: ObservedCluster
+  readonly now: number
+  readonly instances: Readonly<Record<ComponentName, readonly Instance[]>>
+  /** When an API server or etcd last started, or the network last changed. Clients take a while to catch up. */
+  readonly disturbedAt: number
+  verdictOf(instance: Instance): Verdict
+  logCommand(instance: Instance): ShellCommand | undefined
+}
+
+const quoteMax = 170
+
+/** Marks a name or a message. A long message keeps its end, where Go puts the innermost error. */
+export function code(value: string | number): string {
+  const text = String(value).replaceAll('`', "'").replace(/\s+/g, ' ').trim()
+  return `\`${text.length > quoteMax ? `${text.slice(0, 60)} … ${text.slice(63 - quoteMax)}` : text}\``
+}
+
+/** How a sentence names the instance. Replicas share a name, so that their common fault is one problem. */
+export function subjectOf({ component, process, node, manifest, unit }: Instance): string {
+  if (manifest ?? unit) return `${process} on ${node!.spec.name}`
+  return component === 'dns' ? 'CoreDNS' : componentDeclarations[component].process
+}
+
+type Next = ComponentFault['next']
+
+export const step = (purpose: string, command: ShellCommand): Next => ({ purpose, command })
+
+export const down = (since: number, cause: string, next: Next, summary = 'not running'): ComponentFault => ({ state: 'down', summary, since, cause, next })
+
+export const degraded = (since: number, cause: string, next: Next, summary = 'not working'): ComponentFault => ({ state: 'degraded', summary, since, cause, next })
+
+export const partial = (since: number, cause: string, next: Next): ComponentFault => ({
+  ...degraded(since, cause, next, 'partly working'),
+  extent: 'partial',
+})
+
+/** Passes a root cause on to an instance that needs the broken one. */
+export function causedBy({ component, name }: Instance, root: ComponentFault, state: 'down' | 'degraded', summary: string): ComponentFault {
+  const { since, cause, next, dependency = { component, name } } = root
+  return { state, summary, since, cause, next, dependency }
+}
+
+export function readLog(context: Context, instance: Instance): Next {
+  return step('Read its log', context.logCommand(instance) ?? { node: instance.node?.spec.name, words: ['crictl', 'ps', '-a'] })
+}
+
+/** When the instance last worked, or its machine booted. */
+export function stoppedAt({ cluster }: Context, instance: Instance): number {
+  const node = instance.node ?? cluster.nodes.values().next().value!
+  return Math.max(cluster.lastExit(processIdOf(instance))?.time ?? 0, bootedAt(node))
+}
+
+/** For a state that is also part of a normal start: it is a fault only once it has lasted. */
+export function unlessStarting({ now, disturbedAt }: Context, graceMs: number, fault: ComponentFault): Verdict {
+  return now - Math.max(fault.since, disturbedAt) < graceMs ? 'starting' : fault
+}

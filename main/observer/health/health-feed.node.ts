@@ -1,0 +1,84 @@
+import type { ComponentsView, InstanceKey, InstanceReport, InstanceSetup } from '../../../preload/contract/component-health.ts'
+import type { ObservedCluster } from './facts/cluster.ts'
+import { setupOf } from './setup.ts'
+import { Survey } from './survey.ts'
+
+const periodMs = 500
+const periodMaxMs = 3_000
+/** A large lab is surveyed less often, so that it takes about this share of the thread's time. */
+const timeShare = 0.004
+
+type End = (error?: unknown) => void
+
+/** Surveys the components while a window listens, and sends what changed. Time passing can itself make a fault. */
+export class HealthFeed {
+  readonly #cluster: ObservedCluster
+  readonly #listeners = new Set<() => void>()
+  #survey: Survey | undefined
+  #surveyedEvents = 0
+  #timer: ReturnType<typeof setTimeout> | undefined
+
+  constructor(cluster: ObservedCluster) {
+    this.#cluster = cluster
+  }
+
+  listen(emit: (view: ComponentsView) => void, end: End): () => void {
+    return this.#follow((survey) => survey.view(), emit, end)
+  }
+
+  listenInstance(key: InstanceKey, tail: number, emit: (report: InstanceReport) => void, end: End): () => void {
+    return this.#follow((survey) => survey.report(key, tail), emit, end)
+  }
+
+  listenSetup(key: InstanceKey, emit: (setup: InstanceSetup) => void, end: End): () => void {
+    const read = (survey: Survey): InstanceSetup => {
+      const instance = survey.find(key)
+      return instance ? setupOf(this.#cluster, instance) : { settings: [], files: [], certificates: [] }
+    }
+    return this.#follow(read, emit, end)
+  }
+
+  #current(): Survey {
+    const { executed } = this.#cluster.network.kernel
+    if (!this.#survey || executed !== this.#surveyedEvents) this.#survey = new Survey(this.#cluster, this.#survey)
+    this.#surveyedEvents = executed
+    return this.#survey
+  }
+
+  #follow<T>(read: (survey: Survey) => T, emit: (value: T) => void, end: End): () => void {
+    let seen: Survey | undefined
+    let sent = ''
+    const stop = (): void => {
+      this.#listeners.delete(send)
+      if (this.#listeners.size > 0) return
+      clearTimeout(this.#timer)
+      this.#timer = this.#survey = undefined
+    }
+    const send = (): void => {
+      try {
+        if (seen === this.#current()) return
+        const value = read((seen = this.#current()))
+        const text = JSON.stringify(value)
+        if (text !== sent) emit(value)
+        sent = text
+      } catch (error) {
+        // An error in a timer would end the cluster's thread.
+        stop()
+        end(error)
+      }
+    }
+    this.#listeners.add(send)
+    if (!this.#timer) this.#schedule(periodMs)
+    send()
+    return stop
+  }
+
+  #schedule(delayMs: number): void {
+    this.#timer = setTimeout(() => {
+      const from = performance.now()
+      for (const send of [...this.#listeners]) send()
+      const affordableMs = (performance.now() - from) / timeShare
+      if (this.#listeners.size > 0) this.#schedule(Math.min(periodMaxMs, Math.max(periodMs, affordableMs)))
+    }, delayMs).unref()
+  }
+}

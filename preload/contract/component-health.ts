@@ -1,0 +1,123 @@
+import type { ComponentName } from './components.ts'
+import type { JournalLine } from './observe.ts'
+
+export interface InstanceKey {
+  readonly component: ComponentName
+  /** Its machine's name, or its pod's where a machine can run several. */
+  readonly name: string
+}
+
+export interface InstanceState {
+  /** `degraded`: it runs, but cannot do all of its work. An instance that is starting normally counts as running. */
+  readonly state: 'running' | 'degraded' | 'down'
+  /** The state in a few words, without its cause. */
+  readonly summary: string
+}
+
+export interface ComponentInstance extends InstanceState {
+  readonly name: string
+  /** '' if it is on no node. */
+  readonly machine: string
+  readonly processId: string
+}
+
+/** Consecutive instances that differ only in their machines, which keeps a large lab's list short. */
+export interface InstanceGroup extends InstanceState {
+  readonly process: string
+  readonly machines: readonly string[]
+  /** Set for an instance that is not named after its machine. */
+  readonly name?: string
+}
+
+/** The window quotes `words`. A `script` holds only fixed text and IDs. */
+export type ShellCommand =
+  { readonly words: readonly string[]; readonly node?: string } | { readonly script: string; readonly node: string }
+
+export interface ComponentFault extends InstanceState {
+  readonly since: number
+  /** Whole sentences. Backticks mark names and values. */
+  readonly cause: string
+  /** A command that prints the evidence. */
+  readonly next: { readonly purpose: string; readonly command: ShellCommand }
+  /** The root cause, if it lies in another component. */
+  readonly dependency?: InstanceKey
+  /** Set if less stops than when the component is down. `stale`: it works with the last state that it read. */
+  readonly extent?: 'stale' | 'read-only' | 'partial'
+}
+
+/** A root cause, and the first instance that has it. */
+export interface ComponentProblem extends InstanceKey {
+  readonly fault: ComponentFault
+  /** The Node, or the objects in kube-system, that it makes unhealthy, as `Kind/name`. */
+  readonly objects: readonly string[]
+}
+
+export interface ComponentsView {
+  readonly instances: Readonly<Record<ComponentName, readonly InstanceGroup[]>>
+  /** At most 20, those of the control plane first. */
+  readonly problems: readonly ComponentProblem[]
+}
+
+export interface InstanceReport {
+  readonly fault?: ComponentFault
+  /** Oldest first. */
+  readonly log: readonly JournalLine[]
+  /** Absent if no container holds the log. */
+  readonly logCommand?: ShellCommand
+}
+
+export interface SettingView {
+  /** `--flag`, `field.path`, or a Corefile's plugin. */
+  readonly name: string
+  readonly value: string
+}
+
+export interface FileView {
+  readonly path: string
+  /** The setting that names it, or its role: `manifest`, `unit`, `drop-in`, `environment`, `runtime` or `cni`. */
+  readonly role: string
+  readonly problem?: string
+  /** Absent for keys and credentials. */
+  readonly text?: string
+  readonly command?: ShellCommand
+}
+
+export interface CertificateView {
+  readonly purpose: string
+  readonly path: string
+  /** Completes "The certificate …". */
+  readonly problem?: string
+  readonly command: ShellCommand
+  readonly details?: {
+    readonly commonName: string
+    readonly organizations: readonly string[]
+    readonly issuer: string
+    readonly notAfter: number
+    readonly alternativeNames: readonly string[]
+  }
+}
+
+export interface ApiIdentity {
+  readonly user: string
+  readonly groups: readonly string[]
+  readonly credential: 'certificate' | 'token'
+  readonly server?: string | undefined
+  /** A token's issuer and expiry. */
+  readonly token?: { readonly issuer: string; readonly expiresAt: number } | undefined
+}
+
+/** What an instance's files say now, which it may not have read yet. */
+export interface InstanceSetup {
+  readonly settings: readonly SettingView[]
+  readonly files: readonly FileView[]
+  readonly identity?: ApiIdentity | undefined
+  readonly certificates: readonly CertificateView[]
+}
+
+/** These read the machines, so they work while the API is down. Each is sent on changes, at most twice a second. */
+export interface ComponentHealthStreams {
+  'observe.components': { readonly argument: null; readonly event: ComponentsView }
+  /** With the last `tail` log lines, at most 500. Empty for an unknown instance. */
+  'observe.instance': { readonly argument: InstanceKey & { readonly tail: number }; readonly event: InstanceReport }
+  'observe.instanceSetup': { readonly argument: InstanceKey; readonly event: InstanceSetup }
+}
