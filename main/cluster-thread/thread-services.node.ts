@@ -11,6 +11,9 @@ import type { TrafficCalls, TrafficStreams } from '../../preload/contract/traffi
 import type { Cluster } from '../cluster/cluster.ts'
 import { listenDns, listenLastActions, listenNodeRules } from '../observer/node-feeds.ts'
 import { tracePacket } from '../external-input/packet-trace.ts'
+import { observedCluster } from '../cluster/observed-cluster.ts'
+import { logLinesMax } from '../observer/health/facts/logs.ts'
+import { HealthFeed } from '../observer/health/health-feed.node.ts'
 import { bounded } from './bounded.node.ts'
 import { sendOnce, stream, watch } from './api-service.node.ts'
 import { readEtcd, readHistory } from './etcd-service.node.ts'
@@ -47,6 +50,7 @@ export interface ThreadServices {
 
 export function threadServices(cluster: Cluster): ThreadServices {
   const { observer } = cluster
+  const health = new HealthFeed(observedCluster(cluster))
   return {
     calls: {
       'api.request': (request) => sendOnce(cluster, request),
@@ -80,6 +84,10 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'observe.notes': (_, emit) => observer.listenNotes(emit),
       'observe.messages': (_, emit) => observer.messages.listen(emit),
       'observe.topic': ({ processId, topic }, emit, end) => observer.listenTopic(processId, topic, emit, end),
+      'observe.components': (_, emit, end) => health.listen(emit, end),
+      'observe.instance': ({ tail, ...key }, emit, end) =>
+        health.listenInstance(key, bounded(tail, 1, logLinesMax), emit, end),
+      'observe.instanceSetup': (key, emit, end) => health.listenSetup(key, emit, end),
       'observe.journal': ({ processId, tail }, emit, end) =>
         observer.listenJournal(processId, bounded(tail, 0, 2_000), emit, end),
       'observe.traces': ({ limit, userOnly }, emit) => observer.listenTraces(bounded(limit, 1, 400), userOnly, emit),

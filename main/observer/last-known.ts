@@ -1,7 +1,15 @@
 import type { TopicName, TopicSnapshot } from '../../preload/contract/topics/topics.ts'
+import type { LogLine } from '../kernel/journal.ts'
 import type { RunningProcess } from '../kernel/machine.ts'
 
+interface Exit {
+  readonly time: number
+  readonly log: readonly LogLine[]
+  readonly snapshots: ReadonlyMap<TopicName, TopicSnapshot>
+}
+
 const processesMax = 100
+const logLinesMax = 100
 /** A process that exits sooner failed to start, and its empty state would replace a useful one. */
 const uptimeMinMs = 3_000
 
@@ -12,7 +20,7 @@ export function hasStarted(process: RunningProcess): boolean {
 
 /** The topics of exited processes, as they were just before the exit. */
 export class LastKnownTopics {
-  readonly #byProcess = new Map<string, ReadonlyMap<TopicName, TopicSnapshot>>()
+  readonly #byProcess = new Map<string, Exit>()
 
   keep(process: RunningProcess): void {
     const time = process.kernel.now()
@@ -27,11 +35,15 @@ export class LastKnownTopics {
       }
     }
     this.#byProcess.delete(process.id)
-    this.#byProcess.set(process.id, snapshots)
+    this.#byProcess.set(process.id, { time, snapshots, log: process.journal.lines().slice(-logLinesMax) })
     if (this.#byProcess.size > processesMax) this.#byProcess.delete(this.#byProcess.keys().next().value!)
   }
 
   get(processId: string, topic: TopicName): TopicSnapshot | undefined {
-    return this.#byProcess.get(processId)?.get(topic)
+    return this.#byProcess.get(processId)?.snapshots.get(topic)
+  }
+
+  exitOf(processId: string): Exit | undefined {
+    return this.#byProcess.get(processId)
   }
 }

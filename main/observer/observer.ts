@@ -37,7 +37,7 @@ export class Observer {
   /** Topics update together. Sampled at different instants, an etcd follower could appear ahead of its leader. */
   readonly #topicUpdates = new CoalescerGroup(250)
   readonly #endListeners = new Map<string, Set<() => void>>()
-  readonly #lastKnown = new LastKnownTopics()
+  readonly lastKnown = new LastKnownTopics()
   readonly #stops: (() => void)[] = []
 
   constructor(kernel: Kernel, network: Network, machines: ReadonlyMap<string, Machine>, warningsOf: WarningsOf) {
@@ -56,7 +56,7 @@ export class Observer {
 
   watchMachine(machine: Machine): void {
     this.#warningsOf(machine).onChange = () => this.machineryChanged()
-    machine.beforeExit = (process) => this.#lastKnown.keep(process)
+    machine.beforeExit = (process) => this.lastKnown.keep(process)
     this.#stops.push(
       () => (machine.beforeExit = undefined),
       machine.onEvent((event) => {
@@ -127,7 +127,7 @@ export class Observer {
     emit: (snapshot: TopicSnapshot) => void,
     end: (error?: unknown) => void,
   ): () => void {
-    const lastKnown = this.#lastKnown.get(processId, topic)
+    const lastKnown = this.lastKnown.get(processId, topic)
     if (lastKnown && !this.#find(processId)?.topics().length) {
       emit(lastKnown)
       return () => {}

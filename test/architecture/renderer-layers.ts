@@ -26,6 +26,7 @@ const ordered: readonly string[] = [
   'objects/diagnosis',
   'objects/parts',
   'objects/relations',
+  'dashboards/health',
   'dashboards/frame',
   'dashboards/api-server',
   'dashboards/etcd',

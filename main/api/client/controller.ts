@@ -1,5 +1,6 @@
 import type { Comparison, ControllerView, Reconcile } from '../../../preload/contract/topics/controllers.ts'
 import type { Process } from '../../kernel/machine.ts'
+import { callEnded, callFailed } from './failing-calls.ts'
 import { quote } from '../machinery/go-text.ts'
 import { MetricSet } from '../machinery/metrics/metric-set.ts'
 import { isConflict } from '../machinery/status-error.ts'
@@ -126,6 +127,7 @@ export function runController(
     try {
       const outcome = await sync(key)
       queue.forget(key)
+      if (failures > 0) callEnded(process, `${definition.name} ${key}`)
       if (outcome) queue.addAfter(key, outcome.requeueAfterMs)
     } catch (thrown) {
       if (process.scope.closed) return
@@ -140,6 +142,10 @@ export function runController(
           ? definition.failureLog(key, error)
           : unhandled(`sync ${quote(key)} failed with ${error}`)
       if (entry) process.journal.error(entry.text, entry.fields)
+      // Other errors, such as an exceeded quota, concern the object rather than the controller.
+      if (!givesUp && /User ".*" cannot |^Unauthorized/.test(error))
+        callFailed(process, `${definition.name} ${key}`, thrown)
+      else callEnded(process, `${definition.name} ${key}`)
       if (givesUp) queue.forget(key)
       else queue.addRateLimited(key)
     }

@@ -4,6 +4,7 @@ import { semanticEqual } from '../machinery/equality.ts'
 import { isNotFound } from '../machinery/status-error.ts'
 import { formatMicroTime } from '../machinery/time.ts'
 import type { ApiClient, EventRecorder } from './contract.ts'
+import { callEnded, callFailed } from './failing-calls.ts'
 import type { ClientHost } from './reflector.ts'
 
 export interface LeaderElectionOptions {
@@ -151,8 +152,11 @@ class LeaseElection implements LeaderElection {
 
   async #tryAcquireOrRenew(): Promise<boolean> {
     try {
-      return await this.#attempt()
+      const holds = await this.#attempt()
+      callEnded(this.#host, this)
+      return holds
     } catch (error) {
+      callFailed(this.#host, this, error)
       if (!this.#isStopped())
         this.#host.journal.error('Error retrieving or updating lease lock', { lock: this.#lockName(), err: error })
       return false

@@ -8,11 +8,13 @@ import { isExpired } from '../machinery/status-error.ts'
 import { Backoff } from './backoff.ts'
 import type { ApiClient, ListOptions, WatchHandle } from './contract.ts'
 import { endpointDelayOf } from './endpoint-delay.ts'
+import { callEnded, callFailed, watchRetried } from './failing-calls.ts'
 
 /** The dependencies of informers and recorders. Process implements it. */
 export interface ClientHost {
   readonly name?: string
   readonly kernel?: object
+  readonly stack?: object
   readonly clock: Clock
   readonly random: Random
   readonly journal: Journal
@@ -67,6 +69,7 @@ export class Reflector<T extends KubeObject> {
 
   stop(): void {
     this.#stopped = true
+    callEnded(this.#host, this)
     this.#watch?.cancel()
   }
 
@@ -81,6 +84,7 @@ export class Reflector<T extends KubeObject> {
       if (this.#isStopped()) return
       this.#resourceVersion = list.metadata.resourceVersion ?? ''
       this.#lists++
+      callEnded(this.#host, this)
       this.#store.replace(list.items, this.#resourceVersion)
       this.#watchOn()
     } catch (error) {
@@ -98,6 +102,7 @@ export class Reflector<T extends KubeObject> {
     if (this.#isStopped()) return
     this.#watchStartedAt = this.#host.clock.now()
     this.#receivedEvent = false
+    watchRetried(this.#host, this)
     const timeoutSeconds = Math.floor(watchTimeoutMinSeconds * (1 + this.#host.random.float()))
     this.#watch = this.#client.watch(
       this.#kind,
@@ -141,6 +146,8 @@ export class Reflector<T extends KubeObject> {
 
   #failed(error: unknown, what: string): void {
     if (this.#isStopped()) return
+    // A kubelet's watch of one pod's Secret or ConfigMap says nothing about the kubelet's health.
+    if (!this.#options.namespace) callFailed(this.#host, this, error)
     this.#host.journal.error('Failed to watch', {
       err: `${what}: ${error instanceof Error ? error.message : String(error)}`,
       type: this.#name(),

@@ -1,4 +1,9 @@
-import type { ComponentsView, InstanceKey, InstanceReport, InstanceSetup } from '../../../preload/contract/component-health.ts'
+import type {
+  ComponentsView,
+  InstanceKey,
+  InstanceReport,
+  InstanceSetup,
+} from '../../../preload/contract/component-health.ts'
 import type { ObservedCluster } from './facts/cluster.ts'
 import { setupOf } from './setup.ts'
 import { Survey } from './survey.ts'

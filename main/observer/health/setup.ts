@@ -15,7 +15,13 @@ import { corefilePlugins, mountedFile, settingsOf } from './facts/settings.ts'
 const settingsMax = 300
 const namesFile = /(file|config|conf|certificate|key)$/i
 /** Other files may hold keys or tokens. */
-const shownFiles = new Set(['--config', '--conf', '--audit-policy-file', '--authorization-config', '--admission-control-config-file'])
+const shownFiles = new Set([
+  '--config',
+  '--conf',
+  '--audit-policy-file',
+  '--authorization-config',
+  '--admission-control-config-file',
+])
 
 /** An instance's settings, files and credentials. */
 export function setupOf(cluster: ObservedCluster, found: Instance): InstanceSetup {
@@ -28,7 +34,11 @@ export function setupOf(cluster: ObservedCluster, found: Instance): InstanceSetu
       : own.flatMap(({ role, text = '' }) => (role === 'runtime' ? runtimeSettings(text) : []))
   const files = new Map<string, FileView>()
   for (const setting of named)
-    if (setting.value.startsWith('/') && namesFile.test(setting.name) && (!files.has(setting.value) || setting.name === '--kubeconfig'))
+    if (
+      setting.value.startsWith('/') &&
+      namesFile.test(setting.name) &&
+      (!files.has(setting.value) || setting.name === '--kubeconfig')
+    )
       files.set(setting.value, namedFile(cluster, instance, setting))
   const certificates = isPlaced(instance) && (found.pod || found.unit) ? certificatesOfInstance(cluster, instance) : []
   return {
@@ -42,7 +52,11 @@ export function setupOf(cluster: ObservedCluster, found: Instance): InstanceSetu
 
 function templateOf({ objects }: ObservedCluster, { component, process }: Instance): Pod | undefined {
   if (component !== 'dns' && component !== 'kube-proxy') return undefined
-  const workload = objects.get<Deployment>(component === 'dns' ? deploymentKind : daemonSetKind, systemNamespace, process)
+  const workload = objects.get<Deployment>(
+    component === 'dns' ? deploymentKind : daemonSetKind,
+    systemNamespace,
+    process,
+  )
   return workload?.spec?.template as Pod | undefined
 }
 
@@ -50,17 +64,32 @@ function ownFiles({ node, manifest, unit }: Instance): FileView[] {
   if (!node) return []
   const file = (role: string, path: string): FileView => {
     const text = readFile(node, path)
-    return text === undefined ? { role, path, problem: 'missing' } : { role, path, text, command: onNode(node, 'cat', path) }
+    return text === undefined
+      ? { role, path, problem: 'missing' }
+      : { role, path, text, command: onNode(node, 'cat', path) }
   }
   const present = (role: string, paths: readonly string[]): FileView[] =>
     paths.map((path) => file(role, path)).filter(({ problem }) => !problem)
   if (manifest)
-    return [{ ...(node.manifests.problemOf(manifest) && { problem: 'invalid' }), ...file('manifest', `${manifestsFolder}/${manifest}`) }]
+    return [
+      {
+        ...(node.manifests.problemOf(manifest) && { problem: 'invalid' }),
+        ...file('manifest', `${manifestsFolder}/${manifest}`),
+      },
+    ]
   if (!unit) return []
   const unitFile = present('unit', [node.systemd.status(unit).declaration.path])
   if (unit === 'kubelet')
-    return [...unitFile, file('drop-in', kubeletDropInPath), ...present('environment', ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet'])]
-  return [...unitFile, ...present('runtime', runtimeFiles(node, unit)), ...present('cni', listFolder(node, defaultCniPaths.confDir))]
+    return [
+      ...unitFile,
+      file('drop-in', kubeletDropInPath),
+      ...present('environment', ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet']),
+    ]
+  return [
+    ...unitFile,
+    ...present('runtime', runtimeFiles(node, unit)),
+    ...present('cni', listFolder(node, defaultCniPaths.confDir)),
+  ]
 }
 
 function runtimeFiles(node: ObservedNode, unit: string): string[] {

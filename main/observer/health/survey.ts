@@ -1,4 +1,11 @@
-import type { ComponentProblem, ComponentsView, InstanceGroup, InstanceKey, InstanceReport, ShellCommand } from '../../../preload/contract/component-health.ts'
+import type {
+  ComponentProblem,
+  ComponentsView,
+  InstanceGroup,
+  InstanceKey,
+  InstanceReport,
+  ShellCommand,
+} from '../../../preload/contract/component-health.ts'
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
 import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
@@ -66,16 +73,23 @@ export class Survey implements Context {
 
   #canUseKubectl({ node, podName }: Instance): boolean {
     if (!node || !podName || !this.cluster.objects.get(podKind, systemNamespace, podName)) return false
-    return this.instances['api-server'].some((server) => !this.verdictOf(server)) && !this.verdictOf(kubeletInstance(node))
+    return (
+      this.instances['api-server'].some((server) => !this.verdictOf(server)) && !this.verdictOf(kubeletInstance(node))
+    )
   }
 
   find({ component, name }: InstanceKey): Instance | undefined {
-    return Object.hasOwn(this.instances, component) ? this.instances[component].find((each) => each.name === name) : undefined
+    return Object.hasOwn(this.instances, component)
+      ? this.instances[component].find((each) => each.name === name)
+      : undefined
   }
 
   view(): ComponentsView {
     const groups = Object.entries(this.instances).map(([component, all]) => [component, this.#groups(all)])
-    return { instances: Object.fromEntries(groups) as Record<ComponentName, InstanceGroup[]>, problems: this.#problems() }
+    return {
+      instances: Object.fromEntries(groups) as Record<ComponentName, InstanceGroup[]>,
+      problems: this.#problems(),
+    }
   }
 
   report(key: InstanceKey, tail: number): InstanceReport {
@@ -83,7 +97,9 @@ export class Survey implements Context {
     if (!instance) return { log: [] }
     return {
       fault: faultOf(this.verdictOf(instance)),
-      log: logOf(this.cluster, instance).slice(-tail).map((line) => (line.text.length > lineMax ? { ...line, text: `${line.text.slice(0, lineMax)}…` } : line)),
+      log: logOf(this.cluster, instance)
+        .slice(-tail)
+        .map((line) => (line.text.length > lineMax ? { ...line, text: `${line.text.slice(0, lineMax)}…` } : line)),
       logCommand: logCommand(instance, this.#canUseKubectl(instance)),
     }
   }
@@ -92,11 +108,13 @@ export class Survey implements Context {
     const groups: (InstanceGroup & { machines: string[] })[] = []
     for (const instance of instances) {
       const verdict = this.verdictOf(instance)
-      const { state, summary } = typeof verdict === 'object' ? verdict : ({ state: 'running', summary: verdict ?? 'running' } as const)
+      const { state, summary } =
+        typeof verdict === 'object' ? verdict : ({ state: 'running', summary: verdict ?? 'running' } as const)
       const { name, process } = instance
       const machine = instance.node?.spec.name ?? ''
       const last = groups.at(-1)
-      if (name === machine && last?.process === process && last.state === state && last.summary === summary) last.machines.push(machine)
+      if (name === machine && last?.process === process && last.state === state && last.summary === summary)
+        last.machines.push(machine)
       else groups.push({ state, summary, process, machines: [machine], ...(name !== machine && { name }) })
     }
     return groups

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Cpu } from '@lucide/vue'
-import { computed, provide } from 'vue'
+import { computed, provide, type Component } from 'vue'
 import { componentDeclarations } from '../../../preload/contract/components.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
@@ -11,6 +11,10 @@ import type { ViewTab } from '../../shared/design/view-content.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import ConfigurationTab from '../health/ConfigurationTab.vue'
+import FailurePanel from '../health/FailurePanel.vue'
+import IdentityTab from '../health/IdentityTab.vue'
+import LogTab from '../health/LogTab.vue'
 import { lastKnownKey } from '../picture/last-known.ts'
 import InstanceSwitch from './InstanceSwitch.vue'
 import type { Suggestion } from './suggestion.ts'
@@ -31,6 +35,11 @@ const lab = useLab()
 const lesson = useLesson()
 const navigation = useNavigation()
 const overview: ViewTab = { id: 'overview', title: 'Overview' }
+const commonTabs: Readonly<Record<string, Component>> = {
+  log: LogTab,
+  configuration: ConfigurationTab,
+  identity: IdentityTab,
+}
 const declaration = computed(() => componentDeclarations[props.instance.component])
 const chosen = computed(() => props.instance.chosen)
 const allTabs = computed(() => [overview, ...props.tabs])
@@ -81,6 +90,12 @@ provide(
       </div>
     </div>
     <div class="content" role="tabpanel" :aria-label="tab.title" tabindex="0">
+      <FailurePanel
+        v-if="chosen && !isHealthy"
+        :component="instance.component"
+        :instance="chosen"
+        :brief="tab !== overview"
+      />
       <slot v-if="objectTabs?.includes(tab.id)" :name="tab.id" />
       <EmptyState v-else-if="isPast" title="Dashboards show only the present"
         >A component’s internal state has no history.</EmptyState
@@ -89,6 +104,12 @@ provide(
       <slot v-else-if="!chosen" name="absent">
         <EmptyState :title="`${declaration.process} is not installed`">No machine in this lab runs it yet.</EmptyState>
       </slot>
+      <component
+        :is="commonTabs[tab.id]"
+        v-else-if="commonTabs[tab.id]"
+        :component="instance.component"
+        :instance="chosen"
+      />
       <StandbyNotice v-else-if="isStandby" :process="chosen.processId" :leader="instance.leader!.processId" />
       <template v-else-if="tab === overview">
         <slot />

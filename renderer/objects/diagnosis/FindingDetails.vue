@@ -6,6 +6,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
+import DashboardLink from '../../shared/components/DashboardLink.vue'
 import type { Finding } from './diagnosis.ts'
 import ImageRemedies from './ImageRemedies.vue'
 import { logPath } from './log-path.ts'
@@ -57,6 +58,7 @@ watch(
       <ImageRemedies v-if="missing" :missing="missing" class="remedies" />
       <p class="second">{{ missing ? 'If the image name is wrong' : finding.next.purpose }}:</p>
       <CommandHint :command="finding.next.command" wrap class="command" />
+      <DashboardLink v-if="finding.instance" :to="finding.instance" class="dashboard-link" />
     </div>
   </div>
 </template>
@@ -84,6 +86,9 @@ dl > div {
 }
 dd {
   white-space: pre-wrap;
+}
+.dashboard-link {
+  margin-top: 6px;
 }
 .remedies {
   margin-bottom: var(--space-3);

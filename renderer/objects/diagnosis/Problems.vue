@@ -4,6 +4,7 @@ import Dashboard from '../../shared/design/Dashboard.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { counted } from '../../shared/format/number.ts'
 import { useApiOutage } from './api-outage.ts'
+import { findingsWithoutObjects } from './component-problems.ts'
 import HiddenNotice from './HiddenNotice.vue'
 import ProblemCard from './ProblemCard.vue'
 import { checkedKinds, findProblems } from './problems.ts'
@@ -24,19 +25,24 @@ const pageSize = 50
 const limit = ref(pageSize)
 const filter = ref('')
 const problems = computed(() => (visibility.visible && !loading.value ? findProblems(snapshot) : []))
+const others = computed(() =>
+  visibility.visible ? findingsWithoutObjects(snapshot.componentProblems(), problems.value, outage.value) : [],
+)
+const all = computed(() => [...others.value, ...problems.value.map(({ diagnosis }) => diagnosis)])
+const matches = (text: string): boolean => text.toLowerCase().includes(filter.value.trim().toLowerCase())
+const matchingOthers = computed(() => others.value.filter(({ reason, cause }) => [reason, cause].some(matches)))
 const matching = computed(() => {
-  const wanted = filter.value.trim().toLowerCase()
   return problems.value.filter(({ diagnosis: { origin, reason, cause }, affected }) => {
     const names = [origin, ...affected].map(
       ({ kind, metadata }) => `${kind} ${metadata.namespace ?? ''}/${metadata.name}`,
     )
-    return [reason, cause, ...names].some((text) => text.toLowerCase().includes(wanted))
+    return [reason, cause, ...names].some(matches)
   })
 })
 const sentence = computed(() => {
-  if (problems.value.length === 0) return `Unhealthy objects in ${scope.value}, grouped by root cause.`
-  const warnings = problems.value.filter(({ diagnosis }) => diagnosis.warning).length
-  const errors = problems.value.length - warnings + (outage.value ? 1 : 0)
+  if (all.value.length === 0) return `Unhealthy objects in ${scope.value}, grouped by root cause.`
+  const warnings = all.value.filter(({ warning }) => warning).length
+  const errors = all.value.length - warnings
   return `${counted(errors, 'error')} and ${counted(warnings, 'warning')} in ${scope.value}, grouped by root cause.`
 })
 
@@ -65,13 +71,19 @@ function moveFocus(event: KeyboardEvent, by: number): void {
         Could not check everything: {{ describeFailures(failures) }}
       </p>
       <ul
-        v-if="outage || matching.length"
+        v-if="matchingOthers.length || matching.length"
         class="problems"
         aria-label="Root causes"
         @keydown.down.prevent="moveFocus($event, 1)"
         @keydown.up.prevent="moveFocus($event, -1)"
       >
-        <ProblemCard v-if="outage" :finding="outage" :objects="[]" initially-open />
+        <ProblemCard
+          v-for="(finding, index) in matchingOthers"
+          :key="finding.cause"
+          :finding="finding"
+          :objects="[]"
+          :initially-open="index === 0"
+        />
         <ProblemCard
           v-for="{ id, diagnosis, affected } in matching.slice(0, limit)"
           :key="id"
@@ -81,7 +93,7 @@ function moveFocus(event: KeyboardEvent, by: number): void {
         />
       </ul>
       <EmptyState v-else-if="loading" title="Checking the cluster" busy />
-      <EmptyState v-else-if="problems.length" title="No problem matches the filter" />
+      <EmptyState v-else-if="all.length" title="No problem matches the filter" />
       <EmptyState v-else-if="!failures.length" title="No problems found">
         Checked {{ counted(snapshot.list('Node').length, 'node') }}, {{ counted(snapshot.list('Pod').length, 'pod') }},
         {{ lab.remote ? '' : 'the control plane,' }} workloads, Services, routes{{

@@ -1,4 +1,5 @@
 import { groupOf, type ApiObject } from '../../shared/api/object.ts'
+import { withComponentCause } from './component-problems.ts'
 import type { Context, Diagnosis, RuleResult } from './diagnosis.ts'
 import { diagnoseClaim } from './rules/claim.ts'
 import { diagnoseLease, diagnoseNode } from './rules/cluster.ts'
@@ -47,7 +48,7 @@ export function createDiagnoser(snapshot: Snapshot): Context['diagnose'] {
       // Breaks cycles, such as a scheduler whose own pod waits for a scheduler.
       results.set(object, undefined)
       const result = diagnoseDeletion(object, context) ?? applyRule(object.kind as KindName, object, context)
-      results.set(object, result && { origin: object, ...result })
+      results.set(object, result && withComponentCause({ origin: object, ...result }, snapshot.componentProblems()))
     }
     return results.get(object)
   }

@@ -1,4 +1,5 @@
 import type { RemedyAddon } from '../../../preload/contract/addons.ts'
+import type { InstanceKey } from '../../../preload/contract/component-health.ts'
 import { conditionsOf } from '../../shared/api/health.ts'
 import { groupOf, type ApiObject } from '../../shared/api/object.ts'
 import { buildCommand, type Flags } from '../../shared/commands/build-command.ts'
@@ -35,6 +36,8 @@ export interface Finding {
   readonly evidence: readonly Evidence[]
   readonly log?: LogSource | undefined
   readonly next: NextStep
+  /** The broken component, whose dashboard shows the same cause. */
+  readonly instance?: InstanceKey
   /** An add-on that would fix it. */
   readonly addon?: RemedyAddon | undefined
   /** An image that failed to pull, for which the lab may offer remedies. */

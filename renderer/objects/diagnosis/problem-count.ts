@@ -6,6 +6,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePageHidden } from '../../shared/bridge/page-hidden.ts'
 import { useApiOutage } from './api-outage.ts'
+import { findingsWithoutObjects } from './component-problems.ts'
 import { createDiagnoser, mayMatter } from './diagnose.ts'
 import { checkedKinds, findProblems } from './problems.ts'
 import { Snapshot, type OtherKinds, type Stored } from './snapshot.ts'
@@ -54,7 +55,6 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
   const live = useSnapshot(checkedKinds, { Lease: 'kube-system' })
   const findings = useFindings()
   const outage = useApiOutage(live)
-  const down = computed(() => outage.value !== undefined)
 
   // Leases are all that changes in an idle cluster. Only an expiry or a recovery is a reason to count again.
   const leases = computed<{ expired: string; items: readonly Stored<'Lease'>[] }>((before) => {
@@ -78,6 +78,7 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
     live.snapshot.now,
     live.snapshot.refusalOf,
     () => others.value,
+    live.snapshot.componentProblems,
   )
 
   const effect = new ReactiveEffect(() => {
@@ -91,8 +92,12 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
           return [object.metadata.uid ?? '-', { reason, warning, effect }]
         }),
     )
-    const warnings = problems.filter(({ diagnosis }) => diagnosis.warning).length
-    count.value = { errors: problems.length - warnings + Number(down.value), warnings }
+    const all = [
+      ...findingsWithoutObjects(snapshot.componentProblems(), problems, outage.value),
+      ...problems.map(({ diagnosis }) => diagnosis),
+    ]
+    const warnings = all.filter(({ warning }) => warning).length
+    count.value = { errors: all.length - warnings, warnings }
   })
   const recount = coalesce(recountMs, () => effect.dirty && effect.run())
   effect.scheduler = () => recount.schedule()

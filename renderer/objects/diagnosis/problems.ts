@@ -50,7 +50,8 @@ export function findProblems(snapshot: Snapshot, diagnose = createDiagnoser(snap
     .sort((a, b) => rank(a) - rank(b) || a.id.localeCompare(b.id))
 }
 
-function problemId({ origin, reason }: Diagnosis): string {
+function problemId({ origin, reason, instance }: Diagnosis): string {
+  if (instance) return `${instance.component}@${instance.name}`
   const owner = origin.metadata.ownerReferences?.find(({ controller, kind }) => controller && kind !== 'Node')
   const reference = referenceTo(origin)
   return owner && origin.kind === 'Pod'

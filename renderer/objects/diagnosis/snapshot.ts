@@ -1,3 +1,4 @@
+import type { ComponentProblem } from '../../../preload/contract/component-health.ts'
 import type * as Api from '../../../main/api/generated/types.ts'
 import type { RouteState } from '../../../preload/contract/routing.ts'
 import { groupOf, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
@@ -84,13 +85,17 @@ export class Snapshot {
   /** Why a proxy fails a rule of an Ingress or HTTPRoute, by its route table. */
   readonly refusalOf: RefusalSource
   readonly otherKinds: () => OtherKinds
+  /** What a lab reads from its machines. A real cluster has none. */
+  readonly componentProblems: () => readonly ComponentProblem[]
 
   constructor(
     source: ListSource,
     now: () => number,
     refusalOf: RefusalSource = () => undefined,
     otherKinds: () => OtherKinds = () => new Map(),
+    componentProblems: () => readonly ComponentProblem[] = () => [],
   ) {
+    this.componentProblems = componentProblems
     this.otherKinds = otherKinds
     this.refusalOf = refusalOf
     this.#source = source

@@ -3,6 +3,7 @@ import { ApiError } from '../../shared/api/client.ts'
 import { usePath } from '../../shared/api/collection.ts'
 import { resourcePath } from '../../shared/api/discovery.ts'
 import { referenceTo } from '../../shared/api/object.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useRouting } from '../../shared/stores/routing.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { Snapshot, snapshotKinds, type KindName } from './snapshot.ts'
@@ -30,6 +31,7 @@ export function useSnapshot(
   namespaces: Partial<Record<KindName, string>> = {},
 ): LiveSnapshot {
   const time = useTime()
+  const components = useComponents()
   const routing = useRouting()
   const now = computed(() => Math.floor(time.now / clockStepMs) * clockStepMs)
   const requested = new Set(preload)
@@ -57,6 +59,7 @@ export function useSnapshot(
       queueMicrotask(() => (readsOthers.value = true))
       return others.kinds.value
     },
+    () => components.problems,
   )
   return {
     snapshot,

@@ -1,26 +1,23 @@
 <script setup lang="ts">
-import { nextTick, shallowRef, useTemplateRef } from 'vue'
+import { computed, shallowRef } from 'vue'
 import type { JournalLine } from '../../../preload/contract/observe.ts'
 import { coalesce } from '../../shared/api/shared.ts'
 import { useEvents } from '../../shared/bridge/stream.ts'
-import { buildCommand } from '../../shared/commands/build-command.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
-import { clockText } from '../../shared/format/time.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import LogLines from '../../dashboards/health/LogLines.vue'
+import { processLogCommand } from './process-facts.ts'
 
-/** The newest lines of a process's journal. */
+/** The newest lines of a process that has no dashboard. */
 const props = defineProps<{ processId: string }>()
 const linesMax = 1_500
 const tail = 400
 const lines = shallowRef<readonly JournalLine[]>([])
 const ended = shallowRef('')
-const box = useTemplateRef('box')
+const cluster = useCluster()
 let kept: JournalLine[] = []
-let atEnd: boolean = true
 
-const show = coalesce(120, () => {
-  lines.value = kept.slice()
-  if (atEnd) void nextTick(() => box.value?.scrollTo(0, box.value.scrollHeight))
-})
+const show = coalesce(120, () => (lines.value = kept.slice()))
 useEvents(
   'observe.journal',
   () => ({ processId: props.processId, tail }),
@@ -37,29 +34,23 @@ useEvents(
     onEnd: (error) => (ended.value = error?.message ?? 'The process has exited.'),
   },
 )
-function onScroll(): void {
-  const element = box.value!
-  atEnd = element.scrollTop + element.clientHeight > element.scrollHeight - 24
-}
-const [unit = '', machine = ''] = props.processId.split('@')
+const command = computed(() => {
+  const [name = '', machine = ''] = props.processId.split('@')
+  return processLogCommand(
+    name,
+    machine,
+    cluster.pods.filter(({ spec }) => spec?.nodeName === machine),
+  )
+})
 </script>
 
 <template>
   <div class="journal">
-    <div
-      ref="box"
-      class="lines fact selectable"
-      tabindex="0"
-      role="log"
-      aria-label="Journal"
-      @scroll.passive="onScroll"
-    >
-      <p v-for="(line, index) in lines" :key="index" :class="line.level">
-        <span class="third">{{ clockText(line.time, 3) }}</span> {{ line.text }}
-      </p>
-      <p v-if="lines.length === 0 || ended" class="third">{{ ended || 'No journal entries yet.' }}</p>
-    </div>
-    <CommandHint :command="buildCommand('journalctl', [], { '-u': unit, '-f': true }, { node: machine })" />
+    <LogLines :lines="lines" :note="ended || (lines.length ? undefined : 'It has logged nothing.')" /><CommandHint
+      v-if="command"
+      :command="command"
+      wrap
+    />
   </div>
 </template>
 
@@ -71,24 +62,5 @@ const [unit = '', machine = ''] = props.processId.split('@')
   gap: var(--space-2);
   min-height: 0;
   padding: var(--space-3) var(--space-4);
-}
-.lines {
-  flex: 1;
-  min-height: 80px;
-  padding: 8px 10px;
-  border: 1px solid var(--hairline);
-  border-radius: var(--radius);
-  background: var(--depth-0);
-  font-size: 11.5px;
-  overflow: auto;
-}
-p {
-  overflow-wrap: anywhere;
-}
-.warning {
-  color: var(--warning);
-}
-.error {
-  color: var(--danger);
 }
 </style>

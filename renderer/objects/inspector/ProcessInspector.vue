@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { ViewName } from '../../../preload/contract/views.ts'
+import { componentDeclarations, viewOfComponent } from '../../../preload/contract/components.ts'
+import LogTab from '../../dashboards/health/LogTab.vue'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useActivity } from '../../shared/stores/activity.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -14,12 +16,13 @@ import { ageText } from '../../shared/format/time.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import JournalView from './JournalView.vue'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
-import { processFacts } from './process-facts.ts'
+import { processDescription } from './process-facts.ts'
 import TabRow from '../../shared/design/TabRow.vue'
 import TopicView from './TopicView.vue'
 
 /** The inspector for a cluster process: its role, message rate, journal and topics. */
 const props = defineProps<{ processId: string }>()
+const components = useComponents()
 const lab = useLab()
 const navigation = useNavigation()
 const activity = useActivity()
@@ -29,15 +32,18 @@ const toasts = useToasts()
 const name = computed(() => props.processId.split('@')[0]!)
 const machine = computed(() => props.processId.slice(props.processId.indexOf('@') + 1))
 const process = computed(() => lab.process(props.processId))
-const facts = computed(() => processFacts(name.value))
+const known = computed(() => components.ofProcess(props.processId))
+const failure = computed(() => (known.value?.instance.state === 'running' ? undefined : known.value?.instance.summary))
+const description = computed(() =>
+  known.value ? componentDeclarations[known.value.component].purpose : processDescription(name.value),
+)
 const tab = ref('Overview')
-const tabs = computed(() => ['Overview', 'Journal', ...(process.value?.topics.length ? ['State'] : [])])
+const tabs = computed(() => ['Overview', 'Log', ...(process.value?.topics.length ? ['State'] : [])])
 const confirming = ref(false)
 
 function openDashboard(): void {
-  const view = facts.value.view as ViewName | undefined
-  if (view === 'nodes') navigation.go('nodes', machine.value, facts.value.tab ?? 'kubelet')
-  else if (view) navigation.go(view)
+  const { component, instance } = known.value!
+  navigation.open({ view: viewOfComponent(component), path: [], on: instance.name })
 }
 
 function kill(): void {
@@ -57,8 +63,9 @@ function kill(): void {
     <p class="label">process on {{ machine }}</p>
     <h1 class="fact">{{ name }}</h1>
     <p class="state">
-      <StateMark :mark="process ? 'running' : 'failed'" :size="12" />
-      <span v-if="process && isPast">Running at this time. Its journal and state are not on the timeline.</span>
+      <StateMark :mark="process && !failure ? 'running' : 'failed'" :size="12" />
+      <span v-if="process && isPast">Running at this time. Its log and state are not on the timeline.</span>
+      <span v-else-if="failure">{{ failure[0]!.toUpperCase() + failure.slice(1) }}.</span>
       <span v-else-if="process"
         >Running for {{ ageText(time.now - process.startedAt) }}, {{ rateText(activity.rate(processId)) }} messages a
         second.</span
@@ -69,7 +76,7 @@ function kill(): void {
   <TabRow v-if="!isPast" v-model="tab" :tabs="tabs" label="About this process" />
   <div v-if="!isPast" class="body">
     <div v-if="tab === 'Overview'" class="overview">
-      <p v-if="facts.description" class="second">{{ facts.description }}</p>
+      <p v-if="description" class="second">{{ description }}</p>
       <div class="graph"><Sparkline :values="activity.history(processId)" colour="var(--accent)" /></div>
       <p class="third small">messages in and out, last 40 seconds</p>
       <p>
@@ -77,7 +84,7 @@ function kill(): void {
         ><ObjectLink :reference="{ group: '', kind: 'Node', namespace: '', name: machine }" />
       </p>
       <div class="actions">
-        <button v-if="facts.view" class="button" @click="openDashboard">Open its dashboard</button>
+        <button v-if="known" class="button" @click="openDashboard">Open its dashboard</button>
         <button
           v-if="process"
           class="button danger"
@@ -89,7 +96,8 @@ function kill(): void {
         </button>
       </div>
     </div>
-    <JournalView v-else-if="tab === 'Journal'" :process-id="processId" />
+    <LogTab v-else-if="tab === 'Log' && known" v-bind="known" class="log" />
+    <JournalView v-else-if="tab === 'Log'" :process-id="processId" />
     <template v-else
       ><TopicView v-for="topic in process?.topics ?? []" :key="topic" :process-id="processId" :topic="topic"
     /></template>
@@ -123,6 +131,9 @@ h1 {
 .overview {
   display: grid;
   gap: var(--space-2);
+  padding: var(--space-3) var(--space-4);
+}
+.log {
   padding: var(--space-3) var(--space-4);
 }
 .graph {

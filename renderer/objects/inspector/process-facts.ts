@@ -1,57 +1,26 @@
-/** A cluster process's description, and the view that has its dashboard. */
-export interface ProcessFacts {
-  readonly description: string
-  readonly view?: string
-  /** The tab on the node's page. */
-  readonly tab?: string
-}
+import type { ApiObject } from '../../shared/api/object.ts'
+import { buildCommand } from '../../shared/commands/build-command.ts'
 
-const runtime: ProcessFacts = {
-  description:
-    'The container runtime: pulls images, creates sandboxes, starts and stops containers for the kubelet over CRI.',
-  view: 'nodes',
-  tab: 'runtime',
-}
+/** The systemd services that have no dashboard, by process name. A kubelet has none until its node is set up. */
+const services = new Map([
+  ['cri-dockerd', { unit: 'cri-docker', description: 'Forwards the kubelet’s CRI calls to dockerd.' }],
+  [
+    'kube-network-policies',
+    { unit: 'kube-network-policies', description: 'Enforces NetworkPolicies for this node’s pods.' },
+  ],
+  ['kubelet', { unit: 'kubelet', description: 'Runs this node’s pods, once kubeadm has configured it.' }],
+])
 
-const known: Readonly<Record<string, ProcessFacts>> = {
-  'kube-apiserver': {
-    description:
-      'The front end of the control plane. Every read and every change goes through it: it authenticates, authorises, admits, validates and stores.',
-    view: 'api-server',
-  },
-  etcd: {
-    description: 'The key-value store that holds all state of the cluster. Only the API server talks to it.',
-    view: 'etcd',
-  },
-  'kube-scheduler': {
-    description:
-      'Watches for pods without a node and chooses one for each: it filters the nodes, scores the feasible ones and binds the pod to the best.',
-    view: 'scheduler',
-  },
-  'kube-controller-manager': {
-    description: 'Runs the controllers, which move the actual state toward the desired state.',
-    view: 'controllers',
-  },
-  'cloud-controller-manager': {
-    description: 'Connects the cluster to its cloud provider: nodes, routes, load balancers.',
-    view: 'cloud',
-  },
-  kubelet: {
-    description: 'Runs the pods that were bound to its node and reports their status.',
-    view: 'nodes',
-    tab: 'kubelet',
-  },
-  'kube-proxy': {
-    description: 'Programs this node’s rules that forward Service traffic to pods.',
-    view: 'nodes',
-    tab: 'proxy',
-  },
-  containerd: runtime,
-  crio: runtime,
-  dockerd: runtime,
-  'cri-dockerd': { description: "Forwards the kubelet's CRI calls to dockerd." },
-}
+export const processDescription = (name: string): string | undefined => services.get(name)?.description
 
-export function processFacts(name: string): ProcessFacts {
-  return known[name] ?? { description: '' }
+/** The command that prints the log of a process without a dashboard, if it is a service or runs in one of the node's pods. */
+export function processLogCommand(name: string, machine: string, pods: readonly ApiObject[]): string | undefined {
+  const unit = services.get(name)?.unit
+  if (unit) return buildCommand('journalctl', [], { '-u': unit, '-f': true }, { node: machine })
+  // A process in a pod is named after its program and host name.
+  const program = name.replace(`-${machine}`, '')
+  const pod =
+    pods.find(({ metadata }) => name.endsWith(`-${metadata.name}`)) ??
+    pods.find(({ metadata }) => metadata.name.startsWith(`${program}-`))
+  return pod && buildCommand('kubectl logs', [pod.metadata.name], { '-n': pod.metadata.namespace })
 }

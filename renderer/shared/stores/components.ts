@@ -1,26 +1,59 @@
 import { defineStore } from 'pinia'
+import { computed } from 'vue'
+import type { ComponentInstance, InstanceGroup } from '../../../preload/contract/component-health.ts'
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
+import { isPast } from '../bridge/past.ts'
+import { useLatest } from '../bridge/stream.ts'
 import { useLab } from './lab.ts'
 
-export interface ComponentInstance {
-  /** Its machine's name, or its pod's where a machine can run several. */
-  readonly name: string
-  readonly machine: string
-  readonly processId: string
-  readonly state: 'running' | 'degraded' | 'down'
-  /** The state in a few words, without its cause. */
-  readonly summary: string
+export type { ComponentInstance }
+
+const componentNames = Object.keys(componentDeclarations) as ComponentName[]
+
+function expand({ machines, process, name, state, summary }: InstanceGroup): ComponentInstance[] {
+  return machines.map((machine) => ({
+    name: name ?? machine,
+    machine,
+    processId: `${process}@${machine}`,
+    state,
+    summary,
+  }))
 }
 
-/** The instances of each component that has a dashboard. */
+/** The instances of each component that has a dashboard, including those that should run and do not. */
 export const useComponents = defineStore('components', () => {
   const lab = useLab()
-  const instancesOf = (name: ComponentName): readonly ComponentInstance[] =>
-    lab
-      .named(componentDeclarations[name].process)
-      .map(({ id, machine }) => ({ name: machine, machine, processId: id, state: 'running', summary: 'running' }))
+  const { value: latest } = useLatest('observe.components', () => (lab.can('simulation') ? null : undefined))
+  const view = computed(() => (isPast.value ? undefined : latest.value))
+  // The timeline keeps only which processes ran.
+  const running = (name: ComponentName): InstanceGroup[] => {
+    const { process } = componentDeclarations[name]
+    return [
+      { process, machines: lab.named(process).map(({ machine }) => machine), state: 'running', summary: 'running' },
+    ]
+  }
+  const instances = new Map(
+    componentNames.map((name) => [
+      name,
+      computed(() => (view.value?.instances[name] ?? running(name)).flatMap(expand)),
+    ]),
+  )
+  const instancesOf = (name: ComponentName): readonly ComponentInstance[] => instances.get(name)!.value
   return {
     instancesOf,
-    stateOf: (name: ComponentName): ComponentInstance['state'] | undefined => instancesOf(name)[0]?.state,
+    /** `down` if every instance is, `degraded` if any is unhealthy, and undefined if there is none. */
+    stateOf(name: ComponentName): ComponentInstance['state'] | undefined {
+      const states = new Set(instancesOf(name).map(({ state }) => state))
+      return states.size > 1 ? 'degraded' : [...states][0]
+    },
+    ofProcess(processId: string): { component: ComponentName; instance: ComponentInstance } | undefined {
+      for (const component of componentNames) {
+        const instance = instancesOf(component).find((each) => each.processId === processId)
+        if (instance) return { component, instance }
+      }
+      return undefined
+    },
+    /** The root causes. Show them only while diagnoses are visible. */
+    problems: computed(() => view.value?.problems ?? []),
   }
 })

@@ -18,6 +18,8 @@ const settleMs = 1_000
 export class ManifestFolder implements ManifestSource {
   /** The inode to attach to the node's file system. */
   readonly directory: DirectoryInode
+  /** When a file last changed. */
+  changedAt = 0
   readonly #entries: ManifestDirectory
   readonly #listeners = new Set<() => void>()
   readonly #kernel: Kernel
@@ -62,7 +64,17 @@ export class ManifestFolder implements ManifestSource {
 
   /** The image of a manifest's first container. Undefined if the manifest is missing or invalid. */
   imageOf(name: string): string | undefined {
-    return this.problemOf(name) ? undefined : this.#entries.pod(name)?.spec?.containers?.[0]?.image
+    return this.podOf(name)?.spec?.containers?.[0]?.image
+  }
+
+  /** Undefined if the manifest is missing or invalid. */
+  podOf(name: string): Pod | undefined {
+    return this.problemOf(name) ? undefined : this.#entries.pod(name)
+  }
+
+  /** Reads a manifest without creating its file. */
+  textOf(name: string): string | undefined {
+    return this.#entries.text(name)
   }
 
   onChange(listener: () => void): () => void {
@@ -71,6 +83,7 @@ export class ManifestFolder implements ManifestSource {
   }
 
   #changed(): void {
+    this.changedAt = this.#kernel.now()
     if (this.#waiting) return
     this.#waiting = true
     this.#kernel.schedule(settleMs, () => {
@@ -124,6 +137,13 @@ class ManifestDirectory extends DirectoryInode {
     }
     super.delete(name)
     this.#changed()
+  }
+
+  text(name: string): string | undefined {
+    const given = this.#given.get(name)
+    if (given) return formatYaml(given)
+    const inode = super.get(name)
+    return inode?.kind === 'file' ? decodeText(inode.bytes()) : undefined
   }
 
   /** Throws if the manifest is invalid. */

@@ -102,7 +102,7 @@ function whyInvalid(files: ConfigFiles, path: string, now: number): string | und
 }
 
 /** Throws with client-go's error messages. */
-export function loadKubeconfig(files: ConfigFiles, path: string): Kubeconfig {
+export function loadKubeconfig(files: Pick<ConfigFiles, 'exists' | 'readText'>, path: string): Kubeconfig {
   if (!files.exists(path)) throw new KubeconfigError(`stat ${path}: no such file or directory`)
   const text = files.readText(path)
   let value: {

@@ -1,6 +1,7 @@
 import type { HeartbeatView } from '../../../../preload/contract/topics/pod-lanes.ts'
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { Lease, Node } from '../../../api/generated/types.ts'
+import { callEnded, callFailed } from '../../../api/client/failing-calls.ts'
 import { leaseKind } from '../../../api/kinds/coordination/lease.ts'
 import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
@@ -245,9 +246,11 @@ export class NodeAgent {
           if (!isAlreadyExists(error)) throw error
           this.#node = await this.#adopt(wanted)
         }
+        callEnded(process, this)
         process.journal.info('Successfully registered node', { node: identity.nodeName })
         break
       } catch (error) {
+        callFailed(process, this, error)
         process.journal.error('Unable to register node with API server', { err: error, node: identity.nodeName })
         this.#setApiProblem((error as Error).message)
         await process.clock.sleep(delayMs)
@@ -367,12 +370,14 @@ export class NodeAgent {
           : await client.create(leaseKind, lease, { traffic: 'heartbeat' })
         beat.renewed = true
         this.#setApiProblem(undefined)
+        callEnded(process, this)
         return
       } catch (error) {
         if (isAlreadyExists(error) || isConflict(error))
           this.#lease = await client.get(leaseKind, identity.nodeName, 'kube-node-lease').catch(() => undefined)
         else if (isNotFound(error) && this.#lease) this.#lease = undefined
         else {
+          callFailed(process, this, error)
           process.journal.error('Failed to update lease', { err: error })
           this.#setApiProblem((error as Error).message)
           return

@@ -13,6 +13,7 @@ export interface ObservedNode {
   readonly joins: boolean
   readonly manifests: {
     readonly directory: { names(): string[] }
+    readonly changedAt: number
     podOf(name: string): Pod | undefined
     textOf(name: string): string | undefined
     problemOf(name: string): string | undefined
@@ -40,6 +41,8 @@ export interface ObservedCluster {
   isStarting(): boolean
   /** When the user last injected or ended a fault, such as a partition; 0 for never. */
   lastFaultAt(): number
+  /** When an object in kube-system last changed, if the timeline still has that. */
+  lastChangeAt(kind: string, name: string): number | undefined
   /** The end of the process's last run that got to work. */
   lastExit(processId: string): { readonly time: number; readonly log: readonly LogLine[] } | undefined
 }

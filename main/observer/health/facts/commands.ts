@@ -4,7 +4,8 @@ import { containersOf, runningProcess, runtimeInstance, type Instance } from './
 
 export const onNode = (node: ObservedNode, ...words: string[]): ShellCommand => ({ node: node.spec.name, words })
 export const kubectl = (...words: string[]): ShellCommand => ({ words: ['kubectl', '-n', systemNamespace, ...words] })
-export const journalctl = (node: ObservedNode, unit: string): ShellCommand => onNode(node, 'journalctl', '-u', unit, '-n', '20')
+export const journalctl = (node: ObservedNode, unit: string): ShellCommand =>
+  onNode(node, 'journalctl', '-u', unit, '-n', '20')
 
 /** The kubelet's last log lines that contain a fixed word. */
 export const kubeletLogAbout = (node: ObservedNode, word: string): ShellCommand => ({

@@ -27,5 +27,11 @@ export function readFile(node: ObservedNode, path: string): string | undefined {
 
 export function listFolder(node: ObservedNode, path: string): string[] {
   const inode = findFile(node, path)
-  return inode?.kind === 'directory' ? inode.names().sort().slice(0, 20).map((name) => `${path}/${name}`) : []
+  return inode?.kind === 'directory'
+    ? inode
+        .names()
+        .sort()
+        .slice(0, 20)
+        .map((name) => `${path}/${name}`)
+    : []
 }

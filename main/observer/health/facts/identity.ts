@@ -18,12 +18,18 @@ type Check = readonly [use: 'client' | 'server', authority: string]
 const clusterCa = '/etc/kubernetes/pki/ca.crt'
 const etcdCa = '/etc/kubernetes/pki/etcd/ca.crt'
 
-const certificateSettings: Partial<Record<ComponentName, readonly (readonly [setting: string, purpose: string, check?: Check])[]>> = {
+const certificateSettings: Partial<
+  Record<ComponentName, readonly (readonly [setting: string, purpose: string, check?: Check])[]>
+> = {
   'api-server': [
     ['--tls-cert-file', 'Serves the API', ['server', clusterCa]],
     ['--etcd-certfile', 'Client of etcd', ['client', etcdCa]],
     ['--kubelet-client-certificate', 'Client of the kubelets', ['client', clusterCa]],
-    ['--proxy-client-cert-file', 'Client of extension API servers', ['client', '/etc/kubernetes/pki/front-proxy-ca.crt']],
+    [
+      '--proxy-client-cert-file',
+      'Client of extension API servers',
+      ['client', '/etc/kubernetes/pki/front-proxy-ca.crt'],
+    ],
     ['--client-ca-file', 'CA that verifies clients'],
     ['--etcd-cafile', 'CA that verifies etcd'],
     ['--kubelet-certificate-authority', 'CA that verifies kubelets'],
@@ -76,8 +82,14 @@ export function certificatesOfInstance(cluster: ObservedCluster, instance: Place
     if (!config) return []
     const { [field]: path, [`${field}-data`]: data }: Record<string, unknown> = { ...config.cluster, ...config.user }
     if (typeof data === 'string') {
-      const command = embeddedCommand(instance, field, mountedFile(cluster, instance, config.path).hostPath ?? config.path)
-      return [{ setting: field, purpose, path: config.path, command, ...examine(instance, textOfData(data) ?? '', check) }]
+      const command = embeddedCommand(
+        instance,
+        field,
+        mountedFile(cluster, instance, config.path).hostPath ?? config.path,
+      )
+      return [
+        { setting: field, purpose, path: config.path, command, ...examine(instance, textOfData(data) ?? '', check) },
+      ]
     }
     if (typeof path !== 'string') return []
     return [inFile(field, purpose, path.startsWith('/') ? path : config.path.replace(/[^/]*$/, '') + path, check)]
@@ -94,7 +106,9 @@ export function certificatesOfInstance(cluster: ObservedCluster, instance: Place
   return [
     ...inKubeconfig('client-certificate', 'Client of the API server', ['client', clusterCa]),
     ...inKubeconfig('certificate-authority', verifiesServer),
-    ...(!config && mountedFile(cluster, instance, podCa).text ? [inFile('certificate-authority', verifiesServer, podCa)] : []),
+    ...(!config && mountedFile(cluster, instance, podCa).text
+      ? [inFile('certificate-authority', verifiesServer, podCa)]
+      : []),
     ...(certificateSettings[component] ?? []).flatMap(([setting, purpose, check]) => {
       const path = setting === 'serving' ? servingPath() : valueOf(settings, setting)
       return path ? inFile(setting, purpose, path, check) : []
@@ -108,7 +122,11 @@ function embeddedCommand({ node }: PlacedInstance, field: string, path: string):
   return { node: node.spec.name, script }
 }
 
-function examine({ node }: PlacedInstance, pem: string | undefined, check?: Check): Pick<CertificateView, 'problem' | 'details'> {
+function examine(
+  { node }: PlacedInstance,
+  pem: string | undefined,
+  check?: Check,
+): Pick<CertificateView, 'problem' | 'details'> {
   if (pem === undefined) return { problem: 'is missing' }
   const chain = certificatesOf(pem)
   if (!chain[0]) return { problem: 'is not valid PEM' }
@@ -123,14 +141,23 @@ function examine({ node }: PlacedInstance, pem: string | undefined, check?: Chec
   const now = node.machine.kernel.now()
   if (now > notAfter) return { details, problem: 'has expired' }
   const authorities = certificatesOf((check && readFile(node, check[1])) ?? '')
-  const error = check && authorities.length > 0 && goTrustError(trustProblems({ chain, authorities, now, use: check[0] }))
+  const error =
+    check && authorities.length > 0 && goTrustError(trustProblems({ chain, authorities, now, use: check[0] }))
   if (!error) return { details }
-  const signer = check[1] === etcdCa ? 'etcd’s CA' : check[1] === clusterCa ? 'the cluster’s CA' : 'the front proxy’s CA'
-  return { details, problem: error.includes('unknown authority') ? `is not signed by ${signer}` : `is rejected (${error})` }
+  const signer =
+    check[1] === etcdCa ? 'etcd’s CA' : check[1] === clusterCa ? 'the cluster’s CA' : 'the front proxy’s CA'
+  return {
+    details,
+    problem: error.includes('unknown authority') ? `is not signed by ${signer}` : `is rejected (${error})`,
+  }
 }
 
 /** The user that the API server takes the instance for. */
-export function apiIdentityOf(cluster: ObservedCluster, instance: Instance, certificates: readonly FoundCertificate[]): ApiIdentity | undefined {
+export function apiIdentityOf(
+  cluster: ObservedCluster,
+  instance: Instance,
+  certificates: readonly FoundCertificate[],
+): ApiIdentity | undefined {
   const server = kubeconfigOf(cluster, instance)?.server
   const client = certificates.find(({ setting }) => setting === 'client-certificate')?.details
   if (client) return { user: client.commonName, groups: client.organizations, credential: 'certificate', server }

@@ -29,7 +29,8 @@ export type PlacedInstance = Instance & { readonly node: ObservedNode }
 
 export const isPlaced = (instance: Instance): instance is PlacedInstance => instance.node !== undefined
 export const processIdOf = ({ process, node }: Instance): string => `${process}@${node?.spec.name ?? ''}`
-export const runningProcess = ({ process, node }: Instance): RunningProcess | undefined => node?.machine.process(process)
+export const runningProcess = ({ process, node }: Instance): RunningProcess | undefined =>
+  node?.machine.process(process)
 
 /** The files that show that kubeadm has installed a component on a bare machine. */
 const installedFiles: Partial<Record<ComponentName, string>> = {
@@ -46,7 +47,9 @@ export function findInstances(cluster: ObservedCluster): Record<ComponentName, I
   const members = nodes.filter((node) => isMember(cluster, node))
   const pods = cluster.objects.list<Pod>(podKind, systemNamespace)
   const labelled = (app: string): Pod[] =>
-    pods.filter(({ metadata, status }) => metadata.labels?.['k8s-app'] === app && !/Failed|Succeeded/.test(status?.phase ?? ''))
+    pods.filter(
+      ({ metadata, status }) => metadata.labels?.['k8s-app'] === app && !/Failed|Succeeded/.test(status?.phase ?? ''),
+    )
   const hosts = members.filter(({ spec }) => cluster.isBare || spec.role === 'control-plane')
   const staticPods = (component: ComponentName): Instance[] =>
     hosts.flatMap((node) => staticPodInstance(cluster, component, node) ?? [])
@@ -80,7 +83,11 @@ export function runtimeInstance(node: ObservedNode): PlacedInstance {
   return { component: 'runtime', name: node.spec.name, node, process, unit }
 }
 
-function staticPodInstance(cluster: ObservedCluster, component: ComponentName, node: ObservedNode): Instance | undefined {
+function staticPodInstance(
+  cluster: ObservedCluster,
+  component: ComponentName,
+  node: ObservedNode,
+): Instance | undefined {
   const { process } = componentDeclarations[component]
   const { manifests, spec, machine } = node
   const usual = `${process}.yaml`
@@ -95,11 +102,23 @@ function staticPodInstance(cluster: ObservedCluster, component: ComponentName, n
     if (!hasRun && machine.kernel.now() - installed.mtime < installMs) return undefined
   }
   const pod = manifests.podOf(manifest)
-  return { component, name: spec.name, node, process, manifest, pod, podName: `${pod?.metadata.name ?? process}-${spec.name}` }
+  return {
+    component,
+    name: spec.name,
+    node,
+    process,
+    manifest,
+    pod,
+    podName: `${pod?.metadata.name ?? process}-${spec.name}`,
+  }
 }
 
 /** In a bare lab, an add-on's ConfigMap shows that it was installed, even after its workload is deleted. */
-function isInstalled({ isBare, objects, network }: ObservedCluster, kind: { group: string; kind: string }, name: string): boolean {
+function isInstalled(
+  { isBare, objects, network }: ObservedCluster,
+  kind: { group: string; kind: string },
+  name: string,
+): boolean {
   if (!isBare || objects.get(kind, systemNamespace, name)) return true
   const configMap = objects.get(configMapKind, systemNamespace, name)
   return configMap !== undefined && network.kernel.now() - timeOf(configMap.metadata.creationTimestamp) > installMs
@@ -110,7 +129,14 @@ function proxyInstances(cluster: ObservedCluster, members: readonly ObservedNode
   const byNode = new Map(pods.map((pod) => [pod.spec?.nodeName ?? targetNodeOf(pod), pod]))
   return members.map((node) => {
     const pod = byNode.get(node.spec.name)
-    return { component: 'kube-proxy', name: node.spec.name, node, process: 'kube-proxy', pod, podName: pod?.metadata.name }
+    return {
+      component: 'kube-proxy',
+      name: node.spec.name,
+      node,
+      process: 'kube-proxy',
+      pod,
+      podName: pod?.metadata.name,
+    }
   })
 }
 
@@ -125,7 +151,9 @@ const dnsPodsMax = 50
 function dnsInstances(cluster: ObservedCluster, pods: readonly Pod[]): Instance[] {
   const current = pods.filter(({ metadata }) => !metadata.deletionTimestamp).slice(0, dnsPodsMax)
   if (current.length === 0)
-    return isInstalled(cluster, deploymentKind, 'coredns') ? [{ component: 'dns', name: 'coredns', process: 'coredns' }] : []
+    return isInstalled(cluster, deploymentKind, 'coredns')
+      ? [{ component: 'dns', name: 'coredns', process: 'coredns' }]
+      : []
   return current.map((pod) => {
     const name = pod.metadata.name!
     const node = cluster.nodes.get(pod.spec?.nodeName ?? '')
@@ -138,9 +166,13 @@ export function containersOf({ node, podName, pod }: Instance): Container[] {
   if (!node || !podName) return []
   const { containers, sandboxes } = runtimeState(node.machine)
   const namespace = pod?.metadata.namespace ?? systemNamespace
-  const uid = [...sandboxes.values()].findLast(({ config }) => config.name === podName && config.namespace === namespace)?.config.uid
+  const uid = [...sandboxes.values()].findLast(
+    ({ config }) => config.name === podName && config.namespace === namespace,
+  )?.config.uid
   const name = pod?.spec?.containers[0]?.name
   return [...containers.values()]
-    .filter(({ sandboxId, config }) => uid && sandboxes.get(sandboxId)?.config.uid === uid && (!name || config.name === name))
+    .filter(
+      ({ sandboxId, config }) => uid && sandboxes.get(sandboxId)?.config.uid === uid && (!name || config.name === name),
+    )
     .reverse()
 }

@@ -13,11 +13,14 @@ const decoded = new WeakMap<ContainerLog, { readonly sizeBytes: number; readonly
 export function containerLines(log: ContainerLog): readonly LogLine[] {
   const known = decoded.get(log)
   if (known?.sizeBytes === log.sizeBytes) return known.lines
-  const lines = log.lines().slice(-logLinesMax).map(({ time, bytes }) => {
-    const text = decoder.decode(bytes)
-    const letter = (klogHeader.exec(text) ?? /^\[([WEF])[A-Z]+\]/.exec(text))?.[1]
-    return { time, level: levels[letter ?? ''] ?? 'info', text: text.replace(klogHeader, '') }
-  })
+  const lines = log
+    .lines()
+    .slice(-logLinesMax)
+    .map(({ time, bytes }) => {
+      const text = decoder.decode(bytes)
+      const letter = (klogHeader.exec(text) ?? /^\[([WEF])[A-Z]+\]/.exec(text))?.[1]
+      return { time, level: levels[letter ?? ''] ?? 'info', text: text.replace(klogHeader, '') }
+    })
   decoded.set(log, { sizeBytes: log.sizeBytes, lines })
   return lines
 }
@@ -32,7 +35,8 @@ export function logOf(cluster: ObservedCluster, instance: Instance): readonly Lo
 
 /** A structured line's message and error, without quotes and other fields. */
 export function errorText({ text }: LogLine): string {
-  const unquote = (quoted = ''): string => quoted.replace(/\\(.)/g, (_, next: string) => ('nt'.includes(next) ? ' ' : next))
+  const unquote = (quoted = ''): string =>
+    quoted.replace(/\\(.)/g, (_, next: string) => ('nt'.includes(next) ? ' ' : next))
   const message = unquote(/^"((?:[^"\\]|\\.)*)"/.exec(text)?.[1])
   const error = unquote(/ err(?:or)?="((?:[^"\\]|\\.)*)"/.exec(text)?.[1])
   if (!error) return message || text

@@ -13,10 +13,25 @@ import { containersOf, kubeletInstance, type Instance, type PlacedInstance } fro
 import { containerLines } from '../facts/logs.ts'
 import { corefilePlugins } from '../facts/settings.ts'
 import { apiServerOutage } from './connection.ts'
-import { causedBy, code, degraded, down, faultOf, partial, readLog, step, stoppedAt, subjectOf, unlessStarting, type Context, type Verdict } from './fault.ts'
+import {
+  causedBy,
+  code,
+  degraded,
+  down,
+  faultOf,
+  partial,
+  readLog,
+  step,
+  stoppedAt,
+  subjectOf,
+  unlessStarting,
+  type Context,
+  type Verdict,
+} from './fault.ts'
 
 /** When an object in kube-system last changed, as far as the timeline knows. */
-const changedAt = ({ cluster, now }: Context, kind: string, name: string): number => cluster.lastChangeAt(kind, name) ?? now
+const changedAt = ({ cluster, now }: Context, kind: string, name: string): number =>
+  cluster.lastChangeAt(kind, name) ?? now
 
 function waitsFor(context: Context, component: ComponentName): ComponentFault | undefined {
   const all = context.instances[component]
@@ -29,17 +44,26 @@ export function workloadFault(context: Context, instance: Instance): Verdict {
   const { component, pod, node } = instance
   const { objects } = context.cluster
   const outage = apiServerOutage(context, instance)
-  if (outage) return outage === 'starting' ? outage : { ...outage, state: 'down', summary: 'not running', extent: undefined }
+  if (outage)
+    return outage === 'starting' ? outage : { ...outage, state: 'down', summary: 'not running', extent: undefined }
   if (pod) {
     const why = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled')?.message
     const cause = `No node is assigned to ${subjectOf(instance)}${why ? `: ${code(why.replace(/ (no new claims|preemption:).*/, ''))}` : '.'}`
-    const fault = down(timeOf(pod.metadata.creationTimestamp), cause, step('Read the pod’s events', kubectl('describe', 'pod', pod.metadata.name!)))
-    return waitsFor(context, why ? 'runtime' : 'scheduler') ?? unlessStarting(context, context.cluster.isBare ? 60_000 : 20_000, fault)
+    const fault = down(
+      timeOf(pod.metadata.creationTimestamp),
+      cause,
+      step('Read the pod’s events', kubectl('describe', 'pod', pod.metadata.name!)),
+    )
+    return (
+      waitsFor(context, why ? 'runtime' : 'scheduler') ??
+      unlessStarting(context, context.cluster.isBare ? 60_000 : 20_000, fault)
+    )
   }
   const [kind, name] = component === 'dns' ? [deploymentKind, 'coredns'] : [daemonSetKind, 'kube-proxy']
   const workload = objects.get<Deployment>(kind, systemNamespace, name)
   const title = `The ${kind.kind} ${code(name)}`
-  const check = (verb: string): ComponentFault['next'] => step(`Check the ${kind.kind}`, kubectl(verb, kind.kind.toLowerCase(), name))
+  const check = (verb: string): ComponentFault['next'] =>
+    step(`Check the ${kind.kind}`, kubectl(verb, kind.kind.toLowerCase(), name))
   const since = Math.max(stoppedAt(context, instance), context.cluster.lastChangeAt(kind.kind, name) ?? 0)
   if (!workload) return down(since, `${title} does not exist in ${systemNamespace}.`, check('get'))
   if (workload.spec?.replicas === 0) return down(since, `${title} is scaled to 0 replicas.`, check('get'))
@@ -48,11 +72,14 @@ export function workloadFault(context: Context, instance: Instance): Verdict {
     const kubelet = kubeletInstance(node)
     const root = faultOf(context.verdictOf(kubelet))
     if (!object) return root ? causedBy(kubelet, root, 'down', 'not running') : 'starting'
-    const unmet = Object.entries(workload.spec?.template.spec?.nodeSelector ?? {}).find(([key, value]) => object.metadata.labels?.[key] !== value)
+    const unmet = Object.entries(workload.spec?.template.spec?.nodeSelector ?? {}).find(
+      ([key, value]) => object.metadata.labels?.[key] !== value,
+    )
     if (unmet) return down(since, `${title} runs only on nodes with the label ${code(unmet.join('='))}.`, check('get'))
     if (context.now - timeOf(object.metadata.creationTimestamp) < 30_000) return 'starting'
   }
-  const why = workload.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message ?? context.warnings().get(name)
+  const why =
+    workload.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message ?? context.warnings().get(name)
   const cause = `${title} has created no pod${why ? `: ${code(why)}` : '.'}`
   return waitsFor(context, 'controllers') ?? unlessStarting(context, 30_000, down(since, cause, check('describe')))
 }
@@ -65,16 +92,24 @@ export function dnsFault(context: Context, instance: PlacedInstance): ComponentF
 function serviceFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
   const service = context.cluster.objects.get<Service>(serviceKind, systemNamespace, 'kube-dns')
   const fault = (what: string): ComponentFault =>
-    degraded(changedAt(context, 'Service', 'kube-dns'), `No query reaches CoreDNS: the Service ${code('kube-dns')} ${what}.`, step('Check the Service', kubectl('describe', 'service', 'kube-dns')))
+    degraded(
+      changedAt(context, 'Service', 'kube-dns'),
+      `No query reaches CoreDNS: the Service ${code('kube-dns')} ${what}.`,
+      step('Check the Service', kubectl('describe', 'service', 'kube-dns')),
+    )
   if (!service) return fault('does not exist')
-  const unmet = Object.entries(service.spec?.selector ?? {}).find(([key, value]) => instance.pod?.metadata.labels?.[key] !== value)
+  const unmet = Object.entries(service.spec?.selector ?? {}).find(
+    ([key, value]) => instance.pod?.metadata.labels?.[key] !== value,
+  )
   if (unmet) return fault(`selects ${code(unmet.join('='))}, which its pods lack`)
   const target = service.spec?.ports?.find(({ port, protocol }) => port === 53 && protocol === 'UDP')?.targetPort
   if (target === undefined) return fault('has no UDP port 53')
   const number = instance.pod?.spec?.containers[0]?.ports?.find(({ name }) => name === target)?.containerPort ?? target
   const stack = runtimeState(instance.node.machine).sandboxes.get(containersOf(instance)[0]?.sandboxId ?? '')?.stack
   const ports = stack?.listening().flatMap(({ protocol, port }) => (protocol === 'udp' ? port : [])) ?? []
-  return ports[0] && !ports.includes(Number(number)) ? fault(`targets port ${code(target)}, but it listens on ${code(ports[0])}`) : undefined
+  return ports[0] && !ports.includes(Number(number))
+    ? fault(`targets port ${code(target)}, but it listens on ${code(ports[0])}`)
+    : undefined
 }
 
 function corefileFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
@@ -89,7 +124,8 @@ function corefileFault(context: Context, instance: PlacedInstance): ComponentFau
   }
   const plugins = corefilePlugins(cluster, instance)
   const zones = plugins.filter(({ name }) => name === 'kubernetes').flatMap(({ value }) => value.split(' '))
-  const serves = (zone: string): boolean => zone.includes('{') || `.${cluster.clusterDomain}.`.endsWith(`.${zone}.`.replace(/\.+$/, '.'))
+  const serves = (zone: string): boolean =>
+    zone.includes('{') || `.${cluster.clusterDomain}.`.endsWith(`.${zone}.`.replace(/\.+$/, '.'))
   if (plugins.length === 0 || zones.some(serves) || plugins.some(({ name }) => name === 'import')) return undefined
   const loadedAt = reload?.time ?? container.startedAt
   if (loadedAt < (cluster.lastChangeAt(configMapKind.kind, 'coredns') ?? 0)) return undefined

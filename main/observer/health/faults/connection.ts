@@ -5,13 +5,30 @@ import { runtimeState } from '../../../node/runtime/state.ts'
 import { bootedAt } from '../facts/cluster.ts'
 import { certificatesOfInstance, kubeconfigOf, type FoundCertificate } from '../facts/identity.ts'
 import { containersOf, type Instance, type PlacedInstance } from '../facts/instances.ts'
-import { causedBy, code, degraded, faultOf, partial, readLog, step, stoppedAt, subjectOf, type Context, type Verdict } from './fault.ts'
+import {
+  causedBy,
+  code,
+  degraded,
+  faultOf,
+  partial,
+  readLog,
+  step,
+  stoppedAt,
+  subjectOf,
+  type Context,
+  type Verdict,
+} from './fault.ts'
 
 const unreachable = 'cannot reach the API server'
 /** Shorter failures are part of a normal start. */
 const persistentMs = 4_000
 
-export function partitionFault({ cluster }: Context, a: Machine, b: Machine, summary: string): ComponentFault | undefined {
+export function partitionFault(
+  { cluster }: Context,
+  a: Machine,
+  b: Machine,
+  summary: string,
+): ComponentFault | undefined {
   if (!cluster.network.isPartitioned(a.name, b.name)) return undefined
   // The terminal is on the first node, and cannot log in to a machine that is cut off from it.
   const first = cluster.nodes.keys().next().value!
@@ -40,13 +57,22 @@ export function apiServerOutage(context: Context, instance: Instance): Verdict {
 
 export function failingCallsOf(instance: PlacedInstance): FailingCall[] {
   const { machine } = instance.node
-  if (instance.component !== 'dns') return failingCalls(machine.stack).filter(({ caller }) => caller.name === instance.process)
+  if (instance.component !== 'dns')
+    return failingCalls(machine.stack).filter(({ caller }) => caller.name === instance.process)
   const stack = runtimeState(machine).sandboxes.get(containersOf(instance)[0]?.sandboxId ?? '')?.stack
   return stack ? failingCalls(stack) : []
 }
 
-export function certificateFault(instance: Instance, { path, problem, command }: FoundCertificate, since: number): ComponentFault {
-  return degraded(since, `The certificate in ${code(path)} of ${subjectOf(instance)} ${problem}.`, step('Read the certificate', command))
+export function certificateFault(
+  instance: Instance,
+  { path, problem, command }: FoundCertificate,
+  since: number,
+): ComponentFault {
+  return degraded(
+    since,
+    `The certificate in ${code(path)} of ${subjectOf(instance)} ${problem}.`,
+    step('Read the certificate', command),
+  )
 }
 
 /** Why a running instance's calls to a working API server keep failing. */
@@ -68,10 +94,15 @@ export function clientFault(context: Context, instance: PlacedInstance): Compone
     ...(instance.component !== 'dns' && { extent: 'stale' }),
   })
   if (status === 401 || message.includes('system:anonymous'))
-    return credentialFault(context, instance, since) ?? fault(`The API server rejects the credentials of ${subject}: ${code(message)}`)
+    return (
+      credentialFault(context, instance, since) ??
+      fault(`The API server rejects the credentials of ${subject}: ${code(message)}`)
+    )
   if (status === 403) {
     const [, user, verb, resource] = /User "(.*?)" cannot (\w+) resource "(.*?)"/.exec(message) ?? []
-    const cause = user ? `${subject} lacks an RBAC permission: ${code(user)} is forbidden to ${verb} ${code(resource!)}.` : `${subject} is refused: ${code(message)}`
+    const cause = user
+      ? `${subject} lacks an RBAC permission: ${code(user)} is forbidden to ${verb} ${code(resource!)}.`
+      : `${subject} is refused: ${code(message)}`
     const isOneController = instance.component === 'controllers' && user?.startsWith('system:serviceaccount:')
     return isOneController ? partial(since, cause, readLog(context, instance)) : fault(cause)
   }
@@ -85,7 +116,13 @@ export function clientFault(context: Context, instance: PlacedInstance): Compone
   return fault(`${subject} cannot connect${config ? ` with ${code(config.path)}` : ''}: ${error}`, unreachable)
 }
 
-export function credentialFault(context: Context, instance: PlacedInstance, since = stoppedAt(context, instance)): ComponentFault | undefined {
-  const bad = certificatesOfInstance(context.cluster, instance).find(({ setting, problem }) => setting === 'client-certificate' && problem)
+export function credentialFault(
+  context: Context,
+  instance: PlacedInstance,
+  since = stoppedAt(context, instance),
+): ComponentFault | undefined {
+  const bad = certificatesOfInstance(context.cluster, instance).find(
+    ({ setting, problem }) => setting === 'client-certificate' && problem,
+  )
   return bad && certificateFault(instance, bad, since)
 }

@@ -25,7 +25,11 @@ function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
     case 'runtime':
       return criFault(context, instance.node) ?? podNetworkFault(context, instance)
     case 'kubelet':
-      return explainBootstrap(context, instance, kubeletFault(context, instance)) ?? asClient() ?? registrationFault(context, instance)
+      return (
+        explainBootstrap(context, instance, kubeletFault(context, instance)) ??
+        asClient() ??
+        registrationFault(context, instance)
+      )
     case 'etcd':
       return containerFault(context, instance, () => undefined) ?? etcdFault(context, instance) ?? probes()
     case 'api-server':
@@ -37,7 +41,9 @@ function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
     case 'cloud':
       return inPod(asClient) ?? providerFault(context, instance) ?? probes()
     case 'kube-proxy':
-      return instance.pod?.spec?.nodeName || runningProcess(instance) ? inPod(asClient) : workloadFault(context, instance)
+      return instance.pod?.spec?.nodeName || runningProcess(instance)
+        ? inPod(asClient)
+        : workloadFault(context, instance)
     case 'dns':
       return inPod(asClient) ?? dnsFault(context, instance) ?? probes()
   }
@@ -50,6 +56,11 @@ function explainBootstrap(context: Context, instance: PlacedInstance, verdict: V
   const certificate = credentialFault(context, instance)
   if (certificate) return { ...fault, cause: certificate.cause, next: certificate.next }
   const path = code(valueOf(flagsOf(instance), '--kubeconfig') ?? '')
-  const problem = kubeconfigOf(context.cluster, instance) ? 'has no usable certificate and key' : 'is missing or invalid'
-  return { ...fault, cause: `The kubeconfig ${path} on ${instance.name} ${problem}, and the kubelet cannot bootstrap a new one.` }
+  const problem = kubeconfigOf(context.cluster, instance)
+    ? 'has no usable certificate and key'
+    : 'is missing or invalid'
+  return {
+    ...fault,
+    cause: `The kubeconfig ${path} on ${instance.name} ${problem}, and the kubelet cannot bootstrap a new one.`,
+  }
 }

@@ -15,6 +15,8 @@ export interface Context {
   readonly instances: Readonly<Record<ComponentName, readonly Instance[]>>
   /** When an API server or etcd last started, or the network last changed. Clients take a while to catch up. */
   readonly disturbedAt: number
+  /** The last Warning Event of each object in kube-system, by name. */
+  readonly warnings: () => ReadonlyMap<string, string>
   verdictOf(instance: Instance): Verdict
   logCommand(instance: Instance): ShellCommand | undefined
 }
@@ -37,9 +39,21 @@ type Next = ComponentFault['next']
 
 export const step = (purpose: string, command: ShellCommand): Next => ({ purpose, command })
 
-export const down = (since: number, cause: string, next: Next, summary = 'not running'): ComponentFault => ({ state: 'down', summary, since, cause, next })
+export const down = (since: number, cause: string, next: Next, summary = 'not running'): ComponentFault => ({
+  state: 'down',
+  summary,
+  since,
+  cause,
+  next,
+})
 
-export const degraded = (since: number, cause: string, next: Next, summary = 'not working'): ComponentFault => ({ state: 'degraded', summary, since, cause, next })
+export const degraded = (since: number, cause: string, next: Next, summary = 'not working'): ComponentFault => ({
+  state: 'degraded',
+  summary,
+  since,
+  cause,
+  next,
+})
 
 export const partial = (since: number, cause: string, next: Next): ComponentFault => ({
   ...degraded(since, cause, next, 'partly working'),
@@ -47,13 +61,21 @@ export const partial = (since: number, cause: string, next: Next): ComponentFaul
 })
 
 /** Passes a root cause on to an instance that needs the broken one. */
-export function causedBy({ component, name }: Instance, root: ComponentFault, state: 'down' | 'degraded', summary: string): ComponentFault {
+export function causedBy(
+  { component, name }: Instance,
+  root: ComponentFault,
+  state: 'down' | 'degraded',
+  summary: string,
+): ComponentFault {
   const { since, cause, next, dependency = { component, name } } = root
   return { state, summary, since, cause, next, dependency }
 }
 
 export function readLog(context: Context, instance: Instance): Next {
-  return step('Read its log', context.logCommand(instance) ?? { node: instance.node?.spec.name, words: ['crictl', 'ps', '-a'] })
+  return step(
+    'Read its log',
+    context.logCommand(instance) ?? { node: instance.node?.spec.name, words: ['crictl', 'ps', '-a'] },
+  )
 }
 
 /** When the instance last worked, or its machine booted. */

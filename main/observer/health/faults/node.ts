@@ -7,12 +7,28 @@ import { bootedAt, timeOf, type ObservedNode } from '../facts/cluster.ts'
 import { journalctl, onNode } from '../facts/commands.ts'
 import { runningProcess, runtimeInstance, type PlacedInstance } from '../facts/instances.ts'
 import { errorText } from '../facts/logs.ts'
-import { causedBy, code, degraded, down, faultOf, step, stoppedAt, subjectOf, unlessStarting, type Context, type Verdict } from './fault.ts'
+import {
+  causedBy,
+  code,
+  degraded,
+  down,
+  faultOf,
+  step,
+  stoppedAt,
+  subjectOf,
+  unlessStarting,
+  type Context,
+  type Verdict,
+} from './fault.ts'
 
 export function powerFault(node: ObservedNode): ComponentFault | undefined {
   if (node.machine.poweredOn) return undefined
   const since = Math.max(...node.systemd.names().map((name) => node.systemd.status(name).since))
-  return down(since, `Node ${code(node.spec.name)} is powered off.`, step('Try to reach the node', onNode(node, 'uptime')))
+  return down(
+    since,
+    `Node ${code(node.spec.name)} is powered off.`,
+    step('Try to reach the node', onNode(node, 'uptime')),
+  )
 }
 
 /** Whether systemd has the service running. */
@@ -26,17 +42,22 @@ export function unitFault(context: Context, instance: PlacedInstance): Verdict {
   const status = step('Check the service', onNode(node, 'systemctl', 'status', unit))
   if (state === 'inactive') {
     if (component === 'kubelet' && node.joins) return 'starting'
-    const cause = enabled ? 'was stopped, so systemd does not restart it' : 'is stopped and disabled, so it does not start at boot'
+    const cause = enabled
+      ? 'was stopped, so systemd does not restart it'
+      : 'is stopped and disabled, so it does not start at boot'
     return down(since, `The service ${subject} ${cause}.`, status)
   }
   if (!ended) return 'starting'
-  if (ended.includes('killed')) return down(since, `${subject} was killed. systemd restarts it in a few seconds.`, status)
-  const errors = journal.lines().slice(-20).filter(({ level }) => level === 'error')
-  // The kubelet exits on the missing bootstrap file, after it has logged what is wrong with its certificate.
-  const isBootstrap = errors.at(-1)?.text.includes('bootstrap kubeconfig')
-  const error = (isBootstrap && errors.findLast(({ text }) => text.includes('existing bootstrap'))) || errors.at(-1)
+  if (ended.includes('killed'))
+    return down(since, `${subject} was killed. systemd restarts it in a few seconds.`, status)
+  const error = journal.lines().findLast(({ level }) => level === 'error')
   const cause = `${subject} exits: ${code(error ? errorText(error) : ended)}`
-  return down(stoppedAt(context, instance), cause, step('Read its log', journalctl(node, unit)), restarts > 0 ? 'crash-looping' : 'not running')
+  return down(
+    stoppedAt(context, instance),
+    cause,
+    step('Read its log', journalctl(node, unit)),
+    restarts > 0 ? 'crash-looping' : 'not running',
+  )
 }
 
 /** Whether the runtime serves the CRI. */
@@ -61,7 +82,10 @@ export function podNetworkFault(context: Context, instance: PlacedInstance): Ver
   const object = context.cluster.objects.get<Node>(nodeKind, undefined, node.spec.name)
   const ready = object?.status?.conditions?.find(({ type }) => type === 'Ready')
   if (ready?.status !== 'False' || !ready.message?.includes('NetworkPluginNotReady')) return undefined
-  const error = node.systemd.status(unit).journal.lines().findLast(({ text }) => text.includes('cni config load failed'))
+  const error = node.systemd
+    .status(unit)
+    .journal.lines()
+    .findLast(({ text }) => text.includes('cni config load failed'))
   const since = Math.max(timeOf(ready.lastTransitionTime), bootedAt(node))
   const cause = `${subjectOf(instance)} has no working CNI plugin${error ? `: ${code(errorText(error))}` : '.'}`
   const next = step('Check the CNI configuration', onNode(node, 'ls', '-l', '/etc/cni/net.d'))
@@ -83,6 +107,7 @@ export function registrationFault(context: Context, instance: PlacedInstance): V
   if (context.cluster.objects.get(nodeKind, undefined, name)) return undefined
   const cause = `${subjectOf(instance)} has no Node object. It registers one only when it starts.`
   const next = step('Look for its Node', { words: ['kubectl', 'get', 'node', name] })
-  const isStarting = unlessStarting(context, 60_000, degraded(runningProcess(instance)!.startedAt, cause, next)) === 'starting'
+  const isStarting =
+    unlessStarting(context, 60_000, degraded(runningProcess(instance)!.startedAt, cause, next)) === 'starting'
   return isStarting ? 'starting' : degraded(context.now, cause, next)
 }

@@ -6,7 +6,20 @@ import { findFile } from '../facts/files.ts'
 import { containersOf, kubeletInstance, runningProcess, type PlacedInstance } from '../facts/instances.ts'
 import { containerLines, errorText } from '../facts/logs.ts'
 import { settingsOf, valueOf } from '../facts/settings.ts'
-import { causedBy, code, degraded, down, faultOf, readLog, step, stoppedAt, subjectOf, unlessStarting, type Context, type Verdict } from './fault.ts'
+import {
+  causedBy,
+  code,
+  degraded,
+  down,
+  faultOf,
+  readLog,
+  step,
+  stoppedAt,
+  subjectOf,
+  unlessStarting,
+  type Context,
+  type Verdict,
+} from './fault.ts'
 import { kubeletFault } from './node.ts'
 
 /** A container that exits sooner has failed to start. */
@@ -25,7 +38,8 @@ export function containerFault(context: Context, instance: PlacedInstance, depen
   const [newest, previous] = containersOf(instance)
   if (component === 'dns' && newest?.state === 'running' && context.now - newest.startedAt >= startMs) return undefined
   const exited = [newest, previous].find((each) => each?.state === 'exited' && each.finishedAt > bootedAt(node))
-  const failedToStart = exited && exited.exitCode !== 0 && (!exited.startedAt || exited.finishedAt - exited.startedAt < startMs)
+  const failedToStart =
+    exited && exited.exitCode !== 0 && (!exited.startedAt || exited.finishedAt - exited.startedAt < startMs)
   if (!failedToStart && (process || (component === 'dns' && newest?.state === 'running'))) return undefined
 
   const since = Math.max(stoppedAt(context, instance), manifest ? 0 : timeOf(pod?.metadata.creationTimestamp))
@@ -38,7 +52,9 @@ export function containerFault(context: Context, instance: PlacedInstance, depen
   if (failedToStart) return exitFault(context, instance, exited, since)
   if (exited && exited === newest && isCurrent(instance, exited)) {
     const cause = faultOf(dependencyFault()) ?? probeFault(context, instance)
-    return cause ? { ...cause, state: 'down', extent: undefined } : exitFault(context, instance, exited, exited.finishedAt)
+    return cause
+      ? { ...cause, state: 'down', extent: undefined }
+      : exitFault(context, instance, exited, exited.finishedAt)
   }
   return stuckFault(context, instance, since, newest)
 }
@@ -54,8 +70,16 @@ function manifestFault(instance: PlacedInstance, manifest: string, since: number
   const path = code(`${manifestsFolder}/${manifest}`)
   const [, error] = node.manifests.problemOf(manifest)!.split(' is invalid: ')
   return error
-    ? down(since, `The manifest ${path} on ${node.spec.name} is invalid: ${code(error)}`, step('Read the kubelet’s log', kubeletLogAbout(node, 'manifest')))
-    : down(since, `The manifest ${path} is missing on ${node.spec.name}, so the kubelet does not run it.`, step('List the static pods', onNode(node, 'ls', manifestsFolder)))
+    ? down(
+        since,
+        `The manifest ${path} on ${node.spec.name} is invalid: ${code(error)}`,
+        step('Read the kubelet’s log', kubeletLogAbout(node, 'manifest')),
+      )
+    : down(
+        since,
+        `The manifest ${path} is missing on ${node.spec.name}, so the kubelet does not run it.`,
+        step('List the static pods', onNode(node, 'ls', manifestsFolder)),
+      )
 }
 
 function askKubelet({ node, manifest, process, podName }: PlacedInstance): ComponentFault['next'] {
@@ -84,15 +108,22 @@ function exitFault(context: Context, instance: PlacedInstance, container: Contai
   const inspect = step(
     'Inspect the container',
     instance.manifest
-      ? { node: instance.node.spec.name, script: `crictl inspect $(crictl ps -a -l -q --name ${instance.process}) | head -30` }
+      ? {
+          node: instance.node.spec.name,
+          script: `crictl inspect $(crictl ps -a -l -q --name ${instance.process}) | head -30`,
+        }
       : kubectl('describe', 'pod', instance.podName!),
   )
   if (reason === 'OOMKilled') return fault(`${subject} ran out of memory and was killed (${code(reason)}).`, inspect)
   const lines = containerLines(log).filter(({ time }) => finishedAt - time < startMs)
-  if (lines.length === 0 && message) return fault(`${subject} cannot start: ${code(message.replace(/^.*(?=exec: )/, ''))}`, inspect)
+  if (lines.length === 0 && message)
+    return fault(`${subject} cannot start: ${code(message.replace(/^.*(?=exec: )/, ''))}`, inspect)
   const line = lines.findLast(({ level }) => level === 'error') ?? (isShort ? lines.at(-1) : undefined)
   if (!line || stopping)
-    return fault(`${subject} was ${stopping ? 'stopped' : 'killed'} (exit code ${exitCode}). The kubelet restarts it after a back-off.`, inspect)
+    return fault(
+      `${subject} was ${stopping ? 'stopped' : 'killed'} (exit code ${exitCode}). The kubelet restarts it after a back-off.`,
+      inspect,
+    )
   const error = errorText(line)
   const path = /(?:open|stat) (\/\S+): no such file/.exec(error)?.[1]
   const hint = path && findFile(instance.node, path) ? ' The node has that file; check the pod’s volumes.' : ''
@@ -100,7 +131,12 @@ function exitFault(context: Context, instance: PlacedInstance, container: Contai
 }
 
 /** For a pod that has no container yet, or whose container runs something else. */
-function stuckFault(context: Context, instance: PlacedInstance, since: number, container: Container | undefined): Verdict {
+function stuckFault(
+  context: Context,
+  instance: PlacedInstance,
+  since: number,
+  container: Container | undefined,
+): Verdict {
   const { node, manifest } = instance
   const subject = subjectOf(instance)
   const kubelet = kubeletInstance(node)
@@ -111,7 +147,10 @@ function stuckFault(context: Context, instance: PlacedInstance, since: number, c
       return down(
         since,
         `The kubelet on ${node.spec.name} does not read ${code(manifestsFolder)}: its ${code('staticPodPath')} is ${folder ? code(folder) : 'not set'}.`,
-        step('Check the kubelet’s configuration', onNode(node, 'grep', 'staticPodPath', valueOf(settings, '--config') ?? '/var/lib/kubelet/config.yaml')),
+        step(
+          'Check the kubelet’s configuration',
+          onNode(node, 'grep', 'staticPodPath', valueOf(settings, '--config') ?? '/var/lib/kubelet/config.yaml'),
+        ),
       )
   } else {
     const cutOff = faultOf(context.verdictOf(kubelet))
@@ -136,12 +175,18 @@ export function probeFault(context: Context, instance: PlacedInstance): Componen
   const probe = instance.node.machine
     .process('kubelet')
     ?.view('probes')
-    ?.find(({ pod, result, run, lastOutput }) => pod === podKey(instance) && /fail/i.test(result + lastOutput) && lastOutput && run >= 3)
+    ?.find(
+      ({ pod, result, run, lastOutput }) =>
+        pod === podKey(instance) && result.toLowerCase() !== 'success' && lastOutput && run >= 3,
+    )
   const startedAt = containersOf(instance)[0]?.startedAt ?? context.now
   if (!probe || (probe.lastAt ?? 0) - Math.max(startedAt, context.disturbedAt) < 20_000) return undefined
   const cause = `${subjectOf(instance)} fails its ${probe.type} probe: ${code(probe.lastOutput)}`
   const next = instance.manifest
-    ? step('Compare its ports and probes', onNode(instance.node, 'grep', '-iE', 'port|probe|listen', `${manifestsFolder}/${instance.manifest}`))
+    ? step(
+        'Compare its ports and probes',
+        onNode(instance.node, 'grep', '-iE', 'port|probe|listen', `${manifestsFolder}/${instance.manifest}`),
+      )
     : askKubelet(instance)
   return degraded(startedAt, cause, next, 'not ready')
 }

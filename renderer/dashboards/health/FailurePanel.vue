@@ -1,0 +1,227 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
+import CauseText from '../../objects/diagnosis/CauseText.vue'
+import HiddenNotice from '../../objects/diagnosis/HiddenNotice.vue'
+import { call } from '../../shared/bridge/bridge.ts'
+import { useLatest } from '../../shared/bridge/stream.ts'
+import { commandText } from '../../shared/commands/shell-command.ts'
+import CommandHint from '../../shared/components/CommandHint.vue'
+import DashboardLink from '../../shared/components/DashboardLink.vue'
+import StateMark from '../../shared/design/StateMark.vue'
+import { ageText, clockText } from '../../shared/format/time.ts'
+import { useComponents, type ComponentInstance } from '../../shared/stores/components.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import { impactOf } from './impact.ts'
+
+/** Why an instance does not work, and what follows from that. `brief` leaves a tab more room. */
+const props = defineProps<{ component: ComponentName; instance: ComponentInstance; brief?: boolean }>()
+const components = useComponents()
+const lab = useLab()
+const navigation = useNavigation()
+const time = useTime()
+const toasts = useToasts()
+const visibility = useDiagnosisVisibility()
+
+const { value: report } = useLatest('observe.instance', () => ({
+  component: props.component,
+  name: props.instance.name,
+  tail: 12,
+}))
+const fault = computed(() => report.value?.fault)
+const headline = computed(() => {
+  const { summary, processId } = props.instance
+  const name = props.component === 'runtime' ? processId.split('@')[0] : componentDeclarations[props.component].process
+  return `${name} ${summary.startsWith('cannot') ? '' : 'is '}${summary}`
+})
+const lines = computed(() => {
+  const all = report.value?.log ?? []
+  // systemd's own lines follow the error on which a service exits.
+  const end = props.instance.summary === 'crash-looping' ? all.findLastIndex(({ level }) => level === 'error') + 1 : 0
+  return all.slice(0, end || undefined).slice(-2)
+})
+const isNodeOff = computed(() => lab.machines.find(({ name }) => name === props.instance.machine)?.poweredOn === false)
+const impact = computed(() =>
+  impactOf(props.component, props.instance, {
+    extent: fault.value?.extent,
+    hasWorkingReplica: components.instancesOf(props.component).some(({ state }) => state === 'running'),
+    isNodeOff: isNodeOff.value,
+  }),
+)
+
+function powerOn(): void {
+  const { machine } = props.instance
+  call('faults.powerOn', { machine }).catch((error: unknown) => toasts.failure(`${machine} was not powered on`, error))
+}
+</script>
+
+<template>
+  <section v-if="fault" class="failure" aria-label="Failure" data-part="failure">
+    <div class="what">
+      <header>
+        <h2 aria-live="polite"><StateMark mark="failed" :size="12" />{{ headline }}</h2>
+        <span class="second"
+          >since {{ clockText(fault.since) }} ({{ ageText(Math.max(0, time.now - fault.since)) }})</span
+        >
+        <template v-if="visibility.visible">
+          <button v-if="isNodeOff" class="link" @click="powerOn">Power on {{ instance.machine }}</button>
+          <DashboardLink v-else-if="fault.dependency" :to="fault.dependency" />
+        </template>
+      </header>
+      <template v-if="visibility.visible">
+        <p class="cause selectable"><CauseText :text="fault.cause" /></p>
+        <CommandHint
+          v-if="!brief"
+          :command="commandText(fault.next.command)"
+          wrap
+          role="group"
+          :aria-label="fault.next.purpose"
+          class="command"
+        />
+      </template>
+      <HiddenNotice v-else />
+    </div>
+    <div v-if="visibility.visible && !brief && lines.length" class="log">
+      <h3>Last log lines <button class="link" @click="navigation.adjust({ tab: 'log' })">Show all</button></h3>
+      <p v-for="(line, index) in lines" :key="index" class="fact second selectable" :title="line.text">
+        <span class="third">{{ clockText(line.time) }}</span> {{ line.text }}
+      </p>
+    </div>
+    <dl v-if="!brief">
+      <div>
+        <dt class="stops">What stops</dt>
+        <dd>{{ impact[0] }}</dd>
+      </div>
+      <div>
+        <dt>What keeps working</dt>
+        <dd>{{ impact[1] }}</dd>
+      </div>
+    </dl>
+  </section>
+</template>
+
+<style scoped>
+.failure {
+  display: flex;
+  flex: none;
+  gap: 4px var(--space-3);
+  padding: 6px var(--space-3);
+  border: 1px solid color-mix(in srgb, var(--danger) 55%, transparent);
+  border-radius: var(--radius-large);
+  background: color-mix(in srgb, var(--danger) 5%, var(--depth-2));
+  font-size: var(--size-1);
+  line-height: 14px;
+}
+.what {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  justify-content: space-between;
+  gap: 3px;
+  min-width: 0;
+}
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 var(--space-2);
+}
+header button {
+  margin-left: auto;
+}
+h2 {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  color: var(--danger);
+  font-size: var(--size-3);
+  line-height: 18px;
+}
+.cause {
+  font-size: var(--size-3);
+  line-height: 17px;
+}
+.what .command {
+  padding-left: 6px;
+  border-radius: var(--radius);
+  background: var(--depth-0);
+  color: var(--text);
+}
+.link {
+  color: var(--accent-text);
+  font-weight: 400;
+}
+.link:hover {
+  text-decoration: underline;
+}
+.log,
+dl {
+  display: flex;
+  flex: 0 0 26%;
+  flex-direction: column;
+  gap: 4px;
+  min-width: 0;
+  padding-left: var(--space-3);
+  border-left: 1px solid var(--hairline-strong);
+}
+dl {
+  flex-basis: 19%;
+}
+h3,
+dt {
+  font-size: var(--size-1);
+  font-weight: 600;
+}
+h3 {
+  display: flex;
+  justify-content: space-between;
+  gap: var(--space-2);
+}
+.log p {
+  display: -webkit-box;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+  overflow: hidden;
+  font-size: var(--size-1);
+  line-height: 13px;
+  overflow-wrap: anywhere;
+}
+.log p:last-child {
+  -webkit-line-clamp: 3;
+}
+dd {
+  color: var(--text-second);
+}
+.stops {
+  color: var(--danger);
+}
+@container main (max-width: 900px) {
+  .failure {
+    flex-wrap: wrap;
+  }
+  dl {
+    flex-basis: 30%;
+  }
+  .log {
+    flex: 0 0 100%;
+    flex-direction: row;
+    order: 1;
+    gap: var(--space-2);
+    padding: 0;
+    border: 0;
+  }
+  h3 {
+    flex: none;
+  }
+  .log p:not(:last-child) {
+    display: none;
+  }
+  .log p:last-child {
+    -webkit-line-clamp: 1;
+  }
+}
+</style>

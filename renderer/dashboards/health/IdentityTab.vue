@@ -1,0 +1,138 @@
+<script setup lang="ts">
+import { SquareTerminal } from '@lucide/vue'
+import { computed } from 'vue'
+import type { ComponentName } from '../../../preload/contract/components.ts'
+import CauseText from '../../objects/diagnosis/CauseText.vue'
+import { useLatest } from '../../shared/bridge/stream.ts'
+import { commandText } from '../../shared/commands/shell-command.ts'
+import CommandHint from '../../shared/components/CommandHint.vue'
+import Panel from '../../shared/design/Panel.vue'
+import { ageText } from '../../shared/format/time.ts'
+import type { ComponentInstance } from '../../shared/stores/components.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+import { useTime } from '../../shared/stores/time.ts'
+
+/** The user that an instance authenticates as, and the certificates in its files. */
+const props = defineProps<{ component: ComponentName; instance: ComponentInstance }>()
+const terminals = useTerminals()
+const time = useTime()
+const visibility = useDiagnosisVisibility()
+const { value: setup } = useLatest('observe.instanceSetup', () => ({
+  component: props.component,
+  name: props.instance.name,
+}))
+
+const withoutUser: Partial<Record<ComponentName, string>> = {
+  'api-server':
+    'The API server has one certificate for its clients to check, and one for each kind of server that it calls.',
+  etcd: 'etcd is not a Kubernetes user. It has a CA of its own, and a client with a certificate from that CA can read every key.',
+  runtime:
+    'The runtime has no Kubernetes identity and no certificates. The kubelet calls it over a Unix socket that only root can open.',
+}
+const day = (timeMs: number): string => new Date(timeMs).toISOString().slice(0, 10)
+const distance = (timeMs: number): string =>
+  timeMs > time.now ? `in ${ageText(timeMs - time.now)}` : `${ageText(time.now - timeMs)} ago`
+const sentence = computed(() => {
+  if (!setup.value?.identity)
+    return withoutUser[props.component] ?? 'No credentials can be read from its configuration.'
+  const { user, groups, credential, server, token } = setup.value.identity
+  return [
+    `It calls ${server ? `\`${server}\`` : 'the API server'} as \`${user}\``,
+    groups.length > 0 ? `, a member of \`${groups.join('` and `')}\`` : '',
+    credential === 'token' ? ', with a service account token.' : ', with a client certificate.',
+    token
+      ? ` The token is issued by \`${token.issuer}\` and expires on ${day(token.expiresAt)}; the kubelet renews it.`
+      : '',
+    props.component === 'controllers' ? ' Each controller then uses a service account of its own.' : '',
+  ].join('')
+})
+const permissions = computed(() => {
+  const identity = setup.value?.identity
+  if (!identity) return undefined
+  const groups = identity.credential === 'token' ? [] : identity.groups.map((group) => `--as-group=${group}`)
+  return commandText({ words: ['kubectl', 'auth', 'can-i', '--list', `--as=${identity.user}`, ...groups] })
+})
+</script>
+
+<template>
+  <div v-if="setup" class="identity">
+    <div class="user">
+      <p class="selectable"><CauseText :text="sentence" /></p>
+      <CommandHint v-if="permissions" :command="permissions" />
+    </div>
+    <Panel v-if="setup.certificates.length" title="Certificates" note="From its files, which it reads when it starts">
+      <table class="selectable">
+        <thead>
+          <tr>
+            <th>Purpose and file</th>
+            <th>Subject</th>
+            <th class="issuer">Issuer</th>
+            <th class="expiry">Expiry</th>
+            <th class="action"><span class="visually-hidden">Command</span></th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="({ purpose, path, details, problem, command }, index) in setup.certificates" :key="index">
+            <th scope="row">
+              {{ purpose }}
+              <p class="fact third">{{ path }}</p>
+              <p v-if="problem && visibility.visible" class="problem">This certificate {{ problem }}.</p>
+            </th>
+            <template v-if="details">
+              <td class="fact">
+                {{ [`CN=${details.commonName}`, ...details.organizations.map((name) => `O=${name}`)].join(', ') }}
+                <p v-if="details.alternativeNames.length" class="third">
+                  Valid for {{ details.alternativeNames.join(', ') }}
+                </p>
+              </td>
+              <td class="fact">{{ details.issuer }}</td>
+              <td class="fact">
+                {{ day(details.notAfter) }}
+                <p class="third">{{ distance(details.notAfter) }}</p>
+              </td>
+            </template>
+            <td v-else colspan="3" class="third">It cannot be read.</td>
+            <td class="action">
+              <button
+                class="icon-button"
+                :aria-label="`Type a command that reads ${path}`"
+                :title="`Type into the terminal: ${commandText(command)}`"
+                @click="terminals.type(commandText(command))"
+              >
+                <SquareTerminal :size="14" />
+              </button>
+            </td>
+          </tr>
+        </tbody>
+      </table>
+    </Panel>
+  </div>
+</template>
+
+<style scoped src="./fact-table.css"></style>
+<style scoped>
+.identity {
+  display: grid;
+  flex: none;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
+}
+.user {
+  padding: var(--space-1) var(--space-1) 0;
+}
+table p.third {
+  font-size: var(--size-1);
+}
+.issuer {
+  width: 18%;
+}
+.expiry {
+  width: 104px;
+}
+.action {
+  width: 36px;
+  padding-inline: 0;
+  vertical-align: top;
+}
+</style>

@@ -1,0 +1,50 @@
+import type { ComponentProblem } from '../../../preload/contract/component-health.ts'
+import { componentDeclarations } from '../../../preload/contract/components.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { commandText } from '../../shared/commands/shell-command.ts'
+import { clockText } from '../../shared/format/time.ts'
+import { evidence, type Diagnosis, type Finding } from './diagnosis.ts'
+
+function findingOf({ component, name, fault }: ComponentProblem): Finding {
+  return {
+    reason: fault.state === 'down' ? 'Component down' : 'Component degraded',
+    cause: fault.cause,
+    warning: fault.extent === 'partial',
+    evidence: evidence(
+      `${componentDeclarations[component].process} (${name})`,
+      `${fault.summary} since ${clockText(fault.since)}`,
+    ),
+    next: { purpose: fault.next.purpose, command: commandText(fault.next.command) },
+    instance: { component, name },
+  }
+}
+
+/** Gives an object that a broken component makes unhealthy the cause that the component's dashboard shows. */
+export function withComponentCause(diagnosis: Diagnosis, problems: readonly ComponentProblem[]): Diagnosis {
+  const { kind, metadata }: ApiObject = diagnosis.origin
+  const isSymptom = kind === 'Node' ? diagnosis.reason === 'NotReady' : metadata.namespace === 'kube-system'
+  const problem =
+    isSymptom && !diagnosis.instance && problems.find(({ objects }) => objects.includes(`${kind}/${metadata.name}`))
+  if (!problem) return diagnosis
+  const finding = findingOf(problem)
+  return { ...diagnosis, ...finding, reason: diagnosis.reason, evidence: [...finding.evidence, ...diagnosis.evidence] }
+}
+
+/** The entries of Problems that concern no object: an API outage with its cause, and faults that no object shows. */
+export function findingsWithoutObjects(
+  problems: readonly ComponentProblem[],
+  listed: readonly { readonly diagnosis: Diagnosis }[],
+  outage: Finding | undefined,
+): Finding[] {
+  const causes = new Set(listed.map(({ diagnosis }) => diagnosis.cause))
+  const findings = problems.filter(({ fault }) => !causes.has(fault.cause)).map(findingOf)
+  if (!outage) return findings
+  const root = findings.find(({ instance }) => instance?.component === 'etcd' || instance?.component === 'api-server')
+  const explained = root && {
+    ...root,
+    reason: outage.reason,
+    cause: `${outage.cause} ${root.cause}`,
+    evidence: [...root.evidence, ...outage.evidence],
+  }
+  return [explained ?? outage, ...findings.filter((each) => each !== root)]
+}
