@@ -53,21 +53,6 @@ test('a reconcile links to its writes and their admission changes', async () => 
   await expectAccessible(page)
 })
 
-test('a node shows its resources, a pod’s CRI calls and a Service’s endpoints', async () => {
-  await go('nodes/worker-1')
-  await named('row', /^Limits 1500m/).waitFor()
-  await named('tab', 'Pod lifecycle').click()
-  expect(await named('list', 'CRI calls').innerText()).toMatch(
-    /RunPodSandbox.*PullImage.*CreateContainer.*StartContainer/s,
-  )
-  await expectAccessible(page)
-  expect(await page.getByText('PullImage').count()).toBe(1)
-  await named('tab', 'kube-proxy').click()
-  await named('row', /default\/web/).click()
-  expect((await named('group', /^Path/).innerText()).match(/DNAT to \S+:80\s+web-/g)).toHaveLength(2)
-  await expectAccessible(page)
-})
-
 test('reachability follows policies and labels, and agrees with real connections', async () => {
   const connect = async () => (await kubectl('exec', 'client', '--', 'wget', '-qO-', '-T', '2', 'web')).code
   await kubectl('wait', '--for=condition=Ready', 'pod/client')
@@ -87,7 +72,6 @@ test.each([
   ['scheduler', 'Pending pods', /unschedulable 1/],
   ['controllers', 'Reconciles per second', /all \d/],
   ['cloud', 'Resources', /instances [1-9]/],
-  ['nodes/worker-1', 'Container memory', /usage [\d.]+ MiB/],
   ['network', 'Policy decisions per second', /dropped \d/],
   ['storage', 'Claims', /pending 1/],
 ])('%s opens with a diagram and live charts', async (view, chart, hasText) => {

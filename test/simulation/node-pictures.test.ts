@@ -75,6 +75,17 @@ describe('the kubelet’s lanes', () => {
   })
 })
 
+test('a new static pod counts as the user’s action', async () => {
+  await ok('kubectl run fixed --image nginx --dry-run=client -o yaml > /etc/kubernetes/manifests/fixed.yaml; sleep 5')
+  expect(userActionsOf(lab.cluster.kernel).machines.kubelet).toBe('controlplane')
+})
+
+test('a connection from a node’s shell counts as the user’s action', async () => {
+  await ok('curl -sk https://10.96.0.1/version', 'worker-1')
+  expect(rules().connections[0]).toMatchObject({ user: true, dialed: '10.96.0.1:443', client: { pod: undefined } })
+  expect(userActionsOf(lab.cluster.kernel).machines['kube-proxy']).toBe('worker-1')
+})
+
 test('the runtime lists a pod’s calls, ports, mounts and limits', () => {
   const { calls, sandboxes, containers } = worker().process('containerd')!.view('cri')!
   const own = calls.filter(({ pod, action }) => pod === 'default/web' && action > 0)

@@ -33,8 +33,10 @@ export class RuleActivity {
     const dialed = hostPort(flow.destination)
     flow.onRouted = (laterObstacle) => {
       if (!rules && laterObstacle !== 'no-host') return
-      // On a node, daemons give their name when they dial, and a shell's commands do not.
-      const user = source.parent ? !isSystemNamespace(source.name) : !flow.dialer || flow.dialer === 'host'
+      // Daemons give their name when they dial, and commands such as curl do not.
+      const isDaemon = Boolean(flow.dialer) && flow.dialer !== 'host'
+      const isChatter = isDaemon && (!source.parent || rules?.name === 'default/kubernetes:https')
+      const user = !isChatter && !isSystemNamespace(source.name)
       const started = this.connections.add(source, `${protocol} ${dialed}`, user, {
         client: clientOf(source, sourceAddress),
         protocol,

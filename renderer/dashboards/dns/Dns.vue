@@ -43,7 +43,6 @@ function show(key: string): void {
 <template>
   <ComponentDashboard :instance="instance" :tabs="tabs" :suggestions="suggestions">
     <DnsPicture v-if="view" :lookup="lookup" :server="answeringServer ?? chosenServer" />
-    <template #absent><DnsPicture v-if="view" :lookup="lookup" :server="chosenServer" /></template>
     <template #lookups><DnsTables :lookups="lookups" @choose="show" /></template>
     <template #records><DnsTables :server="chosenServer" /></template>
   </ComponentDashboard>

@@ -12,7 +12,16 @@ import PodChip from '../picture/PodChip.vue'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
-import { attemptText, decisiveAttempt, dnsStory, namesake, replyText, type Lookup, type Server } from './dns-story.ts'
+import {
+  attemptText,
+  decisiveAttempt,
+  dnsStory,
+  namesake,
+  replyText,
+  standingRecords,
+  type Lookup,
+  type Server,
+} from './dns-story.ts'
 import QueryRow from './QueryRow.vue'
 import ServiceRecords from './ServiceRecords.vue'
 
@@ -21,7 +30,7 @@ const navigation = useNavigation()
 const visibility = useDiagnosisVisibility()
 const subject = (): string => `${props.lookup?.key} ${props.lookup?.startedAt}`
 const choice = useChoice(subject)
-const attempts = computed(() => props.lookup?.attempts ?? [])
+const attempts = computed(() => props.lookup?.attempts ?? standingRecords(props.server))
 const decisive = computed(() => props.lookup && decisiveAttempt(props.lookup))
 const chosen = computed(() => attempts.value.find(({ name }) => name === choice.value))
 const story = computed<Story>(() => {
@@ -40,16 +49,7 @@ const attemptOf = (name: string): DnsAttempt | undefined =>
   attempts.value.find((each, index) => each.name === name && playback.reached(index + 1))
 
 const domain = computed(() => props.server?.domain ?? 'cluster.local')
-/** Before the first lookup, the names that any pod's search list makes. */
-const candidates = computed(
-  () =>
-    props.lookup?.candidates ?? [
-      `NAME.default.svc.${domain.value}`,
-      `NAME.svc.${domain.value}`,
-      `NAME.${domain.value}`,
-      'NAME',
-    ],
-)
+const candidates = computed(() => props.lookup?.candidates ?? attempts.value.map(({ name }) => name))
 const shown = (height: number): readonly string[] =>
   firstWith(candidates.value, fitting(height - 72, 24), focus.value?.name)
 const plugins = computed(() => [
@@ -64,7 +64,7 @@ const roles = computed<Readonly<Record<string, string>>>(() => ({
   forward: 'other names',
 }))
 const nameserver = computed(() => {
-  if (focus.value) return { address: focus.value.nameserver, service: focus.value.via }
+  if (props.lookup && focus.value) return { address: focus.value.nameserver, service: focus.value.via }
   const record = props.server?.services.find(
     ({ namespace, name }) => namespace === 'kube-system' && name === 'kube-dns',
   )
@@ -73,25 +73,41 @@ const nameserver = computed(() => {
 const serverPod = computed(() => (props.lookup ? focus.value?.server : props.server?.pod))
 const missed = computed(() => (props.lookup && visibility.visible ? namesake(props.lookup, props.server) : undefined))
 const wires = computed<Wire[]>(() => {
+  if (!props.lookup) return attempts.value.map(({ service, name }) => ({ from: service!, to: `reply ${name}` }))
   const { service, name } = decisive.value ?? {}
   return service
     ? [{ from: service, to: `reply ${name}`, tone: 'accent', travelling: current.value === decisive.value }]
     : []
 })
+
+function choose(name: string): void {
+  if (props.lookup) choice.value = choice.value === name ? undefined : name
+  else navigation.selectObject(coreReference('Service', attemptOf(name)!.service!))
+}
 </script>
 
 <template>
-  <StoryCard v-slot="{ height }" label="How a pod looks up a name" :story="story" :playback="playback" :wires="wires">
+  <StoryCard
+    v-slot="{ height }"
+    label="How a pod looks up a name"
+    :story="story"
+    :playback="playback"
+    :wires="wires"
+    :live="server?.running || decisive?.obstacle !== undefined"
+  >
     <div class="dns" :style="{ height: `${height - 17}px` }">
-      <div class="path" :style="{ '--plugins': plugins.length || 1, '--rows': shown(height).length }">
+      <div class="path" :style="{ '--plugins': plugins.length || 1, '--rows': shown(height).length || 1 }">
         <div class="client" data-part="search-list">
           <span v-if="lookup" class="who"
             ><ClientChip :client="lookup.client" lit /><span class="clip"
               >asks for <b class="fact">{{ lookup.name }}</b></span
             ></span
           >
-          <span v-else class="who second">When a pod in “default” asks for NAME</span>
-          <span class="heading clip"
+          <span v-else class="who second">A short name works within its namespace.</span>
+          <span v-if="!lookup" class="heading clip"
+            >Names that it answers <small>service.namespace.svc.{{ domain }}</small></span
+          >
+          <span v-else class="heading clip"
             >Search list
             <small>{{
               candidates.length > 1 ? 'from /etc/resolv.conf, tried in turn' : 'not used for this name'
@@ -134,13 +150,14 @@ const wires = computed<Wire[]>(() => {
           :key="index"
           :style="{ gridRow: index + 3 }"
           :position="candidates.indexOf(name) + 1"
-          :typed="lookup?.name ?? 'NAME'"
+          :typed="lookup?.name ?? name.split('.')[0]!"
+          :standing="!lookup"
           :name="name"
           :attempt="attemptOf(name)"
           :plugins="plugins"
           :current="name === current?.name"
           :note="lookup && playback.step === undefined && !attemptOf(name) ? 'not tried' : ''"
-          @click="choice = choice === name ? undefined : name"
+          @click="choose(name)"
         />
       </div>
       <ServiceRecords
@@ -247,6 +264,9 @@ b {
   }
   .dns {
     grid-template-columns: minmax(0, 1fr) 17%;
+  }
+  .path {
+    grid-template-columns: minmax(0, 2.8fr) 68px repeat(var(--plugins), minmax(0, 1fr));
   }
 }
 @container picture (max-height: 210px) {

@@ -14,6 +14,8 @@ const props = defineProps<{
   plugins: readonly string[]
   current: boolean
   note?: string
+  /** A record that is ready to be served, and not a query that was made. */
+  standing?: boolean
 }>()
 const visibility = useDiagnosisVisibility()
 /** Column 0 is the name server's address. */
@@ -38,7 +40,7 @@ const stem = computed(() => (props.name.startsWith(props.typed) ? props.typed : 
 </script>
 
 <template>
-  <button class="query" :class="[tone, { current }]" :title="name" :disabled="!attempt">
+  <button class="query" :class="[standing ? 'standing' : tone, { current }]" :title="name" :disabled="!attempt">
     <span class="name">
       <span class="third small">{{ position }}</span>
       <span class="tile fact"
@@ -55,6 +57,7 @@ const stem = computed(() => (props.name.startsWith(props.typed) ? props.typed : 
     >
       <span v-if="column === end" class="reply small fact clip" :data-anchor="`reply ${name}`">{{ reply }}</span>
       <i v-else-if="column < end && (column === 0 || attempt!.plugins.includes(plugins[column - 1]!))" />
+      <span v-if="column === end && reply === 'NXDOMAIN'" class="gloss small third">no such name</span>
     </span>
   </button>
 </template>
@@ -81,7 +84,13 @@ const stem = computed(() => (props.name.startsWith(props.typed) ? props.typed : 
   align-items: center;
   min-width: 0;
 }
+.gloss {
+  position: absolute;
+  top: 100%;
+  white-space: nowrap;
+}
 .stop {
+  position: relative;
   justify-content: center;
 }
 .name > .third {
@@ -92,6 +101,7 @@ const stem = computed(() => (props.name.startsWith(props.typed) ? props.typed : 
   white-space: nowrap;
 }
 .query .name .tile {
+  flex-wrap: wrap;
   display: flex;
   border-color: var(--track);
 }
@@ -103,10 +113,6 @@ const stem = computed(() => (props.name.startsWith(props.typed) ? props.typed : 
   border: 1px dashed var(--hairline-strong);
   background: none;
   color: var(--text-third);
-}
-b {
-  flex-shrink: 20;
-  min-width: 2ch;
 }
 .suffix {
   color: var(--text-second);
@@ -172,6 +178,14 @@ i {
   }
   .note {
     display: none;
+  }
+}
+@container picture (max-height: 250px) {
+  .gloss {
+    display: none;
+  }
+  .query .name .tile {
+    flex-wrap: nowrap;
   }
 }
 </style>

@@ -40,13 +40,14 @@ const hidden = computed(
 <template>
   <div class="records" role="group" aria-label="Services" data-part="services">
     <button class="heading" @click="navigation.adjust({ tab: 'records' })">
-      Services <small>{{ hidden > 0 ? `+${hidden} more` : 'by namespace' }}</small>
+      Services <small>{{ hidden > 0 ? `+${hidden} more` : '' }}</small>
     </button>
     <DependencyFault component="api-server" />
     <div class="groups">
       <div v-for="[namespace, services] in groups" :key="namespace" class="namespace small">
         <span class="second clip"
-          ><b>{{ namespace }}</b> <span v-if="namespace === home" class="wide">· the pod’s own</span></span
+          ><span class="wide">namespace </span><b>{{ namespace }}</b>
+          <span v-if="namespace === home" class="wide">(the pod’s)</span></span
         >
         <button
           v-for="service in services"

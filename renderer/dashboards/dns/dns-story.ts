@@ -65,6 +65,18 @@ export function attemptText(attempt: DnsAttempt, showsCauses: boolean): string {
   return `${prefix}The ${plugin} plugin has no ${status === 'NOERROR' ? `${type} record for this name` : 'such name'}.`
 }
 
+/** Before the first lookup, a few of the server's records, in the form of answered queries. */
+export function standingRecords(server: Server | undefined): DnsAttempt[] {
+  return (server?.services ?? []).slice(0, 4).map(({ namespace, name, data }) => ({
+    name: `${name}.${namespace}.svc.${server!.domain}`,
+    type: 'A',
+    nameserver: '',
+    answers: [data === 'None' ? 'pod IPs' : data],
+    plugins: ['kubernetes'],
+    service: `${namespace}/${name}`,
+  }))
+}
+
 function idleStory(server: Server | undefined): Story {
   if (!server?.running)
     return { mark: 'failed', headline: 'No CoreDNS is running,', reason: 'so pods cannot look up names.', steps: [] }

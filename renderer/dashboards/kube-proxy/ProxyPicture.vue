@@ -113,6 +113,7 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
     :playback="playback"
     :wires="wires"
     :elsewhere="elsewhere"
+    :live="connection && connection.time > (proxy.since ?? Infinity)"
   >
     <div class="proxy">
       <span class="api" data-anchor="api"><ComponentTile component="api-server" name="API server" /></span>
@@ -150,13 +151,8 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
 
       <div class="client end" data-part="client">
         <template v-if="connection">
-          <ClientChip :client="connection.client" lit />
-          <PacketHeader
-            label="Packet before"
-            :from="connection.client.address"
-            :to="connection.dialed"
-            data-anchor="client"
-          />
+          <span class="owner" data-anchor="client"><ClientChip :client="connection.client" lit /></span>
+          <PacketHeader label="Packet before" :from="connection.client.address" :to="connection.dialed" />
         </template>
         <span v-else-if="rule" class="tile missing small" data-anchor="client"
           >Any client here that dials <span class="fact">{{ addressOf(rule) }}</span></span
@@ -288,6 +284,12 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
   align-items: start;
   gap: 3px;
   min-width: 0;
+}
+.client .owner {
+  min-width: 128px;
+}
+.client .owner > * {
+  flex: 1;
 }
 .client {
   grid-area: 3 / 1;

@@ -61,9 +61,7 @@ function connectionStory(connection: Connection, rule: ServiceRule | undefined, 
   const { client, dialed, service, endpoint, obstacle, choices, source, time, user } = connection
   const who = user ? clientName(client) : clientName(client).replace(/^Pod/, 'System pod')
   const target = service ? `Service ${nameIn(service)}` : dialed
-  const owner = endpoint?.owner?.pod
-    ? `pod ${nameIn(endpoint.owner.pod)}`
-    : (endpoint?.owner?.machine ?? 'that address')
+  const owner = endpoint?.owner?.pod ? `pod ${nameIn(endpoint.owner.pod)}` : endpoint?.text
   const picked =
     choices === 1 ? 'its only endpoint' : `one of ${choices} endpoints${rule ? ` ${choiceText(rule)}` : ''}`
   const failure = obstacle && (showsCauses ? obstacleTexts[obstacle][1] : hiddenReason)

@@ -14,7 +14,7 @@ import KubeletPanel from './KubeletPanel.vue'
 import KubeletPicture from './KubeletPicture.vue'
 import Nodes from './Nodes.vue'
 import PodLifecycle from './PodLifecycle.vue'
-import { cpuText } from './resources.ts'
+import { cpuText } from '../../shared/format/resources.ts'
 import { tabs } from './view.ts'
 
 const cluster = useCluster()

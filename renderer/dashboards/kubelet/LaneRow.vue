@@ -105,7 +105,7 @@ const stages = computed(() =>
   line-height: 18px;
   white-space: nowrap;
 }
-.stage:hover .station {
+.stage:hover > .station {
   outline: 2px solid var(--accent-quiet);
 }
 .is-waiting .station {
@@ -160,6 +160,24 @@ const stages = computed(() =>
   font-weight: 600;
 }
 @container picture (max-width: 960px) {
+  /* The label is wider than its column, so its icon marks the stage. */
+  .stage:is(.is-failed, .is-active) {
+    justify-content: start;
+  }
+  .stage:is(.is-failed, .is-active)::before {
+    flex: 0 0 calc(50% - 14px);
+  }
+  /* A late failure's label extends to the left, clear of the status. */
+  .stage:nth-last-of-type(-n + 2):is(.is-failed, .is-active) {
+    flex-direction: row-reverse;
+    justify-content: flex-start;
+  }
+  .stage:nth-last-of-type(-n + 2):is(.is-failed, .is-active)::before {
+    border-top: 2px dotted var(--hairline-strong);
+  }
+  .stage:nth-last-of-type(-n + 2) .station {
+    flex-direction: row-reverse;
+  }
   :is(.is-done, .is-skipped) .text {
     display: none;
   }

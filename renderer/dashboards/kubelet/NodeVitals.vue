@@ -8,7 +8,7 @@ import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import ComponentTile from '../node/ComponentTile.vue'
-import { memoryText } from './resources.ts'
+import { memoryText } from '../../shared/format/resources.ts'
 
 /** The node's memory with its eviction line, and the kubelet's heartbeat. */
 const props = defineProps<{ machine: string; heartbeat: HeartbeatView | undefined; down: boolean }>()

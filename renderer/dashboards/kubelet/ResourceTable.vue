@@ -2,7 +2,8 @@
 import { computed } from 'vue'
 import { bytesOf, cpuMillis, type ResourceList } from '../../../main/api/machinery/quantity.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
-import { allocatedBy, cpuText, memoryText } from './resources.ts'
+import { cpuText, memoryText } from '../../shared/format/resources.ts'
+import { allocatedBy } from './resources.ts'
 
 type Amounts = Readonly<Record<'cpu' | 'memory', number | undefined>>
 

@@ -76,6 +76,8 @@ function words(lane: PodLane, machine: string, showsCauses: boolean): [headline:
   if (outcome === 'starting') return [`Starting ${pod},`, `because ${origin}. ${why}`]
   if (stop) return [`Pod ${name} is Ready, but has a problem${at}.`, why + restarts]
   if (lane.adopted) return [`Took over ${pod},`, `which was already running when this kubelet started.${restarts}`]
+  if (lane.userAt !== undefined && lane.userAt > lane.seenAt + (readyAfterMs ?? 0))
+    return [`Updated ${pod},`, `because its spec changed. It is Ready.${restarts}`]
   return [`Started ${pod},`, `because ${origin}. It was Ready after ${durationText(readyAfterMs ?? 0)}.${restarts}`]
 }
 

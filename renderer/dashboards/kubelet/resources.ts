@@ -3,15 +3,6 @@ import { podLimits, podRequests } from '../../../main/api/machinery/pod-resource
 import { addResourceLists, type ResourceList } from '../../../main/api/machinery/quantity.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
 
-export function cpuText(millis: number): string {
-  return millis % 1_000 === 0 ? String(millis / 1_000) : `${Math.round(millis)}m`
-}
-
-export function memoryText(bytes: number): string {
-  if (bytes === 0) return '0'
-  return bytes >= 2 ** 30 ? `${(bytes / 2 ** 30).toFixed(1)}Gi` : `${Math.round(bytes / 2 ** 20)}Mi`
-}
-
 /** The totals of `kubectl describe node`. */
 export function allocatedBy(pods: readonly ApiObject[]): { requests: ResourceList; limits: ResourceList } {
   const active = (pods as readonly unknown[] as readonly Pod[]).filter(

@@ -1,18 +1,27 @@
 <script setup lang="ts">
+import { computed, inject, provide, ref } from 'vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { lastKnownKey } from '../picture/last-known.ts'
 import PictureCard from '../picture/PictureCard.vue'
 import type { Playback } from '../picture/use-playback.ts'
 import type { Wire } from '../picture/wire.ts'
 import type { Story } from './story.ts'
 
 /** A picture that a story captions. `elsewhere` links to the node of the user's last action. */
-defineProps<{
+const props = defineProps<{
   label: string
   story: Story
   playback: Playback
   wires?: readonly Wire[]
   elsewhere?: string | undefined
+  /** The story is current although the component is down, because another part recorded it. */
+  live?: boolean
 }>()
+const isDown = inject(lastKnownKey, ref(false))
+provide(
+  lastKnownKey,
+  computed(() => isDown.value && !props.live),
+)
 const navigation = useNavigation()
 </script>
 

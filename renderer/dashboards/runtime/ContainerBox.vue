@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { CriContainer } from '../../../preload/contract/topics/node.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { cpuText, memoryText } from '../kubelet/resources.ts'
+import { cpuText, memoryText } from '../../shared/format/resources.ts'
 import MeterBar from '../picture/MeterBar.vue'
 import { containerMark, shortImage } from './runtime-story.ts'
 
@@ -12,7 +12,7 @@ const mark = computed(() => (props.started ? containerMark(props.container) : 'p
 const memory = computed(() => {
   const { memoryBytes, memoryLimitBytes } = props.container
   const used = memoryBytes > 0 && memoryBytes < 2 ** 20 ? '<1Mi' : memoryText(memoryBytes)
-  return memoryLimitBytes ? `${used} of ${memoryText(memoryLimitBytes)} limit` : `${used} memory, no limit`
+  return memoryLimitBytes ? `memory ${used} of ${memoryText(memoryLimitBytes)}` : `memory ${used}, no limit`
 })
 </script>
 
@@ -67,14 +67,15 @@ const memory = computed(() => {
   display: grid;
   grid-template: auto 1fr auto / minmax(0, 1fr);
   gap: 2px;
-  margin: 8px 4px;
+  max-width: 340px;
+  margin: var(--plug) 4px;
 }
 /* Plugs into the network above. */
 .container::before {
   position: absolute;
   bottom: 100%;
   left: 18px;
-  height: 9px;
+  height: calc(var(--plug) + 1px);
   border-left: 2px solid var(--text-third);
   content: '';
 }
@@ -91,10 +92,20 @@ const memory = computed(() => {
 }
 .processes {
   display: grid;
+  grid-template-columns: minmax(0, 1fr);
   align-content: center;
-  padding: 1px 5px;
-  border-radius: 3px;
+  gap: 2px;
+}
+.processes .line {
+  justify-self: start;
+  max-width: 100%;
+  padding: 1px 6px;
+  border-radius: 4px;
   background: var(--depth-0);
+}
+.processes .line + .line {
+  max-width: calc(100% - 12px);
+  margin-left: 12px;
 }
 .meter {
   flex: 1;

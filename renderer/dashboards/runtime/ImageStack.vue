@@ -20,7 +20,7 @@ const layersMax = 7
     </svg>
     <span class="text">
       <b class="clip">{{ shortImage(image.repoTags[0] ?? image.id.slice(0, 19)) }}</b>
-      <span class="second clip"
+      <span class="second"
         >{{ counted(image.layers.length, 'layer')
         }}<template v-if="image.layers.some(({ users }) => users > 1)"
           >, {{ image.layers.filter(({ users }) => users > 1).length }} shared</template

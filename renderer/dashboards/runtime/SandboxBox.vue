@@ -74,9 +74,12 @@ const inspect = (): void => navigation.selectObject(coreReference('Pod', props.p
         :class="{ later: !hasHappened('CreateContainer', container) }"
         :container="container"
         :started="hasHappened('StartContainer', container)"
-        :lines="Math.min(6, fitting(height - 128 - 22 * shownVolumes.length, 15))"
+        :lines="Math.min(6, fitting(height - (height > 225 ? 134 : 122) - 22 * shownVolumes.length, 18))"
         @click="inspect"
       />
+      <span v-if="shown.length === 1 && width > 600" class="aside small third"
+        >A container has its own processes, files and limits.</span
+      >
       <span v-if="shown.length === 0" class="tile missing empty">No container yet</span>
       <template v-for="volume in shownVolumes" :key="volume">
         <span class="row small second" :title="`Volume ${volume}`"
@@ -102,6 +105,8 @@ const inspect = (): void => navigation.selectObject(coreReference('Pod', props.p
 
 <style scoped>
 .sandbox {
+  --plug: 8px;
+  position: relative;
   display: grid;
   grid-template-columns: fit-content(110px) repeat(var(--columns), minmax(0, 1fr));
   grid-template-rows: auto auto 1fr;
@@ -169,10 +174,10 @@ const inspect = (): void => navigation.selectObject(coreReference('Pod', props.p
   content: '';
 }
 .mount::before {
-  top: -10px;
+  top: calc(-2px - var(--plug));
   left: 22px;
   width: 2px;
-  height: 18px;
+  height: calc(10px + var(--plug));
 }
 .mount::after {
   top: 5px;
@@ -185,6 +190,18 @@ const inspect = (): void => navigation.selectObject(coreReference('Pod', props.p
   display: grid;
   place-items: center;
   margin: 8px 4px;
+}
+.aside {
+  position: absolute;
+  inset: 0 0 0 360px;
+  display: grid;
+  grid-area: 3 / 2 / 4 / 3;
+  align-items: center;
+}
+@container picture (min-height: 274px) {
+  .sandbox {
+    --plug: 14px;
+  }
 }
 .absent {
   grid-area: 3 / 1 / 4 / -1;

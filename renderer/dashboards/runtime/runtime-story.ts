@@ -14,7 +14,7 @@ export interface RuntimePod {
   readonly calls: readonly CallRecord[]
 }
 
-export const isSystemPod = (key: string): boolean => isSystemNamespace(key.split('/')[0]!)
+export const isSystemPod = (key: string): boolean => isSystemNamespace(key)
 export const shortImage = (image: string): string => image.split('@')[0]!.split('/').at(-1)!
 const isTeardown = ({ method }: CallRecord): boolean => /^(Stop|Remove)/.test(method)
 
@@ -75,6 +75,8 @@ export function callText(
     PullImage: `The runtime downloads the layers of ${about} that the node lacks.`,
     CreateContainer: `The runtime prepares ${container}: its image’s files, its mounts and its limits.`,
     StartContainer: `The first process of ${container} starts, in the sandbox’s network.`,
+    Exec: `The runtime starts one more process in ${container}, with the same files and network.`,
+    Attach: `The runtime connects the client to the streams of the first process of ${container}.`,
     StopContainer: `The runtime signals ${container} to stop, and kills it after the grace period.`,
     RemoveContainer: `The runtime deletes ${container} and the files that it wrote.`,
     StopPodSandbox: 'The sandbox stops, and gives up its network.',
@@ -108,6 +110,16 @@ function words(pod: RuntimePod, showsCauses: boolean): [HealthMark, string, stri
   const network = sandbox.hostNetwork ? 'the node’s network' : `IP ${sandbox.ips[0]}`
   if (!last)
     return ['running', `Runs ${name}:`, `a sandbox with ${network}, around ${counted(containers.length, 'container')}.`]
+  if (last.method === 'Exec')
+    return [
+      'running',
+      `Ran a command in container ${last.container} of ${name},`,
+      'because of an exec request. It was one more process there, with the same files and network.',
+    ]
+  if (last.method === 'StopContainer')
+    return ['completed', `Stopped container ${last.container} of ${name}.`, 'The sandbox keeps its IP.']
+  if (last.method.startsWith('Update'))
+    return ['running', `Resized ${name},`, 'because the kubelet asked. Its processes kept running.']
   const started = containers.find((each) => each.name === last.container && last.method === 'StartContainer')
   if (started && (started.attempt > 0 || last.action > calls[0]!.action))
     return [

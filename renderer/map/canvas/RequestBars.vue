@@ -2,7 +2,8 @@
 import { computed } from 'vue'
 import type { NodeStatus } from '../../../main/api/generated/types.ts'
 import { bytesOf, cpuMillis } from '../../../main/api/machinery/quantity.ts'
-import { allocatedBy, cpuText, memoryText } from '../../dashboards/kubelet/resources.ts'
+import { cpuText, memoryText } from '../../shared/format/resources.ts'
+import { allocatedBy } from '../../dashboards/kubelet/resources.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
 
 /** The share of a node's allocatable CPU and memory that its pods request, as in `kubectl describe node`. */

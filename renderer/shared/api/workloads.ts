@@ -1,13 +1,12 @@
+import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import type { ApiObject } from './object.ts'
 
-const systemNamespaces = new Set(['kube-system', 'kube-public', 'kube-node-lease', 'local-path-storage'])
-
-export const isSystemNamespace = (namespace: string): boolean => systemNamespaces.has(namespace)
+export { isSystemNamespace }
 
 /** Whether an object is in a system namespace, or is the `kubernetes` Service. */
 export function isSystem({ kind, metadata }: ApiObject): boolean {
   if (kind === 'Service' && metadata.namespace === 'default') return metadata.name === 'kubernetes'
-  return systemNamespaces.has(metadata.namespace ?? '')
+  return isSystemNamespace(metadata.namespace ?? '')
 }
 
 /** Groups pods by node ('' for unscheduled), user pods first. Unchanged arrays are reused to avoid re-rendering. */

@@ -24,7 +24,12 @@ export const views: readonly View[] = viewDeclarations.map((declaration) => {
 export function availableViews(): readonly View[] {
   const lab = useLab()
   const { branch } = useBranches()
-  return views.filter(({ name, needs }) => (name === 'compare' ? branch : !needs || lab.can(needs)))
+  return (
+    views
+      .filter(({ name, needs }) => (name === 'compare' ? branch : !needs || lab.can(needs)))
+      // A real cluster shows its Node objects, and nothing of their kubelets.
+      .map((view) => (lab.remote && view.name === 'nodes' ? { ...view, title: 'Nodes' } : view))
+  )
 }
 
 /** The component whose dashboard a view is. */

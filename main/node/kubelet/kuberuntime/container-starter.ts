@@ -55,7 +55,9 @@ export async function startContainer(
   let imageId: string
   try {
     const recordEvent: RecordEvent = (type, reason, message) => {
-      if (reason === 'Pulling') progress.pullStarted(container.image ?? '')
+      // A restart's pull is left out, so that a crash loop stays at the stage where it fails.
+      if (reason === 'Pulling' && newestContainer(runtime, container.name)?.config.image !== container.image)
+        progress.pullStarted(container.image ?? '')
       events.container(pod, container, type, reason, message)
     }
     imageId = await cancellation.race(

@@ -32,9 +32,8 @@ export class PodProgress {
   }
 
   /** Call when the pod is added, changed or stopped. */
-  touched(): void {
+  touched(action = currentAction(this.#process.kernel)): void {
     const { kernel, machine } = this.#process
-    const action = currentAction(kernel)
     if (action <= (this.facts.action ?? 0)) return
     this.set({ userAt: kernel.now(), action })
     userActionsOf(kernel).record('kubelet', machine.name, action)

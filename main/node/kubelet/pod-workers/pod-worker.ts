@@ -18,6 +18,7 @@ import { resetContainers, syncPod } from '../kuberuntime/pod-starter.ts'
 import type { PodDependencies } from './pod-dependencies.ts'
 import { podLane } from './pod-lane.ts'
 import { PodProgress } from './pod-progress.ts'
+import { isStaticPod } from './static-pods.ts'
 import { PodVolumes } from '../volumes/pod-volumes.ts'
 import { isRestartableInit } from '../container/restart-policy.ts'
 import { VolumesTimedOut } from '../volumes/volume-errors.ts'
@@ -38,6 +39,8 @@ const networkRetryMs = 1_000
 const jitter = 0.5
 const plegPeriodMs = 1_000
 const syncPeriodMs = 1_000
+/** Manifests that appear within this time were there when the kubelet started. */
+const startUpMs = 5_000
 
 /** Why the kubelet itself terminates a pod, as for an eviction or a deadline. */
 export interface PodTermination {
@@ -232,6 +235,9 @@ export class PodWorker {
     const span = process.span(this.#state === 'sync' ? 'sync pod' : 'terminate pod', {
       pod: `${this.#pod.metadata.namespace}/${this.#pod.metadata.name}`,
     })
+    // Editing a manifest starts no trace, so the sync stands for that action.
+    const isEdit = this.#syncs === 1 ? this.#seenAt - process.startedAt > startUpMs : this.#state === 'terminating'
+    if (isEdit && isStaticPod(this.#pod)) this.progress.touched(span.id)
     let againMs: number
     const state = this.#state
     const from = process.clock.now()
@@ -314,6 +320,7 @@ export class PodWorker {
       this.progress.set({ sandboxProblem: `network is not ready: ${problem}` })
       throw new NetworkNotReady(`network is not ready: ${problem}`)
     }
+    if (this.progress.facts.sandboxProblem?.startsWith('network is')) this.progress.set({ sandboxProblem: undefined })
     this.#acquireObjects()
     try {
       await this.#volumes.setUp(this.#pod, this.#volumeSources(status), this.#cancellation)

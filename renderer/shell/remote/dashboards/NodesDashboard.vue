@@ -15,7 +15,8 @@ import EmptyState from '../../../shared/design/EmptyState.vue'
 import Panel from '../../../shared/design/Panel.vue'
 import type { Stored } from '../../../objects/diagnosis/snapshot.ts'
 import { ageSince } from '../../../shared/format/time.ts'
-import { allocatedBy, cpuText, memoryText } from '../../../dashboards/kubelet/resources.ts'
+import { cpuText, memoryText } from '../../../shared/format/resources.ts'
+import { allocatedBy } from '../../../dashboards/kubelet/resources.ts'
 import { usePoll } from './use-poll.ts'
 
 type Node = Stored<'Node'>

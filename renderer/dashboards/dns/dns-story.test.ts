@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest'
+import type { DnsAttempt } from '../../../preload/contract/topics/node-network.ts'
+import { dnsStory, type Lookup, type Server } from './dns-story.ts'
+
+const server: Server = {
+  pod: 'kube-system/coredns',
+  running: true,
+  synced: true,
+  plugins: ['kubernetes'],
+  serviceCount: 1,
+  services: [{ namespace: 'shop', name: 'db', data: '10.96.0.7' }],
+}
+const name = 'db.default.svc.cluster.local'
+const reached = { server: server.pod, plugins: ['kubernetes'] }
+const lookup = (attempt: Partial<DnsAttempt>): Lookup => ({
+  key: '',
+  time: 0,
+  startedAt: 0,
+  count: 1,
+  user: true,
+  client: { machine: 'worker-1', pod: 'default/web', address: '10.244.1.2' },
+  name: 'db',
+  candidates: [name],
+  attempts: [{ name, type: 'A', nameserver: '10.96.0.10', answers: [], plugins: [], ...attempt }],
+})
+
+it.each<[string, Partial<DnsAttempt>]>([
+  ['Use db.shop', { ...reached, status: 'NXDOMAIN' }],
+  ['only its ready pods', { ...reached, status: 'NXDOMAIN', service: 'default/db' }],
+  ['from the API server', { ...reached, status: 'SERVFAIL' }],
+  ['NetworkPolicy deny-all', { obstacle: 'filter', policies: ['deny-all'] }],
+  ['no CoreDNS pod was ready', { obstacle: 'no-endpoints' }],
+  ['not the cluster’s DNS', { status: 'NXDOMAIN', nameserver: '8.8.8.8' }],
+])('says “%s”, unless diagnoses are hidden', (cause, attempt) => {
+  expect(dnsStory(lookup(attempt), server, true).reason).toContain(cause)
+  expect(JSON.stringify(dnsStory(lookup(attempt), server, false))).not.toContain(cause)
+})
