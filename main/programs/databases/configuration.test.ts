@@ -52,7 +52,6 @@ test.each([
   ['rabbitmq', rabbit('listeners.ssl.default = 5671'), refused('listeners.ssl.default')],
   ['memcached', 'memcached -S', 'memcached -S is not simulated'],
   ['memcached', 'memcached -o invented', 'Illegal suboption "invented"'],
-  ['busybox', 'echo /:admin:secret >/etc/httpd.conf; httpd -f', refused(`"/:" of BusyBox httpd's /etc/httpd.conf`)],
   ['stefanprodan/podinfo', './podinfo --invented', 'unknown flag: --invented'],
 ])('%s does not start with: %s', async (image, script, message) => {
   const { state, log } = await started(image, script)

@@ -10,9 +10,10 @@ import { ExecError, type ProcessContext, type Program } from '../../node/runtime
 import { memoryFile } from '../shell/execution/memory-file.ts'
 import { fail } from '../lib/distribution.ts'
 import { bindAll, splitHostPort } from '../network/bind.ts'
-import { NotSimulatedError } from '../../kernel/not-simulated.ts'
-import { ifReadable } from '../../node/runtime/files/config-file.ts'
+import { readRules, type Rule } from './busybox-httpd-rules.ts'
 import { smallHttpdOptions } from './options.ts'
+
+const manual = 'servers.md'
 
 /** BusyBox httpd: static files, CGI in `/cgi-bin`, and a request log with -v. Without -f it runs in the background. */
 export const smallHttpd: Program = async (context) => {
@@ -29,8 +30,9 @@ export const smallHttpd: Program = async (context) => {
     .map((path) => (path.startsWith('/') ? path : joinPath(home, path)))
     .find((path) => context.files.exists(path))
   if (named !== undefined && !file) return fail(context, `${named}: No such file or directory`)
-  const rule = file && firstRule(context, file)
-  if (rule) throw new NotSimulatedError(rule, 'the server does not start', { manual: 'servers.md' })
+  const rules = file ? readRules(context, file) : []
+  for (const { feature, covers } of rules)
+    context.notSimulated(feature, covers ? 'the requests that it covers get status 501' : 'it is ignored', { manual })
   const [host] = splitHostPort(given)
   const refusal = bindAll(context, [host], port, () => {})
   if (refusal)
@@ -46,7 +48,7 @@ export const smallHttpd: Program = async (context) => {
     const failure = bindAll(server, [host], port, (address) =>
       server.serveHttp(
         port,
-        (exchange) => void answer(server, exchange, home, flags.has('v') ? verbosity : 0),
+        (exchange) => void answer(server, exchange, home, rules, flags.has('v') ? verbosity : 0),
         address,
       ),
     )
@@ -57,15 +59,6 @@ export const smallHttpd: Program = async (context) => {
   if (flags.has('f')) return serve(context)
   context.fork(serve, { newGroup: true })
   return 0
-}
-
-/** Names the first line of an httpd.conf that changes anything. Only its start is given, since it may hold a password. */
-function firstRule(context: ProcessContext, path: string): string | undefined {
-  const line = (ifReadable(() => context.files.readText(path)) ?? '')
-    .split('\n')
-    .map((each) => each.replace(/#.*|\s/g, ''))
-    .find((each) => !/^(?:|A:\*|I:index\.html)$/i.test(each))
-  return line && `the line "${line.split(':')[0]}:" of BusyBox httpd's ${path}`
 }
 
 const texts: Readonly<Record<number, readonly [string, string]>> = {
@@ -81,11 +74,12 @@ async function answer(
   context: ProcessContext,
   exchange: ServerExchange,
   home: string,
+  rules: readonly Rule[],
   verbosity: number,
 ): Promise<void> {
   void context.work(0.05)
   const { request, source } = exchange
-  const response = await respond(context, exchange, home)
+  const response = await respond(context, exchange, home, rules)
   const log = `${source.address}:${source.port}`
   if (verbosity > 0)
     await context.stderr.write(
@@ -111,18 +105,25 @@ function statusPage(
   }
 }
 
-async function respond(context: ProcessContext, exchange: ServerExchange, home: string): Promise<HttpResponse> {
+async function respond(
+  context: ProcessContext,
+  exchange: ServerExchange,
+  home: string,
+  rules: readonly Rule[],
+): Promise<HttpResponse> {
   const { request } = exchange
   const [encodedPath = '/', query = ''] = request.path.split('?')
-  const uri = decodeURIComponent(encodedPath)
+  const uri = `/${decodeURIComponent(encodedPath)}`.replace(/\/(?:\.?(?:\/|$))+/g, '/')
   if (uri.split('/').includes('..')) return statusPage(context, 400)
+  let rule = rules.find(({ covers }) => covers?.(uri))
   // Each directory on the way may have its own access rules.
-  for (let end = uri.indexOf('/', 1); end > 0; end = uri.indexOf('/', end + 1)) {
-    const rule = firstRule(context, joinPath(home, `${uri.slice(1, end)}/httpd.conf`))
-    if (!rule) continue
-    context.notSimulated(rule, 'the request gets status 501', { manual: 'servers.md' })
+  for (let end = uri.indexOf('/', 1); end > 0; end = uri.indexOf('/', end + 1))
+    rule ??= readRules(context, joinPath(home, `${uri.slice(1, end)}/httpd.conf`))[0]
+  if (rule) {
+    context.notSimulated(rule.feature, 'the request gets status 501', { manual })
     return statusPage(context, 501)
   }
+  if (uri.endsWith('/httpd.conf')) return statusPage(context, 403)
   if (uri.startsWith('/cgi-bin/')) return script(context, exchange, home, uri, query)
   if (request.method !== 'GET' && request.method !== 'HEAD') return statusPage(context, 501)
   try {

@@ -13,6 +13,7 @@ http {
   map $status $failed { ~^[23] 0; default 1; }
   access_log ROOT/access.log short;
   access_log ROOT/access.log json if=$failed;
+  limit_req_zone $arg_key zone=slow:1m rate=1r/m;
   upstream weighted { server 127.0.0.1:PORT1 weight=3; server 127.0.0.1:PORT2; }
   upstream spare { server 127.0.0.1:1; server 127.0.0.1:PORT2 backup; server 127.0.0.1:PORT1 down; }
   upstream dead { server 127.0.0.1:1; server 127.0.0.2:1; }
@@ -39,6 +40,7 @@ http {
     location ~ ^/pick/(.+)$ { alias ROOT/www/dir/$1; }
     location /nested { location /nested/a { return 200 prefix; } location ~ z$ { return 200 regex; } expires -1; }
     location /list/ { alias ROOT/www/dir/; index none; autoindex on; access_log off; }
+    location /limited { limit_req zone=slow burst=1 nodelay; limit_req_status 429; error_log /dev/null; try_files /none /index.html; }
     location /app { try_files $uri $uri/ /index.html; }
     location /strict { try_files $uri =410; }
     location /named { try_files $uri @fallback; }
@@ -102,6 +104,7 @@ const login = (text: string) => ({ authorization: `Basic ${btoa(text)}` })
 
 export const requests: [request: string, headers?: Record<string, string>, body?: string][] = [
   ...`/ /index.html /style.css /dir /dir?x=1 /dir/ /nothing /nothing/ /old/style.css /a/../style.css //style.css /../x /%zz
+    /limited?key=a /limited?key=a /limited?key=a /limited?key=b /limited /limited /limited
     /raw/a%20b.txt /raw/deeper/c.css /raw/none /pick/deeper/c.css /nested/a /nested/az /nested/b /list/ /app/deep/link
     /strict /named/x /loop /spin /page /soft /away /hidden /reveal /args/bob?x=1 /drop?x=1 /show /if /if?q=yes /twice
     /empty /relative /portless /allowed /denied /private /either /sub?x=HERE /api /api/a%20b?c=d /api/moved
@@ -146,6 +149,8 @@ export const mistakes = [
   'events {}\nhttp { upstream a { server 127.0.0.1 wieght=2; } }',
   ...[
     'lissten 80;',
+    'limit_req zone=a brust=1;',
+    'limit_conn a 0;',
     'root /a\nindex b;',
     'root /a;\nroot /b;',
     'location / { root /a }',

@@ -5,21 +5,13 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { portNumber, splitHostPort } from '../../network/bind.ts'
 import { matchGlob } from '../../shell/expansion/glob.ts'
 import { directiveNames } from './directives.ts'
+import { isUnder, openSection, serverSection, type Covers, type Section, type Unsimulated } from './sections.ts'
+import { coverageOf, ignoredSections, withoutEffect } from './support.ts'
 
 export const manual = 'servers.md#apache-httpd'
 
 /** An invalid configuration. The message is what httpd prints. */
 export class ConfigError extends Error {}
-
-/** The settings of the whole server, or of a `<Directory>` or `<Files>` section. */
-export interface Section {
-  readonly kind: 'server' | 'directory' | 'files'
-  readonly pattern: string
-  granted?: boolean
-  indexes?: boolean
-  overrides?: boolean
-  index?: string[]
-}
 
 export interface Configuration {
   readonly listeners: { readonly host: string; readonly port: number }[]
@@ -27,7 +19,6 @@ export interface Configuration {
   readonly types: Map<string, string>
   readonly formats: Map<string, string>
   readonly accessLogs: { readonly path: string; readonly format: string }[]
-  readonly scriptAliases: string[]
   readonly modules: Set<string>
   serverRoot: string
   root: string
@@ -36,18 +27,11 @@ export interface Configuration {
   tokens: string
 }
 
-/** Tuning, and the settings of things that are not visible here. */
-const withoutEffect = new Set(
-  `acceptfilter accessfilename addencoding addicon addiconbyencoding addiconbytype addlanguage defaulticon
-  defaultruntimedir enablemmap enablesendfile extendedstatus fileetag group hostnamelookups keepalive keepalivetimeout
-  listenbacklog loglevel maxclients maxconnectionsperchild maxkeepaliverequests maxrequestsperchild maxrequestworkers
-  maxspareservers maxsparethreads minspareservers minsparethreads mutex pidfile requestheader requestreadtimeout
-  scriptsock serveradmin serverlimit sslrandomseed startservers threadlimit threadsperchild timeout typesconfig
-  user`.split(/\s+/),
-)
-/** The modules that the image's own file loads, which count as loaded if a file names none. */
-const usualModules = 'alias auth_basic authz_core autoindex dir env filter headers log_config mime mpm_event unixd'
+/** The modules that the image's own file loads, which count as loaded unless a file loads its own MPM. */
+const usualModules =
+  'access_compat alias auth_basic authn_core authn_file authz_core authz_groupfile authz_host authz_user autoindex dir env filter headers log_config mime mpm_event unixd'
 const includesMax = 100
+const depthMax = 100
 export const formatField = /%[<>]?(?:\{([^}]*)\})?(.)/g
 
 let known: ReadonlySet<string> | undefined
@@ -55,6 +39,12 @@ let known: ReadonlySet<string> | undefined
 interface Source {
   readonly path: string
   readonly text: string
+}
+
+interface Scope {
+  readonly section: Section
+  /** Set inside a section that is not simulated. Call it for a directive that makes a difference there. */
+  readonly refuse?: () => void
 }
 
 /** Reads httpd.conf between the directives of `-C` and `-c`. Throws ConfigError or NotSimulatedError. */
@@ -81,6 +71,9 @@ class ConfigReader {
   readonly configuration: Configuration
   readonly #context: ProcessContext
   readonly #defines: Map<string, string | undefined>
+  readonly #noted = new Set<string>()
+  /** The paths of `ProxyPass PATH !`. */
+  readonly #notProxied: string[] = []
   #includes = 0
 
   constructor(context: ProcessContext, serverRoot: string, defines: readonly string[]) {
@@ -88,11 +81,10 @@ class ConfigReader {
     this.#defines = new Map(defines.map((name) => [name, undefined]))
     this.configuration = {
       listeners: [],
-      sections: [{ kind: 'server', pattern: '' }],
+      sections: [serverSection()],
       types: new Map(),
       formats: new Map(),
       accessLogs: [],
-      scriptAliases: [],
       modules: new Set(),
       serverRoot,
       root: `${serverRoot}/htdocs`,
@@ -110,9 +102,9 @@ class ConfigReader {
     }
   }
 
-  read({ path, text }: Source, outer = this.configuration.sections[0]!): void {
-    /** The open sections. One without `section` is skipped. */
-    const open: { name: string; line: number; section: Section | undefined }[] = []
+  read({ path, text }: Source, outer: Scope = { section: this.configuration.sections[0]! }): void {
+    /** The open sections. One without `scope` is skipped. */
+    const open: { name: string; line: number; scope: Scope | undefined }[] = []
     const lines = text.split(/\r?\n/)
     for (let at = 0; at < lines.length; at++) {
       let line = lines[at]!.trim()
@@ -120,7 +112,7 @@ class ConfigReader {
       if (line === '' || line.startsWith('#')) continue
       const where = `Syntax error on line ${at + 1} of ${path}`
       const [name = '', ...words] = this.#wordsOf(line.startsWith('<') ? line.replace(/>$/, '') : line)
-      const section = open.length > 0 ? open.at(-1)!.section : outer
+      const scope = open.length > 0 ? open.at(-1)!.scope : outer
       if (name.startsWith('</')) {
         const closed = open.pop()?.name.slice(1)
         if (closed?.toLowerCase() === name.slice(2).toLowerCase()) continue
@@ -129,22 +121,25 @@ class ConfigReader {
           : `${name}> without matching <${name.slice(2)}> section`
         throw new ConfigError(`httpd: ${where}: ${problem}`)
       }
-      const refuse = (feature = `${name}${name.startsWith('<') ? '>' : ''} directive`): never => {
-        known ??= new Set(directiveNames.toLowerCase().split(/\s+/))
-        if (known.has(name.toLowerCase()))
-          throw new NotSimulatedError(`httpd's ${feature}`, `the configuration is refused at ${path}:${at + 1}`, {
-            manual,
-          })
+      const key = name.toLowerCase()
+      known ??= new Set(directiveNames.toLowerCase().split(/\s+/))
+      if (scope && !known.has(key))
         throw new ConfigError(
           `AH00526: ${where}:\nInvalid command '${name}', perhaps misspelled or defined by a module not included in the server configuration`,
         )
-      }
+      const origin = { feature: `${name}${name.startsWith('<') ? '>' : ''} directive`, place: `${path}:${at + 1}` }
+      if (open.length > depthMax)
+        throw new NotSimulatedError(`an httpd section more than ${depthMax} levels deep`, 'it is refused', { manual })
       if (name.startsWith('<'))
-        open.push({ name, line: at + 1, section: section && this.#enter(name, words, section, refuse) })
-      else if (!section) continue
-      else if (/^include(?:optional)?$/i.test(name)) this.#include(words[0] ?? '', name.length > 7, section, where)
-      else {
-        const problem = this.#apply(name.toLowerCase(), words, section, refuse)
+        open.push({ name, line: at + 1, scope: scope && this.#enter(key, words, scope, origin) })
+      else if (!scope || withoutEffect.test(key)) continue
+      else if (/^include(?:optional)?$/.test(key)) this.#include(words[0] ?? '', name.length > 7, scope, where)
+      else if (scope.refuse && !/^(?:define|listen|loadmodule|logformat)$/.test(key)) {
+        if (/^(?:servername|customlog|errorlog)$/.test(key) || coverageOf(key, words, false) === 'ignored')
+          this.#ignore(origin)
+        else scope.refuse()
+      } else {
+        const problem = this.#apply(key, words, scope.section, origin)
         if (problem !== undefined) throw new ConfigError(`AH00526: ${where}:\n${problem}`)
       }
     }
@@ -160,34 +155,62 @@ class ConfigReader {
       /\$\{(\w+)\}/g,
       (whole, name: string) => this.#defines.get(name) ?? this.#context.env.get(name) ?? whole,
     )
-    return [...expanded.matchAll(/"((?:[^"\\]|\\.)*)"|\S+/g)].map(
-      ([word, quoted]) => quoted?.replaceAll('\\"', '"') ?? word,
+    return [...expanded.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|\S+/g)].map(
+      ([word, quoted, single]) => quoted?.replaceAll('\\"', '"') ?? single ?? word,
     )
   }
 
-  #enter(
-    name: string,
-    [first = '', second]: string[],
-    outer: Section,
-    refuse: (feature?: string) => never,
-  ): Section | undefined {
-    const kind = name.slice(1).toLowerCase()
+  #note({ feature, place }: Unsimulated, instead: string): void {
+    if (!this.#noted.has(feature + instead))
+      this.#context.notSimulated(`httpd's ${feature}`, `${instead} (${place})`, { manual })
+    this.#noted.add(feature + instead)
+  }
+
+  #ignore(origin: Unsimulated): undefined {
+    this.#note(origin, 'it is ignored')
+  }
+
+  #refused(origin: Unsimulated): Unsimulated {
+    this.#note(origin, 'the requests that it covers get status 501')
+    return origin
+  }
+
+  #enter(name: string, words: string[], outer: Scope, origin: Unsimulated): Scope | undefined {
+    const [first = ''] = words
+    const kind = name.slice(1)
     const subject = first.replace(/^!/, '')
     if (kind === 'ifdefine') return this.#defines.has(subject) === (subject === first) ? outer : undefined
     if (kind === 'ifmodule') {
       const { modules } = this.configuration
       const module = subject.replace(/^mod_|_module$|\.c$/g, '')
-      const loaded = modules.size > 0 ? modules.has(module) : usualModules.split(' ').includes(module)
+      const isComplete = [...modules].some((each) => each.startsWith('mpm_'))
+      const loaded = modules.has(module) || (!isComplete && usualModules.split(' ').includes(module))
       return (loaded || module === 'core' || module === 'so') === (subject === first) ? outer : undefined
     }
-    if (kind !== 'directory' && kind !== 'files') return refuse()
-    if (second !== undefined || outer.kind !== 'server') return refuse(`nested or regular-expression ${name}> section`)
-    const section: Section = { kind, pattern: first.replace(/\/$/, '') }
-    this.configuration.sections.push(section)
-    return section
+    if (ignoredSections.test(name)) return this.#ignore(origin)
+    // The body of such a section is Lua code.
+    if (kind.startsWith('lua')) return void this.#unsimulated(name, words, outer.section, origin)
+    if (outer.refuse) return outer
+    const { section } = outer
+    if (kind.startsWith('require')) return { section, refuse: () => (section.settings.granted = this.#refused(origin)) }
+    const inner = openSection(name, words, section)
+    if (!inner) return { section, refuse: () => this.#unsimulated(name, words, section, origin) }
+    this.configuration.sections.push(inner)
+    return { section: inner }
   }
 
-  #include(pattern: string, optional: boolean, section: Section, where: string): void {
+  #unsimulated(name: string, words: string[], section: Section, origin: Unsimulated): void {
+    const coverage = coverageOf(name, words, section.rank === 0)
+    if (coverage === 'ignored') return this.#ignore(origin)
+    if (coverage === 'off') return void section.unsimulated.push({ ...origin, covers: 'off' })
+    if (name === 'proxypass' && words[1] === '!') return void this.#notProxied.push(words[0]!)
+    const exempt = name === 'proxypass' && section.rank === 0 ? [...this.#notProxied] : []
+    const covers: Covers = (target) => coverage(target) && !exempt.some((prefix) => isUnder(target.uri, prefix))
+    // The real image's file has a ScriptAlias, so only a request for a script gives a note.
+    section.unsimulated.push({ ...(name === 'scriptalias' ? origin : this.#refused(origin)), covers })
+  }
+
+  #include(pattern: string, optional: boolean, scope: Scope, where: string): void {
     const { files } = this.#context
     const path = absolutePath(this.configuration.serverRoot, pattern)
     const [folder, glob] =
@@ -201,16 +224,18 @@ class ConfigReader {
         throw new NotSimulatedError(`an httpd configuration of more than ${includesMax} files`, 'it is refused', {
           manual,
         })
-      this.read(this.open(each, `httpd: ${where}: `), section)
+      this.read(this.open(each, `httpd: ${where}: `), scope)
     }
   }
 
   /** Returns the text of a syntax error. */
-  #apply(name: string, words: string[], section: Section, refuse: (feature?: string) => never): string | undefined {
+  #apply(name: string, words: string[], section: Section, origin: Unsimulated): string | undefined {
     const { configuration } = this
+    const { settings } = section
+    const part = (feature: string): Unsimulated => ({ ...origin, feature })
     const [first = '', second] = words
     const path = absolutePath(configuration.serverRoot, first)
-    if (name.endsWith('log') && /^(?:\||syslog)/.test(first)) refuse('piped log')
+    if (name.endsWith('log') && /^(?:\||syslog)/.test(first)) return this.#ignore(part('piped log'))
     switch (name) {
       case 'listen': {
         const [host, given] = splitHostPort(first)
@@ -233,7 +258,7 @@ class ConfigReader {
         configuration.tokens = first.toLowerCase()
         break
       case 'serversignature':
-        if (first.toLowerCase() !== 'off') refuse()
+        if (first.toLowerCase() !== 'off') this.#ignore(origin)
         break
       case 'define':
         this.#defines.set(first, second)
@@ -245,9 +270,13 @@ class ConfigReader {
         for (const extension of words.slice(1))
           configuration.types.set(extension.replace(/^\./, '').toLowerCase(), first)
         break
-      case 'scriptalias':
-        configuration.scriptAliases.push(first)
+      case 'allow':
+      case 'deny':
+      case 'order': {
+        const line = [name, ...words].join(' ').toLowerCase()
+        ;(settings.hostRules ??= []).push({ ...(name === 'deny' ? this.#refused(origin) : origin), line })
         break
+      }
       case 'errorlog':
         configuration.errorLog = path
         break
@@ -257,30 +286,33 @@ class ConfigReader {
       case 'customlog': {
         const format = configuration.formats.get(second ?? '') ?? second ?? ''
         const field = [...format.matchAll(formatField)].find(([, , letter]) => !'%ahlutrsbBimUqH'.includes(letter!))
-        if (field || words.length > 2) refuse(field ? `log field ${field[0]}` : 'conditional log')
+        if (field) this.#note(part(`log field ${field[0]}`), 'it is logged as "-"')
+        if (words.length > 2) this.#note(part('conditional log'), 'every request is logged')
         configuration.accessLogs.push({ path, format })
         break
       }
       case 'directoryindex':
-        section.index = [...(section.index ?? []), ...words]
+        settings.index = [...(settings.index ?? []), ...words]
         break
       case 'allowoverride':
-        section.overrides = first.toLowerCase() !== 'none'
+        settings.overrides = first.toLowerCase() !== 'none'
         break
       case 'options': {
-        const other = words.find((word) => !/^(?:[+-]?(?:indexes|followsymlinks|none)|-\w+)$/i.test(word))
-        if (other !== undefined) refuse(`option ${other}`)
+        for (const word of words.filter((each) => !/^(?:[+-]?(?:indexes|followsymlinks|none)|-\w+)$/i.test(each))) {
+          if (/ownermatch$/i.test(word)) this.#unsimulated(name, words, section, part(`option ${word}`))
+          else this.#ignore(part(`option ${word}`))
+        }
         const indexes = words.find((word) => /indexes$/i.test(word))
-        if (indexes !== undefined || !/^[+-]/.test(first)) section.indexes = indexes !== undefined && indexes[0] !== '-'
+        if (indexes !== undefined || !/^[+-]/.test(first))
+          settings.indexes = indexes !== undefined && indexes[0] !== '-'
         break
       }
       case 'require':
-        if (section.kind === 'server') return 'Require not allowed here'
-        if (first !== 'all') refuse(`Require ${first}`)
-        section.granted ||= second === 'granted'
+        if (section.rank === 0) return 'Require not allowed here'
+        settings.granted ||= first === 'all' ? second === 'granted' : this.#refused(part(`Require ${first}`))
         break
       default:
-        if (!withoutEffect.has(name)) refuse()
+        this.#unsimulated(name, words, section, origin)
     }
     return undefined
   }

@@ -91,7 +91,7 @@ async function run(server: Server, words: string[], load: (context: ProcessConte
     const stops: (() => void)[] = []
     for (const { host, port } of server.configuration.listeners) {
       const failure = bindAll(context, [host], port, (bound) =>
-        stops.push(context.serveHttp(port, (exchange) => answer(server, exchange), bound)),
+        stops.push(context.serveHttp(port, (exchange) => answer(server, exchange, port), bound)),
       )
       if (failure) throw failure
     }

@@ -1,13 +1,14 @@
 import { textResponse, type HttpResponse, type ServerExchange } from '../../../kernel/http.ts'
 import { bodyBytes } from '../../../kernel/http1.ts'
 import { FileError } from '../../../node/file-error.ts'
+import { ifReadable } from '../../../node/runtime/files/config-file.ts'
 import { directoryName, joinPath } from '../../../node/runtime/files/path.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { asciiTime, contentTypeOf, httpDate, logDate } from '../../network/http-text.ts'
-import { matchGlob } from '../../shell/expansion/glob.ts'
 import { normalizedPath } from '../request-path.ts'
-import { formatField, manual, type Configuration, type Section } from './config.ts'
+import { formatField, manual, type Configuration } from './config.ts'
+import { settingsFor } from './sections.ts'
 
 export interface Server {
   readonly context: ProcessContext
@@ -35,11 +36,11 @@ export function signatureOf({ configuration: { tokens }, version }: Server): str
   return parts === 0 ? 'Apache' : `Apache/${version.split('.').slice(0, parts).join('.')}`
 }
 
-export function answer(server: Server, exchange: ServerExchange): void {
+export function answer(server: Server, exchange: ServerExchange, port: number): void {
   const { context, configuration } = server
   const { method, path, headers } = exchange.request
   void context.work(0.08)
-  const response = respond(server, exchange)
+  const response = respond(server, exchange, port)
   const { length } = bodyBytes(response.body)
   const bodiless = method === 'HEAD' || response.status === 304
   exchange.respond({
@@ -75,19 +76,7 @@ export function answer(server: Server, exchange: ServerExchange): void {
   }
 }
 
-/** Merges the sections that cover a path: the server, directories from the top down, then files. */
-function settingsFor({ sections }: Configuration, path: string): Section {
-  const parts = path.split('/')
-  const depthOf = ({ kind, pattern }: Section): number => (kind === 'files' ? Infinity : pattern.split('/').length)
-  const covering = sections.filter((section) =>
-    section.kind === 'directory'
-      ? matchGlob(section.pattern, parts.slice(0, depthOf(section)).join('/'))
-      : section.kind === 'server' || matchGlob(section.pattern, parts.at(-1)!),
-  )
-  return Object.assign({}, ...covering.sort((one, other) => depthOf(one) - depthOf(other) || 0)) as Section
-}
-
-function respond(server: Server, { request, source }: ServerExchange): HttpResponse {
+function respond(server: Server, { request, source }: ServerExchange, port: number): HttpResponse {
   const { context, configuration } = server
   const { files } = context
   const uri = normalizedPath(request.path.split('?')[0]!)
@@ -97,18 +86,27 @@ function respond(server: Server, { request, source }: ServerExchange): HttpRespo
     logError(server, `${module}:error`, `[client ${source.address}:${source.port}] ${text}`)
     return errorPage(403, 'Forbidden', "You don't have permission to access this resource.")
   }
-  const refuse = (feature: string): HttpResponse => {
-    context.notSimulated(feature, 'httpd answers 501', { manual })
-    return errorPage(501, 'Not Implemented', `${feature} is not simulated.`)
+  const refuse = (feature: string, place: string): HttpResponse => {
+    context.notSimulated(feature, `the request gets status 501 (${place})`, { manual })
+    return errorPage(501, 'Not Implemented', `${escaped(feature)} is not simulated.`)
   }
   const notFound = errorPage(404, 'Not Found', 'The requested URL was not found on this server.')
-  if (configuration.scriptAliases.some((prefix) => uri.startsWith(prefix))) return refuse('CGI')
   let path = configuration.root + uri
-  const { granted = true, indexes, overrides, index = ['index.html'] } = settingsFor(configuration, path)
-  if (!granted) return forbid('authz_core', `AH01630: client denied by server configuration: ${path}`)
+  const target = { request, port, uri, path, exists: ifReadable(() => files.exists(path)) ?? false, isListing: false }
+  const rejection = ({ granted, refusal }: ReturnType<typeof settingsFor>): HttpResponse | undefined => {
+    if (refusal) return refuse(`httpd's ${refusal.feature}`, refusal.place)
+    return granted === false
+      ? forbid('authz_core', `AH01630: client denied by server configuration: ${path}`)
+      : undefined
+  }
+  const settings = settingsFor(configuration.sections, target)
+  const { indexes, overrides, index = ['index.html'] } = settings
+  const rejected = rejection(settings)
+  if (rejected) return rejected
   try {
     for (let folder = `${path}x`; overrides && folder.length > configuration.root.length;)
-      if (files.exists(joinPath((folder = directoryName(folder)), '.htaccess'))) return refuse('An .htaccess file')
+      if (files.exists(joinPath((folder = directoryName(folder)), '.htaccess')))
+        return refuse('An .htaccess file', folder)
     if (!['GET', 'HEAD', 'POST'].includes(request.method))
       return errorPage(405, 'Method Not Allowed', `The requested method ${request.method} is not allowed for this URL.`)
     let inode = files.find(path)
@@ -119,13 +117,21 @@ function respond(server: Server, { request, source }: ServerExchange): HttpRespo
         return { ...page, headers: { ...page.headers, location } }
       }
       const found = index.map((name) => joinPath(path, name)).find((each) => files.find(each)?.kind === 'file')
-      if (found === undefined && indexes) return listing(context, path, uri)
+      if (found === undefined && indexes)
+        return (
+          rejection(settingsFor(configuration.sections, { ...target, isListing: true })) ?? listing(context, path, uri)
+        )
       if (found === undefined)
         return forbid(
           'autoindex',
           `AH01276: Cannot serve directory ${path}: No matching DirectoryIndex (${index.join(',')}) found, and server-generated directory index forbidden by Options directive`,
         )
       inode = files.find((path = found))
+      // The index file has its own rules.
+      const own = rejection(
+        settingsFor(configuration.sections, { ...target, path, uri: path.slice(configuration.root.length) }),
+      )
+      if (own) return own
     }
     if (inode?.kind !== 'file') return notFound
     const body = files.read(path).slice()
@@ -140,9 +146,9 @@ function respond(server: Server, { request, source }: ServerExchange): HttpRespo
   }
 }
 
+const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+
 function listing({ files }: ProcessContext, path: string, uri: string): HttpResponse {
-  const escaped = (text: string): string =>
-    text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
   const rows = files
     .list(path)
     .filter((name) => !name.startsWith('.ht'))

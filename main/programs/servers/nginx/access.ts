@@ -14,7 +14,8 @@ const covers = (rule: string, address: string): boolean =>
 export function clientOf({ blocks, client, exchange }: Request): string {
   const trusted = inheritedAll(blocks, 'set_real_ip_from')
   const header = (setting(blocks, 'real_ip_header') ?? 'X-Real-IP').toLowerCase()
-  const chain = trusted.length > 0 ? (exchange.request.headers[header]?.split(/[, ]+/) ?? []) : []
+  const chain =
+    trusted.length > 0 && header !== 'proxy_protocol' ? (exchange.request.headers[header]?.split(/[, ]+/) ?? []) : []
   let address = exchange.source.address
   if (client !== address) return client
   while (trusted.some(({ words }) => covers(words[0]!, address)) && isAddress(chain.at(-1) ?? '')) {

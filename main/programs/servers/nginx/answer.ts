@@ -1,11 +1,24 @@
 import type { ServerExchange } from '../../../kernel/http.ts'
+import { NotSimulatedError, noteText } from '../../../kernel/not-simulated.ts'
 import { httpDate } from '../../network/http-text.ts'
 import { signatureOf } from './error-page.ts'
 import { logAccess } from './logs.ts'
 import { capture, type Reply, type Request, type Worker } from './request.ts'
 import { respond } from './respond.ts'
-import { pickServer } from './site.ts'
+import { pickServer, type VirtualServer } from './site.ts'
+import { refusal } from './support.ts'
 import { wireLength } from './variables.ts'
+
+/** The reply skips `error_page`, which could turn it into a success. */
+function notImplemented({ context }: Worker, error: unknown): Reply {
+  if (!(error instanceof NotSimulatedError)) throw error
+  context.notSimulated(error.feature, error.instead, error)
+  return {
+    status: 501,
+    headers: { 'content-type': 'text/plain' },
+    body: new TextEncoder().encode(`${noteText(error)}\n`),
+  }
+}
 
 /** Answers and logs one request. */
 export async function answer(worker: Worker, exchange: ServerExchange, port: number): Promise<void> {
@@ -13,7 +26,15 @@ export async function answer(worker: Worker, exchange: ServerExchange, port: num
   const { method, path, headers: received } = exchange.request
   const variables = new Map<string, string>()
   const matched = { captures: [], variables }
-  const server = pickServer(site, port, received.host ?? '', (pattern, host) => capture(matched, pattern, host))
+  let server: VirtualServer | undefined
+  try {
+    if (site.servers.some(({ ports }) => ports.some((each) => each.port === port && each.proxyProtocol)))
+      throw refusal('"listen" directive with "proxy_protocol"')
+    server = pickServer(site, port, received.host ?? '', (pattern, host) => capture(matched, pattern, host))
+  } catch (error) {
+    const reply = notImplemented(worker, error)
+    return exchange.respond(method === 'HEAD' ? { status: reply.status, headers: reply.headers } : reply)
+  }
   // A connection that outlived its listener in a reload.
   if (!server) return exchange.respond({ status: 400, headers: { connection: 'close' } })
   const question = path.includes('?') ? path.indexOf('?') : path.length
@@ -43,7 +64,10 @@ export async function answer(worker: Worker, exchange: ServerExchange, port: num
     const pause = context.work(0.05)
     if (pause) await pause
     reply = await respond(request)
+  } catch (error) {
+    reply = notImplemented(worker, error)
   } finally {
+    worker.limits.release(request)
     counters.active--
   }
   const { status } = reply

@@ -1,6 +1,6 @@
 /** Parses nginx.conf into a tree of directives, each with arguments and an optional block. */
 import { directiveTable, type Context } from './directives.ts'
-import { refusal, requireSupport } from './support.ts'
+import { refusal } from './support.ts'
 
 export interface Directive {
   readonly name: string
@@ -30,27 +30,32 @@ export function configError(text: string, { file, line }: Pick<Directive, 'file'
 export const commandLine = 'command line'
 const includeDepthMax = 10
 const blockDepthMax = 100
+const refused = 'the configuration is refused'
 
 /** Parses a configuration after the directives of `-g`. Throws ConfigError or NotSimulatedError. */
 export function parseConfig(text: string, file: string, read: ReadFiles, global = ''): Directive[] {
   const directives: Directive[] = []
-  parseFile({ path: commandLine, text: global }, read, 'm', directives, 0)
-  parseFile({ path: file, text }, read, 'm', directives, 0)
+  parseFile({ path: commandLine, text: global }, read, 'm', directives, 0, directives)
+  parseFile({ path: file, text }, read, 'm', directives, 0, directives)
   return directives
 }
 
-/** Adds a file's directives to `into`. The context `data` is that of `types` and `map`, whose lines are no directives. */
+/** The lines of `types` and `map` are `data`. Those of `stream` and `mail` are `unread`. */
+type Content = Context | 'data' | 'unread'
+
+/** Adds a file's directives to `into`. */
 function parseFile(
   { path: file, text }: ReturnType<ReadFiles>[number],
   read: ReadFiles,
-  outer: Context | 'data',
+  outer: Content,
   into: Directive[],
   depth: number,
+  main: readonly Directive[],
 ): void {
   const tokens = tokensOf(text, file)
   const end = { file, line: text.split('\n').length }
   let at = 0
-  const parseBlock = (context: Context | 'data', directives: Directive[], level: number): void => {
+  const parseBlock = (context: Content, directives: Directive[], level: number): void => {
     for (;;) {
       const words: string[] = []
       let token = tokens[at++]
@@ -67,24 +72,39 @@ function parseFile(
       const block = token.text === '{' ? [] : undefined
       const directive = { name, words: rest, block, ...place }
       if (name === 'include' && rest.length === 1 && !block) {
-        if (depth >= includeDepthMax) throw refusal(`"include" more than ${includeDepthMax} levels deep`, place)
+        if (depth >= includeDepthMax)
+          throw refusal(`"include" more than ${includeDepthMax} levels deep`, place, refused)
         const included = read(rest[0]!)
         if (included.length === 0 && !/[*?[]/.test(rest[0]!))
           throw configError(`open() "${rest[0]}" failed (2: No such file or directory)`, place)
-        for (const each of included) parseFile(each, read, context, directives, depth + 1)
+        for (const each of included) parseFile(each, read, context, directives, depth + 1, main)
         continue
       }
-      if (context !== 'data') checkDirective(directive, context, directives)
-      else if (block) throw configError('unexpected "{"', place)
-      directives.push(directive)
-      if (level >= blockDepthMax) throw refusal(`block more than ${blockDepthMax} levels deep`, place)
-      if (block) parseBlock(name === 'if' ? (context === 's' ? 'i' : 'f') : (blocks[name] ?? 'data'), block, level + 1)
+      if (context === 'data' && block) throw configError('unexpected "{"', place)
+      if (context !== 'data' && context !== 'unread') checkDirective(directive, context, directives, main)
+      if (context !== 'unread') directives.push(directive)
+      if (level >= blockDepthMax) throw refusal(`block more than ${blockDepthMax} levels deep`, place, refused)
+      if (block) parseBlock(contentOf(name, context), block, level + 1)
     }
   }
   parseBlock(outer, into, 0)
 }
 
-const blocks: Readonly<Record<string, Context>> = { events: 'e', http: 'h', server: 's', location: 'l', upstream: 'u' }
+const blocks: Readonly<Record<string, Content>> = {
+  events: 'e',
+  http: 'h',
+  server: 's',
+  location: 'l',
+  upstream: 'u',
+  limit_except: 'x',
+  mail: 'unread',
+  stream: 'unread',
+}
+
+function contentOf(name: string, outer: Content): Content {
+  if (outer === 'unread') return outer
+  return name === 'if' ? (outer === 's' ? 'i' : 'f') : (blocks[name] ?? 'data')
+}
 
 /** Directives that a block may have once, besides those that are on or off. */
 const single = new Set(
@@ -93,10 +113,18 @@ const single = new Set(
   server_tokens try_files user worker_connections worker_processes`.split(/\s+/),
 )
 
-function checkDirective(directive: Directive, context: Context, before: readonly Directive[]): void {
+function checkDirective(
+  directive: Directive,
+  context: Context,
+  before: readonly Directive[],
+  main: readonly Directive[],
+): void {
   const { name, words, block } = directive
   if (name === 'include') throw configError('invalid number of arguments in "include" directive', directive)
   const known = directiveTable().get(name)
+  // The table has every directive of these modules only.
+  if (!known && allOf(main, 'load_module').some((each) => !/_(?:geoip|image_filter|perl|xslt)_/.test(each.words[0]!)))
+    throw refusal(`"${name}" directive, if a loaded module has it,`, directive, refused)
   if (!known) throw configError(`unknown directive "${name}"`, directive)
   const syntax = known.find(({ contexts }) => contexts.includes(context))
   if (!syntax) throw configError(`"${name}" directive is not allowed here`, directive)
@@ -107,7 +135,6 @@ function checkDirective(directive: Directive, context: Context, before: readonly
     throw configError(`"${name}" directive is duplicate`, directive)
   if (syntax.isFlag && !/^(?:on|off)$/i.test(words[0]!))
     throw configError(`invalid value "${words[0]}" in "${name}" directive, it must be "on" or "off"`, directive)
-  requireSupport(directive)
 }
 
 /** Backslash escapes in nginx.conf. Before any other character, the backslash is kept literally. */

@@ -1,5 +1,6 @@
 import { httpDate } from '../../network/http-text.ts'
 import { inheritedAll, setting } from './config.ts'
+import { requireSimulated } from './coverage.ts'
 import type { Reply, Request } from './request.ts'
 import { manual } from './support.ts'
 import { timeMs } from './values.ts'
@@ -11,6 +12,7 @@ const charsetTypes = 'text/xml text/plain text/vnd.wap.wml application/javascrip
 
 /** Applies the directives that change a response: redirects' form, `sub_filter`, `charset`, `expires`, `add_header`. */
 export function filtered(request: Request, reply: Reply): Reply {
+  requireSimulated(request, 'filter', reply)
   const { blocks, worker, exchange } = request
   const headers: Record<string, string> = { ...reply.headers }
   request.sentHeaders = headers

@@ -1,4 +1,5 @@
 import { jsonEqual } from '../../../api/machinery/equality.ts'
+import type { Note } from '../../../kernel/not-simulated.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { findUser } from '../../../node/runtime/files/accounts.ts'
 import { absolutePath, directoryName, joinPath } from '../../../node/runtime/files/path.ts'
@@ -6,28 +7,31 @@ import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { matchGlob } from '../../shell/expansion/glob.ts'
 import { ConfigError, configError, lastOf, parseConfig, type Directive, type ReadFiles } from './config.ts'
-import { logPath } from './logs.ts'
+import { isFileLog, logPath } from './logs.ts'
 import { proxyUrl } from './proxy.ts'
 import type { Worker } from './request.ts'
 import { readSite, type Site } from './site.ts'
+import { definedVariable, fallbackOf, noteOf, requestsFail, unsimulatedFeature } from './support.ts'
 import { SiteTls } from './tls.ts'
 import { PeerGroups } from './upstream.ts'
 import { validate, walk } from './validation.ts'
 
 /** What follows from a configuration's text alone. */
-interface Parsed {
-  readonly site: Site
+interface Parsed extends Pick<Worker, 'site' | 'definitions' | 'assigned' | 'unsimulated'> {
+  readonly notes: readonly Note[]
   readonly includes: ReadonlyMap<string, ReturnType<ReadFiles>>
   /** `upstream` blocks, then `proxy_pass` directives without variables. */
   readonly backends: readonly Directive[]
   readonly logs: readonly string[]
 }
 
-export type Loaded = Pick<Worker, 'site' | 'tls' | 'peers' | 'account'> & Pick<Parsed, 'includes'>
+export type Loaded = Pick<Worker, 'site' | 'definitions' | 'assigned' | 'unsimulated' | 'tls' | 'peers' | 'account'> &
+  Pick<Parsed, 'includes'>
 
 /** Reads a configuration, resolves its backends and opens its logs. Throws ConfigError or NotSimulatedError. */
 export async function loadConfiguration(context: ProcessContext, file: string, global: string): Promise<Loaded> {
-  const { site, includes, backends, logs } = parsed(readFile(context, file), file, global, reader(context, file))
+  const { site, backends, logs, notes, ...rest } = parsed(readFile(context, file), file, global, reader(context, file))
+  for (const note of notes) context.notSimulated(note.feature, note.instead, note)
   const account = accountOf(context, site)
   const tls = new SiteTls(context, site, file)
   const peers = new PeerGroups(context)
@@ -38,7 +42,7 @@ export async function loadConfiguration(context: ProcessContext, file: string, g
     else throw configError(`invalid port in upstream "${directive.words[0]!.split('/')[2]}"`, directive)
   }
   for (const path of logs) opening(path, () => openPath(context, path, 'append'))
-  return { site, includes, tls, peers, account }
+  return { ...rest, site, tls, peers, account }
 }
 
 function opening<T>(path: string, open: () => T): T {
@@ -87,17 +91,38 @@ function parsed(text: string, file: string, global: string, read: ReadFiles): Pa
   if (known && [...known.includes].every(([pattern, found]) => jsonEqual(found, read(pattern)))) return known
   const includes = new Map<string, ReturnType<ReadFiles>>()
   const main = parseConfig(text, file, (pattern) => includes.set(pattern, read(pattern)).get(pattern)!, global)
-  validate(main)
+  const assigned = validate(main)
   const backends: Directive[] = []
   const logs = new Set<string>()
+  const definitions = new Map<string, Directive>()
+  const unsimulated = new Set<string>()
+  const noted = new Map<string, Note>()
   walk(main, (directive, parent) => {
     const { name, words } = directive
-    if (parent?.name === 'map' || words[0]?.includes('$')) return
-    if (name === 'upstream' || name === 'proxy_pass') backends.push(directive)
-    if (name === 'error_log' || (name === 'access_log' && words[0] !== 'off')) logs.add(logPath(words[0]!))
+    if (parent?.name === 'map') return
+    const variable = definedVariable(directive)
+    if (variable) definitions.set(variable.slice(1).toLowerCase(), directive)
+    const feature = unsimulatedFeature(directive)
+    if (feature && !fallbackOf(directive)) unsimulated.add(name)
+    if (feature && !noted.has(feature))
+      noted.set(feature, noteOf(feature, fallbackOf(directive) ?? requestsFail, directive))
+    if (words[0]?.includes('$')) return
+    if (name === 'upstream' || (name === 'proxy_pass' && !feature)) backends.push(directive)
+    if ((name === 'error_log' || (name === 'access_log' && words[0] !== 'off')) && isFileLog(words[0]!))
+      logs.add(logPath(words[0]!))
   })
   backends.sort((one, other) => Number(other.name === 'upstream') - Number(one.name === 'upstream'))
-  const result = { site: readSite(main), includes, backends, logs: [...logs] }
+  const notes = [...noted.values()]
+  const result = {
+    site: readSite(main, notes),
+    definitions,
+    assigned,
+    unsimulated,
+    notes,
+    includes,
+    backends,
+    logs: [...logs],
+  }
   if (cache.size >= cacheMax) cache.delete(cache.keys().next().value!)
   cache.set(key, result)
   return result

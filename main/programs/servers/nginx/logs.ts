@@ -1,10 +1,11 @@
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { allOf, inheritedAll, type Blocks } from './config.ts'
 import { logTime } from './log-time.ts'
 import type { Request } from './request.ts'
-import { expand } from './variables.ts'
+import { expand, valueOf } from './variables.ts'
 
 export const levels = ['debug', 'info', 'notice', 'warn', 'error', 'crit', 'alert', 'emerg'] as const
 type Level = (typeof levels)[number]
@@ -16,7 +17,10 @@ const combined =
 export const logPath = (path: string): string =>
   path === 'stderr' ? '/dev/stderr' : path.startsWith('/') ? path : `/etc/nginx/${path}`
 
+export const isFileLog = (path: string): boolean => !/^(?:syslog|memory):/.test(path)
+
 function append(context: ProcessContext, path: string, text: string): void {
+  if (!isFileLog(path)) return
   try {
     const file = openPath(context, logPath(path), 'append')
     void file.write(encoder.encode(text))
@@ -58,18 +62,33 @@ const escapers: Readonly<Record<string, (value?: string) => string>> = {
   'escape=none': (value) => value ?? '',
 }
 
+function loggedValue(request: Request, name: string): string | undefined {
+  try {
+    return valueOf(request, name)
+  } catch (error) {
+    if (!(error instanceof NotSimulatedError)) throw error
+    request.worker.context.notSimulated(error.feature, 'it has no value in the access log', error)
+    return undefined
+  }
+}
+
 export function logAccess(request: Request): void {
   const { context, site } = request.worker
   const logs = inheritedAll(request.blocks, 'access_log').map(({ words }) => words)
   if (logs.some(([path]) => path === 'off')) return
   for (const [path = '/var/log/nginx/access.log', name, ...options] of logs.length > 0 ? logs : [[]]) {
     const condition = options.find((option) => option.startsWith('if='))
-    if (condition !== undefined && /^0?$/.test(expand(request, condition.slice(3)))) continue
+    if (condition !== undefined && /^0?$/.test(expand(request, condition.slice(3), undefined, loggedValue))) continue
     const parts = allOf(site.http, 'log_format')
       .find(({ words }) => words[0] === name)
       ?.words.slice(1) ?? [combined]
     const escape = escapers[parts[0]!]
-    const line = expand(request, parts.slice(escape ? 1 : 0).join(''), escape ?? escapers['escape=default'])
-    append(context, expand(request, path), `${line}\n`)
+    const line = expand(
+      request,
+      parts.slice(escape ? 1 : 0).join(''),
+      escape ?? escapers['escape=default'],
+      loggedValue,
+    )
+    append(context, expand(request, path, undefined, loggedValue), `${line}\n`)
   }
 }

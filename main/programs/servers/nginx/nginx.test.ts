@@ -13,22 +13,70 @@ beforeAll(async () => {
   container = (await node.run('nginx', { command: ['sleep', 'infinity'] })).containerId
 })
 
+/** Starts a server, and returns the status of each request. A request is a path, with curl's options after it. */
+async function statuses(config: string, ...requests: string[]): Promise<string> {
+  const curls = requests.map((each) => `curl -so /dev/null -w '%{http_code} ' localhost:90${each}`)
+  const { out } = await sh(`mkdir -p /site/a/b; for d in . a a/b; do echo page > /site/$d/index.html; done
+    echo '<!--# include file="x" -->' > /site/a/ssi.html; echo 'events {} ${config}' > /tmp/conf
+    nginx -c /tmp/conf >/dev/null 2>/tmp/err || cat /tmp/err; ${curls.join('\n')}; nginx -c /tmp/conf -s stop; sleep 1`)
+  return out.trim()
+}
+const site = (server: string, http = '') =>
+  `http { ${http} server { listen 91; return 200; } server { listen 90; root /site; ${server} } }`
+const proxied = 'location / { proxy_pass http://pool; }'
+
 test.each([
-  ['proxy_cache pages;', `"proxy_cache" directive`],
-  ['location / { fastcgi_pass php:9000; }', `"fastcgi_pass" directive`],
-  ['limit_req zone=one;', `"limit_req" directive`],
-  ['auth_request /check;', `"auth_request" directive`],
-  ['listen 80 proxy_protocol;', `"listen" directive with "proxy_protocol"`],
-  ['listen [::]:80;', `"listen" on an IPv6 address alone`],
-  ['return 200 $ssl_session_id;', `variable "$ssl_session_id"`],
-  ['location ~ a++ {}', `regular expression syntax "++"`],
-])('%s is refused by name', async (text, feature) => {
-  const { code, err } = await sh(`${write(`server { ${text} }`)}; nginx -t -c /tmp/conf`)
-  expect([code, err.includes('emerg')]).toEqual([1, false])
+  [site(proxied, 'upstream pool { ip_hash; server 127.0.0.1:91; }'), '"ip_hash" directive'],
+  [site(proxied, 'upstream pool { server 127.0.0.1:91 max_conns=5; }'), '"server" directive with "max_conns="'],
+  [site('proxy_cache pages;'), '"proxy_cache" directive'],
+  [site('expires modified 1h;'), '"expires" directive with "modified"'],
+  [site('access_log syslog:server=unix:/dev/log;'), '"access_log" directive with "syslog:"'],
+  [site('access_log /tmp/log own;', 'log_format own $connection_time;'), 'variable "$connection_time"'],
+  [site('listen [::]:92; listen 90 quic;'), '"listen" on an IPv6 address alone'],
+  [`stream { server { listen 93; proxy_pass db:5432; } } ${site('')}`, '"stream" directive'],
+])('%s serves its page, with a note', async (config, feature) => {
+  expect(await statuses(config, '/')).toBe('200')
   expect(notes()).toContain(`nginx's ${feature}`)
 })
 
-test('tuning, defaults and the settings of a refused feature are accepted without a note', async () => {
+test.each([
+  ['fastcgi_pass php:9000;', '', '"fastcgi_pass" directive'],
+  ['auth_request /check; satisfy any; deny all; error_page 501 =200 /;', '', '"auth_request" directive'],
+  ['location /a/ssi { } disable_symlinks on;', '', '"disable_symlinks" directive'],
+  ['limit_except POST { deny all; }', '', '"limit_except" directive'],
+  ['valid_referers none; if ($invalid_referer) { return 403; }', '', 'variable "$invalid_referer"'],
+  ['if ($outside) { return 403; }', 'geo $outside { default 1; 10.0.0.0/8 0; }', '"geo" directive'],
+  ['if ($bad) { return 403; }', 'map $host $bad { hostnames; .x 1; }', '"map" directive with "hostnames"'],
+  ['location ~ a++ { deny all; }', '', 'regular expression syntax "++"'],
+  ['proxy_pass http://pool;', 'upstream pool { server unix:/run/a; }', '"server" directive with "unix:"'],
+  ['proxy_pass http://unix:/run/a;', '', '"proxy_pass" directive with "http://unix:"'],
+  ['proxy_pass http://127.0.0.1:91; proxy_method PUT;', '', '"proxy_method" directive'],
+  ['', 'ssi on;', '"ssi" directive'],
+])('%s %s fails only the requests that it covers', async (text, http, feature) => {
+  const config = site(`location /a/ { ${text} } location /b { try_files /none /a/ssi.html; }`, http)
+  expect(await statuses(config, '/', '/a/ssi.html', '/b')).toBe('200 501 501')
+  expect(notes()).toContain(`nginx's ${feature}`)
+})
+
+test('a guard is inherited until it is turned off, and a handler is not', async () => {
+  const guarded = site('location /a/b/ { auth_request off; }', 'auth_request /check;')
+  expect(await statuses(guarded, '/', '/a/', '/a/b/')).toBe('501 501 200')
+  expect(await statuses(site('location /a/ { uwsgi_pass a:1; location /a/b/ { } }'), '/a/', '/a/b/')).toBe('501 200')
+  expect(await statuses(site('location / { limit_except GET { deny all; } }'), '/ -I', '/ -d a')).toBe('200 501')
+  expect(await statuses(site('', 'server { listen 90 proxy_protocol; }'), '/')).toBe('501')
+})
+
+test('limit_req rejects a burst or delays it, and limit_conn frees its slot', async () => {
+  const zones = 'limit_req_zone $binary_remote_addr zone=r:1m rate=1r/s; limit_conn_zone $host zone=c:1m;'
+  const run = (limit: string) => statuses(site(limit, zones), '/', '/', '/; sleep 2', '/')
+  expect(await run('limit_req zone=r;')).toBe('200 503 503 200')
+  expect(await run('limit_req zone=r burst=1 nodelay; limit_req_status 429;')).toBe('200 200 429 200')
+  expect(await run('limit_req zone=r burst=1; limit_conn c 1;')).toBe('200 200 200 200')
+  const loop = 'limit_conn c 1; location /a/ { proxy_set_header Host $host; proxy_pass http://127.0.0.1:90/; }'
+  expect(await statuses(site(loop, zones), '/a/', '/')).toBe('503 200')
+})
+
+test('tuning, defaults and the settings of an unused feature are accepted without a note', async () => {
   const before = notes()
   const text = 'sendfile on; proxy_buffers 4 8k; proxy_cache off; proxy_cache_lock on; uwsgi_read_timeout 30; gzip on;'
   expect((await sh(`${write(text)}; nginx -t -c /tmp/conf`)).code).toBe(0)

@@ -5,6 +5,7 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { bindAddress, BindError } from '../../network/bind.ts'
 import { answer } from './answer.ts'
 import { ConfigError, setting } from './config.ts'
+import { Limits } from './limits.ts'
 import { loadConfiguration, type Loaded } from './load.ts'
 import { logTime } from './log-time.ts'
 import { logError } from './logs.ts'
@@ -150,6 +151,7 @@ class Master {
   readonly #load: (context: ProcessContext) => Promise<Loaded>
   readonly #listeners = new Map<string, (graceful?: boolean) => void>()
   readonly #counters: ServerCounters = { requests: 0, active: 0, workerPid: 0 }
+  readonly #limits = new Limits()
   #worker!: Worker
 
   constructor(context: ProcessContext, version: string, load: (context: ProcessContext) => Promise<Loaded>) {
@@ -208,10 +210,10 @@ class Master {
     }
   }
 
-  #apply({ site, tls, peers, account }: Loaded): void {
+  #apply(loaded: Loaded): void {
     const context = this.#context
-    this.#worker = { context, version: this.#version, site, tls, peers, account, counters: this.#counters }
-    const wanted = addressesOf(site)
+    this.#worker = { ...loaded, context, version: this.#version, limits: this.#limits, counters: this.#counters }
+    const wanted = addressesOf(loaded.site)
     for (const [key, stop] of this.#listeners) {
       if (wanted.some((address) => address.join(':') === key)) continue
       stop()

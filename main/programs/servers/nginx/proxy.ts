@@ -1,10 +1,11 @@
 import { bodyBytes } from '../../../kernel/http1.ts'
 import { tlsClient } from '../../network/tls/peers.ts'
-import { inheritedAll, lastOf, setting, type Directive } from './config.ts'
+import { allOf, inheritedAll, lastOf, setting, type Directive } from './config.ts'
+import { requireSimulated } from './coverage.ts'
 import { absoluteLocation } from './filters.ts'
 import { logRequestError } from './logs.ts'
 import type { Outcome, Request } from './request.ts'
-import { manual } from './support.ts'
+import { isUnreachable, manual, refusal, unsimulatedFeature } from './support.ts'
 import { requestUpstream, UpstreamError, type Peer, type PeerGroup } from './upstream.ts'
 import { acceptedHeaders, expand } from './variables.ts'
 
@@ -16,6 +17,7 @@ const notReturned = /^(?:server|date|connection|keep-alive|content-length|transf
 /** Handles a request by `proxy_pass`. */
 export async function proxy(request: Request, pass: Directive): Promise<Outcome> {
   const { worker, blocks, variables } = request
+  requireSimulated(request, 'proxy')
   const url = expand(request, pass.words[0]!)
   const [, scheme, host = '', given, base] = proxyUrl.exec(url) ?? []
   if (scheme === undefined) {
@@ -29,6 +31,8 @@ export async function proxy(request: Request, pass: Directive): Promise<Outcome>
     logRequestError(request, group)
     return { error: 502 }
   }
+  const unreachable = allOf(group.block, 'server').find(isUnreachable)
+  if (unreachable) throw refusal(unsimulatedFeature(unreachable)!, unreachable)
   variables.set('proxy_host', port === defaultPort ? host : `${host}:${port}`).set('proxy_port', String(port))
   const path = upstreamPath(request, pass, base)
   const headers = upstreamHeaders(request, group)

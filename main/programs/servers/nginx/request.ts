@@ -1,6 +1,7 @@
 import type { ServerExchange } from '../../../kernel/http.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import type { Blocks } from './config.ts'
+import type { Blocks, Directive } from './config.ts'
+import type { Limits } from './limits.ts'
 import type { Location, Site, VirtualServer } from './site.ts'
 import type { SiteTls } from './tls.ts'
 import type { PeerGroups } from './upstream.ts'
@@ -10,6 +11,13 @@ export interface Worker {
   readonly context: ProcessContext
   readonly version: string
   readonly site: Site
+  /** `map` and the like, by the variable that they define. */
+  readonly definitions: ReadonlyMap<string, Directive>
+  /** The variables that the configuration gives a value anywhere. */
+  readonly assigned: ReadonlySet<string>
+  /** The names of the configuration's directives that fail the requests which they cover. */
+  readonly unsimulated: ReadonlySet<string>
+  readonly limits: Limits
   readonly tls: SiteTls
   readonly peers: PeerGroups
   /** The account that reads files, if the master process is root. */

@@ -2,6 +2,7 @@ import { bodyBytes } from '../../../kernel/http1.ts'
 import { normalizedPath } from '../request-path.ts'
 import { checkAccess, clientOf } from './access.ts'
 import { inheritedAll, lastOf, setting } from './config.ts'
+import { requireSimulated } from './coverage.ts'
 import { errorPage } from './error-page.ts'
 import { absoluteLocation, filtered } from './filters.ts'
 import { logRequestError } from './logs.ts'
@@ -16,8 +17,9 @@ import { expand } from './variables.ts'
 
 const uriChangesMax = 10
 
-/** Takes a request through nginx's phases, and follows internal redirects and error pages. */
+/** Takes a request through nginx's phases, and follows internal redirects and error pages. Throws NotSimulatedError. */
 export async function respond(request: Request): Promise<Reply> {
+  requireSimulated(request, 'server')
   const refusal = request.worker.tls.refusal(request.server, request.port, request.exchange)
   const uri = normalizedPath(request.uri)
   request.uri = uri ?? ''
@@ -88,7 +90,9 @@ function findLocation(request: Request): Outcome | Promise<Outcome> {
   const { locations } = request.server
   const picked = pickLocation(locations, request.uri, (pattern) => capture(request, pattern, request.uri))
   // A proxied prefix that ends in a slash redirects a request that lacks only that slash.
-  const withSlash = locations.find(({ path, block }) => path === `${request.uri}/` && lastOf(block, 'proxy_pass'))
+  const withSlash = locations.find(
+    ({ path, block }) => path === `${request.uri}/` && block.some(({ name }) => name.endsWith('_pass')),
+  )
   if (withSlash && !withSlash.pattern && picked?.path !== request.uri) {
     request.blocks = withSlash.blocks
     return { error: 301, headers: { location: `${withSlash.path}${request.args && `?${request.args}`}` } }
@@ -100,6 +104,7 @@ async function enterLocation(request: Request, location: Location | undefined): 
   request.location = location
   request.blocks = location?.blocks ?? [request.server.block, request.worker.site.http]
   if (!request.internal && setting(request.blocks, 'internal') !== undefined) return { error: 404 }
+  requireSimulated(request, 'location')
   const { length } = bodyBytes(request.exchange.request.body)
   const limit = length > 0 && sizeBytes(setting(request.blocks, 'client_max_body_size') ?? '1m')
   if (limit && length > limit && !request.isErrorPage) {
@@ -115,11 +120,16 @@ async function enterLocation(request: Request, location: Location | undefined): 
     return { error: 500 }
   }
   request.client = clientOf(request)
+  const admission = request.worker.limits.admit(request)
+  const rejection = admission && (await admission)
+  if (rejection) return rejection
+  requireSimulated(request, 'access')
   return (await checkAccess(request)) ?? tryFiles(request) ?? content(request)
 }
 
 function content(request: Request): Outcome | Promise<Outcome> {
   const { location, blocks, worker } = request
+  requireSimulated(request, 'content')
   const pass = lastOf(blocks[0], 'proxy_pass') ?? lastOf(location?.block, 'proxy_pass')
   if (pass) return proxy(request, pass)
   if (!lastOf(location?.block, 'stub_status')) return serveFile(request)

@@ -1,12 +1,11 @@
+import type { Note } from '../../../kernel/not-simulated.ts'
 import { allOf, ConfigError, configError, lastOf, type Blocks, type Directive } from './config.ts'
-import { refusal } from './support.ts'
+import { noteOf, notOpened } from './support.ts'
 import { patternOf } from './values.ts'
 
 /** An nginx configuration, processed for serving requests. */
 export interface Site {
   readonly servers: readonly VirtualServer[]
-  /** `map` directives, by the variable that they define. */
-  readonly maps: ReadonlyMap<string, Directive>
   readonly main: readonly Directive[]
   readonly http: readonly Directive[]
   readonly workerProcesses: number | 'auto'
@@ -22,6 +21,7 @@ export interface VirtualServer {
     readonly isDefault: boolean
     readonly ssl: boolean
     readonly http2: boolean
+    readonly proxyProtocol: boolean
   }[]
   readonly names: readonly string[]
   /** The names that are regular expressions. */
@@ -44,16 +44,15 @@ export interface Location {
   readonly nested: readonly Location[]
 }
 
-/** Builds a Site from parsed directives. Throws ConfigError or NotSimulatedError. */
-export function readSite(main: readonly Directive[]): Site {
+/** Builds a Site from parsed directives, and adds to `notes`. Throws ConfigError. */
+export function readSite(main: readonly Directive[], notes: Note[]): Site {
   const http = lastOf(main, 'http')?.block ?? []
   const workers = lastOf(main, 'worker_processes')?.words[0]
   const defaults = new Set<string>()
-  const servers = allOf(http, 'server').map((server) => readServer(server, http, defaults))
+  const servers = allOf(http, 'server').map((server) => readServer(server, http, defaults, notes))
   if (!lastOf(main, 'events')) throw new ConfigError(`no "events" section in configuration`)
   return {
     servers,
-    maps: new Map(allOf(http, 'map').map((map) => [map.words[1]!.slice(1).toLowerCase(), map])),
     main,
     http,
     workerProcesses: workers === undefined ? 1 : workers === 'auto' ? 'auto' : Number(workers),
@@ -63,7 +62,7 @@ export function readSite(main: readonly Directive[]): Site {
 }
 
 const listenParameter =
-  /^(?:default|default_server|ssl|http2|bind|deferred|reuseport|(?:backlog|rcvbuf|sndbuf|fastopen|so_keepalive|ipv6only)=.+)$/
+  /^(?:default|default_server|ssl|http2|proxy_protocol|bind|deferred|reuseport|(?:backlog|rcvbuf|sndbuf|fastopen|so_keepalive|ipv6only)=.+)$/
 
 function readListen(listen: Directive): VirtualServer['ports'][number] {
   const [word = '', ...parameters] = listen.words
@@ -79,13 +78,20 @@ function readListen(listen: Directive): VirtualServer['ports'][number] {
     isDefault: parameters.includes('default_server') || parameters.includes('default'),
     ssl: parameters.includes('ssl'),
     http2: parameters.includes('http2'),
+    proxyProtocol: parameters.includes('proxy_protocol'),
   }
 }
 
-function readServer(server: Directive, http: readonly Directive[], defaults: Set<string>): VirtualServer {
+function readServer(
+  server: Directive,
+  http: readonly Directive[],
+  defaults: Set<string>,
+  notes: Note[],
+): VirtualServer {
   const block = server.block ?? []
   const given = allOf(block, 'listen')
-  const listens = given.length > 0 ? given : [{ ...server, words: ['80'] }]
+  const overTcp = given.filter(({ words }) => !words[0]!.startsWith('unix:') && !words.includes('quic'))
+  const listens = given.length > 0 ? overTcp : [{ ...server, words: ['80'] }]
   const ports = listens.map(readListen)
   for (const [index, { address, port, isDefault }] of ports.entries()) {
     const shown = `${address === '*' ? '0.0.0.0' : address}:${port}`
@@ -93,7 +99,7 @@ function readServer(server: Directive, http: readonly Directive[], defaults: Set
     if (isDefault) defaults.add(shown)
     // A wildcard listener serves both address families, so IPv6 is simulated only beside one.
     if (address.startsWith('[') && !ports.some((other) => other.port === port && !other.address.startsWith('[')))
-      throw refusal('"listen" on an IPv6 address alone', listens[index]!)
+      notes.push(noteOf('"listen" on an IPv6 address alone', notOpened, listens[index]!))
   }
   const naming = allOf(block, 'server_name')
   return {

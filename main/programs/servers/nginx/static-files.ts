@@ -3,6 +3,7 @@ import type { Inode } from '../../../node/runtime/files/inode.ts'
 import { directoryName, joinPath } from '../../../node/runtime/files/path.ts'
 import { httpDate, logDate } from '../../network/http-text.ts'
 import { inheritedAll, lastOf, setting } from './config.ts'
+import { requireSimulated } from './coverage.ts'
 import { logRequestError } from './logs.ts'
 import type { Outcome, Reply, Request } from './request.ts'
 import { typeOf } from './rewrite.ts'
@@ -47,6 +48,7 @@ function open({ worker: { context, account } }: Request, path: string, bit: 1 | 
 }
 
 export function serveFile(request: Request): Outcome {
+  requireSimulated(request, 'file')
   if (!['GET', 'HEAD', 'POST'].includes(request.method)) return { error: 405 }
   const path = fileOf(request, request.uri)
   const isDirectory = request.uri.endsWith('/')
@@ -111,6 +113,7 @@ function shortSize(bytes: number): string {
 }
 
 function listing(request: Request, directory: string): Reply {
+  requireSimulated(request, 'listing')
   const exact = setting(request.blocks, 'autoindex_exact_size') !== 'off'
   const rows = request.worker.context.files
     .list(directory)

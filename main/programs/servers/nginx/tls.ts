@@ -4,6 +4,7 @@ import { nameText, partOf } from '../../../api/machinery/x509/name.ts'
 import { pemBlocks } from '../../../api/machinery/x509/pem.ts'
 import { openSslTrustError, trustProblems } from '../../../api/machinery/x509/trust.ts'
 import type { ServerExchange } from '../../../kernel/http.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import type { ServerCertificate, TlsServer } from '../../../kernel/tls.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { directoryName, joinPath } from '../../../node/runtime/files/path.ts'
@@ -14,6 +15,16 @@ import { manual } from './support.ts'
 
 const missingFile = (path: string): string =>
   `BIO_new_file() failed (SSL: error:80000002:system library::No such file or directory:calling fopen(${path}, r) error:10000080:BIO routines::no such file)`
+
+/** The handshake skips a pattern that is not simulated. The request then fails on it. */
+function matchesName(pattern: RegExp, name: string): boolean {
+  try {
+    return pattern.test(name)
+  } catch (error) {
+    if (error instanceof NotSimulatedError) return false
+    throw error
+  }
+}
 
 /** The `ssl` listeners of a site with their certificates, which are read when nginx starts or reloads. */
 export class SiteTls {
@@ -44,7 +55,8 @@ export class SiteTls {
       takesPlain: true,
       protocols: isHttp2 ? ['h2', 'http/1.1'] : ['http/1.1'],
       certificateFor: (serverName) =>
-        this.#certificates.get(pickServer(this.#site, port, serverName)!) ?? this.#certificates.get(servers[0]!)!,
+        this.#certificates.get(pickServer(this.#site, port, serverName, matchesName)!) ??
+        this.#certificates.get(servers[0]!)!,
       ...(servers.some((server) => this.#verifies(server)) ? { identify: () => undefined } : {}),
     }
   }

@@ -3,6 +3,7 @@ import type { TlsClient } from '../../../kernel/tls.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { askServer, isAddress, lookUp } from '../../network/name-lookup.ts'
 import { allOf, configError, lastOf, setting, type Blocks, type Directive } from './config.ts'
+import { isUnreachable } from './support.ts'
 import { timeMs } from './values.ts'
 
 const resolverTimeoutMs = 30_000
@@ -106,8 +107,11 @@ export class PeerGroups {
   async addUpstream({ words, block = [] }: Directive): Promise<void> {
     const peers: Peer[] = []
     for (const server of allOf(block, 'server')) {
+      if (isUnreachable(server)) continue
       const [target = '', ...parameters] = server.words
       const [host = '', port = 80] = target.split(':')
+      // With `resolve`, a name need not exist at the start.
+      if (parameters.includes('resolve') && !(await lookUp(this.#context, host)).found) continue
       const addresses = await this.#resolve(host, target, server)
       if (!parameters.includes('down')) peers.push(...addresses.map((each) => peerOf(each, Number(port), parameters)))
     }

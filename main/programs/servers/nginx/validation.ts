@@ -1,9 +1,10 @@
 import { parseCidr, parseIp } from '../../../api/machinery/ip.ts'
 import { ConfigError, configError, lastOf, type Directive } from './config.ts'
+import { validateLimit } from './limits.ts'
 import { levels } from './logs.ts'
 import { proxyUrl } from './proxy.ts'
 import { conditionOf, isUrl } from './rewrite.ts'
-import { refusal } from './support.ts'
+import { definedVariable, unsimulatedFeature } from './support.ts'
 import { patternOf, sizeBytes, timeMs } from './values.ts'
 import { mapPattern, variablePattern, variableSupport } from './variables.ts'
 
@@ -15,7 +16,8 @@ export function walk(
 ): void {
   for (const directive of block) {
     visit(directive, parent)
-    if (directive.block && directive.name !== 'types') walk(directive.block, visit, directive)
+    if (directive.block && !/^(?:charset_map|geo|split_clients|types)$/.test(directive.name))
+      walk(directive.block, visit, directive)
   }
 }
 
@@ -28,6 +30,8 @@ const interpolated: Readonly<Record<string, number>> = {
   error_page: 1,
   expires: 0,
   index: 0,
+  limit_conn_zone: 0,
+  limit_req_zone: 0,
   log_format: 1,
   proxy_pass: 0,
   proxy_redirect: 0,
@@ -40,46 +44,44 @@ const interpolated: Readonly<Record<string, number>> = {
   try_files: 0,
 }
 
-/** Checks arguments and variables. Throws ConfigError or NotSimulatedError. */
-export function validate(main: readonly Directive[]): void {
+/** Checks arguments and variables, and returns the variables that get a value. Throws ConfigError. */
+export function validate(main: readonly Directive[]): ReadonlySet<string> {
   const defined = new Set<string>()
   const formats = new Set(['combined'])
-  const uses: [text: string, Directive][] = []
+  const uses: string[] = []
   walk(main, (directive, parent) => {
     const { name, words } = directive
     for (const text of [name, ...words])
       for (const [, group] of text.matchAll(/\(\?P?<(\w+)>/g)) defined.add(group!.toLowerCase())
     if (parent?.name === 'map') {
-      if (name === 'hostnames') throw refusal('"map" directive with "hostnames"', directive)
       if (name.startsWith('~')) mapPattern(directive)
-      uses.push([words[0] ?? '', directive])
+      uses.push(words[0] ?? '')
       return
     }
-    if (name === 'set' || name === 'map') {
-      const variable = words[name === 'set' ? 0 : 1]!
+    const variable = name === 'set' ? words[0] : definedVariable(directive)
+    if (variable !== undefined) {
       if (!variable.startsWith('$')) throw configError(`invalid variable name "${variable}"`, directive)
-      if (variable === '$limit_rate') throw refusal('variable "$limit_rate"', directive)
       defined.add(variable.slice(1).toLowerCase())
-      if (name === 'map') uses.push([words[0]!, directive])
+      if (name === 'map') uses.push(words[0]!)
     } else if (name === 'if') {
       const [first = '', operator = '', operand = ''] = conditionOf(directive)
       if (operator.includes('~')) patternOf(directive, operand, operator.endsWith('*'))
-      uses.push([operator.includes('~') ? first : `${first} ${operator} ${operand}`, directive])
+      uses.push(operator.includes('~') ? first : `${first} ${operator} ${operand}`)
     } else if (name === 'log_format') formats.add(words[0]!)
+    else if (name === 'limit_req' || name === 'limit_conn') validateLimit(lastOf(main, 'http')!.block!, directive)
     else if (name === 'access_log' && words[1] !== undefined && !formats.has(words[1]))
       throw configError(`unknown log format "${words[1]}"`, directive)
-    const problem = argumentProblem(directive, parent)
+    const problem = unsimulatedFeature(directive) ? undefined : argumentProblem(directive, parent)
     if (problem !== undefined) throw configError(problem, directive)
-    if (Object.hasOwn(interpolated, name)) uses.push([words.slice(interpolated[name]).join(' '), directive])
+    if (Object.hasOwn(interpolated, name)) uses.push(words.slice(interpolated[name]).join(' '))
   })
-  for (const [text, directive] of uses)
+  for (const text of uses)
     for (const [, braced, , bare] of text.matchAll(variablePattern)) {
       const name = (braced ?? bare)?.toLowerCase()
       if (name === undefined || defined.has(name)) continue
-      const support = variableSupport(name)
-      if (support === undefined) throw new ConfigError(`unknown "${name}" variable`)
-      if (support === 'not simulated') throw refusal(`variable "$${name}"`, directive)
+      if (variableSupport(name) === undefined) throw new ConfigError(`unknown "${name}" variable`)
     }
+  return defined
 }
 
 function argumentProblem(directive: Directive, parent: Directive | undefined): string | undefined {

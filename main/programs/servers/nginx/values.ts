@@ -1,4 +1,4 @@
-import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
+import { compilePcre } from '../pcre.ts'
 import { configError, type Directive } from './config.ts'
 import { refusal } from './support.ts'
 
@@ -26,23 +26,24 @@ export function sizeBytes(text: string): number | undefined {
   return count === undefined ? undefined : Number(count) * 1024 ** ['', 'k', 'm', 'g'].indexOf(unit.toLowerCase())
 }
 
-/** PCRE syntax that JavaScript lacks or reads differently. */
-const pcreOnly = /\(\?[>|#R&]|\(\?-?[imsx]+[:)]|\(\*|\[:\w+:\]|\\[hHGKQRXpPZ]|(?<!\\)[*+?}]\+/
+/** A pattern that fails the request which has to be matched against it. */
+function unsimulatedPattern(syntax: string, directive: Directive): RegExp {
+  const exec = (): never => {
+    throw refusal(`regular expression syntax "${syntax}"`, directive)
+  }
+  return Object.assign(/^/, { exec })
+}
+
 const patterns = new WeakMap<Directive, Map<string, RegExp>>()
 
-/** Compiles a regular expression of a directive, once. Throws ConfigError or NotSimulatedError. */
+/** Compiles a regular expression of a directive, once. Throws ConfigError. */
 export function patternOf(directive: Directive, source: string, ignoreCase = false): RegExp {
   const own = patterns.get(directive) ?? new Map<string, RegExp>()
   const known = own.get(source)
   if (known) return known
-  const plain = source.replace(/^\(\?i\)/, '')
-  const construct = pcreOnly.exec(plain)?.[0]
-  if (construct) throw refusal(`regular expression syntax "${construct}"`, directive)
-  const translated = plain
-    .replaceAll('(?P<', '(?<')
-    .replace(/\\(.)/g, (whole, letter: string) => (letter === 'A' ? '^' : letter === 'z' ? '$' : whole))
   try {
-    own.set(source, new MeteredRegExp(translated, ignoreCase || plain !== source ? 'i' : ''))
+    const pattern = compilePcre(source, ignoreCase)
+    own.set(source, typeof pattern === 'string' ? unsimulatedPattern(pattern, directive) : pattern)
   } catch {
     throw configError(`pcre2_compile() failed: error in pattern "${source}"`, directive)
   }

@@ -3,6 +3,7 @@ import { formatDate } from '../../lib/date-text.ts'
 import { logDate } from '../../network/http-text.ts'
 import { lastOf, type Directive } from './config.ts'
 import { capture, type Request } from './request.ts'
+import { refusal, unsimulatedFeature } from './support.ts'
 import { patternOf } from './values.ts'
 
 export const variablePattern = /\$(?:\{(\w+)\}|([1-9])|(\w+))/g
@@ -13,7 +14,7 @@ const header = ({ exchange }: Request, name: string): string | undefined => exch
 const seconds = (ms: number): string => (ms / 1000).toFixed(3)
 const hostOf = (request: Request): string =>
   header(request, 'host')?.replace(/:\d+$/, '').toLowerCase() || (request.server.names[0] ?? '')
-/** For variables that handlers store in `request.variables`, and for those of features that are refused. */
+/** For variables that handlers store in `request.variables`, and for those of features that are not simulated. */
 const unset: Getter = () => undefined
 
 export function credentialsOf(request: Request): [user: string, password: string] | undefined {
@@ -44,6 +45,8 @@ const getters: Readonly<Record<string, Getter>> = {
   hostname: ({ worker }) => worker.context.hostname.toLowerCase(),
   https: ({ exchange }) => (exchange.tls ? 'on' : ''),
   is_args: ({ args }) => (args === '' ? '' : '?'),
+  limit_conn_status: unset,
+  limit_req_status: unset,
   msec: ({ worker }) => seconds(worker.context.clock.now()),
   nginx_version: ({ worker }) => worker.version,
   pid: ({ worker }) => String(worker.counters.workerPid),
@@ -114,7 +117,7 @@ const families: Readonly<Record<string, (request: Request, name: string) => stri
 
 /** The other variables of nginx's own modules. */
 const notSimulated =
-  /^(?:(?:connections|geoip|proxy_protocol|sent_trailer|ssl|tcpinfo|upstream|limit_(?:conn|req)|uid)_\w+|(?:ancient|modern)_browser|connection_time|http[23]|invalid_referer|is_request_port|limit_rate|msie|realip_remote_port|realpath_root|request_(?:body_file|completion|port)|secure_link\w*|slice_range)$/
+  /^(?:(?:connections|geoip|proxy_protocol|sent_trailer|ssl|tcpinfo|upstream|otel|uid)_\w+|(?:ancient|modern)_browser|connection_time|http[23]|invalid_referer|is_request_port|limit_rate|msie|realip_remote_port|realpath_root|request_(?:body_file|completion|port)|secure_link\w*|slice_range)$/
 
 export function variableSupport(name: string): 'simulated' | 'not simulated' | undefined {
   if (Object.hasOwn(getters, name) || tlsVariables.test(name)) return 'simulated'
@@ -131,12 +134,17 @@ export function acceptedHeaders({ exchange, server, worker }: Request): Readonly
   return Object.fromEntries(Object.entries(headers).filter(([name]) => !name.includes('_')))
 }
 
+/** Throws NotSimulatedError. */
 export function valueOf(request: Request, given: string): string | undefined {
   const name = given.toLowerCase()
   const stored = request.variables.get(name)
   if (stored !== undefined) return stored
-  const map = request.worker.site.maps.get(name)
+  const map = request.worker.definitions.get(name)
   if (map) {
+    const feature = unsimulatedFeature(map)
+    // That variable is empty wherever `auth_request` has not run.
+    if (map.name === 'auth_request_set') return undefined
+    if (feature) throw refusal(feature, map)
     // Ends a cycle of maps.
     request.variables.set(name, '')
     const value = mapped(request, map)
@@ -144,8 +152,10 @@ export function valueOf(request: Request, given: string): string | undefined {
     return value
   }
   if (Object.hasOwn(getters, name)) return getters[name]!(request)
-  if (name.startsWith('ssl_')) return request.worker.tls.variable(name, request.server, request.exchange)
+  if (tlsVariables.test(name)) return request.worker.tls.variable(name, request.server, request.exchange)
   const prefix = Object.keys(families).find((each) => name.startsWith(each))
+  if (prefix === undefined && notSimulated.test(name) && !request.worker.assigned.has(name))
+    throw refusal(`variable "$${name}"`)
   return prefix === undefined ? undefined : families[prefix]!(request, name.slice(prefix.length))
 }
 
@@ -159,14 +169,19 @@ function templateOf(site: object, text: string): string[] {
   return known.get(text)!
 }
 
-export function expand(request: Request, text: string, show = (value?: string): string => value ?? ''): string {
+export function expand(
+  request: Request,
+  text: string,
+  show = (value?: string): string => value ?? '',
+  read = valueOf,
+): string {
   if (!text.includes('$')) return text
   // The literal text, then the pattern's three groups, and so on.
   const parts: (string | undefined)[] = templateOf(request.worker.site, text)
   let expanded = parts[0]!
   for (let at = 1; at < parts.length; at += 4) {
     const digit = parts[at + 1]
-    const value = digit ? request.captures[Number(digit)] : valueOf(request, (parts[at] ?? parts[at + 2])!)
+    const value = digit ? request.captures[Number(digit)] : read(request, (parts[at] ?? parts[at + 2])!)
     expanded += show(value) + parts[at + 3]!
   }
   return expanded
