@@ -44,7 +44,11 @@ function findElectron() {
     const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
     const installer = join(folder, Object.values(manifest.bin ?? {}).find((file) => /install/.test(file)) ?? 'install.js')
     console.log('Fetching Electron’s runtime, once…')
-    spawnSync(node, [installer], { cwd: folder, stdio: 'ignore', timeout: 300_000 })
+    const env = { NODE_EXTRA_CA_CERTS: process.env.npm_config_cafile, ...process.env }
+    const fetcher = join(root, 'main', 'desktop', 'fetch-electron.mjs')
+    const { status, stderr } = spawnSync(node, [fetcher, installer], { cwd: folder, env, stdio: ['ignore', 2, 'pipe'], encoding: 'utf8' })
+    const cause = (/^\w*Error\b.*?: (.*)/m.exec(stderr)?.[1] ?? stderr?.trim().split('\n')[0])?.replace(/\/\/[^\s/]*@/g, '//')
+    if (status !== 0 && cause) return { reason: `its runtime could not be downloaded: ${cause}` }
     path = executable()
   }
   return path && existsSync(path) ? { path } : { reason: 'its runtime could not be downloaded' }
