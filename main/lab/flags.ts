@@ -11,7 +11,6 @@ import {
   defaultSeed,
   haSpec,
   markExplicitSeed,
-  parseSpec,
   runtimeNamed,
   singleSpec,
   SpecError,
@@ -225,12 +224,11 @@ async function specOf(
     )
   }
   // The parser takes a while to load, and few starts read a file.
-  const { parse } = await import('yaml')
+  const { readSpec } = await import('./specs/spec-file.ts')
   try {
-    return parseSpec(parse(text), lab, seed)
+    return readSpec(text, lab, seed)
   } catch (error) {
-    if (error instanceof SpecError) throw new UsageError(`--spec: ${spec}: ${error.message}`)
-    throw new UsageError(`--spec: ${spec}: ${(error as Error).message.split('\n')[0]}`)
+    throw error instanceof SpecError ? new UsageError(`--spec: ${spec}: ${error.message}`) : error
   }
 }
 

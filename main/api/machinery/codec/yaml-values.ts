@@ -8,6 +8,8 @@ export interface ValueOptions {
   readonly refuseRepeatedKeys: boolean
   /** In go-yaml 3, only `true` and `false` are booleans, and a mapping's own keys win over those that it merges. */
   readonly goYaml: 2 | 3
+  /** Replaces go-yaml's rules for plain scalars. */
+  readonly resolve?: (text: string) => Scalar
 }
 
 type Scalar = string | number | boolean | null
@@ -50,16 +52,17 @@ class Converter {
     return this.#jsonProblem === undefined ? value : fail(this.#jsonProblem)
   }
 
-  #value(node: YamlNode, depth: number, isKey = false): unknown {
+  /** A merged mapping is written straight `into` its destination, so that nested merges copy nothing. */
+  #value(node: YamlNode, depth: number, isKey = false, into?: JsonObject): unknown {
     if (depth > depthMax) throw new DecodeError('exceeded max depth')
     if (this.#expanding.size > 0) this.#aliasedNodes += 1 + Math.floor(node.text.length / charactersPerNode)
     if (this.#aliasedNodes > aliasedNodesMax) fail('yaml: document contains excessive aliasing')
     if (node.kind === 'sequence') return node.children.map((item) => this.#value(item, depth + 1))
-    if (node.kind === 'mapping') return this.#mapping(node, depth)
+    if (node.kind === 'mapping') return this.#mapping(node, depth, into)
     if (node.kind === 'alias') {
       if (this.#expanding.has(node)) fail(`yaml: anchor '${node.text}' value contains itself`)
       this.#expanding.add(node)
-      const value = this.#value(targetOf(node), depth + 1, isKey)
+      const value = this.#value(targetOf(node), depth + 1, isKey, into)
       this.#expanding.delete(node)
       return value
     }
@@ -69,15 +72,16 @@ class Converter {
     return value
   }
 
-  #mapping({ children }: YamlNode, depth: number): JsonObject {
-    const result: JsonObject = {}
+  #mapping({ children }: YamlNode, depth: number, into: JsonObject | undefined): JsonObject {
+    const result = into ?? {}
+    const ownKeysWin = this.#options.goYaml === 3
+    const added = ownKeysWin && into ? new Set<string>() : undefined
     const seen = this.#options.refuseRepeatedKeys ? new Set<string>() : undefined
     for (let at = 0; at < children.length; at += 2) {
       const keyNode = children[at]!
       const valueNode = children[at + 1]!
       if (isMergeKey(keyNode)) {
-        for (const [name, value] of Object.entries(this.#merged(valueNode, depth)))
-          if (this.#options.goYaml === 2 || !Object.hasOwn(result, name)) setOwn(result, name, value)
+        if (!ownKeysWin) this.#merge(valueNode, depth, result)
         continue
       }
       const key = this.#value(keyNode, depth + 1, true)
@@ -89,25 +93,27 @@ class Converter {
       if (seen?.has(name) && this.#duplicates.length < duplicatesMax)
         this.#duplicates.push(`  line ${valueNode.line + 1}: key ${goSyntax(key)} already set in map`)
       seen?.add(name)
+      if (added && !added.has(name) && Object.hasOwn(result, name)) continue
+      added?.add(name)
       setOwn(result, name, value)
     }
+    for (let at = 0; ownKeysWin && at < children.length; at += 2)
+      if (isMergeKey(children[at]!)) this.#merge(children[at + 1]!, depth, result)
     return result
   }
 
   /** In a list of mappings to merge, the first has precedence. */
-  #merged(node: YamlNode, depth: number): JsonObject {
-    const result: JsonObject = {}
-    for (const source of node.kind === 'sequence' ? node.children.toReversed() : [node]) {
+  #merge(node: YamlNode, depth: number, into: JsonObject): void {
+    const sources = node.kind === 'sequence' ? node.children : [node]
+    for (const source of this.#options.goYaml === 2 ? sources.toReversed() : sources) {
       if (targetOf(source).kind !== 'mapping') fail('yaml: map merge requires map or sequence of maps as the value')
-      for (const [name, value] of Object.entries(this.#value(source, depth + 1) as JsonObject))
-        setOwn(result, name, value)
+      this.#value(source, depth + 1, false, into)
     }
-    return result
   }
 
   #scalar({ kind, text, tag }: YamlNode): Scalar {
     if (tag === '') {
-      const value = kind === 'plain' ? resolvePlain(text) : text
+      const value = kind === 'plain' ? (this.#options.resolve ?? resolvePlain)(text) : text
       return this.#options.goYaml === 3 && typeof value === 'boolean' && !/^[tf]/i.test(text) ? text : value
     }
     const wanted = tag.startsWith(standardTagPrefix) ? tag.slice(standardTagPrefix.length) : ''

@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { awkwardConfigMap, awkwardConfigMapYaml } from '../testing/recorded.ts'
 import { DecodeError } from './json.ts'
 import { formatYaml } from './yaml-format.ts'
+import { parseYamlTree } from './yaml-tree.ts'
+import { yamlValue } from './yaml-values.ts'
 import { parseYaml, parseYamlDocuments } from './yaml.ts'
 
 describe('parse', () => {
@@ -166,4 +168,12 @@ describe('format', () => {
       { numRuns: 500 },
     )
   })
+})
+
+it.each([
+  [2, { a: 3, b: 2, c: 3, d: 4 }],
+  [3, { a: 1, b: 2, c: 3, d: 4 }],
+] as const)('nested merge keys have the precedence of go-yaml %i', (goYaml, expected) => {
+  const tree = parseYamlTree('{a: 1, <<: [{a: 2, <<: {a: 3, b: 3, c: 3}, b: 2}, {c: 4, d: 4}]}')
+  expect(yamlValue(tree, { refuseRepeatedKeys: true, goYaml })).toEqual(expected)
 })

@@ -189,19 +189,25 @@ export const numberOf = (node: YamlNode): number =>
  * A map's entries, including those from `<<` merge keys. As in yq, the later of two duplicates wins. With `firstWins`,
  * the earlier one wins within a single merge list.
  */
-export function mergedItems(map: YamlNode, firstWins = false, depth = 0): YamlNode[] {
+export function mergedItems(map: YamlNode, firstWins = false): YamlNode[] {
   spend(map.items.length / 1e5)
   if (!map.items.some((item) => item.key?.tag === '!!merge')) return map.items
-  if (depth > 100) throw new YqError('alias cycle detected')
-  const entries = map.items.flatMap((item) => {
-    if (item.key?.tag !== '!!merge') return item
-    const sources = item.resolved.kind === 'seq' ? [...item.resolved.items] : [item]
-    if (firstWins) sources.reverse()
-    return sources.flatMap(({ resolved }) =>
-      resolved.kind === 'map' ? mergedItems(resolved, firstWins, depth + 1) : [],
-    )
-  })
-  return [...new Map(entries.map((item) => [item.key?.value, item])).values()]
+  const entries = new Map<string | undefined, YamlNode>()
+  const add = ({ items }: YamlNode, depth: number): void => {
+    spend(items.length / 1e5)
+    for (const item of items) {
+      if (item.key?.tag !== '!!merge') {
+        entries.set(item.key?.value, item)
+        continue
+      }
+      if (depth > 100) throw new YqError('alias cycle detected')
+      const sources = item.resolved.kind === 'seq' ? item.resolved.items : [item]
+      for (const { resolved } of firstWins ? sources.toReversed() : sources)
+        if (resolved.kind === 'map') add(resolved, depth + 1)
+    }
+  }
+  add(map, 0)
+  return [...entries.values()]
 }
 
 /** Replaces aliases and merge keys with the content that they refer to. */
