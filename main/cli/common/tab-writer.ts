@@ -1,3 +1,5 @@
+import { escapeTerminal } from '../../kernel/terminal-text.ts'
+
 /**
  * Aligns cells as Go's tabwriter does for kubectl: columns as wide as their widest cell plus three spaces, the last
  * cell of a line unpadded. Widths are counted in characters.
@@ -15,7 +17,7 @@ export class TabWriter {
   }
 
   row(cells: readonly string[]): void {
-    this.#lines.push(cells)
+    this.#lines.push(cells.map(escapeTerminal))
   }
 
   /** Returns the buffered rows as aligned, newline-terminated lines, and clears the buffer. */

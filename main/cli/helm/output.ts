@@ -3,6 +3,7 @@ import type { Release } from './release/release.ts'
 import { withSource } from './release/manifests.ts'
 import { formatTime, layouts } from './time.ts'
 import { asJson, toYaml } from './values.ts'
+import { escapeControls } from '../../kernel/terminal-text.ts'
 
 export const outputFlag = text('output', 'output format: table, json or yaml', {
   short: 'o',
@@ -13,7 +14,7 @@ export const outputFlag = text('output', 'output format: table, json or yaml', {
 /** Formats a table as Helm does: every cell is padded, and cells are separated by tabs. */
 export function table(rows: readonly (readonly string[])[], widthMax = Infinity): string {
   const cells = rows.map((row) =>
-    row.map((cell) => (cell.length > widthMax ? `${cell.slice(0, widthMax - 3)}...` : cell)),
+    row.map(escapeControls).map((cell) => (cell.length > widthMax ? `${cell.slice(0, widthMax - 3)}...` : cell)),
   )
   const widths = cells[0]!.map((_, column) => cells.reduce((most, row) => Math.max(most, row[column]!.length), 0))
   return cells.map((row) => `${row.map((cell, column) => cell.padEnd(widths[column]!)).join('\t')}\n`).join('')

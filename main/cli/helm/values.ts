@@ -35,12 +35,16 @@ function mapDeep(value: unknown, leaf: (value: unknown) => unknown, depth = 0, b
 
 export const deepCopy = <T>(value: T): T => mapDeep(value, (leaf) => leaf) as T
 
-export const asJson = (value: unknown): unknown =>
-  mapDeep(value, (leaf) =>
-    typeof leaf === 'bigint' ? Number(leaf) : leaf === absent ? null : (stringOf(leaf) ?? leaf),
-  )
+const jsonLeaf = (leaf: unknown): unknown =>
+  typeof leaf === 'bigint' ? Number(leaf) : leaf === absent ? null : (stringOf(leaf) ?? leaf)
 
-export const toYaml = (value: unknown): string => formatYaml(asJson(value) ?? null)
+export const asJson = (value: unknown): unknown => mapDeep(value, jsonLeaf)
+
+/** Like `asJson`, but an integer that a double would round stays a bigint. */
+const asExactJson = (value: unknown): unknown =>
+  mapDeep(value, (leaf) => (typeof leaf === 'bigint' && !Number.isSafeInteger(Number(leaf)) ? leaf : jsonLeaf(leaf)))
+
+export const toYaml = (value: unknown): string => formatYaml(asExactJson(value) ?? null)
 
 /** Unlike `toYaml`, this does not go through JSON, so floats stay floats. */
 export const toPrettyYaml = (value: unknown): string =>
@@ -49,6 +53,7 @@ export const toPrettyYaml = (value: unknown): string =>
 /** Serializes like Go's encoding/json, with keys in byte order. JSON.stringify would put numeric keys first. */
 export function toJson(value: unknown, { indent = '', raw = false } = {}): string {
   const text = (item: unknown, margin: string): string => {
+    if (typeof item === 'bigint') return String(item)
     if (typeof item !== 'object' || item === null) return JSON.stringify(item ?? null)
     const inner = margin + indent
     const parts = isMap(item)
@@ -59,7 +64,7 @@ export function toJson(value: unknown, { indent = '', raw = false } = {}): strin
     const body = indent && parts.length > 0 ? `\n${inner}${parts.join(`,\n${inner}`)}\n${margin}` : parts.join(',')
     return isMap(item) ? `{${body}}` : `[${body}]`
   }
-  const json = text(asJson(value), '')
+  const json = text(asExactJson(value), '')
   return raw ? json.replace(/[\u2028\u2029]/g, escapeHtml) : escapeHtml(json)
 }
 

@@ -1,9 +1,11 @@
 import type { ContainerStatus, PodSandboxStatus } from '../../node/cri.ts'
+import { escapeControls } from '../../kernel/terminal-text.ts'
 
 /** Output formatting for crictl, and the units that docker shares with it. */
 
 /** Formats a table as crictl does: columns at least 20 wide, three spaces apart, with no trailing padding. */
-export function table(rows: readonly (readonly string[])[]): string {
+export function table(cells: readonly (readonly string[])[]): string {
+  const rows = cells.map((row) => row.map(escapeControls))
   const widths = (rows[0] ?? []).map((_, column) => Math.max(20, ...rows.map((row) => (row[column] ?? '').length + 3)))
   return rows
     .map(

@@ -14,6 +14,9 @@ import { DecodeError } from './json.ts'
 import type { TypeMismatch } from './json.ts'
 import type { Release } from '../releases.ts'
 
+/** The largest double that is an int64. The largest int64 rounds up to 2^63, which would overflow. */
+const int64Max = 2 ** 63 - 1024
+
 export interface TypedResult<T> {
   readonly object: T
   /** Paths of unknown fields, in document order: `spec.template.spec.containers[0].imagee`. */
@@ -154,7 +157,7 @@ class Decoder {
         return typeof value === 'number' && value === (value | 0) ? value : this.#fail(value, type, place)
       case 'int64':
         return typeof value === 'number' && Number.isInteger(value) && Math.abs(value) <= 2 ** 63
-          ? value
+          ? Math.max(-int64Max, Math.min(value, int64Max))
           : this.#fail(value, type, place)
       case 'double':
         return typeof value === 'number' ? value : this.#fail(value, type, place)

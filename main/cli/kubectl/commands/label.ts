@@ -156,7 +156,7 @@ async function change(context: CommandContext, what: 'label' | 'annotation'): Pr
       for (const key of changes.remove) if (!(key in before)) streams.out(`label ${JSON.stringify(key)} not found.\n`)
     const after: Record<string, string> = { ...before, ...changes.set }
     for (const key of changes.remove) delete after[key]
-    const { resourceVersion: _, ...unversioned } = info.object.metadata
+    const { resourceVersion: _, ...unversioned } = info.object.metadata ?? {}
     const changed = {
       ...info.object,
       metadata: { ...info.object.metadata, [field]: after, ...(resourceVersion ? { resourceVersion } : {}) },

@@ -1,4 +1,4 @@
-import { escapeTerminal } from '../printing/plain-text.ts'
+import { escapeTerminal } from '../../../kernel/terminal-text.ts'
 import { TabLines } from './tab-lines.ts'
 
 /**

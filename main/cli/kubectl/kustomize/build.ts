@@ -47,9 +47,11 @@ export async function buildKustomization(
   folder: string,
   shown: string,
   warn: (line: string) => void,
+  onObject?: (object: JsonObject) => void,
 ): Promise<string> {
   const documents: string[] = []
   for (const object of await buildResources(files, folder, shown, warn)) {
+    onObject?.(object)
     documents.push(printYaml(object))
     await files.pace?.(documents.at(-1)!.length)
   }

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { CliError } from '../../common/cli-error.ts'
 import { findAll, relaxedPath, type JsonPathTemplate } from './json-path.ts'
-import { escapeTerminal, plainText } from './plain-text.ts'
+import { plainText } from './plain-text.ts'
 import { TabWriter } from '../../common/tab-writer.ts'
 
 /** The printer for `-o custom-columns=NAME:.metadata.name,…`. */
@@ -51,7 +51,7 @@ function printerOf(columns: readonly Column[], noHeaders: boolean): (objects: re
       writer.row(
         columns.map(({ path }) => {
           const values = findAll(path, object, true)
-          return values.length === 0 ? '<none>' : values.map((value) => escapeTerminal(plainText(value))).join(',')
+          return values.length === 0 ? '<none>' : values.map(plainText).join(',')
         }),
       )
     }

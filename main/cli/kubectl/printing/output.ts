@@ -9,6 +9,7 @@ import { customColumns, customColumnsOfFile } from './custom-columns.ts'
 import { goTemplatePrinter } from './go-template.ts'
 import { inheritStructOrder, printJson } from './go-json.ts'
 import { printYaml } from './go-yaml.ts'
+import { noteLargeInteger } from './large-integers.ts'
 import { printKyaml } from './kyaml.ts'
 import { compileJsonPath, printJsonPath, type JsonPathTemplate } from './json-path.ts'
 import { fileLines, fileText } from '../../common/file-text.ts'
@@ -73,6 +74,15 @@ export function objectPrinter(
   context: CommandContext,
   known: readonly string[] = tableFormats,
 ): ((object: KubeObject) => string) | undefined {
+  const print = formatPrinter(context, known)
+  if (!print || context.flags.text('output') === 'name') return print
+  return (object) => {
+    noteLargeInteger(context.streams, object)
+    return print(object)
+  }
+}
+
+function formatPrinter(context: CommandContext, known: readonly string[]): ReturnType<typeof objectPrinter> {
   const { flags } = context
   const template = flags.has('template') && flags.text('template') !== ''
   const output = template && !(flags.changed('output') && flags.text('output')) ? 'go-template' : flags.text('output')

@@ -9,8 +9,3 @@ export function plainText(value: unknown): string {
   const entries = sortedKeys(value).map((key) => `${key}:${plainText(value[key])}`)
   return `map[${entries.join(' ')}]`
 }
-
-/** Escapes ESC and CR, so that object data cannot control the user's terminal. */
-export function escapeTerminal(text: string): string {
-  return text.replaceAll('\u001b', '^[').replaceAll('\r', '\\r')
-}

@@ -69,7 +69,7 @@ export class TablePrinter {
 
 function cellText(cell: unknown, prefix: string | undefined): string {
   const text = cell === null || cell === undefined ? '<none>' : String(cell)
-  const line = text.split('\n')[0]!
+  const line = text.split(/[\f\n\r]/)[0]!
   return (prefix ?? '') + (line.length < text.length ? `${line}...` : line)
 }
 

@@ -10,6 +10,7 @@ import { kustomizeText } from '../commands/kustomize.ts'
 import { checkLength } from '../../../api/machinery/codec/yaml-size.ts'
 import { pasteHint } from '../../../api/machinery/codec/paste-hint.ts'
 import type { Pace } from '../../streams.ts'
+import { isObject } from '../../../api/machinery/json-value.ts'
 
 /** On a node. */
 const fileBytesMax = 32 * 2 ** 20
@@ -108,10 +109,12 @@ function* objectsOf(value: unknown, source: string, validate: boolean): Generato
     throw new CliError(
       `unable to decode "${source}": json: cannot unmarshal ${Array.isArray(value) ? 'array' : typeof value} into Go value of type unstructured.detector`,
     )
-  if (!object.kind)
+  if (!object.kind || typeof object.kind !== 'string')
     throw new CliError(`unable to decode "${source}": Object 'Kind' is missing in '${compactJson(object)}'`)
   if (!object.apiVersion)
     throw new CliError(`unable to decode "${source}": Object 'apiVersion' is missing in '${compactJson(object)}'`)
+  if (typeof object.apiVersion !== 'string')
+    throw mismatch(source, object.apiVersion, 'metadataOnlyObject.TypeMeta.apiVersion', 'string')
   if (object.kind.endsWith('List') && Array.isArray(object.items)) {
     // The items of a typed list from the API, such as a PodList, have no kind field.
     const type = { apiVersion: object.apiVersion, kind: object.kind.slice(0, -'List'.length) }
@@ -120,4 +123,23 @@ function* objectsOf(value: unknown, source: string, validate: boolean): Generato
     return
   }
   yield { object, source }
+}
+
+function mismatch(source: string, value: unknown, field: string, goType: string): CliError {
+  const found = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value
+  return new CliError(
+    `unable to decode "${source}": json: cannot unmarshal ${found} into Go struct field ${field} of type ${goType}`,
+  )
+}
+
+/** For an object that no API server will check. Throws CliError. */
+export function checkMetadata({ object, source }: FileObject): void {
+  const metadata: unknown = object.metadata ?? {}
+  if (!isObject(metadata)) throw mismatch(source, metadata, 'metadataOnlyObject.metadata', 'v1.ObjectMeta')
+  for (const name of ['annotations', 'labels']) {
+    const map = metadata[name] ?? {}
+    if (!isObject(map)) throw mismatch(source, map, `ObjectMeta.metadata.${name}`, 'map[string]string')
+    const wrong = Object.values(map).find((value) => value !== null && typeof value !== 'string')
+    if (wrong !== undefined) throw mismatch(source, wrong, `ObjectMeta.metadata.${name}`, 'string')
+  }
 }

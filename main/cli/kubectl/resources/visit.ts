@@ -12,7 +12,7 @@ import { requestJson } from './requests.ts'
 import { withPrefix } from '../status-error-text.ts'
 import type { ApiResource } from '../../common/connection/mapper.ts'
 import { selectionsOf, type Selection } from './selection.ts'
-import { fileSources, parseSource, type FileObject } from './files.ts'
+import { checkMetadata, fileSources, parseSource, type FileObject } from './files.ts'
 
 /** One object that a command acts on. */
 export interface Info extends Target {
@@ -228,6 +228,7 @@ Example resource specifications include:
 
 /** Builds an Info for --local, guessing the resource from the kind instead of using discovery. */
 function localInfo({ object, source }: FileObject): Info {
+  checkMetadata({ object, source })
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
   const kind = object.kind ?? ''
   const resource: ApiResource = {

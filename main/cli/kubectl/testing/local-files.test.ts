@@ -131,3 +131,26 @@ describe('kubeconfig', () => {
     expect((await run(`${line} --token=own`, withPlugin('process.exit(3)'))).out).toContain('Server Version: own')
   })
 })
+
+it('labels an object without metadata', async () => {
+  const { out } = await run('label --local -f m.yaml a=b -o yaml', { 'm.yaml': 'apiVersion: v1\nkind: Pod\n' })
+  expect(out).toBe('apiVersion: v1\nkind: Pod\nmetadata:\n  labels:\n    a: b\n')
+})
+
+it.each(['label --local -f m.yaml a=b -o json', 'kustomize .'])('%s notes a rounded integer', async (line) => {
+  const errorFor = async (value: string) =>
+    (await run(line, { 'm.yaml': manifest(value), 'kustomization.yaml': 'resources: [m.yaml]' })).err
+  expect(await errorFor('9007199254740993')).toContain('is not simulated: it is rounded to 9007199254740992')
+  expect(await errorFor('[9007199254740991, "9007199254740993", 1e30]')).toBe('')
+})
+
+it.each([
+  ['set image a=b', 'kind: Pod', 'unable to find container named "a"'],
+  ['set serviceaccount a', 'kind: ReplicationController', 'serviceAccountName: a'],
+  ['set selector a=b', 'kind: Service', 'selector:\n    a: b'],
+  ['label a=b', 'kind: 5', "Object 'Kind' is missing"],
+  ['label a=b', 'kind: Pod\nmetadata: {labels: x}', 'ObjectMeta.metadata.labels of type map[string]string'],
+])('%s --local handles the incomplete object %j', async (line, text, expected) => {
+  const { out, err } = await run(`${line} --local -f m.yaml -o yaml`, { 'm.yaml': `apiVersion: v1\n${text}\n` })
+  expect(out + err).toContain(expected)
+})

@@ -39,7 +39,8 @@ import type { StoreHooks } from './store-hooks.ts'
 import type { View } from './view.ts'
 import type { Leases } from './leases.ts'
 import { exceededLimit } from '../storage/object-limit.ts'
-import { noteText } from '../../../kernel/not-simulated.ts'
+import { largeIntegerNote } from '../../../api/machinery/codec/large-integers.ts'
+import { noteText, type Note } from '../../../kernel/not-simulated.ts'
 
 export interface WriteOptions {
   readonly dryRun: boolean
@@ -356,6 +357,7 @@ export class Store {
       if (endpoint.validateUpdate) errors.push(...endpoint.validateUpdate(object, old))
       this.#throwInvalid(context, name, errors)
       if (plan.subresource === '') this.#warn(context, object, old)
+      else this.#note(context, largeIntegerNote((object as { status?: unknown }).status))
       strategy.canonicalize?.(object)
       if (plan.reviewed !== 'done') await this.#parts.admission.validate(attributes)
       if (isUnchanged(object, old) && !this.#isStale(current)) return { object: this.#shown(old), created: false }
@@ -474,10 +476,14 @@ export class Store {
 
   #warn(context: RequestContext, object: KubeObject, old: KubeObject | undefined): void {
     for (const warning of this.#strategy.warnings?.(object, old) ?? []) context.warnings.add(warning)
-    for (const { feature, instead, manual } of this.#strategy.notSimulated?.(object, old) ?? []) {
-      this.#parts.process.notSimulated(feature, instead, { manual, silent: true })
-      context.warnings.add(noteText({ feature, instead }))
-    }
+    for (const note of this.#strategy.notSimulated?.(object, old) ?? []) this.#note(context, note)
+    this.#note(context, largeIntegerNote(object))
+  }
+
+  #note(context: RequestContext, note: Note | undefined): void {
+    if (!note) return
+    this.#parts.process.notSimulated(note.feature, note.instead, { manual: note.manual, silent: true })
+    context.warnings.add(noteText(note))
   }
 
   /** Applies the stored kind's defaults to `object` in place. */

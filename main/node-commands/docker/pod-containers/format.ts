@@ -3,6 +3,7 @@ import type { Container } from '../../../node/runtime/container.ts'
 import { familiarName } from '../../../node/runtime/identity.ts'
 import { ago, decimalSize, stamp } from '../../crictl/format.ts'
 import type { Host } from '../../host/host.ts'
+import { escapeControls } from '../../../kernel/terminal-text.ts'
 
 /** A pod's container or its pause container, as docker lists it. */
 export interface DockerContainer {
@@ -123,10 +124,11 @@ export function dockerTable(rows: readonly Readonly<Record<string, string>>[], f
       : [Object.fromEntries(columns.map((column) => [field(column), column])), ...named].map((row) =>
           filled(format.slice(6), row).split('\t'),
         )
-  const widths = (cells[0] ?? []).map((_, column) =>
-    Math.max(10, ...cells.map((row) => (row[column] ?? '').length + 3)),
+  const shown = cells.map((row) => row.map(escapeControls))
+  const widths = (shown[0] ?? []).map((_, column) =>
+    Math.max(10, ...shown.map((row) => (row[column] ?? '').length + 3)),
   )
-  return cells
+  return shown
     .map(
       (row) =>
         `${row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column]!))).join('')}\n`,

@@ -14,6 +14,7 @@ import {
   tokenText,
 } from '../bootstrap-token.ts'
 import { adminConfPath, columns, type Run } from '../run.ts'
+import { escapeControls } from '../../../kernel/terminal-text.ts'
 
 const system = 'kube-system'
 const dayMs = 24 * 3_600_000
@@ -97,7 +98,7 @@ function rowOf({ data = {} }: Secret, now: number): string[] {
     (expiration === '' ? '<forever>' : shortHumanDuration(parseTime(expiration)! - now)).padEnd(9),
     expiration === '' ? '<never>' : expiration,
     (usages.join(',') || '<none>').padEnd(22),
-    (text('description') || '<none>').padEnd(56),
+    escapeControls(text('description') || '<none>').padEnd(56),
     text('auth-extra-groups') || '<none>',
   ]
 }

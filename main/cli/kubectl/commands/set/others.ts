@@ -67,7 +67,7 @@ export const setSelectorCommand: Command = {
         spec: { ...spec, selector },
       } as KubeObject
       // Drop resourceVersion from the original, so that the patch includes it even when it is unchanged.
-      const { resourceVersion: _, ...metadata } = info.object.metadata
+      const { resourceVersion: _, ...metadata } = info.object.metadata ?? {}
       const before = flags.text('resource-version') ? { ...info, object: { ...info.object, metadata } } : info
       await sendChange(context, before, after, 'selector updated', 'send')
     })

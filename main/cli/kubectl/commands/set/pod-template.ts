@@ -68,17 +68,14 @@ const templatePaths: Readonly<Record<string, readonly string[]>> = {
 export function podSpecOf(info: Info): PodSpec {
   const path = templatePaths[info.resource.kind]
   if (!path) throw new CliError(`the object is not a pod or does not have a pod template: *unstructured.Unstructured`)
-  return path.reduce<unknown>(
-    (value, key) => (value as Record<string, unknown> | undefined)?.[key],
-    info.object,
-  ) as PodSpec
+  return path.reduce<object>((value, key) => (value as Record<string, object | undefined>)[key] ?? {}, info.object)
 }
 
 function withPodSpec(info: Info, podSpec: PodSpec): KubeObject {
   const put = (value: unknown, path: readonly string[]): unknown =>
     path.length === 0
       ? podSpec
-      : { ...(value as object), [path[0]!]: put((value as Record<string, unknown>)[path[0]!], path.slice(1)) }
+      : { ...(value as object), [path[0]!]: put((value as Record<string, unknown>)[path[0]!] ?? {}, path.slice(1)) }
   return put(info.object, templatePaths[info.resource.kind]!) as KubeObject
 }
 

@@ -1,0 +1,25 @@
+import type { Note } from '../../../kernel/not-simulated.ts'
+
+/** Objects hold numbers as doubles, where Kubernetes has 64-bit integers. Returns a note if one may have lost digits. */
+export function largeIntegerNote(value: unknown): Note | undefined {
+  const rounded = findLargeInteger(value)
+  if (rounded === undefined) return undefined
+  return {
+    feature: 'an integer of 2^53 or more',
+    instead: `it is rounded to ${rounded}`,
+    manual: 'differences.md#input-limits',
+  }
+}
+
+function findLargeInteger(value: unknown): number | undefined {
+  // Past 2^64, Kubernetes has a double too.
+  if (typeof value === 'number') return Math.abs(value) >= 2 ** 53 && Math.abs(value) <= 2 ** 64 ? value : undefined
+  if (typeof value !== 'object' || value === null) return undefined
+  for (const key in value) {
+    // A schema's bounds are doubles in Kubernetes too, and managed fields have no numbers.
+    if (key === 'managedFields' || ((key === 'maximum' || key === 'minimum') && 'type' in value)) continue
+    const found = findLargeInteger((value as Record<string, unknown>)[key])
+    if (found !== undefined) return found
+  }
+  return undefined
+}
