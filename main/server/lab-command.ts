@@ -6,6 +6,7 @@ import { LabUsageError } from '../lab/errors/usage-error.ts'
 import { parseServeFlags, UsageError } from '../lab/flags.ts'
 import { checkpointCommands } from './checkpoint-commands.ts'
 import { formatTable } from './table.ts'
+import { errorText } from './error-text.ts'
 
 const usage = `Manage stored labs. Start one with "orrery serve --lab NAME", or open it in the window.
 
@@ -46,7 +47,7 @@ export async function labCommand(argv: readonly string[]): Promise<number> {
     return 0
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException
-    process.stderr.write(`orrery lab: ${message.split('\n')[0]!.replace(/\.? To specify .*$/, '')}\n`)
+    process.stderr.write(`orrery lab: ${errorText(message.split('\n')[0]!)}\n`)
     return error instanceof LabUsageError || error instanceof UsageError || code?.startsWith('ERR_PARSE_ARGS') ? 2 : 1
   }
 }

@@ -1,5 +1,8 @@
+import { escapeInvisible } from '../lab/rehearsal/reports/printable.ts'
+
 /** Aligns columns as kubectl does. */
-export function formatTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
+export function formatTable(header: readonly string[], cells: readonly (readonly string[])[]): string {
+  const rows = cells.map((row) => row.map(escapeInvisible))
   const widths = header.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]!.length)))
   const line = (row: readonly string[]): string =>
     row

@@ -66,8 +66,17 @@ test('Settings and the command show and change the same add-ons', async () => {
   await page.getByRole('button', { name: 'Enable Ingress' }).waitFor()
   await expectAccessible(page, 'main')
   expect(await addon('enable', 'demo', 'gateway-api')).toMatchObject({ code: 0 })
+  expect((await addon('list', 'demo')).stdout).toMatch(/^gateway-api +enabled/m)
   await page.getByRole('button', { name: 'Disable Gateway API' }).waitFor()
   expect(await installed()).toEqual(['gateway-api', 'load-balancer'])
+})
+
+test('the command stops waiting for an add-on whose pods cannot run', async () => {
+  await kubectl('cordon controlplane')
+  const { code, stderr } = await addon('enable', 'demo', 'registry', '--timeout', '1')
+  expect([code, stderr]).toEqual([1, expect.stringContaining('installed, but not available after 1 s')])
+  await addon('disable', 'demo', 'registry')
+  await kubectl('uncordon controlplane')
 })
 
 test('the command rejects unknown names, and changes a stopped lab', async () => {

@@ -86,6 +86,12 @@ async function* packed(folder: string, entries: readonly [string, Stats][]): Asy
 
 /** Unpacks an untrusted archive into an empty folder. Creates plain files and folders only. */
 export async function extractArchive(file: string, folder: string): Promise<void> {
+  // Creating files is slow, so a first pass checks every entry. It keeps lab.json, whose version may explain a failure.
+  await extractEntries(file, folder, (path) => path === 'lab.json')
+  await extractEntries(file, folder, (path) => path !== 'lab.json')
+}
+
+async function extractEntries(file: string, folder: string, isWanted: (path: string) => boolean): Promise<void> {
   let [bytes, entries] = [0, 0]
   const create = async ({ name, type, size, mode }: TarHeader<MemberType>): Promise<FileHandle | undefined> => {
     const path = name.replace(/\/$/, '')
@@ -94,6 +100,7 @@ export async function extractArchive(file: string, folder: string): Promise<void
       throw new LabUsageError(`the entry ${JSON.stringify(name.slice(0, 200))} is not allowed in an exported lab`)
     checkSize((bytes += size), ++entries)
     if (topFiles.includes(path) && size > topFileBytesMax) throw new LabUsageError(`${path} is too large`)
+    if (!isWanted(path)) return undefined
     const target = join(folder, path)
     await mkdir(isFile ? dirname(target) : target, privateFolders)
     return isFile ? open(target, 'wx', 0o600 | (mode & 0o100)) : undefined
@@ -102,7 +109,11 @@ export async function extractArchive(file: string, folder: string): Promise<void
   let output: FileHandle | undefined
   let read = 0
   // Errors of both streams surface in the loop.
-  const chunks: AsyncIterable<Buffer> = pipeStreams(createReadStream(file), createGunzip(), () => {})
+  const chunks: AsyncIterable<Buffer> = pipeStreams(
+    createReadStream(file),
+    createGunzip({ chunkSize: 256 * 1024 }),
+    () => {},
+  )
   try {
     for await (const chunk of chunks) {
       // Padding and extended headers belong to no entry, and must not be endless either.

@@ -167,6 +167,13 @@ test('truncated, padded and oversized archives are refused', async () => {
   await refused(gzipSync(header!), 'at most 2 GiB')
 })
 
+test('an archive with too many entries is refused before any is unpacked', async () => {
+  const [header] = headerBlocks({ ...plainFile, type: 'directory', name: 'workspace/a', size: 0 })
+  fs.writeFileSync(file, gzipSync(Buffer.concat(new Array(51_000).fill(header)), { level: 1 }))
+  await expect(extractArchive(file, path('b'))).rejects.toThrow('in 50000 files')
+  expect(fs.existsSync(path('b'))).toBe(false)
+})
+
 test('a failed export or import names the file', async () => {
   const unreachable = join(home, 'absent', 'a.orrery')
   await expect(checkpoints.export(unreachable)).rejects.toThrow(

@@ -104,11 +104,12 @@ export async function askHolder(
   lab: string,
   pid: number,
   request: CheckpointRequest | AddonRequest,
+  signal?: AbortSignal,
 ): Promise<Answer> {
   const control = readControl(folder)
   if (control?.pid !== pid) throw new LabUsageError(`lab "${lab}" is in use by process ${pid} and has not started`)
   const headers = { authorization: control.token }
-  const sent = httpRequest({ host: '127.0.0.1', port: control.port, method: 'POST', headers, agent: false })
+  const sent = httpRequest({ host: '127.0.0.1', port: control.port, method: 'POST', headers, agent: false, signal })
   let reply: Reply
   try {
     const [response] = (await once(sent.end(JSON.stringify({ lab, request })), 'response')) as [IncomingMessage]

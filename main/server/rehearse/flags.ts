@@ -39,7 +39,7 @@ Runs:
   --seeds N                runs of each scenario, up to ${rehearsalLimits.seedsMax} (default ${defaultSeeds.length})
   --first-seed N           (default ${defaultSeeds[0]})
   --no-fixes               do not run again with the usual fixes
-  --jobs N                 threads (default: one for each core)
+  --jobs N                 processes (default: one for each core)
 
 Cluster:
   --nodes N, --zones N     workers, and the zones that they are spread over (default 3 and 3)
