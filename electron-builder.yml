@@ -9,7 +9,7 @@ asar: false
 # node-pty ships Node-API prebuilds.
 npmRebuild: false
 electronFuses:
-  # kubectl in a host shell is this executable, run as Node.
+  # kubectl in a host shell and a rehearsal's child processes are this executable, run as Node.
   runAsNode: true
   # The window loads ES modules from file: URLs.
   grantFileProtocolExtraPrivileges: true

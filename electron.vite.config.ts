@@ -30,6 +30,7 @@ export default defineConfig({
           library: at('main/lab/library.ts'),
           loader: at('main/loader/loader.ts'),
           rehearsal: at('main/rehearsal/run/worker.node.ts'),
+          'rehearsal-process': at('main/rehearsal/run/process.node.ts'),
           worker: at('main/cluster-thread/worker.node.ts'),
         },
         output: {

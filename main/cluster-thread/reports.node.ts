@@ -1,3 +1,4 @@
+import { getHeapStatistics } from 'node:v8'
 import type { Cluster } from '../cluster/cluster.ts'
 import { startupStatus } from '../cluster/startup/status.ts'
 import type { FromThread } from './thread.ts'
@@ -33,7 +34,8 @@ export function sendHeartbeats({ kernel, pacer }: Cluster, post: (message: FromT
   let last = 0
   setInterval(() => {
     const now = kernel.now()
-    if (pacer.state === 'paused' || now > last || kernel.nextTime() !== now) post({ type: 'heartbeat' })
+    if (pacer.state === 'paused' || now > last || kernel.nextTime() !== now)
+      post({ type: 'heartbeat', heapMiB: Math.ceil(getHeapStatistics().total_heap_size / 2 ** 20) })
     last = now
   }, 1_000).unref()
 }

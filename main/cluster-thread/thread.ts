@@ -83,7 +83,7 @@ export type FromThread =
   /** The branch or replay is live. */
   | { readonly type: 'branched'; readonly moment: ExactMoment }
   | ({ readonly type: 'branch-refused' } & ReplayRefusal)
-  | { readonly type: 'heartbeat' }
+  | { readonly type: 'heartbeat'; readonly heapMiB: number }
   | { readonly type: 'warning'; readonly message: string }
   /** Output waits for the host's disk, or no longer does. */
   | { readonly type: 'blocked'; readonly message: string | undefined }

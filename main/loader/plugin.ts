@@ -15,6 +15,7 @@ ${esmHeader}${load('index', `{ require: (id) => (id === 'electron' ? electron : 
   'orrery.cjs': `const [, , command, verb] = process.argv
 ${load('orrery', `${externals}, command === 'kubectl' ? command + verb : command`)}`,
   'rehearsal.cjs': load('rehearsal'),
+  'rehearsal-process.cjs': load('rehearsal-process'),
   'worker.js': `${esmHeader}require('./worker.cjs')`,
   'worker.cjs': load('worker'),
 }

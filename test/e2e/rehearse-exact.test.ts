@@ -8,7 +8,7 @@ import { root, run } from './lab-process.ts'
 const folder = mkdtempSync(join(tmpdir(), 'orrery-rehearse-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-test('the report does not depend on the number of threads, the time zone or the locale', async () => {
+test('the report does not depend on the number of processes, the time zone or the locale', async () => {
   const file = join(folder, 'web.json')
   writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: bareApp('web') }))
   const rehearse = (workers: string, environment: Record<string, string>) => {

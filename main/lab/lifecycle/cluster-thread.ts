@@ -1,32 +1,48 @@
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import type { LabState } from '../../../preload/contract/lab.ts'
-import type { ThreadOptions } from '../../cluster-thread/thread.ts'
+import type { FromThread, ThreadOptions } from '../../cluster-thread/thread.ts'
+import { desktopBudget, expectedHeapMiB, type HeapClaim } from './heap-budget.ts'
 
-/** Below Electron's 4 GB heap cap, so that running out of memory ends the cluster thread and not the app. */
-const desktopLimits = { maxOldGenerationSizeMb: 3_072 }
+const heapMiBMin = 256
 
 let preloaded: Worker | undefined
 
-function spawn(product: string, host: LabState['host']): Worker {
+/** With a limit, running out of memory ends the cluster's thread and not the app. */
+function spawn(product: string, host: LabState['host'], heapMiB: number): Worker {
   return new Worker(
     join(product, 'out', 'main', 'worker.cjs'),
-    host === 'desktop' ? { resourceLimits: desktopLimits } : {},
+    host === 'desktop' ? { resourceLimits: { maxOldGenerationSizeMb: Math.max(heapMiB, heapMiBMin) } } : {},
   )
 }
 
 /** Loads the next lab's thread while the caller loads its own code. Unused, it does not keep the process alive. */
 export function preloadThread(product: string, host: LabState['host']): void {
   if (preloaded) return
-  const worker = (preloaded = spawn(product, host))
+  const worker = (preloaded = spawn(product, host, desktopBudget.freeMiB))
   worker.unref()
   // Its replacement fails in the same way, and the lab reports that.
   worker.once('error', () => (preloaded = undefined))
 }
 
-export function startThread(product: string, host: LabState['host'], options: ThreadOptions): Worker {
-  const worker = preloaded ?? spawn(product, host)
-  preloaded = undefined
+/** Throws LabUsageError if the desktop app has no memory for the cluster. If it runs out later, the worker emits one. */
+export function startThread(product: string, host: LabState['host'], isOwn: boolean, options: ThreadOptions): Worker {
+  const heapMiB = isOwn ? desktopBudget.totalMiB : desktopBudget.freeMiB
+  const claim: HeapClaim = {
+    expectedMiB: expectedHeapMiB(options.spec),
+    usedMiB: 0,
+    isOwn,
+    stop: (reason) => worker.emit('error', reason),
+  }
+  if (host === 'desktop') desktopBudget.admit(claim)
+  // A preloaded thread has the limit of the moment when it was loaded.
+  const worker = (host === 'desktop' && isOwn ? undefined : preloaded) ?? spawn(product, host, heapMiB)
+  if (worker === preloaded) preloaded = undefined
+  worker.once('exit', () => desktopBudget.release(claim))
+  worker.on('message', (message: FromThread) => {
+    if (message.type === 'heartbeat') desktopBudget.update(claim, message.heapMiB)
+    else if (message.type === 'failed') desktopBudget.release(claim)
+  })
   worker.ref()
   worker.postMessage(options)
   // A process's first TLS context parses all of Node's root certificates. Do that here while the thread is loading.

@@ -12,6 +12,7 @@ import type { FramePort, LabFrame, PortState, WindowFrame } from '../../../prelo
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { BranchProgress, ExactMoment } from '../../../preload/contract/moment.ts'
 import { BranchError } from '../errors/branch-error.ts'
+import { explainDiskFull } from '../errors/disk-full.ts'
 import { startThread } from './cluster-thread.ts'
 import { DownloadGate, type DownloadFlags } from '../downloads/gate.ts'
 import { serveDownloads } from '../downloads/thread-link.ts'
@@ -263,7 +264,7 @@ export class Lab {
     // The last run's ports are gone, and the new ones open only after the ready line.
     removePathSync(this.etcdPath)
     removePathSync(options.recording.folder)
-    const worker = startThread(this.options.product, this.options.host, options)
+    const worker = startThread(this.options.product, this.options.host, !this.options.ephemeral, options)
     this.#worker = worker
     this.#bridge = bridgeOver(portOf(worker))
     serveDownloads(worker, this.gate)
@@ -391,7 +392,13 @@ export class Lab {
 
   #failed(error: Error, crashed = false): Error {
     this.#error = error
-    this.#update({ phase: 'failed', failure: error.message, crashed, unresponsive: false, blocked: undefined })
+    this.#update({
+      phase: 'failed',
+      failure: explainDiskFull(error.message),
+      crashed,
+      unresponsive: false,
+      blocked: undefined,
+    })
     return error
   }
 

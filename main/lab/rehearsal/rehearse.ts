@@ -9,7 +9,7 @@ export interface RehearseOptions {
   /** Ends every run. `rehearse` then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined
   readonly onProgress?: ((progress: RehearsalProgress) => void) | undefined
-  /** The number of threads. Default: one for each core, as far as memory allows. It does not change the report. */
+  /** The number of processes. Default: one for each core, as far as memory allows. It does not change the report. */
   readonly workers?: number | undefined
 }
 

@@ -55,7 +55,7 @@ export class WindowRehearsal {
     this.#running = { abort, done: this.#run(input, request, lab.options.product, abort.signal) }
   }
 
-  /** Resolves when the threads have ended. */
+  /** Resolves when the processes have ended. */
   async cancel(): Promise<void> {
     this.#running?.abort.abort()
     await this.#running?.done

@@ -1,6 +1,6 @@
+import { fork, type ChildProcess } from 'node:child_process'
 import { availableParallelism, totalmem } from 'node:os'
 import { join } from 'node:path'
-import { Worker } from 'node:worker_threads'
 import type { RehearsalRun } from '../../../preload/contract/rehearsal.ts'
 import type { RunResult, WorkerAnswer } from '../../rehearsal/report/run-result.ts'
 
@@ -10,10 +10,8 @@ interface Job {
   readonly reject: (reason: unknown) => void
 }
 
-/** A large young generation saves collections, since most of a run's objects die young. */
-const resourceLimits = { maxOldGenerationSizeMb: 1_024, maxYoungGenerationSizeMb: 96 }
 const workerBytes = 400 * 1024 ** 2
-/** Each thread compiles its own code, so beyond this more threads save little. */
+/** Each process compiles its own code, so beyond this more of them save little. */
 const workersMax = 16
 
 /** One for each core, as far as half the memory allows. */
@@ -22,16 +20,17 @@ export function defaultWorkers(): number {
   return Math.max(1, Math.min(availableParallelism(), workersMax, Math.floor(memoryBytes / 2 / workerBytes)))
 }
 
-/** Performs runs on threads that start when they are needed. The first failure ends every run. */
+/** Performs runs in child processes that start when they are needed. The first failure ends every run. */
 export class WorkerPool {
-  readonly #file: string
+  readonly #folder: string
   readonly #size: number
   readonly #queue: Job[] = []
-  readonly #workers = new Map<Worker, Job | undefined>()
+  readonly #workers = new Map<ChildProcess, Job | undefined>()
+  readonly #exits: Promise<unknown>[] = []
   #closed: { readonly reason: unknown } | undefined
 
   constructor(product: string, size: number) {
-    this.#file = join(product, 'out', 'main', 'rehearsal.cjs')
+    this.#folder = join(product, 'out', 'main')
     this.#size = size
   }
 
@@ -45,18 +44,25 @@ export class WorkerPool {
     })
   }
 
-  /** Rejects the unfinished runs with `reason`, and resolves when the threads have ended. */
+  /** Rejects the unfinished runs with `reason`, and resolves when the processes have ended. */
   async close(reason: unknown): Promise<void> {
     this.#closed ??= { reason }
     for (const job of [...this.#queue.splice(0), ...this.#workers.values()]) job?.reject(this.#closed.reason)
-    await Promise.all([...this.#workers.keys()].map((worker) => worker.terminate()))
+    for (const worker of this.#workers.keys()) if (worker.pid !== undefined) worker.kill('SIGKILL')
+    await Promise.all(this.#exits)
   }
 
-  #spawn(): Worker {
-    const worker = new Worker(this.#file, { resourceLimits })
+  #spawn(): ChildProcess {
+    // Electron's `fork` runs its own executable as Node, which needs the runAsNode fuse.
+    const worker = fork(join(this.#folder, 'rehearsal-process.cjs'), [join(this.#folder, 'rehearsal.cjs')], {
+      execArgv: [],
+      serialization: 'advanced',
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    })
+    if (worker.pid !== undefined) this.#exits.push(new Promise((resolve) => worker.once('exit', resolve)))
     const fail = (message: string): void => {
       const run = this.#workers.get(worker)?.run
-      const subject = run ? `the run of ${run.scenario} with seed ${run.seed}` : 'a rehearsal thread'
+      const subject = run ? `the run of ${run.scenario} with seed ${run.seed}` : 'a rehearsal process'
       if (!this.#closed) void this.close(new Error(`${subject} failed: ${message}`))
     }
     worker.on('message', (answer: WorkerAnswer) => {
@@ -65,13 +71,13 @@ export class WorkerPool {
       this.#feed(worker)
     })
     worker.on('error', (error) => fail(error.message))
-    worker.on('exit', () => fail('its thread ended'))
+    worker.on('exit', (code, signal) => fail(`its process ended with ${signal ?? `exit code ${code}`}`))
     return worker
   }
 
-  #feed(worker: Worker): void {
+  #feed(worker: ChildProcess): void {
     const job = this.#queue.shift()
     this.#workers.set(worker, job)
-    if (job) worker.postMessage(job.run)
+    if (job && worker.connected) worker.send(job.run)
   }
 }

@@ -4,7 +4,7 @@ import { useNativeCrypto } from '../../api/machinery/x509/native-crypto.node.ts'
 import type { WorkerAnswer } from '../report/run-result.ts'
 import { performHeadless } from './headless.node.ts'
 
-/** A thread of the pool. It performs one run at a time. */
+/** The thread of a pool process. It performs one run at a time. */
 const port = parentPort!
 const post = (answer: WorkerAnswer): void => port.postMessage(answer)
 

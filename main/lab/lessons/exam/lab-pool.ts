@@ -99,7 +99,7 @@ export class LabPool {
 
   #nextToPrepare(): TaskLab | undefined {
     const hasRoom = this.#loaded().length < this.#loadedMax
-    return (hasRoom ? this.#upcoming() : this.#ahead()).find((task) => !task.isLoaded)
+    return (hasRoom ? this.#upcoming() : this.#ahead()).find((task) => !task.isLoaded && !task.lacksMemory)
   }
 
   /** In order, from the one after the open task. */
@@ -121,10 +121,15 @@ export class LabPool {
     return this.#tasks.filter(({ isLoaded }) => isLoaded)
   }
 
+  #needsRoom(task: TaskLab): boolean {
+    const loaded = this.#loaded()
+    return loaded.length >= this.#loadedMax || (task.lacksMemory && loaded.some((each) => each !== this.#shown))
+  }
+
   async #load(task: TaskLab, isWanted: () => boolean): Promise<void> {
     if (task.isLoaded) return task.load()
     const admitted = this.#admissions.then(async () => {
-      while (isWanted() && !task.isLoaded && this.#loaded().length >= this.#loadedMax) await this.#evict()
+      while (isWanted() && !task.isLoaded && this.#needsRoom(task)) await this.#evict()
       // Wrapped, so that the next admission does not wait for the set-up.
       return { loaded: isWanted() ? task.load() : undefined }
     })

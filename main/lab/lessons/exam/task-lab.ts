@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { LabState } from '../../../../preload/contract/lab.ts'
 import { removePath } from '../../../kernel/busy-files.node.ts'
+import { desktopBudget, expectedHeapMiB } from '../../lifecycle/heap-budget.ts'
 import { preloadThread } from '../../lifecycle/cluster-thread.ts'
 import type { Lab, LabOptions } from '../../lifecycle/lab.ts'
 import { copyTree } from '../../store/folders.ts'
@@ -51,6 +52,11 @@ export class TaskLab {
   /** It holds a thread, running or paused. */
   get isLoaded(): boolean {
     return this.#loading !== undefined
+  }
+
+  /** The desktop app would refuse to load it now. */
+  get lacksMemory(): boolean {
+    return expectedHeapMiB(this.lab.options.spec) > desktopBudget.freeMiB
   }
 
   /** Sets the task up, or starts its stored cluster, unless it is loaded. */

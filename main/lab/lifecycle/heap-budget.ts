@@ -1,0 +1,66 @@
+import type { ClusterSpec } from '../../cluster/spec/spec.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
+
+const advice = 'close a branch or replay, use fewer nodes or pods, or run the lab with "orrery serve"'
+
+/** A cluster's share of the budget. */
+export interface HeapClaim {
+  /** Reserved for the cluster, even while it uses less. */
+  readonly expectedMiB: number
+  usedMiB: number
+  /** A stored lab of the user's is the last to be stopped. */
+  readonly isOwn: boolean
+  readonly stop: (reason: Error) => void
+}
+
+/** From the `scale` benchmark. */
+export const expectedHeapMiB = ({ machines }: ClusterSpec): number => Math.ceil(100 + machines.length / 2)
+
+/** Divides one heap among the clusters of a process. */
+export class HeapBudget {
+  readonly totalMiB: number
+  /** Oldest first. */
+  readonly #claims = new Set<HeapClaim>()
+
+  constructor(totalMiB: number) {
+    this.totalMiB = totalMiB
+  }
+
+  get freeMiB(): number {
+    return [...this.#claims].reduce((free, claim) => free - Math.max(claim.expectedMiB, claim.usedMiB), this.totalMiB)
+  }
+
+  /** Throws LabUsageError if the cluster would not fit. */
+  admit(claim: HeapClaim): void {
+    if (claim.expectedMiB > this.freeMiB)
+      throw new LabUsageError(
+        `not enough memory for another cluster: it needs about ${claim.expectedMiB} MiB, and ${Math.max(0, this.freeMiB)} of the app's ${this.totalMiB} MiB are free; ${advice}`,
+      )
+    this.#claims.add(claim)
+  }
+
+  /** Stops the newest clusters until the rest fit. The last one is left to its thread's own limit. */
+  update(claim: HeapClaim, usedMiB: number): void {
+    claim.usedMiB = usedMiB
+    while (this.freeMiB < 0 && this.#claims.size > 1) {
+      const claims = [...this.#claims]
+      const newest = claims.findLast(({ isOwn }) => !isOwn) ?? claims.at(-1)!
+      this.release(newest)
+      newest.stop(
+        new LabUsageError(
+          `the open clusters outgrew the app's ${this.totalMiB} MiB of memory, so this one was stopped; ${advice}`,
+        ),
+      )
+    }
+  }
+
+  release(claim: HeapClaim): void {
+    this.#claims.delete(claim)
+  }
+}
+
+/**
+ * Electron builds V8 with pointer compression, so the heaps of all threads share 4 GB, and filling that ends the app.
+ * The rest is left for the main thread, and for growth between two heartbeats. Node has no such limit.
+ */
+export const desktopBudget = new HeapBudget(3_072)
