@@ -129,7 +129,8 @@ export class ReconcileFeed {
     if (known && !recovers && (rank < significance(known) || (rank === 0 && !reconcile.userRoot))) return
     this.#latest.set(id, reconcile)
     // A retry replaces the attempt that failed.
-    if (recovers && known.writes.length === 0) this.#byUser = this.#byUser.filter((each) => each !== known)
+    if (recovers && known.writes.every(({ action }) => action === 'status'))
+      this.#byUser = this.#byUser.filter((each) => each !== known)
     if (rank === 2 && reconcile.userRoot && this.#byUser.push(reconcile) > userReconcilesMax) this.#byUser.shift()
     this.#changed()
   }

@@ -122,8 +122,7 @@ export class RequestFeed {
     const reconcile = this.#trace.get(span.parent)?.name.startsWith('sync ')
       ? span.parent
       : (this.#entries.get(span.parent)?.reconcile ?? 0)
-    const root = this.#trace.userRoot(span.id)
-    const userRoot = root?.id === span.parent ? root : undefined
+    const userRoot = record.client?.byUser ? this.#trace.get(span.parent) : undefined
     const isChange = isWrite(span) && span.attributes.resource !== 'leases'
     const pool = userRoot ? this.#users : isChange ? this.#writes : this.#others
     const entry: Entry = {

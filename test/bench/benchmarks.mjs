@@ -71,6 +71,7 @@ export const benchmarks = [
     args: '[RATE [SECONDS [KIND…]]]',
   },
   { name: 'runaway', file: 'runaway.ts', measures: '/readyz latency and memory with ten runaway pods' },
+  { name: 'dashboards', file: 'dashboards.ts', measures: "Each dashboard's idle CPU, and frame times in a rollout", args: '[NODES:PODS] [COMPONENT…]' },
   {
     name: 'map',
     file: 'map.ts',

@@ -4,14 +4,28 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
-import type { ReadyLine } from '../e2e/lab-process.ts'
+import { run, type ReadyLine } from '../e2e/lab-process.ts'
 
 type Measure<T> = (facts: ReadyLine, bundle: string) => Promise<T>
 
-export async function withLab<T>(checkout: string, nodes: string, measure: Measure<T>): Promise<T> {
+export function kubectlOf(facts: ReadyLine, bundle: string): (command: string) => Promise<void> {
+  return async (command: string): Promise<void> => {
+    const { code, stderr } = await run(process.execPath, [bundle, 'kubectl', ...command.split(' ')], {
+      KUBECONFIG: facts.kubeconfig,
+    })
+    if (code !== 0) throw new Error(stderr)
+  }
+}
+
+export async function withLab<T>(
+  checkout: string,
+  nodes: string,
+  measure: Measure<T>,
+  flags: readonly string[] = [],
+): Promise<T> {
   const bundle = resolve(checkout, 'out/main/orrery.js')
   const home = mkdtempSync(join(tmpdir(), 'orrery-bench-'))
-  const lab = spawn(process.execPath, [bundle, 'serve', '--ephemeral', '--no-open', '--nodes', nodes], {
+  const lab = spawn(process.execPath, [bundle, 'serve', '--ephemeral', '--no-open', '--nodes', nodes, ...flags], {
     env: { ...process.env, ORRERY_HOME: home },
     stdio: ['ignore', 'pipe', 'inherit'],
   })

@@ -77,7 +77,7 @@ test('the dashboard isolates the leader and stops a member, while kubectl keeps 
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, colorScheme: 'dark' })
   await page.goto(lab.facts.window!)
   await page.locator('main').waitFor()
-  await page.evaluate(() => (location.hash = '#/etcd'))
+  await page.evaluate(() => (location.hash = '#/etcd?tab=raft&on=controlplane-2'))
   const card = (name: string) => page.getByRole('region', { name: `Member ${name}`, exact: true })
   const click = (name: string, button: string) => card(name).getByRole('button', { name: button }).click()
   await page.getByText('controlplane-3 is the leader').waitFor()

@@ -125,10 +125,6 @@ async function firstSteps(lab: LabProcess, page: Page): Promise<void> {
   await click('Back to now')
 
   await click(/^Hide the terminal/)
-  await go('scheduler')
-  await page.getByRole('grid', { name: 'Decisions' }).getByText(/nginx/).first().click()
-  await picture(page, 'scheduler')
-
   await go('editor')
   await click('nginx-deployment.yaml')
   await page.getByLabel('YAML', { exact: true }).getByText('nginx:1.14').click()
@@ -138,6 +134,32 @@ async function firstSteps(lab: LabProcess, page: Page): Promise<void> {
   await page.keyboard.press('Control+Space')
   await page.getByRole('option', { name: 'IfNotPresent' }).waitFor()
   await picture(page, 'editor')
+}
+
+async function dashboards(lab: LabProcess, page: Page): Promise<void> {
+  const { go, skip } = await openWindow(lab, page)
+  await skip(30_000)
+  await typeCommand(page, 'kubectl create deployment web --image=nginx --replicas=2', 'created')
+  await typeCommand(page, 'kubectl expose deployment web --port=80', 'exposed')
+  await skip(20_000)
+  await typeCommand(page, 'kubectl scale deployment web --replicas=6', 'scaled')
+  await skip(20_000)
+  await animation(page, 'dashboards', async (frame) => {
+    for (const view of ['api-server', 'etcd', 'controllers', 'scheduler', 'nodes', 'runtime', 'dns', 'kube-proxy']) {
+      if (view === 'dns') await typeCommand(page, 'kubectl exec deploy/web -- curl -s web | grep title', 'Welcome')
+      await go(view)
+      await page.waitForTimeout(settleMs)
+      await frame()
+      if (view === 'scheduler') await picture(page, 'scheduler')
+    }
+  })
+  await go('scheduler')
+  const misspell = 'sed -i s/leader-elect/leader-elekt/ /etc/kubernetes/manifests/kube-scheduler.yaml'
+  await typeCommand(page, `clear; ${misspell}`, '#')
+  await page.locator('main').getByText('leader-elekt').first().waitFor()
+  await typeCommand(page, 'kubectl scale deployment web --replicas=8', 'scaled')
+  await skip(30_000)
+  await picture(page, 'broken-scheduler')
 }
 
 async function diagnosis(lab: LabProcess, page: Page): Promise<void> {
@@ -163,7 +185,7 @@ async function diagnosis(lab: LabProcess, page: Page): Promise<void> {
 async function raft(lab: LabProcess, page: Page): Promise<void> {
   const { go, click } = await openWindow(lab, page)
   await click(/^Hide the terminal/)
-  await go('etcd')
+  await go('etcd?tab=raft')
   // Ends the picture between two panels.
   await page.setViewportSize({ ...manualSize, height: 714 })
   const member = region(page, 'Member controlplane-3')
@@ -283,6 +305,7 @@ const everyView = (cluster: string) => async (lab: LabProcess, page: Page) => {
 /** Each scene gets a new lab, started with these flags. */
 const scenes: Record<string, { play: (lab: LabProcess, page: Page) => Promise<void>; flags?: string[] }> = {
   'first-steps': { play: firstSteps },
+  dashboards: { play: dashboards },
   diagnosis: { play: diagnosis },
   raft: { play: raft, flags: ['--spec', 'ha'] },
   branch: { play: branch },

@@ -106,7 +106,7 @@ describe('the views of the window', () => {
   test('shows priority levels and admission beside the requests', async () => {
     await page.locator('main').focus()
     await page.keyboard.press('Escape')
-    await go('api-server')
+    await go('api-server?tab=requests')
     await page.getByRole('tab', { name: 'Priority' }).click()
     await page.getByText('workload-low').waitFor()
     await page.getByRole('tab', { name: 'Admission' }).click()

@@ -16,9 +16,9 @@ const { value: flow } = useLatest('observe.requestFlow', () => null)
 const instance = useInstance('api-server', { preferred: () => flow.value?.commands[0]?.server.split('@')[1] })
 const opened = computed(() => Number(navigation.place.path[0]) || undefined)
 const suggestions: readonly Suggestion[] = [
-  { label: 'pass every gate', command: 'kubectl run hello --image=nginx' },
-  { label: 'be forbidden (403)', command: 'kubectl get secrets --as=jane' },
-  { label: 'send an invalid name (422)', command: 'kubectl create configmap Bad_Name' },
+  { label: 'Pass every gate', command: 'kubectl run hello --image=nginx' },
+  { label: 'Be forbidden (403)', command: 'kubectl get secrets --as=jane' },
+  { label: 'Send an invalid name (422)', command: 'kubectl create configmap Bad_Name' },
 ]
 </script>
 

@@ -25,7 +25,7 @@ const facts = computed((): RequestStage['facts'] => {
   >
     <p v-if="error" class="fact">{{ error }}</p>
     <p v-else>
-      <b>{{ stage.name }}</b>
+      <b>{{ stage.name }}&nbsp;</b>
       <span class="second"
         >{{ stages[stage.name].text.toLowerCase()
         }}<template v-if="stages[stage.name].refusal">, and refuses with {{ stages[stage.name].refusal }}</template

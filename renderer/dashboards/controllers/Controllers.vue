@@ -30,9 +30,9 @@ const totals = {
   Errors: 'failures',
 }
 const suggestions: readonly Suggestion[] = [
-  { label: 'ask for three pods', command: 'kubectl create deployment loop --image=nginx --replicas=3' },
-  { label: 'then for five', command: 'kubectl scale deployment loop --replicas=5' },
-  { label: 'then delete them', command: 'kubectl delete pods -l app=loop' },
+  { label: 'Ask for three pods', command: 'kubectl create deployment loop --image=nginx --replicas=3' },
+  { label: 'Ask for five', command: 'kubectl scale deployment loop --replicas=5' },
+  { label: 'Delete them', command: 'kubectl delete pods -l app=loop' },
 ]
 </script>
 

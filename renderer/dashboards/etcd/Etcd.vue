@@ -28,9 +28,9 @@ const quorumText = computed(() => {
   return `No leader: writes fail, and running pods keep serving. ${voters > 1 ? quorum : ''}`
 })
 const suggestions: readonly Suggestion[] = [
-  { label: 'create a key', command: 'kubectl create configmap greeting' },
-  { label: 'then change it', command: 'kubectl label configmap greeting seen=yes' },
-  { label: 'then delete it', command: 'kubectl delete configmap greeting' },
+  { label: 'Create a key', command: 'kubectl create configmap greeting' },
+  { label: 'Change it', command: 'kubectl label configmap greeting seen=yes' },
+  { label: 'Delete it', command: 'kubectl delete configmap greeting' },
 ]
 </script>
 

@@ -23,8 +23,8 @@ const chosen = computed(() => {
   return routed ?? decisions.value.find(({ uid }) => uid === last?.uid) ?? decisions.value[0]
 })
 const suggestions: readonly Suggestion[] = [
-  { label: 'place three pods', command: 'kubectl create deployment spread --image=nginx --replicas=3' },
-  { label: 'then request too much', command: 'kubectl set resources deployment spread --requests=cpu=64' },
+  { label: 'Place three pods', command: 'kubectl create deployment spread --image=nginx --replicas=3' },
+  { label: 'Request too much', command: 'kubectl set resources deployment spread --requests=cpu=64' },
 ]
 </script>
 

@@ -15,7 +15,7 @@ export interface ManualPage {
 const contents: Readonly<Record<string, string>> = {
   'Get started': 'getting-started install',
   'Study and teach': 'lessons exams writing-lessons',
-  'Watch and debug': 'window objects diagnosis time traffic rehearse',
+  'Watch and debug': 'dashboards window objects diagnosis time traffic rehearse',
   'Run applications': 'terminal node-shell shell vim images building-images addons downloads',
   'Administer a cluster': 'administration component-configuration node-setup container-security etcd',
   'Manage and automate': 'labs spec-files checkpoints recovery cli testing real-clusters',

@@ -33,6 +33,8 @@ const requestsMax = 500
 /** Length limits for logged values that the client controls. */
 const pathMax = 1_000
 const nameMax = 253
+/** A client's span keeps only the start of a long path. */
+const comparedMax = 200
 /** Long-running subresources. */
 const streaming = new Set(['attach', 'exec', 'log', 'portforward', 'proxy'])
 
@@ -66,15 +68,18 @@ export class RequestLog {
   begin(info: RequestInfo, exchange: ServerExchange, agent: string, spanId: number): LoggedRequest {
     const process = this.#process
     const { trace } = process.kernel
+    const { method, path } = exchange.request
+    // A shell keeps kubectl's span after it exits, so a component's request can have it as its parent too.
+    const sent = trace.get(trace.get(spanId)?.parent ?? 0)?.attributes
     // Names are slices of the path, so copy them to avoid retaining a long path in memory.
-    const isLong = exchange.request.path.length > pathMax
+    const isLong = path.length > pathMax
     const kept = (name: string): string => (isLong ? copyText(name.slice(0, nameMax)) : name)
     const entry: LoggedRequest = {
       id: this.#next++,
       spanId,
       auditId: process.random.uuid(),
-      method: exchange.request.method,
-      path: shortText(exchange.request.path, pathMax),
+      method,
+      path: shortText(path, pathMax),
       verb: info.verb,
       group: kept(info.group),
       version: kept(info.version),
@@ -90,7 +95,7 @@ export class RequestLog {
       agent: shortText(agent, pathMax),
       source: exchange.source.address,
       startedAt: process.clock.now(),
-      byUser: trace.get(trace.get(spanId)?.parent ?? 0)?.attributes.user === true,
+      byUser: sent?.user === true && sent.method === method && String(sent.path).startsWith(path.slice(0, comparedMax)),
       dryRun: info.query.text !== '' && info.query.text.includes('dryRun=All'),
       isApply:
         info.verb === 'patch' && (exchange.request.headers['content-type'] ?? '').startsWith('application/apply-patch'),

@@ -12,7 +12,7 @@ export interface AdmissionStep {
 /** A span event that is emitted when a request arrives. Each stage fills in its result. */
 export class RequestRecord {
   readonly name = 'request-record'
-  client: { readonly agent: string; readonly source: string } | undefined
+  client: { readonly agent: string; readonly source: string; readonly byUser: boolean } | undefined
   user: User | undefined
   impersonated: User | undefined
   authenticationError: string | undefined
