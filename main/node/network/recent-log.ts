@@ -26,7 +26,8 @@ export class RecentLog<T extends object> {
     const time = kernel.now()
     const action = Math.max(currentAction(kernel), old?.action ?? 0)
     // Commands in a node's shell have no trace.
-    const isNew = !old || action > old.action || time - old.recent.time > (source.parent ? pauseMs : 1_000)
+    const isNode = !source.parent && source.name === source.machine && source.machine !== 'host'
+    const isNew = !old || action > old.action || time - old.recent.time > (isNode ? 1_000 : pauseMs)
     const startedAt = isNew ? time : old.recent.startedAt
     if (isNew) entries.delete(key)
     entries.set(key, { value, action, recent: { key, time, user, startedAt, count: (old?.recent.count ?? 0) + 1 } })

@@ -34,7 +34,7 @@ export class RuleActivity {
     flow.onRouted = (laterObstacle) => {
       if (!rules && laterObstacle !== 'no-host') return
       // Daemons give their name when they dial, and commands such as curl do not.
-      const isDaemon = Boolean(flow.dialer) && flow.dialer !== 'host'
+      const isDaemon = Boolean(flow.dialer) && source.machine !== 'host'
       const isChatter = isDaemon && (!source.parent || rules?.name === 'default/kubernetes:https')
       const user = !isChatter && !isSystemNamespace(source.name)
       const started = this.connections.add(source, `${protocol} ${dialed}`, user, {

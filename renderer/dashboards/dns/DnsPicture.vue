@@ -4,7 +4,7 @@ import type { DnsAttempt } from '../../../preload/contract/topics/node-network.t
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ClientChip from '../node/ClientChip.vue'
-import { coreReference, nameIn, type Story } from '../node/story.ts'
+import { coreReference, type Story } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
 import { firstWith, useChoice } from '../node/use-choice.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
@@ -51,7 +51,7 @@ const attemptOf = (name: string): DnsAttempt | undefined =>
 const domain = computed(() => props.server?.domain ?? 'cluster.local')
 const candidates = computed(() => props.lookup?.candidates ?? attempts.value.map(({ name }) => name))
 const shown = (height: number): readonly string[] =>
-  firstWith(candidates.value, fitting(height - 72, 24), focus.value?.name)
+  firstWith(candidates.value, fitting(height - 78, 24), focus.value?.name)
 const plugins = computed(() => [
   ...new Set([...(props.server?.plugins ?? []), ...attempts.value.flatMap((each) => each.plugins)]),
 ])
@@ -101,8 +101,8 @@ function choose(name: string): void {
           <span v-if="lookup" class="who"
             ><ClientChip :client="lookup.client" lit /><span class="clip"
               >asks for <b class="fact">{{ lookup.name }}</b></span
-            ></span
-          >
+            ><DependencyFault component="kube-proxy" :machine="lookup.client.machine"
+          /></span>
           <span v-else class="who second">A short name works within its namespace.</span>
           <span v-if="!lookup" class="heading clip"
             >Names that it answers <small>service.namespace.svc.{{ domain }}</small></span
@@ -115,15 +115,12 @@ function choose(name: string): void {
           >
         </div>
         <div class="gate" data-part="nameserver">
-          <DependencyFault v-if="lookup" component="kube-proxy" :machine="lookup.client.machine" />
           <button
             class="column small"
             :disabled="!nameserver.service"
             @click="navigation.selectObject(coreReference('Service', nameserver.service!))"
           >
-            <b>{{ nameserver.service ? nameIn(nameserver.service) : 'nameserver' }}</b><span class="third">{{
-              nameserver.address
-            }}</span>
+            <b>nameserver</b><span class="third">{{ nameserver.address }}</span>
           </button>
         </div>
         <i class="post" />
@@ -192,6 +189,7 @@ function choose(name: string): void {
   align-content: space-between;
 }
 .who {
+  margin-right: -60px;
   display: flex;
   align-items: center;
   gap: 6px;
@@ -200,15 +198,14 @@ function choose(name: string): void {
 }
 .gate {
   display: flex;
-  grid-area: 1 / 2 / 3;
+  grid-area: 2 / 2;
   flex-direction: column;
   align-items: center;
   justify-content: end;
 }
-.gate .dependency-fault {
-  align-self: end;
-  margin-right: 8px;
-  white-space: nowrap;
+.who .dependency-fault {
+  flex: none;
+  margin-left: auto;
 }
 .post {
   z-index: -2;
@@ -266,7 +263,7 @@ b {
     grid-template-columns: minmax(0, 1fr) 17%;
   }
   .path {
-    grid-template-columns: minmax(0, 2.8fr) 68px repeat(var(--plugins), minmax(0, 1fr));
+    grid-template-columns: minmax(0, 2.8fr) 76px repeat(var(--plugins), minmax(0, 1fr));
   }
 }
 @container picture (max-height: 210px) {

@@ -173,6 +173,9 @@ i {
   }
 }
 @container picture (max-width: 860px) {
+  .name + .end {
+    justify-content: start;
+  }
   .name {
     font-size: var(--size-1);
   }

@@ -47,7 +47,7 @@ const hidden = computed(
       <div v-for="[namespace, services] in groups" :key="namespace" class="namespace small">
         <span class="second clip"
           ><span class="wide">namespace </span><b>{{ namespace }}</b>
-          <span v-if="namespace === home" class="wide">(the pod’s)</span></span
+          <span v-if="namespace === home" class="wide">&nbsp;(the pod’s)</span></span
         >
         <button
           v-for="service in services"

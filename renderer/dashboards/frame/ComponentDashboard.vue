@@ -63,7 +63,7 @@ provide(
       <span v-if="chosen && !isPast" class="state second">
         <StateMark :mark="isHealthy ? 'running' : 'failed'" :size="10" />
         {{ isStandby ? 'standby' : chosen.summary }}
-        <span class="where"
+        <span v-if="chosen.machine" class="where"
           >on <span class="fact">{{ chosen.machine }}</span></span
         >
       </span>

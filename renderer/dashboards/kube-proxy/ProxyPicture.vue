@@ -8,6 +8,7 @@ import type { ComponentInstance } from '../../shared/stores/components.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useTopic } from '../../shared/stores/topic.ts'
 import ClientChip from '../node/ClientChip.vue'
 import ComponentTile from '../node/ComponentTile.vue'
 import { obstacleTexts } from '../node/obstacles.ts'
@@ -15,7 +16,7 @@ import { nameIn } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
 import { firstWith } from '../node/use-choice.ts'
 import { useOutage } from '../picture/use-outage.ts'
-import { usePlayback } from '../picture/use-playback.ts'
+import { usePlayback, type Playback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
 import PacketHeader from './PacketHeader.vue'
@@ -33,8 +34,9 @@ const lab = useLab()
 const navigation = useNavigation()
 const visibility = useDiagnosisVisibility()
 const services = useCore('services')
+const { time: stoppedAt } = useTopic(() => (props.proxy.state === 'down' ? props.proxy.processId : undefined), 'rules')
 const apiOutage = useOutage('api-server')
-const playback = usePlayback(
+const playback: Playback = usePlayback(
   () => props.subject.id,
   (): readonly string[] => story.value.steps,
 )
@@ -113,7 +115,7 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
     :playback="playback"
     :wires="wires"
     :elsewhere="elsewhere"
-    :live="connection && connection.time > (proxy.since ?? Infinity)"
+    :live="connection && connection.time > (stoppedAt ?? 0)"
   >
     <div class="proxy">
       <span class="api" data-anchor="api"><ComponentTile component="api-server" name="API server" /></span>

@@ -175,7 +175,7 @@ const stages = computed(() =>
   .stage:nth-last-of-type(-n + 2):is(.is-failed, .is-active)::before {
     border-top: 2px dotted var(--hairline-strong);
   }
-  .stage:nth-last-of-type(-n + 2) .station {
+  .stage:nth-last-of-type(-n + 2) > .station {
     flex-direction: row-reverse;
   }
   :is(.is-done, .is-skipped) .text {

@@ -11,13 +11,15 @@ const props = defineProps<{
   name: string
   machine?: string | undefined
   problem?: string | undefined
+  /** Ignores lesser faults, which do not affect the pictured component. */
+  downOnly?: boolean
 }>()
 const navigation = useNavigation()
 const outage = useOutage(props.component, () => props.machine)
 </script>
 
 <template>
-  <DependencyFault v-if="outage" :component="component" :machine="machine" />
+  <DependencyFault v-if="outage && (!downOnly || outage.state === 'down')" :component="component" :machine="machine" />
   <button
     v-else
     class="tile small component"

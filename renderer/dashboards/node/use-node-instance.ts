@@ -7,7 +7,7 @@ import { useInstance, type InstanceChoice } from '../frame/use-instance.ts'
 export interface NodeInstance {
   readonly instance: InstanceChoice
   readonly machine: ComputedRef<string>
-  /** The node of the user's last action, if another one is shown. */
+  /** The node of the user's last action, if another healthy one is shown. */
   readonly elsewhere: ComputedRef<string | undefined>
 }
 
@@ -19,8 +19,10 @@ export function useNodeInstance(component: NodeComponent): NodeInstance {
   const routed = (): string | undefined => navigation.place.path[0]
   const instance = useInstance(component, { routed, preferred })
   const machine = computed(() => instance.chosen?.machine ?? navigation.place.on ?? routed() ?? preferred() ?? '')
-  const elsewhere = computed(
-    () => instance.all.find((each) => each.name === preferred() && each !== instance.chosen)?.name,
+  const elsewhere = computed(() =>
+    instance.chosen?.state !== 'running'
+      ? undefined
+      : instance.all.find((each) => each.name === preferred() && each !== instance.chosen)?.name,
   )
   return { instance, machine, elsewhere }
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import NotRunning from '../../shared/components/NotRunning.vue'
+import EmptyState from '../../shared/design/EmptyState.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import ComponentDashboard from '../frame/ComponentDashboard.vue'
@@ -38,7 +38,8 @@ function showImage(id: string | undefined): void {
       :elsewhere="elsewhere"
       @image="showImage"
     />
-    <NotRunning v-else name="The container runtime" :running="instance.chosen?.state !== 'down'" :state="state" />
+    <EmptyState v-else-if="state === 'loading'" title="Loading" busy />
+    <EmptyState v-else title="Nothing to draw">This runtime has not run since the lab opened.</EmptyState>
     <template #containers><RuntimePanel v-if="view" :view="view" table="containers" /></template>
     <template #calls><RuntimePanel v-if="view" :view="view" table="calls" /></template>
     <template #images

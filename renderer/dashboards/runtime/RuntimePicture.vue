@@ -79,7 +79,9 @@ function shownCalls(height: number): readonly CallRecord[] {
     <div class="runtime">
       <div class="caller" data-part="calls">
         <div class="source">
-          <ComponentTile component="kubelet" name="kubelet" :machine="machine" /><span class="heading">CRI calls</span>
+          <ComponentTile component="kubelet" name="kubelet" down-only :machine="machine" /><span class="heading"
+            >CRI calls</span
+          >
         </div>
         <div class="calls small" role="group" aria-label="CRI calls">
           <button
@@ -139,7 +141,7 @@ function shownCalls(height: number): readonly CallRecord[] {
         class="strip"
         :view="view"
         :chosen="pod?.key"
-        :rooms="fitting(width - 220, 170)"
+        :rooms="fitting(width - 220, 150)"
         @choose="choice = $event"
       />
     </div>
@@ -149,7 +151,7 @@ function shownCalls(height: number): readonly CallRecord[] {
 <style scoped>
 .runtime {
   display: grid;
-  grid-template: 1fr / minmax(140px, 21%) minmax(0, 1fr) minmax(140px, 20%);
+  grid-template: 1fr / minmax(150px, 21%) minmax(0, 1fr) minmax(140px, 20%);
   align-self: center;
   row-gap: 7px;
   height: 100%;
@@ -225,6 +227,7 @@ button.call:hover,
   grid-column: 1 / -1;
 }
 @container picture (max-width: 860px) {
+  .dependency-fault + .heading,
   .about {
     display: none;
   }
