@@ -38,7 +38,9 @@ export const isBuiltInType = (type: TypeName): boolean => declaredKinds().some((
 /** The kinds that an object usually owns. Any kind can be owned, but listing them all is too slow for an Overview. */
 export function ownedTypesOf(object: ApiObject, reader: ObjectReader): TypeName[] {
   const type = typeOf(object)
-  if (isBuiltInType(type)) return [...new Set([...(controlledTypes[type] ?? []), 'ConfigMap', 'Pod'])]
+  // For a cluster-scoped owner, these would be listed in every namespace.
+  const common = object.metadata.namespace ? ['ConfigMap', 'Pod'] : []
+  if (isBuiltInType(type)) return [...new Set([...(controlledTypes[type] ?? []), ...common])]
   const siblings = reader.types().filter((each) => each.endsWith(`.${groupOf(object.apiVersion)}`))
   return [...new Set([...siblings.slice(0, siblingTypesMax), ...operandTypes])]
 }

@@ -35,20 +35,30 @@ function mentions(value: unknown, name: string): boolean {
   return false
 }
 
+/** Each list's latest search, so that a change to one kind does not search the others again. */
+const searches = new WeakMap<readonly ApiObject[], { target: ObjectReference; users: Related[] }>()
+
+function usersIn(list: readonly ApiObject[], target: ObjectReference, reader: ObjectReader): Related[] {
+  const before = searches.get(list)
+  if (before && sameReference(before.target, target)) return before.users
+  const users: Related[] = []
+  for (const user of list) {
+    if (user.kind === 'Pod' && !mentions(user.spec, target.name)) continue
+    if (!cachedUses.has(user)) cachedUses.set(user, usesOf(user, reader))
+    const use = cachedUses.get(user)!.find(({ reference }) => sameReference(reference, target))
+    if (use) users.push({ ...related(user), role: use.role })
+  }
+  searches.set(list, { target, users })
+  return users
+}
+
 export function usersOf(object: ApiObject, reader: ObjectReader, types = userTypesOf(object)): Related[] {
   // References come from the kinds' declarations, so nothing may be cached before those load.
   if (declaredKinds().length === 0) return []
   const target = referenceTo(object)
-  const users: Related[] = []
-  for (const type of types) {
-    for (const user of reader.list(type, crossesNamespaces(type) ? '' : target.namespace) ?? []) {
-      if (type === 'Pod' && !mentions(user.spec, target.name)) continue
-      if (!cachedUses.has(user)) cachedUses.set(user, usesOf(user, reader))
-      const use = cachedUses.get(user)!.find(({ reference }) => sameReference(reference, target))
-      if (use) users.push({ ...related(user), role: use.role })
-    }
-  }
-  return users
+  return types.flatMap((type) =>
+    usersIn(reader.list(type, crossesNamespaces(type) ? '' : target.namespace) ?? [], target, reader),
+  )
 }
 
 /** For a workload, what selects the pods of its template. */

@@ -13,7 +13,6 @@ import type { ApiObject } from '../../shared/api/object.ts'
 import { typeOf, type TypeName } from '../parts/object-reader.ts'
 import { valueAt } from '../parts/section.ts'
 import { workloadTypes } from './pod-template.ts'
-import { selectorsOf } from './relations.ts'
 
 /** An object's label selector, and the kind that it selects. An object must match one of the selectors. */
 export interface LabelQuery {

@@ -25,9 +25,9 @@ export function useUsage(object: ApiObject): Readonly<ShallowRef<OverviewContext
   }
   async function poll(from: string): Promise<void> {
     // A new pod has no metrics yet.
-    const metrics = await readJson<NodeMetrics | PodMetrics>(from).catch(() => undefined)
+    const metrics = await readJson<Partial<NodeMetrics & PodMetrics>>(from).catch(() => undefined)
     if (from !== path()) return
-    const parts = metrics && ('containers' in metrics ? metrics.containers : [metrics])
+    const parts = metrics && (metrics.containers ?? [metrics])
     const total = (name: string): number =>
       parts!.map((part) => amountOf(part.usage?.[name])).reduce((a, b) => a + b, 0)
     usage.value = parts && { cpu: total('cpu'), memory: total('memory') }

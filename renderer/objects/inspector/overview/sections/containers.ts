@@ -82,7 +82,7 @@ export function containerSections(pod: ApiObject & Pod, specPath: string, contex
         container,
         {
           State: [
-            '/status.containerStatuses.state',
+            state ? `/status.${statuses}.state` : '',
             state && words(`${state.sentence} · ${counted(state.restarts, 'restart')}`, state.mark),
           ],
           Image: 'image',

@@ -10,9 +10,9 @@ import { facts, table } from '../../../../parts/section.ts'
 import { inline, link, words, type Value } from '../../../../parts/value.ts'
 import { defineOverview } from '../../overview.ts'
 
-const sourceOf = <T extends V2MetricSpec | V2MetricStatus>(
-  metric: T,
-): T['resource' | 'containerResource' | 'pods' | 'object' | 'external'] =>
+const sourceOf = (
+  metric: V2MetricSpec | V2MetricStatus,
+): Partial<Record<'target' | 'current', V2MetricValueStatus>> | undefined =>
   metric.resource ?? metric.containerResource ?? metric.pods ?? metric.object ?? metric.external
 
 function nameOf({
