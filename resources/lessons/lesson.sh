@@ -90,6 +90,16 @@ prints() {
   fi
 }
 
+# answered REGEX ADVICE: all of ~/answer matches, in any case. An accepted answer stays so, as a reboot changes addresses.
+answered() {
+  local answer accepted
+  answer=$(tr -d '\r' < /root/answer | xargs)
+  [ -n "$answer" ] || found 'There is no answer in ~/answer yet' || return
+  accepted=$(remembered_file "$2" "$answer")
+  [ -e "$accepted" ] || grep -Eiqx -- "($1)" <<< "$answer" || found "You answered ${answer:0:60}. $2" || return
+  : > "$accepted"
+}
+
 # field OBJECT JSONPATH [KUBECTL FLAGS]
 field() {
   _forget

@@ -1,2 +1,3 @@
 kubectl create configmap greeting --from-literal=text=hello
 etcdctl get /registry/configmaps/default/greeting
+kubectl get configmap greeting --no-headers -o custom-columns=:.metadata.resourceVersion > ~/answer

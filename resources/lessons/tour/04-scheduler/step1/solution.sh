@@ -1,2 +1,3 @@
 cat nginx-node-selector.yaml
 kubectl apply -f nginx-node-selector.yaml
+echo 3900m > ~/answer

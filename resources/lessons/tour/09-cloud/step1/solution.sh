@@ -1,2 +1,3 @@
 kubectl expose deployment web --port=80 --type=LoadBalancer
 kubectl get service web
+echo PutLoadBalancer > ~/answer

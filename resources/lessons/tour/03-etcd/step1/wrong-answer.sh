@@ -1,0 +1,3 @@
+kubectl create configmap greeting --from-literal=text=hello
+etcdctl get /registry/configmaps/default/greeting
+echo 1 > ~/answer

@@ -1,0 +1,3 @@
+ssh node01 systemctl status kubelet
+kubectl exec web -- touch /tmp/hello
+echo start > ~/answer

@@ -1,0 +1,3 @@
+kubectl expose deployment web --port=80 --type=LoadBalancer
+kubectl get service web
+echo expose > ~/answer
