@@ -61,8 +61,8 @@ export class Observer {
       () => (machine.beforeExit = undefined),
       machine.onEvent((event) => {
         if (event.type === 'changed') {
-          if (this.#topicListeners.size === 0) return
           if (event.topic === 'health' || event.topic === 'leader-election') this.machineryChanged()
+          if (this.#topicListeners.size === 0) return
           for (const poke of this.#topicListeners.get(`${event.process.id}/${event.topic}`) ?? []) poke()
           return
         }

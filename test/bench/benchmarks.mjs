@@ -92,6 +92,12 @@ export const benchmarks = [
     measures: 'Opening an Overview in a large lab, against a standard one',
     args: '[PODS [BINDINGS]]',
   },
+  {
+    name: 'answers',
+    file: 'answers.ts',
+    measures: "Computing the inspector's answers, against parsing the list of pods",
+    args: '[PODS] [BINDINGS]',
+  },
   { name: 'restore', file: 'restore.ts', measures: 'Restoring a checkpoint, against a start' },
   {
     name: 'rehearse',

@@ -59,6 +59,7 @@ beforeAll(async () => {
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
   await page.goto(lab.facts.window!)
   await bridge.call('time.resume', null)
+  await page.getByRole('button', { name: 'Explore freely' }).click()
 })
 afterEach(() => expect(errors.splice(0)).toEqual([]))
 afterAll(async () => {
@@ -97,7 +98,7 @@ test('what an account can do', async () => {
 
 test('who can reach a pod', async () => {
   const answer = await answerTo('Who can reach this pod?', 'pods', 'store')
-  await shows(answer, /3 of \d+ other pods may reach it, and it may reach 0\. Its DNS lookups are denied/)
+  await shows(answer, /3 of \d+ other pods may reach it, and it may reach none of them\. Its DNS lookups are denied/)
   await shows(
     answer.getByRole('group', { name: 'Sources' }),
     /80\/TCP api.*denied.*needs label app=api, not app=report/,
@@ -122,7 +123,7 @@ test('why a Deployment does not scale further', async () => {
   const answer = await answerTo('Why did it scale, or not?', 'deployments.apps', 'api')
   await shows(answer, /It stays at 3 replicas: cpu calls for 8, but maxReplicas is 3.*÷ 40% = 2\.\d+.*× 3 pods/)
   await review('scaling')
-  await answer.getByLabel('Decision', { exact: true }).selectOption('lastRescale')
+  await answer.getByRole('button', { name: 'Show why it went from' }).click()
   await shows(answer, /It scaled from \d to 3 replicas/)
 })
 
@@ -145,7 +146,7 @@ test('why a request was Forbidden', async () => {
   await page.keyboard.press('Enter')
   await page.locator('.xterm', { hasText: 'Forbidden' }).waitFor()
   await page
-    .getByRole('button', { name: /^Explain.*get pods/ })
+    .getByRole('button', { name: /^Explain kubectl get/ })
     .first()
     .click()
   await page.getByRole('button', { name: /Request rejected/ }).click()
@@ -164,7 +165,7 @@ test('in the past, answers come from the objects of that time, and say what is m
   await page.getByText('ago, read-only').waitFor()
   for (const [question, resource, name, text] of [
     ['Who can read or change this?', 'secrets', 'db-password', /another authorizer may apply.*jane/],
-    ['Why did it restart?', 'pods', 'flaky', /container web.*does not keep the kubelet's history/],
+    ['Why did it restart?', 'pods', 'flaky', /container web.*liveness probe.*does not keep the kubelet's history/],
     ['Why is it Pending?', 'pods', 'giant', /Insufficient cpu.*from the pod's status/],
     ['Why did it scale, or not?', 'deployments.apps', 'api', /wants 3.*status and Events.*New size: 3/],
     ['Who is evicted first?', 'nodes', 'worker-1', /order of priority.*No memory request.*report/],

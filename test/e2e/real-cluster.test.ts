@@ -8,6 +8,7 @@ import { startRealControlPlane, type RealControlPlane } from '../support/real-co
 import { launchBrowser } from './browser.ts'
 import { isolated, openWindow } from './connect-window.ts'
 import { ask, inspect } from './inspector-page.ts'
+import { ask, inspect } from './inspector-page.ts'
 import { orrery, root, startLab } from './lab-process.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -189,6 +190,22 @@ test('an administrator sees every view and copies a namespace, and the audit log
   expect(readFileSync(pluginRuns, 'utf8')).toBe('x')
   expect(audited('operator').some(({ requestURI }) => /configmaps\?.*continue=\w/.test(requestURI))).toBe(true)
   expectOnlyReads('operator')
+})
+
+test('answers say what a namespace-only user cannot know', async () => {
+  const { page, see, check } = await openWindow(browser, ['connect', '--context', 'team'], env)
+  await see('Showing namespace shop only')
+  for (const [question, text] of [
+    ['Who can read or change this?', /could not be read.*rolebindings.*another authorizer may apply/s],
+    ['Who can reach this pod?', /only the namespace shop.*network plugin/s],
+    ['How full are the nodes?', /could not be read/],
+    ['Why is it Pending?', /nodes are available.*a real scheduler/s],
+  ] as const) {
+    await inspect(page, 'pods', 'report')
+    const answer = await ask(page, question)
+    await expect.poll(() => answer.innerText(), soon).toMatch(text)
+    await check(`team-${question.replace(/\W+/g, '-')}`)
+  }
 })
 
 test('a namespace-only user gets clear states through an outage and an expired token', async () => {

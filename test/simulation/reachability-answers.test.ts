@@ -107,7 +107,14 @@ test('on seeded policies, the answer equals what a connection does', { timeout: 
           ['ingress', to, from],
           ['egress', from, to],
         ] as const) {
-          const { denied } = sideOf(direction, peers.of(own), peers.classes(pods.filter((pod) => pod !== own)))
+          const { denied } = sideOf(
+            direction,
+            peers.of(own),
+            peers.classes(
+              peers.of(own),
+              pods.filter((pod) => pod !== own),
+            ),
+          )
           expect(
             denied.some(({ peer }) => peer.workloads.has(other.metadata.name)),
             `${label}, as drawn`,

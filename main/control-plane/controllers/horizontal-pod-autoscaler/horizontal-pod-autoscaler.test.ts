@@ -277,6 +277,21 @@ describe('a HorizontalPodAutoscaler', () => {
     ])
   })
 
+  it('publishes when the stabilization window will let it scale down', async () => {
+    const b = await bench({}, 4, () => '10m')
+    const view = () => b.machine.processes().flatMap((process) => process.view('scaling') ?? [])[0]!
+    await b.kernel.runFor(100_000)
+    const { latest } = view()
+    expect(latest).toMatchObject({ recommended: 1, stabilized: { replicas: 4, windowMs: 300_000 }, desired: 4 })
+    await b.kernel.runFor(latest.stabilized!.until! - b.kernel.now() - 1)
+    expect(replicasOf(b)).toBe(4)
+    await b.kernel.runFor(16_000)
+    expect(view()).toMatchObject({
+      lastRescale: { current: 4, desired: 1 },
+      history: [{ replicas: 4 }, { replicas: 1 }],
+    })
+  })
+
   it('scales down five minutes after the last higher recommendation', async () => {
     const b = await bench({}, 4, () => '10m')
     await b.kernel.runFor(200_000)

@@ -71,11 +71,11 @@ dd button {
 @container answer (min-width: 640px) {
   .chain {
     display: grid;
-    grid-template-columns: 1fr 1fr 1.5fr;
+    grid-template-columns: 1fr 0.9fr 1.8fr;
   }
   .chain > div {
     display: block;
-    padding-left: 34px;
+    padding-left: 30px;
   }
   .chain > div::before {
     content: '→' / '';

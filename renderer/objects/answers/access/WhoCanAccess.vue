@@ -46,6 +46,8 @@ const among = (access: SubjectAccess, wanted: readonly string[]): string =>
   wanted.filter((verb) => access.verbs.has(verb)).join(', ')
 
 const verdict = computed(() => {
+  if (!complete.value && subjects.value.every(({ paths }) => paths.length === 0))
+    return 'The roles and bindings that decide this could not be read.'
   const count = (wanted: readonly string[]): number => others.value.filter((each) => among(each, wanted)).length
   const can = action.value
     ? `${counted(others.value.length, 'subject')} ${isSubresource.value ? `with access to ${target.value}` : `can ${action.value} it`}`

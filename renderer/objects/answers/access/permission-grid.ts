@@ -1,5 +1,5 @@
 import { appliesIn, type Grant, type Grants } from '../../../../main/api/kinds/rbac/grants.ts'
-import { ruleAllows, type AccessRequest } from '../../../../main/api/kinds/rbac/rule-match.ts'
+import { resourceMatches, ruleAllows, type AccessRequest } from '../../../../main/api/kinds/rbac/rule-match.ts'
 import { isUniversalGroup, mastersGroup, type Identity } from '../../../../main/api/kinds/rbac/subjects.ts'
 import { changeVerbs, isDefault, readVerbs, requestFor, type AccessPath } from './access.ts'
 
@@ -29,6 +29,7 @@ export class PermissionGrid {
   /** Its bindings whose role is not known. */
   readonly dangling: readonly Grant[]
   readonly #paths: readonly AccessPath[]
+  readonly #byResource = new Map<string, readonly AccessPath[]>()
   readonly #namespace: string
   readonly #isSuperuser: boolean
 
@@ -62,6 +63,18 @@ export class PermissionGrid {
     this.verbs = [...verbs]
   }
 
+  /** The paths that mention a request's resource, found once for a row's cells. */
+  #pathsFor({ isResource, resource, subresource }: AccessRequest): readonly AccessPath[] {
+    if (!isResource) return this.#paths
+    const key = `${resource}/${subresource}`
+    if (!this.#byResource.has(key))
+      this.#byResource.set(
+        key,
+        this.#paths.filter(({ rules }) => rules.some((rule) => resourceMatches(rule, resource, subresource))),
+      )
+    return this.#byResource.get(key)!
+  }
+
   /** A RoleBinding grants nothing on a resource that is not `namespaced`, except on its own Namespace. */
   cell({ group, target }: Pick<GridRow, 'group' | 'target'>, verb: string, namespaced: boolean): GridCell {
     const requestOn = (name: string): AccessRequest =>
@@ -70,7 +83,7 @@ export class PermissionGrid {
         : requestFor(verb, group, target, namespaced ? this.#namespace : '', name)
     const request = requestOn('')
     const names = new Set<string>()
-    const paths = this.#paths.flatMap(({ grant, rules }) => {
+    const paths = this.#pathsFor(request).flatMap(({ grant, rules }) => {
       const allowing = rules.filter((rule) => {
         const allowed = (rule.resourceNames?.length ? rule.resourceNames : ['', grant.namespace]).filter((name) => {
           const asked = name ? requestOn(name) : request

@@ -31,7 +31,6 @@ const diagnosis = useDiagnosisVisibility()
 }
 .verdict svg {
   margin-right: 6px;
-  vertical-align: -1px;
 }
 @container answer (min-width: 640px) {
   .verdict {

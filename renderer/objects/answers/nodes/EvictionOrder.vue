@@ -140,6 +140,7 @@ const gaps = computed(() =>
               :used="Math.min(row.used, row.requested)"
               :added="Math.max(0, row.used - row.requested)"
               :total="largest"
+              :threshold="row.requested"
             />
             <span class="second small end amounts"
               >{{ row.used === undefined ? '' : `uses ${format(row.used)}, ` }}requests
@@ -150,8 +151,8 @@ const gaps = computed(() =>
       </FirstFew>
     </div>
     <p class="third">
-      Within a group, the lowest priority goes first, and then the most usage above the request. The QoS class itself is
-      not compared.
+      {{ view ? 'The line on a pod’s bar is its request.' : '' }} Within a group, the lowest priority goes first, and
+      then the most usage above the request. The QoS class itself is not compared.
     </p>
   </AnswerFrame>
 </template>
@@ -173,6 +174,8 @@ li {
   max-width: 100%;
 }
 .usage {
+  /* The line marks the request, which is no failure. */
+  --danger: var(--text);
   grid-column: -3;
 }
 .amounts {

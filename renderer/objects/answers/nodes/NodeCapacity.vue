@@ -54,3 +54,9 @@ const verdict = computed(() => {
     </p>
   </AnswerFrame>
 </template>
+
+<style scoped>
+.cards {
+  --card-width: clamp(150px, 22cqw, 200px);
+}
+</style>

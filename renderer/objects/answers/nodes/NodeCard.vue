@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { cpuText, memoryText } from '../../../shared/format/resources.ts'
-import MeterBar from '../../../dashboards/picture/MeterBar.vue'
 import NodeName from '../../../dashboards/picture/NodeName.vue'
 import { isSystemNamespace } from '../../../shared/api/workloads.ts'
 import { workloadColour, workloadOfPod } from '../../../shared/design/workload-colour.ts'
@@ -48,7 +47,7 @@ const width = (key: keyof Amounts, amount: number): string =>
 </script>
 
 <template>
-  <li class="tile stack">
+  <li class="tile">
     <p class="flow">
       <NodeName :name="fill.node.metadata.name" />
       <span v-for="fault in faults" :key="fault" class="tag bad">{{ fault }}</span>
@@ -56,7 +55,10 @@ const width = (key: keyof Amounts, amount: number): string =>
     </p>
     <div class="rows small">
       <template v-for="{ key, title, format } in rows" :key="key">
-        <span class="second">{{ title }}</span>
+        <span class="second"
+          >{{ title }} <b>{{ percentText(fill.requested[key], fill.allocatable[key]) }}</b></span
+        >
+        <span :class="isShort(key) ? 'error' : 'second'">{{ format(free(key)) }} free</span>
         <span
           class="bar"
           role="img"
@@ -76,39 +78,34 @@ const width = (key: keyof Amounts, amount: number): string =>
             :title="`This pod: ${format(wanted[key])}`"
           />
         </span>
-        <b>{{ percentText(fill.requested[key], fill.allocatable[key]) }}</b>
-        <span :class="isShort(key) ? 'error' : 'second'">{{ format(free(key)) }} free</span>
       </template>
     </div>
-    <p v-if="memory" class="usage small second">
-      Memory in use
-      <MeterBar label="Memory in use" :used="memory.capacity - memory.available" :total="memory.capacity" />
-      {{ memoryText(memory.capacity - memory.available) }} of {{ memoryText(memory.capacity) }}
+    <p v-if="memory" class="spread small second">
+      Memory in use <span>{{ memoryText(memory.capacity - memory.available) }}</span>
     </p>
   </li>
 </template>
 
 <style scoped>
-.rows,
-.usage {
+.flow {
+  gap: 0 2px;
+}
+.rows {
   display: grid;
-  grid-template-columns: auto 1fr 28px 62px;
-  align-items: center;
-  gap: 1px 6px;
+  grid-template-columns: 1fr auto;
   white-space: nowrap;
 }
-.rows b,
-.rows b + span {
+.rows > :nth-child(3n + 2) {
   text-align: right;
 }
-.usage {
-  grid-template-columns: auto 1fr auto;
-  padding-top: 3px;
-  border-top: 1px solid var(--hairline);
+b {
+  color: var(--text);
 }
 .bar {
   display: flex;
-  height: 11px;
+  grid-column: 1 / -1;
+  height: 8px;
+  margin-bottom: 2px;
   border-radius: 2px;
   overflow: hidden;
   background: var(--hairline);
@@ -120,11 +117,9 @@ i {
   background: repeating-linear-gradient(135deg, currentColor 0 2px, transparent 2px 5px);
 }
 @container answer (min-width: 640px) {
-  .rows {
-    row-gap: 6px;
-  }
   .bar {
     height: 20px;
+    margin-bottom: 6px;
   }
 }
 </style>

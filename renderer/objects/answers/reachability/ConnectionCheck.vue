@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, useId } from 'vue'
+import { computed, ref, useId, useTemplateRef, watch } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import { parseIp } from '../../../../main/api/machinery/ip.ts'
 import { keyOf } from '../../../../main/api/machinery/object.ts'
@@ -42,6 +42,9 @@ const result = computed(() => {
   const ends = checkConnection(from, to, { protocol, number })
   return { ends, allowed: ends.every(({ allowed }) => allowed), mayBeService: !to.pod }
 })
+
+const outcome = useTemplateRef('outcome')
+watch([direction, other, port], () => outcome.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
 </script>
 
 <template>
@@ -62,7 +65,7 @@ const result = computed(() => {
       <input v-model="port" class="field fact" aria-label="Port" />
       <datalist :id="listId"><option v-for="key in suggestions" :key="key" :value="key" /></datalist>
     </div>
-    <div class="selectable" role="status">
+    <div ref="outcome" class="selectable" role="status">
       <p v-if="typeof result === 'string'" class="second">{{ result }}</p>
       <div v-else class="tile" :class="{ broken: !result.allowed }">
         <b>{{ result.allowed ? 'Allowed' : 'Denied' }}</b>

@@ -54,7 +54,10 @@ const picture = computed(() => {
   if (obstacle.value) return undefined
   const own = peers.value.of(pod.value!)
   const { uid } = pod.value!.metadata
-  const classes = peers.value.classes(pods.value.filter(({ metadata }) => metadata.uid !== uid))
+  const classes = peers.value.classes(
+    own,
+    pods.value.filter(({ metadata }) => metadata.uid !== uid),
+  )
   const total = classes.reduce((sum, { count }) => sum + count, 0)
   return { own, total, ingress: sideOf('ingress', own, classes), egress: sideOf('egress', own, classes) }
 })
@@ -68,7 +71,7 @@ const verdict = computed(() => {
   return [
     own.address ? '' : 'It has no IP address yet.',
     own.policies.length === 0 ? 'No NetworkPolicy selects it.' : '',
-    `${share} may reach it, and it may reach ${countText(egress.allowedPods)}.`,
+    `${share} may reach it, and it may reach ${egress.allowedPods > 0 ? countText(egress.allowedPods) : 'none'} of them.`,
     servers.length > 0 && servers.every(isBlocked) ? 'Its DNS lookups are denied.' : '',
   ]
     .filter(Boolean)

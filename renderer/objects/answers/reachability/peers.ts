@@ -24,22 +24,24 @@ export const addressPeer = (address: string): PeerGroup => ({
   count: 1,
 })
 
+const peersOf = ({ ingress = [], egress = [] }: CompiledPolicy): CompiledPeer[] =>
+  [...ingress, ...egress].flatMap(({ peers = [] }) => peers)
+
 /** Turns pods into the ends of connections, under one version of the policies and namespaces. */
 export class Peers {
   readonly #namespaces: ReadonlyMap<string, Namespace>
   readonly #policies = new Map<string, CompiledPolicy[]>()
   readonly #labelKeys = new Set<string>()
-  readonly #blocks: CompiledPeer[] = []
-  readonly #traits = new WeakMap<Pod, { readonly key: string; readonly workload: string }>()
+  /** The ipBlocks that `#traits` were computed for. */
+  #blocks: readonly CompiledPeer[] = []
+  #traits = new WeakMap<Pod, { readonly key: string; readonly workload: string }>()
 
   constructor(policies: readonly NetworkPolicy[], namespaces: readonly Namespace[]) {
     this.#namespaces = new Map(namespaces.map((each) => [each.metadata.name, each]))
     for (const policy of policies.map(compilePolicy)) {
       this.#policies.set(policy.namespace, [...(this.#policies.get(policy.namespace) ?? []), policy])
-      const peers = [...(policy.ingress ?? []), ...(policy.egress ?? [])].flatMap((rule) => rule.peers ?? [])
-      for (const peer of [...peers, { pods: policy.selects }])
-        if ('range' in peer) this.#blocks.push(peer)
-        else for (const { key } of peer.pods?.requirements ?? []) this.#labelKeys.add(key)
+      for (const peer of [...peersOf(policy), { pods: policy.selects }])
+        if ('pods' in peer) for (const { key } of peer.pods?.requirements ?? []) this.#labelKeys.add(key)
     }
   }
 
@@ -63,8 +65,13 @@ export class Peers {
     }
   }
 
-  /** Groups the pods on the pod network, so that the policies are evaluated once for each class. */
-  classes(pods: readonly Pod[]): PeerClass[] {
+  /** Groups the possible peers of `own`, so that the policies are evaluated once for each class. */
+  classes(own: PeerGroup, pods: readonly Pod[]): PeerClass[] {
+    // Only its own policies look at a peer's address.
+    const blocks = own.policies.flatMap(peersOf).filter((peer) => 'range' in peer)
+    if (blocks.length !== this.#blocks.length || blocks.some((block, index) => block !== this.#blocks[index]))
+      this.#traits = new WeakMap()
+    this.#blocks = blocks
     const classes = new Map<string, PeerClass>()
     for (const pod of pods) {
       if (!pod.status?.podIP || pod.spec?.hostNetwork || isPodTerminal(pod)) continue

@@ -6,7 +6,7 @@ import { ageText, clockText } from '../../../shared/format/time.ts'
 import type { ContainerRuns } from './runs.ts'
 
 /** One container's runs, probe failures, exits and waits between the instants `from` and `to`. */
-const props = defineProps<{ lane: ContainerRuns; from: number; to: number }>()
+const props = defineProps<{ lane: ContainerRuns; from: number; to: number; now: number }>()
 const share = (time: number): number => 100 * Math.min(1, Math.max(0, (time - props.from) / (props.to - props.from)))
 const span = (start: number, end: number): Record<string, string> => ({
   left: `${share(start)}%`,
@@ -42,12 +42,12 @@ const waits = computed(() =>
         ><span>{{ ageText(end - start) }}</span></span
       >
       <template v-for="({ start, end, exit, cause }, index) in runs" :key="index">
-        <span class="run" :style="span(start, end ?? to)" :title="`Started at ${clockText(start)}, and ${cause}`" />
+        <span class="run" :style="span(start, end ?? now)" :title="`Started at ${clockText(start)}, and ${cause}`" />
         <StateMark
           v-if="end"
           class="exit"
           :mark="exit?.exitCode || cause.includes('killed') ? 'failed' : 'completed'"
-          :size="13"
+          :size="11"
           :style="{ left: `${share(end)}%` }"
         />
       </template>
@@ -58,6 +58,7 @@ const waits = computed(() =>
         :style="{ left: `${share(time)}%` }"
         :title="`${clockText(time)} ${message}`"
       />
+      <span v-if="now < to" class="now" :style="{ left: `${share(now)}%` }" title="Now" />
     </div>
   </div>
 </template>
@@ -65,7 +66,7 @@ const waits = computed(() =>
 <style scoped>
 .track {
   position: relative;
-  height: 32px;
+  height: 36px;
   margin: 0 6px;
 }
 .track > * {
@@ -74,14 +75,15 @@ const waits = computed(() =>
 .run {
   top: 12px;
   min-width: 3px;
-  height: 16px;
-  border-radius: 3px;
+  height: 14px;
+  border-radius: 2px;
+  box-shadow: -1px 0 var(--depth-2);
   background: var(--state-running);
 }
 .wait {
   container-type: inline-size;
   top: 2px;
-  height: 19px;
+  height: 18px;
   border-bottom: 2px dotted var(--text-third);
   text-align: center;
   white-space: nowrap;
@@ -92,12 +94,12 @@ const waits = computed(() =>
   }
 }
 .exit {
-  z-index: 1;
-  top: 13.5px;
-  border-radius: 50%;
-  background: var(--depth-2);
-  box-shadow: 0 0 0 1px var(--depth-2);
-  translate: -2px;
+  top: 26px;
+  translate: -50%;
+}
+.now {
+  inset-block: 14px 0;
+  border-left: 1px solid var(--text);
 }
 .probe {
   top: 2px;

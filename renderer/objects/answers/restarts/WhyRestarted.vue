@@ -54,6 +54,11 @@ const verdict = computed(() => {
   const { lane, cause, exit, end } = latest.value
   const policy =
     exit?.exitCode === 0 && cause.startsWith('exited') ? ' Its restart policy restarts it even after success.' : ''
+  // Events are rate-limited, so the one for the last kill may be missing.
+  const doubt =
+    !published.value && lane.killedBy && cause.startsWith('exited')
+      ? ` Its ${lane.killedBy} probe has had it killed before, and may have again.`
+      : ''
   const { until = 0, reason } = lane.waiting ?? {}
   const next =
     until > time.now
@@ -61,7 +66,7 @@ const verdict = computed(() => {
       : reason
         ? ` It is waiting: ${reason}.`
         : ''
-  return `${ageText(Math.max(0, time.now - end))} ago, container ${lane.container.name} ${cause}.${policy}${next}`
+  return `${ageText(Math.max(0, time.now - end))} ago, container ${lane.container.name} ${cause}.${doubt || policy}${next}`
 })
 const gaps = computed(() =>
   published.value
@@ -92,7 +97,7 @@ const command = computed(() => {
   <AnswerFrame :verdict="verdict" :loading="state === 'loading'" :gaps="gaps">
     <template v-if="range">
       <div class="tile stack" role="group" aria-label="Timeline of its containers">
-        <RunLane v-for="lane in lanes" :key="lane.container.name" :lane="lane" v-bind="range" />
+        <RunLane v-for="lane in lanes" :key="lane.container.name" :lane="lane" v-bind="range" :now="time.now" />
         <p class="spread axis third small">
           <span v-for="part in [0, 0.5, 1]" :key="part">{{
             clockText(range.from + part * (range.to - range.from))

@@ -20,11 +20,15 @@ export interface ContainerRuns {
   readonly restarts: number
   /** Oldest first. */
   readonly runs: readonly Run[]
+  /** The probe that has had it killed at some time. */
+  readonly killedBy: string | undefined
   readonly probeFailures: readonly { readonly time: number; readonly message: string }[]
   /** Set while the container waits for its next run. `until` is the end of its back-off. */
   readonly waiting: { readonly reason: string; readonly until: number | undefined } | undefined
 }
 
+const fatalProbes = ['liveness', 'startup']
+const killPattern = (probe: string): RegExp => new RegExp(`^Container \\S+ failed ${probe} probe`)
 /** API timestamps are cut to whole seconds. */
 const roundingMs = 1_000
 /** A container that never started has the Unix epoch as its start. */
@@ -62,11 +66,14 @@ function containerRuns(
   )
   const runningSince = timeOf(state?.running?.startedAt)
   const runs = [...new Map(exits.map((exit) => [exit.containerID ?? exit.finishedAt, exit])).values()]
-    .flatMap((exit): Run[] => {
+    .flatMap((exit, index, all): Run[] => {
       const end = timeOf(exit.finishedAt) ?? runningSince
       if (end === undefined) return []
       const start = timeOf(exit.startedAt) ?? end
-      return [{ start, end, exit, ...causeOf(container, exit, events, start, end) }]
+      // The kill that ended the previous run can fall in this run's first second.
+      const previousEnd = timeOf(all[index - 1]?.finishedAt) ?? (all.length >= restartCount ? 0 : start)
+      const from = previousEnd >= start && end > start ? start + roundingMs : start
+      return [{ start, end, exit, ...causeOf(container, exit, events, { start, from, end }) }]
     })
     .sort((a, b) => a.start - b.start)
   const lastEnd = runs.at(-1)?.end
@@ -78,6 +85,7 @@ function containerRuns(
     container,
     restarts: restartCount,
     runs,
+    killedBy: fatalProbes.find((probe) => events.some(({ message }) => killPattern(probe).test(message))),
     probeFailures: events
       .filter(({ reason }) => reason === 'Unhealthy')
       .flatMap(({ message, times }) => times.map((time) => ({ time, message })))
@@ -93,11 +101,8 @@ function causeOf(
   container: Container,
   exit: ContainerExit,
   events: readonly RepeatedEvent[],
-  start: number,
-  end: number,
+  { start, from, end }: Readonly<Record<'start' | 'from' | 'end', number>>,
 ): Pick<Run, 'cause' | 'detail'> {
-  // The kill that ended the previous run can fall in this run's first second.
-  const from = end > start ? start + roundingMs : start
   const during = (pattern: RegExp): string | undefined =>
     events.findLast(
       ({ message, times }) => pattern.test(message) && times.some((time) => time >= from && time < end + roundingMs),
@@ -111,8 +116,8 @@ function causeOf(
   if (exit.reason === 'RestartingAllContainers')
     return because("was stopped by a rule that restarts all of the pod's containers")
   if (exit.reason?.endsWith('Unknown')) return because('was lost without an exit status, as when its node restarts')
-  for (const probe of ['liveness', 'startup'])
-    if (during(new RegExp(`^Container \\S+ failed ${probe} probe`)))
+  for (const probe of fatalProbes)
+    if (during(killPattern(probe)))
       return because(`was killed because its ${probe} probe failed`, during(new RegExp(`^${probe} probe`, 'i')))
   const hook = events.find(({ message }) => message === 'FailedPostStartHook')
   if (hook?.times.some((time) => time >= start && time < end + roundingMs))

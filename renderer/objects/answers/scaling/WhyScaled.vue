@@ -101,6 +101,15 @@ const gaps = computed(() => [
     :gaps="gaps"
   >
     <template v-if="autoscaler">
+      <template v-if="view?.lastRescale">
+        <button v-if="which === 'lastRescale'" class="more" @click="which = 'latest'">
+          That was at {{ clockText(view.lastRescale.time) }}. Show the latest decision
+        </button>
+        <button v-else-if="view.lastRescale.time < view.latest.time" class="more" @click="which = 'lastRescale'">
+          Show why it went from {{ view.lastRescale.current }} to {{ view.lastRescale.desired }} at
+          {{ clockText(view.lastRescale.time) }}
+        </button>
+      </template>
       <div class="stack halves">
         <div class="stack">
           <ul v-if="decision?.desired !== undefined" class="steps" aria-label="Steps of the decision">
@@ -133,10 +142,6 @@ const gaps = computed(() => [
         />
       </div>
       <p class="flow third">
-        <select v-if="view?.lastRescale" v-model="which" class="field second" aria-label="Decision">
-          <option value="latest">Latest decision</option>
-          <option value="lastRescale">Last change of replicas</option>
-        </select>
         Decided{{ decision ? ` at ${clockText(decision.time)}` : '' }} by autoscaler
         <ObjectLink :reference="referenceTo(autoscaler)" />
       </p>
