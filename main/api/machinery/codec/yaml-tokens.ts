@@ -37,6 +37,8 @@ export class YamlTokens {
   readonly #indents = [-1]
   /** One entry for the block context, and one for each open flow collection. */
   readonly #candidates: (KeyCandidate | undefined)[] = [undefined]
+  /** The level of the candidate that a queued token started, so that no token has to search all levels. */
+  readonly #levels = new Map<number, number>()
   #keyAllowed = true
 
   constructor(text: string) {
@@ -50,7 +52,7 @@ export class YamlTokens {
 
   next(): Token {
     this.peek()
-    this.#consumed++
+    this.#levels.delete(this.#consumed++)
     return this.#queue.shift()!
   }
 
@@ -68,8 +70,9 @@ export class YamlTokens {
   }
 
   #mayBecomeKey(): boolean {
-    const level = this.#candidates.findIndex((candidate) => candidate?.index === this.#consumed)
-    return level >= 0 && this.#liveCandidate(level) !== undefined
+    const level = this.#levels.get(this.#consumed)
+    if (level === undefined || this.#candidates[level]?.index !== this.#consumed) return false
+    return this.#liveCandidate(level) !== undefined
   }
 
   #liveCandidate(level: number): KeyCandidate | undefined {
@@ -93,6 +96,7 @@ export class YamlTokens {
     const required = !this.#inFlow && column === this.#indent
     const index = this.#consumed + this.#queue.length
     this.#candidates[this.#candidates.length - 1] = { index, line, column, offset, required }
+    this.#levels.set(index, this.#candidates.length - 1)
     this.#keyAllowed = false
   }
 
