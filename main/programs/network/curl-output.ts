@@ -1,0 +1,167 @@
+import { encodeBytes } from '../../kernel/byte-text.ts'
+import { FileError } from '../../node/file-error.ts'
+import { openPath } from '../../node/runtime/processes/open-path.ts'
+import { directoryName } from '../../node/runtime/files/path.ts'
+import { writeOut } from './curl-write-out.ts'
+import { httpDate } from './http-text.ts'
+import { canonicalHeader, statusText } from '../../kernel/http1.ts'
+import type { ParsedOptions } from '../lib/options.ts'
+import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { missingBytes, type WebAddress, type WebResponse } from './http-client.ts'
+
+export const cutText = 'transfer closed with outstanding read data remaining'
+
+/** The last response of a transfer. */
+interface Received {
+  readonly result: WebResponse
+  readonly isWhole: boolean
+  readonly address: WebAddress
+  readonly protocol: string | undefined
+  readonly elapsed: number
+  readonly redirects: number
+  /** The target of a redirect that was not followed. */
+  readonly next: WebAddress | undefined
+  /** The file that -o names. */
+  readonly output: string | undefined
+  /** The file that -O would write. */
+  readonly remoteName: string
+}
+
+/** Prints an error unless curl is silent, and returns its code. */
+export async function printError(
+  context: ProcessContext,
+  { flags }: ParsedOptions,
+  code: number,
+  text: string,
+): Promise<number> {
+  if (!flags.has('s') || flags.has('S')) await context.stderr.write(`curl: (${code}) ${text}\n`)
+  return code
+}
+
+/** Prints or saves a response, and returns the exit code. */
+export async function deliver(context: ProcessContext, options: ParsedOptions, received: Received): Promise<number> {
+  const { flags, values } = options
+  const { result, isWhole, address, protocol, elapsed, redirects, next, output } = received
+  const { response } = result
+  const summary = (size: number, next?: WebAddress): string =>
+    writeOut(
+      values.get('w')!,
+      response.status,
+      size,
+      elapsed,
+      address,
+      result.address.address,
+      response.headers['content-type'] ?? '',
+      { count: redirects, next },
+    )
+  const isObject = response.body !== undefined && !(response.body instanceof Uint8Array)
+  const bytes = isObject ? new TextEncoder().encode(`${JSON.stringify(response.body, null, 2)}\n`) : result.body
+  const head = responseHead(context, response, bytes, protocol)
+  if (flags.has('v'))
+    await context.stderr.write(
+      head
+        .replace(/\r/g, '')
+        .split('\n')
+        .slice(0, -1)
+        .map((line) => `< ${line}\n`)
+        .join(''),
+    )
+  const dump = values.get('D')
+  if (dump === '-') await context.stdout.write(head)
+  else if (dump !== undefined) {
+    try {
+      await openPath(context, dump, 'write').write(encodeBytes(head))
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error
+      return printError(context, options, 23, `Failed to open ${dump}`)
+    }
+  }
+  if (response.status >= 400 && flags.has('f')) {
+    if (values.has('w')) await context.stdout.write(summary(0))
+    return printError(context, options, 22, `The requested URL returned error: ${response.status}`)
+  }
+  const shown =
+    flags.has('i') || flags.has('I') ? [new TextEncoder().encode(head), ...(flags.has('I') ? [] : [bytes])] : [bytes]
+  const { target, suggested } = outputFile(options, received)
+  if (!flags.has('s') && !flags.has('no-progress-meter') && (target !== undefined || !context.descriptors[1]?.terminal))
+    await (flags.has('#')
+      ? context.stderr.write(`${'#'.repeat(72)} 100.0%\n`)
+      : progress(context, bytes.length, elapsed))
+  // A transfer that is cut before its first byte never opens the file.
+  if (target !== undefined && target !== '-' && (isWhole || shown.some((part) => part.length > 0))) {
+    try {
+      if (flags.has('create-dirs')) context.files.makeDirectory(directoryName(context.path(target)), { parents: true })
+      // A name that the server chose never replaces a file.
+      if (output === undefined && suggested && context.files.exists(context.path(target)))
+        throw new FileError('EEXIST', target)
+      const file = openPath(context, target, 'write')
+      for (const part of shown) await file.write(part)
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error
+      if (!flags.has('s') && error.reason === undefined)
+        await context.stderr.write(`Warning: Failed to open the file ${target}: ${error.message}\n`)
+      await printError(context, options, 23, 'client returned ERROR on write, 0 bytes')
+      if (error.reason !== undefined) await context.stderr.write(`orrery: ${target}: ${error.message}\n`)
+      return 23
+    }
+  } else for (const part of shown) await context.stdout.write(part)
+  if (flags.has('v')) await context.stderr.write(`* Connection #0 to host ${address.host} left intact\n`)
+  if (values.has('w')) await context.stdout.write(summary(bytes.length, next))
+  if (!isWhole) {
+    const missing = missingBytes(result)
+    return printError(context, options, 18, missing > 0 ? `end of response with ${missing} bytes missing` : cutText)
+  }
+  if (response.status >= 400 && flags.has('fail-with-body'))
+    return printError(context, options, 22, `The requested URL returned error: ${response.status}`)
+  return 0
+}
+
+function responseHead(
+  context: ProcessContext,
+  response: WebResponse['response'],
+  bytes: Uint8Array,
+  protocol: string | undefined,
+): string {
+  // Simulated servers that return response objects omit the Date and Content-Length headers, so add them.
+  const said = {
+    date: httpDate(context.clock.now()),
+    ...response.headers,
+    ...(response.headers['transfer-encoding']
+      ? {}
+      : { 'content-length': response.headers['content-length'] ?? String(bytes.length) }),
+  }
+  const isHttp2 = protocol === 'h2'
+  return `${isHttp2 ? `HTTP/2 ${response.status} ` : `HTTP/1.1 ${response.status} ${statusText(response.status)}`}\r\n${Object.entries(
+    said,
+  )
+    .map(([name, value]) => `${isHttp2 ? name : canonicalHeader(name)}: ${value}\r\n`)
+    .join('')}\r\n`
+}
+
+/** The file for the body, and the name that the server suggested for it. */
+function outputFile(
+  { flags, values }: ParsedOptions,
+  { result, output, remoteName }: Received,
+): { target?: string; suggested?: string } {
+  const suggested = flags.has('J')
+    ? /filename="?(?:[^";]*[/\\])?([^";/\\]+)/.exec(result.response.headers['content-disposition'] ?? '')?.[1]
+    : undefined
+  const name = output ?? (flags.has('O') || flags.has('remote-name-all') ? (suggested ?? remoteName) : undefined)
+  const target =
+    name !== undefined && name !== '-' && values.has('output-dir') ? `${values.get('output-dir')}/${name}` : name
+  return { target, suggested }
+}
+
+async function progress(context: ProcessContext, size: number, elapsedMs: number): Promise<void> {
+  const shown = (bytes: number): string =>
+    (bytes < 100_000
+      ? String(bytes)
+      : bytes < 10_240_000
+        ? `${Math.floor(bytes / 1024)}k`
+        : `${Math.floor(bytes / 1_048_576)}M`
+    ).padStart(5)
+  const speed = shown(Math.round(size / Math.max(0.001, elapsedMs / 1000)))
+  await context.stderr.write(
+    `  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n                                 Dload  Upload   Total   Spent    Left  Speed\n\r  0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0\r100 ${shown(size)}  100 ${shown(size)}    0     0 ${speed.padStart(6)}      0 --:--:-- --:--:-- --:--:-- ${speed}\n`,
+  )
+}
