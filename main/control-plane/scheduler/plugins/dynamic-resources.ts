@@ -1,26 +1,28 @@
 import type { ApiClient } from '../../../api/client/contract.ts'
-import type { ContainerExtendedResourceRequest, Pod, ResourceClaim } from '../../../api/generated/types.ts'
+import type { Pod, ResourceClaim } from '../../../api/generated/types.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
-import { quote } from '../../../api/machinery/go-text.ts'
-import { isControlledBy, keyOf } from '../../../api/machinery/object.ts'
 import type { Clock } from '../../../kernel/clock.ts'
 import { allocate, InvalidPools } from '../devices/allocator.ts'
-import { hasBindingConditions, isOverdue, readinessOf } from '../devices/binding-conditions.ts'
+import { hasBindingConditions } from '../devices/binding-conditions.ts'
 import { ClaimWriter } from '../devices/claim-writer.ts'
 import { DeviceLedger } from '../devices/device-ledger.ts'
-import { optionsOf } from '../devices/device-requests.ts'
-import { backingClassOf, extendedClaimIndex, type DeviceSources } from '../devices/device-sources.ts'
-import { extendedClaimFor, extendedRequests } from '../devices/extended-resources.ts'
+import type { DeviceSources } from '../devices/device-sources.ts'
 import { poolsOf } from '../devices/pools.ts'
 import type { QueueingHint } from '../framework/cluster-event.ts'
 import { StateKey } from '../framework/cycle-state.ts'
-import type { NodeInfo } from '../framework/node-info.ts'
 import type { FrameworkHandle, Plugin } from '../framework/plugin.ts'
-import type { PodInfo } from '../framework/pod-info.ts'
-import { failed, skip, unresolvable, unschedulable, type Status } from '../framework/status.ts'
+import { failed, skip, unresolvable, unschedulable } from '../framework/status.ts'
 import { ClaimState, type NodeDevices } from './claim-state.ts'
-import { nodeMatches } from './node-selection.ts'
 import { normalizeByLargest } from './normalize.ts'
+import {
+  claimsOf,
+  extendedClaimOf,
+  extendedOn,
+  isUsable,
+  validateClaim,
+  waitUntilReady,
+  type BindingTime,
+} from './pod-claims.ts'
 
 export interface DynamicResourcesOptions {
   readonly client: ApiClient
@@ -32,8 +34,6 @@ export interface DynamicResourcesOptions {
 }
 
 const stateKey = new StateKey<ClaimState>('DynamicResources')
-/** The polling interval for binding conditions. */
-const pollMs = 5_000
 /** The score of a request's first subrequest. Each later one scores one less. */
 const alternativesMax = 8
 
@@ -42,112 +42,16 @@ const alternativesMax = 8
  * writes the allocation and reservation before binding. Device-backed extended resources get a claim of their own.
  * Follows upstream's plugin.
  */
-export function dynamicResources({
-  client,
-  clock,
-  devices,
-  handle,
-  bindingTimeoutMs = 600_000,
-}: DynamicResourcesOptions): Plugin {
+export function dynamicResources(options: DynamicResourcesOptions): Plugin {
+  const { client, clock, devices, handle, bindingTimeoutMs = 600_000 } = options
   const ledger = new DeviceLedger(devices.claims)
   const writer = new ClaimWriter(client, clock)
+  const time = { clock, bindingTimeoutMs }
   const context = {
     classOf: (name: string) => devices.classes.get(undefined, name),
     isTaken: (id: string) => ledger.isTaken(id),
     consumedOf: (id: string) => ledger.consumedOf(id),
     newShareId: () => handle.uuid(),
-  }
-
-  /** The pod's claims, or a message if one of them is not usable yet. */
-  const claimsOf = (pod: Pod): readonly ResourceClaim[] | string => {
-    const claims: ResourceClaim[] = []
-    for (const { name, resourceClaimName, resourceClaimTemplateName } of pod.spec?.resourceClaims ?? []) {
-      const status = pod.status?.resourceClaimStatuses?.find((each) => each.name === name)
-      if (resourceClaimName === undefined && !status) return `pod ${quote(keyOf(pod))}: ResourceClaim not created yet`
-      const claimName = resourceClaimName ?? status?.resourceClaimName
-      // A template that needed no claim.
-      if (claimName === undefined) continue
-      const claim = devices.claims.get(pod.metadata.namespace, claimName)
-      if (!claim) return `could not find ResourceClaim ${quote(`${pod.metadata.namespace}/${claimName}`)}`
-      if (claim.metadata.deletionTimestamp) return `resourceclaim ${quote(claimName)} is being deleted`
-      if (resourceClaimTemplateName !== undefined && !isControlledBy(claim, pod))
-        return `ResourceClaim ${keyOf(claim)} was not created for Pod ${keyOf(pod)} (Pod is not owner)`
-      claims.push(claim)
-    }
-    return claims
-  }
-
-  /** The claim for the pod's device-backed extended resources: one left by an earlier attempt, or a new one. */
-  const extendedClaimOf = ({ pod, requests, uid }: PodInfo): ResourceClaim | undefined => {
-    if (![...(requests.scalars ?? [])].some(([name, amount]) => amount > 0 && backingClassOf(devices, name)))
-      return undefined
-    return devices.claims.byIndex(extendedClaimIndex, uid)[0] ?? extendedClaimFor(pod, handle.uuid())
-  }
-
-  /** Why the claim cannot be allocated on any node, or undefined. */
-  const validateClaim = (claim: ResourceClaim): Status | undefined => {
-    if (ledger.pending(claim.metadata.uid ?? ''))
-      return unresolvable(`resource claim ${keyOf(claim)} is in the process of being allocated`)
-    for (const request of claim.spec.devices?.requests ?? []) {
-      const options = optionsOf(request)
-      if (options.length === 0)
-        return unresolvable(`resource claim ${keyOf(claim)}, request ${request.name}: unknown request type`)
-      for (const { name, className } of options) {
-        if (className === '') return failed(`request ${name}: unsupported request type`)
-        if (!devices.classes.get(undefined, className))
-          return unresolvable(`request ${name}: device class ${className} does not exist`)
-      }
-    }
-    return undefined
-  }
-
-  /** The extended resource claim for this node. Undefined if the node provides the resources itself. */
-  const extendedOn = (
-    extended: ResourceClaim,
-    { pod, requests }: PodInfo,
-    node: NodeInfo,
-  ):
-    | { readonly claim: ResourceClaim; readonly mappings: readonly ContainerExtendedResourceRequest[] }
-    | Status
-    | undefined => {
-    // A claim left by an earlier attempt is not reused. PostFilter deletes it.
-    if (extended.spec.devices?.requests) return unresolvable('cannot schedule extended resource claim')
-    const classes = new Map<string, string>()
-    for (const [name, amount] of requests.scalars ?? []) {
-      if (amount === 0 || !name.includes('/')) continue
-      const behind = backingClassOf(devices, name)
-      if (behind && !node.allocatable.scalars?.get(name)) classes.set(name, behind.metadata.name)
-      else if (!behind && !node.allocatable.scalars?.has(name)) return unresolvable('cannot fit resource')
-    }
-    if (classes.size === 0) return undefined
-    const { requests: wanted, mappings } = extendedRequests(pod, classes)
-    return { claim: { ...extended, spec: { devices: { requests: wanted } } }, mappings }
-  }
-
-  const isUsable = (claim: ResourceClaim, { node }: NodeInfo): boolean => {
-    const { allocation } = claim.status!
-    if (allocation!.nodeSelector && !nodeMatches(allocation!.nodeSelector, node)) return false
-    const readiness = readinessOf(claim)
-    return readiness === 'ready' || (readiness === 'waiting' && !isOverdue(claim, clock.now(), bindingTimeoutMs))
-  }
-
-  /** Waits for the claims' binding conditions. Rejects on a failure condition or timeout. */
-  const ready = async (claims: readonly ResourceClaim[]): Promise<void> => {
-    const deadline = clock.now() + bindingTimeoutMs
-    for (;;) {
-      const current = claims.map((claim) => {
-        const seen = devices.claims.get(claim.metadata.namespace, claim.metadata.name)
-        // The cache may not show the allocation yet.
-        return seen?.status?.allocation ? seen : claim
-      })
-      const states = current.map(readinessOf)
-      for (const readiness of states) if (typeof readiness === 'object') throw new Error(readiness.failure)
-      if (states.every((readiness) => readiness === 'ready')) return
-      const overdue = current.find((claim) => isOverdue(claim, clock.now(), bindingTimeoutMs))
-      if (overdue) throw new Error(`device binding timeout: claim=${overdue.metadata.name}`)
-      if (clock.now() >= deadline) throw new Error('device binding timeout: context deadline exceeded')
-      await clock.sleep(pollMs)
-    }
   }
 
   return {
@@ -164,26 +68,26 @@ export function dynamicResources({
           'DeviceClassUpdate',
         ],
       },
-      { events: ['ResourceClaimAdd', 'ResourceClaimUpdate'], hint: claimMayHelp(claimsOf) },
+      { events: ['ResourceClaimAdd', 'ResourceClaimUpdate'], hint: claimMayHelp(devices) },
       {
         events: ['PodClaimsGenerated'],
         hint: (pod, { next }) =>
-          next?.metadata.uid === pod.uid && typeof claimsOf(next as Pod) !== 'string' ? 'queue' : 'skip',
+          next?.metadata.uid === pod.uid && typeof claimsOf(devices, next as Pod) !== 'string' ? 'queue' : 'skip',
       },
     ],
     preEnqueue({ pod }) {
       if (!pod.spec?.resourceClaims?.length) return undefined
-      const claims = claimsOf(pod)
+      const claims = claimsOf(devices, pod)
       return typeof claims === 'string' ? unresolvable(claims) : undefined
     },
     preFilter(state, info) {
       state.write(stateKey, ClaimState.none)
-      const claims = info.pod.spec?.resourceClaims?.length ? claimsOf(info.pod) : []
+      const claims = info.pod.spec?.resourceClaims?.length ? claimsOf(devices, info.pod) : []
       if (typeof claims === 'string') return { status: unresolvable(claims) }
-      const extended = info.requests.scalars && extendedClaimOf(info)
+      const extended = info.requests.scalars && extendedClaimOf(devices, handle, info)
       if (claims.length === 0 && !extended) return { status: skip }
       for (const claim of claims) {
-        const status = claim.status?.allocation ? undefined : validateClaim(claim)
+        const status = claim.status?.allocation ? undefined : validateClaim(devices, ledger, claim)
         if (status) return { status }
       }
       state.write(stateKey, new ClaimState(claims, extended))
@@ -191,9 +95,9 @@ export function dynamicResources({
     },
     filter(state, info, node) {
       const claimState = state.read(stateKey)
-      const extended = claimState.extended && extendedOn(claimState.extended, info, node)
+      const extended = claimState.extended && extendedOn(devices, claimState.extended, info, node)
       if (extended && 'code' in extended) return extended
-      const unusable = claimState.allocated.filter((claim) => !isUsable(claim, node))
+      const unusable = claimState.allocated.filter((claim) => !isUsable(time, claim, node))
       const open = [...claimState.open, ...(extended ? [extended.claim] : [])]
       let found: NodeDevices = { allocations: [], extended: undefined }
       if (open.length > 0) {
@@ -245,6 +149,18 @@ export function dynamicResources({
       return score
     },
     normalize: (_, __, scores) => normalizeByLargest(scores, false),
+    ...bindingPhases(options, ledger, writer, time),
+  }
+}
+
+/** Reserves the chosen node's devices, and writes the claims before the pod is bound. */
+function bindingPhases(
+  { devices, handle }: DynamicResourcesOptions,
+  ledger: DeviceLedger,
+  writer: ClaimWriter,
+  time: BindingTime,
+): Pick<Plugin, 'reserve' | 'unreserve' | 'willPreBind' | 'preBind'> {
+  return {
     reserve(state, _, node) {
       const claimState = state.find(stateKey)
       if (!claimState || claimState.isEmpty) return undefined
@@ -293,7 +209,7 @@ export function dynamicResources({
           'BindingConditionsPending',
           `waiting for binding conditions for device on node ${nodeName}`,
         )
-        await ready(claims)
+        await waitUntilReady(devices, time, claims)
         return undefined
       } catch (error) {
         return failed(error)
@@ -307,9 +223,9 @@ function isReservedFor({ status }: ResourceClaim, pod: Pod): boolean {
 }
 
 /** Requeues when one of the pod's claims changes or devices are freed. */
-function claimMayHelp(claimsOf: (pod: Pod) => readonly ResourceClaim[] | string): QueueingHint {
+function claimMayHelp(devices: DeviceSources): QueueingHint {
   return ({ pod }, { old, next }) => {
-    const claims = claimsOf(pod)
+    const claims = claimsOf(devices, pod)
     if (typeof claims === 'string') return 'skip'
     const [before, after] = [old as ResourceClaim | undefined, next as ResourceClaim]
     if (before?.status?.allocation && !after.status?.allocation) return 'queue'
