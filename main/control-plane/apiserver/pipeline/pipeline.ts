@@ -1,4 +1,3 @@
-import { labTimeHeader } from '../../../api/machinery/lab-time.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import {
   badRequest,
@@ -7,14 +6,13 @@ import {
   StatusError,
   timeout,
 } from '../../../api/machinery/status-error.ts'
-import { formatTime, parseDuration, durationError } from '../../../api/machinery/time.ts'
-import type { HttpHandler, HttpResponse, ServerExchange } from '../../../kernel/http.ts'
+import { parseDuration, durationError } from '../../../api/machinery/time.ts'
+import type { HttpHandler } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
-import { copyText, shortText } from '../../../kernel/short-text.ts'
-import type { AuditRecord, Auditor } from '../audit/auditor.ts'
+import { shortText } from '../../../kernel/short-text.ts'
+import type { Auditor } from '../audit/auditor.ts'
 import type { Authenticated, AuthenticationNotes, Authenticator } from '../authn/authenticator.ts'
 import { impersonatedUserOf } from '../authn/impersonation.ts'
-import { anonymous } from '../authn/user.ts'
 import type { User } from '../authn/user.ts'
 import type { Attributes, Authorizer, AuthorizationResult, Refusal } from '../authz/attributes.ts'
 import { entities, forbiddenError } from '../authz/forbidden.ts'
@@ -22,16 +20,12 @@ import { Impersonation } from '../authz/impersonation.ts'
 import type { Impersonated } from '../authz/impersonation.ts'
 import { selectorsOf } from '../authz/selectors.ts'
 import { Deadlines } from './deadlines.ts'
-import type { Gate, Pass, Waiter } from '../flowcontrol/gate.ts'
-import { respondError } from '../handlers/response.ts'
+import type { Gate, Waiter } from '../flowcontrol/gate.ts'
 import type { ApiHandler, ApiRequest } from '../handlers/request.ts'
-import type { OutputForm } from '../negotiation/output.ts'
-import { negotiateOutput } from '../negotiation/output.ts'
-import { Warnings } from './request-context.ts'
-import { requestInfoOf } from '../request-info/request-info.ts'
+import { openRequest, shownMax } from './open-request.ts'
+import type { Warnings } from './request-context.ts'
 import type { RequestInfo } from '../request-info/request-info.ts'
 import type { RequestLog } from './request-log.ts'
-import { RequestRecord } from './request-record.ts'
 import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 
 export interface PipelineParts {
@@ -58,114 +52,12 @@ export function pipeline(parts: PipelineParts): HttpHandler {
   const impersonation = new Impersonation(parts.authorizer, runningRelease(parts.process))
   const { gate, auditor, process } = parts
   return (exchange) => {
-    const { method, path } = exchange.request
-    const info = requestInfoOf(method, path)
-    // Truncate long values, so logging a request retains little memory.
-    const isLong = path.length > shownMax
-    const shownPath = isLong ? copyText(info.path.slice(0, shownMax)) : info.path
-    const span = process.span(`${method} ${shownPath}`, {
-      verb: info.verb,
-      resource: isLong ? copyText(info.resource.slice(0, shownMax)) : info.resource,
-    })
-    const userAgent = exchange.request.headers['user-agent'] ?? ''
-    const entry = parts.log.begin(info, exchange, userAgent, span.id)
-    const record = new RequestRecord()
-    record.client = entry
-    record.dryRun = entry.dryRun
-    record.inputBytes = path.length
-    process.kernel.trace.emit(span.id, record)
-    let user: User = anonymous
-    let reason = ''
-    let pass: Pass | undefined
-    let audit: AuditRecord | undefined
-    const warnings = new Warnings()
-    const finish = (code: number, keepsSeat = false): void => {
-      deadlines.remove(entry.id)
-      if (pass && !keepsSeat) gate.leave(pass)
-      if (code >= 400) entry.rejectedBy = record.admission.find(({ rejected }) => rejected)?.type
-      parts.log.end(entry, user.name, code)
-      audit?.complete(code)
-      process.endSpan(
-        span,
-        reason === '' ? { code, user: user.name } : { code, user: user.name, authorization: reason },
-      )
-    }
-    let opened: HttpResponse | undefined
-    let done = false
-    let isAuthorizing = false
-    const headed = (response: HttpResponse): HttpResponse => ({
-      ...response,
-      headers: {
-        'audit-id': entry.auditId,
-        ...(exchange.byReference ? undefined : { [labTimeHeader]: String(Math.floor(process.clock.now())) }),
-        ...pass?.headers,
-        ...response.headers,
-      },
-    })
-    const context = {
-      user,
-      audit,
-      record,
-      userAgent,
-      verb: info.verb,
-      warnings,
-      process,
-      timestamp: formatTime(process.clock.now()),
-      annotate: (key: string, value: string) => audit?.annotate(key, value),
-      isOver: () => done,
-    }
-    const request: ApiRequest = {
+    const { request, state, context, entry, record, warnings, userAgent, fail } = openRequest(
+      parts,
+      deadlines,
       exchange,
-      info,
-      span,
-      context,
-      respond(response) {
-        if (done) return
-        done = true
-        const seat = pass
-        // A large response keeps its seat until the client has read it, which bounds how many are in memory.
-        const keepsSeat =
-          seat !== undefined &&
-          response.body instanceof Uint8Array &&
-          response.body.length > largeBytes &&
-          exchange.whenTaken !== undefined
-        if (keepsSeat) exchange.whenTaken!(() => gate.leave(seat))
-        finish(response.status, keepsSeat)
-        exchange.respond(headed(response))
-      },
-      open(response) {
-        opened = response
-        deadlines.remove(entry.id)
-        // A watch occupies a seat only until it has started.
-        if (pass) gate.leave(pass)
-        parts.log.opened(entry, user.name, response.status)
-        audit?.responseStarted(response.status)
-        exchange.open(headed(response))
-      },
-      end() {
-        if (done) return
-        done = true
-        finish(opened?.status ?? 200)
-        exchange.end()
-      },
-      isOver: () => done,
-    }
-    const fail = (error: unknown): void => {
-      if (opened) {
-        process.journal.error('Unhandled error in a running response', { path: shownPath, err: error })
-        request.end()
-        return
-      }
-      if (!(error instanceof StatusError)) {
-        process.journal.error("apiserver panic'd", {
-          path: shownPath,
-          err: error instanceof Error ? (error.stack ?? error.message) : error,
-        })
-        audit?.panicked(error instanceof Error ? error.message : String(error))
-      }
-      if (!done) record.error = shortText(error instanceof Error ? error.message : String(error), 2_000)
-      respondError(request, error, errorForm(exchange, info), isAuthorizing ? noSniffHeaders : undefined)
-    }
+    )
+    const { info, span } = request
     /** Restores the request's trace span in an asynchronous continuation. */
     const later =
       <T>(next: (value: T) => void) =>
@@ -174,10 +66,10 @@ export function pipeline(parts: PipelineParts): HttpHandler {
         next(value)
       }
     const proceed = (): void => {
-      if (done) return
+      if (state.done) return
       try {
-        const attributes = attributesOf(user, info)
-        isAuthorizing = true
+        const attributes = attributesOf(state.user, info)
+        state.isAuthorizing = true
         const authorizationResult = parts.authorizer.authorize(attributes)
         if (authorizationResult instanceof Promise)
           authorizationResult.then(later((found) => enter(attributes, found))).catch(fail)
@@ -187,27 +79,31 @@ export function pipeline(parts: PipelineParts): HttpHandler {
       }
     }
     const enter = (attributes: Attributes, authorizationResult: AuthorizationResult): void => {
-      if (done) return
+      if (state.done) return
       try {
-        reason = authorizationResult.reason
+        state.reason = authorizationResult.reason
         record.attributes = attributes
         record.authorizationResult = authorizationResult
         parts.log.authorized(authorizationResult)
-        audit?.authorized(authorizationResult)
+        state.audit?.authorized(authorizationResult)
         if (authorizationResult.decision !== 'allow') {
           record.refusal = parts.refusalOf?.(attributes)
           if (authorizationResult.error !== undefined)
             return respondAuthorizationError(request, authorizationResult.error)
           throw forbiddenError(attributes, authorizationResult.reason)
         }
-        isAuthorizing = false
+        state.isAuthorizing = false
         // OPTIONS maps to no verb, and is allowed only on proxy subresources.
-        if (info.isResource && info.verb === '' && !(method === 'OPTIONS' && info.subresource === 'proxy'))
+        if (
+          info.isResource &&
+          info.verb === '' &&
+          !(exchange.request.method === 'OPTIONS' && info.subresource === 'proxy')
+        )
           throw methodNotAllowed()
         const running = parts.route(request)
         if (!running) return
         running.catch(fail)
-        if (!done && !opened && !isLongRunning(info)) {
+        if (!state.done && !state.opened && !isLongRunning(info)) {
           deadlines.add(entry.id, timeoutMsOf(info), () =>
             fail(timeout('request did not complete within requested timeout - context deadline exceeded', 0)),
           )
@@ -216,52 +112,52 @@ export function pipeline(parts: PipelineParts): HttpHandler {
         fail(error)
       }
     }
-    exchange.onCancel(() => {
-      if (done) return
-      done = true
-      finish(0)
-    })
     const notes = new Notes(warnings)
     const admit = (found: Authenticated): void => {
-      if (done) return
+      if (state.done) return
       if ('problem' in found) {
         process.journal.error('Unable to authenticate the request', { err: found.problem })
         parts.log.authenticated(undefined)
         record.authenticationError = shortText(found.problem, shownMax)
-        audit = context.audit = auditor?.failedAuthentication(exchange, info, entry.auditId)
+        state.audit = context.audit = auditor?.failedAuthentication(exchange, info, entry.auditId)
         throw new StatusError(failure(401, 'Unauthorized', 'Unauthorized'))
       }
-      user = context.user = record.user = found.user
-      parts.log.authenticated(user.name)
-      audit = context.audit = auditor?.begin(exchange, info, user, entry.auditId, userAgent)
-      if (audit && notes.annotations) for (const [key, value] of notes.annotations) audit.annotate(key, value)
+      state.user = context.user = record.user = found.user
+      parts.log.authenticated(state.user.name)
+      state.audit = context.audit = auditor?.begin(exchange, info, state.user, entry.auditId, userAgent)
+      if (state.audit && notes.annotations)
+        for (const [key, value] of notes.annotations) state.audit.annotate(key, value)
       if (parts.isDraining?.() && !isHealthCheck(info.path)) return respondGoAway(request)
       checkTimeout(info)
-      isAuthorizing = true
+      state.isAuthorizing = true
       const wanted = impersonatedUserOf(exchange.request.headers)
       if (!wanted) return queue()
-      const impersonated = impersonation.authorize(wanted, attributesOf(user, info))
+      const impersonated = impersonation.authorize(wanted, attributesOf(state.user, info))
       if (impersonated instanceof Promise) impersonated.then(later(actAs)).catch(fail)
       else actAs(impersonated)
     }
     const actAs = (impersonated: Impersonated): void => {
-      if (done) return
-      user = context.user = record.impersonated = impersonated.user
-      record.inputBytes += JSON.stringify(user).length
-      audit?.impersonates(user, impersonated.constraint)
+      if (state.done) return
+      state.user = context.user = record.impersonated = impersonated.user
+      record.inputBytes += JSON.stringify(state.user).length
+      state.audit?.impersonates(state.user, impersonated.constraint)
       queue()
     }
     const queue = (): void => {
-      isAuthorizing = false
+      state.isAuthorizing = false
       // Long-running requests skip flow control, except for the initialization of a watch.
       if (isLongRunning(info) && info.verb !== 'watch') return proceed()
-      pass = gate.enter({ user, info }, (): Waiter => ({
+      state.pass = gate.enter({ user: state.user, info }, (): Waiter => ({
         run: proceed,
         reject: (seconds) => respondTooMany(request, seconds),
       }))
-      record.flow = { level: pass.level?.name, schema: pass.schema?.name, queued: pass.outcome === 'waits' }
-      if (pass.outcome === 'refused') respondTooMany(request, pass.retryAfterSeconds ?? 1)
-      else if (pass.outcome === 'runs') proceed()
+      record.flow = {
+        level: state.pass.level?.name,
+        schema: state.pass.schema?.name,
+        queued: state.pass.outcome === 'waits',
+      }
+      if (state.pass.outcome === 'refused') respondTooMany(request, state.pass.retryAfterSeconds ?? 1)
+      else if (state.pass.outcome === 'runs') proceed()
     }
     try {
       const found = parts.authenticator.authenticate(exchange.request, notes)
@@ -286,12 +182,6 @@ class Notes implements AuthenticationNotes {
 
   readonly annotate = (key: string, value: string): void => void (this.annotations ??= []).push([key, value])
 }
-
-/** The extra header on authorization and impersonation failures. */
-const noSniffHeaders = { 'x-content-type-options': 'nosniff' }
-const shownMax = 500
-/** Responses up to this size fit in the socket buffers. */
-const largeBytes = 256 * 1024
 
 /** Whether the path is a health check. Those are also served during startup and shutdown. */
 export function isHealthCheck(path: string): boolean {
@@ -391,19 +281,4 @@ export function methodNotAllowed(): StatusError {
 /** The 404 error for an unknown resource in a known group version. */
 export function unknownResource(): StatusError {
   return genericServerResponse(404, '', { group: '', resource: '' }, '', '404: Page Not Found')
-}
-
-/** Errors use the requested encoding if it is supported, and JSON otherwise. */
-function errorForm(exchange: ServerExchange, info: RequestInfo): OutputForm {
-  try {
-    const { transform, ...form } = negotiateOutput(exchange.request.headers, info.query, {
-      byReference: exchange.byReference,
-      transforms: ['Table', 'PartialObjectMetadata', 'PartialObjectMetadataList'],
-    })
-    // A Status cannot be transformed, so a client that requested a transform gets JSON.
-    return transform && form.encoding !== 'reference' ? { ...form, encoding: 'json' } : form
-  } catch {
-    // If negotiation fails, the error is pretty-printed JSON.
-    return { encoding: exchange.byReference ? 'reference' : 'json', pretty: true }
-  }
 }
