@@ -132,32 +132,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       serviceCidrs: options.serviceCidrs ?? ['10.96.0.0/12'],
       nodePorts: nodePortsOf(line) ?? options.nodePorts ?? { first: 30_000, last: 32_767 },
     }
-    const feed = new Feed(process, options.etcd)
-    const storage = new Storage(process, options.etcd, feed)
-    const stored = options.stored ?? new StoredObjects(options.freeze ?? false)
-    const hooks = new Map<string, StoreHooks>()
-    const admission = new Admission(configuration.isOn)
-    const leases = new Leases(process, options.etcd)
-    const resources = new Resources(
-      {
-        process,
-        storage,
-        stored,
-        admission,
-        leases,
-        onChange: options.onChange,
-        hooksFor: (kind) => hooks.get(`${kind.group}/${kind.plural}`),
-      },
-      new Encryption(stored, process.random.secure, configuration.encryption.rules),
-    )
-    const kinds = options.kinds ?? kindsOf(runningRelease(process))
-    for (const kind of kinds)
-      resources.add(
-        kind,
-        kind.storedAs
-          ? kinds.find((each) => each.group === kind.storedAs!.group && each.kind === kind.storedAs!.kind)
-          : kind,
-      )
+    const { feed, storage, hooks, admission, leases, resources } = createRegistry(process, options, configuration)
     const own = new OwnObjects(process, resources)
     const customResources = resources.ofGroup('apiextensions.k8s.io', 'customresourcedefinitions')
       ? new CustomResources({ process, resources, own })
@@ -168,40 +143,17 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
     const readText = (path: string): string | undefined =>
       options.files?.exists(path) ? options.files.readText(path) : undefined
     reloadEncryption(process, configuration.encryption, readText, (rules) => resources.useEncryption(rules))
+    const access = { process, resources, caller: running.caller, metrics: accessMetrics, readText }
     const authenticating = makeAuthenticator({
+      ...access,
       distrustsClusterCa: options.distrustsClusterCa,
-      process,
-      resources,
       own,
       tokens: options.tokens,
       issuer,
       settings: configuration.authentication,
-      caller: running.caller,
-      metrics: accessMetrics,
-      readText,
     })
-    const authorization = authorizers({
-      process,
-      resources,
-      settings: configuration.authorization,
-      caller: running.caller,
-      metrics: accessMetrics,
-      readText,
-    })
-    const ipAddresses = resources.storeOf('networking.k8s.io', 'ipaddresses')
-    const ranges = new AddressRanges(
-      resources.storeOf('networking.k8s.io', 'servicecidrs').cache,
-      ipAddresses.cache,
-      process.random,
-    )
-    const services = new ServiceAllocator({
-      process,
-      storage,
-      addresses: new AddressClaims(storage, own, ipAddresses.store),
-      ranges,
-      cidrs: settings.serviceCidrs,
-      nodePorts: settings.nodePorts,
-    })
+    const authorization = authorizers({ ...access, settings: configuration.authorization })
+    const services = createServiceAllocator(process, storage, resources, own, settings)
     const repair = new AllocationRepair(process, services, resources.storeOf('', 'services').cache)
     hooks.set('/services', services)
     if (options.verifyRequest)
@@ -305,25 +257,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
     })()
     sendBookmarks(process, resources)
     exposeWatchCache(process, resources, feed)
-    const { serving, clientAuthority = '' } = options
-    const tls = serving
-      ? { protocols: ['h2', 'http/1.1'], certificateFor: () => serving }
-      : selfSignedServer({
-          subject: [{ type: 'CN', value: 'kube-apiserver' }],
-          names: { dnsNames: ['kubernetes'] },
-          random: process.kernel.random.stream(`certificate of ${process.id}`),
-          now: () => process.clock.now(),
-        })
-    serveHttp(process.stack, settings.port, handler, {
-      scope: process.scope,
-      tls: {
-        ...tls,
-        identify(chain) {
-          const identity = clientIdentity(chain, clientAuthority, process.clock.now())
-          return identity && { ...identity, checkedByServer: true }
-        },
-      },
-    })
+    listen(process, options, settings.port, handler)
     return {
       handler,
       ready,
@@ -333,6 +267,92 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       },
     }
   }
+}
+
+interface Registry {
+  readonly feed: Feed
+  readonly storage: Storage
+  readonly hooks: Map<string, StoreHooks>
+  readonly admission: Admission
+  readonly leases: Leases
+  readonly resources: Resources
+}
+
+/** The stores of the built-in kinds. Their hooks and admission plugins are added later. */
+function createRegistry(process: Process, options: ApiServerOptions, configuration: Configuration): Registry {
+  const feed = new Feed(process, options.etcd)
+  const storage = new Storage(process, options.etcd, feed)
+  const stored = options.stored ?? new StoredObjects(options.freeze ?? false)
+  const hooks = new Map<string, StoreHooks>()
+  const admission = new Admission(configuration.isOn)
+  const leases = new Leases(process, options.etcd)
+  const resources = new Resources(
+    {
+      process,
+      storage,
+      stored,
+      admission,
+      leases,
+      onChange: options.onChange,
+      hooksFor: (kind) => hooks.get(`${kind.group}/${kind.plural}`),
+    },
+    new Encryption(stored, process.random.secure, configuration.encryption.rules),
+  )
+  const kinds = options.kinds ?? kindsOf(runningRelease(process))
+  for (const kind of kinds)
+    resources.add(
+      kind,
+      kind.storedAs
+        ? kinds.find((each) => each.group === kind.storedAs!.group && each.kind === kind.storedAs!.kind)
+        : kind,
+    )
+  return { feed, storage, hooks, admission, leases, resources }
+}
+
+function createServiceAllocator(
+  process: Process,
+  storage: Storage,
+  resources: Resources,
+  own: OwnObjects,
+  settings: Required<Pick<ApiServerOptions, 'serviceCidrs' | 'nodePorts'>>,
+): ServiceAllocator {
+  const ipAddresses = resources.storeOf('networking.k8s.io', 'ipaddresses')
+  const ranges = new AddressRanges(
+    resources.storeOf('networking.k8s.io', 'servicecidrs').cache,
+    ipAddresses.cache,
+    process.random,
+  )
+  return new ServiceAllocator({
+    process,
+    storage,
+    addresses: new AddressClaims(storage, own, ipAddresses.store),
+    ranges,
+    cidrs: settings.serviceCidrs,
+    nodePorts: settings.nodePorts,
+  })
+}
+
+/** Serves HTTPS on the simulated network. */
+function listen(process: Process, options: ApiServerOptions, port: number, handler: HttpHandler): void {
+  const { serving, clientAuthority = '' } = options
+  const tls = serving
+    ? { protocols: ['h2', 'http/1.1'], certificateFor: () => serving }
+    : selfSignedServer({
+        subject: [{ type: 'CN', value: 'kube-apiserver' }],
+        names: { dnsNames: ['kubernetes'] },
+        random: process.kernel.random.stream(`certificate of ${process.id}`),
+        now: () => process.clock.now(),
+      })
+  serveHttp(process.stack, port, handler, {
+    scope: process.scope,
+    tls: {
+      ...tls,
+      identify(chain) {
+        const identity = clientIdentity(chain, clientAuthority, process.clock.now())
+        return identity && { ...identity, checkedByServer: true }
+      },
+    },
+  })
 }
 
 const bootstrapRetryMs = 500
