@@ -1,5 +1,5 @@
 import type { HostSession } from '../node-commands/host/session.ts'
-import { bytesOf } from '../control-plane/apiserver/listener/input.ts'
+import { decodeBase64 } from '../api/machinery/codec/base64.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { jumpHostLogin } from './jump-host-login.ts'
 import { jumpHostOf } from './jump-host.ts'
@@ -62,7 +62,7 @@ export class ConsoleSessions {
   apply(input: ConsoleInput, listener: ConsoleListener = noopListener): void {
     if (input.type === 'open') return this.#open(input, listener)
     const session = this.#running.get(input.id)
-    if (input.type === 'input') session?.input(bytesOf(input.bytes))
+    if (input.type === 'input') session?.input(decodeBase64(input.bytes))
     else if (input.type === 'end') session?.endInput()
     else if (input.type === 'resize') session?.resize(input.columns, input.rows)
     else if (input.type === 'acknowledge') this.#addCredit(input.id, input.count)

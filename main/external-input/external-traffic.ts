@@ -9,7 +9,7 @@ import {
   type ServerHello,
   type TlsAlert,
 } from '../kernel/tls.ts'
-import { bytesOf } from '../control-plane/apiserver/listener/input.ts'
+import { decodeBase64 } from '../api/machinery/codec/base64.ts'
 
 /** The label of recorded inputs from the host's port forwarders. */
 export const trafficLabel = 'traffic'
@@ -92,7 +92,7 @@ export class ExternalTraffic {
         open?.send({ kind: 'traffic', label: `TLS: ${body.type.replace('-', ' ')}`, bytes: 0, body }),
       )
     } else if (input.type === 'data') {
-      const bytes = bytesOf(input.bytes)
+      const bytes = decodeBase64(input.bytes)
       void connection?.then((open) => open?.send({ kind: 'traffic', label: 'data', bytes: bytes.length, body: bytes }))
     } else {
       this.#open.delete(input.id)

@@ -1,7 +1,7 @@
 /** Converts between JSON and CEL values. Items and fields are converted lazily, without copying. */
 import { isObject } from '../machinery/json-value.ts'
 import type { JsonObject } from '../machinery/json-value.ts'
-import { base64Of } from './base64-text.ts'
+import { encodeBase64 } from '../machinery/codec/base64.ts'
 import { durationText, timestampText } from './functions/time.ts'
 import { CelList, CelMap, Duration, EvaluationError, Opaque, Optional, Timestamp, TypeValue, Uint } from './values.ts'
 import type { CelValue } from './values.ts'
@@ -81,7 +81,7 @@ export function jsonOfValue(value: CelValue): unknown {
     return value
   if (typeof value === 'bigint') return Number(value)
   if (value instanceof Uint) return Number(value.value)
-  if (value instanceof Uint8Array) return base64Of(value)
+  if (value instanceof Uint8Array) return encodeBase64(value)
   if (value instanceof Duration) return durationText(value)
   if (value instanceof Timestamp) return timestampText(value)
   if (value instanceof CelList) return [...value].map(jsonOfValue)

@@ -6,7 +6,7 @@ import { parseDurationNanos } from '../machinery/time.ts'
 import type { JSONSchemaProps } from '../generated/types.ts'
 import { isObject } from '../machinery/json-value.ts'
 import type { JsonObject } from '../machinery/json-value.ts'
-import { bytesOfBase64 } from './base64-text.ts'
+import { tryDecodeBase64 } from '../machinery/codec/base64.ts'
 import { parseTimestampNanos, zoneMinutesOf } from './functions/time.ts'
 import { valueOfJson } from './json-values.ts'
 import { escapedName, typeOfSchema } from './schema-types.ts'
@@ -56,7 +56,7 @@ function stringValue(json: string, format: string | undefined): CelValue {
   switch (format) {
     case 'byte':
       return (
-        bytesOfBase64(json) ?? new EvaluationError(`Invalid byte formatted string ${json}, err: illegal base64 data`)
+        tryDecodeBase64(json) ?? new EvaluationError(`Invalid byte formatted string ${json}, err: illegal base64 data`)
       )
     case 'duration': {
       const nanos = parseDurationNanos(json)

@@ -1,3 +1,4 @@
+import { decodeBase64, encodeBase64 } from '../../api/machinery/codec/base64.ts'
 import { hmacSha256 } from '../../api/machinery/hmac-sha256.ts'
 import { sha256Bytes } from '../../api/machinery/sha256.ts'
 
@@ -13,14 +14,6 @@ export interface ScramSecret {
   readonly serverKey: string
 }
 
-export function toBase64(bytes: Uint8Array): string {
-  return btoa(String.fromCharCode(...bytes))
-}
-
-function fromBase64(text: string): Uint8Array {
-  return Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0))
-}
-
 const xor = (a: Uint8Array, b: Uint8Array): Uint8Array => a.map((byte, at) => byte ^ b[at]!)
 
 /** A cache of recent salted passwords, because the PBKDF2 iterations are expensive. */
@@ -32,7 +25,7 @@ function saltedPassword(password: string, salt: string, iterations: number): Uin
   const known = salted.get(name)
   if (known) return known
   const key = encoder.encode(password)
-  const start = fromBase64(salt)
+  const start = decodeBase64(salt)
   const first = new Uint8Array(start.length + 4)
   first.set(start)
   first[first.length - 1] = 1
@@ -53,8 +46,8 @@ export function scramSecret(password: string, salt: string, iterations: number):
   return {
     salt,
     iterations,
-    storedKey: toBase64(sha256Bytes(hmacSha256(whole, encoder.encode('Client Key')))),
-    serverKey: toBase64(hmacSha256(whole, encoder.encode('Server Key'))),
+    storedKey: encodeBase64(sha256Bytes(hmacSha256(whole, encoder.encode('Client Key')))),
+    serverKey: encodeBase64(hmacSha256(whole, encoder.encode('Server Key'))),
   }
 }
 
@@ -86,10 +79,10 @@ export class ScramServer {
     const { p = '', r = '' } = attributes(final)
     if (!this.challenge.startsWith(`r=${r},`)) return undefined
     const message = encoder.encode(`${this.#first},${this.challenge},${final.slice(0, final.lastIndexOf(',p='))}`)
-    const stored = fromBase64(this.#secret.storedKey)
-    const clientKey = xor(fromBase64(p), hmacSha256(stored, message))
-    if (toBase64(sha256Bytes(clientKey)) !== this.#secret.storedKey) return undefined
-    return `v=${toBase64(hmacSha256(fromBase64(this.#secret.serverKey), message))}`
+    const stored = decodeBase64(this.#secret.storedKey)
+    const clientKey = xor(decodeBase64(p), hmacSha256(stored, message))
+    if (encodeBase64(sha256Bytes(clientKey)) !== this.#secret.storedKey) return undefined
+    return `v=${encodeBase64(hmacSha256(decodeBase64(this.#secret.serverKey), message))}`
   }
 }
 
@@ -100,5 +93,5 @@ export function scramProof(first: string, challenge: string, password: string): 
   const clientKey = hmacSha256(whole, encoder.encode('Client Key'))
   const final = `c=biws,r=${r}`
   const message = encoder.encode(`${first.replace(/^n,,/, '')},${challenge},${final}`)
-  return `${final},p=${toBase64(xor(clientKey, hmacSha256(sha256Bytes(clientKey), message)))}`
+  return `${final},p=${encodeBase64(xor(clientKey, hmacSha256(sha256Bytes(clientKey), message)))}`
 }

@@ -1,5 +1,6 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { compareSync, hashSync } from 'bcryptjs'
+import { encodeBase64 } from '../../api/machinery/codec/base64.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { cryptSalt, md5Crypt } from '../lib/md5-crypt.ts'
@@ -65,4 +66,4 @@ export async function hashPassword(
   return hashSync(password, `$2y$${String(cost).padStart(2, '0')}$${cryptSalt(context.random, 22)}`)
 }
 
-const sha1Hash = (password: string): string => `{SHA}${btoa(String.fromCharCode(...sha1(encoder.encode(password))))}`
+const sha1Hash = (password: string): string => `{SHA}${encodeBase64(sha1(encoder.encode(password)))}`

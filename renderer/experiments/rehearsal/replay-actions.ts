@@ -1,3 +1,4 @@
+import { encodeBase64 } from '../../../main/api/machinery/codec/base64.ts'
 import { replayChunkBytes, type ReplayChoice } from '../../../preload/contract/rehearsal-window.ts'
 import { replayExtension, replayLimits } from '../../../preload/contract/replay-file.ts'
 import { call } from '../../shared/bridge/bridge.ts'
@@ -34,7 +35,7 @@ async function openFile(file: File): Promise<void> {
     )
   for (let offset = 0; offset === 0 || offset < file.size; offset += replayChunkBytes) {
     const bytes = new Uint8Array(await file.slice(offset, offset + replayChunkBytes).arrayBuffer())
-    await call('replay.upload', { offset, data: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) })
+    await call('replay.upload', { offset, data: encodeBase64(bytes) })
   }
   await call('replay.openUploaded', { fileName: file.name })
 }

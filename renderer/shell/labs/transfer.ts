@@ -1,3 +1,4 @@
+import { decodeBase64, encodeBase64 } from '../../../main/api/machinery/codec/base64.ts'
 import { archiveLimits, chunkBytes } from '../../../preload/contract/checkpoints.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 
@@ -16,7 +17,7 @@ export async function downloadLab(fileName: string, name?: string): Promise<read
   const parts: Blob[] = []
   for (let offset = 0; offset <= bytes; offset += chunkBytes) {
     const { data } = await call('checkpoint.download', { id, offset })
-    parts.push(new Blob([Uint8Array.from(atob(data), (character) => character.charCodeAt(0))]))
+    parts.push(new Blob([decodeBase64(data)]))
   }
   downloadBlob(new Blob(parts, { type: 'application/octet-stream' }), fileName)
   return skipped
@@ -27,7 +28,7 @@ export async function uploadLab(file: File, lab: string): Promise<void> {
   const { id } = await call('checkpoint.upload', { data: '' })
   for (let offset = 0; offset < file.size; offset += chunkBytes) {
     const bytes = new Uint8Array(await file.slice(offset, offset + chunkBytes).arrayBuffer())
-    await call('checkpoint.upload', { id, data: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) })
+    await call('checkpoint.upload', { id, data: encodeBase64(bytes) })
   }
   await call('checkpoint.import', { id, lab })
 }

@@ -1,3 +1,4 @@
+import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import type { RateLimitFilter, RouteFilter } from '../../../../preload/contract/topics/routing.ts'
 import { networkContains, parseCidr, parseIp, widthOf, type IpNetwork } from '../../../api/machinery/ip.ts'
 import type { Answer, Call } from './dialect.ts'
@@ -38,7 +39,7 @@ export function checkBodySize({ maxBytes }: FilterOf<'body-size'>, { request }: 
 export function credentialsOf(header = ''): [user: string, password: string] | undefined {
   const encoded = /^Basic +(\S+)$/i.exec(header)?.[1]
   try {
-    const text = new TextDecoder().decode(Uint8Array.from(atob(encoded ?? ''), (each) => each.charCodeAt(0)))
+    const text = decodeBase64Text(encoded ?? '')
     const colon = text.indexOf(':')
     return colon > 0 ? [text.slice(0, colon), text.slice(colon + 1)] : undefined
   } catch {

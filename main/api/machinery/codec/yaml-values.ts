@@ -1,3 +1,4 @@
+import { decodeBase64Text } from './base64.ts'
 import { quote } from '../go-text.ts'
 import { setOwn, type JsonObject } from '../json-value.ts'
 import { DecodeError, depthMax } from './json.ts'
@@ -137,7 +138,7 @@ function binaryText(text: string): string {
   const base64 = text.replace(/[\r\n]/g, '')
   if (base64.length % 4 !== 0 || !/^[A-Za-z\d+/]*={0,2}$/.test(base64))
     fail('yaml: !!binary value contains invalid base64 data')
-  return new TextDecoder().decode(Uint8Array.from(atob(base64), (char) => char.charCodeAt(0)))
+  return decodeBase64Text(base64)
 }
 
 /** Formats a value like Go's %#v. An unrendered `{{ template }}` shows up in errors this way. */

@@ -1,5 +1,5 @@
 /** Parses PEM like Go's encoding/pem, skipping any text around the blocks. */
-import { decodeBase64, encodeBase64 } from '../codec/base64.ts'
+import { decodeBase64, encodeBase64, isBase64 } from '../codec/base64.ts'
 
 export interface PemBlock {
   /** `CERTIFICATE REQUEST` */
@@ -27,8 +27,7 @@ export function pemBlocks(text: string): PemBlock[] {
 
 /** The bytes of standard base64, or undefined. */
 export function base64Bytes(text: string): Uint8Array | undefined {
-  if (text.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(text)) return undefined
-  return decodeBase64(text)
+  return isBase64(text) ? decodeBase64(text) : undefined
 }
 
 /** Encodes one PEM block, with 64-character lines. */

@@ -1,3 +1,4 @@
+import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import type { RpcHeader, RpcKeyValue } from '../../../api/etcd/messages.ts'
 import { bytesFromKey } from '../../../api/etcd/protobuf.ts'
 import type { Streams } from '../../streams.ts'
@@ -52,7 +53,7 @@ export function jsonPrinter(streams: Streams): Printer {
         id: response.ID,
         ttl: response.TTL,
         'granted-ttl': response.grantedTTL,
-        keys: keys.map((key) => base64(bytesFromKey(key))),
+        keys: keys.map((key) => encodeBase64(bytesFromKey(key))),
       }),
     leases: (response) => print({ ...withHeader(response, []), leases: response.leases.map(({ ID }) => ({ id: ID })) }),
     members: (response) =>
@@ -100,11 +101,11 @@ function withHeader(
 
 function keyValue(kv: RpcKeyValue): Json {
   return {
-    key: kv.key === '' ? undefined : base64(bytesFromKey(kv.key)),
+    key: kv.key === '' ? undefined : encodeBase64(bytesFromKey(kv.key)),
     create_revision: kv.create_revision || undefined,
     mod_revision: kv.mod_revision || undefined,
     version: kv.version || undefined,
-    value: kv.value.length === 0 ? undefined : base64(kv.value),
+    value: kv.value.length === 0 ? undefined : encodeBase64(kv.value),
     lease: kv.lease || undefined,
   }
 }
@@ -163,12 +164,6 @@ function statusOf(status: StatusResponse): Json {
 
 function some(items: readonly Json[]): readonly Json[] | undefined {
   return items.length === 0 ? undefined : items
-}
-
-function base64(bytes: Uint8Array): string {
-  let binary = ''
-  for (const byte of bytes) binary += String.fromCharCode(byte)
-  return btoa(binary)
 }
 
 function write(value: Json): string {

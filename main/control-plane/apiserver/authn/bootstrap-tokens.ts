@@ -1,5 +1,5 @@
 import type { Secret } from '../../../api/generated/types.ts'
-import { decodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import { parseTime } from '../../../api/machinery/time.ts'
 import type { ObjectLookup } from './object-lookup.ts'
 import type { TokenAuthenticator, TokenOutcome } from './token-authenticator.ts'
@@ -47,7 +47,7 @@ export function bootstrapTokens({ lookup, now, audiences: own, log }: BootstrapT
   ): TokenOutcome {
     const refuse = (message: string): undefined =>
       log(`Bootstrap secret ${namespace}/${metadata.name} matching bearer token ${message}`) as undefined
-    const text = (key: string): string => decodeBase64(data[key] ?? '')
+    const text = (key: string): string => decodeBase64Text(data[key] ?? '')
     if (metadata.deletionTimestamp) return refuse('is deleted and awaiting removal')
     if (type !== secretType) return refuse(`has invalid type, expected ${secretType}`)
     if (text('token-secret') !== secret)

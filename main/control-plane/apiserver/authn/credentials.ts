@@ -1,4 +1,5 @@
 /** Extracts credentials from a request. */
+import { decodeBase64Url } from '../../../api/machinery/codec/base64.ts'
 import type { HttpRequest } from '../../../kernel/http.ts'
 
 /** A client certificate as the TLS listener received it. */
@@ -53,9 +54,7 @@ export function webSocketTokenOf({ headers }: HttpRequest): BearerToken | undefi
 /** Decodes unpadded base64url. */
 function decoded(text: string): string | undefined {
   if (!/^[A-Za-z0-9_-]*$/.test(text) || text.length % 4 === 1) return undefined
-  const bytes = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) =>
-    character.charCodeAt(0),
-  )
+  const bytes = decodeBase64Url(text)
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
   } catch {

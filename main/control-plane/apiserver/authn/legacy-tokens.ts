@@ -1,6 +1,6 @@
 import type { Secret, ServiceAccount } from '../../../api/generated/types.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
-import { encodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { encodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import type { ObjectLookup } from './object-lookup.ts'
 import type { TokenReader } from './token-claims.ts'
 import type { Annotate, TokenAuthenticator, TokenOutcome } from './token-authenticator.ts'
@@ -72,7 +72,7 @@ export function legacyTokens({ reader, audiences: own, lookup, used }: LegacyTok
   ): TokenOutcome {
     const { token, namespace, account: name, uid } = named
     if (!secret || secret.metadata.deletionTimestamp) return { problem: 'Token has been invalidated' }
-    if (secret.data?.['token'] !== encodeBase64(token)) return { problem: "Token does not match server's copy" }
+    if (secret.data?.['token'] !== encodeBase64Text(token)) return { problem: "Token does not match server's copy" }
     if (!account) return { problem: `serviceaccounts ${quote(name)} not found` }
     if (account.metadata.deletionTimestamp) return { problem: `ServiceAccount ${namespace}/${name} has been deleted` }
     if (account.metadata.uid !== uid)

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Secret, ServiceAccount } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { encodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { encodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import { startServer } from '../testing/start-server.ts'
 import { es256Tokens, generateTokenKey } from '../pki/tokens.node.ts'
 import { legacyIssuer, legacyTokens } from './legacy-tokens.ts'
@@ -163,7 +163,7 @@ describe('a service account token', () => {
     const good = await token()
     const [header, payload, signature] = good.split('.') as [string, string, string]
     const encode = (value: object): string =>
-      encodeBase64(JSON.stringify(value)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+      encodeBase64Text(JSON.stringify(value)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
     for (const alg of ['none', 'HS256', 'ES257', 'PS256', '', 'es256']) {
       expect((await review(`${encode({ alg })}.${payload}.${signature}`)).error, alg).toBe('invalid bearer token')
       expect((await review(`${encode({ alg })}.${payload}.`)).error, alg).toBe('invalid bearer token')
@@ -271,13 +271,18 @@ describe('a legacy Secret-based token', () => {
       'kubernetes.io/serviceaccount/service-account.uid': account.metadata.uid,
     } as never)
     expect((await review(token)).error).toBe('[invalid bearer token, Token has been invalidated]')
-    const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, data: { token: encodeBase64('other') } }
+    const secret = {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: 's' },
+      data: { token: encodeBase64Text('other') },
+    }
     await call('POST', `${base}/secrets`, secret)
     expect((await review(token)).error).toBe("[invalid bearer token, Token does not match server's copy]")
     await call(
       'PATCH',
       `${base}/secrets/s`,
-      { data: { token: encodeBase64(token) } },
+      { data: { token: encodeBase64Text(token) } },
       { 'content-type': 'application/merge-patch+json' },
     )
     await run(10)
@@ -340,7 +345,7 @@ describe('a legacy Secret-based token', () => {
       apiVersion: 'v1',
       kind: 'Secret',
       metadata: { name: 's', labels: { 'kubernetes.io/legacy-token-last-used': before } },
-      data: { token: encodeBase64(token) },
+      data: { token: encodeBase64Text(token) },
     })
     await run(10)
     expect(await whoami({ authorization: `Bearer ${token}` })).toMatchObject({
@@ -377,7 +382,7 @@ describe('a legacy Secret-based token', () => {
           ? ({
               ...secret,
               metadata: { ...secret.metadata, labels },
-              data: { token: encodeBase64(token) },
+              data: { token: encodeBase64Text(token) },
             } as KubeObject)
           : owner
       const way = legacyTokens({
@@ -420,7 +425,7 @@ describe('a bootstrap token', () => {
         'usage-bootstrap-authentication': 'true',
         'auth-extra-groups': 'system:bootstrappers:kubeadm:default-node-token',
         ...more,
-      }).map(([key, value]) => [key, encodeBase64(value)]),
+      }).map(([key, value]) => [key, encodeBase64Text(value)]),
     ),
   })
   const joined = { authorization: 'Bearer abcdef.0123456789abcdef' }
@@ -489,7 +494,7 @@ describe('authentication headers', () => {
 
   it('may carry the token in a WebSocket subprotocol', async () => {
     const { token, call } = await start()
-    const carried = encodeBase64(await token())
+    const carried = encodeBase64Text(await token())
       .replaceAll('+', '-')
       .replaceAll('/', '_')
       .replaceAll('=', '')

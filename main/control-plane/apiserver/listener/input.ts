@@ -1,4 +1,5 @@
 /** The inputs that the HTTPS listener feeds into the simulation, as plain JSON that can be replayed. */
+import { decodeBase64, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import type { HttpHandler, HttpRequest, HttpResponse, ServerExchange } from '../../../kernel/http.ts'
 import type { PresentedCertificate } from '../authn/authenticator.ts'
 
@@ -50,7 +51,7 @@ export function requestOf(input: EdgeRequest, bytes?: Uint8Array): HttpRequest {
   const body =
     input.oversizeBytes !== undefined
       ? new Uint8Array(input.oversizeBytes)
-      : (bytes ?? (input.body !== undefined ? bytesOf(input.body) : undefined))
+      : (bytes ?? (input.body !== undefined ? decodeBase64(input.body) : undefined))
   return { method, path, headers, ...(body ? { body } : {}), ...(certificate ? { certificate } : {}) }
 }
 
@@ -168,7 +169,7 @@ class SilentExchange implements ServerExchange {
 
 /** Encodes byte arrays so that they survive JSON serialization. */
 export function packBytes(value: unknown): unknown {
-  if (value instanceof Uint8Array) return { $bytes: textOf(value) }
+  if (value instanceof Uint8Array) return { $bytes: encodeBase64(value) }
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, packBytes(inner)]))
 }
@@ -176,20 +177,6 @@ export function packBytes(value: unknown): unknown {
 function unpackBytes(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
   const { $bytes } = value as { $bytes?: string }
-  if ($bytes !== undefined) return bytesOf($bytes)
+  if ($bytes !== undefined) return decodeBase64($bytes)
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, unpackBytes(inner)]))
-}
-
-export function bytesOf(base64: string): Uint8Array {
-  const text = atob(base64)
-  const bytes = new Uint8Array(text.length)
-  for (let index = 0; index < text.length; index++) bytes[index] = text.charCodeAt(index)
-  return bytes
-}
-
-function textOf(bytes: Uint8Array): string {
-  let text = ''
-  for (let from = 0; from < bytes.length; from += 8_192)
-    text += String.fromCharCode(...bytes.subarray(from, from + 8_192))
-  return btoa(text)
 }

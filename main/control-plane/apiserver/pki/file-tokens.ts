@@ -1,5 +1,5 @@
 /** Signs and verifies service account tokens with the key files that a component's flags name. */
-import { decodeBase64, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
+import { decodeBase64, encodeBase64Url } from '../../../api/machinery/codec/base64.ts'
 import { sha256Bytes } from '../../../api/machinery/sha256.ts'
 import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'
 import { p256, signEcdsa } from '../../../api/machinery/x509/ecdsa.ts'
@@ -63,8 +63,6 @@ export function fileTokens(
 }
 
 const encoder = new TextEncoder()
-const encode = (bytes: Uint8Array): string =>
-  encodeBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 const decode = (text: string): Uint8Array =>
   decodeBase64(
     text
@@ -74,25 +72,26 @@ const decode = (text: string): Uint8Array =>
   )
 
 function sign(key: PrivateKey, claims: object): string {
-  const content = [headerOf(key), claims].map((part) => encode(encoder.encode(JSON.stringify(part)))).join('.')
+  const content = [headerOf(key), claims].map((part) => encodeBase64Url(encoder.encode(JSON.stringify(part)))).join('.')
   const bytes = encoder.encode(content)
-  if (key.type === 'rsa') return `${content}.${encode(signWith(key, bytes).signature)}`
+  if (key.type === 'rsa') return `${content}.${encodeBase64Url(signWith(key, bytes).signature)}`
   const { r, s } = signEcdsa(key.curve, key.secret, sha256Bytes(bytes))
-  return `${content}.${encode(Uint8Array.of(...bytesOf(r, key.curve.bytes), ...bytesOf(s, key.curve.bytes)))}`
+  return `${content}.${encodeBase64Url(Uint8Array.of(...bytesOf(r, key.curve.bytes), ...bytesOf(s, key.curve.bytes)))}`
 }
 
 function headerOf(key: PublicKey): { alg: string; kid: string } {
   const alg = key.type === 'rsa' ? 'RS256' : { 'P-256': 'ES256', 'P-384': 'ES384', 'P-521': 'ES512' }[key.curve.name]
-  return { alg, kid: encode(sha256Bytes(publicKeyInfo(key))) }
+  return { alg, kid: encodeBase64Url(sha256Bytes(publicKeyInfo(key))) }
 }
 
 function jwkOf(key: PublicKey): PublicJwk {
-  if (key.type === 'rsa') return { kty: 'RSA', n: encode(bytesOf(key.modulus)), e: encode(bytesOf(key.exponent)) }
+  if (key.type === 'rsa')
+    return { kty: 'RSA', n: encodeBase64Url(bytesOf(key.modulus)), e: encodeBase64Url(bytesOf(key.exponent)) }
   const { curve, point } = key
   return {
     kty: 'EC',
     crv: curve.name,
-    x: encode(bytesOf(point.x, curve.bytes)),
-    y: encode(bytesOf(point.y, curve.bytes)),
+    x: encodeBase64Url(bytesOf(point.x, curve.bytes)),
+    y: encodeBase64Url(bytesOf(point.y, curve.bytes)),
   }
 }

@@ -1,4 +1,5 @@
 /** Converts between the WebSocket channels of exec and attach and the simulation's frames. */
+import { encodeBase64, tryDecodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import type { StreamFrame } from '../../../api/contracts/kubelet-streams.ts'
 
 /** A channel subprotocol. A message is either a channel byte and binary data, or a channel digit and base64 text. */
@@ -39,7 +40,7 @@ export function encodeChannel(frame: StreamFrame, protocol: ChannelProtocol): Ui
 
 /** Encodes one channel's bytes as a message. */
 export function packChannel(channel: number, bytes: Uint8Array, protocol: ChannelProtocol): Uint8Array | string {
-  if (protocol.base64) return `${channel}${base64(bytes)}`
+  if (protocol.base64) return `${channel}${encodeBase64(bytes)}`
   const message = new Uint8Array(bytes.length + 1)
   message[0] = channel
   message.set(bytes, 1)
@@ -52,7 +53,7 @@ export function unpackChannel(
   protocol: ChannelProtocol,
 ): { readonly channel: number; readonly payload: Uint8Array } | undefined {
   if (message.length === 0) return undefined
-  const payload = protocol.base64 ? unbase64(decoder.decode(message.subarray(1))) : message.slice(1)
+  const payload = protocol.base64 ? tryDecodeBase64(decoder.decode(message.subarray(1))) : message.slice(1)
   return payload && { channel: protocol.base64 ? message[0]! - 48 : message[0]!, payload }
 }
 
@@ -82,21 +83,6 @@ export function resizeFrame(payload: Uint8Array): StreamFrame | undefined {
     return typeof width === 'number' && typeof height === 'number'
       ? { channel: 'resize', size: { width, height } }
       : undefined
-  } catch {
-    return undefined
-  }
-}
-
-function base64(bytes: Uint8Array): string {
-  let text = ''
-  for (let from = 0; from < bytes.length; from += 8_192)
-    text += String.fromCharCode(...bytes.subarray(from, from + 8_192))
-  return btoa(text)
-}
-
-function unbase64(text: string): Uint8Array | undefined {
-  try {
-    return Uint8Array.from(atob(text), (character) => character.charCodeAt(0))
   } catch {
     return undefined
   }

@@ -1,4 +1,5 @@
 /** Builds AdmissionReview requests and verifies the responses. Follows upstream's webhook request package. */
+import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import type { Status } from '../../../api/generated/types.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
@@ -116,7 +117,7 @@ function textsOf(value: unknown): Record<string, string> {
 function decodedPatch(base64: string): string {
   if (base64 === '') return ''
   try {
-    return new TextDecoder().decode(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)))
+    return decodeBase64Text(base64)
   } catch {
     throw new Error('illegal base64 data in response.patch')
   }

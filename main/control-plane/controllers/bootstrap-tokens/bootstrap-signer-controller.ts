@@ -1,7 +1,7 @@
 import { defineController } from '../../../api/client/controller.ts'
 import type { ConfigMap, Secret } from '../../../api/generated/types.ts'
 import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
-import { decodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { decodeBase64Text, encodeBase64Url } from '../../../api/machinery/codec/base64.ts'
 import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
@@ -68,7 +68,7 @@ function signingToken(
   { metadata, data }: Secret,
   now: number,
 ): { readonly id: string; readonly secret: string } | undefined {
-  const text = (key: string): string => decodeBase64(data?.[key] ?? '') ?? ''
+  const text = (key: string): string => decodeBase64Text(data?.[key] ?? '') ?? ''
   const id = text('token-id')
   const secret = text('token-secret')
   if (
@@ -86,13 +86,10 @@ function signingToken(
 /** A JSON Web Signature (HS256) with a detached payload (RFC 7515, appendix F). */
 export function detachedSignature(text: string, id: string, secret: string): string {
   const encoder = new TextEncoder()
-  const header = base64Url(encoder.encode(JSON.stringify({ alg: 'HS256', kid: id })))
-  const signature = hmacSha256(encoder.encode(secret), encoder.encode(`${header}.${base64Url(encoder.encode(text))}`))
-  return `${header}..${base64Url(signature)}`
-}
-
-function base64Url(bytes: Uint8Array): string {
-  let text = ''
-  for (const byte of bytes) text += String.fromCharCode(byte)
-  return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
+  const header = encodeBase64Url(encoder.encode(JSON.stringify({ alg: 'HS256', kid: id })))
+  const signature = hmacSha256(
+    encoder.encode(secret),
+    encoder.encode(`${header}.${encodeBase64Url(encoder.encode(text))}`),
+  )
+  return `${header}..${encodeBase64Url(signature)}`
 }

@@ -1,6 +1,6 @@
 import { defineController } from '../../../api/client/controller.ts'
 import type { Secret } from '../../../api/generated/types.ts'
-import { decodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { parseTime } from '../../../api/machinery/time.ts'
@@ -19,7 +19,7 @@ export const tokenCleanerController = defineController({
   setUp({ client, informers, process }, queue) {
     const secrets = informers.of(secretKind)
     const leftMs = ({ data }: Secret): number | undefined => {
-      const text = decodeBase64(data?.['expiration'] ?? '')
+      const text = decodeBase64Text(data?.['expiration'] ?? '')
       return text === '' ? undefined : Math.max(0, (parseTime(text) ?? 0) - process.clock.now())
     }
     const seen = (secret: Secret): void => {

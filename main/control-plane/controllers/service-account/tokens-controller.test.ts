@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Secret, ServiceAccount } from '../../../api/generated/types.ts'
-import { decodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
 import { atEveryWrite, benchFaults, controllerBench } from '../testing/controller-bench.ts'
@@ -37,7 +37,9 @@ it('populates token Secrets, and deletes them with their service account', async
   await bench.settle()
   const { uid } = bench.api.peek(serviceAccountKind, 'default', 'bot')!.metadata
   const filled = bench.api.peek(secretKind, 'default', 's')!
-  expect(Object.fromEntries(Object.entries(filled.data!).map(([key, value]) => [key, decodeBase64(value)]))).toEqual({
+  expect(
+    Object.fromEntries(Object.entries(filled.data!).map(([key, value]) => [key, decodeBase64Text(value)])),
+  ).toEqual({
     'ca.crt': 'CERT',
     namespace: 'default',
     token: `signed:${JSON.stringify({ iss: 'kubernetes/serviceaccount', 'kubernetes.io/serviceaccount/namespace': 'default', 'kubernetes.io/serviceaccount/secret.name': 's', 'kubernetes.io/serviceaccount/service-account.name': 'bot', 'kubernetes.io/serviceaccount/service-account.uid': uid, sub: 'system:serviceaccount:default:bot' })}`,

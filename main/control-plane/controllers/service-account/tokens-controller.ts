@@ -1,6 +1,6 @@
 import { defineController, type ControllerDefinition } from '../../../api/client/controller.ts'
 import type { Secret, ServiceAccount } from '../../../api/generated/types.ts'
-import { encodeBase64 } from '../../../api/kinds/core/config/base64.ts'
+import { encodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
 import { keyOf, splitKey } from '../../../api/machinery/object.ts'
@@ -118,11 +118,11 @@ function filledSecret(
 ): Secret | undefined {
   const { data = {}, metadata } = secret
   const namespace = metadata.namespace ?? ''
-  const authority = encodeBase64(rootCertificate)
+  const authority = encodeBase64Text(rootCertificate)
   const missing = {
     ...(data['ca.crt'] === authority ? {} : { 'ca.crt': authority }),
-    ...(data['namespace'] ? {} : { namespace: encodeBase64(namespace) }),
-    ...(data['token'] ? {} : { token: encodeBase64(sign(claimsOf(secret, account))) }),
+    ...(data['namespace'] ? {} : { namespace: encodeBase64Text(namespace) }),
+    ...(data['token'] ? {} : { token: encodeBase64Text(sign(claimsOf(secret, account))) }),
   }
   if (Object.keys(missing).length === 0) return undefined
   return {

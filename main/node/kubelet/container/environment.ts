@@ -1,3 +1,4 @@
+import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import type { ConfigMap, Container, Pod, Secret, Service } from '../../../api/generated/types.ts'
 import { podsDirectory, type MachineFiles } from '../../machine-files.ts'
 import { variableIn } from './environment-file.ts'
@@ -39,7 +40,7 @@ export async function containerEnvironment(
       const secret = await sources.secret(from.secretRef.name ?? '')
       if (!secret && !from.secretRef.optional) throw new Error(`secret "${from.secretRef.name}" not found`)
       for (const key of Object.keys(secret?.data ?? {}).sort())
-        result.set(prefix + key, decodeText(secret!.data![key]!))
+        result.set(prefix + key, decodeBase64Text(secret!.data![key]!))
     }
   }
 
@@ -104,7 +105,7 @@ async function valueFrom(
       if (optional) return undefined
       throw new Error(`couldn't find key ${key} in Secret ${pod.metadata.namespace}/${name}`)
     }
-    return decodeText(value)
+    return decodeBase64Text(value)
   }
   if (from.fileKeyRef) {
     const { volumeName, path, key, optional } = from.fileKeyRef
@@ -155,15 +156,4 @@ export function expandedCommand(
 ): string[] {
   const values = new Map(environment.map(({ name, value }) => [name, value]))
   return (words ?? []).map((word) => expand(word, (name) => values.get(name)))
-}
-
-function decodeText(base64: string): string {
-  return new TextDecoder().decode(decodeBytes(base64))
-}
-
-export function decodeBytes(base64: string): Uint8Array {
-  const binary = atob(base64)
-  const bytes = new Uint8Array(binary.length)
-  for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index)
-  return bytes
 }

@@ -1,5 +1,5 @@
 import type { Secret } from '../../../api/generated/types.ts'
-import { decodeBytes } from '../container/environment.ts'
+import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import { parseImageName } from './image-name.ts'
 
 export interface RegistryCredential {
@@ -40,11 +40,8 @@ function authsOf(secret: Secret): Readonly<Record<string, AuthEntry>> {
   const json = secret.data?.['.dockerconfigjson']
   const legacy = secret.data?.['.dockercfg']
   try {
-    if (json)
-      return (
-        (JSON.parse(new TextDecoder().decode(decodeBytes(json))) as { auths?: Record<string, AuthEntry> }).auths ?? {}
-      )
-    if (legacy) return JSON.parse(new TextDecoder().decode(decodeBytes(legacy))) as Record<string, AuthEntry>
+    if (json) return (JSON.parse(decodeBase64Text(json)) as { auths?: Record<string, AuthEntry> }).auths ?? {}
+    if (legacy) return JSON.parse(decodeBase64Text(legacy)) as Record<string, AuthEntry>
   } catch {
     return {}
   }
@@ -54,7 +51,7 @@ function authsOf(secret: Secret): Readonly<Record<string, AuthEntry>> {
 function credentialOf(entry: AuthEntry): RegistryCredential | undefined {
   if (entry.username !== undefined) return { username: entry.username, password: entry.password ?? '' }
   if (!entry.auth) return undefined
-  const text = new TextDecoder().decode(decodeBytes(entry.auth))
+  const text = decodeBase64Text(entry.auth)
   const colon = text.indexOf(':')
   return colon < 0 ? undefined : { username: text.slice(0, colon), password: text.slice(colon + 1) }
 }

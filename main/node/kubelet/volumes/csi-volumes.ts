@@ -24,7 +24,7 @@ import {
 import { podsDirectory, type MachineFiles } from '../../machine-files.ts'
 import type { MountedVolume } from '../container/container-mounts.ts'
 import type { CsiPlugins } from './csi-plugins.ts'
-import { decodeBytes } from '../container/environment.ts'
+import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import type { TokenCache } from './token-cache.ts'
 import { MountFailed, VolumeNotAttached } from './volume-errors.ts'
 import type { VolumeExpansion } from './volume-expansion.ts'
@@ -320,9 +320,7 @@ export class CsiVolumes {
   async #secrets(reference: { readonly name?: string; readonly namespace?: string } | undefined): Promise<Labels> {
     if (!reference?.name) return {}
     const { data = {} } = await this.#options.client.get(secretKind, reference.name, reference.namespace)
-    return Object.fromEntries(
-      Object.entries(data).map(([key, base64]) => [key, new TextDecoder().decode(decodeBytes(base64))]),
-    )
+    return Object.fromEntries(Object.entries(data).map(([key, base64]) => [key, decodeBase64Text(base64)]))
   }
 
   #directory(pod: Pod, name: string): string {

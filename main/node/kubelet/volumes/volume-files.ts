@@ -1,6 +1,6 @@
 import type { ConfigMap, KeyToPath, Pod, Secret, Volume } from '../../../api/generated/types.ts'
 import { aggregateText } from '../../../api/machinery/go-text.ts'
-import { decodeBytes } from '../container/environment.ts'
+import { decodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { podFieldValue, resourceFieldValue, type NodeFacts } from '../container/field-path.ts'
 import type { ProjectedFile } from './projected-directory.ts'
 import { commonUser } from './volume-ownership.ts'
@@ -103,7 +103,7 @@ function encoded(map: ConfigMap): ReadonlyMap<string, Uint8Array> {
     const encoder = new TextEncoder()
     bytes = new Map([
       ...Object.entries(map.data ?? {}).map(([key, text]) => [key, encoder.encode(text)] as const),
-      ...Object.entries(map.binaryData ?? {}).map(([key, base64]) => [key, decodeBytes(base64)] as const),
+      ...Object.entries(map.binaryData ?? {}).map(([key, base64]) => [key, decodeBase64(base64)] as const),
     ])
     encodings.set(map, bytes)
   }
@@ -120,7 +120,7 @@ async function secretFiles(
   const secret = await sources.secret(name)
   if (!secret && !optional) throw new Error(`secret "${name}" not found`)
   const payload = new Map<string, Uint8Array>()
-  for (const [key, base64] of Object.entries(secret?.data ?? {})) payload.set(key, decodeBytes(base64))
+  for (const [key, base64] of Object.entries(secret?.data ?? {})) payload.set(key, decodeBase64(base64))
   return keyedFiles(payload, items, optional === true, mode, 'references non-existent secret key: ')
 }
 

@@ -1,3 +1,4 @@
+import { decodeBase64, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { Binary, isDocument, ObjectId, Pattern, Timestamp, type Document, type Value } from './bson.ts'
 
 /** Converts to MongoDB's relaxed extended JSON, which writes other types as `{"$oid": …}` or `{"$date": …}`. */
@@ -10,7 +11,7 @@ export function toExtendedJson(value: Value): unknown {
   if (value instanceof Binary)
     return {
       $binary: {
-        base64: btoa(String.fromCharCode(...value.bytes)),
+        base64: encodeBase64(value.bytes),
         subType: value.subtype.toString(16).padStart(2, '0'),
       },
     }
@@ -42,10 +43,7 @@ export function fromExtendedJson(value: unknown): Value {
   }
   if ('$binary' in given) {
     const { base64, subType } = given.$binary as { readonly base64: string; readonly subType: string }
-    return new Binary(
-      Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)),
-      parseInt(subType, 16),
-    )
+    return new Binary(decodeBase64(base64), parseInt(subType, 16))
   }
   return Object.fromEntries(
     Object.entries(given).map(([name, each]) => [name, fromExtendedJson(each)]),

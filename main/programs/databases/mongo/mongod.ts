@@ -1,6 +1,7 @@
+import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { listenBytes, type ByteStream } from '../../network/byte-stream.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
-import { scramSecret, ScramServer, toBase64 } from '../scram.ts'
+import { scramSecret, ScramServer } from '../scram.ts'
 import { Binary, ObjectId, type Document, type Value } from './bson.ts'
 import {
   changing,
@@ -198,7 +199,7 @@ class MongoServer {
   }
 
   #bytes(count: number): string {
-    return toBase64(Uint8Array.from({ length: count }, () => Math.floor(this.#context.random.float() * 256)))
+    return encodeBase64(Uint8Array.from({ length: count }, () => Math.floor(this.#context.random.float() * 256)))
   }
 
   #apply(entry: Entry): void {

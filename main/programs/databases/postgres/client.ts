@@ -1,6 +1,7 @@
+import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import type { ByteStream } from '../../network/byte-stream.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { scramProof, toBase64 } from '../scram.ts'
+import { scramProof } from '../scram.ts'
 import {
   fieldsOf,
   int,
@@ -65,7 +66,7 @@ export class PostgresClient {
         Uint8Array.of(0),
       ),
     )
-    const first = `n,,n=,r=${toBase64(Uint8Array.from({ length: 18 }, () => Math.floor(context.random.float() * 256)))}`
+    const first = `n,,n=,r=${encodeBase64(Uint8Array.from({ length: 18 }, () => Math.floor(context.random.float() * 256)))}`
     for (let next = await this.#reader.next(); next; next = await this.#reader.next()) {
       const { type, body } = next
       if (type === 'E') {

@@ -1,5 +1,6 @@
+import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import type { ByteStream } from '../../network/byte-stream.ts'
-import { scramSecret, ScramServer, toBase64, type ScramSecret } from '../scram.ts'
+import { scramSecret, ScramServer, type ScramSecret } from '../scram.ts'
 import type { MessageReader } from './messages.ts'
 import { int, message, messagesIn, ProtocolError, query, readInt, report, text, textsOf, valuesOf } from './messages.ts'
 import { Session, type Turns } from './session.ts'
@@ -87,7 +88,7 @@ export interface LoggedInClient {
 }
 
 const bytesFrom = (random: () => number, count: number): string =>
-  toBase64(Uint8Array.from({ length: count }, () => Math.floor(random() * 256)))
+  encodeBase64(Uint8Array.from({ length: count }, () => Math.floor(random() * 256)))
 
 /**
  * Handles a client's startup: declines encryption, authenticates with SCRAM-SHA-256, and sends the server parameters.

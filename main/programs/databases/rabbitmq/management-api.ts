@@ -1,3 +1,4 @@
+import { decodeBase64, decodeBase64Text, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import type { HttpRequest, ServerExchange } from '../../../kernel/http.ts'
 import { bodyBytes } from '../../../kernel/http1.ts'
 import { MissingFeature, AmqpError } from './amqp-error.ts'
@@ -396,10 +397,7 @@ function publish({ body }: RequestContext, host: VirtualHost, name?: string): un
           ],
     ),
   ) as Properties
-  const bytes =
-    encoding === 'base64'
-      ? Uint8Array.from(atob(payload), (letter) => letter.charCodeAt(0))
-      : new TextEncoder().encode(payload)
+  const bytes = encoding === 'base64' ? decodeBase64(payload) : new TextEncoder().encode(payload)
   const queues = host.route(exchange, [routingKey], properties.headers)
   const message = messageOf(exchange.name, routingKey, writeProperties(properties), properties, bytes)
   for (const queue of queues) queue.publish(message)
@@ -442,9 +440,7 @@ function getMessages({ body }: RequestContext, _host: VirtualHost, queue: Queue)
               ],
         ),
       ),
-      payload: isText
-        ? new TextDecoder().decode(message.body)
-        : btoa(Array.from(message.body, (byte) => String.fromCharCode(byte)).join('')),
+      payload: isText ? new TextDecoder().decode(message.body) : encodeBase64(message.body),
       payload_encoding: isText ? 'string' : 'base64',
     })
   }
@@ -466,7 +462,7 @@ function userOf(server: RabbitServer, broker: Broker, { headers }: HttpRequest):
   const encoded = /^Basic (.+)$/i.exec(headers.authorization ?? '')?.[1]
   let text = ''
   try {
-    text = new TextDecoder().decode(Uint8Array.from(atob(encoded ?? ''), (letter) => letter.charCodeAt(0)))
+    text = decodeBase64Text(encoded ?? '')
   } catch {
     // Treat invalid base64 as missing credentials.
   }

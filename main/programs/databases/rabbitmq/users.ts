@@ -1,6 +1,6 @@
 import { perlPattern } from '../../../api/machinery/linear-regexp.ts'
 import { sha256Bytes } from '../../../api/machinery/sha256.ts'
-import { toBase64 } from '../scram.ts'
+import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { AmqpError } from './amqp-error.ts'
 
 export const permissionKinds = ['configure', 'write', 'read'] as const
@@ -24,7 +24,7 @@ export function hashPassword(password: string, salt: Uint8Array): string {
   const bytes = new Uint8Array(salt.length + text.length)
   bytes.set(salt)
   bytes.set(text, salt.length)
-  return toBase64(Uint8Array.of(...salt, ...sha256Bytes(bytes)))
+  return encodeBase64(Uint8Array.of(...salt, ...sha256Bytes(bytes)))
 }
 
 export function hasPassword(user: User, password: string): boolean {

@@ -1,3 +1,4 @@
+import { encodeBase64Url } from '../../../api/machinery/codec/base64.ts'
 import { sha256 } from '../../../api/machinery/sha256.ts'
 import { readGoFlags } from '../../lib/go-flags.ts'
 import { goLog, klog } from '../../lib/go-log.ts'
@@ -38,8 +39,5 @@ export async function inClusterClient(context: ProcessContext, words: readonly s
 function fingerprint(header: string): string {
   const hex = sha256(new TextEncoder().encode(`salt|${header}`))
   const bytes = Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16))
-  return btoa(String.fromCharCode(...bytes))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replace(/=+$/, '')
+  return encodeBase64Url(bytes)
 }

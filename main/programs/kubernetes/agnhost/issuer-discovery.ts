@@ -1,3 +1,4 @@
+import { decodeBase64Url } from '../../../api/machinery/codec/base64.ts'
 import { sha256Bytes } from '../../../api/machinery/sha256.ts'
 import { p256, verifiesEcdsa } from '../../../api/machinery/x509/ecdsa.ts'
 import { bigEndian } from '../../../api/machinery/x509/numbers.ts'
@@ -48,8 +49,8 @@ async function verify(
   const parts = token.trim().split('.')
   const [head = '', body = '', signature = ''] = parts
   if (parts.length !== 3) return 'square/go-jose: compact JWS format must have three parts'
-  const header = jsonOf(base64url(head)) as { readonly kid?: string }
-  const claims = jsonOf(base64url(body)) as Claims
+  const header = jsonOf(decodeBase64Url(head)) as { readonly kid?: string }
+  const claims = jsonOf(decodeBase64Url(body)) as Claims
   await goLog(context, `OK: got issuer ${claims.iss}`)
   await goLog(context, `Full, not-validated claims: \n${JSON.stringify(claims)}`)
   const found = await get(`${claims.iss}/.well-known/openid-configuration`)
@@ -67,13 +68,18 @@ async function verify(
   if (!published.ok) return `failed to verify signature: fetching keys oidc: get keys failed ${published.error}`
   const { keys = [] } = JSON.parse(published.text) as { readonly keys?: readonly Readonly<Record<string, string>>[] }
   const digest = sha256Bytes(new TextEncoder().encode(`${head}.${body}`))
-  const halves = base64url(signature)
+  const halves = decodeBase64Url(signature)
   const signs = { r: bigEndian(halves.subarray(0, p256.bytes)), s: bigEndian(halves.subarray(p256.bytes)) }
   const signed = keys.some(
     (key) =>
       (header.kid === undefined || key.kid === header.kid) &&
       key.crv === p256.name &&
-      verifiesEcdsa(p256, { x: bigEndian(base64url(key.x!)), y: bigEndian(base64url(key.y!)) }, digest, signs),
+      verifiesEcdsa(
+        p256,
+        { x: bigEndian(decodeBase64Url(key.x!)), y: bigEndian(decodeBase64Url(key.y!)) },
+        digest,
+        signs,
+      ),
   )
   if (!signed) return 'failed to verify signature: failed to verify id token signature'
   await goLog(context, 'OK: Validated signature on JWT')
@@ -83,6 +89,3 @@ async function verify(
 }
 
 const jsonOf = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes))
-
-const base64url = (text: string): Uint8Array =>
-  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0))

@@ -1,3 +1,4 @@
+import { decodeBase64, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { sha256 } from '../../../api/machinery/sha256.ts'
 import { Pipe } from '../../../node/runtime/processes/pipe.ts'
 import { parseSignal, signalNumbers } from '../../../node/runtime/processes/signals.ts'
@@ -96,10 +97,10 @@ export function hostModule(context: ProcessContext): Readonly<Record<string, Act
       const hash = { sha256, sha1, md5 }[text(name)]
       return hash ? hash(data as Uint8Array) : raise('ValueError', `unsupported hash type ${text(name)}`)
     },
-    base64: (_, [data]) => btoa(Array.from(data as Uint8Array, (byte) => String.fromCharCode(byte)).join('')),
+    base64: (_, [data]) => encodeBase64(data as Uint8Array),
     unbase64: (_, [data]) => {
       try {
-        return Uint8Array.from(atob(text(data)), (letter) => letter.charCodeAt(0))
+        return decodeBase64(text(data))
       } catch {
         return raise('ValueError', 'Incorrect padding')
       }

@@ -1,3 +1,4 @@
+import { decodeBase64, encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import {
   parsePrivateKey,
   parsePublicKey,
@@ -22,7 +23,6 @@ type Command = (context: ProcessContext, words: readonly string[]) => Promise<nu
 
 const versionText = 'OpenSSL 3.0.17 1 Jul 2025 (Library: OpenSSL 3.0.17 1 Jul 2025)\n'
 const hexOf = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
-const base64Of = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
 const digests: Readonly<Record<string, (bytes: Uint8Array) => string>> = {
   sha256,
   sha1,
@@ -142,7 +142,7 @@ async function random(context: ProcessContext, words: readonly string[]): Promis
   await output(
     context,
     given.value('out'),
-    given.has('hex') ? `${hexOf(bytes)}\n` : given.has('base64') ? wrapped(base64Of(bytes)) : bytes,
+    given.has('hex') ? `${hexOf(bytes)}\n` : given.has('base64') ? wrapped(encodeBase64(bytes)) : bytes,
   )
   return 0
 }
@@ -154,11 +154,7 @@ async function encode(context: ProcessContext, words: readonly string[]): Promis
   const bytes = await input(context, given.value('in'), 'data')
   if (!given.has('base64')) await output(context, given.value('out'), bytes)
   else if (given.has('d'))
-    await output(
-      context,
-      given.value('out'),
-      Uint8Array.from(atob(new TextDecoder().decode(bytes).replace(/\s/g, '')), (character) => character.charCodeAt(0)),
-    )
-  else await output(context, given.value('out'), given.has('A') ? base64Of(bytes) : wrapped(base64Of(bytes)))
+    await output(context, given.value('out'), decodeBase64(new TextDecoder().decode(bytes).replace(/\s/g, '')))
+  else await output(context, given.value('out'), given.has('A') ? encodeBase64(bytes) : wrapped(encodeBase64(bytes)))
   return 0
 }

@@ -1,3 +1,4 @@
+import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import { bodyBytes } from '../../../kernel/http1.ts'
 import { formatDate } from '../../lib/date-text.ts'
 import { logDate } from '../../network/http-text.ts'
@@ -20,7 +21,7 @@ const unset: Getter = () => undefined
 export function credentialsOf(request: Request): [user: string, password: string] | undefined {
   const encoded = /^basic +([a-z\d+/]+)=*$/i.exec(header(request, 'authorization') ?? '')?.[1]
   if (encoded === undefined || encoded.length % 4 === 1) return undefined
-  const text = new TextDecoder().decode(Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0)))
+  const text = decodeBase64Text(encoded)
   const colon = text.indexOf(':')
   return colon > 0 ? [text.slice(0, colon), text.slice(colon + 1)] : undefined
 }

@@ -1,3 +1,4 @@
+import { decodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { matchesHash } from '../password-hash.node.ts'
 
@@ -6,7 +7,7 @@ export function htpasswdCheck(context: ProcessContext, path: string): (authoriza
   return async (authorization) => {
     const encoded = /^basic +((?:[a-z\d+/]{4})*(?:[a-z\d+/]{2}==|[a-z\d+/]{3}=)?)$/i.exec(authorization)?.[1]
     if (encoded === undefined) return false
-    const bytes = Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0))
+    const bytes = decodeBase64(encoded)
     const [user, ...rest] = new TextDecoder().decode(bytes).split(':')
     const entries = context.files.readText(path).split('\n')
     const entry = entries.map((line) => line.trim()).findLast((line) => line.startsWith(`${user}:`))

@@ -8,7 +8,7 @@ import {
 } from '../../../machinery/field-error.ts'
 import type { FieldError } from '../../../machinery/field-error.ts'
 import { isConfigMapKey } from '../../../machinery/names.ts'
-import { decodeBase64, isBase64 } from './base64.ts'
+import { decodeBase64Text, isBase64 } from '../../../machinery/codec/base64.ts'
 import { base64Length, dataSizeMax, immutableErrors } from './config-map-validation.ts'
 
 /** Validates keys, total size, and the keys that built-in Secret types require. */
@@ -55,7 +55,7 @@ function dockerErrors(data: { [key: string]: string }, key: string): FieldError[
   const value = data[key]
   if (value === undefined) return [fieldRequired(at)]
   try {
-    if (isBase64(value)) JSON.parse(decodeBase64(value))
+    if (isBase64(value)) JSON.parse(decodeBase64Text(value))
     return []
   } catch {
     return [fieldInvalid(at, '<secret contents redacted>', 'invalid JSON')]

@@ -1,14 +1,14 @@
 import type { Secret } from '../../../generated/types.ts'
 import { listText } from '../../../machinery/go-text.ts'
 import { pemBlocks } from '../../../machinery/x509/pem.ts'
-import { decodeBase64 } from './base64.ts'
+import { decodeBase64Text } from '../../../machinery/codec/base64.ts'
 
 /**
  * Warnings about a TLS Secret's certificate and key, from their PEM block types alone. Follows crypto/tls.X509KeyPair.
  */
 export function secretWarnings({ type, data = {} }: Secret): string[] {
   if (type !== 'kubernetes.io/tls') return []
-  const typesOf = (name: string): string[] => pemBlocks(decodeBase64(data[name] ?? '')).map((block) => block.type)
+  const typesOf = (name: string): string[] => pemBlocks(decodeBase64Text(data[name] ?? '')).map((block) => block.type)
   const isKey = (block: string): boolean => block === 'PRIVATE KEY' || block.endsWith(' PRIVATE KEY')
   const ofCertificate = typesOf('tls.crt')
   if (!ofCertificate.includes('CERTIFICATE')) {

@@ -2,7 +2,7 @@ import type { Secret } from '../../../generated/types.ts'
 import { isDns1123Subdomain } from '../../../machinery/names.ts'
 import { ageColumn, column, nameColumn } from '../../columns.ts'
 import { defineKind, unsupportedField } from '../../kind.ts'
-import { encodeBase64 } from './base64.ts'
+import { encodeBase64Text } from '../../../machinery/codec/base64.ts'
 import { validateSecret, validateSecretUpdate } from './secret-validation.ts'
 import { secretWarnings } from './secret-warnings.ts'
 
@@ -24,7 +24,7 @@ export const secretKind = defineKind<Secret>({
       if (!secret.stringData) return
       // stringData is for writing only: it is merged into data and never stored.
       secret.data = { ...secret.data }
-      for (const [key, text] of Object.entries(secret.stringData)) secret.data[key] = encodeBase64(text)
+      for (const [key, text] of Object.entries(secret.stringData)) secret.data[key] = encodeBase64Text(text)
       delete secret.stringData
     },
     prepareForUpdate(secret, old) {

@@ -1,7 +1,7 @@
 import { parseJson } from '../../../../api/machinery/codec/json.ts'
 import { isObject } from '../../../../api/machinery/json-value.ts'
 import type { JsonObject } from '../../../../api/machinery/json-value.ts'
-import { bytesOfBase64Url } from './base64-url.ts'
+import { decodeBase64Url } from '../../../../api/machinery/codec/base64.ts'
 
 /** A parsed JWS whose signature has not been verified. */
 export interface CompactJws {
@@ -22,7 +22,7 @@ const decoder = new TextDecoder()
 export function parseCompactJws(token: string): CompactJws {
   const parts = token.split('.')
   if (parts.length !== 3) throw new Error('go-jose/go-jose: compact JWS format must have three parts')
-  const [protectedHeader, payload, signature] = parts.map(bytesOfBase64Url) as [Uint8Array, Uint8Array, Uint8Array]
+  const [protectedHeader, payload, signature] = parts.map(decodeBase64Url) as [Uint8Array, Uint8Array, Uint8Array]
   const header = parseJson(decoder.decode(protectedHeader))
   if (!isObject(header))
     throw new Error(
@@ -44,7 +44,7 @@ export function untrustedIssuer(token: string): string | undefined {
   const parts = token.split('.')
   if (parts.length !== 3) return undefined
   try {
-    const claims = parseJson(decoder.decode(bytesOfBase64Url(parts[1]!)))
+    const claims = parseJson(decoder.decode(decodeBase64Url(parts[1]!)))
     const issuer = isObject(claims) ? ((claims as JsonObject)['iss'] ?? '') : undefined
     if (typeof issuer !== 'string') return undefined
     return issuer === 'accounts.google.com' ? 'https://accounts.google.com' : issuer

@@ -2,7 +2,7 @@
 import { isObject } from '../../../../api/machinery/json-value.ts'
 import type { JsonObject } from '../../../../api/machinery/json-value.ts'
 import type { PublicJwk } from '../../pki/tokens.ts'
-import { bytesOfBase64Url } from './base64-url.ts'
+import { decodeBase64Url } from '../../../../api/machinery/codec/base64.ts'
 
 export interface JsonWebKey {
   readonly id: string
@@ -28,7 +28,7 @@ export function keysOfSet(set: unknown): readonly JsonWebKey[] {
 function keyOf(jwk: JsonObject): PublicJwk | undefined {
   const number = (name: string): string => {
     const text = textOf(jwk, name)
-    if (bytesOfBase64Url(text).length === 0)
+    if (decodeBase64Url(text).length === 0)
       throw new Error(`go-jose/go-jose: invalid ${textOf(jwk, 'kty')} key, missing ${name} value`)
     return text
   }

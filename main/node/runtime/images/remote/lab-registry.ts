@@ -1,3 +1,4 @@
+import { encodeBase64 } from '../../../../api/machinery/codec/base64.ts'
 import { HttpClient, type HttpRequest } from '../../../../kernel/http.ts'
 import type { RegistryAuth, RegistryCaller } from '../registry.ts'
 
@@ -46,5 +47,5 @@ export async function requestLabRegistry(
 
 function basicAuthorization({ username, password }: RegistryAuth): string {
   const bytes = new TextEncoder().encode(`${username}:${password}`)
-  return `Basic ${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))}`
+  return `Basic ${encodeBase64(bytes)}`
 }
