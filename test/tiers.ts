@@ -29,8 +29,9 @@ export const slowTests: readonly string[] = [
   ...tests('test/e2e', 'windows/* deb npm-package packaged-app bench-command'),
 
   // Fuzzing, and sweeps over every kind, flag, image or fault.
-  ...tests('main/control-plane/apiserver/integration', 'fuzz-* kubectl-* malformed-requests'),
+  ...tests('main/control-plane/apiserver/integration', 'bad-input every-kind fuzz-* kubectl-* malformed-requests'),
   ...tests('main/control-plane/controllers/testing/faults', 'every-controller'),
+  ...tests('main/control-plane/scheduler', 'bench invariants'),
   ...tests('main/programs', 'runaway-programs databases/malformed-messages'),
   ...tests('test/conformance', 'containers network volumes'),
   ...tests('test/parity', 'client-interfaces failed-transfers flags help help-wording kinds option-tables tools vim'),
@@ -41,20 +42,21 @@ export const slowTests: readonly string[] = [
   // Scenarios with many clusters, large ones, or long stretches of virtual time.
   ...tests(
     'test/simulation',
-    `addons bounded-controllers cert-manager cloud cloud-replay container-runtimes container-security etcd-members
-    gateway-api ha ha-upgrade image-builds image-pulls incidents ingress-nginx kubeadm-install kubeadm-upgrade
-    kubelet-certificates kubelet-configuration lesson-engine lesson-findings node-access node-pressure node-setup
-    pre-joined published-controllers rate-limits registry rehearsal releases servers-in-pods single-sign-on startup
-    traffic-causes traffic-scenarios tutorials`,
+    `addons audit bounded-controllers cert-manager cloud cloud-replay container-runtimes container-security csi
+    diagnosis/cluster downloads encryption etcd-backup etcd-members gateway-api git-clone ha ha-upgrade image-builds
+    image-pulls incidents ingress ingress-nginx kubeadm-install kubeadm-upgrade kubelet-certificates
+    kubelet-configuration lesson-engine lesson-findings node-access node-files node-interfaces node-login
+    node-pressure node-setup pause pre-joined published-controllers rate-limits registry rehearsal releases
+    servers-in-pods single-sign-on startup symptoms traffic-causes traffic-scenarios tutorials webhooks`,
   ),
 
   // Long walks through one feature of the built product, in real time.
   ...tests(
     'test/e2e',
-    `addons branch-dialogs branch-lab branches client-node-surface cloud databases downloads exam exam-labs ha helm
-    helm-view images incident killercoda kubectl-flows labs lesson-undo library library-traffic node-helm operator
-    port-forwarders rabbitmq real-cluster recovery rehearse-* route-test ship-application study-paths terminal
-    traffic-strip`,
+    `addons branch-dialogs branch-lab branches client-node-surface cloud databases diagnosis downloads exam exam-labs
+    ha helm helm-view host-shell images incident killercoda kubectl-flows labs lesson-undo library library-traffic
+    node-helm node-shell operator port-forwarders rabbitmq real-cluster recovery rehearse-* route-test
+    ship-application study-paths terminal timeline traffic-strip`,
   ),
 ]
 
