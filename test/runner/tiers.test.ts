@@ -14,7 +14,7 @@ test('the quick tier is exactly the files that it names', () => {
 
 test('the slow tier names no missing file', () => {
   const named = slowTests.filter((pattern) => !pattern.startsWith('**'))
-  expect(named.filter((pattern) => !files.some((file) => picomatch.isMatch(file, pattern)))).toEqual([])
+  for (const pattern of named) expect(files, pattern).toContainEqual(expect.stringMatching(picomatch.makeRe(pattern)))
 })
 
 test('a new file runs in CI unless its name says that it is slow', () => {
