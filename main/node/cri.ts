@@ -324,3 +324,12 @@ export interface ContainerRuntime {
   followLog(logPath: string, onLine: (line: LogLineOfContainer) => void): { cancel(): void }
   onEvent(listener: (event: RuntimeEvent) => void): () => void
 }
+
+/** Not in the CRI: the logs of containers from before the lab's restart, which the runtime no longer lists. */
+export interface EarlierContainerLogs {
+  ofContainer(id: string): readonly LogLineOfContainer[] | undefined
+  /** The run that the lab's stop ended. `folder` is the container's directory in /var/log/pods. */
+  interrupted(folder: string): readonly LogLineOfContainer[] | undefined
+  /** Removes the logs of all other pods. */
+  retain(hasPod: (uid: string) => boolean): void
+}

@@ -10,6 +10,7 @@ import type { Host } from '../../node-commands/host/host.ts'
 import { Kubelet } from '../../node/kubelet/kubelet.ts'
 import { runtimeIdentities } from '../../node/runtime/identity.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
+import { inodeAt } from '../../node/runtime/files/archive.ts'
 import { FileInode } from '../../node/runtime/files/inode.ts'
 import { dnsResolver } from '../../node/network/dns/client.ts'
 import { policyAgent } from '../../node/network/policy/policy-agent.ts'
@@ -214,7 +215,8 @@ export class ClusterNode {
         this.#signServingCertificate()
         if (spec.role === 'control-plane')
           for (const program of ['etcdctl', 'etcdutl'])
-            files.plant(`usr/local/bin/${program}`, new FileInode('', { program }))
+            if (!inodeAt(files, `usr/local/bin/${program}`))
+              files.plant(`usr/local/bin/${program}`, new FileInode('', { program }))
       },
       power: (on) => (on ? this.powerOn() : machine.powerOff()),
       beforePowerOff: () => this.#shutDownPods(),

@@ -115,6 +115,7 @@ export interface KubeletOptions {
   readonly configuration?: () => object
   /** The node's /var/log, for GET /logs/. */
   readonly nodeLogs?: NodeLogs
+  readonly earlierLogs?: PodDependencies['earlierLogs']
   /** On the first start of a pre-joined node, whose Node and CSINode exist: the uid of its kube-proxy pod. */
   readonly preJoinedPod?: string
   /** Called with Node.spec.podCIDRs, for the node's network plugin. */
@@ -272,6 +273,7 @@ export class Kubelet implements Program {
       onInUse: () => this.#agent.check(),
     })
     this.#dependencies = {
+      earlierLogs: options.earlierLogs,
       process,
       metrics,
       nodeName: options.nodeName,

@@ -2,7 +2,7 @@ import type { Container } from './container.ts'
 import { criLogLine, jsonLogLine, type ContainerLog } from './container-log.ts'
 import type { Random } from '../../kernel/random.ts'
 import { csiService } from '../../api/contracts/csi.ts'
-import { cniProgram } from './files/archive.ts'
+import type { EarlierLogs } from './earlier-logs.ts'
 import { cgroupTree } from './files/cgroup-tree.ts'
 import { devices } from './files/devices.ts'
 import { DirectoryInode, DynamicDirectory, FileInode, LinkInode, SocketInode, type Inode } from './files/inode.ts'
@@ -15,6 +15,7 @@ export interface RuntimeFilesState {
   readonly identity: RuntimeIdentity
   readonly kernel: NodeKernel
   readonly logs: ReadonlyMap<string, ContainerLog>
+  readonly earlierLogs: EarlierLogs
   readonly containers: ReadonlyMap<string, Container>
   readonly sandboxes: ReadonlyMap<string, Sandbox>
 }
@@ -56,7 +57,7 @@ export function nodeFiles(hostname: string, state: RuntimeFilesState, random: Ra
   ]) {
     root.plant(path, new DirectoryInode())
   }
-  for (const name of cniPlugins) root.plant(`opt/cni/bin/${name}`, new FileInode('', { program: cniProgram }))
+  for (const name of cniPlugins) root.plant(`opt/cni/bin/${name}`, new FileInode('', { program: 'cni' }))
   root.plant('sys/module/apparmor/parameters/enabled', new FileInode(() => 'Y\n'))
   root.plant('sys/kernel/security/apparmor/profiles', new FileInode(() => state.kernel.appArmorTable))
   root.plant('sys/fs/cgroup', cgroupTree(state))
@@ -73,9 +74,11 @@ export function nodeFiles(hostname: string, state: RuntimeFilesState, random: Ra
 
 /** /var/log/pods: a view of the logs that the runtime keeps. */
 function logDirectory(state: RuntimeFilesState, prefix: string): DirectoryInode {
-  const { identity, logs } = state
+  const { identity, logs, earlierLogs } = state
   const below = (): string[] =>
-    [...logs.keys()].filter((path) => path.startsWith(prefix)).map((path) => path.slice(prefix.length))
+    [...logs.keys(), ...earlierLogs.paths()]
+      .filter((path) => path.startsWith(prefix))
+      .map((path) => path.slice(prefix.length))
   return new DynamicDirectory(
     () => [...new Set(below().map((path) => path.split('/')[0]!))],
     (name): Inode | undefined => {
@@ -85,6 +88,8 @@ function logDirectory(state: RuntimeFilesState, prefix: string): DirectoryInode 
         return container && new LinkInode(identity.engineLogPath(container.id))
       }
       if (log) return new FileInode(() => log.lines().map(criLogLine).join(''), { mode: 0o640 })
+      const earlier = earlierLogs.at(prefix + name)
+      if (earlier) return new FileInode(() => earlier.map(criLogLine).join(''), { mode: 0o640 })
       return below().some((path) => path.startsWith(`${name}/`)) ? logDirectory(state, `${prefix}${name}/`) : undefined
     },
   )

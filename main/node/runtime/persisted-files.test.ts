@@ -5,7 +5,8 @@ import { Kernel } from '../../kernel/kernel.ts'
 import { Machine } from '../../kernel/machine.ts'
 import { Network } from '../../kernel/network/network.ts'
 import { DirectoryInode, FileInode } from './files/inode.ts'
-import { isData } from './persisted-files.ts'
+import { logBytesMax, rotateLogs } from './log-rotation.ts'
+import { isData } from './node-persistence.ts'
 import { DiskArray } from './network-disks.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 
@@ -177,4 +178,29 @@ test('network disks and their snapshots survive a lab restart', () => {
   after.removeDisk('disk-1')
   after.save()
   expect([...arrayOn().disks.keys()]).toEqual(['disk-2'])
+})
+
+test('a growing log is stored without writing its start again, and is rotated', () => {
+  const host = new HostFiles()
+  const blobs = (): string[] => [...host.files.keys()].filter((path) => path.split('/').length > 2)
+  const path = '/var/log/audit.log'
+  let node = machineOn(host)
+  const append = (text: string): void => {
+    node.files.write(path, text, { append: true })
+    node.files.write('/var/log/z', 'after')
+    rotateLogs(node.files.root)
+    node.kept.save()
+    node = machineOn(host)
+  }
+  append('a'.repeat(2e6))
+  const first = blobs()
+  append('b')
+  append('c')
+  expect(blobs()).toEqual(first)
+  expect([node.files.readText(path).slice(2e6 - 1), node.files.readText('/var/log/z')]).toEqual(['abc', 'after'])
+  ;(node.files.get(path) as FileInode).writeAt(0, Uint8Array.of(120))
+  append('d')
+  expect(node.files.readText(path).replace(/a+/, 'a')).toBe('xabcd')
+  append('e'.repeat(logBytesMax))
+  expect([path, `${path}.1`].map((each) => node.files.read(each).length)).toEqual([0, logBytesMax + 2e6 + 3])
 })

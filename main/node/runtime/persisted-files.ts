@@ -4,7 +4,7 @@ import { fingerprintOf, type PathFilter } from './files/archive.ts'
 import type { ChangeTracker, DirectoryInode } from './files/inode.ts'
 import { SystemFiles } from './system-files.ts'
 
-interface Policy {
+export interface PersistencePolicy {
   /** Matches the paths of installed system files. */
   readonly isSystem: (path: string) => boolean
   readonly keeps: (system: SystemFiles) => PathFilter
@@ -12,7 +12,7 @@ interface Policy {
   readonly tracks: (path: string) => boolean
 }
 
-const everything: Policy = { isSystem: () => false, keeps: () => () => true, tracks: () => true }
+const everything: PersistencePolicy = { isSystem: () => false, keeps: () => () => true, tracks: () => true }
 
 /**
  * A file tree that survives a restart of the lab. Its inodes report their own changes, so a stored lab saves every write
@@ -101,31 +101,5 @@ export class PersistedFiles {
 
   #fingerprint(deleted: readonly string[]): string {
     return [fingerprintOf(this.#root, this.#keeps), ...deleted].join('\0')
-  }
-}
-
-const system =
-  /^(?:bin|boot|dev|etc|lib|lib64|opt\/cni\/bin|proc|root|run|sbin|sys|usr|var\/(?:log|run|lib\/containerd))(?:\/|$)|^var\/lib\/kubelet\/(?!pods(?:\/|$))/
-const podVolumes =
-  /^var\/lib\/kubelet\/pods\/[^/]+\/(?!volumes(?:\/|$))|^var\/lib\/kubelet\/pods\/[^/]+\/volumes\/(?!kubernetes\.io~empty-dir(?:\/|$))/
-/** The paths of node configuration, and of the kubelet's own state. */
-const configured =
-  /^(?:etc|opt\/cni\/bin|root|usr\/local|usr\/lib\/systemd)(?:\/|$)|^(?:opt|opt\/cni|usr|usr\/lib)$|^var\/lib\/kubelet\/(?!pods(?:\/|$))/
-
-/** Whether a path holds data to persist. Within pod directories, only volumes that last for the pod's lifetime do. */
-export function isData(path: string): boolean {
-  return !system.test(path) && !podVolumes.test(path)
-}
-
-/** A node persists its data, and the configuration that differs from what was installed at `madeAt`. */
-export function nodePersistencePolicy(madeAt: number): Policy {
-  return {
-    isSystem: (path) => configured.test(path) || 'var/lib/kubelet/'.startsWith(`${path}/`),
-    // Each pod's start and end changes its directory, and thousands of pods must not slow a terminal down.
-    tracks: (path) => !path.startsWith('var/lib/kubelet/pods') && (isData(path) || configured.test(path)),
-    keeps: (files) => (path, inode) =>
-      isData(path) ||
-      (configured.test(path) &&
-        (inode.kind === 'directory' || inode.mtime > madeAt || !files.isAsInstalled(path, inode))),
   }
 }

@@ -35,6 +35,7 @@ import { parseSignal } from './processes/signals.ts'
 import { ExecError, type Program as Executable, type ProgramLookup, type Resolver } from './processes/program.ts'
 import { runtimeView } from './runtime-view.ts'
 import { userOf } from './image-users.ts'
+import { rotateLogs, rotationNote } from './log-rotation.ts'
 import { Sandbox } from './sandbox.ts'
 import type { CallFrame } from './socket.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
@@ -561,7 +562,11 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
       state.shims = process.scope
       process.clock.every(
         () => savePeriodMs,
-        () => state.kept.save(),
+        () => {
+          if (rotateLogs(state.files.root)) kernel.notes.record(rotationNote, `node ${machine.name}`)
+          state.earlierLogs.save('exited')
+          state.kept.save()
+        },
       )
       process.scope.onClose(() => {
         for (const container of state.containers.values()) {

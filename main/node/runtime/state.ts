@@ -5,7 +5,9 @@ import type { Container } from './container.ts'
 import { ContainerLog } from './container-log.ts'
 import { MachineFileSystem } from './files/machine-file-system.ts'
 import { Medium } from './files/medium.ts'
-import { PersistedFiles, nodePersistencePolicy } from './persisted-files.ts'
+import { EarlierLogs } from './earlier-logs.ts'
+import { nodePersistencePolicy } from './node-persistence.ts'
+import { PersistedFiles } from './persisted-files.ts'
 import { diskUsedBytes } from './footprint.ts'
 import { nodeFiles } from './host-files.ts'
 import { runtimeIdentities, type RuntimeIdentity } from './identity.ts'
@@ -27,6 +29,7 @@ export class RuntimeState {
   /** Whether the preloaded images are in the store. */
   imagesPrepared = false
   readonly logs = new Map<string, ContainerLog>()
+  readonly earlierLogs: EarlierLogs
   /** The disk's capacity. */
   diskBytes = 100 * 1024 ** 3
   /** The disk that images, containers, logs and the node's files share. */
@@ -59,6 +62,7 @@ export class RuntimeState {
 
   constructor({ name, kernel, disk }: Machine, identity: RuntimeIdentity) {
     this.identity = identity
+    this.earlierLogs = new EarlierLogs(disk, this.containers)
     const root = nodeFiles(name, this, kernel.random.stream(`dev@${name}`))
     this.kept = new PersistedFiles(disk, root, nodePersistencePolicy(kernel.now()))
     this.files = new MachineFileSystem({ root, now: () => kernel.now(), medium: this.disk })

@@ -124,6 +124,7 @@ export function startKubelet(process: Process, node: KubeletNode): Component {
     ...settings.nodeProtection,
     ...(settings.standardManifests ? { staticPods: node.manifests } : {}),
     ...(node.preJoinedPod === undefined ? {} : { preJoinedPod: node.preJoinedPod }),
+    earlierLogs: runtimeState(node.machine).earlierLogs,
     nodeLogs: nodeLogs(runtimeState(node.machine).files),
     podCidrsChanged: (podCidrs) => node.network.usePodCidrs(podCidrs),
   })(process)

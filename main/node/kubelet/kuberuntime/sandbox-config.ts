@@ -56,7 +56,7 @@ export function sandboxConfig(
 }
 
 /** `/var/log/pods/<namespace>_<name>_<uid>`. */
-function podLogDirectory(pod: Pod): string {
+export function podLogDirectory(pod: Pod): string {
   return `/var/log/pods/${pod.metadata.namespace}_${pod.metadata.name}_${pod.metadata.uid}`
 }
 

@@ -1,7 +1,7 @@
 import type { ConfigMap, Container, Pod, Secret, Service } from '../../../api/generated/types.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Process } from '../../../kernel/machine.ts'
-import type { ContainerRuntime } from '../../cri.ts'
+import type { ContainerRuntime, EarlierContainerLogs } from '../../cri.ts'
 import type { DeviceAllocation } from '../../device-plugin.ts'
 import type { MachineFiles } from '../../machine-files.ts'
 import type { Rejection } from '../lifecycle/admission.ts'
@@ -23,6 +23,7 @@ export interface PodDependencies {
   readonly metrics: KubeletMetrics
   readonly nodeName: string
   readonly runtime: ContainerRuntime
+  readonly earlierLogs?: EarlierContainerLogs
   /** The node's network stack, which probes dial from. */
   readonly stack: NetworkStack
   readonly cache: PodRuntimeCache

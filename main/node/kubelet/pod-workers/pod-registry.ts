@@ -111,6 +111,7 @@ export class PodRegistry {
 
   /** Removes all pods' dead containers, except those that `kubectl logs --previous` needs. */
   async collectDead(): Promise<void> {
+    if (this.#sourcesReady) this.#dependencies.earlierLogs?.retain((uid) => this.#workers.has(uid))
     for (const worker of [...this.#workers.values()])
       await collectGarbage(this.#dependencies.runtime, await this.#dependencies.cache.get(worker.uid))
   }

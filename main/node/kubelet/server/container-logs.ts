@@ -2,6 +2,8 @@ import { joinBytes } from '../../../kernel/bytes.ts'
 import type { ContainerStatus as ApiContainerStatus } from '../../../api/generated/types.ts'
 import { textResponse } from '../../../kernel/http.ts'
 import { runtimeIdOf } from '../container/container-id.ts'
+import type { LogLineOfContainer } from '../../cri.ts'
+import { podLogDirectory } from '../kuberuntime/sandbox-config.ts'
 import { newestContainer } from '../pleg/pod-runtime.ts'
 import { LogPrinter, logQuery, selectLines } from './log-query.ts'
 import { findWorker, type KubeletRequest } from './request.ts'
@@ -38,6 +40,16 @@ export function serveLogs({ exchange, segments, query, parts }: KubeletRequest):
     ...(status?.ephemeralContainerStatuses ?? []),
   ].find((each) => each.name === containerName)
   const found = containerForLogs(own, containerName, podName, logOptions.previous)
+  const printer = new LogPrinter({ ...logOptions, since: undefined })
+  const print = (lines: readonly LogLineOfContainer[]): Uint8Array =>
+    joinBytes(selectLines(lines, logOptions).flatMap((line) => printer.print(line) ?? []))
+  const head = { status: 200, headers: { 'content-type': 'text/plain', 'transfer-encoding': 'chunked' } }
+  const earlier =
+    'id' in found
+      ? dependencies.earlierLogs?.ofContainer(found.id)
+      : own?.lastState?.terminated &&
+        dependencies.earlierLogs?.interrupted(`${podLogDirectory(worker.pod)}/${containerName}`)
+  if (earlier) return exchange.respond({ ...head, body: print(earlier) })
   if ('problem' in found) return exchange.respond(textResponse(400, found.problem))
   const runtime = dependencies.cache.known(worker.uid)
   const container = runtime.containers.find((each) => each.id === found.id)
@@ -47,16 +59,10 @@ export function serveLogs({ exchange, segments, query, parts }: KubeletRequest):
     )
 
   const path = container.config.logPath
-  const lines = selectLines(dependencies.runtime.readLog(path), logOptions)
-  const printer = new LogPrinter({ ...logOptions, since: undefined })
-  const head = { status: 200, headers: { 'content-type': 'text/plain', 'transfer-encoding': 'chunked' } }
+  const first = print(dependencies.runtime.readLog(path))
   const running = newestContainer(runtime, containerName)?.id === container.id && container.state === 'running'
-  if (!logOptions.follow) {
-    exchange.respond({ ...head, body: joinBytes(lines.flatMap((line) => printer.print(line) ?? [])) })
-    return
-  }
+  if (!logOptions.follow) return exchange.respond({ ...head, body: first })
   exchange.open(head)
-  const first = joinBytes(lines.flatMap((line) => printer.print(line) ?? []))
   const send = (bytes: Uint8Array): void =>
     exchange.send(bytes, { kind: 'log', label: `${podName}/${containerName}`, bytes: bytes.length })
   if (first.length > 0) send(first)

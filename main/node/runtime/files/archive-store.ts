@@ -10,6 +10,13 @@ const blobBytesMin = 1_048_576
 /** The largest file that the host can read in one call. */
 const partBytes = 1_024 * 1_048_576
 
+interface StoredBlob {
+  readonly name: string
+  readonly length: number
+  /** The file's `rewrites` when it was stored. */
+  readonly rewrites: number
+}
+
 interface Loaded {
   readonly paths: ReadonlySet<string>
   readonly deleted: readonly string[]
@@ -21,7 +28,7 @@ interface Loaded {
 /** Stores a file tree on a disk, as an archive and blobs. */
 export class ArchiveStore {
   readonly #disk: Disk
-  readonly #blobs = new WeakMap<FileInode, { readonly name: string; readonly revision: number }>()
+  readonly #blobs = new WeakMap<FileInode, StoredBlob>()
   /** The blobs that each slot refers to. */
   readonly #needed: ReadonlySet<string>[] = [new Set(), new Set()]
   #sequence = 0
@@ -62,7 +69,8 @@ export class ArchiveStore {
       for (const part of disk.list(`${name}/`)) disk.quarantine(part, `damaged contents of /${path}`)
       return undefined
     })
-    for (const [file, name] of apart) this.#blobs.set(file, { name, revision: file.revision })
+    for (const [file, name] of apart)
+      this.#blobs.set(file, { name, length: chosen.elsewhere.get(name)!, rewrites: file.rewrites })
     return { paths, deleted: chosen.deleted, version: chosen.version, complete: complete !== undefined }
   }
 
@@ -75,19 +83,29 @@ export class ArchiveStore {
       this.#disk.write(path, bytes)
       written.push(path)
     }
-    const blobOf = (file: FileInode): string | undefined => {
-      const { held } = file.parts
+    const blobOf = (file: FileInode): StoredBlob | undefined => {
+      const { held, zeros } = file.parts
       if (held.length < blobBytesMin) return undefined
       let blob = this.#blobs.get(file)
-      if (blob?.revision !== file.revision || !this.#disk.read(partName(blob.name, 0))) {
-        blob = { name: `files/${sequence}-${needed.size}-${checksumOf(held)}`, revision: file.revision }
+      // A log grows between all saves, so a short addition goes into the archive.
+      const tailBytesMax = zeros > 0 ? 0 : blobBytesMin
+      if (
+        blob?.rewrites !== file.rewrites ||
+        held.length - blob.length > tailBytesMax ||
+        !this.#disk.read(partName(blob.name, 0))
+      ) {
+        blob = {
+          name: `files/${sequence}-${needed.size}-${checksumOf(held)}`,
+          length: held.length,
+          rewrites: file.rewrites,
+        }
         // Copy the bytes, because the disk keeps the buffer and the file may change.
         for (let at = 0; at < held.length; at += partBytes)
           write(partName(blob.name, at / partBytes), held.slice(at, at + partBytes))
         this.#blobs.set(file, blob)
       }
       needed.add(blob.name)
-      return blob.name
+      return blob
     }
     try {
       write(slots[sequence % 2]!, pack(root, keeps, { sequence, deleted }, blobOf))

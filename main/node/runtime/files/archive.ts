@@ -2,7 +2,7 @@ import { DirectoryInode, FileInode, LinkInode, type Inode } from './inode.ts'
 
 /**
  * One file, directory or symlink: path, mode, owner, group and mtime. Then either a link's target, or a file's byte
- * count, trailing zero count and external blob name. Last, the program that a file executes.
+ * count, trailing zero count and external blob name. Last, the program that a file executes, and its settings.
  */
 type Entry = readonly [
   path: string,
@@ -12,10 +12,8 @@ type Entry = readonly [
   mtime: number,
   what?: string | readonly [heldBytes: number, zeros: number, elsewhere?: string],
   program?: string,
+  settings?: unknown,
 ]
-
-/** Every CNI plugin. Users copy, move and delete these files, so they are stored like others. */
-export const cniProgram = 'cni'
 
 /** Selects the paths to archive. */
 export type PathFilter = (path: string, inode: Inode) => boolean
@@ -29,12 +27,11 @@ interface Header {
   /** The size of the data after the header. */
   readonly contentBytes: number
   readonly entries: readonly Entry[]
+  /** What was appended to files since their blobs were written. These bytes come after all other contents. */
+  readonly tails?: readonly (readonly [path: string, bytes: number])[]
 }
 
-/**
- * The entries under a directory that `keeps` selects. Skips generated files, devices, sockets and simulated
- * executables other than CNI plugins.
- */
+/** The entries under a directory that `keeps` selects. Skips generated files, devices and sockets. */
 export function* entriesOf(
   directory: DirectoryInode,
   keeps: PathFilter,
@@ -50,7 +47,7 @@ export function* entriesOf(
 }
 
 function isArchived(inode: Inode): boolean {
-  if (inode.kind === 'file') return !inode.generated && (inode.program === undefined || inode.program === cniProgram)
+  if (inode.kind === 'file') return !inode.generated
   return inode.kind === 'directory' || inode.kind === 'link'
 }
 
@@ -82,36 +79,41 @@ export function fingerprintOf(root: DirectoryInode, keeps: PathFilter): number {
   return state
 }
 
-/** `elsewhere` returns the name of a file's external blob, or undefined to store it inline. */
+/** `elsewhere` returns the external blob that holds a file's first bytes, or undefined to store all inline. */
 export function pack(
   root: DirectoryInode,
   keeps: PathFilter,
   { sequence, deleted }: Pick<Header, 'sequence' | 'deleted'>,
-  elsewhere: (file: FileInode) => string | undefined,
+  elsewhere: (file: FileInode) => { readonly name: string; readonly length: number } | undefined,
 ): Uint8Array {
   const entries: Entry[] = []
   const parts: Uint8Array[] = []
+  const appended = new Map<string, Uint8Array>()
   for (const [path, inode] of entriesOf(root, keeps)) {
     const { mode, uid, gid, mtime } = inode
     if (inode.kind === 'link') entries.push([path, mode, uid, gid, mtime, inode.target])
-    else if (inode.kind === 'file' && inode.program) entries.push([path, mode, uid, gid, mtime, [0, 0], inode.program])
+    else if (inode.kind === 'file' && inode.program)
+      entries.push([path, mode, uid, gid, mtime, [0, 0], inode.program, inode.settings])
     else if (inode.kind === 'file') {
       const { held, zeros } = inode.parts
       const apart = elsewhere(inode)
       if (apart === undefined) parts.push(held)
+      else if (apart.length < held.length) appended.set(path, held.subarray(apart.length))
       entries.push([
         path,
         mode,
         uid,
         gid,
         mtime,
-        apart === undefined ? [held.length, zeros] : [held.length, zeros, apart],
+        apart === undefined ? [held.length, zeros] : [apart.length, zeros, apart.name],
       ])
     } else entries.push([path, mode, uid, gid, mtime])
   }
+  parts.push(...appended.values())
+  const tails = [...appended].map(([path, { length }]) => [path, length] as const)
   const contentBytes = parts.reduce((sum, part) => sum + part.length, 0)
   const header = new TextEncoder().encode(
-    JSON.stringify({ version: 2, sequence, deleted, contentBytes, entries } satisfies Header),
+    JSON.stringify({ version: 2, sequence, deleted, contentBytes, entries, tails } satisfies Header),
   )
   const bytes = new Uint8Array(4 + header.length + contentBytes + 4)
   new DataView(bytes.buffer).setUint32(0, header.length)
@@ -191,7 +193,7 @@ export function unpack(
   const apart = new Map<FileInode, string>()
   const { header, contentAt } = headerOf(bytes)!
   let at = contentAt
-  for (const [path, mode, uid, gid, mtime, what, program] of header.entries) {
+  for (const [path, mode, uid, gid, mtime, what, program, settings] of header.entries) {
     const attributes = { mode, uid, gid, mtime }
     if (what !== undefined) paths.add(path)
     if (what === undefined) {
@@ -199,7 +201,7 @@ export function unpack(
       if (existing?.kind === 'directory') existing.setAttributes(attributes)
       else root.plant(path, new DirectoryInode(new Map(), attributes))
     } else if (typeof what === 'string') root.plant(path, new LinkInode(what, attributes))
-    else if (program) root.plant(path, new FileInode('', { ...attributes, program }))
+    else if (program) root.plant(path, new FileInode('', { ...attributes, program, settings: settings ?? undefined }))
     else {
       const [heldBytes, zeros, elsewhere] = what
       const held = elsewhere === undefined ? bytes.slice(at, at + heldBytes) : read(elsewhere, path)
@@ -210,6 +212,11 @@ export function unpack(
       if (elsewhere === undefined) at += heldBytes
       else apart.set(file, elsewhere)
     }
+  }
+  for (const [path, length] of header.tails ?? []) {
+    const file = inodeAt(root, path)
+    if (file?.kind === 'file' && apart.has(file)) file.writeAt(file.size, bytes.subarray(at, at + length))
+    at += length
   }
   return { paths, apart }
 }

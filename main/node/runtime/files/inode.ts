@@ -67,6 +67,7 @@ export class FileInode extends Node {
   medium: Medium | undefined
   /** Counts writes, which need not change the size or mtime. */
   #revision = 0
+  #appends = 0
   #buffer: Uint8Array
   #length: number
   #text: string | undefined
@@ -148,6 +149,11 @@ export class FileInode extends Node {
     return this.#revision
   }
 
+  /** Counts the writes other than appends. */
+  get rewrites(): number {
+    return this.#revision - this.#appends
+  }
+
   /** Whether the contents are generated on read, and so cannot be written. */
   get generated(): boolean {
     return this.#source !== undefined
@@ -180,6 +186,7 @@ export class FileInode extends Node {
       this.#owned = true
     }
     this.#buffer.set(bytes, position)
+    if (position >= this.#length) this.#appends++
     if (end > this.#length) this.#length = end
     this.#written()
   }
