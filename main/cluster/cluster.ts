@@ -36,6 +36,7 @@ import { preJoin } from './pre-join/pre-join.ts'
 import { preJoinTemplates } from './pre-join/templates.ts'
 import { missingManager } from './startup/managers.ts'
 import { clusterVersion } from './startup/cluster-version.ts'
+import { uidRepairListener } from './startup/uid-repair.ts'
 import { StoredNotes } from './stored-notes.ts'
 
 /** A fault that the user injects. */
@@ -87,6 +88,7 @@ export class Cluster {
   readonly #controlPlanes: ClusterNode[] = []
   readonly #stored: StoredObjects
   readonly #history: History
+  readonly #uidRepair: ReturnType<typeof uidRepairListener> | undefined
   readonly #storedNotes: StoredNotes
   /** The token with which machines join. Undefined until the API server has it. */
   #joinToken: string | undefined
@@ -131,6 +133,7 @@ export class Cluster {
     )
     this.#stored = new StoredObjects(options.freeze ?? false)
     this.#history = new History(() => this.machines.get(firstControlPlane.name))
+    this.#uidRepair = options.randomness?.isRestart ? uidRepairListener(this.machines, options.warn) : undefined
     this.images = new LabImages(this)
     this.outsideCalls = new RecordingEgress(
       this.kernel,
@@ -230,6 +233,7 @@ export class Cluster {
       stored: this.#stored,
       outbound: this.outsideCalls,
       history: this.#history,
+      uidRepair: this.#uidRepair,
       resolveSshTarget: (name) => this.resolveSshTarget(name, machineSpec.name),
       apiServerStarted: (apiServer, scope) => this.apiServers.started(machineSpec.name, apiServer, scope),
       podRoutes: () =>
@@ -434,6 +438,7 @@ export class Cluster {
   saveFiles(): boolean {
     this.#storedNotes.save()
     for (const { machine } of this.nodes.values()) etcdDataFiles(machine).reconcile()
+    for (const { machine } of this.nodes.values()) runtimeState(machine).earlierLogs.save('all')
     const nodes = [...this.nodes.values()].map(({ machine }) => runtimeState(machine).kept.save())
     return [...nodes, diskArray(this.kernel).save(), this.cloud?.save() ?? true].every(Boolean)
   }

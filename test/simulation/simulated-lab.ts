@@ -48,7 +48,7 @@ export function createLab(
     pki?: Pki
   } & Pick<
     ClusterOptions,
-    'unknownImages' | 'workspace' | 'publishPort' | 'download' | 'commandGate' | 'randomness'
+    'unknownImages' | 'workspace' | 'publishPort' | 'download' | 'commandGate' | 'randomness' | 'warn'
   > = {},
 ): SimulatedLab {
   const pki = options.pki ?? standardPki
@@ -57,6 +57,7 @@ export function createLab(
     host: nodeHost,
     epoch: options.epoch ?? epoch,
     randomness: options.randomness,
+    warn: options.warn,
     tokens: es256Tokens(tokenKey),
     caCertificate: pki.ca.certificate,
     keyPairs: pki,

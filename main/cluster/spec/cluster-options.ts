@@ -50,6 +50,8 @@ export interface ClusterOptions {
   readonly workspace?: SharedFolder
   /** Opens a host port for `kubectl port-forward` and `proxy`. If absent, they listen on the node only. */
   readonly publishPort?: PublishPort
+  /** Tells the user what was repaired in a stored lab. */
+  readonly warn?: (message: string) => void
   /** A safe start: only the cluster's own containers run. */
   readonly safe?: boolean
   /** Freezes shared objects, so that tests catch mutation. */

@@ -55,6 +55,7 @@ import { Feed } from './storage/feed.ts'
 import { Storage } from './storage/storage.ts'
 import { StoredObjects } from './storage/stored-objects.ts'
 import { exposeWatchCache } from './storage/watch-cache-view.ts'
+import { repairUids, type UidRepairListener } from './uid-repair/repair.ts'
 import { webhookPlugins } from './webhooks/plugins.ts'
 import { WebhookMetrics } from './webhooks/webhook-metrics.ts'
 import type { Tokens } from './pki/tokens.ts'
@@ -94,6 +95,8 @@ export interface ApiServerOptions extends LifecycleOptions {
   /** The cache of decoded etcd values, which the servers of one simulation may share. By default each has its own. */
   readonly stored?: StoredObjects
   readonly onChange?: ChangeListener
+  /** If set, objects that share a UID get new ones before the server is ready. */
+  readonly uidRepair?: UidRepairListener
   /** Receives startup errors. Defaults to the journal. */
   readonly print?: (text: string) => void
   /** Freezes every object that the server returns. For tests and development. */
@@ -232,6 +235,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       await customResources?.start()
       for (;;) {
         try {
+          if (options.uidRepair) await repairUids(resources, storage, options.uidRepair)
           await repair.begin()
           await bootstrap(parts, endpoints)
           break

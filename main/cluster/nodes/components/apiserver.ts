@@ -14,6 +14,7 @@ export function apiserverPrograms({
   stored,
   outbound,
   history,
+  uidRepair,
   apiServerStarted,
 }: NodeContext): ProgramEntry[] {
   return [
@@ -34,6 +35,7 @@ export function apiserverPrograms({
         ...(options.keyPairs ? apiserverCredentials(files, options, now) : { clientAuthority: options.caCertificate }),
         stored,
         outbound,
+        uidRepair,
         onChange: history.recordChange,
       })(process)
       apiServerStarted(apiServer, process.scope)

@@ -9,6 +9,7 @@ import type { Endpoint } from '../../../kernel/network/connection.ts'
 import type { Scope } from '../../../kernel/scope.ts'
 import type { ApiServer } from '../../../control-plane/apiserver/server.ts'
 import type { Egress } from '../../../control-plane/apiserver/outbound/egress.ts'
+import type { UidRepairListener } from '../../../control-plane/apiserver/uid-repair/repair.ts'
 import type { StoredObjects } from '../../../control-plane/apiserver/storage/stored-objects.ts'
 import type { Registries } from '../../../node/runtime/images/registry.ts'
 import type { NodePodNetwork } from '../../../node/network/pod-network.ts'
@@ -30,6 +31,7 @@ export interface NodeDependencies {
   /** The API servers' egress to webhooks outside the simulation. */
   readonly outbound: Egress
   readonly history: History
+  readonly uidRepair: UidRepairListener | undefined
   /** Resolves an ssh target to its host, or to an error message. */
   readonly resolveSshTarget: (machine: string) => Host | string
   readonly apiServerStarted: (apiServer: ApiServer, scope: Scope) => void

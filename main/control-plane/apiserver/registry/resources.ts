@@ -24,6 +24,7 @@ export interface StoredResource {
   readonly store: Store
   readonly reader: Reader
   readonly cache: WatchCache
+  readonly codec: StoreParts['stored']
   readonly shapes: EventShapes
   /** Open watches. */
   readonly sessions: Set<WatchSession>
@@ -163,6 +164,7 @@ export class Resources {
       store,
       reader: new Reader(store, this.#storage, stored, storedKind.storagePrefix!),
       cache,
+      codec: stored,
       shapes: new EventShapes(view),
       sessions: new Set(),
     }
