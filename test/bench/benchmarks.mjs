@@ -98,6 +98,7 @@ export const benchmarks = [
     measures: "Computing the inspector's answers, against parsing the list of pods",
     args: '[PODS] [BINDINGS]',
   },
+  { name: 'restarts', file: 'restarts.ts', measures: "A lab's twentieth start, against its second" },
   { name: 'restore', file: 'restore.ts', measures: 'Restoring a checkpoint, against a start' },
   {
     name: 'rehearse',
