@@ -29,6 +29,8 @@ export interface ThreadOptions {
   readonly folder: string
   /** The folder of the machines' disks. If absent, the lab is ephemeral. */
   readonly disks?: string
+  /** Lab time goes on from where it stopped, so that nothing expires while a lesson is left. */
+  readonly continuesTime?: boolean
   /** The host folder that is mounted at ~/workspace on the first control-plane node. */
   readonly workspace: string
   /** The recording's folder and size limit. */

@@ -110,6 +110,7 @@ async function run(): Promise<void> {
     outputGate: stored?.gate,
     commandGate: stored?.commandGate,
     revisionFloor,
+    warn: branch ? undefined : warn,
     ...recording.clusterOptions,
   })
   recording.follow(cluster)
@@ -212,10 +213,11 @@ async function run(): Promise<void> {
   openEtcd().catch(fail)
 }
 
-function newRun({ pki, folder, spec }: ThreadOptions): RunStart {
-  const epoch = Math.max(Date.now() - bootMs, clock?.bound ?? 0)
+function newRun({ pki, folder, spec, continuesTime }: ThreadOptions): RunStart {
+  const stoppedAt = clock?.bound ?? 0
+  const epoch = continuesTime && pki && stoppedAt > 0 ? stoppedAt : Math.max(Date.now() - bootMs, stoppedAt)
   // A stored count of starts would repeat after a restore or an import.
-  const isRestart = pki !== undefined || Boolean(clock?.bound)
+  const isRestart = pki !== undefined || stoppedAt > 0
   return {
     epoch,
     pki: pki ? renewKeyPairs(pki, epoch) : createPki({ now: Date.now(), nodeName: spec.machines[0]?.name }),
@@ -235,7 +237,7 @@ function startClock({ pacer, kernel }: Cluster, options: ThreadOptions): void {
   pacer.setSpeed(options.speed === 0 ? Infinity : options.speed)
   const wall = Date.now()
   const leadMs = Math.max(0, kernel.now() + bootMs - wall)
-  pacer.resume(wall + leadMs)
+  pacer.resume(options.continuesTime && options.pki ? kernel.now() + bootMs : wall + leadMs)
   if (options.speed === 1 && leadMs <= slewMaxMs) pacer.slew(leadMs)
 }
 

@@ -1,11 +1,15 @@
+import type { MachineryView } from '../../preload/contract/observe.ts'
 import { useNativeCrypto } from '../api/machinery/x509/native-crypto.node.ts'
 import { createPki } from '../control-plane/apiserver/pki/pki.node.ts'
 import { requestSignatureProblem } from '../control-plane/apiserver/pki/request-signature.node.ts'
 import { es256Tokens } from '../control-plane/apiserver/pki/tokens.node.ts'
 import type { Downloader } from '../kernel/downloads.ts'
+import { entropyOf } from '../kernel/entropy.node.ts'
 import { nodeHost } from '../kernel/host.node.ts'
+import { MemoryDisks } from '../kernel/memory-disks.ts'
 import type { NoteLog } from '../kernel/not-simulated.ts'
-import { Cluster } from '../cluster/cluster.ts'
+import { Cluster, type Fault } from '../cluster/cluster.ts'
+import type { ClusterOptions } from '../cluster/spec/cluster-options.ts'
 import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
 import type { ScoreTraffic } from '../live-traffic/inputs.ts'
@@ -15,6 +19,18 @@ import { commandRunner, type RunCommand } from './run-command.ts'
 const epoch = Date.UTC(2026, 0, 5, 9)
 const limitMs = 24 * 3_600_000
 
+/** A cluster that can be stopped and started again, like a stored lab. */
+export interface RestartableCluster {
+  readonly spec: ClusterSpec
+  readonly run: RunCommand
+  readonly score: ScoreTraffic
+  notes(): NoteLog
+  machinery(): MachineryView
+  fault(fault: Fault): void
+  /** Stops in order and boots from the disks. It does not wait for the cluster, which may be broken. */
+  restart(): Promise<void>
+}
+
 /** Boots a cluster without sockets or disks, and runs its virtual clock until `work` ends. `work` may wait only for
  *  commands: the clock does not stop for anything else. */
 export async function withHeadlessCluster<T>(
@@ -22,9 +38,59 @@ export async function withHeadlessCluster<T>(
   work: (run: RunCommand, score: ScoreTraffic, notes: NoteLog) => Promise<T>,
   download?: Downloader,
 ): Promise<T> {
+  const { cluster, run } = boot(optionsOf(spec, download))
+  try {
+    await cluster.kernel.settle(cluster.ready)
+    const score: ScoreTraffic = (command) => cluster.load.score(command)
+    return await cluster.kernel.settle(work(run, score, cluster.kernel.notes), limitMs)
+  } finally {
+    powerOff(cluster)
+  }
+}
+
+/** Like `withHeadlessCluster`, with disks in memory. Its starts differ from each other, and are the same in every run. */
+export async function withRestartableCluster<T>(
+  spec: ClusterSpec,
+  work: (cluster: RestartableCluster) => Promise<T>,
+  download?: Downloader,
+): Promise<T> {
+  let disks = new MemoryDisks([])
+  const options: ClusterOptions = { ...optionsOf(spec, download), backingOf: (name) => disks.backingOf(name) }
+  let { cluster, run } = boot(options)
+  let requestRestart: (onBooted: () => void) => void
+  const nextRequest = (): Promise<() => void> => new Promise((resolve) => (requestRestart = resolve))
+  try {
+    await cluster.kernel.settle(cluster.ready)
+    let request = nextRequest()
+    const done = work({
+      spec,
+      run: (command) => run(command),
+      score: (command) => cluster.load.score(command),
+      notes: () => cluster.kernel.notes,
+      machinery: () => cluster.observer.machinery(),
+      fault: (fault) => cluster.fault(fault),
+      restart: () => new Promise((resolve) => requestRestart(resolve)),
+    })
+    for (let start = 2; ; start++) {
+      const onBooted = await cluster.kernel.settle(Promise.race([request, done.then(() => undefined)]), limitMs)
+      if (!onBooted) return await done
+      await cluster.stop()
+      disks = disks.copy()
+      powerOff(cluster)
+      const randomness = { entropy: entropyOf(`start ${start}`), isRestart: true }
+      ;({ cluster, run } = boot({ ...options, epoch: Math.ceil(cluster.kernel.now()), randomness }))
+      request = nextRequest()
+      onBooted()
+    }
+  } finally {
+    powerOff(cluster)
+  }
+}
+
+function optionsOf(spec: ClusterSpec, download: Downloader | undefined): ClusterOptions {
   useNativeCrypto()
   const pki = createPki({ now: epoch, nodeName: spec.machines[0]?.name })
-  const cluster = new Cluster({
+  return {
     spec,
     host: nodeHost,
     epoch,
@@ -35,17 +101,18 @@ export async function withHeadlessCluster<T>(
     images: imageCatalogue,
     download,
     unknownImages: download ? 'hint' : 'fail',
-  })
+  }
+}
+
+function boot(options: ClusterOptions): { cluster: Cluster; run: RunCommand } {
+  const cluster = new Cluster(options)
   cluster.observer.close()
   cluster.timeline.close()
   cluster.boot()
-  try {
-    await cluster.kernel.settle(cluster.ready)
-    const run = commandRunner(cluster, new ConsoleSessions(cluster))
-    const score: ScoreTraffic = (command) => cluster.load.score(command)
-    return await cluster.kernel.settle(work(run, score, cluster.kernel.notes), limitMs)
-  } finally {
-    // Terminates the host threads of database containers.
-    for (const machine of cluster.machines.values()) machine.powerOff()
-  }
+  return { cluster, run: commandRunner(cluster, new ConsoleSessions(cluster)) }
+}
+
+/** Terminates the host threads of database containers. */
+function powerOff(cluster: Cluster): void {
+  for (const machine of cluster.machines.values()) machine.powerOff()
 }

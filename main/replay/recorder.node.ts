@@ -6,7 +6,7 @@ import type { RecordedInput } from '../kernel/input-log.ts'
 import type { Kernel } from '../kernel/kernel.ts'
 import { encodeRecord, RecordWriter, type RecordRange } from './record-file.node.ts'
 import { digestSample, timeText, type ReplayPlan, type ReplayRefusal } from './recording.ts'
-import type { DiskRecord } from './starting-disks.ts'
+import type { DiskRecord } from '../kernel/memory-disks.ts'
 import type { WorkspaceRecord } from './workspace-history.node.ts'
 
 const mebibyte = 1_048_576

@@ -34,6 +34,9 @@ Flags of test:
                                 no point before the solution, all points after it; IDs select tasks
       --shard INDEX/COUNT       test one of COUNT equal parts, such as 1/2, to share the work between processes
       --only ANSWERS            test only the solution, the alternative or the wrong answers
+      --continue                leave and continue at every step, which reboots the cluster; tests the solutions,
+                                unless --only names other answers
+      --variant N               test the solution with only the Nth set of parameters, from 0
   -v, --verbose                 print the output of solutions and checks
       --allow-downloads ORIGIN,…, --mirror ORIGIN=URL
                                 as for "orrery serve"; without them, nothing is downloaded
@@ -111,12 +114,17 @@ async function test(args: string[]): Promise<number> {
     exams: { type: 'string' },
     shard: { type: 'string' },
     only: { type: 'string' },
+    continue: { type: 'boolean' },
+    variant: { type: 'string' },
   } as const
   const { values, positionals } = parseArgs({
     args,
     options: { ...options, ...downloadFlagOptions },
     allowPositionals: true,
   })
+  if (!/^\d{1,3}$/.test(values.variant ?? '0')) throw new LabUsageError('--variant takes a number from 0 to 999')
+  if (values.exams !== undefined && (values.continue || values.variant))
+    throw new LabUsageError('--exams cannot be used with --continue or --variant; name the tasks, or "exam" for all')
   const gate = new DownloadGate(parseDownloadFlags(values))
   const isInShard = shardFilter(values.shard)
   const lessons = positionals.flatMap(targetsOf)
@@ -142,7 +150,9 @@ async function test(args: string[]): Promise<number> {
       const counts = await testLesson(lesson, {
         log,
         download: gate.download,
-        only,
+        only: only ?? (values.continue ? 'solution' : undefined),
+        continues: values.continue,
+        variant: values.variant === undefined ? undefined : Number(values.variant),
         onNote: (note) => {
           if (values.verbose || !isDeclared(lesson, note)) notes.set(note.feature + note.instead, describeNote(note))
         },

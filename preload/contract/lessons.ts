@@ -19,7 +19,7 @@ export interface IncidentState {
   readonly reference?: number
   /** Set once the repair is stable. Until then, see the run's score in `traffic.state`. */
   readonly score?: IncidentScore
-  /** The learner went back or branched, so the attempt gets no score from then on. */
+  /** The learner left, went back or branched, so the attempt gets no score from then on. */
   readonly unscored?: boolean
 }
 

@@ -132,9 +132,7 @@ export class LessonController {
     return this.#current.exclusive(async ({ options }) => {
       if (path !== undefined && typeof path !== 'string') throw new LabUsageError('the path must be a string')
       const lesson = load()
-      // An incident's traffic ends with its lab, and its score would be void.
-      const isKept = resumable && lesson.kind !== 'incident'
-      const kept = isKept ? this.#keptLab(lesson, options) : { lab: lessonLab(lesson, options) }
+      const kept = resumable ? this.#keptLab(lesson, options) : { lab: lessonLab(lesson, options) }
       const { lab, saved, note } = kept
       const attempt = new Attempt({
         ...{ lesson: kept.lesson ?? lesson, load, resumable, lab, saved, note, path: path ?? saved?.path },

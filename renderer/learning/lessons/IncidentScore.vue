@@ -35,7 +35,7 @@ const count = (value: number | undefined): string => (value === undefined ? '–
       </div>
     </dl>
     <p v-if="incident.unscored" class="second" role="status">
-      Unscored, because you went back or branched. Restart for a score.
+      Unscored, because you left, went back or branched. Restart for a score.
     </p>
     <p v-if="final" class="second" role="status">
       <strong>{{ isRecord ? 'A new best.' : 'The repair held.' }}</strong>

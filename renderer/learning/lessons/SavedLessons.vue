@@ -14,7 +14,7 @@ const when = (time: number): string => new Date(time).toLocaleString([], { dateS
   <section aria-label="Unfinished lessons">
     <p class="second">
       Up to {{ savedLessonsMax }} unfinished lessons keep their step, objects and node files. Containers restart when
-      you continue. Incidents always start afresh.
+      you continue. An incident continues without a score.
     </p>
     <p v-if="saved.length === 0">No lesson is unfinished.</p>
     <ul v-else class="lesson-rows">

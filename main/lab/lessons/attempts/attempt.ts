@@ -2,17 +2,15 @@ import type { LessonState } from '../../../../preload/contract/lessons.ts'
 import { currentMoment } from '../../branches/branch.ts'
 import type { Lab } from '../../lifecycle/lab.ts'
 import { storeLesson } from './continuation.ts'
-import { runnerOf } from './lesson-lab.ts'
+import { clusterOf, runnerOf } from './lesson-lab.ts'
 import type { Lesson } from '../format/lesson.ts'
-import { noOutages, restoreOutages, watchOutages, type Outages } from './outages.ts'
+import { noOutages, watchOutages } from './outages.ts'
+import { restoreCluster, type Outages } from '../runner/restore.ts'
 import { PlaceHistory, type PlaceMark, type ReturnPoint } from './place-history.ts'
 import type { Place, SessionSnapshot } from './place.ts'
 import type { AttemptRecord, ProgressFile } from '../progress/progress-file.ts'
 import { fingerprintOf, type SavedAttempt, type SavedAttempts } from './saved-attempts.ts'
 import { LessonSession } from './session.ts'
-
-/** Virtual seconds for containers to restart, or for a node without a kubelet to become NotReady. */
-const settleSeconds = 60
 
 export interface AttemptOptions {
   readonly lesson: Lesson
@@ -126,17 +124,13 @@ export class Attempt {
     const { lab } = this.options
     const { runner } = this.session
     // A broken cluster never becomes ready, and takes a minute to be called degraded.
-    const settled = listening(lab).then(() => runner.skip(settleSeconds))
+    const settled = listening(lab).then(() => restoreCluster(clusterOf(lab), this.#outages))
     await Promise.all([labReady, settled]).catch((cause: Error) => {
       // The advice after the semicolon is for the user's own labs.
       throw new Error(`The saved cluster did not start (${cause.message.split(';')[0]}). Restart the lesson.`, {
         cause,
       })
     })
-    // On a full disk, the stored helpers have to do.
-    await runner.installHelpers().catch(() => {})
-    // A learner may have switched off the control plane's node, which runs the command.
-    if (await restoreOutages(lab, this.#outages)) await runner.skip(settleSeconds).catch(() => {})
     // A node that the learner has broken must not keep the lesson from opening.
     await runner.addMissingAssets(this.options.lesson).catch(() => {})
   }

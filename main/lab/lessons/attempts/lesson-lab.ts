@@ -4,6 +4,7 @@ import type { RunCommand } from '../../../console/run-command.ts'
 import { Lab, type LabOptions } from '../../lifecycle/lab.ts'
 import { lessonImagePolicy } from '../format/image-policy.ts'
 import type { Lesson } from '../format/lesson.ts'
+import type { LessonCluster } from '../runner/restore.ts'
 import { LessonRunner } from '../runner/runner.ts'
 
 /** A lab for a lesson, with the settings of the user's. With `keptIn`, it is stored there and continues from there. */
@@ -39,6 +40,17 @@ export function commandsOf(lab: Lab): RunCommand {
   return async (command) => {
     if (command.fast) await lab.bridge?.call('time.resume', null)
     return consoleOf(lab).call('console.run', command)
+  }
+}
+
+export function clusterOf(lab: Lab): LessonCluster {
+  return {
+    spec: lab.spec,
+    run: commandsOf(lab),
+    fault: (fault) =>
+      fault.type === 'powerOff'
+        ? lab.bridge?.call('faults.powerOff', { machine: fault.machine })
+        : lab.bridge?.call('faults.partition', { a: fault.a, b: fault.b }),
   }
 }
 

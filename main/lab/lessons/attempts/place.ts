@@ -24,7 +24,7 @@ export interface SessionSnapshot extends Place {
   readonly pages: readonly PageState[]
   /** What the attempt had reached in an earlier cluster. Its record never falls below this. */
   readonly recorded?: Pick<AttemptRecord, 'passedSteps' | 'completed' | 'score'>
-  /** An incident in which the learner went back or branched. */
+  /** An incident that the learner left, went back in or branched. */
   readonly unscored?: boolean
 }
 

@@ -9,6 +9,7 @@ import { readTextFile } from '../../host/read-text-file.ts'
 import { writePrivate } from '../../store/lab-file.ts'
 import { lockHolder } from '../../store/lock.ts'
 import type { Lesson } from '../format/lesson.ts'
+import { outagesSchema } from '../runner/restore.ts'
 import { attemptsFolder } from './saved-folders.ts'
 
 const version = 1
@@ -18,6 +19,7 @@ const bytesMaxDefault = 2 ** 30
 const briefSeconds = 60
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))
+const score = v.optional(v.object({ lost: count, requests: count }))
 const page = v.object({
   setup: v.optional(v.object({ output: v.string(), error: v.optional(v.string()) })),
   result: v.optional(
@@ -32,14 +34,23 @@ const page = v.object({
         }),
       ),
       output: v.string(),
+      score,
     }),
   ),
   hintsShown: v.optional(count),
   solutionShown: v.optional(v.boolean()),
 })
-const recorded = v.optional(v.object({ passedSteps: count, completed: v.boolean() }))
+const recorded = v.optional(v.object({ passedSteps: count, completed: v.boolean(), score }))
 const session = v.pipe(
-  v.object({ startedAt: count, seconds: count, failedChecks: count, pageIndex: count, pages: v.array(page), recorded }),
+  v.object({
+    startedAt: count,
+    seconds: count,
+    failedChecks: count,
+    pageIndex: count,
+    pages: v.array(page),
+    recorded,
+    unscored: v.optional(v.boolean()),
+  }),
   v.check(({ pageIndex, pages }) => pageIndex < pages.length, 'the page does not exist'),
 )
 const schema = v.object({
@@ -52,11 +63,7 @@ const schema = v.object({
   savedAt: count,
   /** Nothing is left to continue, so the folder is removed once its lab has stopped. */
   finished: v.boolean(),
-  outages: v.object({
-    poweredOff: v.array(v.string()),
-    partitions: v.array(v.tuple([v.string(), v.string()])),
-    stoppedUnits: v.record(v.string(), v.array(v.string())),
-  }),
+  outages: outagesSchema,
   session,
 })
 

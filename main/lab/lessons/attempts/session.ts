@@ -15,6 +15,8 @@ const saveIntervalMs = 60_000
 interface SessionPage extends Step, PageState {
   readonly label: string
   checking?: Promise<void>
+  /** It had passed when the lesson was left. */
+  passedEarlier?: boolean
 }
 
 export interface SessionListener {
@@ -41,6 +43,7 @@ export class LessonSession {
   #savedAt = 0
   #phase: LessonState['phase'] = 'starting'
   #error: string | undefined
+  #resumeNote: string | undefined
 
   /** With `saved`, call `resume` instead of `start`. */
   constructor(lesson: Lesson, runner: LessonRunner, listener: SessionListener, saved?: SessionSnapshot) {
@@ -71,7 +74,7 @@ export class LessonSession {
       title: this.lesson.title,
       phase: this.#phase,
       error: this.#error,
-      notes: this.lesson.notes,
+      notes: this.#resumeNote ? [this.#resumeNote, ...(this.lesson.notes ?? [])] : this.lesson.notes,
       files: [...new Set(this.#pages.flatMap(({ open, setup }) => (setup && open) ?? []))],
       pageIndex: this.#index,
       pageCount: this.#pages.length,
@@ -118,7 +121,16 @@ export class LessonSession {
 
   /** Continues in a cluster that is already set up. Reports a failure through `state`. */
   resume(clusterRestored: Promise<unknown>): Promise<void> {
-    return this.#prepare(() => clusterRestored)
+    for (const page of this.#pages) page.passedEarlier = page.result?.passed
+    // A score needs unbroken traffic.
+    this.#unscored ||= this.#pages.some(({ traffic, setup, passedEarlier }) => traffic && setup && !passedEarlier)
+    return this.#prepare(async () => {
+      await clusterRestored
+      // A cluster that the learner has broken must not keep the lesson from opening.
+      const [error] = await this.runner.resume(this.#pages.filter(({ setup }) => setup))
+      if (error)
+        this.#resumeNote = `Not everything was restored: ${error.split('\n')[0]}. If you are stuck, choose Restart.`
+    })
   }
 
   /** This attempt as it goes on in a cluster that was replayed up to `place`. */
@@ -209,10 +221,11 @@ export class LessonSession {
     return this.#pages[this.#index]!
   }
 
-  /** Later steps undo earlier ones on purpose, and an incident's score is final. */
+  /** Later steps undo earlier ones on purpose, a reboot may undo any, and an incident's score is final. */
   get #isSettled(): boolean {
-    const { result } = this.#page
+    const { result, passedEarlier } = this.#page
     if (!result?.passed) return false
+    if (passedEarlier) return true
     return result.score !== undefined || this.#pages[this.#index + 1]?.setup !== undefined
   }
 
@@ -267,6 +280,7 @@ export class LessonSession {
         solutionShown,
       })),
       recorded: this.#recorded,
+      ...(this.#unscored && { unscored: true }),
     }
   }
 

@@ -4,6 +4,7 @@ import { examLevels, notesMax } from '../../../../preload/contract/exam.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
 import { decodeTextStrictly } from '../../../kernel/text-file.ts'
 import { writePrivate } from '../../store/lab-file.ts'
+import { outagesSchema } from '../runner/restore.ts'
 
 const version = 1
 
@@ -58,6 +59,7 @@ export const planSchema = v.object({
       ),
       background: v.optional(v.string()),
       foreground: v.optional(v.string()),
+      resume: v.optional(v.string()),
       verify: v.string(),
     }),
   ),
@@ -76,6 +78,7 @@ const taskState = v.object({
   graded: v.boolean(),
   /** The grade at each stop that a start followed. A copy of the lab goes with each. */
   stops: v.array(grade),
+  outages: v.optional(outagesSchema),
   commands,
 })
 

@@ -26,6 +26,7 @@ export interface PlannedTask {
   readonly question: string
   readonly background?: string
   readonly foreground?: string
+  readonly resume?: string
   readonly verify: string
   readonly solution: string
   readonly debrief: string
@@ -97,7 +98,7 @@ export function lessonOf({ id, spec, assets }: PlannedTask): Lesson {
 
 function planTask(lesson: Lesson): Omit<PlannedTask, 'parameters' | 'domain' | 'weight'> {
   const { id, title, topics, spec, assets, steps, finish } = lesson
-  const { text, background, foreground, verify, solution = '' } = steps[0]!
+  const { text, background, foreground, resume, verify, solution = '' } = steps[0]!
   if (!verify) throw new Error(`${id} has no check`)
   return {
     id,
@@ -109,6 +110,7 @@ function planTask(lesson: Lesson): Omit<PlannedTask, 'parameters' | 'domain' | '
     question: text,
     background,
     foreground,
+    resume,
     verify,
     solution,
     debrief: finish?.text ?? '',

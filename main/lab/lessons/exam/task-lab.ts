@@ -6,16 +6,15 @@ import { desktopBudget, expectedHeapMiB } from '../../lifecycle/heap-budget.ts'
 import { preloadThread } from '../../lifecycle/cluster-thread.ts'
 import type { Lab, LabOptions } from '../../lifecycle/lab.ts'
 import { copyTree } from '../../store/folders.ts'
-import { commandsOf, lessonLab, runnerOf } from '../attempts/lesson-lab.ts'
+import { clusterOf, commandsOf, lessonLab, runnerOf } from '../attempts/lesson-lab.ts'
+import { watchOutages } from '../attempts/outages.ts'
+import { restoreCluster, type Outages } from '../runner/restore.ts'
 import type { LessonRunner } from '../runner/runner.ts'
 import { readCommands } from './commands.ts'
 import type { TaskState } from './files.ts'
 import { checkTask, gradeTask, lostSince, withoutRestartLosses, type Grade } from './grade.ts'
 import { lessonOf, type PlannedTask } from './plan.ts'
 import { newTaskState } from './store.ts'
-
-/** Virtual seconds for a stored cluster to boot. It may be broken on purpose, so nothing waits for it to be ready. */
-const bootSeconds = 30
 
 export interface TaskLabHost {
   /** Of the user's lab. */
@@ -66,6 +65,8 @@ export class TaskLab {
       try {
         await this.lab.stop()
         await (this.state.worked && existsSync(join(this.lab.folder, 'disks')) ? this.#restart() : this.#setUp())
+        // They are stored with the exam's next save.
+        watchOutages(this.lab, (outages) => (this.state.outages = outages))
       } catch (error) {
         if (this.#loading === loading) this.#loading = undefined
         await this.lab.stop()
@@ -133,7 +134,7 @@ export class TaskLab {
     return this.#run(async () => {
       await this.#host.dispose(this.lab)
       const { opened, flagged, spentMs } = this.state
-      Object.assign(this.state, newTaskState(), { opened, flagged, spentMs, grade: undefined })
+      Object.assign(this.state, newTaskState(), { opened, flagged, spentMs, grade: undefined, outages: undefined })
       this.#host.save()
     })
   }
@@ -181,15 +182,13 @@ export class TaskLab {
     // After a crash there may be no grade. No guard counts as broken then.
     state.stops.push(state.grade ?? { checks: [] })
     this.#host.save()
-    await this.#boot(this.lab)
+    await this.#boot(this.lab, state.outages)
   }
 
-  async #boot(lab: Lab): Promise<void> {
+  async #boot(lab: Lab, outages?: Outages): Promise<void> {
     await this.#start(lab, ({ server }) => server !== '')
-    const runner = runnerOf(lab)
-    await runner.skip(bootSeconds)
-    // On a full disk, the stored helpers have to do.
-    await runner.installHelpers().catch(() => {})
+    await restoreCluster(clusterOf(lab), outages)
+    await runnerOf(lab).resume([this.task])
   }
 
   #start(lab: Lab, isStarted: (state: LabState) => boolean): Promise<void> {

@@ -37,6 +37,7 @@ const page = v.object({
   text: optionalString,
   background: optionalString,
   foreground: optionalString,
+  resume: optionalString,
   // Older names of `background` and `foreground`.
   courseData: optionalString,
   code: optionalString,

@@ -14,6 +14,8 @@ export interface Page {
   readonly file?: string
   readonly background?: string
   readonly foreground?: string
+  /** Runs when the lesson is continued on this page or a later one, to restore what the reboot lost. */
+  readonly resume?: string
   /** A view and its path, such as `nodes/node01`. */
   readonly view?: string
   /** A part of the view's picture. */

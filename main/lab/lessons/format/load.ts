@@ -28,6 +28,7 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
     text: read(page, field, 'text') ?? '',
     background: read(page, field, 'background') ?? read(page, field, 'courseData'),
     foreground: read(page, field, 'foreground') ?? read(page, field, 'code'),
+    resume: read(page, field, 'resume'),
   })
   const steps = details.steps.map((step, index): Step => {
     const field = `steps[${index}]`

@@ -76,6 +76,18 @@ export class LessonRunner {
     return { output: foreground.output, error: background.error ?? foreground.error ?? (await incident?.start()) }
   }
 
+  /** After a reboot: runs the resume scripts of the pages that were set up, and restarts traffic. Returns the errors. */
+  async resume(pages: readonly Pick<Step, 'resume' | 'traffic'>[]): Promise<string[]> {
+    const errors: string[] = []
+    for (const { resume, traffic } of pages) {
+      const { exitCode, output } = resume ? await this.script(resume) : { exitCode: 0, output: '' }
+      if (exitCode !== 0) errors.push(`the resume script exited with ${exitCode}\n${output}`)
+      const error = traffic && (await (this.#incident = new Incident(traffic, this.#score)).start())
+      if (error) errors.push(error)
+    }
+    return errors
+  }
+
   /** For a replayed cluster, in which this page's traffic is running already. */
   adopt({ traffic }: Step): void {
     if (traffic) this.#incident = new Incident(traffic, this.#score)

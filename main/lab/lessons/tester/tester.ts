@@ -1,13 +1,18 @@
 import type { CheckResult } from '../../../../preload/contract/lessons.ts'
-import { withHeadlessCluster } from '../../../console/headless-cluster.node.ts'
+import {
+  withHeadlessCluster,
+  withRestartableCluster,
+  type RestartableCluster,
+} from '../../../console/headless-cluster.node.ts'
 import type { Downloader } from '../../../kernel/downloads.ts'
-import type { NoteEntry } from '../../../kernel/not-simulated.ts'
+import type { NoteEntry, NoteLog } from '../../../kernel/not-simulated.ts'
 import { formatCheckLine } from '../runner/check-lines.ts'
 import { testedVariants } from './tested-variants.ts'
 import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
-import type { Lesson, Page, Step } from '../format/lesson.ts'
+import type { Lesson, Step } from '../format/lesson.ts'
 import { checkNotes } from './expected-notes.ts'
 import { unexplainedLines } from './required-findings.ts'
+import { apparentOutages, confirmOutages, restoreCluster } from '../runner/restore.ts'
 import { LessonRunner } from '../runner/runner.ts'
 
 /** Virtual seconds before each attempt of a check. A solution gets longer than the longest restart back-off. */
@@ -29,6 +34,8 @@ export interface TestOptions {
   readonly only?: (typeof answerKinds)[number]
   /** Runs the solution in one variant, chosen by this number, instead of all. */
   readonly variant?: number
+  /** Leaves and continues the lesson before each step's setup, and before its answer. */
+  readonly continues?: boolean
 }
 
 export interface AnswerCounts {
@@ -49,19 +56,26 @@ export async function testLesson(lesson: Lesson, options: TestOptions = {}): Pro
   ): Promise<void> => {
     const variant = variants[index]!
     try {
-      await withHeadlessCluster(
-        variant.spec,
-        async (run, score, notes) => {
-          try {
-            await work(await new ClusterTest(variant, new LessonRunner(run, score), options).start())
-          } finally {
-            // A note may explain a failure.
-            for (const note of notes.list().entries) options.onNote?.(note)
-          }
-          if (kind === 'solution') checkNotes(lesson, notes.list().entries)
-        },
-        options.download,
-      )
+      const test = async (runner: LessonRunner, notes: () => NoteLog, cluster?: RestartableCluster): Promise<void> => {
+        try {
+          await work(await new ClusterTest(variant, runner, options, cluster).start())
+        } finally {
+          // A note may explain a failure.
+          for (const note of notes().list().entries) options.onNote?.(note)
+        }
+        if (kind === 'solution') checkNotes(lesson, notes().list().entries)
+      }
+      await (options.continues
+        ? withRestartableCluster(
+            variant.spec,
+            (cluster) => test(new LessonRunner(cluster.run, cluster.score), () => cluster.notes(), cluster),
+            options.download,
+          )
+        : withHeadlessCluster(
+            variant.spec,
+            (run, score, notes) => test(new LessonRunner(run, score), () => notes),
+            options.download,
+          ))
     } catch (cause) {
       if (variants.length === 1) throw cause
       const name = index < full.length ? `variant ${index}` : 'standard level'
@@ -92,8 +106,12 @@ class ClusterTest {
   readonly #lesson: Lesson
   readonly #runner: LessonRunner
   readonly #log: (text: string) => void
+  readonly #cluster: RestartableCluster | undefined
+  readonly #opened: Step[] = []
 
-  constructor(lesson: Lesson, runner: LessonRunner, { log = () => {} }: TestOptions) {
+  /** With `cluster`, the lesson is left and continued at each step. */
+  constructor(lesson: Lesson, runner: LessonRunner, { log = () => {} }: TestOptions, cluster?: RestartableCluster) {
+    this.#cluster = cluster
     this.#lesson = lesson
     this.#runner = runner
     this.#log = log
@@ -134,9 +152,24 @@ class ClusterTest {
     if (silent) throw new Error(`${field}.verify: does not say what it found after the wrong answer ${file}: ${silent}`)
   }
 
-  async #setUp(page: Page | undefined, field: string): Promise<void> {
+  async #setUp(page: Step | undefined, field: string): Promise<void> {
+    if (!page) return
+    if (this.#opened.length > 0 && (page.background || page.foreground)) await this.#leaveAndContinue(field)
     const { error } = await this.#runner.setUp(page)
     if (error) throw new Error(`${field}: ${error}`)
+    this.#opened.push(page)
+    if (page.verify || page.solution) await this.#leaveAndContinue(field)
+  }
+
+  async #leaveAndContinue(field: string): Promise<void> {
+    const cluster = this.#cluster
+    if (!cluster) return
+    const outages = await confirmOutages(cluster, apparentOutages(cluster.spec, cluster.machinery()))
+    await cluster.restart()
+    await restoreCluster(cluster, outages)
+    const [error] = await this.#runner.resume(this.#opened)
+    if (error) throw new Error(`${field}: ${error}`)
+    this.#log(`# ${field}: left and continued`)
   }
 
   async #expectUnsolved(step: Step, field: string): Promise<CheckResult | undefined> {
@@ -170,7 +203,9 @@ class ClusterTest {
       throw new Error(`${field}.verify: has ${counts}\n${format(before)}`)
     }
     if (!step.traffic) return transcript
-    return `${transcript}\n${await expectNoMoreLoss(this.#runner, step.traffic, field, kind)}`
+    // A continued incident has no score to compare.
+    const traffic = this.#cluster ? { ...step.traffic, reference: undefined } : step.traffic
+    return `${transcript}\n${await expectNoMoreLoss(this.#runner, traffic, field, kind)}`
   }
 
   /** The first result that passes, or the last one. Only that one says what it found, which takes time. */

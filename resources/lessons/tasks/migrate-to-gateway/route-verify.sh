@@ -12,5 +12,6 @@ check 'The Gateway shop is programmed' \
 check 'Paths under /api reach api, without that prefix' api
 check 'Other paths reach storefront' storefront
 check 'Other hosts get 404' saying "other.example $answered" prints ' 404$' get / other.example
+since=$(sed 's/^/--since-time=/' /opt/orrery/continued-at 2>/dev/null)
 guard 'No customer has lost a request' saying 'The log of the pod customers has a line with LOST' \
-  not prints LOST kubectl logs customers
+  not prints LOST kubectl logs customers $since

@@ -10,6 +10,7 @@ moved() {
 check 'All three customers use the Gateway' moved
 check 'No Ingress is left' saying 'Still there: \([.items[].metadata.name] | words)' \
   satisfies ingresses '.items == []'
+since=$(sed 's/^/--since-time=/' /opt/orrery/continued-at 2>/dev/null)
 guard 'No customer has lost a request' saying 'The log of the pod customers has a line with LOST' \
-  not prints LOST echo "$log"
+  not prints LOST kubectl logs customers $since --request-timeout=3s
 guard 'The pod customers has not been replaced' unchanged pod/customers .metadata.uid

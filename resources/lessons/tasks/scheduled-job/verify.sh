@@ -3,7 +3,7 @@ job='[.completions, .parallelism, .template.spec.containers]'
 template=$(kubectl get cronjob report -o json 2>/dev/null | jq -c ".spec.jobTemplate.spec | $job")
 printed() {
   local logs
-  # The logs of finished pods do not survive a restart of the lab.
+  # An attempt that 0.4.0 saved has no logs of finished pods.
   if logs=$(kubectl logs -l job-name=trial); then [ "$(grep -c 'report sent' <<< "$logs")" -ge 3 ]
   else prints 'report(",")? ?sent' field job/trial .spec.template.spec.containers; fi
 }

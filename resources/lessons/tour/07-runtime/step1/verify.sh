@@ -1,7 +1,8 @@
 . /opt/orrery/lesson.sh
+# Continuing the lesson raises the restart count too, but leaves no container ID.
 check 'The container of pod web has restarted' \
-  saying 'Its restart count is still 0' \
-  prints '^[1-9]' field pod/web '.status.containerStatuses[0].restartCount'
+  saying 'Its container has not been stopped yet' \
+  prints . field pod/web '.status.containerStatuses[0].lastState.terminated.containerID'
 address=$(field pod/web .status.podIP 2>/dev/null)
 check 'You named the address' answered "$address" \
   'Read the address above the container, in the sandbox of web'
