@@ -20,6 +20,7 @@ export interface LabProcess {
   readonly child: ChildProcess
   readonly facts: ReadyLine
   readonly home: string
+  stderr(): string
   /** Sends SIGTERM, and resolves with the exit code. */
   stop(): Promise<number | null>
 }
@@ -46,6 +47,7 @@ export async function startLab(args: readonly string[], options: { readonly home
     child,
     facts,
     home,
+    stderr: () => errors,
     stop: () =>
       new Promise((resolve) => {
         child.once('exit', (code) => {

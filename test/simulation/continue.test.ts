@@ -41,5 +41,5 @@ test('files, programs, container logs and the state of units are as they were le
     expect(await shell('kubectl logs job/once; kubectl logs server --previous')).toBe(`finished\n${logged}`)
     expect(await shell('kubectl logs server')).not.toBe(logged)
     const count = 'ssh node01 ls /var/log/pods | grep -c once'
-    expect(await shell(`${count}; kubectl delete job once > /dev/null; sleep 70; ${count}`)).toBe('1\n0')
+    expect(await shell(`${count}; kubectl delete job once > /dev/null; sleep 10; ${count}`)).toBe('1\n0')
   }))

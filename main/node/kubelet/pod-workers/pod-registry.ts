@@ -95,6 +95,7 @@ export class PodRegistry {
   /** Called when every source has been read once. From then on, unknown pods in the runtime are orphans. */
   sourcesReady(): void {
     this.#sourcesReady = true
+    this.#dependencies.earlierLogs?.retain((uid) => this.#workers.has(uid))
     for (const uid of this.#dependencies.cache.uids()) this.runtimeChanged(uid)
     const { files } = this.#dependencies
     // Clean up the directories of pods that were removed while the kubelet was down.
@@ -111,7 +112,6 @@ export class PodRegistry {
 
   /** Removes all pods' dead containers, except those that `kubectl logs --previous` needs. */
   async collectDead(): Promise<void> {
-    if (this.#sourcesReady) this.#dependencies.earlierLogs?.retain((uid) => this.#workers.has(uid))
     for (const worker of [...this.#workers.values()])
       await collectGarbage(this.#dependencies.runtime, await this.#dependencies.cache.get(worker.uid))
   }
@@ -224,6 +224,7 @@ export class PodRegistry {
     this.#workers.delete(worker.uid)
     this.#removed.delete(worker.uid)
     this.#dependencies.status.forget(worker.uid)
+    this.#dependencies.earlierLogs?.retain((uid) => uid !== worker.uid)
     this.#dependencies.process.changed('pods')
     this.#removeOrphan(worker.uid)
   }

@@ -6,7 +6,7 @@ import { LessonRunner } from '../../main/lab/lessons/runner/runner.ts'
 const workloads = (name: string) => `
 kubectl create serviceaccount ${name}
 kubectl create deployment ${name} --image=nginx
-kubectl create job ${name} --image=busybox -- sleep infinity
+kubectl create job ${name} --image=busybox --dry-run=client -o yaml -- sleep infinity | sed s/Never/OnFailure/ | kubectl create -f -
 kubectl create -f - <<EOF
 apiVersion: v1
 kind: Pod
