@@ -127,6 +127,18 @@ test('an incident goes back only if the learner gives up its score', async () =>
   expect([completed, bestScore, attempts[0].score]).toEqual([true, undefined, undefined])
 }, 120_000)
 
+test('an incident that was left continues with its cluster and new traffic, and without a score', async () => {
+  const incident = writeLesson(join(home, 'left-incident'), 'incident')
+  await bridge.call('lesson.open', { folder: incident })
+  await lessonState()
+  await run('kubectl create configmap one')
+  await bridge.call('lesson.close', null)
+  await bridge.call('lesson.continue', { id: incident })
+  await lessonState()
+  await until('the repair holds', 60_000, async () => (await skip(bridge, 3_000), passes()))
+  expect((await lessonState()).incident).toEqual({ rate: 1, hold: 2, unscored: true })
+}, 240_000)
+
 test('the lesson on branches can be followed in the window', async () => {
   const browser = await launchBrowser()
   onTestFinished(() => browser.close())

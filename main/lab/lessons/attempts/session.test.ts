@@ -71,3 +71,10 @@ test('a continued session is the same attempt, and sets nothing up twice', async
   expect([first.setups, second.setups]).toEqual([['a', 'b'], []])
   expect(second.last.record).toMatchObject({ startedAt: first.last.record?.startedAt, passedSteps: 1, hints: 1 })
 })
+
+test('a step that had passed stays passed, although the reboot undid its work', async () => {
+  const first = await open(new Set('a'))
+  await first.passes()
+  const second = await open(new Set(), first.last.snapshot)
+  expect([await second.passes(), second.last.record?.passedSteps]).toEqual([true, 1])
+})
