@@ -5,7 +5,7 @@ import { shortText } from '../kernel/short-text.ts'
 import type { Span, Trace } from '../kernel/trace.ts'
 import { Coalescer } from './coalesce.node.ts'
 import type { RequestFeed } from './request-feed.ts'
-import { requestSummary } from './request-flow.ts'
+import { mainChange, requestSummary } from './request-flow.ts'
 import type { ObservedRequest } from './request-stages.ts'
 
 const writesMax = 24
@@ -37,7 +37,7 @@ export class ReconcileFeed {
   readonly #trace: Trace
   readonly #requests: RequestFeed
   readonly #running = new Map<number, Reconcile>()
-  readonly #writes = new WeakMap<ObservedRequest, Write>()
+  readonly #writes = new WeakMap<ObjectChange, Write>()
   /** By process and controller. */
   readonly #latest = new Map<string, Reconcile>()
   #byUser: Reconcile[] = []
@@ -50,7 +50,7 @@ export class ReconcileFeed {
     this.#stops = [
       trace.onEvent((spanId, event) => {
         if (event.name === 'reconcile-record') this.#begin(trace.get(spanId)!, event as ReconcileRecord)
-        else if (event.name === 'object-change') this.#written(spanId)
+        else if (event.name === 'object-change') this.#written(spanId, event as ObjectChange)
       }),
       trace.onSpan((span, phase) => {
         if (phase === 'end') this.#end(span)
@@ -103,17 +103,17 @@ export class ReconcileFeed {
     return write
   }
 
-  #written(spanId: number): void {
+  #written(spanId: number, change: ObjectChange): void {
     const request = this.#requests.get(spanId)
     const reconcile = request && this.#running.get(request.reconcile)
-    if (!reconcile || request.changeCount > 1 || request.span.attributes.resource === 'events') return
+    if (!reconcile || change !== mainChange(request) || request.span.attributes.resource === 'events') return
     if (reconcile.writeCount++ < writesMax) reconcile.writes.push(this.#writeOf(request)!)
   }
 
   #writeOf(request: ObservedRequest): Write | undefined {
-    const [change] = request.changes
-    let write = this.#writes.get(request)
-    if (!write && change) this.#writes.set(request, (write = describeWrite(request, change)))
+    const change = mainChange(request)
+    let write = change && this.#writes.get(change)
+    if (!write && change) this.#writes.set(change, (write = describeWrite(request, change)))
     return write
   }
 

@@ -43,6 +43,8 @@ export class RequestFeed {
         else if (event.name === 'object-change') this.#written(spanId, event as ObjectChange)
       }),
       trace.onSpan((span, phase) => {
+        const caller = phase === 'start' && span.name.startsWith('etcd ') && this.#entries.get(span.parent)
+        if (caller) caller.etcdCall = span
         const entry = phase === 'end' && this.#entries.get(span.id)
         if (entry) this.#changed(entry, sizeOf(entry.record))
       }),
@@ -134,6 +136,7 @@ export class RequestFeed {
       bytes: 0,
       changes: [],
       watchers: [],
+      etcdCall: undefined,
       changeCount: 0,
       deliveryCount: 0,
     }

@@ -1,11 +1,18 @@
 import type { RequestFlow, RequestSummary } from '../../preload/contract/dashboards.ts'
+import type { ObjectChange } from '../api/contracts/object-change.ts'
 import { clientName } from './client-name.ts'
 import type { ObservedRequest } from './request-stages.ts'
 
 const commandsMax = 10
 const clientsMax = 30
 
-export function requestSummary({ span, record, userRoot, changes }: ObservedRequest): RequestSummary {
+/** The change of the object that was asked for. A request can also write others, such as a Service's IPAddress. */
+export function mainChange({ span, changes }: ObservedRequest): ObjectChange | undefined {
+  return changes.find(({ key }) => key.includes(`/${span.attributes.resource}/`)) ?? changes.at(-1)
+}
+
+export function requestSummary(request: ObservedRequest): RequestSummary {
+  const { span, record, userRoot } = request
   const { verb, resource, code } = span.attributes
   const subresource = record.attributes?.subresource
   return {
@@ -15,7 +22,7 @@ export function requestSummary({ span, record, userRoot, changes }: ObservedRequ
     client: String(userRoot?.attributes.command ?? clientName(record.user?.name ?? '', record.client?.agent ?? '')),
     verb: String(verb),
     resource: resource ? `${resource}${subresource ? `/${subresource}` : ''}` : span.name.replace(/^\S+ /, ''),
-    name: record.attributes?.name || (changes[0]?.after?.metadata.name ?? ''),
+    name: record.attributes?.name || (mainChange(request)?.after?.metadata.name ?? ''),
     code: Number(code ?? 0),
   }
 }

@@ -6,7 +6,7 @@ import type { Span } from '../kernel/trace.ts'
 import { clientName } from './client-name.ts'
 import { nearestRuleText, requiredRule, ruleText } from './explain/rejection.ts'
 import { shortened } from './explain/shorten.ts'
-import { requestSummary } from './request-flow.ts'
+import { mainChange, requestSummary } from './request-flow.ts'
 
 export interface ObservedRequest {
   readonly span: Span
@@ -18,6 +18,8 @@ export interface ObservedRequest {
   /** `changes` and `watchers` are capped, but their counts are complete. */
   readonly changes: ObjectChange[]
   readonly watchers: WatchDelivery[]
+  /** Its last call to etcd. */
+  etcdCall: Span | undefined
   changeCount: number
   deliveryCount: number
 }
@@ -112,14 +114,15 @@ function validation({ valid }: RequestRecord): Result | undefined {
   return valid ? { summary: 'Valid' } : { outcome: 'failed', summary: 'Invalid' }
 }
 
-function storage({ span, record, changes, changeCount }: ObservedRequest): Result | undefined {
+function storage({ span, record, changes, changeCount, etcdCall }: ObservedRequest): Result | undefined {
   if (changeCount > 0)
     return {
       summary: counted(changeCount, 'write'),
       deltas: changes.map(({ key, before, after }) => ({ label: `${after ? 'put' : 'delete'} ${key}`, before, after })),
     }
   if (span.attributes.code === 409) return { outcome: 'failed', summary: 'Conflict' }
-  if (/^etcdserver:|^rpc error/.test(record.error)) return { outcome: 'failed', summary: 'Failed' }
+  const isUnanswered = etcdCall && (etcdCall.end === undefined || etcdCall.attributes.failed)
+  if (isUnanswered && Number(span.attributes.code) >= 500) return { outcome: 'failed', summary: 'Failed' }
   if (record.error || span.end === undefined) return undefined
   return { outcome: 'skipped', summary: record.dryRun ? 'Dry run' : 'No write' }
 }
@@ -149,7 +152,7 @@ export function requestDetail(request: ObservedRequest): RequestDetail {
   const watchers = request.watchers.map(({ user, userAgent }) => clientName(user, userAgent))
   return {
     summary: requestSummary(request),
-    key: request.changes[0]?.key ?? '',
+    key: mainChange(request)?.key ?? '',
     watchers: [...new Set(watchers)].map((name) => ({ name, count: watchers.filter((each) => each === name).length })),
     title: span.name,
     code: Number(span.attributes.code ?? 0),

@@ -48,7 +48,7 @@ export interface RequestFlow {
 
 export interface RequestDetail {
   readonly summary: RequestSummary
-  /** The first key that it wrote. */
+  /** The key of the object that it wrote. */
   readonly key: string
   /** The first clients whose watches received its change, each with its number of watches. */
   readonly watchers: readonly { readonly name: string; readonly count: number }[]

@@ -152,3 +152,19 @@ test('a kubelet’s request is not the user’s, even if the same script caused 
     ),
   ).toMatchObject([{ byUser: false }])
 })
+
+test('a Service, not its IPAddress, is what wakes the controllers', async () => {
+  await kubectl('expose deployment web --port=80')
+  expect(commands()[0]).toMatchObject({ resource: 'services', name: 'web' })
+  expect(mainReconcile(chain())!.trigger!.object).toMatchObject({ kind: 'Service', name: 'web' })
+})
+
+test('with etcd down, a write fails at the etcd stage', async () => {
+  await runOnMachine(lab, 'rm /etc/kubernetes/manifests/etcd.yaml; sleep 10', 'controlplane')
+  await kubectl('create configmap late')
+  const failed: string[] = []
+  lab.cluster.observer.requests.listenRequest(commands()[0]!.spanId, ({ stages }) =>
+    failed.push(...stages.filter(({ outcome }) => outcome === 'failed').map(({ name }) => name)),
+  )()
+  expect(failed).toEqual(['etcd'])
+})

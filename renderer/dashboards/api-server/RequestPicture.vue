@@ -133,7 +133,7 @@ const mark = computed(
               :code="detail?.code ?? 0"
               :arrived="index <= reach"
               :left="index < reach"
-              :chosen="stage === noted"
+              :chosen="stage === noted && (!notedError || stage === failed)"
               @click="asked = stage.name"
             />
           </div>

@@ -9,7 +9,7 @@ const props = defineProps<{ stage: RequestStage; error: string }>()
 const diagnoses = useDiagnosisVisibility()
 const facts = computed((): RequestStage['facts'] => {
   const { facts: found, deltas, name } = props.stage
-  if (props.error && !diagnoses.visible) return []
+  if (props.error && (!diagnoses.visible || props.stage.outcome !== 'failed')) return []
   const changes = deltas.map(({ label }) => label).join(', ')
   return changes ? [[name === 'etcd' ? 'Write' : 'Changed by', changes], ...found] : found
 })

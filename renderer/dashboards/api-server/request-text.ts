@@ -14,6 +14,8 @@ export const visitedStages = ({ stages: all }: RequestDetail): RequestStage[] =>
 export function requestOutcome(detail: RequestDetail): string {
   const { code, key, watchers, durationMs, error, summary } = detail
   const failed = failedStage(detail)
+  if (failed?.name === 'etcd' && code >= 500)
+    return `It passed the gates, but the call to etcd failed, so the answer was ${code}.`
   if (failed)
     return `${failed.name} refused it with ${code}: ${failed.summary.charAt(0).toLowerCase()}${failed.summary.slice(1)}.`
   if (key)

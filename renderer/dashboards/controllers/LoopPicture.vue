@@ -133,7 +133,9 @@ const wires = computed(() => {
               <option v-for="each in names" :key="each">{{ each }}</option>
             </select>
             <b v-if="isDisabled" class="error">Not running</b>
-            <span v-else-if="goalOf(name)" class="second">Goal: {{ goalOf(name) }}</span>
+            <span v-else-if="goalOf(name) && (!reconcile || reconcile.comparison)" class="second"
+              >Goal: {{ goalOf(name) }}</span
+            >
           </header>
           <LoopStages
             :view="view"

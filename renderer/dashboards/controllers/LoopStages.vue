@@ -8,6 +8,7 @@ import PodChip from '../picture/PodChip.vue'
 import QueueTray from '../picture/QueueTray.vue'
 import ShortName from '../picture/ShortName.vue'
 import type { Playback } from '../picture/use-playback.ts'
+import { goalOf } from './goals.ts'
 import { actionText, mainWrites } from './reconcile-text.ts'
 import ReplicaSlots from './ReplicaSlots.vue'
 
@@ -78,13 +79,16 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
             :namespace="reconcile.key.split('/')[0]!"
             :slots-max="slotsMax"
           />
-          <b v-else-if="reconcile">{{
-            reconcile.error
-              ? 'The reconcile did not finish'
-              : reconcile.writeCount > 0
-                ? 'The actual state differed from the goal'
-                : 'Nothing had to change'
-          }}</b>
+          <dl v-else-if="reconcile">
+            <dt class="second">Desired</dt>
+            <dd>{{ goalOf(reconcile.controller) }}</dd>
+            <dt class="second">Actual</dt>
+            <dd>
+              <b>{{
+                reconcile.error ? 'Not corrected' : reconcile.writeCount > 0 ? 'It differed' : 'Nothing had to change'
+              }}</b>
+            </dd>
+          </dl>
           <span v-else class="third">Nothing to compare yet</span>
         </div>
       </div>
@@ -141,6 +145,11 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
 }
 .stages .compare {
   padding: 6px 10px;
+}
+dl {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  gap: 3px 8px;
 }
 .key {
   display: flex;

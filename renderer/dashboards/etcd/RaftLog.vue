@@ -29,7 +29,7 @@ function cellOf(member: MemberColumn, { index }: LogEntry): LogCell['state'] {
 const columns = computed(() =>
   props.entries.map((entry) => {
     const cells = props.members.map((member) => cellOf(member, entry))
-    const parts = entry.key.replace(/^\/(registry\/)?/, '').split('/')
+    const parts = entry.key.replace(/^\/(registry\/)?(services\/(?=endpoints))?/, '').split('/')
     const isFuture =
       props.playback.step !== undefined && entry.index > props.chosen! - Number(!props.playback.reached(2))
     return {

@@ -26,6 +26,13 @@ const playback = usePlayback(
 const segments = computed(() => (props.decision ? scoreSegments(props.decision) : []))
 const rowsIn = (height: number): NodeRow[] =>
   nodeRows(props.decision!, Math.min(12, Math.max(4, fitting(height - 56, 38))))
+const preFiltered = computed(() => {
+  const { preFilter = [], evaluated = 0, nodeCount = 0 } = props.decision ?? {}
+  const found = preFilter.find(({ status, nodes }) => nodes || (status !== 'success' && status !== 'skipped'))
+  if (!found || evaluated >= nodeCount) return ''
+  const reason = found.nodes ? `the pod can run only on ${found.nodes.join(', ')}` : found.status
+  return `${found.plugin} ruled out ${counted(nodeCount - evaluated, 'node')} beforehand: ${reason}.`
+})
 const wires = computed((): Wire[] => {
   const { scored = [], rejected = [], node: chosen } = props.decision ?? {}
   const to = (node: string): Wire => ({ from: 'pod', to: `node ${node}`, plain: true })
@@ -52,7 +59,7 @@ const wires = computed((): Wire[] => {
   >
     <template #caption>
       <template v-if="decision"
-        >{{ decision.byUser ? 'Your pod' : 'Last decision: pod' }} <b class="fact">{{ decision.pod.split('/')[1] }}</b>
+        >{{ decision.byUser ? 'Pod' : 'Earlier, pod' }} <b class="fact">{{ decision.pod.split('/')[1] }}</b>
         {{ decisionCaption(decision) }}</template
       >
       <template v-else>It has placed no pod since it started. Pods that already have a node do not need it.</template>
@@ -96,6 +103,7 @@ const wires = computed((): Wire[] => {
               :segments="segments"
               :playback="playback"
             />
+            <p v-if="preFiltered" class="tile missing none">{{ preFiltered }}</p>
             <p class="legend small second">
               <span v-if="decision.nodeCount > rowsIn(height).length" class="rest">
                 {{ rowsIn(height).length }} of {{ counted(decision.nodeCount, 'node') }} shown;

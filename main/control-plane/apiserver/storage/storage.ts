@@ -80,7 +80,7 @@ export class Storage {
     } finally {
       this.metrics.add(verb, key, (this.#process.clock.now() - begun) / 1000, failed)
       if (span) {
-        this.#process.endSpan(span)
+        this.#process.endSpan(span, failed ? { failed } : undefined)
         trace.current = parent
       }
     }
