@@ -11,7 +11,7 @@ import { LabStore } from '../lab/store/lab-store.ts'
 import { lockHolder } from '../lab/store/lock.ts'
 import { LabUsageError } from '../lab/errors/usage-error.ts'
 import { formatTable } from './table.ts'
-import { errorText } from './error-text.ts'
+import { errorText } from '../lab/errors/error-text.ts'
 
 const defaultTimeoutSeconds = 90
 const pollMs = 1_000

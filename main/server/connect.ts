@@ -9,7 +9,7 @@ import { LabUsageError } from '../lab/errors/usage-error.ts'
 import { openBrowser } from './open-browser.ts'
 import { formatTable } from './table.ts'
 import { startWindowServer, type WindowServer } from './window-server.ts'
-import { escapeControls } from '../kernel/terminal-text.ts'
+import { writeEscaped } from '../lab/host/write-escaped.ts'
 
 const usage = `Show a real cluster in the window, read-only.
 
@@ -51,7 +51,7 @@ export async function connect(argv: readonly string[]): Promise<number> {
     return 0
   } catch (error) {
     const { message, code = '' } = error as NodeJS.ErrnoException
-    process.stderr.write(`orrery connect: ${escapeControls(message)}\n`)
+    writeEscaped(process.stderr, `orrery connect: ${message}\n`)
     if (error instanceof BridgeError) return error.code === 'invalid' ? 2 : 1
     return error instanceof UsageError || error instanceof LabUsageError || /PARSE_ARGS|EADDRINUSE/.test(code) ? 2 : 1
   }
@@ -100,7 +100,7 @@ async function showWindow({ context, kubeconfig, namespace, ...flags }: Flags): 
       const state = await Promise.race([open.services.calls['remote.connect']({ context, namespace }), stopped])
       if (state === 'stopped') return
       if (state.status !== 'connected') throw new Error(`cannot connect to ${state.server}. ${state.message}`)
-      process.stdout.write(escapeControls(`Connected to ${context} (${state.server}), read-only.\n`))
+      writeEscaped(process.stdout, `Connected to ${context} (${state.server}), read-only.\n`)
     } else startLab()
     const url = context ? window.url : `${window.url}#/connect`
     process.stdout.write(`Orrery's window: ${url}\n`)

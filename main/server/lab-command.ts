@@ -6,7 +6,7 @@ import { LabUsageError } from '../lab/errors/usage-error.ts'
 import { parseServeFlags, UsageError } from '../lab/flags.ts'
 import { checkpointCommands } from './checkpoint-commands.ts'
 import { formatTable } from './table.ts'
-import { errorText } from './error-text.ts'
+import { errorText } from '../lab/errors/error-text.ts'
 
 const usage = `Manage stored labs. Start one with "orrery serve --lab NAME", or open it in the window.
 

@@ -11,8 +11,8 @@ import { loadLesson } from '../lab/lessons/format/load.ts'
 import { homeFolder } from '../lab/host/paths.ts'
 import { copyMissing } from '../lab/store/copy-missing.ts'
 import { LabUsageError } from '../lab/errors/usage-error.ts'
-import { escapeControls } from '../kernel/terminal-text.ts'
-import { errorText } from './error-text.ts'
+import { writeEscaped } from '../lab/host/write-escaped.ts'
+import { errorText } from '../lab/errors/error-text.ts'
 
 const usage = `List, create and test lessons, and export your results. Take lessons in the window.
 
@@ -52,7 +52,7 @@ interface ExamTarget {
   test(log?: (text: string) => void): Promise<void>
 }
 
-const print = (line: string): void => void process.stdout.write(`${escapeControls(line)}\n`)
+const print = (line: string): void => writeEscaped(process.stdout, `${line}\n`)
 const printIndented = (text: string): void => print(text.trim().replace(/^/gm, '     '))
 
 /** `orrery lesson`. Exit codes: 0 done, 1 a lesson failed or I/O error, 2 invalid request. */
@@ -100,9 +100,9 @@ async function results(args: string[]): Promise<number> {
   } = parseArgs({ args, options: { format: text, name: text, output: text } }).values
   const { exportResults } = await import('../lab/lessons/results/export.ts')
   const exported = exportResults(homeFolder(), format, name)
-  if (output === undefined) process.stdout.write(escapeControls(exported.text))
+  if (output === undefined) process.stdout.write(exported.text)
   else if (existsSync(output)) throw new LabUsageError(`${output} exists; choose another name`)
-  else writeFileSync(output, escapeControls(exported.text), { flag: 'wx' })
+  else writeFileSync(output, exported.text, { flag: 'wx' })
   for (const warning of exported.warnings) process.stderr.write(`orrery lesson: left out: ${errorText(warning)}\n`)
   return exported.warnings.length > 0 ? 1 : 0
 }

@@ -13,7 +13,7 @@ import {
 import { openBrowser } from './open-browser.ts'
 import { stateReporter } from './state-reporter.ts'
 import { startWindowServer, type WindowServer } from './window-server.ts'
-import { escapeControls } from '../kernel/terminal-text.ts'
+import { writeEscaped } from '../lab/host/write-escaped.ts'
 
 /** `orrery serve`. Exit codes: 0 stopped by a signal, 1 the lab broke, 2 it was asked for wrongly. */
 export async function serve(argv: readonly string[], command = 'serve'): Promise<number> {
@@ -23,7 +23,7 @@ export async function serve(argv: readonly string[], command = 'serve'): Promise
     flags = await parseServeFlags(argv)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    process.stderr.write(`orrery ${command}: ${escapeControls(error.message)}\n`)
+    writeEscaped(process.stderr, `orrery ${command}: ${error.message}\n`)
     return 2
   }
   if (flags === 'help') {
@@ -53,7 +53,7 @@ async function run(flags: ServeFlags, launchedAt: number): Promise<number> {
   const product = productFolder()
   const open = openLab(labOptionsOf(flags, 'server', launchedAt), { openExternal: async (url) => openBrowser(url) })
   let window: WindowServer | undefined
-  const print = (line: string): void => void process.stderr.write(`orrery serve: ${escapeControls(line)}\n`)
+  const print = (line: string): void => writeEscaped(process.stderr, `orrery serve: ${line}\n`)
   let exit!: (code: number) => void
   const exiting = new Promise<number>((resolve) => (exit = resolve))
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.once(signal, () => exit(0))

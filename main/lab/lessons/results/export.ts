@@ -1,4 +1,5 @@
 import { learnerNameMax, resultFormats, type ResultCalls } from '../../../../preload/contract/results.ts'
+import { escapeControls } from '../../../kernel/terminal-text.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import { collectResults } from './collect.ts'
 import { resultsCsv } from './csv.ts'
@@ -10,5 +11,5 @@ export function exportResults(home: string, format: string, learner = ''): Resul
     throw new LabUsageError(`the name must be text of at most ${learnerNameMax} characters`)
   const results = collectResults(home, learner.trim())
   const text = format === 'csv' ? resultsCsv(results) : `${JSON.stringify(results, null, 2)}\n`
-  return { text, warnings: results.warnings }
+  return { text: escapeControls(text), warnings: results.warnings }
 }

@@ -1,5 +1,5 @@
-import { escapeControls } from '../kernel/terminal-text.ts'
-import { explainDiskFull } from '../lab/errors/disk-full.ts'
+import { escapeControls } from '../../kernel/terminal-text.ts'
+import { explainDiskFull } from './disk-full.ts'
 
 /** An error's message for the terminal, without parseArgs' advice about `--`. */
 export function errorText(message: string): string {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { errorText } from './error-text.ts'
+import { errorText } from '../lab/errors/error-text.ts'
 import { formatTable } from './table.ts'
 
 test('a full disk is explained once', () => {
