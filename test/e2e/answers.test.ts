@@ -167,7 +167,7 @@ test('in the past, answers come from the objects of that time, and say what is m
     ['Who can read or change this?', 'secrets', 'db-password', /another authorizer may apply.*jane/],
     ['Why did it restart?', 'pods', 'flaky', /container web.*liveness probe.*does not keep the kubelet's history/],
     ['Why is it Pending?', 'pods', 'giant', /Insufficient cpu.*from the pod's status/],
-    ['Why did it scale, or not?', 'deployments.apps', 'api', /wants 3.*status and Events.*New size: 3/],
+    ['Why did it scale, or not?', 'deployments.apps', 'api', /3 replicas.*status and Events.*New size: 3/],
     ['Who is evicted first?', 'nodes', 'worker-1', /order of priority.*No memory request.*report/],
   ] as const) {
     await shows(await answerTo(question, resource, name), text)

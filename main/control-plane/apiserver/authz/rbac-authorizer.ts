@@ -1,4 +1,4 @@
-import type { ClusterRole, PolicyRule, RbacSubject, Role } from '../../../api/generated/types.ts'
+import type { ClusterRole, PolicyRule, RbacSubject, Role, RoleBinding } from '../../../api/generated/types.ts'
 import { appliesIn, bindingKindOf, Grants, type Binding, type Grant } from '../../../api/kinds/rbac/grants.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { User } from '../authn/user.ts'
@@ -76,7 +76,7 @@ export class RbacAuthorizer implements Authorizer {
     const bindings: Binding[] = []
     for (const cache of [this.#caches.clusterRoleBindings, this.#caches.roleBindings])
       cache.scan(undefined, (object) => {
-        bindings.push(object as Binding)
+        bindings.push(object as RoleBinding)
         return true
       })
     return (this.#grants = new Grants(bindings, (namespace, name) =>

@@ -42,6 +42,7 @@ const nodes = computed(() => {
       : rejected.map((each) => ({ node: each.node, changes: [], failed: [each] }))
   return all
     .filter(({ failed }) => failed.length > 0)
+    .sort((a, b) => a.failed.length - b.failed.length || a.node.localeCompare(b.node, 'en', { numeric: true }))
     .map((each) => ({ ...each, victims: preemption?.find(({ node }) => node === each.node)?.victims ?? [] }))
 })
 

@@ -57,7 +57,7 @@ const verdict = computed(() => {
   // Events are rate-limited, so the one for the last kill may be missing.
   const doubt =
     !published.value && lane.killedBy && cause.startsWith('exited')
-      ? ` Its ${lane.killedBy} probe has had it killed before, and may have again.`
+      ? ` A failed ${lane.killedBy} probe ended an earlier run, and may have ended this one.`
       : ''
   const { until = 0, reason } = lane.waiting ?? {}
   const next =

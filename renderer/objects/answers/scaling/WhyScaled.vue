@@ -82,7 +82,8 @@ const verdict = computed(() => {
   const held = conditions.find(
     ({ type, status, reason }) => reason?.endsWith('Stabilized') || (type === 'ScalingLimited' && status === 'True'),
   )
-  return `It has ${counted(currentReplicas, 'replica')} and wants ${desiredReplicas}${held ? `: ${held.message}` : ''}.`
+  const change = desiredReplicas === currentReplicas ? 'stays at' : `scaled from ${currentReplicas} to`
+  return `It ${change} ${counted(desiredReplicas, 'replica')}${held ? `: ${held.message}` : ''}.`
 })
 const gaps = computed(() => [
   ...lists.gaps.value,
