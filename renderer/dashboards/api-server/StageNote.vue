@@ -28,7 +28,8 @@ const facts = computed((): RequestStage['facts'] => {
       <b>{{ stage.name }}&nbsp;</b>
       <span class="second"
         >{{ stages[stage.name].text.toLowerCase()
-        }}<template v-if="stages[stage.name].refusal">, and refuses with {{ stages[stage.name].refusal }}</template
+        }}<template v-if="stages[stage.name].refusal"
+          >. A refusal here would be {{ stages[stage.name].refusal }}</template
         >.</span
       >
     </p>

@@ -16,7 +16,7 @@ const start = computed(() => {
 
 <template>
   <div v-if="chain[0]" class="chain small" role="group" aria-label="Reconciles in order" data-part="chain">
-    <span class="heading">{{ chain[0].command ? `After ${chain[0].command.title}` : 'Earlier work' }}</span>
+    <span class="heading">{{ chain[0].command ? `After ${chain[0].command.title}` : 'Each loop’s last work' }}</span>
     <button
       v-if="start > 0"
       class="icon-button"

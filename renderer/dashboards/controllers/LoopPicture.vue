@@ -93,7 +93,7 @@ const wires = computed(() => {
     :playback="playback"
   >
     <template #caption>
-      <span v-if="reconcile && !reconcile.command">Earlier, </span><b>{{ name }}</b>
+      <span v-if="reconcile && !reconcile.command">Without a command from you, </span><b>{{ name }}</b>
       {{
         reconcile
           ? reconcileCaption(reconcile)

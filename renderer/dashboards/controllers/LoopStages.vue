@@ -9,7 +9,7 @@ import QueueTray from '../picture/QueueTray.vue'
 import ShortName from '../picture/ShortName.vue'
 import type { Playback } from '../picture/use-playback.ts'
 import { goalOf } from './goals.ts'
-import { actionText, mainWrites } from './reconcile-text.ts'
+import { actionText, differenceText, mainWrites } from './reconcile-text.ts'
 import ReplicaSlots from './ReplicaSlots.vue'
 
 /** The inside of one controller: watch, queue, compare and write. */
@@ -31,9 +31,10 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
   <div class="stages">
     <div class="stage" data-part="watch">
       <h3 class="heading">
-        1 Watch <small v-if="kinds.length > rows + 1" :title="kinds.join(', ')">{{ kinds.length }} kinds</small>
+        <i class="step">1</i>Watch
+        <small v-if="kinds.length > rows + 1" :title="kinds.join(', ')">{{ kinds.length }} kinds</small>
       </h3>
-      <div class="body" data-anchor="watch">
+      <div class="body kinds" data-anchor="watch">
         <span
           v-for="kind in kinds.slice(0, rows + 1)"
           :key="kind"
@@ -46,7 +47,7 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
     </div>
     <div class="stage" data-part="queue">
       <h3 class="heading">
-        2 Queue <small v-if="view">{{ view.queue.depth }} waiting</small>
+        <i class="step">2</i>Queue <small v-if="view?.queue.depth">{{ view.queue.depth }} more</small>
       </h3>
       <QueueTray
         class="body"
@@ -69,7 +70,8 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
     </div>
     <div class="stage" data-part="compare">
       <h3 class="heading">
-        3 Compare <small v-if="reconcile?.comparison">{{ reconcile.comparison.unit }}s, before it acted</small>
+        <i class="step">3</i>Compare
+        <small v-if="reconcile?.comparison">{{ reconcile.comparison.unit }}s, before it acted</small>
       </h3>
       <div class="body tile compare" data-anchor="compare">
         <div :class="{ later: !playback.reached(2) }">
@@ -84,9 +86,7 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
             <dd>{{ goalOf(reconcile.controller) }}</dd>
             <dt class="second">Actual</dt>
             <dd>
-              <b>{{
-                reconcile.error ? 'Not corrected' : reconcile.writeCount > 0 ? 'It differed' : 'Nothing had to change'
-              }}</b>
+              <b>{{ reconcile.error ? 'Not corrected' : differenceText(reconcile) }}</b>
             </dd>
           </dl>
           <span v-else class="third">Nothing to compare yet</span>
@@ -94,7 +94,7 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
       </div>
     </div>
     <div class="stage" data-part="write">
-      <h3 class="heading">4 Write</h3>
+      <h3 class="heading"><i class="step">4</i>Write</h3>
       <div class="body" :class="{ later: !playback.reached(3) }" data-anchor="write">
         <p v-if="reconcile?.error" class="tile broken small selectable failure" tabindex="0">{{ reconcile.error }}</p>
         <span v-else-if="!reconcile || writes.length === 0" class="tile missing">No write</span>
@@ -150,6 +150,9 @@ dl {
   display: grid;
   grid-template-columns: auto minmax(0, 1fr);
   gap: 3px 8px;
+}
+.kinds {
+  flex-direction: column-reverse;
 }
 .key {
   display: flex;

@@ -41,10 +41,25 @@ export function wokenLoops(reconcile: ObservedReconcile): WokenLoop[] {
   return all.filter((loop) => loop.name !== reconcile.controller && all.find(({ name }) => name === loop.name) === loop)
 }
 
-function findingText({ comparison, key }: ObservedReconcile): string {
+const differences = {
+  create: 'missing',
+  update: 'out of date',
+  scale: 'at the wrong size',
+  status: 'with an old status',
+  delete: 'no longer wanted',
+} as const
+
+/** What its writes corrected, for a controller that compares no counts. */
+export function differenceText(reconcile: ObservedReconcile): string {
+  const [write] = mainWrites(reconcile)
+  return write ? `${write.object.kind} ${differences[write.action]}` : 'Nothing to correct'
+}
+
+function findingText(reconcile: ObservedReconcile): string {
+  const { comparison, key, writes } = reconcile
   return comparison
     ? `wanted ${counted(comparison.desired, comparison.unit)} for ${key} and found ${comparison.actual}`
-    : `checked ${key}`
+    : `checked ${key}${writes.length > 0 ? ` and found the ${differenceText(reconcile)}` : ''}`
 }
 
 /** The rest of a sentence that starts with the controller's name. */

@@ -56,13 +56,11 @@ const kept = computed(() => {
   return chosen.value ? [chosen.value, ...(followers ?? [])] : []
 })
 const tree = computed(() => ({ ...picked.value?.tree, ...changes.value?.tree }))
-const origin = computed(() =>
-  chosen.value?.command
-    ? `A write caused by ${chosen.value.command}`
-    : /leases\//.test(chosen.value?.key ?? '')
-      ? 'A routine heartbeat'
-      : 'One of the cluster’s own writes',
-)
+const origin = computed(() => {
+  const { index, command, key = '' } = chosen.value ?? {}
+  if (command) return index === own.value?.index ? `Your last change (${command})` : `A consequence of ${command}`
+  return key.includes('leases/') ? 'A routine heartbeat' : 'One of the cluster’s own writes'
+})
 
 const playback = usePlayback(
   () => chosen.value?.index,
@@ -112,7 +110,7 @@ const wires = computed((): Wire[] => [{ from: 'commit', to: 'key', tone: 'accent
           <p :class="instance.leader ? 'second' : 'error'" data-part="quorum">
             {{ quorumText }}
             <span v-if="members.length === 1 && instance.leader" class="third"
-              >A lab from the ha preset has three, and survives losing one.</span
+              >With three members, it would survive losing one.</span
             >
             <b v-if="view?.alarms.length" class="error">Alarm {{ view.alarms.join(', ') }}: writes are refused.</b>
           </p>

@@ -12,7 +12,7 @@ const navigation = useNavigation()
 
 <template>
   <div class="tree" role="group" aria-label="Key tree" data-part="keys">
-    <h2 class="heading">Keys <small>one for each object</small></h2>
+    <h2 class="heading">Keys <small>as they are now</small></h2>
     <div v-for="row in rows" :key="row.path" class="level" :style="{ '--indent': `${row.depth * 12}px` }">
       <button
         :class="{ 'tile lit': row.path === litKey, third: !row.isOnPath }"
@@ -23,7 +23,7 @@ const navigation = useNavigation()
         <component :is="row.keys === undefined ? KeyRound : row.isOnPath ? FolderOpen : Folder" :size="13" />
         <ShortName :name="row.name" />
         <span class="small second amount">{{
-          row.keys !== undefined ? counted(row.keys, 'key') : row.revision ? `now rev ${row.revision}` : 'deleted'
+          row.keys !== undefined ? counted(row.keys, 'key') : row.revision ? `latest rev ${row.revision}` : 'deleted'
         }}</span>
       </button>
     </div>

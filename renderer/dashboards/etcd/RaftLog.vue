@@ -35,7 +35,7 @@ const columns = computed(() =>
     return {
       entry,
       cells,
-      kind: parts[0],
+      kind: parts[0] === 'minions' ? 'nodes' : parts[0],
       name: parts.length > 1 ? parts.at(-1) : '',
       isCommitted: entry.isCommitted && !isFuture,
     }
@@ -48,7 +48,7 @@ const cellTexts = { committed: '', uncommitted: 'waiting', missing: 'missing', u
 <template>
   <div class="log" :style="{ '--members': members.length }" role="group" aria-label="Raft log" data-part="log">
     <div class="column labels" data-part="members">
-      <h2 class="heading">Raft log<br /><small>oldest to newest</small></h2>
+      <h2 class="heading">Change log (Raft)<br /><small>oldest to newest</small></h2>
       <div v-for="member in members" :key="member.name" class="member">
         <NodeName :name="member.machine?.name ?? member.name" />
         <span class="small role" :class="member.view?.leader ? 'second' : 'error'">
@@ -62,7 +62,7 @@ const cellTexts = { committed: '', uncommitted: 'waiting', missing: 'missing', u
     </div>
     <div v-if="lastCommitted < 0 && columns.length > 0" class="commit small"><span>commit line</span></div>
     <template v-for="({ entry, cells, kind, name, isCommitted }, at) in columns" :key="at">
-      <span v-if="entry.skipped" class="gap small third">⋯<br />{{ shortCount(entry.skipped) }}<br />more</span>
+      <span v-if="entry.skipped" class="gap small third">⋯<br />{{ shortCount(entry.skipped) }}<br />later</span>
       <button
         class="column entry"
         :class="{ own: entry.operation?.command }"
@@ -189,8 +189,8 @@ const cellTexts = { committed: '', uncommitted: 'waiting', missing: 'missing', u
 }
 .commit {
   flex: 0 0 18px;
-  margin-left: 4px;
-  border-left: 2px solid var(--state-running);
+  margin-left: 2px;
+  border-right: 2px solid var(--state-running);
   color: var(--added);
   font-weight: 600;
   writing-mode: vertical-rl;

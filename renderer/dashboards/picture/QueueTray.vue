@@ -21,10 +21,10 @@ defineProps<{ label: string; count: number; shown: number; empty?: string }>()
   gap: 3px;
   min-width: 0;
   min-height: 32px;
-  padding: 4px 2px 4px 6px;
+  padding: 4px;
   border: 2px solid var(--hairline-strong);
-  border-right: 0;
-  border-radius: 10px 0 0 10px;
+  border-right-style: dotted;
+  border-radius: 10px 4px 4px 10px;
   background: var(--depth-0);
 }
 .queue-tray > .small {

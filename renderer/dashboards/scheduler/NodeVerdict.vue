@@ -2,7 +2,7 @@
 import { Check, X } from '@lucide/vue'
 import { computed } from 'vue'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
-import { cpuText, memoryText } from '../../shared/format/resources.ts'
+import { memoryText } from '../../shared/format/resources.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import MeterBar from '../picture/MeterBar.vue'
 import NodeName from '../picture/NodeName.vue'
@@ -16,10 +16,14 @@ const rejection = computed(() => (props.playback.reached(1) ? props.row.rejectio
 const diagnoses = useDiagnosisVisibility()
 const advice = computed(() => {
   const { plugin, remedy } = rejection.value ?? {}
-  return remedy && diagnoses.visible && !props.decision.node ? `To fit: ${remedy}` : `Filtered out by ${plugin}`
+  return remedy && diagnoses.visible && !props.decision.node
+    ? `To fit: ${remedy}`
+    : plugin === 'TaintToleration'
+      ? 'It takes only pods that tolerate its taint'
+      : `Filtered out by ${plugin}`
 })
 const resources = [
-  { name: 'CPU', key: 'milliCpu', text: cpuText },
+  { name: 'CPU', key: 'milliCpu', text: (millis: number) => `${millis}m` },
   { name: 'memory', key: 'memory', text: memoryText },
 ] as const
 const meters = computed(() =>
@@ -49,13 +53,12 @@ const widthOf = (segment: ScoreSegment): string =>
       <template v-for="meter in meters" :key="meter.name">
         <MeterBar v-bind="meter.bar" />
         <span :class="meter.bar.failed ? 'error' : 'second'"
-          ><span class="fact">{{ meter.free }}</span
-          >{{ meter.name === 'CPU' ? ' CPU' : '' }}</span
+          ><span class="fact">{{ meter.free }}</span> free</span
         >
       </template>
     </div>
     <div v-if="rejection" class="rejection" :title="advice">
-      <X :size="16" class="error" />
+      <X :size="16" :class="{ error: !decision.node }" />
       <b class="second">{{ rejection.reason }}</b>
       <span class="small clip remedy">{{ advice }}</span>
     </div>

@@ -45,7 +45,7 @@ function chooser(pod: string): (() => void) | undefined {
 
 <template>
   <div class="pods" data-part="queue">
-    <h2 class="heading">1 Queue <small>pods without a node</small></h2>
+    <h2 class="heading"><i class="step">1</i>Queue <small>pods without a node</small></h2>
     <DependencyFault component="api-server" />
     <QueueTray label="Waiting pods" :count="waiting.count" :shown="shown.length" empty="No pod is waiting">
       <PodChip

@@ -59,7 +59,7 @@ const wires = computed((): Wire[] => {
   >
     <template #caption>
       <template v-if="decision"
-        >{{ decision.byUser ? 'Pod' : 'Earlier, pod' }} <b class="fact">{{ decision.pod.split('/')[1] }}</b>
+        >{{ decision.byUser ? 'Pod' : 'Last decision: pod' }} <b class="fact">{{ decision.pod.split('/')[1] }}</b>
         {{ decisionCaption(decision) }}</template
       >
       <template v-else>It has placed no pod since it started. Pods that already have a node do not need it.</template>
@@ -86,12 +86,11 @@ const wires = computed((): Wire[] => {
         <div class="nodes" data-part="nodes">
           <div class="headings">
             <h2 class="heading">Nodes</h2>
-            <span class="heading" title="Allocatable resources, less the requests of the node’s pods"
-              >Free to request</span
-            >
-            <span class="heading" data-part="filter">2 Filter</span>
+            <span class="heading" title="Allocatable resources, less the requests of the node’s pods">CPU, memory</span>
+            <span class="heading" data-part="filter"><i class="step">2</i>Filter</span>
             <span class="last"
-              ><span class="heading" data-part="score">3 Score</span><span class="heading">4 Bind</span></span
+              ><span class="heading" data-part="score"><i class="step">3</i>Score</span
+              ><span class="heading"><i class="step">4</i>Bind</span></span
             >
           </div>
           <template v-if="decision">
@@ -125,7 +124,7 @@ const wires = computed((): Wire[] => {
 
 <style scoped>
 .layout {
-  --columns: 112px 140px 44px minmax(0, 1fr);
+  --columns: 112px 150px 50px minmax(0, 1fr);
   display: grid;
   grid-template-columns: 186px 150px minmax(0, 1fr);
   gap: 36px;
@@ -185,7 +184,7 @@ dd {
 }
 @container picture (max-width: 960px) {
   .layout {
-    --columns: 106px 96px 40px minmax(0, 1fr);
+    --columns: 106px 104px 46px minmax(0, 1fr);
     grid-template-columns: 136px minmax(440px, 1fr);
     grid-template-rows: auto 1fr;
     gap: 12px 20px;

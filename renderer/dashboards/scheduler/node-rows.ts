@@ -33,7 +33,7 @@ export function scoreSegments({ scored }: Decision): ScoreSegment[] {
   const deciding = all.filter(({ weighted }, at) => scored.some(({ plugins }) => plugins[at]!.weighted !== weighted))
   const equal = all.filter((each) => !deciding.includes(each)).map(({ plugin }) => plugin)
   return [
-    ...(equal.length > 0 ? [{ label: 'equal on all nodes', plugins: equal, colour: 'var(--hairline-strong)' }] : []),
+    ...(equal.length > 0 ? [{ label: 'equal on all nodes', plugins: equal, colour: 'var(--traffic-heartbeat)' }] : []),
     ...deciding.map(({ plugin }, at) => ({
       label: pluginLabels[plugin] ?? plugin,
       plugins: [plugin],

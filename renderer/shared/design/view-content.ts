@@ -1,4 +1,5 @@
-import { defineAsyncComponent, type Component } from 'vue'
+import { defineAsyncComponent, h, type Component } from 'vue'
+import EmptyState from './EmptyState.vue'
 import type { Capability } from '../../../preload/contract/remote.ts'
 
 /** What a folder's `view.ts` exports as `view`. The file loads with the window, so it should import little. */
@@ -29,4 +30,8 @@ export function componentTabs(own: Readonly<Record<string, string>>): readonly V
 
 /** A component that loads when it is first shown. */
 export const lazyView = (load: () => Promise<{ default: Component }>): Component =>
-  defineAsyncComponent({ loader: load, delay: 120 })
+  defineAsyncComponent({
+    loader: load,
+    delay: 300,
+    loadingComponent: () => h(EmptyState, { title: 'Loading', busy: true }),
+  })
