@@ -8,7 +8,6 @@ import { startRealControlPlane, type RealControlPlane } from '../support/real-co
 import { launchBrowser } from './browser.ts'
 import { isolated, openWindow } from './connect-window.ts'
 import { ask, inspect } from './inspector-page.ts'
-import { ask, inspect } from './inspector-page.ts'
 import { orrery, root, startLab } from './lab-process.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
