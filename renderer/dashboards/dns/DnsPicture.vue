@@ -9,6 +9,7 @@ import StoryCard from '../node/StoryCard.vue'
 import { firstWith, useChoice } from '../node/use-choice.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
 import PodChip from '../picture/PodChip.vue'
+import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
@@ -28,6 +29,7 @@ import ServiceRecords from './ServiceRecords.vue'
 const props = defineProps<{ lookup: Lookup | undefined; server: Server | undefined }>()
 const navigation = useNavigation()
 const visibility = useDiagnosisVisibility()
+const proxyOutage = useOutage('kube-proxy', () => props.lookup?.client.machine)
 const subject = (): string => `${props.lookup?.key} ${props.lookup?.startedAt}`
 const choice = useChoice(subject)
 const attempts = computed(() => props.lookup?.attempts ?? standingRecords(props.server))
@@ -101,7 +103,10 @@ function choose(name: string): void {
           <span v-if="lookup" class="who"
             ><ClientChip :client="lookup.client" lit /><span class="clip"
               >asks for <b class="fact">{{ lookup.name }}</b></span
-            ><DependencyFault component="kube-proxy" :machine="lookup.client.machine"
+            ><DependencyFault
+              v-if="decisive?.obstacle || proxyOutage?.state === 'down'"
+              component="kube-proxy"
+              :machine="lookup.client.machine"
           /></span>
           <span v-else class="who second">A short name works within its namespace.</span>
           <span v-if="!lookup" class="heading clip"

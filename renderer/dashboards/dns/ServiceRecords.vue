@@ -91,7 +91,7 @@ const hidden = computed(
   border: 1px dashed var(--text-third);
   border-radius: var(--radius-large);
 }
-.tile {
+.namespace .tile {
   display: flex;
   align-items: center;
   justify-content: space-between;

@@ -28,4 +28,6 @@ it('keeps a failure’s cause out of the caption and the replay while diagnoses 
   })
   expect(laneStory(stuck, 'worker-1', true).reason).toContain('"tls" not found')
   expect(JSON.stringify(laneStory(stuck, 'worker-1', false))).not.toContain('tls')
+  const removed = lane('etcd', { static: true, outcome: 'removed' })
+  expect(laneStory(removed, 'controlplane', false).reason).not.toContain('manifest')
 })

@@ -25,13 +25,13 @@ export const outcomes: Readonly<Record<PodLane['outcome'], readonly [HealthMark,
   removed: ['completed', 'Deleted'],
 }
 
+const isLeaving = ({ outcome }: PodLane): boolean => outcome === 'removed' || outcome === 'terminating'
 const stopOf = ({ stages }: PodLane): PodStage | undefined =>
   stages.find(({ state }) => state === 'failed' || state === 'active')
 
 /** The lane of the user's last action. In a rollout, the new pod says more than the one that it replaced. */
 export function latestLane(lanes: readonly PodLane[]): PodLane | undefined {
   const own = lanes.filter(({ userAt }) => userAt !== undefined).sort((a, b) => b.userAt! - a.userAt!)
-  const isLeaving = ({ outcome }: PodLane): boolean => outcome === 'removed' || outcome === 'terminating'
   return (
     own.find((lane) => lane.action === own[0]!.action && !isLeaving(lane)) ??
     own[0] ??
@@ -60,6 +60,7 @@ function words(lane: PodLane, machine: string, showsCauses: boolean): [headline:
   const origin = lane.static ? `its manifest is on ${machine}’s disk` : `it was assigned to ${machine}`
   const removal = lane.static ? 'its manifest changed or was removed' : 'it was deleted'
   const pod = `${isSystemNamespace(lane.namespace) ? 'system ' : ''}pod ${name}`
+  if (lane.static && !showsCauses && isLeaving(lane)) return [`Stopped ${pod}.`, hiddenReason]
   if (outcome === 'removed')
     return [`Stopped ${pod},`, `because ${removal}. Its containers, sandbox and mounts are gone.`]
   if (outcome === 'terminating')
