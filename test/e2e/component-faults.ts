@@ -438,3 +438,5 @@ export const componentFaults: readonly ComponentFaultCase[] = [
     ),
   ].map((each) => ({ ...each, ha: true })),
 ]
+
+export const faultNamed = (name: string): ComponentFaultCase => componentFaults.find((each) => each.name === name)!

@@ -11,11 +11,10 @@ import { componentDeclarations, type ComponentName } from '../../preload/contrac
 import type { TopicSnapshot } from '../../preload/contract/topics/topics.ts'
 import { describeSetting } from '../../renderer/dashboards/health/descriptions.ts'
 import { commandText } from '../../renderer/shared/commands/shell-command.ts'
-import { componentFaults } from '../e2e/component-faults.ts'
+import { faultNamed } from '../e2e/component-faults.ts'
 import { checkFault, healthLab } from './component-health-lab.ts'
 
 const components = Object.keys(componentDeclarations) as ComponentName[]
-const faultNamed = (name: string) => componentFaults.find((row) => row.name === name)!
 
 test.each([
   'api-server: wrong etcd port',
