@@ -42,7 +42,7 @@ export interface ComponentFault extends InstanceState {
   /** The root cause, if it lies in another component. */
   readonly dependency?: InstanceKey
   /** Set if less stops than when the component is down. `stale`: it works with the last state that it read. */
-  readonly extent?: 'stale' | 'read-only' | 'partial'
+  readonly extent?: 'stale' | 'read-only' | 'partial' | 'probe'
 }
 
 /** A root cause, and the first instance that has it. */

@@ -99,6 +99,7 @@ export const benchmarks = [
     args: '[PODS] [BINDINGS]',
   },
   { name: 'restarts', file: 'restarts.ts', measures: "A lab's twentieth start, against its second" },
+  { name: 'health', file: 'health.ts', measures: 'One survey of the components, against an idle second', args: '[NODES]' },
   { name: 'restore', file: 'restore.ts', measures: 'Restoring a checkpoint, against a start' },
   {
     name: 'rehearse',

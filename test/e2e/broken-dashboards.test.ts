@@ -20,7 +20,10 @@ afterAll(async () => {
 test('a crashed scheduler keeps its picture, and Problems gives the same cause', async () => {
   const row = faultNamed('scheduler: bad flag')
   const main = lab.page.locator('main')
-  await lab.perform(['kubectl run before --image=nginx; kubectl wait --for=condition=PodScheduled pod/before', ...row.break])
+  await lab.perform([
+    'kubectl run before --image=nginx; kubectl wait --for=condition=PodScheduled pod/before',
+    ...row.break,
+  ])
   await lab.expectDiagnosis(row)
   await expect.poll(() => main.innerText(), patiently).toMatch(/^(?=.*Last known)(?=.*before)/s)
   await expectAccessible(lab.page, '[data-part=failure]')

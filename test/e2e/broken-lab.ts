@@ -64,7 +64,9 @@ export async function openLab(browser: Browser, options: { ha?: boolean; home?: 
       const commands = new Set<string>()
       for (const component of components) {
         await open(component)
-        await expect.poll(async () => (await panel.locator('.cause').allTextContents()).join(), patiently).toMatch(cause)
+        await expect
+          .poll(async () => (await panel.locator('.cause').allTextContents()).join(), patiently)
+          .toMatch(cause)
         await setSpeed(2)
         commands.add((await panel.locator('.command code').getAttribute('title'))!)
       }
@@ -74,7 +76,10 @@ export async function openLab(browser: Browser, options: { ha?: boolean; home?: 
     async expectRepair({ repair }) {
       await perform(repair)
       await setSpeed(30)
-      const unhealthy = (): unknown[] => Object.values(view!.instances).flat().filter(({ summary }) => summary !== 'running')
+      const unhealthy = (): unknown[] =>
+        Object.values(view!.instances)
+          .flat()
+          .filter(({ summary }) => summary !== 'running')
       await expect.poll(unhealthy, patiently).toEqual([])
       await panel.waitFor({ state: 'detached' })
       await setSpeed(1)

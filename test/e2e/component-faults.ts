@@ -130,6 +130,7 @@ export const componentFaults: readonly ComponentFaultCase[] = [
   ),
 
   movedAway('api-server', apiClients),
+  row('api-server', 'bad volume', edited(apiServer, '0,/DirectoryOrCreate/s//File/'), /is not a file/),
   row('api-server', 'bad flag', withFlag('kube-apiserver', '--autorization=RBAC'), /unknown flag: --autorization/),
   row('api-server', 'wrong etcd port', edited(apiServer, 's|:2379|:2380|'), /--etcd-servers=https:..127.0.0.1:2380/),
   row(
@@ -202,7 +203,7 @@ export const componentFaults: readonly ComponentFaultCase[] = [
   row(
     'scheduler',
     'lost RBAC',
-    deletedObject('clusterrolebinding system:kube-scheduler'),
+    deletedObject('clusterrolebinding system:kube-scheduler', 'kubectl run unbound --image=nginx'),
     /system:kube-scheduler is forbidden/,
     /forbidden/,
   ),
@@ -228,11 +229,11 @@ export const componentFaults: readonly ComponentFaultCase[] = [
     'provider down',
     {
       break: [
-        { type: 'cloudTrouble', trouble: { latencyMs: 0, errorRate: 1 } },
+        { type: 'cloudTrouble', trouble: { latencyMs: 0, errorRate: 1, operations: [] } },
         'kubectl create service loadbalancer shop --tcp=80; sleep 5',
       ],
       repair: [
-        { type: 'cloudTrouble', trouble: { latencyMs: 0, errorRate: 0 } },
+        { type: 'cloudTrouble', trouble: { latencyMs: 0, errorRate: 0, operations: [] } },
         'kubectl delete service shop --wait=false',
       ],
     },

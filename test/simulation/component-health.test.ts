@@ -1,12 +1,5 @@
 import { expect, test } from 'vitest'
-import {
-  bareSpec,
-  haSpec,
-  singleSpec,
-  standardSpec,
-  withCloud,
-  withContainerRuntime,
-} from '../../main/cluster/spec/spec.ts'
+import { bareSpec, singleSpec, standardSpec, withCloud, withContainerRuntime } from '../../main/cluster/spec/spec.ts'
 import { componentDeclarations, type ComponentName } from '../../preload/contract/components.ts'
 import type { TopicSnapshot } from '../../preload/contract/topics/topics.ts'
 import { describeSetting } from '../../renderer/dashboards/health/descriptions.ts'
@@ -24,7 +17,7 @@ test.each([
 ])('%s', (name) => checkFault(faultNamed(name), 15_000))
 
 test('a start, rollouts and valid changes raise no alarm', async () => {
-  const lab = healthLab(withCloud(haSpec('test', 1, 1)))
+  const lab = healthLab(withCloud(standardSpec('test', 1, 1)))
   const script = `sleep 70
     kubectl -n kube-system rollout restart deployment/coredns daemonset/kube-proxy; sleep 20
     ssh worker-1 systemctl restart containerd kubelet; sleep 5

@@ -52,7 +52,7 @@ export function kubeProxy(options: KubeProxyOptions): (process: Process) => Prog
   return (process) => {
     const mode = proxyModeOf(options.configuration ?? '')
     if (!mode) {
-      process.journal.error('"Error running ProxyServer" err="unknown proxy mode"')
+      process.journal.error('Error running ProxyServer', { err: 'unknown proxy mode' })
       process.clock.after(1, () => process.scope.close())
       return {}
     }

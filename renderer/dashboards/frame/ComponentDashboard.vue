@@ -11,6 +11,7 @@ import type { ViewTab } from '../../shared/design/view-content.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useTopic } from '../../shared/stores/topic.ts'
 import ConfigurationTab from '../health/ConfigurationTab.vue'
 import FailurePanel from '../health/FailurePanel.vue'
 import IdentityTab from '../health/IdentityTab.vue'
@@ -49,9 +50,14 @@ const isStandby = computed(() => {
   const { leader } = props.instance
   return declaration.value.electsLeader && isHealthy.value && leader !== undefined && leader !== chosen.value
 })
+// A replica that has restarted but cannot read its Lease still shows its predecessor's picture.
+const election = useTopic(
+  () => (declaration.value.electsLeader ? chosen.value?.processId : undefined),
+  'leader-election',
+)
 provide(
   lastKnownKey,
-  computed(() => chosen.value?.state === 'down'),
+  computed(() => chosen.value?.state === 'down' || election.value.value?.lease === null),
 )
 </script>
 

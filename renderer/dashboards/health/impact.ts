@@ -8,7 +8,7 @@ type Impacts = { readonly down: Impact } & Partial<Record<NonNullable<ComponentF
 
 const noApi: Impact = [
   'kubectl and every change: no scheduling, scaling or healing.',
-  'Running pods, their Service traffic and DNS.',
+  'Pods that already run, with the Service rules that exist.',
 ]
 const readOnly: Impact = [
   'Creating and updating objects, heartbeats included.',
@@ -35,11 +35,11 @@ const impacts: Readonly<Record<ComponentName, Impacts>> = {
     covered: ['This member, and the API server that uses it.', 'Reads and writes, while a majority of members agrees.'],
   },
   scheduler: {
-    down: ['New pods get no node, and stay Pending.', 'Running pods, kubectl and the controllers.'],
+    down: ['New pods get no node, and stay Pending.', 'Pods that already have a node.'],
     covered: standby,
   },
   controllers: {
-    down: ['Scaling, rollouts, replacing pods and updating endpoints.', 'Running pods, kubectl and scheduling.'],
+    down: ['Scaling, rollouts, replacing pods and updating endpoints.', 'Pods that already run, and their Services.'],
     partial: ['Reconciling the objects of some controllers.', 'The other controllers, and running pods.'],
     covered: standby,
   },
@@ -54,7 +54,7 @@ const impacts: Readonly<Record<ComponentName, Impacts>> = {
   kubelet: {
     down: [
       'Starting and restarting pods here. The node turns NotReady.',
-      'Containers that already run, and other nodes.',
+      'Containers that already run.',
     ],
     stale: [
       'Receiving new pods, and reporting this node’s status.',
@@ -68,7 +68,7 @@ const impacts: Readonly<Record<ComponentName, Impacts>> = {
     ],
   },
   runtime: {
-    down: ['Starting pods on this node. The node turns NotReady.', 'Containers that already run, and other nodes.'],
+    down: ['Starting pods on this node. The node turns NotReady.', 'Containers that already run.'],
   },
   dns: {
     down: ['Pods cannot look up Services by name.', 'Connections to IP addresses, and those already open.'],
@@ -89,6 +89,8 @@ export function impactOf(
   },
 ): Impact {
   const { extent = 'down', hasWorkingReplica, isNodeOff } = facts
+  if (extent === 'probe')
+    return ['A failed startup or liveness probe makes the kubelet restart it.', 'Its work, between restarts.']
   const { down, covered, [extent]: limited } = impacts[component]
   if (covered && hasWorkingReplica && extent !== 'partial') return covered
   // Docker's containers have no shim that outlives the daemon.

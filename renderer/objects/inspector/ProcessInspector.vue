@@ -63,13 +63,14 @@ function kill(): void {
     <p class="label">process on {{ machine }}</p>
     <h1 class="fact">{{ name }}</h1>
     <p class="state">
-      <StateMark :mark="process && !failure ? 'running' : 'failed'" :size="12" />
+      <StateMark :mark="(process || known) && !failure ? 'running' : 'failed'" :size="12" />
       <span v-if="process && isPast">Running at this time. Its log and state are not on the timeline.</span>
       <span v-else-if="failure">{{ failure[0]!.toUpperCase() + failure.slice(1) }}.</span>
       <span v-else-if="process"
         >Running for {{ ageText(time.now - process.startedAt) }}, {{ rateText(activity.rate(processId)) }} messages a
         second.</span
       >
+      <span v-else-if="known">{{ known.instance.summary === 'starting' ? 'Starting' : 'Running' }}.</span>
       <span v-else>Not running.</span>
     </p>
   </header>

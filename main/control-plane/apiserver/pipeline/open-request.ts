@@ -2,6 +2,7 @@ import { labTimeHeader } from '../../../api/machinery/lab-time.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import type { HttpResponse, ServerExchange } from '../../../kernel/http.ts'
+import { EtcdError } from '../../etcd/client.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import { copyText, shortText } from '../../../kernel/short-text.ts'
 import type { AuditRecord } from '../audit/auditor.ts'
@@ -159,7 +160,9 @@ export function openRequest(
       request.end()
       return
     }
-    if (!(error instanceof StatusError)) {
+    if (error instanceof EtcdError) {
+      process.journal.error('apiserver received an error that is not an metav1.Status', { err: error })
+    } else if (!(error instanceof StatusError)) {
       process.journal.error("apiserver panic'd", {
         path: shownPath,
         err: error instanceof Error ? (error.stack ?? error.message) : error,

@@ -174,6 +174,10 @@ export class PodRegistry {
       const rejection = this.#dependencies.extraAdmission(pod) ?? this.#admit(pod, others)
       if (rejection) {
         worker.progress.set({ rejection })
+        process.journal.info('Pod admission denied', {
+          err: rejection.message,
+          pod: `${pod.metadata.namespace}/${pod.metadata.name}`,
+        })
         events.pod(pod, 'Warning', rejection.reason, rejection.message)
         status.set(pod, rejectedPodStatus(pod, rejection.reason, `Pod was rejected: ${rejection.message}`))
         worker.markTerminated()

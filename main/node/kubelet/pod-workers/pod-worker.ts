@@ -95,6 +95,8 @@ export class PodWorker {
     this.#cancellation = new Cancellation(dependencies.process.clock)
     this.#volumes = new PodVolumes(dependencies, (message) => {
       this.progress.set({ volumeProblem: message })
+      const { namespace, name } = this.#pod.metadata
+      dependencies.process.journal.error('Volume operation failed', { err: message, pod: `${namespace}/${name}` })
       dependencies.events.pod(this.#pod, 'Warning', 'FailedMount', message)
     })
   }

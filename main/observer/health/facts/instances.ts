@@ -77,9 +77,13 @@ export function kubeletInstance(node: ObservedNode): PlacedInstance {
   return { component: 'kubelet', name: node.spec.name, node, process: 'kubelet', unit: 'kubelet' }
 }
 
+/** A unit's status reads files, which adds up in a large lab. */
+const processOfUnit = new Map<string, string>()
+
 export function runtimeInstance(node: ObservedNode): PlacedInstance {
   const { unit } = runtimeState(node.machine).identity
-  const process = processOf(node.systemd.status(unit).declaration)
+  const process = processOfUnit.get(unit) ?? processOf(node.systemd.status(unit).declaration)
+  processOfUnit.set(unit, process)
   return { component: 'runtime', name: node.spec.name, node, process, unit }
 }
 

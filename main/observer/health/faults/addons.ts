@@ -86,6 +86,11 @@ export function workloadFault(context: Context, instance: Instance): Verdict {
 
 /** Why a running CoreDNS does not get or answer the pods' queries. */
 export function dnsFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
+  const kubelet = kubeletInstance(instance.node)
+  const root = faultOf(context.verdictOf(kubelet))
+  // The pods of a node that has stopped reporting are taken out of their Services.
+  const isUnready = instance.pod?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status !== 'True')
+  if (root && isUnready) return causedBy(kubelet, root, 'degraded', 'not ready')
   return serviceFault(context, instance) ?? corefileFault(context, instance)
 }
 

@@ -4,7 +4,8 @@ import type { Machine } from '../../../kernel/machine.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import { bootedAt } from '../facts/cluster.ts'
 import { certificatesOfInstance, kubeconfigOf, type FoundCertificate } from '../facts/identity.ts'
-import { containersOf, type Instance, type PlacedInstance } from '../facts/instances.ts'
+import { errorText } from '../facts/logs.ts'
+import { containersOf, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
 import {
   causedBy,
   code,
@@ -22,6 +23,7 @@ import {
 const unreachable = 'cannot reach the API server'
 /** Shorter failures are part of a normal start. */
 const persistentMs = 4_000
+const bindingRetryMs = 15_000
 
 export function partitionFault(
   { cluster }: Context,
@@ -99,11 +101,8 @@ export function clientFault(context: Context, instance: PlacedInstance): Compone
       fault(`The API server rejects the credentials of ${subject}: ${code(message)}`)
     )
   if (status === 403) {
-    const [, user, verb, resource] = /User "(.*?)" cannot (\w+) resource "(.*?)"/.exec(message) ?? []
-    const cause = user
-      ? `${subject} lacks an RBAC permission: ${code(user)} is forbidden to ${verb} ${code(resource!)}.`
-      : `${subject} is refused: ${code(message)}`
-    const isOneController = instance.component === 'controllers' && user?.startsWith('system:serviceaccount:')
+    const cause = forbiddenText(instance, message)
+    const isOneController = instance.component === 'controllers' && message.includes('User "system:serviceaccount:')
     return isOneController ? partial(since, cause, readLog(context, instance)) : fault(cause)
   }
   if (instance.component === 'dns') {
@@ -114,6 +113,24 @@ export function clientFault(context: Context, instance: PlacedInstance): Compone
   const config = kubeconfigOf(cluster, instance)
   const error = code(message.replace(/^(GET|PUT|POST) \S+ /, ''))
   return fault(`${subject} cannot connect${config ? ` with ${code(config.path)}` : ''}: ${error}`, unreachable)
+}
+
+function forbiddenText(instance: Instance, message: string): string {
+  const [, user, verb, resource] = /User "(.*?)" cannot (\w+) resource "(.*?)"/.exec(message) ?? []
+  return user
+    ? `${subjectOf(instance)} lacks an RBAC permission: ${code(user)} is forbidden to ${verb} ${code(resource!)}.`
+    : `${subjectOf(instance)} is refused: ${code(message)}`
+}
+
+/** Open watches outlast a lost permission, so a scheduler first notices it when it binds. It retries within 10 s. */
+export function bindingFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
+  const lines = runningProcess(instance)?.journal.lines() ?? []
+  if (context.now - (lines.at(-1)?.time ?? 0) > bindingRetryMs) return undefined
+  const refusals = lines.filter(({ text }) => text.includes('pods/binding') && text.includes('forbidden: User'))
+  const last = refusals.at(-1)
+  if (!last || context.now - last.time > bindingRetryMs) return undefined
+  const first = refusals.findLast(({ time }, index) => time - (refusals[index - 1]?.time ?? 0) > bindingRetryMs)!
+  return degraded(first.time, forbiddenText(instance, errorText(last)), readLog(context, instance))
 }
 
 export function credentialFault(

@@ -1,9 +1,10 @@
 import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
+import { flagSettings } from '../../../api/machinery/settings/settings.ts'
 import { manifestsFolder } from '../facts/cluster.ts'
 import { onNode } from '../facts/commands.ts'
 import { findFile, readFile } from '../facts/files.ts'
 import { certificatesOfInstance } from '../facts/identity.ts'
-import { isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
+import { containersOf, isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
 import { errorText } from '../facts/logs.ts'
 import { flagsOf, mountedFile, valueOf } from '../facts/settings.ts'
 import { certificateFault, failingCallsOf, partitionFault } from './connection.ts'
@@ -96,7 +97,7 @@ function membersUsedBy({ instances }: Context, server: PlacedInstance): Instance
 export function storageFault(context: Context, instance: PlacedInstance): Verdict {
   const members = membersUsedBy(context, instance)
   const verdicts = members.map((member) => context.verdictOf(member))
-  const root = verdicts.every((each) => faultOf(each) && faultOf(each)!.extent !== 'partial')
+  const root = verdicts.every((each) => faultOf(each) && faultOf(each)!.extent !== 'probe')
     ? faultOf(verdicts[0])
     : undefined
   if (root?.extent === 'read-only')
@@ -174,7 +175,7 @@ export function apiTlsFault(context: Context, instance: PlacedInstance): Compone
 }
 
 export function disabledControllersFault(instance: PlacedInstance): ComponentFault | undefined {
-  const value = valueOf(flagsOf(instance), '--controllers') ?? '*'
+  const value = valueOf(flagSettings(containersOf(instance)[0]?.command ?? []), '--controllers') ?? '*'
   const names = value.split(',')
   const off = names.filter((name) => name.startsWith('-')).map((name) => code(name.slice(1)))
   if (names.includes('*') && off.length === 0) return undefined

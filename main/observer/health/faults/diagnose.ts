@@ -1,10 +1,10 @@
 import { isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
 import { flagsOf, valueOf } from '../facts/settings.ts'
 import { dnsFault, workloadFault } from './addons.ts'
-import { apiServerOutage, clientFault, credentialFault } from './connection.ts'
+import { apiServerOutage, bindingFault, clientFault, credentialFault } from './connection.ts'
 import { apiTlsFault, disabledControllersFault, etcdFault, providerFault, storageFault } from './control-plane.ts'
 import { code, faultOf, type Context, type Verdict } from './fault.ts'
-import { criFault, kubeletFault, podNetworkFault, powerFault, registrationFault } from './node.ts'
+import { criFault, kubeletFault, podNetworkFault, powerFault, registrationFault, sandboxFault } from './node.ts'
 import { containerFault, probeFault } from './pod.ts'
 import { kubeconfigOf } from '../facts/identity.ts'
 
@@ -28,14 +28,15 @@ function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
       return (
         explainBootstrap(context, instance, kubeletFault(context, instance)) ??
         asClient() ??
-        registrationFault(context, instance)
+        registrationFault(context, instance) ??
+        sandboxFault(context, instance)
       )
     case 'etcd':
       return containerFault(context, instance, () => undefined) ?? etcdFault(context, instance) ?? probes()
     case 'api-server':
       return inPod(() => storageFault(context, instance)) ?? apiTlsFault(context, instance) ?? probes()
     case 'scheduler':
-      return inPod(asClient) ?? probes()
+      return inPod(asClient) ?? bindingFault(context, instance) ?? probes()
     case 'controllers':
       return inPod(asClient) ?? probes() ?? disabledControllersFault(instance)
     case 'cloud':

@@ -101,6 +101,12 @@ export function kubeletFault(context: Context, instance: PlacedInstance): Verdic
   return causedBy(runtimeInstance(instance.node), runtime, own ? 'down' : 'degraded', 'cannot reach the runtime')
 }
 
+export function sandboxFault(context: Context, { node }: PlacedInstance): Verdict {
+  const runtime = runtimeInstance(node)
+  const root = faultOf(context.verdictOf(runtime))
+  return root && causedBy(runtime, root, 'degraded', root.summary)
+}
+
 /** A kubelet registers its Node only when it starts. */
 export function registrationFault(context: Context, instance: PlacedInstance): Verdict {
   const { name } = instance.node.spec

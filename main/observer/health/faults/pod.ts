@@ -5,7 +5,7 @@ import { kubectl, kubeletLogAbout, onNode } from '../facts/commands.ts'
 import { findFile } from '../facts/files.ts'
 import { containersOf, kubeletInstance, runningProcess, type PlacedInstance } from '../facts/instances.ts'
 import { containerLines, errorText } from '../facts/logs.ts'
-import { settingsOf, valueOf } from '../facts/settings.ts'
+import { flagsOf, settingsOf, valueOf } from '../facts/settings.ts'
 import {
   causedBy,
   code,
@@ -94,7 +94,8 @@ function workerError(instance: PlacedInstance): string | undefined {
 }
 
 function waitingFault(instance: PlacedInstance, since: number): ComponentFault | undefined {
-  if (!/ErrImage|ImagePull|InvalidImageName/.test(workerError(instance) ?? '')) return undefined
+  if (!/ErrImage|ImagePull|InvalidImageName|pull|image name|reference format/i.test(workerError(instance) ?? ''))
+    return undefined
   const image = code(instance.pod?.spec?.containers[0]?.image ?? '')
   return down(since, `The image ${image} of ${subjectOf(instance)} cannot be pulled.`, askKubelet(instance))
 }
@@ -110,7 +111,7 @@ function exitFault(context: Context, instance: PlacedInstance, container: Contai
     instance.manifest
       ? {
           node: instance.node.spec.name,
-          script: `crictl inspect $(crictl ps -a -l -q --name ${instance.process}) | head -30`,
+          script: `crictl inspect $(crictl ps -a -l -q --name ${instance.process}) | grep -E "exitCode|reason|message"`,
         }
       : kubectl('describe', 'pod', instance.podName!),
   )
@@ -124,7 +125,17 @@ function exitFault(context: Context, instance: PlacedInstance, container: Contai
       `${subject} was ${stopping ? 'stopped' : 'killed'} (exit code ${exitCode}). The kubelet restarts it after a back-off.`,
       inspect,
     )
-  const error = errorText(line)
+  const error = errorText(line).replace(/^Error: /, '')
+  if (/^leaderelection lost/i.test(error))
+    return fault(
+      `${subject} could not renew its leader Lease, so it exited. The kubelet restarts it after a back-off.`,
+      readLog(context, instance),
+    )
+  if (error.includes('unknown proxy mode')) {
+    const mode = code(`mode: ${valueOf(settingsOf(context.cluster, instance), 'mode') ?? '""'}`)
+    const cause = `${subject} exits with ${code('unknown proxy mode')}. The ConfigMap ${code('kube-proxy')} has ${mode}.`
+    return fault(cause, readLog(context, instance))
+  }
   const path = /(?:open|stat) (\/\S+): no such file/.exec(error)?.[1]
   const hint = path && findFile(instance.node, path) ? ' The node has that file; check the pod’s volumes.' : ''
   return fault(`${subject} exits: ${code(error)}${hint}`, readLog(context, instance))
@@ -160,15 +171,21 @@ function stuckFault(
     const cause = `The container of ${subject} runs ${code(container.command[0] ?? '')} from ${code(container.config.image)}, but the component has not started.`
     return context.now - container.startedAt < 30_000 ? 'starting' : down(since, cause, readLog(context, instance))
   }
-  const error = workerError(instance) || lastWarning(context, instance)
+  const error = loggedError(instance, since) ?? workerError(instance)
   // After a repair, the time without a container counts from the manifest's change.
   if (manifest && context.now - node.manifests.changedAt < 10_000) return 'starting'
   const cause = `The kubelet has not started ${subject}${error ? `: ${code(error)}` : '.'}`
   return unlessStarting(context, error ? 20_000 : 60_000, down(since, cause, askKubelet(instance)))
 }
 
-function lastWarning({ warnings }: Context, { podName = '' }: PlacedInstance): string | undefined {
-  return warnings().get(podName)
+/** What the kubelet last logged about the pod. Unlike an Event, this needs no API. */
+function loggedError(instance: PlacedInstance, since: number): string | undefined {
+  const about = `pod="${podKey(instance)}"`
+  const lines = instance.node.systemd.status('kubelet').journal.lines()
+  const line = lines.findLast(
+    ({ time, text }) => time >= since && text.includes(about) && /^"(Volume|Pod admission)/.test(text),
+  )
+  return line && errorText(line).replace('Volume operation failed: ', '')
 }
 
 export function probeFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
@@ -181,12 +198,22 @@ export function probeFault(context: Context, instance: PlacedInstance): Componen
     )
   const startedAt = containersOf(instance)[0]?.startedAt ?? context.now
   if (!probe || (probe.lastAt ?? 0) - Math.max(startedAt, context.disturbedAt) < 20_000) return undefined
-  const cause = `${subjectOf(instance)} fails its ${probe.type} probe: ${code(probe.lastOutput)}`
+  const cause = `${subjectOf(instance)} fails its ${probe.type} probe: ${code(probe.lastOutput.replace(/^Get ".*?": /, ''))}`
   const next = instance.manifest
     ? step(
         'Compare its ports and probes',
         onNode(instance.node, 'grep', '-iE', 'port|probe|listen', `${manifestsFolder}/${instance.manifest}`),
       )
     : askKubelet(instance)
-  return degraded(startedAt, cause, next, 'not ready')
+  const port = valueOf(flagsOf(instance), '--secure-port')
+  const hasMoved = port !== undefined && probe.lastOutput.includes('refused') && !probe.lastOutput.includes(`:${port}`)
+  const fault = degraded(
+    startedAt,
+    hasMoved ? `${cause} It has ${code(`--secure-port=${port}`)}.` : cause,
+    next,
+    'not ready',
+  )
+  // A static pod's clients connect to it whether or not it is ready.
+  const isReached = instance.manifest && !(instance.component === 'api-server' && hasMoved && port !== '6443')
+  return isReached ? { ...fault, extent: 'probe' } : fault
 }

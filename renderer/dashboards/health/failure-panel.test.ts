@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+import type { Bridge } from '../../../preload/contract/bridge.ts'
+import type { InstanceReport } from '../../../preload/contract/component-health.ts'
+import { bridge, useBridge } from '../../shared/bridge/bridge.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { show, withLab } from '../../testing/mount.ts'
+import FailurePanel from './FailurePanel.vue'
+
+const state = { state: 'down', summary: 'crash-looping' } as const
+const report: InstanceReport = {
+  fault: {
+    ...state,
+    since: 0,
+    cause: 'It exits: `<b>secret</b>`',
+    next: { purpose: 'Read it', command: { words: ['cat', 'secret; reboot'] } },
+    dependency: { component: 'etcd', name: 'a' },
+  },
+  log: [{ time: 0, level: 'error', text: 'secret line' }],
+}
+
+test('a lesson hides the cause, the log and the command until the user asks', async () => {
+  withLab()
+  const listen = (name: string, _: unknown, emit: (event: unknown) => void) => {
+    if (name === 'observe.instance') emit(report)
+    return () => {}
+  }
+  useBridge({ ...bridge(), listen: listen as Bridge['listen'] })
+  useDiagnosisVisibility().setMode('on-request')
+  const instance = { ...state, name: 'a', machine: 'a', processId: 'kube-scheduler@a' }
+  const view = show(FailurePanel, { props: { component: 'scheduler', instance } })
+  await expect.poll(() => view.text(), { timeout: 20_000 }).toContain('kube-scheduler is crash-looping')
+  expect(view.html()).not.toMatch(/secret|etcd/)
+
+  await view.get('button').trigger('click')
+  for (const text of ['<b>secret</b>', 'secret line', "cat 'secret; reboot'", 'Open the etcd dashboard'])
+    expect(view.text()).toContain(text)
+  view.unmount()
+})
