@@ -129,7 +129,7 @@ test('DNS shows why a short name works only in its namespace', async () => {
 test('tabs and the node page’s routes show resources, CRI calls and a Service’s endpoints', async () => {
   const apply = ['kubectl', 'apply', '-f', join(root, 'test/e2e/fixtures/dashboards.yaml')]
   expect(await orrery(apply, { KUBECONFIG: lab.facts.kubeconfig })).toMatchObject({ code: 0 })
-  await run('kubectl delete pod crash --now; kubectl rollout status deployment web')
+  await run('kubectl delete pod crash dns --now; kubectl rollout status deployment web')
   await go('nodes/worker-1?tab=nodes')
   await named('row', /^Limits 1500m/).waitFor()
   await named('tab', 'Metrics').click()

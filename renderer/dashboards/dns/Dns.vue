@@ -26,12 +26,13 @@ const answeringServer = computed(() =>
   view.value?.servers.find(({ pod }) => lookup.value && pod === decisiveAttempt(lookup.value)?.server),
 )
 
-const nslookup = (name: string): string =>
-  `kubectl run lookup --image=busybox:1.28 --rm -i --restart=Never -- nslookup ${name}`
 const suggestions: readonly Suggestion[] = [
-  { label: 'Look up “kubernetes”', command: nslookup('kubernetes') },
-  { label: '“kube-dns”, from another namespace', command: nslookup('kube-dns') },
-  { label: '“kube-dns.kube-system”', command: nslookup('kube-dns.kube-system') },
+  {
+    label: 'Start a pod that looks up “kubernetes”',
+    command: 'kubectl run dns --image=busybox:1.28 -- sh -c "nslookup kubernetes; sleep 1d"',
+  },
+  { label: 'Then a name from another namespace', command: 'kubectl exec dns -- nslookup kube-dns' },
+  { label: 'Add its namespace', command: 'kubectl exec dns -- nslookup kube-dns.kube-system' },
 ]
 
 function show(key: string): void {

@@ -57,6 +57,9 @@ const shown = (height: number): readonly string[] =>
 const plugins = computed(() => [
   ...new Set([...(props.server?.plugins ?? []), ...attempts.value.flatMap((each) => each.plugins)]),
 ])
+const lastReached = computed(() =>
+  plugins.value.findLastIndex((plugin) => attempts.value.some((each) => each.plugins.includes(plugin))),
+)
 const roles = computed<Readonly<Record<string, string>>>(() => ({
   cache: 'recent replies',
   rewrite: 'changes names',
@@ -137,14 +140,16 @@ function choose(name: string): void {
           <span v-else class="small third">not reached</span>
         </div>
         <template v-for="(plugin, index) in plugins" :key="plugin">
-          <i class="slab" :style="{ gridColumn: index + 3 }" />
+          <i class="slab" :class="{ unused: index > lastReached }" :style="{ gridColumn: index + 3 }" />
           <button
             class="column plugin small"
             :style="{ gridColumn: index + 3 }"
             :title="`The ${plugin} plugin in the Corefile`"
             @click="navigation.selectObject(coreReference('ConfigMap', 'kube-system/coredns'))"
           >
-            <b class="clip">{{ plugin }}</b><span class="third clip wide">{{ roles[plugin] }}</span>
+            <b class="clip">{{ plugin }}</b><span class="third clip wide">{{
+              lookup && index > lastReached ? 'not asked' : roles[plugin]
+            }}</span>
           </button>
         </template>
         <QueryRow
@@ -255,6 +260,12 @@ b {
   border: 1px solid var(--hairline);
   border-radius: var(--radius);
   background: var(--depth-1);
+}
+.slab.unused {
+  grid-row: 2;
+  margin-bottom: -3px;
+  border-style: dashed;
+  background: none;
 }
 .plugin {
   grid-row: 2;

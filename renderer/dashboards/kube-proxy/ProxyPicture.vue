@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ArrowDown, Ban, Dices, Repeat, X } from '@lucide/vue'
+import { ArrowDown, ArrowRight, Ban, Dices, Repeat, X } from '@lucide/vue'
 import { computed } from 'vue'
 import type { ServiceSpec } from '../../../main/api/generated/types.ts'
 import type { NodeRulesView, RuleEndpoint } from '../../../preload/contract/topics/node-network.ts'
@@ -80,7 +80,6 @@ const loss = computed(() => {
   const obstacle = connection.value?.obstacle
   return obstacle && (visibility.visible ? obstacleTexts[obstacle][0] : 'no reply')
 })
-const chain = (name: string): string => (props.view.mode === 'iptables' ? name : '')
 
 const wires = computed<Wire[]>(() => {
   const leg = (from: string, to: string, step: number, used: boolean, fails = false): Wire => ({
@@ -132,22 +131,21 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
         <span :class="isStale ? 'error' : 'third'">{{ writing }}</span>
       </div>
       <div class="kernel small second">
-        <span>{{ view.mode }} rules in the kernel of {{ proxy.machine }}</span>
+        <span
+          >{{ view.mode }} rules in the kernel of {{ proxy.machine
+          }}<span v-if="view.mode === 'iptables'" class="wide third"
+            >, in the chains KUBE-SERVICES → KUBE-SVC → KUBE-SEP</span
+          ></span
+        >
       </div>
       <span class="heading at-client">Client</span>
-      <span class="heading at-match"
-        >Match the address <small>{{ chain('KUBE-SERVICES') }}</small></span
-      >
-      <span class="heading at-pick"
-        >Pick one <small>{{ chain('KUBE-SVC') }}</small></span
-      >
-      <span class="heading at-rewrite"
-        >Rewrite <small>{{ chain('KUBE-SEP') }}</small></span
-      >
+      <span class="heading at-match">Match the address</span>
+      <span class="heading at-pick">Pick one</span>
+      <span class="heading at-rewrite">Rewrite<span class="wide"> destination (DNAT)</span></span>
       <span class="heading at-pods"
         >Endpoints
         <span v-if="rule && endpoints.length > 0 && rule.endpointCount > shownEndpoints(height).length" class="third"
-          >({{ shownEndpoints(height).length }} of {{ rule.endpointCount }})</span
+          >({{ rule.endpointCount }} in use, {{ shownEndpoints(height).length }} shown)</span
         ></span
       >
 
@@ -178,8 +176,13 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
         title="Open Service"
         @click="openService"
       >
-        <component :is="isRefused ? Ban : rule.choice === 'random' ? Dices : Repeat" :size="20" />
-        <span class="small second">{{ isRefused ? (isDropped ? 'DROP' : 'REJECT') : choiceText(rule) }}</span>
+        <component
+          :is="isRefused ? Ban : endpoints.length === 1 ? ArrowRight : rule.choice === 'random' ? Dices : Repeat"
+          :size="20"
+        />
+        <span class="small second">{{
+          isRefused ? (isDropped ? 'DROP' : 'REJECT') : endpoints.length === 1 ? 'only one' : choiceText(rule)
+        }}</span>
       </button>
       <div class="endpoints" role="group" aria-label="Endpoints" data-part="endpoints">
         <template v-for="each in shownEndpoints(height)" :key="each.text">
@@ -351,7 +354,7 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
   justify-self: start;
 }
 @container picture (max-width: 1000px) {
-  .heading small,
+  .wide,
   .where,
   .dnat .second {
     display: none;

@@ -35,7 +35,7 @@ const stages = computed(() =>
       <span class="station">
         <X v-if="stage.state === 'failed'" :size="11" :stroke-width="3" />
         <StateMark v-else-if="stage.state === 'active'" mark="pending" :size="11" />
-        <Check v-else-if="lit && stage.state === 'done'" :size="11" :stroke-width="3" />
+        <Check v-else-if="stage.state === 'done'" :size="11" :stroke-width="3" />
         <span v-if="lit || stage.state === 'failed' || stage.state === 'active'" class="text">{{ stage.label }}</span>
       </span>
     </button>
@@ -123,7 +123,11 @@ const stages = computed(() =>
 .lit .is-done .station {
   background: var(--depth-chosen);
 }
-.is-done svg {
+.is-done > .station {
+  padding: 1px;
+  background: var(--depth-1);
+}
+.lit .is-done svg {
   color: var(--accent-text);
 }
 .is-active .station {

@@ -30,7 +30,7 @@ const navigation = useNavigation()
     <template #caption>
       <b>{{ story.headline }}</b> {{ story.reason }}
       <button v-if="elsewhere" class="elsewhere" @click="navigation.adjust({ on: elsewhere, path: [] })">
-        Your last action was on {{ elsewhere }}.
+        Show newer activity on {{ elsewhere }}
       </button>
     </template>
     <template #default="size"><slot :width="size.width" :height="size.height" /></template>

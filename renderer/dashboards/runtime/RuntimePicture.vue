@@ -163,6 +163,7 @@ function shownCalls(height: number): readonly CallRecord[] {
   grid-template: auto 1fr / minmax(0, 1fr);
 }
 .source {
+  padding-right: var(--space-2);
   display: flex;
   align-items: center;
   gap: var(--space-2);
