@@ -47,7 +47,7 @@ function toneOf(pair: Pair, side: Side): Record<string, boolean> {
 
 function countOf(side: Side): string {
   const [all, drawn] = [props.pairs, shown.value].map((pairs) => pairs.filter((pair) => pair[side]).length)
-  return drawn === all ? '' : `+${countText(all! - drawn!)} more`
+  return drawn === all ? '' : `+${countText(all! - drawn!)}${props.columns > 1 ? ' more' : ''}`
 }
 
 function gapText(pair: Pair, side: Side): string {
@@ -149,6 +149,10 @@ function choose(pair: Pair, side: Side): void {
   width: min(100%, 180px);
   padding: 1px 3px;
   overflow: hidden;
+}
+/* A pod range differs in the middle, so it must fit whole. */
+[data-part='routes'] .short-name {
+  letter-spacing: -0.06em;
 }
 .half > * {
   max-width: 100%;

@@ -16,6 +16,7 @@ import type { ExplainStep } from '../../../preload/contract/explain.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
 import { useActivity } from '../../shared/stores/activity.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePageHidden } from '../../shared/bridge/page-hidden.ts'
@@ -57,6 +58,7 @@ const props = defineProps<{
 
 const ControlPlaneStrip = defineAsyncComponent(() => import('../../shell/remote/ControlPlaneStrip.vue'))
 const cluster = useCluster()
+const components = useComponents()
 const lab = useLab()
 const activity = useActivity()
 const settings = useSettings()
@@ -75,7 +77,13 @@ const hidden = ref<ReadonlySet<TrafficGroup>>(new Set())
 
 const podsByNode = computed<ReturnType<typeof groupPods>>((previous) => groupPods(props.pods, previous))
 const machines = computed(() =>
-  mapMachines(lab.machines, cluster.nodes, podsByNode.value, !!lab.remote && cluster.nodesUnknown),
+  mapMachines(
+    lab.machines,
+    cluster.nodes,
+    podsByNode.value,
+    !!lab.remote && cluster.nodesUnknown,
+    [...components.instancesOf('etcd'), ...components.instancesOf('cloud')].map(({ processId }) => processId),
+  ),
 )
 /** Keeps the previous value if it is equal, so that a pod status change does not rerun the layout. */
 const shape = computed<typeof machines.value>((previous) =>

@@ -2,12 +2,14 @@
 import { ChevronRight } from '@lucide/vue'
 import { computed, shallowRef, watch } from 'vue'
 import { useActivity } from '../../shared/stores/activity.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import Sparkline from '../../shared/design/Sparkline.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useTopic } from '../../shared/stores/topic.ts'
 import { componentSummary, leaderElected, summaryTopics } from './component-summary.ts'
+import { componentOfProcess } from './open-dashboard.ts'
 import ProcessCard from './ProcessCard.vue'
 import VersionTag from './VersionTag.vue'
 import { useVersions } from '../../shared/stores/versions.ts'
@@ -25,13 +27,19 @@ const roles: Readonly<Record<string, string>> = {
 }
 
 const activity = useActivity()
+const components = useComponents()
 const lab = useLab()
 const versions = useVersions()
 
 const version = computed(() => (props.quiet || !versions.differ ? undefined : versions.of(props.name, props.machine)))
 const id = computed(() => `${props.name}@${props.machine}`)
 const process = computed(() => lab.process(id.value))
-const problem = computed(() => (process.value ? healthProblem(process.value) : 'not running'))
+const problem = computed(() => {
+  if (!process.value) return 'not running'
+  const component = props.quiet ? undefined : componentOfProcess(props.name)
+  const instance = component && components.instancesOf(component).find(({ machine }) => machine === props.machine)
+  return healthProblem(process.value) ?? (instance?.state === 'running' ? undefined : instance?.summary)
+})
 const topic = useTopic(() => (summaryTopics[props.name] ? id.value : undefined), summaryTopics[props.name] ?? 'etcd')
 const election = useTopic(() => (leaderElected.has(props.name) ? id.value : undefined), 'leader-election')
 const isStandby = computed(() => election.value.value?.isLeader === false)

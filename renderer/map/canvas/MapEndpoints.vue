@@ -24,8 +24,9 @@ const lines = computed(() =>
       const endpoint = props.of.endpoints.get(uid)
       if (!endpoint) return []
       const { x, y, width, height } = box.podGrid ? podRect(box.podGrid, index) : box.rect
-      // Named pods stand in columns, so their lines come from the side.
-      const end = index < (box.podGrid?.named ?? 0) ? { x: x - 3, y: y + height / 2 } : { x: x + width / 2, y: y - 2 }
+      // Small nodes and named pods stand in columns, so their lines come from the side.
+      const end =
+        !box.podGrid || index < box.podGrid.named ? { x: x - 3, y: y + height / 2 } : { x: x + width / 2, y: y - 2 }
       return [{ uid, ready: endpoint.ready, ...end }]
     }),
   ),

@@ -16,6 +16,7 @@ import LoadRate from './LoadRate.vue'
 import MapComponent from './MapComponent.vue'
 import MapPod from './MapPod.vue'
 import { componentTitles } from './model.ts'
+import { podColour } from './pod-colour.ts'
 import ProcessCard from './ProcessCard.vue'
 import RequestBars from './RequestBars.vue'
 import type { RevisionOf } from './revisions.ts'
@@ -76,6 +77,14 @@ const reference = computed(() => ({ group: '', kind: 'Node', namespace: '', name
 const lit = computed(() => props.pods.some((pod) => props.highlighted?.has(pod)))
 const fault = computed(() => faults.active.find(({ machine }) => machine === props.box.name))
 const isDown = (name: string): boolean => !props.machine?.processes.some((process) => process.name === name)
+const swatchesMax = 16
+const swatches = computed(() =>
+  props.pods
+    .filter((pod) => !isSystem(pod))
+    .slice(0, swatchesMax)
+    .map(podColour)
+    .sort(),
+)
 const nodeLoad = computed(() => props.load?.nodes.get(props.box.name))
 const podLoad = ({ metadata }: ApiObject) => props.load?.pods.get(`${metadata.namespace}/${metadata.name}`)
 const loadClass = (counts: { failed: number } | undefined) => counts && (counts.failed ? 'failing' : 'serving')
@@ -115,6 +124,7 @@ const loadClass = (counts: { failed: number } | undefined) => counts && (counts.
     <span class="name"
       ><StateMark :mark="health.mark" :size="10" /><span class="fact clip">{{ box.name }}</span></span
     >
+    <span class="swatches"><i v-for="(background, index) in swatches" :key="index" :style="{ background }" /></span>
     <span class="counts"
       ><span v-for="entry in counts" :key="entry.mark" class="fact"
         ><StateMark :mark="entry.mark" :size="9" />{{ entry.count }}</span
@@ -323,8 +333,19 @@ const loadClass = (counts: { failed: number } | undefined) => counts && (counts.
 .tile:hover {
   background: var(--depth-hover);
 }
+.swatches {
+  position: absolute;
+  inset: auto 6px 0;
+  display: flex;
+  gap: 2px;
+  height: 4px;
+}
+.swatches i {
+  flex: 0 1 18px;
+  border-radius: 2px 2px 0 0;
+}
 .compact:not(.system, .off) {
-  background: color-mix(in srgb, var(--state-pending) 14%, var(--depth-1));
+  background: var(--depth-2);
 }
 .system .counts :deep(.running) {
   color: var(--traffic-heartbeat);

@@ -40,6 +40,8 @@ export function mapMachines(
   nodes: readonly ApiObject[],
   podsByNode: ReadonlyMap<string, readonly ApiObject[]>,
   nodesUnknown = false,
+  /** The IDs of processes that should run. */
+  expectedIds: readonly string[] = [],
 ): MachineInput[] {
   const known = new Set(machines.map((machine) => machine.name))
   const counts = (name: string): { pods: number; userPods: number } => {
@@ -58,6 +60,7 @@ export function mapMachines(
       // A stopped component keeps its place, and is drawn as down.
       const expected = (component: string): boolean =>
         component.startsWith('kube-') ||
+        expectedIds.includes(`${component}@${name}`) ||
         (podsByNode.get(name) ?? []).some((pod) => pod.metadata.name === `${component}-${name}`)
       return {
         name,

@@ -7,7 +7,7 @@ export interface SidebarGroup {
   readonly rows: readonly (readonly View[])[]
 }
 
-const groups: Readonly<Record<string, readonly (readonly string[])[]>> = {
+const groups: Readonly<Record<string, readonly (readonly ViewName[])[]>> = {
   '': [['map'], ['lessons'], ['problems'], ['compare']],
   'Control plane': [['api-server'], ['etcd'], ['scheduler'], ['controllers'], ['cloud']],
   Node: [['nodes'], ['kube-proxy'], ['runtime']],

@@ -50,8 +50,7 @@ export function cloudNodeController(cloud: Cloud, track: TrackAction = untracked
                 reason: `Node ${name} registered without a zone`,
               },
               lookup,
-              (found) =>
-                found ? `Its instance is in ${found.zone}, which becomes a label of the Node` : 'It has no instance',
+              (found) => (found ? `Its instance is in ${found.zone}` : 'It has no instance'),
             )
           : lookup)
         if (!instance) {
