@@ -89,6 +89,12 @@ const legend = [
 ] as const
 
 const area = useTemplateRef('area')
+// An object with many links is in the middle of a tall picture.
+watch(
+  () => focus.value && shown.value[0]?.nodes.length,
+  (count) => count && area.value?.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest' }),
+  { flush: 'post' },
+)
 const width = ref(1_000)
 const observer = new ResizeObserver(([entry]) => requestAnimationFrame(() => (width.value = entry!.contentRect.width)))
 onMounted(() => observer.observe(area.value!))

@@ -84,7 +84,11 @@ watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview')
       }}</span>
     </p>
     <p v-else-if="health" class="state">
-      <StateMark :mark="health.mark" :size="12" :label="health.mark" /><span>{{ health.sentence }}</span>
+      <StateMark :mark="health.mark" :size="12" :label="health.mark" /><span
+        class="sentence"
+        :title="health.sentence"
+        >{{ health.sentence }}</span
+      >
     </p>
     <p v-if="object && found.state.value === 'stale'" class="state" role="status">
       <StateMark mark="unknown" :size="12" /><span>Not live: the API server cannot be reached.</span>
@@ -146,6 +150,14 @@ h1 {
 }
 .state :deep(.mark) {
   margin-top: 3px;
+}
+/* The Overview has the whole message. */
+.sentence {
+  display: -webkit-box;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+  overflow: hidden;
+  overflow-wrap: anywhere;
 }
 .body {
   display: flex;

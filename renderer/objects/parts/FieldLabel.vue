@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { inject, ref } from 'vue'
+import BreakableText from './BreakableText.vue'
 import { fieldHelpKey } from './context.ts'
 import type { Label } from './section.ts'
 
@@ -24,13 +25,14 @@ async function load(): Promise<void> {
     @pointerenter="load"
     @click="open = open?.label === of.label ? undefined : of"
   >
-    {{ of.label }}
+    <BreakableText :text="of.label" />
   </button>
-  <template v-else>{{ of.label }}</template>
+  <BreakableText v-else :text="of.label" />
 </template>
 
 <style scoped>
 button {
+  display: block;
   text-decoration: underline dotted var(--hairline-strong);
   text-underline-offset: 3px;
   cursor: help;

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { counted } from '../../shared/format/number.ts'
+import BreakableText from './BreakableText.vue'
 
 /** Shows the start of a long text, and more of it on request. */
 const props = defineProps<{ text: string }>()
@@ -14,7 +15,7 @@ const shown = computed(() =>
 </script>
 
 <template>
-  <span class="selectable" v-text="shown" />
+  <span class="selectable"><BreakableText :text="shown" /></span>
   <button v-if="shown.length < text.length" class="more" @click="pages++">
     … {{ counted(text.length - shown.length, 'more character') }}
   </button>

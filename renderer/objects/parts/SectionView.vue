@@ -151,6 +151,9 @@ tr + tr {
 td:has(> .kind) {
   width: 36%;
 }
+td:has(time) {
+  min-width: 70px;
+}
 .short {
   white-space: nowrap;
 }

@@ -5,6 +5,7 @@ import ObjectLink from '../../shared/components/ObjectLink.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { countText } from '../../shared/format/number.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import BreakableText from './BreakableText.vue'
 import { absenceKey } from './context.ts'
 import LongText from './LongText.vue'
 import MeterBar from './MeterBar.vue'
@@ -40,9 +41,7 @@ const health = computed(() => (rich.value?.type === 'object' ? cluster.health(ri
   <TimeText v-else-if="rich.type === 'time'" :timestamp="rich.timestamp" :brief="rich.brief" />
   <MeterBar v-else-if="rich.type === 'meter'" :bar="rich" />
   <div v-else-if="rich.type === 'identifier'" class="fact clip selectable" :title="rich.text">{{ rich.text }}</div>
-  <span v-else-if="rich.type === 'kind'" class="kind third"
-    ><template v-for="(word, index) in rich.text.split(/(?=[A-Z][a-z])/)" :key="index">{{ word }}<wbr /></template
-  ></span>
+  <span v-else-if="rich.type === 'kind'" class="kind third"><BreakableText :text="rich.text" /></span>
   <SecretValue v-else-if="rich.type === 'secret'" class="block" :text="rich.text" />
   <div v-else-if="rich.type === 'code'" class="block fact"><LongText :text="rich.text" /></div>
   <div v-else-if="'items' in rich" :class="rich.type">

@@ -12,7 +12,7 @@ const questions = computed(() => (props.gone ? [] : questionsFor(props.object)))
 const chosen = shallowRef<Answer>()
 const open = computed(() => (props.gone ? undefined : chosen.value))
 const expanded = ref(false)
-const shownCount = computed(() => (expanded.value || questions.value.length <= 3 ? Infinity : 2))
+const shownCount = computed(() => (expanded.value || questions.value.length <= 4 ? Infinity : 3))
 const pane = useTemplateRef('pane')
 
 async function focus(selector: string): Promise<void> {

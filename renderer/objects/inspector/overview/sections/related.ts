@@ -4,7 +4,7 @@ import type { ApiObject } from '../../../../shared/api/object.ts'
 import { counted } from '../../../../shared/format/number.ts'
 import { typeFrom, typeName } from '../../../parts/object-reader.ts'
 import { table, type Section } from '../../../parts/section.ts'
-import { inline, kindWord, lines, statusLink, words, type Value } from '../../../parts/value.ts'
+import { age, inline, kindWord, lines, statusLink, words, type Value } from '../../../parts/value.ts'
 import type { Related, Relations } from '../../../relations/relations.ts'
 import { queryText } from '../../../relations/selectors.ts'
 
@@ -53,7 +53,10 @@ export function podSection(title: string, pods: readonly ApiObject[]): Section {
     pods as readonly (ApiObject & Pod)[],
     {
       Pod: ['', (pod) => lines([statusLink(pod), detail(pod)])],
-      Ready: ['', (pod) => print && `${String(print('Ready', pod, 0))} ready`],
+      Ready: [
+        '',
+        (pod) => lines([print && `${String(print('Ready', pod, 0))}\u00a0ready`, age(pod.metadata.creationTimestamp)]),
+      ],
     },
     { headless: true },
   )

@@ -1,0 +1,15 @@
+<script setup lang="ts">
+/** Lets a name wrap after a slash or colon, or between the words of camel case. */
+defineProps<{ text: string }>()
+const boundary = /(?<=[/:])(?=[a-z])|(?<=[a-z])(?=[A-Z][a-z])/
+const isName = (text: string): boolean => text.length > 16 && text.length < 200
+</script>
+
+<template>
+  <template v-if="isName(text)"
+    ><template v-for="(part, index) in text.split(boundary)" :key="index"
+      ><wbr v-if="index > 0" />{{ part }}</template
+    ></template
+  >
+  <template v-else>{{ text }}</template>
+</template>
