@@ -7,7 +7,7 @@ export async function inspect(page: Page, resource: string, name: string): Promi
   const close = page.getByRole('button', { name: 'Close the inspector' })
   if (await close.isVisible()) await close.click()
   await page.evaluate(`location.hash = ${JSON.stringify(`#/objects/${resource}`)}`)
-  await page.locator('main').getByText(`kubectl get ${resource}`).waitFor()
+  await page.locator('main').getByText(` get ${resource}`).waitFor()
   await page.getByLabel('Search in this table').fill(name)
   await page.locator('main [role=rowgroup] [role=row]').getByText(name).first().click()
   await inspectorOf(page).getByRole('tab', { name: 'Overview' }).waitFor()
