@@ -8,7 +8,7 @@ import { reportFailure } from '../../shared/stores/report-failure.ts'
 const props = defineProps<{ faults: CloudView['trouble'] }>()
 const notInjected = reportFailure('The fault was not injected')
 const choices = [
-  { title: 'Provider: no fault', latencyMs: 0, errorRate: 0 },
+  { title: 'End the fault', latencyMs: 0, errorRate: 0 },
   { title: '5 s latency', latencyMs: 5_000, errorRate: 0 },
   { title: '30 % errors', latencyMs: 0, errorRate: 0.3 },
   { title: 'Latency and errors', latencyMs: 5_000, errorRate: 0.3 },
@@ -28,7 +28,9 @@ const chosen = computed({
 
 <template>
   <select v-model="chosen" class="field" aria-label="Inject a provider fault" title="Inject a provider fault">
-    <option v-for="({ title }, index) in choices" :key="title" :value="index">{{ title }}</option>
+    <option v-for="({ title }, index) in choices" :key="title" :value="index">
+      {{ index === 0 && chosen === 0 ? 'Inject a fault…' : title }}
+    </option>
     <option v-if="chosen < 0" :value="-1" disabled>Other fault</option>
   </select>
 </template>

@@ -50,7 +50,9 @@ export function pairsOf(
   for (const { description, address, healthyTargets, targets } of cloud?.loadBalancers ?? [])
     pair('service', description).resource = {
       name: address,
-      detail: `${healthyTargets.length}/${targets.length} targets up`,
+      detail:
+        healthyTargets.length > 0 ? `${healthyTargets.length}/${targets.length} targets up` : 'health checks fail',
+      failed: healthyTargets.length === 0,
     }
   for (const { name, id, zone, state } of cloud?.instances ?? [])
     pair('node', name).resource = {
