@@ -280,7 +280,8 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
   grid-column: 4;
   min-width: 100px;
 }
-.at-pods {
+.proxy .at-pods {
+  white-space: normal;
   grid-column: 5;
 }
 .end {
