@@ -194,13 +194,14 @@ test('an administrator sees every view and copies a namespace, and the audit log
 test('answers say what a namespace-only user cannot know', async () => {
   const { page, see, check } = await openWindow(browser, ['connect', '--context', 'team'], env)
   await see('Showing namespace shop only')
-  for (const [question, text] of [
+  for (const [question, text, pod = 'report'] of [
     ['Who can read or change this?', /could not be read.*rolebindings.*another authorizer may apply/s],
     ['Who can reach this pod?', /only the namespace shop.*network plugin/s],
     ['How full are the nodes?', /could not be read/],
     ['Why is it Pending?', /nodes are available.*a real scheduler/s],
+    ['Who is evicted first?', /a real kubelet.*priority 0/s, 'web-'],
   ] as const) {
-    await inspect(page, 'pods', 'report')
+    await inspect(page, 'pods', pod)
     const answer = await ask(page, question)
     await expect.poll(() => answer.innerText(), soon).toMatch(text)
     await check(`team-${question.replace(/\W+/g, '-')}`)

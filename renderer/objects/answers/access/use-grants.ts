@@ -31,9 +31,7 @@ export function useGrants(namespace: () => string | undefined): LiveGrants {
   function authorizerGaps(): string[] {
     const types = authorizers.value.value
     if (!types)
-      return authorizers.state.value === 'loading' && !lab.remote
-        ? []
-        : ['this is RBAC alone, and another authorizer may apply.']
+      return authorizers.state.value === 'loading' ? [] : ['this is RBAC alone, and another authorizer may apply.']
     if (!types.includes('RBAC'))
       return [`these rules have no effect, because the API server uses ${types.join(', ')} and not RBAC.`]
     const others = types.filter((type) => !['RBAC', 'Node', 'AlwaysDeny'].includes(type))

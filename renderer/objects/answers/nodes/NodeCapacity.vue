@@ -48,7 +48,7 @@ const verdict = computed(() => {
         />
       </ul>
     </FirstFew>
-    <p class="third">
+    <p v-if="fills.length" class="third">
       The scheduler counts requests, not usage. Each colour is a workload, and system pods are grey.
       {{ wanted ? 'Stripes show what this pod requests.' : '' }}
     </p>

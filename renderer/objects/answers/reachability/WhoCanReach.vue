@@ -71,7 +71,9 @@ const verdict = computed(() => {
   return [
     own.address ? '' : 'It has no IP address yet.',
     own.policies.length === 0 ? 'No NetworkPolicy selects it.' : '',
-    `${share} may reach it, and it may reach ${egress.allowedPods > 0 ? countText(egress.allowedPods) : 'none'} of them.`,
+    total === 0
+      ? 'No other pod has an address.'
+      : `${share} may reach it, and it may reach ${egress.allowedPods > 0 ? countText(egress.allowedPods) : 'none'} of them.`,
     servers.length > 0 && servers.every(isBlocked) ? 'Its DNS lookups are denied.' : '',
   ]
     .filter(Boolean)
