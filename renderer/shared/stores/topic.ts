@@ -20,7 +20,7 @@ export interface TopicView<T extends TopicName> {
 /** Subscribes to a topic that a process exposes, across process restarts. Topics have no history. */
 export function useTopic<T extends TopicName>(processId: () => string | undefined, name: T | (() => T)): TopicView<T> {
   const lab = useLab()
-  const id = computed(() => (isPast.value || !lab.machineryKnown || lab.remote || lab.remote ? undefined : processId()))
+  const id = computed(() => (isPast.value || !lab.machineryKnown || lab.remote ? undefined : processId()))
   const { value: latest, ended } = useLatest('observe.topic', () => {
     if (id.value === undefined) return undefined
     const topic = toValue(name)
@@ -39,7 +39,7 @@ export function useTopic<T extends TopicName>(processId: () => string | undefine
     state: computed(() => {
       const { snapshot } = held.value
       if (snapshot) return snapshot.lastKnown ? 'last-known' : 'live'
-      return lab.machineryKnown && (id.value === undefined || ended.value) ? 'absent' : 'loading'
+      return (lab.machineryKnown || lab.remote) && (id.value === undefined || ended.value) ? 'absent' : 'loading'
     }),
   }
 }

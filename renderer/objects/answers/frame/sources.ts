@@ -6,6 +6,7 @@ import { withFieldSelector } from '../../../shared/api/field-selector.ts'
 import type { ApiObject } from '../../../shared/api/object.ts'
 import { isPast } from '../../../shared/bridge/past.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
+import type { TopicState } from '../../../shared/stores/topic.ts'
 
 /** Why a component's published state is missing, as the start of a gap. */
 export function unpublished(component: string, state: string): string {
@@ -14,6 +15,10 @@ export function unpublished(component: string, state: string): string {
     ? `the timeline does not keep the ${component}'s ${state}`
     : `the ${component} has published no ${state}`
 }
+
+/** The gap for a component that has exited since it published its state. */
+export const outdated = (component: string, state: TopicState): string[] =>
+  state === 'last-known' ? [`the ${component} has stopped, and this is its last known state.`] : []
 
 /** The Events of a namespaced object, newest first. */
 export function useEvents(object: () => ApiObject | undefined): {

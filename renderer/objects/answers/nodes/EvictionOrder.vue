@@ -12,7 +12,7 @@ import { useTopic } from '../../../shared/stores/topic.ts'
 import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import FirstFew from '../frame/FirstFew.vue'
-import { unpublished } from '../frame/sources.ts'
+import { outdated, unpublished } from '../frame/sources.ts'
 import { requestsOf } from './fill.ts'
 
 type Row = Pick<RankedPod, 'namespace' | 'name' | 'qosClass' | 'priority' | 'requested'> & Partial<RankedPod>
@@ -110,7 +110,7 @@ const gaps = computed(() =>
     :verdict="verdict"
     :mark="isLow ? 'failed' : undefined"
     :loading="state === 'loading' || loading"
-    :gaps="gaps"
+    :gaps="[...outdated('kubelet', state), ...gaps]"
   >
     <div v-if="signal" class="stack">
       <MeterBar

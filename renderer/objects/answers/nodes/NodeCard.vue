@@ -9,8 +9,8 @@ import { percentText, requestsOf, sum, type Amounts, type NodeFill } from './fil
 
 /** A node's requests by workload. `wanted` is what a waiting pod would add. */
 const props = defineProps<{ fill: NodeFill; wanted: Amounts | undefined }>()
-const { value: eviction } = useTopic(() => `kubelet@${props.fill.node.metadata.name}`, 'eviction')
-const memory = computed(() => eviction.value?.signals['memory.available'])
+const { value: eviction, state } = useTopic(() => `kubelet@${props.fill.node.metadata.name}`, 'eviction')
+const memory = computed(() => (state.value === 'live' ? eviction.value?.signals['memory.available'] : undefined))
 const rows = [
   { key: 'cpu', title: 'CPU', format: cpuText },
   { key: 'memory', title: 'Memory', format: memoryText },

@@ -16,7 +16,7 @@ import { useTopic } from '../../../shared/stores/topic.ts'
 import ObjectDiagnosis from '../../diagnosis/ObjectDiagnosis.vue'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import FirstFew from '../frame/FirstFew.vue'
-import { unpublished } from '../frame/sources.ts'
+import { outdated, unpublished } from '../frame/sources.ts'
 
 const props = defineProps<{ object: ApiObject }>()
 const lab = useLab()
@@ -95,7 +95,12 @@ const gaps = computed(() =>
 </script>
 
 <template>
-  <AnswerFrame :verdict="verdict" :mark="refusal ? 'failed' : 'pending'" :loading="state === 'loading'" :gaps="gaps">
+  <AnswerFrame
+    :verdict="verdict"
+    :mark="refusal ? 'failed' : 'pending'"
+    :loading="state === 'loading'"
+    :gaps="[...outdated('scheduler', state), ...gaps]"
+  >
     <template v-if="decision && nodes.length">
       <FirstFew v-slot="{ shown }" :items="nodes" :count="12">
         <ul class="cards" aria-label="Rejected nodes">

@@ -10,7 +10,7 @@ import { useTime } from '../../../shared/stores/time.ts'
 import { useTopic } from '../../../shared/stores/topic.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import FirstFew from '../frame/FirstFew.vue'
-import { sourceUid, unpublished, useEvents } from '../frame/sources.ts'
+import { sourceUid, outdated, unpublished, useEvents } from '../frame/sources.ts'
 import RunLane from './RunLane.vue'
 import { historyFromEvents, runsOf } from './runs.ts'
 
@@ -56,7 +56,7 @@ const verdict = computed(() => {
     exit?.exitCode === 0 && cause.startsWith('exited') ? ' Its restart policy restarts it even after success.' : ''
   // Events are rate-limited, so the one for the last kill may be missing.
   const doubt =
-    !published.value && lane.killedBy && cause.startsWith('exited')
+    state.value !== 'live' && lane.killedBy && cause.startsWith('exited')
       ? ` A failed ${lane.killedBy} probe ended an earlier run, and may have ended this one.`
       : ''
   const { until = 0, reason } = lane.waiting ?? {}
@@ -94,7 +94,7 @@ const command = computed(() => {
 </script>
 
 <template>
-  <AnswerFrame :verdict="verdict" :loading="state === 'loading'" :gaps="gaps">
+  <AnswerFrame :verdict="verdict" :loading="state === 'loading'" :gaps="[...outdated('kubelet', state), ...gaps]">
     <template v-if="range">
       <div class="tile stack" role="group" aria-label="Timeline of its containers">
         <RunLane v-for="lane in lanes" :key="lane.container.name" :lane="lane" v-bind="range" :now="time.now" />

@@ -14,7 +14,7 @@ import { useTime } from '../../../shared/stores/time.ts'
 import { useTopic } from '../../../shared/stores/topic.ts'
 import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
-import { unpublished, useEvents } from '../frame/sources.ts'
+import { outdated, unpublished, useEvents } from '../frame/sources.ts'
 import { decisionText, stepsOf } from './decision-text.ts'
 import MetricGauge from './MetricGauge.vue'
 import ReplicaChart from './ReplicaChart.vue'
@@ -99,7 +99,7 @@ const gaps = computed(() => [
     :verdict="verdict"
     :mark="decision?.error ? 'failed' : undefined"
     :loading="state === 'loading' || lists.loading.value"
-    :gaps="gaps"
+    :gaps="[...outdated('controller manager', state), ...gaps]"
   >
     <template v-if="autoscaler">
       <template v-if="view?.lastRescale">
