@@ -39,7 +39,7 @@ const command = computed(() => {
   return processLogCommand(
     name,
     machine,
-    cluster.pods.filter(({ spec }) => spec?.nodeName === machine),
+    cluster.pods.filter(({ spec }) => (spec as { nodeName?: string } | undefined)?.nodeName === machine),
   )
 })
 </script>
