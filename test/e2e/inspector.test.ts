@@ -87,6 +87,13 @@ test("a Secret's value is not in the page until it is asked for", async () => {
   expect(await page.content()).not.toMatch(value)
 })
 
+test("a node shows its disk's usage, and a workload its pods' usage", async () => {
+  await inspect(page, 'nodes', 'controlplane')
+  await shows(part('Allocated'), /Storage usage [\d.]+Gi of/)
+  await inspect(page, 'deployments.apps', 'shop')
+  await shows(part('Selects'), /uses \d+m? CPU, \d+Mi/)
+})
+
 test('1 MiB of markup stays a short text', async () => {
   await create('configmaps', { metadata: { name: 'large' }, data: { a: '<b>x</b>'.repeat(2 ** 17 - 1) } })
   const inspector = await inspect(page, 'configmaps', 'large')

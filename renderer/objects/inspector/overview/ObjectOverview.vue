@@ -28,7 +28,7 @@ import { conditionSection } from './sections/conditions.ts'
 import { columnSection } from './sections/generic.ts'
 import { metadataSections } from './sections/metadata.ts'
 import { relationSections } from './sections/related.ts'
-import { useUsage } from './use-usage.ts'
+import { useNodeDisk, useSelectedUsage, useUsage } from './use-usage.ts'
 
 const props = defineProps<{ object: ApiObject; resource: Resource; gone: boolean }>()
 const lab = useLab()
@@ -36,6 +36,7 @@ const navigation = useNavigation()
 const visibility = useDiagnosisVisibility()
 const { reader, loading, gaps } = useLists()
 const usage = useUsage(props.object)
+const disk = useNodeDisk(props.object)
 const reference = referenceTo(props.object)
 const type = typeOf(props.object)
 const declared = overviews.get(type)
@@ -52,6 +53,7 @@ const own = computed(() => [
     verdicts: visibility.visible,
     redacted: Boolean(lab.remote),
     usage: usage.value,
+    disk: disk.value,
   }),
 ])
 const machine = computed(() => type === 'Node' && lab.machines.find(({ name }) => name === reference.name))
@@ -63,7 +65,11 @@ requestAnimationFrame(() => setTimeout(() => (painted.value = true)))
 const relations = computed(() =>
   painted.value && !kindsLoading.value ? findRelations(props.object, reader) : undefined,
 )
-const links = computed(() => relations.value && relationSections(relations.value, visibility.visible))
+const podUsage = useSelectedUsage(
+  () => props.object,
+  () => relations.value?.selects.length ?? 0,
+)
+const links = computed(() => relations.value && relationSections(relations.value, visibility.visible, podUsage.value))
 const hasLinks = computed(() =>
   Object.values(links.value ?? {})
     .flat()

@@ -2,6 +2,8 @@ import type { ApiObject } from '../../../shared/api/object.ts'
 import type { ObjectReader, TypeName } from '../../parts/object-reader.ts'
 import type { Section } from '../../parts/section.ts'
 
+export type Usage = Readonly<Record<'cpu' | 'memory', number>>
+
 export interface OverviewContext {
   readonly reader: ObjectReader
   /** False while a lesson hides diagnoses. */
@@ -9,7 +11,9 @@ export interface OverviewContext {
   /** Secret values never reach the window from a real cluster. */
   readonly redacted: boolean
   /** From metrics-server, for a pod or node. */
-  readonly usage?: Readonly<Record<'cpu' | 'memory', number>> | undefined
+  readonly usage?: Usage | undefined
+  /** From the kubelet, for a node. */
+  readonly disk?: { readonly usedBytes: number; readonly capacityBytes: number } | undefined
 }
 
 export interface Overview {

@@ -7,6 +7,8 @@ import { table, type Section } from '../../../parts/section.ts'
 import { age, inline, kindWord, lines, statusLink, words, type Value } from '../../../parts/value.ts'
 import type { Related, Relations } from '../../../relations/relations.ts'
 import { queryText } from '../../../relations/selectors.ts'
+import type { Usage } from '../overview.ts'
+import { amountText } from './amounts.ts'
 
 export function relatedSection(title: string, all: readonly Related[]): Section {
   return table(
@@ -36,15 +38,17 @@ function detailOf({ reference, object, role }: Related): string | undefined {
   return `· ${role === 'scales' ? 'scale target' : role}`
 }
 
-export function podSection(title: string, pods: readonly ApiObject[]): Section {
+export function podSection(title: string, pods: readonly ApiObject[], usage?: ReadonlyMap<string, Usage>): Section {
   const print = cellPrinter('', 'Pod')
   const detail = (pod: ApiObject & Pod): Value => {
     const restarts = (pod.status?.containerStatuses ?? []).reduce((sum, each) => sum + each.restartCount, 0)
+    const used = usage?.get(pod.metadata.name)
     const parts = [
       print?.('Status', pod, 0),
       restarts > 0 && counted(restarts, 'restart'),
       pod.status?.podIP,
       pod.spec?.nodeName,
+      used && `uses ${amountText('cpu', used.cpu)} CPU, ${amountText('memory', used.memory)}`,
     ]
     return words(parts.filter(Boolean).join(' · '))
   }
@@ -78,7 +82,11 @@ function unmatchedSection({ query, nearest }: NonNullable<Relations['unmatched']
 }
 
 /** `leading` has what an object exists for, its pods, and goes near the top. */
-export function relationSections(relations: Relations, verdicts: boolean): Record<'leading' | 'others', Section[]> {
+export function relationSections(
+  relations: Relations,
+  verdicts: boolean,
+  usage?: ReadonlyMap<string, Usage>,
+): Record<'leading' | 'others', Section[]> {
   const pods = relations.selects.flatMap(({ object }) => (object?.kind === 'Pod' ? [object] : []))
   const owned = new Set(relations.owns.map(({ object }) => object))
   const merged = new Set(pods.every((pod) => owned.has(pod)) ? pods : [])
@@ -89,7 +97,7 @@ export function relationSections(relations: Relations, verdicts: boolean): Recor
     leading: [
       relations.unmatched && verdicts
         ? unmatchedSection(relations.unmatched)
-        : podSection(merged.size > 0 ? 'Selects and owns' : 'Selects', pods),
+        : podSection(merged.size > 0 ? 'Selects and owns' : 'Selects', pods, usage),
     ],
     others: [
       relatedSection('Owned by', named(relations.ownedBy)),

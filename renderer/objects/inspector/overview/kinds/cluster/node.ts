@@ -27,13 +27,14 @@ function allocation({ status }: Node, pods: readonly Pod[]): Bar[] {
 
 const taintText = ({ key, value, effect }: Taint): string => `${[key, value].filter(Boolean).join('=')}:${effect}`
 
-export const overview = defineOverview<Node>('Node', (node, { reader, usage }) => {
+export const overview = defineOverview<Node>('Node', (node, { reader, usage, disk }) => {
   const { spec, status, metadata } = node
   const pods = podsOnNode(node, reader)
   const roles = Object.keys(metadata.labels ?? {}).flatMap((key) => key.split('node-role.kubernetes.io/').slice(1))
   const used = Object.entries(usage ?? {}).map(([name, amount]) =>
     resourceBar(name === 'cpu' ? 'CPU usage' : 'Memory usage', name, amount, amountOf(status?.allocatable?.[name])),
   )
+  if (disk) used.push(resourceBar('Storage usage', 'ephemeral-storage', disk.usedBytes, disk.capacityBytes))
   return [
     facts('', node, {
       Roles: ['', chips(roles)],
