@@ -1,6 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { CurrentLab } from '../../main/lab/lifecycle/current-lab.ts'
 import { Lab } from '../../main/lab/lifecycle/lab.ts'
@@ -67,6 +67,16 @@ test('stopping the least recently used cluster, or leaving the exam, costs no po
     ['in memory', 'on disk'],
   ])
   expect(threads.max).toBe(2)
+})
+
+test('a task that is started from disk keeps its stopped kubelet, and runs its resume script', async () => {
+  const { current, resume, work } = setUp([{ verify, resume: 'echo restored > /run/clue' }])
+  const first = resume()
+  await work(first, 1, 'systemctl stop kubelet; sleep 5')
+  const state = join(dirname(current.lab.folder), 'state.json')
+  await until('the outage is saved', 60_000, () => readFileSync(state, 'utf8').includes('"kubelet"'))
+  await current.closeTemporary()
+  expect(await work(resume(), 1, 'systemctl is-active kubelet; cat /run/clue')).toBe('inactive\nrestored')
 })
 
 test('a failed setup stops the clock and reveals nothing, and a reset discards the work', async () => {

@@ -5,9 +5,8 @@ import { endings, liveThrough } from './long-life.ts'
 
 test('20 starts repeat no ID, and every workload and Service works after each', { timeout: 1_800_000 }, async () => {
   const random = new Random(1)
-  const life = Array.from({ length: 19 }, () => random.pick(endings))
-  expect(new Set(life).size).toBe(endings.length)
-  await liveThrough(life)
+  const deck = Array.from({ length: 19 }, (_, index) => endings[index % endings.length])
+  await liveThrough([...deck].flatMap(() => deck.splice(random.below(deck.length), 1)))
 })
 
 test('first starts repeat /dev/urandom only with an explicit seed', { timeout: 600_000 }, async () => {

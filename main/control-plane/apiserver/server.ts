@@ -50,7 +50,7 @@ import { router } from './pipeline/router.ts'
 import { createLifecycle } from './pipeline/lifecycle.ts'
 import type { LifecycleOptions } from './pipeline/lifecycle.ts'
 import { KubeletAccess } from './streams/kubelet-access.ts'
-import { startCompactor } from './storage/compactor.ts'
+import { compactEarlierRuns, startCompactor } from './storage/compactor.ts'
 import { Feed } from './storage/feed.ts'
 import { Storage } from './storage/storage.ts'
 import { StoredObjects } from './storage/stored-objects.ts'
@@ -97,6 +97,7 @@ export interface ApiServerOptions extends LifecycleOptions {
   readonly onChange?: ChangeListener
   /** If set, objects that share a UID get new ones before the server is ready. */
   readonly uidRepair?: UidRepairListener
+  readonly compactsAtStart?: boolean
   /** Receives startup errors. Defaults to the journal. */
   readonly print?: (text: string) => void
   /** Freezes every object that the server returns. For tests and development. */
@@ -254,6 +255,8 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       repair.start()
       keepIdentityLease(process, own, resources, `${settings.advertisedAddress}:${settings.port}`)
       startCompactor(process, options.etcd)
+      // After a failure, the regular rounds catch up.
+      if (options.compactsAtStart) compactEarlierRuns(options.etcd).catch(() => {})
       keepFlowControl(process, own, resources)
       keepApiServices(process, own, resources)
       keepLegacyTokenTracking(process, own, resources)

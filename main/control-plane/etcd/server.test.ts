@@ -174,6 +174,20 @@ describe('etcdServer', () => {
     expect(text(metrics.body as Uint8Array)).toContain('\netcd_server_has_leader 1\n')
   })
 
+  it('keeps the log short over many short runs', async () => {
+    const options = { name: 'controlplane', snapshotLogBytes: 20_000 }
+    const { kernel, machine, etcd } = world(3, options)
+    for (let run = 0; run < 20; run++) {
+      await onceReachable(kernel, () => etcd.put({ key: 'k', value: bytes('y'.repeat(5_000)) }))
+      await kernel.runFor(100)
+      machine.powerOff()
+      machine.powerOn()
+      machine.start('etcd', etcdServer(options))
+    }
+    expect((await onceReachable(kernel, () => etcd.range({ key: 'k' }))).kvs[0].version).toBe(20)
+    expect(machine.process('etcd')!.view('etcd').wal.bytes).toBeLessThan(30_000)
+  })
+
   it('takes snapshots, removes the log before them, and starts from them', async () => {
     const { kernel, machine, etcd } = world(3, { snapshotLogBytes: 20_000 })
     await kernel.runFor(10)

@@ -17,6 +17,8 @@ export function apiserverPrograms({
   uidRepair,
   apiServerStarted,
 }: NodeContext): ProgramEntry[] {
+  // Once for each start of the lab, and on one node.
+  let compactsAtStart = options.randomness?.isRestart && spec.name === options.spec.machines[0]?.name
   return [
     component(machine, 'kube-apiserver', (process, context) => {
       const files = new ComponentFiles(context)
@@ -36,8 +38,10 @@ export function apiserverPrograms({
         stored,
         outbound,
         uidRepair,
+        compactsAtStart,
         onChange: history.recordChange,
       })(process)
+      compactsAtStart = false
       apiServerStarted(apiServer, process.scope)
       return apiServer
     }),

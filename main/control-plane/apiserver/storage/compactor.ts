@@ -33,6 +33,15 @@ export function startCompactor(process: Process, etcd: EtcdClient): void {
   arm()
 }
 
+/**
+ * For a reopened lab, whose runs may all be too short for two rounds: compacts up to the last round or start, so that
+ * the history does not grow with every start.
+ */
+export async function compactEarlierRuns(etcd: EtcdClient): Promise<void> {
+  const [last] = (await etcd.range({ key: compactKey })).kvs
+  await compact(etcd, { version: last?.version ?? 0, revision: last?.modRevision ?? 0 })
+}
+
 /** The compaction key's version and etcd's revision in the previous round. */
 interface Seen {
   readonly version: number

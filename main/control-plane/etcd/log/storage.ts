@@ -36,7 +36,7 @@ export class MemberStorage {
   readonly #clock: Clock
   readonly #snapshotDirectory: string
   readonly #logBytesMin: number
-  #logBytesAtSnapshot = 0
+  #logBytesAtSnapshot: number
   #compacting = false
 
   constructor({ disk, path, wal }: DataDirectory, clock: Clock, logBytesMin = 8 * 1024 * 1024) {
@@ -45,6 +45,8 @@ export class MemberStorage {
     this.#clock = clock
     this.#snapshotDirectory = `${path}/member/snap`
     this.#logBytesMin = logBytesMin
+    // The recovered log counts too, or many short runs would grow it without bound.
+    this.#logBytesAtSnapshot = -disk.list(`${path}/member/wal/`).reduce((sum, file) => sum + disk.read(file)!.length, 0)
   }
 
   /** Recovered data may never have been synced, so it is made durable before anything relies on it. */
