@@ -51,6 +51,17 @@ test('deletions and moves of system files persist, also across a run without a l
   expect(host.files.readText('/root/scheduler.yaml')).toContain('kube-scheduler')
 })
 
+test("the control plane's certificates and kubeconfigs are not issued again", () => {
+  const read = ({ cluster }: SimulatedLab) =>
+    ['pki/etcd/ca.crt', 'pki/etcd/peer.crt', 'scheduler.conf', 'super-admin.conf'].map((name) =>
+      cluster.nodes.get('controlplane')!.host.files.readText(`/etc/kubernetes/${name}`),
+    )
+  const first = open()
+  const before = read(first)
+  first.cluster.saveFiles()
+  expect(read(createLab({ workers: 0, backingOf, epoch: first.cluster.kernel.now() + 60_000 }))).toEqual(before)
+})
+
 test('a disabled service stays disabled, until it is enabled again', () => {
   const reopened = (change: (systemd: Systemd) => unknown): Systemd => {
     const { cluster } = open()

@@ -30,6 +30,10 @@ const installed = under(
 )
 const installedParents = new Set(['opt', 'opt/cni', 'var', 'var/lib', 'var/lib/kubelet'])
 
+/** Installing these again would give them new keys or dates. The CAs derive from the lab's own key. */
+const issued =
+  /^etc\/kubernetes\/(?:pki\/(?!.*\bca\.|sa\.).+\.(?:crt|key)|(?:scheduler|controller-manager|super-admin)\.conf)$/
+
 /** These change all the time, which must not slow a terminal down. */
 const busy = under('var/lib/kubelet/pods', 'var/log')
 
@@ -45,6 +49,7 @@ export function nodePersistencePolicy(madeAt: number): PersistencePolicy {
     tracks: (path) => !busy.test(path) && !volatile.test(path),
     keeps: (files) => (path, inode) =>
       isData(path) ||
+      issued.test(path) ||
       (installed.test(path) &&
         (inode.kind === 'directory' || inode.mtime > madeAt || !files.isAsInstalled(path, inode))),
   }
