@@ -1,6 +1,7 @@
 k='kubectl -n {{param.ns}}'
 # Save the evidence first: it disappears with the pods.
-$k get pods -l app=thumbs -o json | jq -r '.items[0].status.containerStatuses[] | select(.restartCount > 0)
+$k get pods -l app=thumbs -o json | jq -r '.items[0].status.containerStatuses[]
+  | select(.lastState.terminated.reason == "OOMKilled")
   | "\(.name) \(.lastState.terminated.exitCode)"' > /root/findings/killed.txt
 $k get pods -l job-name=bundle -o jsonpath='{.items[0].status.message}' > /root/findings/evicted.txt
 # The LimitRange allows up to 256Mi.
