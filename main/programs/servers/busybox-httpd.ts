@@ -129,6 +129,7 @@ async function respond(
   try {
     let path = joinPath(home, uri.slice(1))
     let inode = context.files.find(path)
+    if (inode?.kind === 'file' && uri.endsWith('/')) return statusPage(context, 404)
     if (inode?.kind === 'directory') {
       if (!uri.endsWith('/')) return statusPage(context, 302, { location: `${uri}/` })
       path = joinPath(path, 'index.html')

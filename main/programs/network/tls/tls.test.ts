@@ -37,12 +37,14 @@ describe('TLS between containers', () => {
       '/tls.key': key,
       '/ca.crt': ca,
       '/etc/nginx/conf.d/default.conf': site,
+      '/etc/nginx/conf.d/guarded.conf':
+        'server { listen 443; server_name guarded; ssl_client_certificate /ca.crt; ssl_verify_client on; }',
     }).map(([path, text]) => `cat > ${path} <<'END'\n${text}\nEND`)
     const run = await node.run('nginx', { command: ['sh', '-c', `${files.join('\n')}\nexec nginx -g 'daemon off;'`] })
     server = run.containerId
     web = run.ip
     await node.kernel.runFor(1_000)
-    node.names = { web, 'a.apps.test': web, other: web }
+    node.names = { web, 'a.apps.test': web, other: web, guarded: web }
   })
 
   it('makes certificates that the real OpenSSL takes', async () => {
@@ -73,6 +75,7 @@ describe('TLS between containers', () => {
     ['--cacert /ca.crt https://web', 0, 'https web NONE'],
     ['--cacert /ca.crt --cert /ca.crt --key /ca.key https://a.apps.test', 0, 'https a.apps.test SUCCESS'],
     ['-k https://other', 0, 'https other NONE'],
+    ['-k https://guarded', 0, /No required SSL certificate was sent/],
     ['https://web', 60, /^curl: \(60\) SSL certificate problem: unable to get local issuer certificate\n/],
     [
       '--cacert /ca.crt https://other',

@@ -69,14 +69,16 @@ test('a later section lifts a guard, and a virtual host covers its port', async 
 test("BusyBox's httpd fails only the requests that a rule covers, and hides its rules", async () => {
   const script = `mkdir -p /w/a; cd /w; echo hi | tee index.html a/x; printf '.x:text/x\\n/a:me:secret' > httpd.conf; httpd -f`
   const small = await node.run('busybox', { command: ['sh', '-c', script] })
-  const urls = ['/', '/a/x', '//./a/x', '/httpd.conf'].map((path) => small.ip + path.replace('/.', '/%2e'))
+  const urls = ['/', '/a/x', '//./a/x', '/httpd.conf', '/httpd.conf/'].map(
+    (path) => small.ip + path.replace('/.', '/%2e'),
+  )
   const { out } = await node.exec(
     curl,
     'sh',
     '-c',
     `sleep 1; for url in ${urls.join(' ')}; do curl -so /dev/null -w '%{http_code} ' $url; done`,
   )
-  expect(out).toBe('200 501 501 403 ')
+  expect(out).toBe('200 501 501 403 404 ')
   expect(notes()).toContain(`the line "/a:" of BusyBox httpd's /w/httpd.conf`)
 })
 
@@ -97,6 +99,7 @@ test('apachectl starts, reloads and stops it; a new DocumentRoot needs its own <
   expect(await status('/a')).toBe('403')
   await control('graceful', '<Directory /www>\\nRequire all granted\\n</Directory>')
   expect([await status('/a'), await status('/'), await status('/.htpasswd')]).toEqual(['200', '403', '403'])
+  expect(await status('/a/')).toBe('404')
   await control('stop')
   expect(await status('/')).toBe('000')
 })

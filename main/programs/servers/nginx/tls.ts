@@ -46,7 +46,7 @@ export class SiteTls {
 
   /** Returns a port's TLS settings, or undefined if the port does not use TLS. */
   serverOn(port: number): TlsServer | undefined {
-    const servers = this.#site.servers.filter(({ ports }) => ports.some((each) => each.port === port && each.ssl))
+    const servers = this.#tlsServersOn(port)
     if (servers.length === 0) return undefined
     const isHttp2 = servers.some(
       (server) => lastOf(server.block, 'http2')?.words[0] === 'on' || server.ports.some(({ http2 }) => http2),
@@ -57,8 +57,15 @@ export class SiteTls {
       certificateFor: (serverName) =>
         this.#certificates.get(pickServer(this.#site, port, serverName, matchesName)!) ??
         this.#certificates.get(servers[0]!)!,
-      ...(servers.some((server) => this.#verifies(server)) ? { identify: () => undefined } : {}),
+      ...(this.#site.servers.some((server) => server.ports.some((each) => each.port === port) && this.#verifies(server))
+        ? { identify: () => undefined }
+        : {}),
     }
+  }
+
+  /** `ssl` belongs to the socket, so one of these turns TLS on for every server on the port. */
+  #tlsServersOn(port: number): VirtualServer[] {
+    return this.#site.servers.filter(({ ports }) => ports.some((each) => each.port === port && each.ssl))
   }
 
   #verifies(server: VirtualServer): 'on' | 'optional' | undefined {
@@ -68,7 +75,7 @@ export class SiteTls {
 
   /** Returns the reason to reject a request on a TLS port with 400, or undefined if the request is acceptable. */
   refusal(server: VirtualServer, port: number, exchange: ServerExchange): string | undefined {
-    if (!server.ports.some((each) => each.port === port && each.ssl)) return undefined
+    if (this.#tlsServersOn(port).length === 0) return undefined
     if (!exchange.tls) return 'The plain HTTP request was sent to HTTPS port'
     const mode = this.#verifies(server)
     if (!mode) return undefined
