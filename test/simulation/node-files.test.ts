@@ -16,6 +16,14 @@ const run = async (command: string, machine = 'worker-1'): Promise<string> => {
   return out + err
 }
 
+test('a log that was opened without appending starts empty after its rotation', async () => {
+  const write =
+    'seq 200000 > /run/part; { for i in $(seq 14); do cat /run/part; done; sleep 25; echo late; } > /var/log/big.log'
+  expect(await run(`${write}; wc -c < /var/log/big.log; head -1 /var/log/big.log.1; rm /var/log/big.log*`)).toBe(
+    '5\n1\n',
+  )
+})
+
 async function nodeIs(status: string, node = 'worker-1'): Promise<boolean> {
   const found = await lab.settle(lab.client.get<Node>(nodeKind, node))
   return found.status?.conditions?.find((condition) => condition.type === 'Ready')?.status === status

@@ -27,6 +27,7 @@ export function rotateLogs(root: DirectoryInode): boolean {
     older.allocate(held.length + zeros)
     root.plant(`${path}.1`, older)
     log.truncate(0)
+    log.rotations = (log.rotations ?? 0) + 1
     isRotated = true
   }
   return isRotated

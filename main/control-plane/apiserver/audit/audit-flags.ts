@@ -11,6 +11,8 @@ const megabyte = 1024 * 1024
 /** Flag defaults. Upstream keeps every backup, which would fill a simulated disk. */
 const bytesMaxDefault = 100 * megabyte
 const backupsMaxDefault = 3
+/** A node rotates larger logs itself, which would leave gaps between the backups. */
+const bytesLimit = 16 * megabyte
 const dayMs = 24 * 3_600_000
 
 export interface AuditSettings {
@@ -24,6 +26,8 @@ export interface AuditBackends {
   readonly now: () => number
   /** Standard output, used when the log path is `-`. */
   readonly print: AuditSink
+  /** Called when the log is rotated before it has the size that was asked for. */
+  readonly rotatedEarly?: () => void
   /** Sends batches to the server that a kubeconfig names. */
   readonly webhook: (path: string, batch: BatchOptions) => AuditSink
 }
@@ -35,7 +39,7 @@ export interface AuditBackends {
 export function auditSettings(
   line: CommandLine,
   files: ServerFiles,
-  { now, print, webhook }: AuditBackends,
+  { now, print, webhook, rotatedEarly }: AuditBackends,
 ): AuditSettings | undefined {
   const policyPath = line.text('audit-policy-file')
   const path = line.text('audit-log-path')
@@ -45,11 +49,13 @@ export function auditSettings(
   const sinks = new Map<string, AuditSink>()
   if (path === '-') sinks.set('log', print)
   else if (path) {
+    const bytesAsked = line.number('audit-log-maxsize', 0) * megabyte || bytesMaxDefault
     const file = new LogFile(
       files,
       {
         path,
-        bytesMax: line.number('audit-log-maxsize', 0) * megabyte || bytesMaxDefault,
+        bytesMax: Math.min(bytesAsked, bytesLimit),
+        onRotate: bytesAsked > bytesLimit ? rotatedEarly : undefined,
         backupsMax: line.number('audit-log-maxbackup', 0) || backupsMaxDefault,
         ageMsMax: line.number('audit-log-maxage', 0) * dayMs,
       },

@@ -27,6 +27,7 @@ export interface LogFileOptions {
   readonly backupsMax: number
   /** --audit-log-maxage, in ms. 0 means no limit. */
   readonly ageMsMax: number
+  readonly onRotate?: (() => void) | undefined
 }
 
 /**
@@ -69,6 +70,7 @@ export class LogFile {
     const [stem, extension] = dot > path.lastIndexOf('/') ? [path.slice(0, dot), path.slice(dot)] : [path, '']
     this.#files.rename(path, `${stem}-${stamp(now)}${extension}`)
     this.#bytes = 0
+    this.#options.onRotate?.()
     const prefix = `${stem.slice(stem.lastIndexOf('/') + 1)}-`
     const backups = this.#files
       .list(folderOf(path))

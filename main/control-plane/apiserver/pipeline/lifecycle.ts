@@ -122,6 +122,7 @@ function auditorOf(
     const settings = auditSettings(line, files, {
       now: () => process.clock.now(),
       print: (text) => process.journal.info(text.trimEnd()),
+      rotatedEarly: () => process.notSimulated('an audit log of more than 16 MiB', 'it is rotated at that size'),
       webhook,
     })
     return settings && new Auditor(process, settings.policy, settings.sinks)

@@ -61,6 +61,8 @@ export class FileInode extends Node {
   readonly program: string | undefined
   /** The image catalogue's settings for this executable. */
   readonly settings: unknown
+  /** Counts rotations as a log, after each of which its writers start again at its end. */
+  declare rotations?: number
   /** Called after every write. */
   onWrite: (() => void) | undefined
   /** The storage that the file counts against. Set when it is opened for writing. */

@@ -72,6 +72,7 @@ function fileHandle(context: ProcessContext, inode: FileInode, append: boolean, 
   const openedSize = inode.generated ? Infinity : inode.size
   let position = 0
   let written = false
+  let { rotations } = inode
   return {
     seekable: true,
     inode,
@@ -86,7 +87,8 @@ function fileHandle(context: ProcessContext, inode: FileInode, append: boolean, 
       return chunk
     },
     write: (bytes) => {
-      if (append) position = inode.size
+      if (append || rotations !== inode.rotations) position = inode.size
+      rotations = inode.rotations
       if (fixed && position + bytes.length > inode.size) throw new FileError('ENOSPC', '')
       inode.writeAt(position, bytes)
       position += bytes.length
