@@ -77,7 +77,7 @@ const taskState = v.object({
   /** It has not been shown since `grade`. */
   graded: v.boolean(),
   /** The grade at each stop that a start followed. A copy of the lab goes with each. */
-  stops: v.array(grade),
+  stops: v.array(v.object({ ...grade.entries, outages: v.optional(outagesSchema) })),
   outages: v.optional(outagesSchema),
   commands,
 })

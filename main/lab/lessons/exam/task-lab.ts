@@ -147,7 +147,7 @@ export class TaskLab {
         if (lostSince(stopped, grade).length === 0 || !existsSync(this.#copyFolder(index))) continue
         const copy = (this.#copy = this.#labIn(this.#copyFolder(index)))
         try {
-          await this.#boot(copy)
+          await this.#boot(copy, stopped.outages)
           grade = withoutRestartLosses(grade, stopped, await gradeTask(runnerOf(copy), this.task.verify))
         } finally {
           await copy.dispose()
@@ -180,7 +180,7 @@ export class TaskLab {
     await removePath(copy)
     await copyTree(this.lab.folder, copy)
     // After a crash there may be no grade. No guard counts as broken then.
-    state.stops.push(state.grade ?? { checks: [] })
+    state.stops.push({ checks: [], ...state.grade, outages: state.outages })
     this.#host.save()
     await this.#boot(this.lab, state.outages)
   }
