@@ -60,3 +60,9 @@ export function targetPortOf(pod: Pod, targetPort: number | string, protocol = '
   }
   return undefined
 }
+
+const systemCriticalPriority = 2_000_000_000
+
+export function hasCriticalPriority(pod: Pod): boolean {
+  return (pod.spec?.priority ?? 0) >= systemCriticalPriority
+}

@@ -43,7 +43,8 @@ function usersIn(list: readonly ApiObject[], target: ObjectReference, reader: Ob
   if (before && sameReference(before.target, target)) return before.users
   const users: Related[] = []
   for (const user of list) {
-    if (user.kind === 'Pod' && !mentions(user.spec, target.name)) continue
+    if (user.kind === 'Pod' && !mentions(user.spec, target.name) && !target.name.startsWith(user.metadata.name))
+      continue
     if (!cachedUses.has(user)) cachedUses.set(user, usesOf(user, reader))
     const use = cachedUses.get(user)!.find(({ reference }) => sameReference(reference, target))
     if (use) users.push({ ...related(user), role: use.role })

@@ -134,7 +134,19 @@ function directUses(object: ApiObject, reader: ObjectReader): Use[] {
         : []
     }),
   )
-  return [...declared, ...fields]
+  return [...declared, ...fields, ...ephemeralClaims(object)]
+}
+
+/** A generic ephemeral volume's claim is named after its pod, so a template has none. */
+function ephemeralClaims(object: ApiObject): Use[] {
+  const { name, namespace } = object.metadata
+  const volumes = typeOf(object) === 'Pod' && name ? podOf(object)!.spec?.volumes : undefined
+  return (volumes ?? [])
+    .filter(({ ephemeral }) => ephemeral)
+    .map((volume) => ({
+      role: 'volume',
+      reference: resolveReference({ name: `${name}-${volume.name}` }, 'PersistentVolumeClaim', namespace),
+    }))
 }
 
 /** What an object names, in its pod template too. */

@@ -1,6 +1,7 @@
 import type { RankedPod } from '../../../../preload/contract/topics/eviction.ts'
 import type { Container, Pod } from '../../../api/generated/types.ts'
 import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
+import { hasCriticalPriority } from '../../../api/machinery/pod.ts'
 import { canonicalQuantity, quantityValue } from '../../../api/machinery/quantity.ts'
 import { podRequests } from '../lifecycle/admission.ts'
 import type { EvictionSignal } from './thresholds.ts'
@@ -20,11 +21,9 @@ export interface PodContainerUsage {
   readonly storageBytes: number
 }
 
-const systemCriticalPriority = 2_000_000_000
-
 /** Static pods and pods with system-critical priority, which are never evicted. */
 export function isCriticalPod(pod: Pod): boolean {
-  return isStaticPod(pod) || (pod.spec?.priority ?? 0) >= systemCriticalPriority
+  return isStaticPod(pod) || hasCriticalPriority(pod)
 }
 
 /**

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
-import { isPodTerminal } from '../../../../main/api/machinery/pod.ts'
+import { hasCriticalPriority, isPodTerminal } from '../../../../main/api/machinery/pod.ts'
 import type { RankedPod } from '../../../../preload/contract/topics/eviction.ts'
 import { memoryText } from '../../../shared/format/resources.ts'
 import MeterBar from '../../../dashboards/picture/MeterBar.vue'
@@ -66,12 +66,14 @@ const groups = computed((): { title: string; rows: readonly Row[] }[] => {
       name: each.metadata.name,
       qosClass: each.status?.qosClass ?? '',
       priority: each.spec?.priority ?? 0,
+      critical: hasCriticalPriority(each) || each.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined,
       requested: requestsOf(each).memory,
     }))
     .sort((a, b) => a.priority - b.priority)
   return [
-    { title: 'No memory request', rows: rows.filter(({ requested }) => requested === 0) },
-    { title: 'With a memory request', rows: rows.filter(({ requested }) => requested > 0) },
+    { title: 'No memory request', rows: rows.filter(({ requested, critical }) => !critical && requested === 0) },
+    { title: 'With a memory request', rows: rows.filter(({ requested, critical }) => !critical && requested > 0) },
+    { title: 'Never: static and critical pods', rows: rows.filter(({ critical }) => critical) },
   ]
 })
 const largest = computed(() =>

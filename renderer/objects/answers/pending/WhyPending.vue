@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
-import { podCondition } from '../../../../main/api/machinery/pod.ts'
+import { isSidecar, podCondition } from '../../../../main/api/machinery/pod.ts'
 import MeterBar from '../../../dashboards/picture/MeterBar.vue'
 import NodeName from '../../../dashboards/picture/NodeName.vue'
 import { reasonText } from '../../../dashboards/scheduler/node-rows.ts'
@@ -68,9 +68,11 @@ const verdict = computed(() => {
   const { spec, status } = pod.value
   if (spec?.nodeName) {
     if (status?.phase !== 'Pending') return `It is no longer Pending. It was assigned to ${spec.nodeName}.`
-    const blocked = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
-      ({ ready }) => !ready,
-    )
+    const sidecars = spec.initContainers?.filter(isSidecar).map(({ name }) => name)
+    const blocked =
+      status.initContainerStatuses?.find(({ name, started, state }) =>
+        sidecars?.includes(name) ? !started : state?.terminated?.exitCode !== 0,
+      ) ?? status.containerStatuses?.find(({ state }) => state?.waiting)
     const wait = blocked
       ? `container ${blocked.name} (${blocked.state?.waiting?.reason ?? 'not finished'})`
       : 'its kubelet'

@@ -28,7 +28,7 @@ export interface ContainerRuns {
 }
 
 const fatalProbes = ['liveness', 'startup']
-const killPattern = (probe: string): RegExp => new RegExp(`^Container \\S+ failed ${probe} probe`)
+const killPattern = (probe: string): RegExp => new RegExp(`^(?:Init c|C)ontainer \\S+ failed ${probe} probe`)
 /** API timestamps are cut to whole seconds. */
 const roundingMs = 1_000
 /** A container that never started has the Unix epoch as its start. */
@@ -122,8 +122,9 @@ function causeOf(
   const hook = events.find(({ message }) => message === 'FailedPostStartHook')
   if (hook?.times.some((time) => time >= start && time < end + roundingMs))
     return because('was killed because its postStart hook failed')
-  if (during(/^Container \S+ definition changed/)) return because('was stopped because its definition changed')
-  if (during(/^Container \S+ resize/)) return because('was stopped because a resize needs a restart')
+  if (during(/^(?:Init c|C)ontainer \S+ definition changed/))
+    return because('was stopped because its definition changed')
+  if (during(/^(?:Init c|C)ontainer \S+ resize/)) return because('was stopped because a resize needs a restart')
   if (during(/^Pod sandbox changed/)) return because("was stopped because the pod's sandbox was replaced")
   const code = `code ${exit.exitCode}${exitMeanings[exit.exitCode] ?? ''}`
   return because(

@@ -50,14 +50,21 @@ export function environmentValue(
   pod: PodObject,
   context: OverviewContext,
 ): Value {
-  const imported = envFrom.map(({ configMapRef, secretRef, prefix = '' }) => {
+  const sources = envFrom.map(({ configMapRef, secretRef, prefix = '' }) => {
     const [kind, name] = [secretRef ? 'Secret' : 'ConfigMap', (secretRef ?? configMapRef)?.name]
     const data = Object.entries((context.verdicts && dataOf(kind, name, pod, context)) || {})
-    return lines([
-      inline(words(`All of ${kind}`), link(kind, name, pod.metadata.namespace)),
-      ...data.map(([key, stored]) => sourcedValue(kind, prefix + key, stored, context)),
-    ])
+    return { kind, name, data: new Map(data.map(([key, stored]) => [prefix + key, stored])) }
   })
+  const isOverridden = (key: string, index: number): boolean =>
+    env.some(({ name }) => name === key) || sources.slice(index + 1).some(({ data }) => data.has(key))
+  const imported = sources.map(({ kind, name, data }, index) =>
+    lines([
+      inline(words(`All of ${kind}`), link(kind, name, pod.metadata.namespace)),
+      ...[...data].map(([key, stored]) =>
+        isOverridden(key, index) ? inline(key, words('is overridden')) : sourcedValue(kind, key, stored, context),
+      ),
+    ]),
+  )
   const isSourced =
     envFrom.length > 0 || env.some(({ valueFrom }) => valueFrom?.configMapKeyRef ?? valueFrom?.secretKeyRef)
   return lines([

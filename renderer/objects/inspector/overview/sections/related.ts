@@ -101,10 +101,13 @@ export function relationSections(
     ],
     others: [
       relatedSection('Owned by', named(relations.ownedBy)),
-      relatedSection(
-        'Owns',
-        relations.owns.filter(({ object }) => !merged.has(object!)),
-      ),
+      {
+        ...relatedSection(
+          'Owns',
+          relations.owns.filter(({ object }) => !merged.has(object!)),
+        ),
+        note: 'Among the usual kinds. The deletion preview searches the others.',
+      },
       relatedSection('Selects', pods.length > 0 ? [] : relations.selects),
       relatedSection('Selected by', relations.selectedBy),
       relatedSection('Uses', named(relations.uses)),

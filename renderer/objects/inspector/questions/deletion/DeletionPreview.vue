@@ -7,6 +7,7 @@ import { buildCommand } from '../../../../shared/commands/build-command.ts'
 import CommandHint from '../../../../shared/components/CommandHint.vue'
 import { counted } from '../../../../shared/format/number.ts'
 import { useDiagnosisVisibility } from '../../../../shared/stores/diagnosis-visibility.ts'
+import { useLab } from '../../../../shared/stores/lab.ts'
 import HiddenNotice from '../../../diagnosis/HiddenNotice.vue'
 import { typeOf } from '../../../parts/object-reader.ts'
 import PartialNotice from '../../../parts/PartialNotice.vue'
@@ -23,7 +24,12 @@ import { finalizersOf, holdsOf } from './finalizers.ts'
 const props = defineProps<{ object: ApiObject }>()
 const visibility = useDiagnosisVisibility()
 const { reader, loading, gaps: listGaps } = useLists()
-const gaps = computed(() => [...listGaps.value, ...skippedGaps(props.object, reader)])
+// A real cluster's Secrets reach the window without the annotation that names their account.
+const tokenGaps =
+  useLab().remote && typeOf(props.object) === 'ServiceAccount'
+    ? ['its token Secrets are removed too, but cannot be identified here.']
+    : []
+const gaps = computed(() => [...listGaps.value, ...tokenGaps, ...skippedGaps(props.object, reader)])
 const resource = useDiscovery().forKind(referenceTo(props.object))!
 const { name, namespace } = props.object.metadata
 const isNamespace = typeOf(props.object) === 'Namespace'

@@ -19,14 +19,19 @@ import { useLists } from '../../../parts/use-lists.ts'
 import { lines, link, words } from '../../../parts/value.ts'
 import { wordFor } from '../../actions.ts'
 import { conditionValue } from '../../overview/sections/conditions.ts'
+import { skippedGaps } from './cascade.ts'
 import { finalizerSection } from './deletion-sections.ts'
 import { holdsOf } from './finalizers.ts'
 
 const props = defineProps<{ object: ApiObject }>()
 const visibility = useDiagnosisVisibility()
-const { reader, gaps } = useLists()
+const { reader, gaps: listGaps } = useLists()
 const resource = useDiscovery().forKind(referenceTo(props.object))!
 const holds = computed(() => holdsOf(props.object, reader))
+const gaps = computed(() => {
+  const hasDependents = holds.value.some(({ finalizer }) => ['kubernetes', 'foregroundDeletion'].includes(finalizer))
+  return [...listGaps.value, ...(hasDependents ? skippedGaps(props.object, reader) : [])]
+})
 
 /** The kubelet sets the grace period to 0 when the containers have stopped. */
 const nodeName = computed(() => {
