@@ -26,11 +26,13 @@ interface Reconcile {
   writeCount: number
 }
 
+const hasFailed = ({ span }: Reconcile): boolean => span.attributes.error !== undefined && !span.attributes.conflict
+
 /** 2 if it failed or changed more than a status, 1 if it wrote a status, else 0. */
-const significance = ({ writes, span }: Reconcile): number =>
-  (span.attributes.error && !span.attributes.conflict) || writes.some(({ action }) => action !== 'status')
+const significance = (reconcile: Reconcile): number =>
+  hasFailed(reconcile) || reconcile.writes.some(({ action }) => action !== 'status')
     ? 2
-    : Math.sign(writes.length)
+    : Math.sign(reconcile.writes.length)
 
 /** Links the controller manager's reconciles to the change that woke each, its writes, and the loops that those woke. */
 export class ReconcileFeed {
@@ -125,12 +127,13 @@ export class ReconcileFeed {
     const id = `${span.where} ${controller}`
     const known = this.#latest.get(id)
     const rank = significance(reconcile)
-    const recovers = known?.span.attributes.error !== undefined && known.record.key === key
+    const isRetried = (each: Reconcile): boolean =>
+      hasFailed(each) && each.record.key === key && each.record.controller === controller
+    const recovers = (known !== undefined && isRetried(known)) || this.#byUser.some(isRetried)
     if (known && !recovers && (rank < significance(known) || (rank === 0 && !reconcile.userRoot))) return
     this.#latest.set(id, reconcile)
     // A retry replaces the attempt that failed.
-    if (recovers && known.writes.every(({ action }) => action === 'status'))
-      this.#byUser = this.#byUser.filter((each) => each !== known)
+    if (recovers) this.#byUser = this.#byUser.filter((each) => !isRetried(each))
     if (rank === 2 && reconcile.userRoot && this.#byUser.push(reconcile) > userReconcilesMax) this.#byUser.shift()
     this.#changed()
   }

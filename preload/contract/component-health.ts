@@ -12,6 +12,8 @@ export interface InstanceState {
   readonly state: 'running' | 'degraded' | 'down'
   /** The state in a few words, without its cause. */
   readonly summary: string
+  /** Set if less stops than when the component is down. `stale`: it works with the last state that it read. */
+  readonly extent?: 'stale' | 'read-only' | 'partial' | 'probe'
 }
 
 export interface ComponentInstance extends InstanceState {
@@ -41,8 +43,6 @@ export interface ComponentFault extends InstanceState {
   readonly next: { readonly purpose: string; readonly command: ShellCommand }
   /** The root cause, if it lies in another component. */
   readonly dependency?: InstanceKey
-  /** Set if less stops than when the component is down. `stale`: it works with the last state that it read. */
-  readonly extent?: 'stale' | 'read-only' | 'partial' | 'probe'
 }
 
 /** A root cause, and the first instance that has it. */

@@ -112,10 +112,11 @@ export class Survey implements Context {
         typeof verdict === 'object' ? verdict : ({ state: 'running', summary: verdict ?? 'running' } as const)
       const { name, process } = instance
       const machine = instance.node?.spec.name ?? ''
+      const extent = faultOf(verdict)?.extent
       const last = groups.at(-1)
-      if (name === machine && last?.process === process && last.state === state && last.summary === summary)
-        last.machines.push(machine)
-      else groups.push({ state, summary, process, machines: [machine], ...(name !== machine && { name }) })
+      const isAlike = last?.state === state && last.summary === summary && last.extent === extent
+      if (name === machine && last?.process === process && isAlike) last.machines.push(machine)
+      else groups.push({ state, summary, extent, process, machines: [machine], ...(name !== machine && { name }) })
     }
     return groups
   }

@@ -161,7 +161,7 @@ const wires = computed(() => {
           data-part="api"
           @click="navigation.go('api-server')"
         >
-          <b>API server</b>&ensp;<span v-if="outage">{{ outage.summary }}: no loop can watch or write</span
+          <b>API server</b>&ensp;<span v-if="outage">{{ outage.summary }}: no loop can write</span
           ><span v-else class="second">Loops never call each other. They write here, and watch here.</span>
         </button>
       </div>

@@ -48,7 +48,7 @@ const recordColumns: readonly DataColumn<DnsServiceRecord>[] = [
   <Panel
     v-else
     title="Records"
-    :note="server ? `${server.services.length} of ${server.serviceCount} Services` : ''"
+    :note="server ? `${server.services.length} of ${server.serviceCount} Services, as ${server.pod} knows them` : ''"
     fill
     class="grow"
   >

@@ -100,6 +100,7 @@ provide(
         v-if="chosen && !isHealthy"
         :component="instance.component"
         :instance="chosen"
+        :holds-lease="declaration.electsLeader && chosen === instance.leader"
         :brief="tab !== overview"
       />
       <slot v-if="objectTabs?.includes(tab.id)" :name="tab.id" />

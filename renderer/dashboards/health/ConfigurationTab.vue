@@ -75,6 +75,7 @@ const settings = computed(() => {
         </summary>
         <CommandHint v-if="file.command" :command="commandText(file.command)" wrap />
         <pre v-if="file.text !== undefined" class="fact selectable">{{ file.text }}</pre>
+        <p v-else-if="!visibility.visible" class="third">Its contents are not shown.</p>
         <p v-else class="third">
           {{ file.problem ? `It is ${file.problem}.` : 'Files that may hold credentials are not shown.' }}
         </p>

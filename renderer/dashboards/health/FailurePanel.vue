@@ -19,7 +19,12 @@ import { useToasts } from '../../shared/stores/toasts.ts'
 import { impactOf } from './impact.ts'
 
 /** Why an instance does not work, and what follows from that. `brief` leaves a tab more room. */
-const props = defineProps<{ component: ComponentName; instance: ComponentInstance; brief?: boolean }>()
+const props = defineProps<{
+  component: ComponentName
+  instance: ComponentInstance
+  brief?: boolean
+  holdsLease?: boolean
+}>()
 const components = useComponents()
 const lab = useLab()
 const navigation = useNavigation()
@@ -45,10 +50,15 @@ const lines = computed(() => {
   return all.slice(0, end || undefined).slice(-2)
 })
 const isNodeOff = computed(() => lab.machines.find(({ name }) => name === props.instance.machine)?.poweredOn === false)
+/** A leader that still reaches the API server renews its Lease, so no standby takes over. */
+const keepsLease = computed(
+  () => props.holdsLease && props.instance.state === 'degraded' && props.instance.extent !== 'stale',
+)
 const impact = computed(() =>
   impactOf(props.component, props.instance, {
     extent: fault.value?.extent,
-    hasWorkingReplica: components.instancesOf(props.component).some(({ state }) => state === 'running'),
+    hasWorkingReplica:
+      !keepsLease.value && components.instancesOf(props.component).some(({ state }) => state === 'running'),
     isNodeOff: isNodeOff.value,
   }),
 )

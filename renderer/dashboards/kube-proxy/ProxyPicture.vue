@@ -211,7 +211,9 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
             />
           </div>
         </template>
-        <span v-if="rule && isRefused" class="tile missing small none">No usable endpoints</span>
+        <span v-if="rule && isRefused" class="tile missing small none">{{
+          connection?.obstacle === 'source-range' ? 'No endpoint was picked' : 'No usable endpoints'
+        }}</span>
       </div>
     </div>
   </StoryCard>

@@ -2,6 +2,9 @@ import { computed, type ComputedRef } from 'vue'
 import type { ComponentName } from '../../../preload/contract/components.ts'
 import { useComponents, type ComponentInstance } from '../../shared/stores/components.ts'
 
+const works = ({ state, extent }: ComponentInstance): boolean =>
+  state === 'running' || (state === 'degraded' && (extent === 'probe' || extent === 'partial'))
+
 /** A failed instance of a component, while none works in the cluster or on the given machine. */
 export function useOutage(
   component: ComponentName,
@@ -10,6 +13,6 @@ export function useOutage(
   const components = useComponents()
   return computed(() => {
     const instances = components.instancesOf(component).filter((each) => each.machine === (machine() ?? each.machine))
-    return instances.some(({ state }) => state === 'running') ? undefined : instances[0]
+    return instances.some(works) ? undefined : instances[0]
   })
 }

@@ -10,13 +10,14 @@ export type { ComponentInstance }
 
 const componentNames = Object.keys(componentDeclarations) as ComponentName[]
 
-function expand({ machines, process, name, state, summary }: InstanceGroup): ComponentInstance[] {
+function expand({ machines, process, name, state, summary, extent }: InstanceGroup): ComponentInstance[] {
   return machines.map((machine) => ({
     name: name ?? machine,
     machine,
     processId: `${process}@${machine}`,
     state,
     summary,
+    extent,
   }))
 }
 

@@ -35,8 +35,11 @@ const changedAt = ({ cluster, now }: Context, kind: string, name: string): numbe
 
 function waitsFor(context: Context, component: ComponentName): ComponentFault | undefined {
   const all = context.instances[component]
-  const faults = all.map((each) => faultOf(context.verdictOf(each)))
-  return faults[0] && !faults.includes(undefined) ? causedBy(all[0]!, faults[0], 'down', 'not running') : undefined
+  const blocking = (instance: Instance): ComponentFault | undefined => {
+    const fault = faultOf(context.verdictOf(instance))
+    return fault?.extent === 'probe' ? undefined : fault
+  }
+  return all[0] && all.every(blocking) ? causedBy(all[0], blocking(all[0])!, 'down', 'not running') : undefined
 }
 
 /** Why kube-proxy or CoreDNS has no pod on a node. */
@@ -78,10 +81,13 @@ export function workloadFault(context: Context, instance: Instance): Verdict {
     if (unmet) return down(since, `${title} runs only on nodes with the label ${code(unmet.join('='))}.`, check('get'))
     if (context.now - timeOf(object.metadata.creationTimestamp) < 30_000) return 'starting'
   }
-  const why =
-    workload.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message ?? context.warnings().get(name)
+  const refusal = workload.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message
+  const why = refusal ?? context.warnings().get(name)
   const cause = `${title} has created no pod${why ? `: ${code(why)}` : '.'}`
-  return waitsFor(context, 'controllers') ?? unlessStarting(context, 30_000, down(since, cause, check('describe')))
+  return (
+    (refusal ? undefined : waitsFor(context, 'controllers')) ??
+    unlessStarting(context, 30_000, down(since, cause, check('describe')))
+  )
 }
 
 /** Why a running CoreDNS does not get or answer the pods' queries. */
