@@ -233,7 +233,10 @@ describe('the views of the window', () => {
     test('a clicked command is not typed into an editor, whose key hints are readable', async () => {
       await page.keyboard.type('nano notes\n')
       const hint = page.locator('.xterm-bg-257', { hasText: '^X' })
-      expect(await hint.evaluate((key) => getComputedStyle(key).color)).toBe('rgb(248, 249, 250)')
+      // The terminal grows for an editor, which replaces its rows.
+      await expect
+        .poll(() => hint.evaluate((key) => getComputedStyle(key).color), { timeout: 10_000 })
+        .toBe('rgb(248, 249, 250)')
       await page.getByTitle('shop/storefront: No ready endpoints').click()
       await button('Type the command into the terminal').first().click()
       await page.getByText('An editor or a pager is open').waitFor()

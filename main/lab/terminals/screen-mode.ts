@@ -1,8 +1,6 @@
 /** Entering or leaving the alternate screen, or a terminal reset. */
-// eslint-disable-next-line no-control-regex -- escape sequences
 const switches = /\x1b\[\?(?:1049|1047|47)[hl]|\x1bc/g
 /** `more` stays on the normal screen, and waits at this prompt. */
-// eslint-disable-next-line no-control-regex -- escape sequences
 const morePrompt = /--More--\(\d+%\)\x1b\[m$/
 /** Longer than any of these, which can be split between two writes. */
 const tailLength = 32

@@ -52,10 +52,7 @@ const impacts: Readonly<Record<ComponentName, Impacts>> = {
     covered: standby,
   },
   kubelet: {
-    down: [
-      'Starting and restarting pods here. The node turns NotReady.',
-      'Containers that already run.',
-    ],
+    down: ['Starting and restarting pods here. The node turns NotReady.', 'Containers that already run.'],
     stale: [
       'Receiving new pods, and reporting this node’s status.',
       'Running, probing and restarting the pods that it has.',

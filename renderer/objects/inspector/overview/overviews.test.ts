@@ -1,6 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
 import { beforeAll, expect, it } from 'vitest'
-import type { Node } from '../../../../main/api/generated/types.ts'
 import { apiVersionOf, type Kind } from '../../../../main/api/kinds/kind.ts'
 import { builtInKinds } from '../../../../main/api/kinds/registry.ts'
 import { randomObject } from '../../../../main/api/kinds/testing/random-object.ts'
