@@ -14,6 +14,7 @@ import type { BranchController } from './branches/controller.ts'
 import { branchServices, protectingBranch } from './branches/services.ts'
 import { checkpointCalls } from './checkpoints/calls.ts'
 import type { CurrentLab } from './lifecycle/current-lab.ts'
+import { debuggerServices } from './debugger-services.ts'
 import { downloadServices } from './download-services.ts'
 import type { AppLog } from './help/app-log.ts'
 import { labCalls } from './lab-calls.ts'
@@ -76,6 +77,7 @@ export function labServices(
     return forwardsByLab.get(current.lab)!
   }
   const downloads = downloadServices(current)
+  const debug = debuggerServices(thread, () => Boolean(current.lab.options.exam))
   const branch = branchServices(branches)
   const labs = protectingBranch(labCalls(current, settings), current, branches)
   const examResults = async (): Promise<readonly ExamEvidence[]> => {
@@ -136,6 +138,7 @@ export function labServices(
       ...lessons.calls,
       ...resultCalls(current.own.options.home),
       ...downloads.calls,
+      ...debug.calls,
       'lab.openExternal': async ({ url }) => {
         if (!/^https?:\/\//.test(url))
           throw new BridgeError({ code: 'invalid', message: 'only http and https pages can be opened' })
@@ -149,6 +152,7 @@ export function labServices(
       ...rehearsals.streams,
       ...lessons.streams,
       ...downloads.streams,
+      ...debug.streams,
       'api.watch': relayStream('api.watch'),
       'api.stream': relayStream('api.stream'),
       'observe.machinery': relayStream('observe.machinery'),

@@ -2,6 +2,7 @@ import type { AddonCalls } from './addons.ts'
 import type { ApiCalls, ApiStreams } from './api.ts'
 import type { BranchCalls, BranchStreams } from './branch.ts'
 import type { CheckpointCalls } from './checkpoints.ts'
+import type { DebuggerCalls, DebuggerStreams } from './debugger.ts'
 import type { DownloadCalls, DownloadStreams } from './downloads.ts'
 import type { EtcdCalls } from './etcd.ts'
 import type { ExamCalls, ExamStreams } from './exam.ts'
@@ -29,6 +30,7 @@ export interface Calls
     AddonCalls,
     ApiCalls,
     BranchCalls,
+    DebuggerCalls,
     DownloadCalls,
     EtcdCalls,
     ExamCalls,
@@ -56,6 +58,7 @@ export interface Streams
   extends
     ApiStreams,
     BranchStreams,
+    DebuggerStreams,
     DownloadStreams,
     ExamStreams,
     ForwardStreams,
