@@ -380,6 +380,7 @@ export class HttpClient implements HttpTransport {
   /** The log of the current dial, if an observed request started it. */
   #dialLog: DialLog | undefined
   #sweep: { cancel(): void } | undefined
+  #dialed: Endpoint | undefined
   #nextStream = 1
   readonly #pending = new Map<number, Pending>()
   readonly #streams = new Map<number, ClientStream>()
@@ -470,7 +471,12 @@ export class HttpClient implements HttpTransport {
     if (!pending) return
     this.#pending.delete(id)
     pending.timer?.cancel()
+    this.#report(pending.request, error)
     pending.reject(error)
+  }
+
+  #report({ path }: HttpRequest, outcome: Error | HttpResponse): void {
+    if (this.#dialed) this.#host.stack.network.onCall?.(this.#host, this.#dialed, path, outcome)
   }
 
   #armSweep(): void {
@@ -500,7 +506,8 @@ export class HttpClient implements HttpTransport {
   #connect(): Promise<Connection> {
     if (this.#connection) return this.#connection
     const security = this.#security
-    const dialed = this.#host.stack.dial(this.#server(), 'tcp', undefined, this.#host.name, this.#dialLog)
+    this.#dialed = this.#server()
+    const dialed = this.#host.stack.dial(this.#dialed, 'tcp', undefined, this.#host.name, this.#dialLog)
     const agreed =
       typeof security === 'object'
         ? dialed.then((connection) => clientHandshake(connection, security).then(() => connection))
@@ -543,6 +550,7 @@ export class HttpClient implements HttpTransport {
       else stream.ended()
       // The response continues the client's trace, not the one that the server was in when it sent it.
       this.#host.kernel.trace.current = pending.cause
+      this.#report(pending.request, frame.response)
       pending.resolve(stream)
     } else if (frame.type === 'data') this.#streams.get(frame.stream)?.receive(frame.data)
     else if (frame.type === 'end') this.#streams.get(frame.stream)?.ended()

@@ -176,6 +176,7 @@ class NetworkCaller implements Caller {
       this.#prefaceError = 'EOF'
       return connection
     } catch (error) {
+      this.#report(error as Error)
       this.#endpoint = (this.#endpoint + 1) % this.#endpoints.length
       if (attempts <= 1) throw new Error(`${step}: ${(error as Error).message}`)
       return this.#dial(attempts - 1)
@@ -191,9 +192,14 @@ class NetworkCaller implements Caller {
       if (!call) return
       // Handle the response with the caller's trace cause.
       this.#process.kernel.trace.current = call.cause
+      this.#report({})
       call.settle(frame.outcome)
     } else if (frame.type === 'watched') this.#watches.get(frame.id)?.onResponse(frame.response)
     else if (frame.type === 'watch-end') this.#endWatch(frame.id, frame.end)
+  }
+
+  #report(outcome: Error | Record<string, never>): void {
+    this.#process.stack.network.onCall?.(this.#process, this.#endpoints[this.#endpoint]!, '', outcome)
   }
 
   #endWatch(id: number, end: WatchEnd): void {
@@ -205,6 +211,7 @@ class NetworkCaller implements Caller {
   #lost(dialing: Promise<Connection>, reason: CloseReason): void {
     if (this.#connection !== dialing) return
     this.#connection = this.#open = undefined
+    if (this.#prefaceError) this.#report(new Error(`error reading server preface: ${this.#prefaceError}`))
     this.#endpoint = (this.#endpoint + 1) % this.#endpoints.length
     const error = new EtcdError(
       'unavailable',

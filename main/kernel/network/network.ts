@@ -1,5 +1,6 @@
 import { Downloads } from '../downloads.ts'
 import type { Kernel } from '../kernel.ts'
+import type { CallObserver } from './call-outcome.ts'
 import type { Random } from '../random.ts'
 import { DialError, hostPort, type Connection, type Endpoint, type Message, type Protocol } from './connection.ts'
 import {
@@ -75,6 +76,7 @@ const dropped = (retry: () => Route): Route => ({
 /** The simulated network: addresses, routing, latency and partitions. */
 export class Network {
   readonly kernel: Kernel
+  onCall: CallObserver | undefined
   /** Downloads from the real internet. */
   readonly downloads: Downloads
   readonly #random: Random
