@@ -6,8 +6,10 @@ export interface LogLine {
   /** Virtual ms since the Unix epoch. */
   readonly time: number
   readonly level: LogLevel
-  /** As in klog: a message, then key=value pairs. */
+  /** As in klog: a quoted message and key=value pairs, or plain text. */
   readonly text: string
+  /** The process exits because of this error. */
+  readonly isFatal?: true
 }
 
 /** Lines are truncated to this length, because they may contain untrusted input. */
@@ -26,15 +28,33 @@ export class Journal {
   }
 
   info(text: string, facts?: Readonly<Record<string, unknown>>): void {
-    this.#write('info', text, facts)
+    this.#write('info', structured(text, facts))
   }
 
   warning(text: string, facts?: Readonly<Record<string, unknown>>): void {
-    this.#write('warning', text, facts)
+    this.#write('warning', structured(text, facts))
   }
 
   error(text: string, facts?: Readonly<Record<string, unknown>>): void {
-    this.#write('error', text, facts)
+    this.#write('error', structured(text, facts))
+  }
+
+  /** Only logs. The caller ends the process. */
+  fatal(text: string, facts?: Readonly<Record<string, unknown>>): void {
+    this.#write('error', structured(text, facts), true)
+  }
+
+  /** Like klog's Infof, logs the text without quotes. */
+  infof(text: string): void {
+    this.#write('info', plain(text))
+  }
+
+  warningf(text: string): void {
+    this.#write('warning', plain(text))
+  }
+
+  errorf(text: string): void {
+    this.#write('error', plain(text))
   }
 
   lines(): readonly LogLine[] {
@@ -46,26 +66,27 @@ export class Journal {
     return () => this.#listeners.delete(listener)
   }
 
-  #write(level: LogLevel, text: string, facts: Readonly<Record<string, unknown>> | undefined): void {
-    const tail = facts
-      ? Object.entries(facts)
-          .map(([key, value]) => ` ${key}=${quote(value)}`)
-          .join('')
-      : ''
-    const whole = `${JSON.stringify(text)}${tail}`
-    const line: LogLine = {
-      time: this.#now(),
-      level,
-      text: whole.length > lineMax ? `${shortText(whole, lineMax)}…` : whole,
-    }
+  #write(level: LogLevel, whole: string, isFatal?: true): void {
+    const time = this.#now()
+    const text = whole.length > lineMax ? `${shortText(whole, lineMax)}…` : whole
+    const line: LogLine = isFatal ? { time, level, text, isFatal } : { time, level, text }
     this.#lines.push(line)
     if (this.#lines.length > this.#capacity * 1.25) this.#lines = this.#lines.slice(-this.#capacity)
     for (const listener of this.#listeners) listener(line)
   }
 }
 
+/** Control characters are escaped, so that untrusted input cannot forge a line. */
+const plain = (text: string): string => text.replace(/\p{Cc}/gu, (character) => JSON.stringify(character).slice(1, -1))
+
+function structured(message: string, facts: Readonly<Record<string, unknown>> | undefined): string {
+  let text = JSON.stringify(message)
+  for (const key in facts) text += ` ${key}=${quote(facts[key])}`
+  return text
+}
+
 function quote(value: unknown): string {
   if (typeof value === 'number' || typeof value === 'boolean') return String(value)
   if (value instanceof Error) return JSON.stringify(value.message)
-  return typeof value === 'string' ? JSON.stringify(value) : (JSON.stringify(value) ?? 'nil')
+  return typeof value === 'string' ? JSON.stringify(value) : (JSON.stringify(value) ?? 'null')
 }

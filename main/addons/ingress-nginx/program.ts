@@ -1,8 +1,9 @@
 import { ingressNginxManual } from '../../api/kinds/ingress-nginx-support.ts'
 import { FlagError } from '../../api/machinery/flags/parse.ts'
+import { formatLogLine } from '../../api/machinery/logs/format.ts'
 import { ownCertificate } from '../../api/machinery/x509/self-signed-server.ts'
 import { textResponse, type HttpHandler } from '../../kernel/http.ts'
-import { hosted, inClusterClient, klogHeader } from '../../node/network/in-cluster.ts'
+import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { AddonNode } from '../shared/addon.ts'
 import { HttpProxy } from '../shared/routing/http-proxy.ts'
@@ -35,7 +36,7 @@ export function controllerProgram(node: AddonNode): Program {
 function start(node: AddonNode, context: ProcessContext, flags: Flags): void {
   const { clock, random, hostname, env } = context
   const klog = (level: 'warning' | 'error', text: string): void =>
-    void context.stderr.write(`${klogHeader(level, clock.now())} ${text}\n`)
+    void context.stderr.write(`${formatLogLine('klog', { time: clock.now(), level, text }, 1)}\n`)
   const report: Report = {
     warning: (text) => klog('warning', text),
     error: (text) => klog('error', text),

@@ -1,3 +1,4 @@
+import { parseLogLine } from '../../api/machinery/logs/format.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import type { ClusterNode } from '../nodes/cluster-node.ts'
 import type { StartingCluster } from './starting-cluster.ts'
@@ -76,7 +77,7 @@ function lastLogLine(node: ClusterNode, component: string): string | undefined {
   return [...runtimeState(node.machine).logs]
     .filter(([path]) => path.startsWith(`/var/log/pods/kube-system_${component}-`))
     .flatMap(([, log]) => log.lines().slice(-1))
-    .map(({ bytes }) => new TextDecoder().decode(bytes))
+    .map(({ bytes }) => parseLogLine(new TextDecoder().decode(bytes)).text)
     .at(-1)
 }
 

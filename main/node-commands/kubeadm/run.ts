@@ -2,8 +2,10 @@ import type { ApiClient } from '../../api/client/contract.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { ConfigMap } from '../../api/generated/types.ts'
 import { configMapKind } from '../../api/kinds/core/config/config-map.ts'
+import { formatLogLine } from '../../api/machinery/logs/format.ts'
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { HttpClient, type HttpRequest, type HttpTransport } from '../../kernel/http.ts'
+import type { LogLevel } from '../../kernel/journal.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { endpointOf, loadKubeconfig, textOfData } from '../../node/kubelet/config/credentials.ts'
@@ -68,19 +70,16 @@ export class Run {
   }
 
   warn(text: string): Promise<void> {
-    return this.log('W', text)
+    return this.log('warning', text)
   }
 
   info(text: string): Promise<void> {
-    return this.log('I', text)
+    return this.log('info', text)
   }
 
   /** Writes to standard error, with a klog header. */
-  private log(severity: string, text: string): Promise<void> {
-    const time = new Date(this.now).toISOString()
-    return this.context.stderr.write(
-      `${severity}${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 23)}000 ${String(this.context.pid).padStart(7)} ${text}\n`,
-    )
+  private log(level: LogLevel, text: string): Promise<void> {
+    return this.context.stderr.write(`${formatLogLine('klog', { time: this.now, level, text }, this.context.pid)}\n`)
   }
 
   async confirm(prefix: string): Promise<void> {

@@ -2,6 +2,7 @@ import type { RateLimit } from '../../api/client/rate-limit.ts'
 import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { ApiClient } from '../../api/client/contract.ts'
+import { formatLogLine } from '../../api/machinery/logs/format.ts'
 import {
   HttpClient,
   type HttpRequest,
@@ -19,9 +20,7 @@ export const tokenPath = '/var/run/secrets/kubernetes.io/serviceaccount/token'
 /** Adapts a container's process to DaemonHost. Journal lines go to the container's stdout. */
 export function hosted(context: ContainerProcess, name: string): DaemonHost {
   const journal = new Journal(() => context.clock.now())
-  context.scope.onClose(
-    journal.onLine((line) => void context.stdout.write(`${klogHeader(line.level, line.time)} ${line.text}\n`)),
-  )
+  context.scope.onClose(journal.onLine((line) => void context.stdout.write(`${formatLogLine('klog', line, 1)}\n`)))
   return {
     name,
     kernel: context.stack.network.kernel,
@@ -31,12 +30,6 @@ export function hosted(context: ContainerProcess, name: string): DaemonHost {
     journal,
     scope: context.scope,
   }
-}
-
-/** klog's header: severity, month and day, time. */
-export function klogHeader(level: 'info' | 'warning' | 'error', time: number): string {
-  const iso = new Date(time).toISOString()
-  return `${{ info: 'I', warning: 'W', error: 'E' }[level]}${iso.slice(5, 7)}${iso.slice(8, 10)} ${iso.slice(11, 23)}000       1`
 }
 
 /**

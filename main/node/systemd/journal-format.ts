@@ -1,3 +1,4 @@
+import { formatLogLine } from '../../api/machinery/logs/format.ts'
 import type { LogLine } from '../../kernel/journal.ts'
 import { processOf, type UnitDeclaration } from './systemd.ts'
 
@@ -17,13 +18,9 @@ const shortTime = (time: number): string =>
   `${months[new Date(time).getUTCMonth()]} ${iso(time).slice(8, 19).replace('T', ' ')}`
 const fraction = (time: number): string => `${iso(time).slice(19, 23)}000`
 
-export function entryOf(host: string, unit: UnitDeclaration, pid: number, { time, level, text }: LogLine): Entry {
+export function entryOf(host: string, unit: UnitDeclaration, pid: number, line: LogLine): Entry {
+  const { time, level, text } = line
   const own = systemdLine(text)
-  const klog = `${level[0]!.toUpperCase()}${iso(time).slice(5, 19).replace('-', '').replace('T', ' ')}${fraction(time)}`
-  const logged =
-    unit.log === 'logrus'
-      ? `time="${iso(time).replace('Z', '000000Z')}" level=${level} msg=${text}`
-      : `${klog} ${String(pid || 1).padStart(7)} ${text}`
   const identifier = own === undefined ? processOf(unit) : 'systemd'
   return {
     __REALTIME_TIMESTAMP: String(Math.floor(time * 1_000)),
@@ -33,7 +30,7 @@ export function entryOf(host: string, unit: UnitDeclaration, pid: number, { time
     _COMM: identifier,
     SYSLOG_IDENTIFIER: identifier,
     PRIORITY: { info: '6', warning: '4', error: '3' }[level],
-    MESSAGE: own ?? logged,
+    MESSAGE: own ?? formatLogLine(unit.log ?? 'klog', line, pid || 1),
   }
 }
 

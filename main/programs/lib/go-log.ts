@@ -1,3 +1,4 @@
+import { klogHeader, type Severity } from '../../api/machinery/logs/klog.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
 /** Writes log lines to standard error in the formats of Go's log and klog. */
@@ -14,14 +15,6 @@ export const goLog = (context: ProcessContext, text: string): Promise<void> =>
 /**
  * Logs a line in klog format: `I1123 04:14:00.123000       1 main.go:26] text`. `place` is the source file and line.
  */
-export function klog(
-  context: ProcessContext,
-  place: string,
-  text: string,
-  level: 'I' | 'W' | 'E' | 'F' = 'I',
-): Promise<void> {
-  const time = new Date(context.clock.now()).toISOString()
-  return context.stderr.write(
-    `${level}${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 23)}000 ${String(context.pid).padStart(7)} ${place}] ${text}\n`,
-  )
+export function klog(context: ProcessContext, place: string, text: string, level: Severity = 'I'): Promise<void> {
+  return context.stderr.write(`${klogHeader(level, context.clock.now(), context.pid, place)} ${text}\n`)
 }

@@ -1,4 +1,5 @@
 import type { IdleUsage } from '../../../addons/shared/addon.ts'
+import { formatLogLine, logFormatOf } from '../../../api/machinery/logs/format.ts'
 import type { LogLine } from '../../../kernel/journal.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Machine, Process, ProcessUsage, Program as Component, RunningProcess } from '../../../kernel/machine.ts'
@@ -72,7 +73,8 @@ function runComponent(
   }
   return new Promise((resolve) => {
     running.usage = usage
-    const print = (line: LogLine): void => void context.stderr.write(`${klog(line, context.pid)}\n`)
+    const print = (line: LogLine): void =>
+      void context.stderr.write(`${formatLogLine(logFormatOf(name), line, context.pid)}\n`)
     for (const line of running.journal.lines()) print(line)
     const stopListening = running.journal.onLine(print)
     let over = false
@@ -103,13 +105,8 @@ export async function commandFailed(context: ProcessContext, error: unknown): Pr
     if (cause instanceof NotSimulatedError)
       context.notSimulated(cause.feature, cause.instead, { manual: cause.manual, silent: true })
   const text = `"command failed" err=${JSON.stringify(error instanceof Error ? error.message : String(error))}`
-  await context.stderr.write(`${klog({ time: context.clock.now(), level: 'error', text }, context.pid)}\n`)
+  await context.stderr.write(
+    `${formatLogLine('klog', { time: context.clock.now(), level: 'error', text }, context.pid)}\n`,
+  )
   return 1
-}
-
-/** Formats a line as klog does: level, month and day, time, thread ID and message. The source location is omitted. */
-export function klog(line: LogLine, pid: number): string {
-  const time = new Date(line.time).toISOString()
-  const level = { info: 'I', warning: 'W', error: 'E' }[line.level]
-  return `${level}${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 23)}000 ${String(pid).padStart(7)} ${line.text}`
 }

@@ -1,26 +1,21 @@
-import type { LogLevel, LogLine } from '../../../kernel/journal.ts'
+import { parseLogLine } from '../../../api/machinery/logs/format.ts'
+import type { LogLine } from '../../../kernel/journal.ts'
 import type { ContainerLog } from '../../../node/runtime/container-log.ts'
 import type { ObservedCluster } from './cluster.ts'
 import { containersOf, processIdOf, type Instance } from './instances.ts'
 
 export const logLinesMax = 500
-const klogHeader = /^([IWEF])\d{4} [\d:.]+ +\d+ /
-const levels: Readonly<Record<string, LogLevel>> = { W: 'warning', E: 'error', F: 'error' }
 const decoder = new TextDecoder()
 const decoded = new WeakMap<ContainerLog, { readonly sizeBytes: number; readonly lines: readonly LogLine[] }>()
 
-/** A container's newest log lines, without their klog headers. */
+/** A container's newest log lines, without their headers. */
 export function containerLines(log: ContainerLog): readonly LogLine[] {
   const known = decoded.get(log)
   if (known?.sizeBytes === log.sizeBytes) return known.lines
   const lines = log
     .lines()
     .slice(-logLinesMax)
-    .map(({ time, bytes }) => {
-      const text = decoder.decode(bytes)
-      const letter = (klogHeader.exec(text) ?? /^\[([WEF])[A-Z]+\]/.exec(text))?.[1]
-      return { time, level: levels[letter ?? ''] ?? 'info', text: text.replace(klogHeader, '') }
-    })
+    .map(({ time, bytes }) => ({ time, ...parseLogLine(decoder.decode(bytes)) }))
   decoded.set(log, { sizeBytes: log.sizeBytes, lines })
   return lines
 }
