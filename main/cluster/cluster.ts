@@ -357,12 +357,11 @@ export class Cluster {
    */
   resolveSshTarget(machine: string, from = ''): Host | string {
     const nodes = [...this.nodes.values()]
-    const controlPlane = nodes.find((node) => node.spec.role === 'control-plane')!
-    const node =
-      machine === '' ? controlPlane : nodes.find(({ spec }) => spec.name === machine || spec.address === machine)
+    const first = nodes[0]!
+    const node = machine === '' ? first : nodes.find(({ spec }) => spec.name === machine || spec.address === machine)
     if (!node) return `ssh: Could not resolve hostname ${machine}: Name or service not known`
     if (!node.machine.poweredOn) return `ssh: connect to host ${node.spec.name} port 22: No route to host`
-    if (this.network.isPartitioned(from === '' ? controlPlane.spec.name : from, node.spec.name))
+    if (this.network.isPartitioned(from === '' ? first.spec.name : from, node.spec.name))
       return `ssh: connect to host ${node.spec.name} port 22: Connection timed out`
     return node.host
   }

@@ -68,11 +68,9 @@ export function withConsoleServices(cluster: Cluster, services: Services, publis
 /** Has no side effects, so a tab that retries adds no inputs to the recording. */
 function whyUnreachable(cluster: Cluster, machine: string): string | undefined {
   const nodes = [...cluster.nodes.values()]
-  const controlPlane = nodes.find(({ spec }) => spec.role === 'control-plane')
-  const node = machine === '' ? controlPlane : nodes.find(({ spec }) => [spec.name, spec.address].includes(machine))
-  if (!node || !controlPlane) return undefined
+  const [first] = nodes
+  const node = machine === '' ? first : nodes.find(({ spec }) => [spec.name, spec.address].includes(machine))
+  if (!node || !first) return undefined
   if (!node.machine.poweredOn) return `${node.spec.name} is down`
-  return cluster.network.isPartitioned(controlPlane.spec.name, node.spec.name)
-    ? `${node.spec.name} is unreachable`
-    : undefined
+  return cluster.network.isPartitioned(first.spec.name, node.spec.name) ? `${node.spec.name} is unreachable` : undefined
 }

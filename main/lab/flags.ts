@@ -8,6 +8,7 @@ import { homeFolder, labNameProblem, productFolder } from './host/paths.ts'
 import { readTextFile } from './host/read-text-file.ts'
 import {
   bareSpec,
+  emptySpec,
   defaultSeed,
   haSpec,
   markExplicitSeed,
@@ -60,10 +61,11 @@ Flags:
   --safe               start with workloads stopped, to remove one that hangs or crashes the lab
   --lab NAME           name of the lab (default "standard"); its files are kept under that name
   --resume             open the last-used lab, unless other flags name or describe one
-  --spec FILE|standard|single|ha|bare
+  --spec FILE|standard|single|ha|bare|empty
                        the cluster's nodes: a YAML spec file, three workers, a single node,
-                       three control-plane nodes and three workers, or those six machines before kubeadm init
-  --nodes N            number of worker nodes of the standard, ha and bare specs, up to ${workersMax}
+                       three control-plane nodes and three workers, those six machines before kubeadm init,
+                       or a jump box, a server and two nodes with nothing installed
+  --nodes N            number of worker nodes of the standard, ha, bare and empty specs, up to ${workersMax}
   --kubernetes-version ${releases.join('|')}
                        the release that a new lab starts with (default ${defaultRelease}), or one of its patch versions
                        (in a spec file: "kubernetesVersion")
@@ -139,6 +141,8 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
     markExplicitSeed(await specOf(text('spec'), whole(text('nodes'), 'nodes', 0, workersMax), lab, seed), text('seed')),
     specValue(versionNamed, 'kubernetes-version', text('kubernetes-version')),
   )
+  if (spec.empty && (values.cloud || (text('container-runtime') ?? 'containerd') !== 'containerd'))
+    throw new UsageError(`--${values.cloud ? 'cloud' : 'container-runtime'} cannot be used with empty machines`)
   if (spec.bare && values.cloud) throw new UsageError('--cloud cannot be used with a bare lab')
   const replay = text('replay')
   if (replay !== undefined) await checkReplay(replay, values.headless === true)
@@ -201,7 +205,7 @@ async function checkReplay(path: string, headless: boolean): Promise<void> {
 }
 
 function ephemeralName(spec = 'standard'): string {
-  return ['standard', 'single', 'ha', 'bare'].includes(spec) ? spec : 'custom'
+  return ['standard', 'single', 'ha', 'bare', 'empty'].includes(spec) ? spec : 'custom'
 }
 
 async function specOf(
@@ -212,8 +216,9 @@ async function specOf(
 ): Promise<LabSpec> {
   if (spec === undefined || spec === 'standard') return standardSpec(lab, seed, nodes)
   if (spec === 'bare') return bareSpec(lab, seed, nodes)
+  if (spec === 'empty') return emptySpec(lab, seed, nodes)
   if (spec === 'ha') return haSpec(lab, seed, nodes)
-  if (nodes !== undefined) throw new UsageError('--nodes applies only to the standard, ha and bare specs')
+  if (nodes !== undefined) throw new UsageError('--nodes applies only to the standard, ha, bare and empty specs')
   if (spec === 'single') return singleSpec(lab, seed)
   let text: string
   try {

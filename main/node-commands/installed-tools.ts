@@ -36,23 +36,30 @@ const standardFiles: Readonly<Record<string, string>> = {
     'net.bridge.bridge-nf-call-iptables = 1\nnet.bridge.bridge-nf-call-ip6tables = 1\nnet.ipv4.ip_forward = 1\n',
 }
 
+/** What an empty machine lacks, besides its runtime's tools. */
+const clusterFiles = /\/(?:kube[\w.]+|k|k9s|k8s\.conf|crictl(?:\.yaml)?|runc|docker)$/
+
 /** Adds a node's standard commands and small files to its tree, unless they exist. */
-export function installTools(root: DirectoryInode, runtime: RuntimeIdentity): void {
+export function installTools(root: DirectoryInode, runtime: RuntimeIdentity, isEmpty: boolean): void {
   const install = (path: string, make: () => Inode): void => {
-    if (!at(root, path)) root.plant(path, make())
+    if (!at(root, path) && !(isEmpty && clusterFiles.test(path))) root.plant(path, make())
   }
-  for (const name of [...userTools.split(' '), 'docker', 'podman', ...runtime.tools])
+  for (const name of [...userTools.split(' '), 'docker', 'podman', ...(isEmpty ? [] : runtime.tools)])
     install(`usr/bin/${name}`, () => new FileInode('', { program: programNames[name] ?? name }))
   for (const name of systemTools.split(' '))
     install(`usr/sbin/${name}`, () => new FileInode('', { program: programNames[name] ?? name }))
   install('usr/bin/python3', () => new FileInode('', { program: 'python', settings: { version: '3.11.2' } }))
   for (const path of ['etc/apt/keyrings', 'etc/apt/trusted.gpg.d', 'etc/docker', 'usr/share/keyrings'])
     install(path, () => new DirectoryInode())
-  install('var/lib/dpkg/status', () => new FileInode(packageStatus(runtime)))
+  install('var/lib/dpkg/status', () => new FileInode(isEmpty ? '' : packageStatus(runtime)))
   for (const name of ['bin', 'sbin', 'lib']) {
     install(`usr/${name}`, () => new DirectoryInode())
     install(name, () => new LinkInode(`usr/${name}`))
   }
+  for (const path of ['etc/modules-load.d', 'etc/sysctl.d', 'etc/default', 'etc/apt/sources.list.d', 'usr/local/sbin'])
+    install(path, () => new DirectoryInode())
+  for (const path of ['etc', 'usr/lib']) install(`${path}/systemd/system`, () => new DirectoryInode())
+  if (at(root, 'lib')?.kind === 'directory') install('lib/systemd', () => new LinkInode('../usr/lib/systemd'))
   for (const [path, text] of Object.entries(standardFiles)) install(path, () => new FileInode(text))
   install(
     'etc/crictl.yaml',

@@ -24,7 +24,7 @@ Checkpoints, of a running or stopped lab:
   orrery lab trust NAME            lets an imported lab's webhooks reach outside the lab
 
 Flags of create (see "orrery serve --help"):
-  --spec FILE|standard|single|ha|bare   --nodes N   --cloud   --dual-stack   --container-runtime NAME   --seed N
+  --spec FILE|standard|single|ha|bare|empty   --nodes N   --cloud   --dual-stack   --container-runtime NAME   --seed N
   --kubernetes-version VERSION
 `
 

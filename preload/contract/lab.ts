@@ -66,7 +66,7 @@ export interface LabSummary {
 
 export interface NewLab {
   readonly name: string
-  readonly template: 'standard' | 'single' | 'ha' | 'cloud' | 'bare'
+  readonly template: 'standard' | 'single' | 'ha' | 'cloud' | 'bare' | 'empty'
   readonly workers?: number
   readonly containerRuntime?: string
   readonly dualStack?: boolean

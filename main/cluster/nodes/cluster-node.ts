@@ -78,9 +78,12 @@ export class ClusterNode {
       spec.role === 'control-plane' && !options.spec.bare ? controlPlaneManifests(options.spec, spec) : {},
       (path, err) => this.systemd.status('kubelet').journal.error('Could not process manifest file', { err, path }),
     )
-    const state = runtimeState(machine, runtimeIdentities[spec.containerRuntime])
+    const state = runtimeState(machine, runtimeIdentities[spec.containerRuntime], options.spec.empty)
     state.diskBytes = spec.storageBytes
     const lacksCredentials = state.kept.system.install(() => {
+      if (!state.kept.restored.has('etc/hosts'))
+        state.files.root.plant('etc/hosts', new FileInode(machineHosts(options.spec, spec.name)))
+      if (state.isEmpty) return false
       migrateNodeFiles(state)
       installPackages(state, versionOfSpec(options.spec))
       // Manifests that the user changed in an earlier run of the lab take precedence over kubeadm's.
@@ -89,8 +92,6 @@ export class ClusterNode {
         : [])
         this.manifests.directory.set(name, state.files.get(`${manifestsFolder}/${name}`))
       state.files.root.plant(manifestsFolder.slice(1), this.manifests.directory)
-      if (!state.kept.restored.has('etc/hosts'))
-        state.files.root.plant('etc/hosts', new FileInode(machineHosts(options.spec, spec.name)))
       return writeKubeletFiles(state.files.root, this.#fileFacts, this.#pkiRandom)
     })
     // After `kubeadm reset`, joining again is up to the user.
@@ -169,15 +170,15 @@ export class ClusterNode {
         }),
       },
     ]
+    if (state.isEmpty) units.length = 0
     this.systemd = new Systemd(machine, units, bootLinks(machine, units, options.epoch))
   }
 
   /** The node's login environment, created on first use. */
   get host(): Host {
     const { machine, systemd, spec } = this
-    const firstControlPlane = this.#options.spec.machines.find(({ role }) => role === 'control-plane')
     return (this.#host ??= createHost({
-      workspace: spec.name === firstControlPlane?.name ? this.#options.workspace : undefined,
+      workspace: spec.name === this.#options.spec.machines[0]?.name ? this.#options.workspace : undefined,
       machine,
       systemd,
       cpus: spec.cpuMillis / 1_000,
@@ -211,6 +212,7 @@ export class ClusterNode {
       ]),
       wrap: (name, program) => this.#dependencies.history.recorded(spec.name, name, program),
       populate: (files) => {
+        if (this.#options.spec.empty) return
         writeLoginFiles(files, this.#fileFacts, this.#pkiRandom)
         this.#signServingCertificate()
         if (spec.role === 'control-plane')

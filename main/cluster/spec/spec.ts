@@ -22,6 +22,7 @@ export interface ClusterSpec extends Seeded {
   readonly serviceCidr: string
   readonly dnsAddress: string
   readonly clusterDomain: string
+  /** Terminals start on the first. */
   readonly machines: readonly MachineSpec[]
   /**
    * The address of the load balancer in front of several API servers. If absent, the only API server is the
@@ -34,6 +35,8 @@ export interface ClusterSpec extends Seeded {
   readonly images?: readonly ImageSpec[]
   /** The machines have the packages but no cluster: the user runs kubeadm. */
   readonly bare?: boolean
+  /** The machines have no Kubernetes packages either: the user installs each component. Implies `bare`. */
+  readonly empty?: boolean
   /** Preinstalled add-ons to leave out. Only rehearsals set it, and their clusters are not stored. */
   readonly omitAddons?: readonly string[]
   /** Client rate limits in place of the components' defaults. */
@@ -50,6 +53,8 @@ export interface MachineSpec {
   readonly podsMax: number
   readonly containerRuntime: RuntimeIdentityName
   readonly labels: Readonly<Record<string, string>>
+  /** The user works from this machine, which is not meant to join the cluster. */
+  readonly jumpBox?: true
 }
 
 const gibibyte = 1024 ** 3
@@ -117,6 +122,17 @@ function numbered(controlPlanes: number, workers: number): MachineSpec[] {
   ]
 }
 
+/** Creates `jumpbox`, `server`, `server-2` … and `node-0` …. */
+function behindJumpBox(servers: number, workers: number): MachineSpec[] {
+  return [
+    { ...machine('jumpbox', 'worker', -1), cpuMillis: 1_000, memoryBytes: gibibyte, jumpBox: true },
+    ...numbered(servers, workers).map((each, index) => ({
+      ...each,
+      name: index < servers ? each.name.replace(firstControlPlane, 'server') : `node-${index - servers}`,
+    })),
+  ]
+}
+
 function checkWorkers(workers: number): void {
   if (!Number.isInteger(workers) || workers < 0 || workers > workersMax)
     throw new SpecError(`the number of nodes must be between 0 and ${workersMax}, not ${workers}`)
@@ -137,6 +153,12 @@ export function haSpec(name: string, seed: number, workers = 3): ClusterSpec {
 /** The machines of `haSpec` before `kubeadm init`. */
 export function bareSpec(name: string, seed: number, workers = 3): ClusterSpec {
   return { ...haSpec(name, seed, workers), bare: true }
+}
+
+/** A jump box, a server and `workers` nodes, with only Debian installed. */
+export function emptySpec(name: string, seed: number, workers = 2): ClusterSpec {
+  checkWorkers(workers)
+  return parseSpec({ empty: true, jumpBox: true, nodes: workers }, name, seed)
 }
 
 /** One node that runs both the control plane and workloads. Without workers, it has no control-plane taint. */
@@ -160,7 +182,13 @@ export function withDualStack(spec: ClusterSpec, wanted = true): ClusterSpec {
 export function withContainerRuntime(spec: ClusterSpec, runtime: RuntimeIdentityName | undefined): ClusterSpec {
   return runtime === undefined
     ? spec
-    : { ...spec, machines: spec.machines.map((each) => ({ ...each, containerRuntime: runtime })) }
+    : checkRuntimes({ ...spec, machines: spec.machines.map((each) => ({ ...each, containerRuntime: runtime })) })
+}
+
+function checkRuntimes(spec: ClusterSpec): ClusterSpec {
+  if (spec.empty && spec.machines.some(({ containerRuntime }) => containerRuntime !== 'containerd'))
+    throw new SpecError('containerd is the only container runtime that empty machines can install')
+  return spec
 }
 
 /** Parses a container runtime's name. `what` names the field in the error message. */
@@ -203,6 +231,8 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
     'containerRuntime',
     'images',
     'bare',
+    'empty',
+    'jumpBox',
     'rateLimits',
   ]
   for (const key of Object.keys(given))
@@ -212,8 +242,13 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
   const controlPlanes =
     given.controlPlanes === undefined ? 1 : integer(given.controlPlanes, 'controlPlanes', 1, controlPlanesMax)
   const cloud = given.cloud === undefined || given.cloud === false ? undefined : parseCloud(given.cloud)
-  const { bare = false } = given
-  if (typeof bare !== 'boolean') throw new SpecError(`bare must be true or false, not ${JSON.stringify(bare)}`)
+  const empty = boolean(given.empty, 'empty')
+  const bare = boolean(given.bare, 'bare') || empty
+  const jumpBox = boolean(given.jumpBox, 'jumpBox')
+  if (jumpBox && !empty) throw new SpecError('jumpBox needs empty: true')
+  const unusable = ['cloud', 'rateLimits'].find((field) => empty && given[field])
+  if (unusable) throw new SpecError(`empty machines cannot have ${unusable}`)
+  const layout = jumpBox ? behindJumpBox : numbered
   if (bare && cloud) throw new SpecError('a bare lab cannot have a cloud')
   if (given.ipFamily !== undefined && given.ipFamily !== 'ipv4' && given.ipFamily !== 'dual')
     throw new SpecError(`ipFamily must be ipv4 or dual, not ${JSON.stringify(given.ipFamily)}`)
@@ -227,15 +262,18 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
   const version =
     given.kubernetesVersion === undefined ? undefined : versionNamed(given.kubernetesVersion, 'kubernetesVersion')
   const withOptions = (made: ClusterSpec): ClusterSpec =>
-    withDualStack(
-      {
-        ...withKubernetesVersion(markExplicitSeed(made, given.seed), version),
-        ...(cloud ? { cloud } : {}),
-        ...(images ? { images } : {}),
-        ...(bare ? { bare } : {}),
-        ...(rateLimits && { rateLimits }),
-      },
-      given.ipFamily === 'dual',
+    checkRuntimes(
+      withDualStack(
+        {
+          ...withKubernetesVersion(markExplicitSeed(made, given.seed), version),
+          ...(cloud ? { cloud } : {}),
+          ...(images ? { images } : {}),
+          ...(bare ? { bare } : {}),
+          ...(empty ? { empty } : {}),
+          ...(rateLimits && { rateLimits }),
+        },
+        given.ipFamily === 'dual',
+      ),
     )
   if (given.machines === undefined)
     return withOptions(
@@ -243,7 +281,10 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
         spec(
           name,
           effectiveSeed,
-          numbered(controlPlanes, given.nodes === undefined ? 3 : integer(given.nodes, 'nodes', 0, workersMax)),
+          layout(
+            controlPlanes,
+            given.nodes === undefined ? (empty ? 2 : 3) : integer(given.nodes, 'nodes', 0, workersMax),
+          ),
         ),
         runtime,
       ),
@@ -252,14 +293,14 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
   if (!Array.isArray(given.machines)) throw new SpecError('machines must be a list')
   if (given.machines.length > workersMax)
     throw new SpecError(`machines must have at most ${workersMax} entries, not ${given.machines.length}`)
-  const machines = numbered(controlPlanes, 0).map((each) => ({
+  const machines = layout(controlPlanes, 0).map((each) => ({
     ...each,
     containerRuntime: runtime ?? each.containerRuntime,
   }))
   const names = new Set(machines.map((each) => each.name))
   const count = { 'control-plane': controlPlanes, worker: 0 }
   given.machines.forEach((entry: unknown, index) => {
-    const made = parseMachine(entry, index, machines.length, count, runtime)
+    const made = parseMachine(entry, index, controlPlanes + index, count, runtime)
     if (names.has(made.name)) throw new SpecError(`two machines are named "${made.name}"`)
     names.add(made.name)
     machines.push(made)
@@ -308,6 +349,12 @@ function parseMachine(
         : runtimeNamed(given.containerRuntime, `${where}.containerRuntime`),
     labels: given.labels === undefined ? {} : parseNodeLabels(given.labels, where),
   }
+}
+
+function boolean(value: unknown, what: string): boolean {
+  if (value !== undefined && typeof value !== 'boolean')
+    throw new SpecError(`${what} must be true or false, not ${JSON.stringify(value)}`)
+  return value === true
 }
 
 function integer(value: unknown, what: string, min: number, max: number): number {

@@ -1,6 +1,7 @@
 /** What a shell may know of cluster specs: it asks the lab, never the cluster. */
 export {
   bareSpec,
+  emptySpec,
   haSpec,
   parseSpec,
   runtimeNamed,

@@ -9,11 +9,12 @@ const templates = {
   ha: { controlPlanes: 3 },
   cloud: { cloud: true },
   bare: { controlPlanes: 3, bare: true },
+  empty: { empty: true, jumpBox: true },
 }
 
 /** The `kubeadm init` that suits a bare lab. It is typed into a terminal, and an imported spec may hold any text. */
-export function initCommand({ bare, podCidr, loadBalancerAddress = '' }: ClusterSpec): string | undefined {
-  if (!bare || /[^\da-f.:,/]/.test(podCidr + loadBalancerAddress)) return undefined
+export function initCommand({ bare, empty, podCidr, loadBalancerAddress = '' }: ClusterSpec): string | undefined {
+  if (!bare || empty || /[^\da-f.:,/]/.test(podCidr + loadBalancerAddress)) return undefined
   const ha = loadBalancerAddress && ` --control-plane-endpoint ${loadBalancerAddress}:6443 --upload-certs`
   return `kubeadm init --pod-network-cidr ${podCidr}${ha}`
 }

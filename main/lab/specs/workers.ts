@@ -28,7 +28,7 @@ export function withWorker(spec: ClusterSpec): ClusterSpec {
 
 export function withoutWorker(spec: ClusterSpec, node: string): ClusterSpec {
   const worker = spec.machines.find(({ name, role }) => name === node && role === 'worker')
-  if (!worker) throw new LabUsageError(`this lab has no worker named ${JSON.stringify(node)}`)
+  if (!worker || worker.jumpBox) throw new LabUsageError(`this lab has no worker named ${JSON.stringify(node)}`)
   return { ...spec, machines: spec.machines.filter((machine) => machine !== worker) }
 }
 

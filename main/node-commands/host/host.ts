@@ -55,7 +55,7 @@ export interface HostFacts {
 export interface HostTools {
   readonly programs: (host: Host) => readonly (readonly [string, Program])[]
   /** Writes the commands' executables and configuration files. */
-  readonly install: (root: DirectoryInode, runtime: RuntimeIdentity) => void
+  readonly install: (root: DirectoryInode, runtime: RuntimeIdentity, isEmpty: boolean) => void
 }
 
 /** A machine's login environment: its files, processes and commands, as root sees them. Created at the first login. */
@@ -82,7 +82,7 @@ export class Host {
       ...own.map(([name, program]) => [name, facts.wrap?.(name, program) ?? program] as const),
     ])
     this.state.kept.system.install(() => {
-      tools.install(this.state.files.root, this.state.identity)
+      tools.install(this.state.files.root, this.state.identity, this.state.isEmpty)
       facts.populate?.(this.state.files.root)
     })
     const disk = {

@@ -13,6 +13,7 @@ import type { NodeKernel } from './node-kernel.ts'
 /** The runtime state that the node's generated files expose. */
 export interface RuntimeFilesState {
   readonly identity: RuntimeIdentity
+  readonly isEmpty: boolean
   readonly kernel: NodeKernel
   readonly logs: ReadonlyMap<string, ContainerLog>
   readonly earlierLogs: EarlierLogs
@@ -21,7 +22,8 @@ export interface RuntimeFilesState {
 }
 
 /** From the package kubernetes-cni. */
-const cniPlugins = `bandwidth bridge dhcp dummy firewall host-device host-local ipvlan loopback macvlan portmap ptp sbr
+export const cniPlugins =
+  `bandwidth bridge dhcp dummy firewall host-device host-local ipvlan loopback macvlan portmap ptp sbr
   static tap tuning vlan vrf`.split(/\s+/)
 
 /** Builds a node's file system as hostPath volumes see it: the installed system, and container logs. */
@@ -55,9 +57,11 @@ export function nodeFiles(hostname: string, state: RuntimeFilesState, random: Ra
     'sys/class',
     'sys/fs/bpf',
   ]) {
-    root.plant(path, new DirectoryInode())
+    if (!state.isEmpty || !/kube|cni|etcd/.test(path)) root.plant(path, new DirectoryInode())
   }
-  for (const name of cniPlugins) root.plant(`opt/cni/bin/${name}`, new FileInode('', { program: 'cni' }))
+  root.plant('opt', new DirectoryInode())
+  for (const name of state.isEmpty ? [] : cniPlugins)
+    root.plant(`opt/cni/bin/${name}`, new FileInode('', { program: 'cni' }))
   root.plant('sys/module/apparmor/parameters/enabled', new FileInode(() => 'Y\n'))
   root.plant('sys/kernel/security/apparmor/profiles', new FileInode(() => state.kernel.appArmorTable))
   root.plant('sys/fs/cgroup', cgroupTree(state))

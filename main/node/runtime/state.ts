@@ -59,8 +59,11 @@ export class RuntimeState {
   readonly kept: PersistedFiles
 
   readonly identity: RuntimeIdentity
+  /** Whether the machine came without Kubernetes' packages and directories. */
+  readonly isEmpty: boolean
 
-  constructor({ name, kernel, disk }: Machine, identity: RuntimeIdentity) {
+  constructor({ name, kernel, disk }: Machine, identity: RuntimeIdentity, isEmpty = false) {
+    this.isEmpty = isEmpty
     this.identity = identity
     this.earlierLogs = new EarlierLogs(disk, this.containers)
     const root = nodeFiles(name, this, kernel.random.stream(`dev@${name}`))
@@ -147,8 +150,12 @@ export class RuntimeState {
 const states = new WeakMap<Machine, RuntimeState>()
 
 /** A node's runtime state, created on first use. The first caller's `identity` selects the runtime. */
-export function runtimeState(machine: Machine, identity: RuntimeIdentity = runtimeIdentities.containerd): RuntimeState {
+export function runtimeState(
+  machine: Machine,
+  identity: RuntimeIdentity = runtimeIdentities.containerd,
+  isEmpty = false,
+): RuntimeState {
   let state = states.get(machine)
-  if (!state) states.set(machine, (state = new RuntimeState(machine, identity)))
+  if (!state) states.set(machine, (state = new RuntimeState(machine, identity, isEmpty)))
   return state
 }

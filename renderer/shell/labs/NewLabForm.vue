@@ -13,6 +13,7 @@ const templates = [
   ['ha', 'High availability', 'Three control-plane nodes behind a load balancer.'],
   ['cloud', 'Cloud', 'Adds a cloud-controller-manager, zones and load balancers.'],
   ['bare', 'Bare machines', 'No cluster yet: install one with kubeadm init and join.'],
+  ['empty', 'Empty machines', 'A jump box, a server and nodes: install each component by hand.'],
 ] as const
 const template = ref(props.initial)
 const typedName = ref<string>()
@@ -20,12 +21,16 @@ const name = computed({
   get: () => typedName.value ?? freeName(template.value, props.labs),
   set: (value: string) => (typedName.value = value),
 })
-const typedWorkers = ref(3)
+const typedWorkers = ref<number>()
 const workers = computed({
-  get: () => (template.value === 'single' ? 0 : typedWorkers.value),
+  get: () => (template.value === 'single' ? 0 : (typedWorkers.value ?? (template.value === 'empty' ? 2 : 3))),
   set: (value: number) => (typedWorkers.value = value),
 })
-const containerRuntime = ref('containerd')
+const chosenRuntime = ref('containerd')
+const containerRuntime = computed({
+  get: () => (template.value === 'empty' ? 'containerd' : chosenRuntime.value),
+  set: (value: string) => (chosenRuntime.value = value),
+})
 const kubernetesVersion = ref(defaultRelease)
 const dualStack = ref(false)
 </script>
@@ -63,7 +68,7 @@ const dualStack = ref(false)
       </label>
       <label>
         Container runtime
-        <select v-model="containerRuntime" class="field">
+        <select v-model="containerRuntime" class="field" :disabled="template === 'empty'">
           <option v-for="runtime in ['containerd', 'cri-o', 'cri-dockerd']" :key="runtime">{{ runtime }}</option>
         </select>
       </label>
