@@ -2,7 +2,7 @@ import type { Addon } from '../shared/addon.ts'
 import { runCoreDns } from './coredns.ts'
 import { coreDnsObjects } from './manifest.ts'
 
-/** The cluster's DNS server, as kubeadm installs it. Its role is in the API server's bootstrap policy. */
+/** The cluster's DNS server, as kubeadm installs it. Its role is among kubeadm's. */
 export const coreDns: Addon = {
   bootstrap: { stage: 'early', kubeadmPhase: 'addon/coredns', objects: coreDnsObjects },
   programs: {

@@ -15,6 +15,8 @@ import { adminCertificate } from '../../external-input/external-inputs.ts'
 import { awaitDaemonSet } from './await-daemon-set.ts'
 import { bootstrapTokenSecret, type BootstrapToken } from '../../node-commands/kubeadm/bootstrap-token.ts'
 import { roleLabels } from '../../node-commands/kubeadm/role-labels.ts'
+import { rbacObjects } from '../../node-commands/kubeadm/rbac.ts'
+import { namespaceKind } from '../../api/kinds/core/cluster/namespace.ts'
 
 export interface InitProgress {
   readonly step: string
@@ -55,33 +57,49 @@ export interface BootstrapOptions {
 }
 
 const retryMs = 250
+/** The identity of kubeadm's super-admin.conf, which needs no binding. */
+const superAdmin = { commonName: 'kubernetes-super-admin', organizations: ['system:masters'] }
+/** A file on the node's disk with the UID of kube-system, which changes if etcd loses its data. */
+const installedMarker = 'cluster-installed'
 
 /**
  * Bootstraps a preinstalled cluster, as `kubeadm init` does once the static pods have started: waits for the API
- * server, creates the ConfigMaps and add-ons, waits until all nodes are Ready, and exits.
+ * server, creates the RBAC objects, ConfigMaps and add-ons, waits until all nodes are Ready, and exits. It creates them
+ * once, so what the user deletes stays deleted.
  */
 export function bootstrapCluster(options: BootstrapOptions): (process: Process) => Program {
   return (process) => {
-    const client = restClient(new HttpClient(process, options.server, adminCertificate), {
+    const client = restClient(new HttpClient(process, options.server, superAdmin), {
       userAgent: `kubeadm/${options.version}`,
     })
     void (async () => {
       await untilServing(process, client)
       options.onProgress({ step: 'installing add-ons', at: process.clock.now() })
+      const clusterId = await clusterIdOf(process, client)
+      const isInstalled = new TextDecoder().decode(process.disk.read(installedMarker)) === clusterId
+      const once = <T>(steps: readonly T[]): readonly T[] => (isInstalled ? [] : steps)
+      await Promise.all(once(rbacObjects()).map((object) => install(process, client, object)))
       let token = options.bootstrapToken
       if (token && options.isRestart) token = await withEarlierValue(client, token)
       if (token) await createBootstrapToken(process, client, token)
       options.onServing(token)
-      const written = Promise.all(options.configMaps.map((object) => install(process, client, object)))
+      const written = Promise.all(once(options.configMaps).map((object) => install(process, client, object)))
       const created: KubeObject[] = []
-      for (const object of options.addons) if (await install(process, client, object)) created.push(object)
+      for (const object of once(options.addons)) if (await install(process, client, object)) created.push(object)
       const isNew = created.some(({ kind, metadata }) => kind === 'DaemonSet' && metadata.name === 'kube-proxy')
-      await Promise.all([untilNodesReady(process, client, options), options.addWorkers?.(process, client, isNew)])
+      await Promise.all([
+        untilNodesReady(process, client, { ...options, controlPlanes: once(options.controlPlanes) }),
+        options.addWorkers?.(process, client, isNew),
+      ])
       // Only in a new lab: in a reopened one, the user may have broken kube-proxy on purpose.
       if (isNew) await awaitDaemonSet(process, client, 'kube-proxy', options.nodes.length)
       options.onReady()
-      for (const object of options.lateAddons) await install(process, client, object)
+      for (const object of once(options.lateAddons)) await install(process, client, object)
       await written
+      if (!isInstalled)
+        await process.disk
+          .replace(installedMarker, new TextEncoder().encode(clusterId))
+          .catch((error: Error) => process.disk.report(`cannot record that the cluster is installed: ${error.message}`))
       process.scope.close()
     })()
     return {}
@@ -107,6 +125,14 @@ async function untilServing(process: Process, client: ApiClient): Promise<void> 
     } catch {
       // The API server is not listening yet.
     }
+    await process.clock.sleep(retryMs)
+  }
+}
+
+async function clusterIdOf(process: Process, client: ApiClient): Promise<string> {
+  for (;;) {
+    const system = await client.get(namespaceKind, 'kube-system').catch(() => undefined)
+    if (system) return system.metadata.uid!
     await process.clock.sleep(retryMs)
   }
 }

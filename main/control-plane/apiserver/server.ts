@@ -80,7 +80,7 @@ export interface ApiServerOptions extends LifecycleOptions {
   readonly kinds?: readonly Kind[]
   /** The `iss` of service-account tokens. Default https://kubernetes.default.svc.cluster.local. */
   readonly issuer?: string
-  /** The RBAC objects of a new cluster. Default: the server's own, and those that kubeadm adds. */
+  /** RBAC objects in addition to the server's own, for tests that run without kubeadm. */
   readonly policies?: readonly BootstrapPolicy[]
   /** The client CA in PEM, which is published to extension API servers. */
   readonly clientAuthority?: string

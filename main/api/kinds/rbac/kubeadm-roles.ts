@@ -2,6 +2,8 @@
 import type { ClusterRole, ClusterRoleBinding, Role, RoleBinding } from '../../generated/types.ts'
 import { account, clusterRole, clusterRoleBinding, group, role, roleBinding, rule, user } from './policy-rule.ts'
 
+/** The group of admin.conf, and the name of its binding. */
+export const adminsGroup = 'kubeadm:cluster-admins'
 const joining = 'system:bootstrappers:kubeadm:default-node-token'
 const csrs = 'system:certificates.k8s.io:certificatesigningrequests'
 const system = 'kube-system'
@@ -23,7 +25,7 @@ export function kubeadmClusterRoles(): ClusterRole[] {
 
 export function kubeadmClusterRoleBindings(): ClusterRoleBinding[] {
   return [
-    clusterRoleBinding('kubeadm:cluster-admins', 'cluster-admin', [group('kubeadm:cluster-admins')], false),
+    clusterRoleBinding(adminsGroup, 'cluster-admin', [group(adminsGroup)], false),
     clusterRoleBinding('kubeadm:get-nodes', 'kubeadm:get-nodes', [group(joining)], false),
     clusterRoleBinding('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', [group(joining)], false),
     clusterRoleBinding('kubeadm:node-autoapprove-bootstrap', `${csrs}:nodeclient`, [group(joining)], false),

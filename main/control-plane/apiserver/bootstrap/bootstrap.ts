@@ -1,4 +1,4 @@
-import { apiserverPolicy, kubeadmPolicy } from '../../../api/kinds/rbac/bootstrap.ts'
+import { apiserverPolicy } from '../../../api/kinds/rbac/bootstrap.ts'
 import type { Parts } from '../dependencies.ts'
 import { reconcileApiServices } from './api-services.ts'
 import type { EndpointReconciler } from './endpoint-reconciler.ts'
@@ -25,7 +25,7 @@ export async function bootstrap(
     ensureFlowControl(own),
     reconcileApiServices(own, resources),
   ])
-  for (const policy of settings.policies ?? [apiserverPolicy(runningRelease(process)), kubeadmPolicy()])
+  for (const policy of [apiserverPolicy(runningRelease(process)), ...(settings.policies ?? [])])
     await reconcileRbac(own, policy)
   await Promise.all([
     reconcileExtensionAuthentication(own, settings.clientAuthority),

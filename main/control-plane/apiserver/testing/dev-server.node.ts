@@ -20,6 +20,7 @@ import { kubeApiserver } from '../server.ts'
 import type { ApiServer, ApiServerOptions } from '../server.ts'
 import { requestSignatureProblem } from '../pki/request-signature.node.ts'
 import { es256Tokens } from '../pki/tokens.node.ts'
+import { kubeadmPolicy } from '../../../api/kinds/rbac/bootstrap.ts'
 
 export interface DevServer {
   readonly kernel: Kernel
@@ -46,6 +47,7 @@ export async function startDevServer(options: Partial<ApiServerOptions> = {}): P
   let server!: ApiServer
   controlplane.start('kube-apiserver', (process: Process) => {
     server = kubeApiserver({
+      policies: [kubeadmPolicy()],
       etcd: inProcessEtcd(process),
       tokens: es256Tokens(pki.tokenKey),
       verifyRequest: requestSignatureProblem,

@@ -16,6 +16,7 @@ import { kubeApiserver } from '../server.ts'
 import type { ApiServer, ApiServerOptions } from '../server.ts'
 import { es256Tokens, generateTokenKey } from '../pki/tokens.node.ts'
 import { setRunningVersion } from '../../../api/machinery/kubernetes-version.ts'
+import { kubeadmPolicy } from '../../../api/kinds/rbac/bootstrap.ts'
 
 export const admin: ClientCertificate = { commonName: 'kubernetes-admin', organizations: ['system:masters'] }
 
@@ -71,6 +72,7 @@ export async function startServer(
     process = given
     if (version) setRunningVersion(given, version)
     server = kubeApiserver({
+      policies: [kubeadmPolicy()],
       etcd: etcd ?? inProcessEtcd(given),
       tokens: es256Tokens(tokenKey),
       advertisedAddress: '192.168.64.10',

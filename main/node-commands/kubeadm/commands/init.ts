@@ -23,17 +23,20 @@ import type { Run } from '../run.ts'
 import { kubeletConfiguration } from '../kubelet-config.ts'
 import { finalizedKubeletKubeconfig, kubeletKubeconfigPath } from '../kubeconfig.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { ensureAdminBinding, rbacObjects } from '../rbac.ts'
 
 const serverUrl = (run: Run, config: ClusterConfiguration): string =>
   `https://${clusterEndpoint(run, config).address}:6443`
 
-const addonObjects = (run: Run, config: ClusterConfiguration, phase: AddonPhase): KubeObject[] =>
-  run.environment.addonObjects(phase, {
+const addonObjects = (run: Run, config: ClusterConfiguration, phase: AddonPhase): KubeObject[] => [
+  ...rbacObjects(phase),
+  ...run.environment.addonObjects(phase, {
     spec: config.spec,
     serverUrl: serverUrl(run, config),
     version: config.version,
     kubeadm: run.release,
-  })
+  }),
+]
 
 function initPhases(token: BootstrapToken, key: string): Phase[] {
   return [
@@ -63,6 +66,7 @@ function initPhases(token: BootstrapToken, key: string): Phase[] {
       'bootstrap-token',
       async (run, config) => {
         await run.print(`[bootstrap-token] Using token: ${tokenText(token)}`)
+        await ensureAdminBinding(run)
         await run.apply([bootstrapTokenSecret(token), ...addonObjects(run, config, 'bootstrap-token')])
         await uploadConfigMap(run, config, 'bootstrap-token', 'cluster-info')
       },
@@ -128,6 +132,7 @@ async function uploadConfigMap(run: Run, config: ClusterConfiguration, prefix: s
   const maps = kubeadmConfigMaps(config.spec, serverUrl(run, config), run.environment.caCertificate, config)
   const map = maps.find(({ metadata }) => metadata.name === name)!
   await run.print(`[${prefix}] Creating the "${name}" ConfigMap in the "${map.metadata.namespace}" namespace`)
+  await ensureAdminBinding(run)
   await run.apply([map])
 }
 

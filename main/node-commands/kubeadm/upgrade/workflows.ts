@@ -12,6 +12,7 @@ import { configurationText, fetchConfiguration, printConfiguration, system } fro
 import { backupFolder, upgradeStaticPods } from './control-plane.ts'
 import { applyPreflight, nodePreflight } from './preflight.ts'
 import { checkSimulatedTarget } from './target.ts'
+import { rbacObjects } from '../rbac.ts'
 
 const apiCallMs = 60_000
 const dryRunFinished = '[upgrade/successful] Finished dryrunning successfully!'
@@ -86,10 +87,10 @@ const applyPhases: readonly Phase[] = [
   ),
   kubeconfig,
   kubeletConfig,
-  // These rules are in the API server's bootstrap policy, which it has just reconciled.
-  writing('bootstrap-token', 'configure bootstrap token and cluster-info RBAC rules', (run) =>
-    run.print('[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules'),
-  ),
+  writing('bootstrap-token', 'configure bootstrap token and cluster-info RBAC rules', async (run) => {
+    await run.print('[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules')
+    await run.apply(rbacObjects('bootstrap-token'))
+  }),
   ...addonPhases,
   postUpgrade,
 ]

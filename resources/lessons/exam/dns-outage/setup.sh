@@ -46,8 +46,6 @@ EOF
 kubectl -n {{param.ns}} rollout status deployment/sender
 kubectl -n datacenter rollout status deployment/nameserver
 remember deployment/sender .spec.template.spec -n {{param.ns}}
-# Otherwise the API server would restore the role's rules when the task is continued.
-kubectl annotate clusterrole system:coredns --overwrite rbac.authorization.kubernetes.io/autoupdate=false
 kubectl -n kube-system get service kube-dns -o yaml |
   sed '/^spec:/,$s|{{param.service.good}}|{{param.service.bad}}|' | kubectl replace -f -
 kubectl -n kube-system get {{param.server.object}} -o yaml |
