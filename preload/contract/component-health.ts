@@ -52,13 +52,47 @@ export interface ComponentProblem extends InstanceKey {
   readonly objects: readonly string[]
 }
 
+export type LinkPath =
+  'kubectl' | 'etcd' | 'scheduler' | 'controllers' | 'cloud' | 'kubelet' | 'to-kubelet' | 'kube-proxy' | 'cri' | 'pods'
+
+export interface LinkFailure extends Pick<ComponentFault, 'since' | 'cause' | 'next'> {
+  /** One or two words, such as `Unknown CA`. */
+  readonly reason: string
+  /** The error that the client got. */
+  readonly error: string
+}
+
+/** A communication path that has connected, or that fails. */
+export interface Link {
+  readonly path: LinkPath
+  /** The machine of the end that is not the API server; for `kubectl`, the API server's. */
+  readonly machine: string
+  readonly failure?: LinkFailure | undefined
+}
+
+/** The plan of a lab whose cluster the user installs. */
+export interface Assembly {
+  /** False if the machines come with kubeadm. */
+  readonly byHand: boolean
+  /** The machines that are meant for the control plane. */
+  readonly servers: readonly string[]
+  readonly jumpBox?: string | undefined
+}
+
 export interface ComponentsView {
+  readonly assembly?: Assembly | undefined
+  /** Without `assembly`, only the first 20 that fail. */
+  readonly links?: readonly Link[]
   readonly instances: Readonly<Record<ComponentName, readonly InstanceGroup[]>>
   /** At most 20, those of the control plane first. */
   readonly problems: readonly ComponentProblem[]
 }
 
+/** What runs an instance. */
+export type Supervisor = 'pod' | 'unit' | 'shell'
+
 export interface InstanceReport {
+  readonly supervisor?: Supervisor
   readonly fault?: ComponentFault
   /** Oldest first. */
   readonly log: readonly JournalLine[]
@@ -108,6 +142,7 @@ export interface ApiIdentity {
 
 /** What an instance's files say now, which it may not have read yet. */
 export interface InstanceSetup {
+  readonly supervisor?: Supervisor
   readonly settings: readonly SettingView[]
   readonly files: readonly FileView[]
   readonly identity?: ApiIdentity | undefined

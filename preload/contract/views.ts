@@ -11,11 +11,13 @@ export interface ViewDeclaration<Name extends string = ViewName> {
   readonly needs?: Capability
   /** Whether a lesson's page can show it. */
   readonly inLessons?: boolean
+  /** It has nothing to show without an API server. */
+  readonly showsObjects?: boolean
 }
 
 const declared = [
   { name: 'map', title: 'Cluster map', key: 'm', folder: 'map/cluster-map', inLessons: true },
-  { name: 'graph', title: 'Graph', key: 'r', folder: 'objects/graph', inLessons: true },
+  { name: 'graph', title: 'Graph', key: 'r', folder: 'objects/graph', inLessons: true, showsObjects: true },
   { name: 'problems', title: 'Problems', key: 'p', folder: 'objects/diagnosis', inLessons: true },
   { name: 'api-server', title: 'API server', key: 'a', folder: 'dashboards/api-server', inLessons: true },
   { name: 'etcd', title: 'etcd', key: 'e', folder: 'dashboards/etcd', inLessons: true },
@@ -32,11 +34,11 @@ const declared = [
     inLessons: true,
   },
   { name: 'runtime', title: 'Runtime', key: 'v', folder: 'dashboards/runtime', needs: 'simulation', inLessons: true },
-  { name: 'network', title: 'Network', key: 'w', folder: 'dashboards/network', inLessons: true },
+  { name: 'network', title: 'Network', key: 'w', folder: 'dashboards/network', inLessons: true, showsObjects: true },
   { name: 'dns', title: 'DNS', key: 'z', folder: 'dashboards/dns', needs: 'simulation', inLessons: true },
-  { name: 'storage', title: 'Storage', key: 'd', folder: 'dashboards/storage', inLessons: true },
-  { name: 'helm', title: 'Helm', key: 'i', folder: 'objects/helm', needs: 'simulation' },
-  { name: 'objects', title: 'Objects', key: 'o', folder: 'objects/list', inLessons: true },
+  { name: 'storage', title: 'Storage', key: 'd', folder: 'dashboards/storage', inLessons: true, showsObjects: true },
+  { name: 'helm', title: 'Helm', key: 'i', folder: 'objects/helm', needs: 'simulation', showsObjects: true },
+  { name: 'objects', title: 'Objects', key: 'o', folder: 'objects/list', inLessons: true, showsObjects: true },
   { name: 'editor', title: 'Editor', key: 'y', folder: 'objects/editor', needs: 'write' },
   { name: 'traces', title: 'Traces', key: 't', folder: 'map/traces', needs: 'simulation', inLessons: true },
   {

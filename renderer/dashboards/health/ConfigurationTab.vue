@@ -66,7 +66,7 @@ const settings = computed(() => {
       <p v-else class="empty">{{ setup.settings.length ? 'No setting matches.' : 'There are no settings to read.' }}</p>
     </Panel>
     <Panel title="Files">
-      <p class="empty">{{ howChangesApply(component) }}</p>
+      <p class="empty">{{ howChangesApply(component, setup.supervisor) }}</p>
       <details v-for="file in setup.files" :key="file.path">
         <summary>
           <span class="fact">{{ file.path }}</span>

@@ -26,7 +26,7 @@ const { value: setup } = useLatest('observe.instanceSetup', () => ({
 const withoutUser: Partial<Record<ComponentName, string>> = {
   'api-server':
     'The API server has one certificate for its clients to check, and one for each kind of server that it calls.',
-  etcd: 'etcd is not a Kubernetes user. It has a CA of its own, and a client with a certificate from that CA can read every key.',
+  etcd: 'etcd is not a Kubernetes user. A client with a certificate from the CA that it trusts can read every key.',
   runtime:
     'The runtime has no Kubernetes identity and no certificates. The kubelet calls it over a Unix socket that only root can open.',
 }
@@ -34,6 +34,10 @@ const day = (timeMs: number): string => new Date(timeMs).toISOString().slice(0, 
 const distance = (timeMs: number): string =>
   timeMs > time.now ? `in ${ageText(timeMs - time.now)}` : `${ageText(time.now - timeMs)} ago`
 const sentence = computed(() => {
+  const isOn = (flag: string): boolean =>
+    !!setup.value?.settings.some(({ name, value }) => name === flag && value !== 'false')
+  if (props.component === 'etcd' && setup.value?.supervisor !== 'pod' && !isOn('--trusted-ca-file'))
+    return 'etcd is not a Kubernetes user. It checks no client certificate, so any client that reaches its port can read and change every key.'
   if (!setup.value?.identity)
     return withoutUser[props.component] ?? 'No credentials can be read from its configuration.'
   const { user, groups, credential, server, token } = setup.value.identity
@@ -44,7 +48,7 @@ const sentence = computed(() => {
     token
       ? ` The token is issued by \`${token.issuer}\` and expires on ${day(token.expiresAt)}; the kubelet renews it.`
       : '',
-    props.component === 'controllers' ? ' Each controller then uses a service account of its own.' : '',
+    isOn('--use-service-account-credentials') ? ' Each controller then uses a service account of its own.' : '',
   ].join('')
 })
 const permissions = computed(() => {

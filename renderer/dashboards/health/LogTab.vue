@@ -25,7 +25,9 @@ const lines = computed(() => {
 })
 const note = computed(() => {
   if (!report.value) return 'Loading…'
-  const { log, logCommand } = report.value
+  const { log, logCommand, supervisor } = report.value
+  if (supervisor === 'shell' && (lines.value.length > 0 || log.length === 0))
+    return 'It was started from a shell, so its log goes there and not to the journal.'
   if (log.length === 0) return logCommand ? 'It has logged nothing.' : 'It has no container, so there is no log.'
   if (lines.value.length === 0) return `None of the last ${log.length} lines matches.`
   return logCommand ? undefined : 'These lines are from its last run. The node removed that log with the container.'

@@ -17,6 +17,7 @@ import type { ApiObject } from '../../shared/api/object.ts'
 import { useActivity } from '../../shared/stores/activity.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useComponents } from '../../shared/stores/components.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePageHidden } from '../../shared/bridge/page-hidden.ts'
@@ -25,6 +26,7 @@ import { useTime } from '../../shared/stores/time.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useTraffic } from '../../experiments/traffic/store.ts'
+import { drawnWires } from './drawn-wires.ts'
 import { useSelectedEndpoints } from './endpoints.ts'
 import { FlowPainter } from './flow-painter.ts'
 import { fitScale, layOut, place, type MachineBox } from './layout.ts'
@@ -34,7 +36,7 @@ import MapLoad from './MapLoad.vue'
 import MapMachine from './MapMachine.vue'
 import MapSpotlight from './MapSpotlight.vue'
 import MapWires from './MapWires.vue'
-import { cloudMachine, mapMachines } from './model.ts'
+import { cloudMachine } from './model.ts'
 import NodeFinder from './NodeFinder.vue'
 import NodeOverview from './NodeOverview.vue'
 import type { PathId } from './paths.ts'
@@ -44,9 +46,10 @@ import { RoutineTraffic } from './routine-traffic.ts'
 import { ensureTabStop, setTabStop, moveFocus } from './spatial-focus.ts'
 import { trafficGroups, type TrafficGroup } from '../../shared/stores/traffic-groups.ts'
 import UnscheduledPods from './UnscheduledPods.vue'
+import { useMapMachines } from './use-map-machines.ts'
 import { elementsMax, visibleBoxes } from './visible-boxes.ts'
+import WireFailure from './WireFailure.vue'
 import { Wiring } from './wiring.ts'
-import { groupPods } from '../../shared/api/workloads.ts'
 
 const props = defineProps<{
   pods: readonly ApiObject[]
@@ -59,6 +62,7 @@ const props = defineProps<{
 const ControlPlaneStrip = defineAsyncComponent(() => import('../../shell/remote/ControlPlaneStrip.vue'))
 const cluster = useCluster()
 const components = useComponents()
+const visibility = useDiagnosisVisibility()
 const lab = useLab()
 const activity = useActivity()
 const settings = useSettings()
@@ -75,16 +79,7 @@ const scrolled = reactive({ x: 0, y: 0 })
 const pointed = ref<string>()
 const hidden = ref<ReadonlySet<TrafficGroup>>(new Set())
 
-const podsByNode = computed<ReturnType<typeof groupPods>>((previous) => groupPods(props.pods, previous))
-const machines = computed(() =>
-  mapMachines(
-    lab.machines,
-    cluster.nodes,
-    podsByNode.value,
-    !!lab.remote && cluster.nodesUnknown,
-    [...components.instancesOf('etcd'), ...components.instancesOf('cloud')].map(({ processId }) => processId),
-  ),
-)
+const { machines, podsByNode, nodeByName } = useMapMachines(() => props.pods)
 /** Keeps the previous value if it is equal, so that a pod status change does not rerun the layout. */
 const shape = computed<typeof machines.value>((previous) =>
   previous && JSON.stringify(previous) === JSON.stringify(machines.value) ? previous : machines.value,
@@ -120,10 +115,18 @@ const boxes = computed<readonly MachineBox[]>((previous) => {
   const next = visibleBoxes(layout.value.machines, view, marks.value, [chosen.value, pointed.value])
   return next.map((box) => known.get(JSON.stringify(box)) ?? box)
 })
-const boxNames = computed(() => new Set(boxes.value.map(({ name }) => name)))
-const nodeByName = computed(() => new Map(cluster.nodes.map((node) => [node.metadata.name, node])))
 const machineByName = computed(() => new Map(lab.machines.map((machine) => [machine.name, machine])))
 const wiring = computed(() => new Wiring(layout.value))
+const wires = computed(() =>
+  drawnWires(
+    wiring.value,
+    boxes.value,
+    visibility.visible && !props.step
+      ? components.links
+      : components.links?.map(({ path, machine }) => ({ path, machine })),
+    (machine) => podsByNode.value.has(machine),
+  ),
+)
 const revisionOf = useRevisions(() => props.pods)
 const selectedService = useSelectedEndpoints()
 const lit = computed(() => {
@@ -172,6 +175,7 @@ onMounted(() => {
   const element = scroller.value!
   painter = new FlowPainter(canvas.value!, {
     route: (flow) => {
+      if (components.awaitsApiServer && flow.from.process !== 'etcd' && flow.kind !== 'cri') return undefined
       const legs = wiring.value.legs(flow.from, flow.to)
       return legs.length > 1 ? joined(legs) : legs[0]
     },
@@ -290,7 +294,10 @@ function keydown(event: KeyboardEvent): void {
         </div>
         <ControlPlaneStrip v-if="lab.remote" />
         <div v-else-if="layout.machines.length" class="outside" :style="place(layout.outside)">
-          <b>You</b><span class="second fact">kubectl</span>
+          <b>You</b
+          ><span class="second fact clip">{{
+            components.assembly?.jumpBox ?? (components.awaitsApiServer ? 'terminal' : 'kubectl')
+          }}</span>
         </div>
         <button
           v-if="cloudMachine(lab.machines)"
@@ -300,13 +307,7 @@ function keydown(event: KeyboardEvent): void {
         >
           <Cloud :size="14" /><b>Cloud provider</b>
         </button>
-        <MapWires
-          v-if="lab.can('simulation')"
-          :wiring="wiring"
-          :chosen="path"
-          :class="{ faint: selectedService }"
-          :machines="boxNames"
-        />
+        <MapWires v-if="lab.can('simulation')" :wires="wires" :chosen="path" :class="{ faint: selectedService }" />
         <MapLoad v-if="load && layout.clients" :load="load" :links="links" :at="layout.clients" />
         <NodeOverview
           v-if="tiles.length"
@@ -335,6 +336,7 @@ function keydown(event: KeyboardEvent): void {
           :quiet="!!step || isPast"
           :off="machineByName.get(box.name)?.poweredOn === false"
         />
+        <WireFailure v-for="wire in wires.filter(({ failing }) => failing)" :key="wire.key" :wire="wire" />
       </div>
     </div>
     <canvas v-show="!step" ref="canvas" class="flow" aria-hidden="true" />

@@ -1,7 +1,10 @@
 <template>
   <div class="frame">
     <div class="column">
-      <div class="bar"><slot name="bar" /></div>
+      <div>
+        <div class="bar"><slot name="bar" /></div>
+        <slot name="caption" />
+      </div>
       <slot />
     </div>
     <slot name="side" />
@@ -18,10 +21,12 @@
 .column {
   display: grid;
   flex: 1;
-  grid-template: minmax(38px, auto) minmax(0, 1fr) / minmax(0, 1fr);
+  grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
   min-width: 0;
 }
 .bar {
+  container: bar / inline-size;
+  min-height: 38px;
   display: flex;
   align-items: center;
   gap: 6px;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Zap } from '@lucide/vue'
+import { Server, Zap } from '@lucide/vue'
 import { computed } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { MachineView } from '../../../preload/contract/observe.ts'
@@ -13,13 +13,15 @@ import { useFaults } from '../../shared/stores/faults.ts'
 import { place, type MachineBox } from './layout.ts'
 import type { Load } from './load.ts'
 import LoadRate from './LoadRate.vue'
+import MapAgent from './MapAgent.vue'
 import MapComponent from './MapComponent.vue'
 import MapPod from './MapPod.vue'
 import { componentTitles } from './model.ts'
 import { podColour } from './pod-colour.ts'
-import ProcessCard from './ProcessCard.vue'
 import RequestBars from './RequestBars.vue'
 import type { RevisionOf } from './revisions.ts'
+import { useArrivals } from './use-arrivals.ts'
+import VacantPlaces from './VacantPlaces.vue'
 import VersionTag from './VersionTag.vue'
 import { useVersions } from '../../shared/stores/versions.ts'
 import { isSystem } from '../../shared/api/workloads.ts'
@@ -44,9 +46,18 @@ const cluster = useCluster()
 const navigation = useNavigation()
 const versions = useVersions()
 
+const started = (parts: MachineBox['components']): MachineBox['components'] =>
+  parts.filter(({ name }) => !props.box.absent?.includes(name))
+const startedNames = computed(
+  () => props.box.absent && started([...props.box.components, ...props.box.agents]).map(({ name }) => name),
+)
+const arrived = useArrivals(() => startedNames.value)
+/** A machine without a kubelet is not waiting to become a node. */
+const isPlain = computed(() => !props.node && !props.off && startedNames.value?.includes('kubelet') === false)
 const kubelet = computed(() => (props.quiet ? undefined : versions.of('kubelet', props.box.name)))
 const health = computed(() => {
   if (props.off) return { mark: 'failed' as HealthMark, sentence: 'The machine is powered off.' }
+  if (isPlain.value) return { mark: 'unknown' as HealthMark, sentence: 'It runs no kubelet, so it is not a node.' }
   if (!props.machine && cluster.nodesUnknown)
     return { mark: 'unknown' as HealthMark, sentence: 'The node cannot be read.' }
   return props.node
@@ -73,7 +84,17 @@ const label = computed(
   () =>
     `${props.box.name}: ${health.value.sentence} ${counted(props.pods.length, 'pod')}${counts.value.length ? `, ${counts.value.map((entry) => `${entry.count} ${entry.mark}`).join(', ')}` : ''}`,
 )
-const reference = computed(() => ({ group: '', kind: 'Node', namespace: '', name: props.box.name }))
+const reference = computed(() => ({
+  group: '',
+  kind: 'Node',
+  namespace: '',
+  name: props.node?.metadata.name ?? props.box.name,
+}))
+/** A machine without a Node has nothing to inspect. */
+function open(): void {
+  if (props.box.absent && !props.node) navigation.go('map', 'faults', props.box.name)
+  else navigation.selectObject(reference.value)
+}
 const lit = computed(() => props.pods.some((pod) => props.highlighted?.has(pod)))
 const fault = computed(() => faults.active.find(({ machine }) => machine === props.box.name))
 const isDown = (name: string): boolean => !props.machine?.processes.some((process) => process.name === name)
@@ -137,20 +158,16 @@ const loadClass = (counts: { failed: number } | undefined) => counts && (counts.
       :class="{ chosen: navigation.isSelected(reference), off, control: box.controlPlane }"
       :style="place(box.rect)"
     >
-      <button
-        class="head"
-        data-map-item
-        tabindex="-1"
-        :aria-label="label"
-        :title="label"
-        @click="navigation.selectObject(reference)"
-      >
-        <StateMark :mark="health.mark" :size="11" />
+      <button class="head" data-map-item tabindex="-1" :aria-label="label" :title="label" @click="open">
+        <Server v-if="isPlain" class="third" :size="12" aria-hidden="true" />
+        <StateMark v-else :mark="health.mark" :size="11" />
         <span class="fact name clip">{{ box.name }}</span>
         <VersionTag v-if="kubelet && versions.differ" :of="kubelet" />
         <span v-if="fault" class="fault">{{ off ? 'off' : 'partitioned' }}</span>
         <LoadRate v-if="nodeLoad" :counts="nodeLoad" />
-        <span v-else-if="!fault && box.rect.width > 480" class="third fact address">{{ machine?.address }}</span>
+        <span v-else-if="!fault && box.rect.width > (isPlain ? 240 : 480)" class="third fact address">{{
+          machine?.address
+        }}</span>
       </button>
       <RequestBars v-if="node" :node="node" :pods="pods" />
       <button
@@ -165,9 +182,11 @@ const loadClass = (counts: { failed: number } | undefined) => counts && (counts.
         <Zap :size="12" />
       </button>
     </div>
+    <VacantPlaces v-if="startedNames" :box="box" :empty="!startedNames.length && !pods.length" />
     <MapComponent
-      v-for="component in box.components"
+      v-for="component in started(box.components)"
       :key="component.name"
+      :class="{ joined: arrived.has(component.name) }"
       :name="component.name"
       :title="componentTitles[component.name] ?? component.name"
       :machine="box.name"
@@ -175,19 +194,15 @@ const loadClass = (counts: { failed: number } | undefined) => counts && (counts.
       :style="place(component.rect)"
       :height="component.rect.height"
     />
-    <ProcessCard
-      v-for="agent in box.agents"
+    <MapAgent
+      v-for="agent in started(box.agents)"
       :key="agent.name"
+      :class="{ joined: arrived.has(agent.name) }"
       :name="agent.name"
-      :label="agent.name"
       :machine="box.name"
-      :problem="isDown(agent.name) ? 'not running' : undefined"
+      :down="isDown(agent.name)"
       :style="place(agent.rect)"
-    >
-      <span class="agent clip" :class="{ down: isDown(agent.name) }">{{
-        componentTitles[agent.name] ?? agent.name
-      }}</span>
-    </ProcessCard>
+    />
     <template v-if="box.podGrid">
       <div v-if="box.podGrid.style === 'counts'" class="tally" :style="place(box.podGrid.area)">
         <span v-for="entry in counts" :key="entry.mark" class="fact"
@@ -262,12 +277,12 @@ const loadClass = (counts: { failed: number } | undefined) => counts && (counts.
   flex: none;
   height: 26px;
 }
+.head + .icon-button {
+  margin-left: auto;
+}
 .fault {
   color: var(--danger);
   font-size: var(--size-1);
-}
-.agent.down {
-  text-decoration: line-through;
 }
 .requests {
   flex: 1;
@@ -320,13 +335,6 @@ const loadClass = (counts: { failed: number } | undefined) => counts && (counts.
 .tile.failed {
   border-color: var(--state-failed);
   background: var(--danger-quiet);
-}
-.agent {
-  margin: auto 0;
-  padding: 0 3px;
-  color: var(--text-second);
-  font-size: var(--size-1);
-  text-align: center;
 }
 .machine button:hover,
 .compact:hover,

@@ -1,39 +1,46 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useFaults } from '../../shared/stores/faults.ts'
+import type { DrawnWire } from './drawn-wires.ts'
 import { paths, type PathId } from './paths.ts'
 import { pathText } from './route.ts'
-import type { Wiring } from './wiring.ts'
+import { useArrivals } from './use-arrivals.ts'
 
 /** The clickable wires. The Connections button is the keyboard equivalent. */
-const props = defineProps<{ wiring: Wiring; chosen: PathId | undefined; machines: ReadonlySet<string> }>()
+const props = defineProps<{ wires: readonly DrawnWire[]; chosen: PathId | undefined }>()
+const components = useComponents()
 const navigation = useNavigation()
 const faults = useFaults()
 const lines = computed(() =>
-  [...props.wiring.wires]
-    .filter(([, { machine }]) => !machine || props.machines.has(machine))
-    .map(([key, { path, machine, route }]) => {
-      // Wires within a machine are horizontal, and a partition does not cut them.
-      const leaves = route.points[0]!.y !== route.points.at(-1)!.y && !/^(client|probe|cloud-provider)@/.test(key)
-      return { key, path, d: pathText(route), cut: leaves && faults.active.some((fault) => fault.machine === machine) }
-    }),
+  props.wires.map(({ key, role, path, machine, route, failing }) => {
+    const ends = [route.points[0]!, route.points.at(-1)!] as const
+    // Wires within a machine are horizontal, and a partition does not cut them.
+    const leaves = ends[0].y !== ends[1].y && !/^(client|probe|cloud-provider)$/.test(role)
+    const cut = !!failing || (leaves && faults.active.some((fault) => fault.machine === machine))
+    const isBuilt = components.assembly?.byHand && role !== 'pod' && role !== 'probe'
+    return { key, path: failing?.path ?? path, d: pathText(route), cut, plugs: isBuilt ? ends : [] }
+  }),
 )
-const lit = computed(() => (props.chosen === 'to-kubelet' ? 'kubelet' : props.chosen))
+const arrived = useArrivals(() => components.assembly && lines.value.filter(({ cut }) => !cut).map(({ key }) => key))
+const wireOf = (path: PathId | undefined): PathId | undefined => (path === 'to-kubelet' ? 'kubelet' : path)
 </script>
 
 <template>
   <svg class="wires" aria-hidden="true">
     <g
-      v-for="{ key, path, d, cut } in lines"
+      v-for="{ key, path, d, cut, plugs } in lines"
       :key="key"
       :data-wire="key"
-      :class="{ cut, lit: path === lit, dotted: path === 'proxy' }"
+      :class="{ cut, built: plugs.length, lit: wireOf(path) === wireOf(chosen), dotted: path === 'proxy' }"
       @click="navigation.go('map', 'path', path)"
     >
       <title>{{ paths[path].title }}</title>
       <path :d="d" class="target" />
       <path :d="d" class="line" />
+      <path v-if="arrived.has(key) && path !== 'proxy'" :d="d" class="spark" pathLength="1" />
+      <circle v-for="({ x, y }, end) in plugs" :key="end" :cx="x" :cy="y" r="4" />
     </g>
   </svg>
 </template>
@@ -60,6 +67,37 @@ const lit = computed(() => (props.chosen === 'to-kubelet' ? 'kubelet' : props.ch
 .dotted .line {
   stroke-dasharray: 1.5 4;
 }
+.built {
+  color: color-mix(in srgb, var(--state-running) 75%, var(--depth-1));
+}
+.built .line {
+  stroke: currentColor;
+  stroke-width: 1.6;
+}
+circle {
+  fill: currentColor;
+}
+.spark {
+  stroke: var(--accent);
+  stroke-width: 3;
+  stroke-dasharray: 1;
+  opacity: 0;
+  animation: connect calc(var(--motion) * 30) ease-out;
+}
+@keyframes connect {
+  0% {
+    opacity: 1;
+    stroke-dashoffset: 1;
+  }
+  20%,
+  70% {
+    opacity: 1;
+    stroke-dashoffset: 0;
+  }
+}
+.cut {
+  color: var(--danger);
+}
 .cut .line {
   stroke: var(--danger);
   stroke-dasharray: 5 5;
@@ -68,5 +106,8 @@ g:hover .line,
 .lit .line {
   stroke: var(--accent);
   stroke-width: 2.4;
+}
+.cut.lit .line {
+  stroke: var(--danger);
 }
 </style>

@@ -52,6 +52,25 @@ const chosen = computed(() => navigation.selection?.type === 'process' && naviga
 .down {
   border: 1px dashed var(--danger);
 }
+.joined {
+  animation: join calc(var(--motion) * 36) ease-out;
+}
+@keyframes join {
+  0% {
+    opacity: 0;
+    scale: 0.9;
+  }
+  7% {
+    opacity: 1;
+    scale: 1;
+  }
+  7%,
+  70% {
+    box-shadow:
+      0 0 0 1px var(--accent),
+      0 0 22px color-mix(in srgb, var(--accent) 45%, transparent);
+  }
+}
 .open {
   display: flex;
   flex-direction: column;

@@ -15,6 +15,8 @@ export interface MachineInput {
   readonly components: readonly string[]
   /** Node agents such as kubelet, kube-proxy and containerd, whether running or not. */
   readonly agents: readonly string[]
+  /** The components and agents that have a place but have not started. Set only where the user installs the cluster. */
+  readonly absent?: readonly string[]
   readonly pods: number
   /** The number of non-system pods. Defaults to all pods. */
   readonly userPods?: number
@@ -41,6 +43,7 @@ export interface MachineBox {
   readonly controlPlane: boolean
   readonly components: readonly { readonly name: string; readonly rect: Rect }[]
   readonly agents: readonly { readonly name: string; readonly rect: Rect }[]
+  readonly absent?: readonly string[] | undefined
   readonly podGrid: PodGrid | undefined
 }
 
@@ -121,7 +124,16 @@ export function layOut(
   const controlBoxes = rows(control, { ...span, y: top, height: controlHeight }, control.length, 10).map(
     ({ machine, rect }) => controlBox(machine, rect, partsHeight, narrow),
   )
-  const gap = !wired ? 0 : several ? clamp(usable * 0.08, 34, 70) : short ? 20 : clamp(usable * 0.16 - 26, 26, 120)
+  // A cluster that is being installed needs room for the labels of failing paths.
+  const isAssembled = machines.some(({ absent }) => absent)
+  const gapMin = isAssembled ? 36 : 20
+  const gap = !wired
+    ? 0
+    : several
+      ? clamp(usable * 0.08, 34, 70)
+      : short
+        ? gapMin
+        : clamp(usable * 0.16 - 26, gapMin + 6, 120)
   const area = {
     ...span,
     y: top + controlHeight + gap,
@@ -153,14 +165,15 @@ export function layOut(
 function controlBox(machine: MachineInput, rect: Rect, partsHeight: number, narrow: boolean): MachineBox {
   const [x, y] = [rect.x + inset, rect.y + headerHeight]
   const [width, height] = [rect.width - 2 * inset, partsHeight - headerHeight - inset]
-  const gap = narrow ? clamp(width * 0.25 - 42, 16, 44) : clamp(width * 0.07, 30, 90)
+  const gap = narrow ? clamp(width * 0.25 - 42, 16, 44) : clamp(width * 0.07, machine.absent ? 80 : 30, 90)
   const column = narrow ? (width - gap) * 0.6 : (width - 2 * gap) / 3
   const others = machine.components.filter((name) => name !== hub)
   const left = narrow ? others : others.filter((name) => name === 'etcd')
   const right = others.filter((name) => !left.includes(name))
   const ownPodArea = rect.height > partsHeight
   const [row, spacing] = narrow || partsHeight < 150 ? [19, 3] : [agentHeight, 5]
-  const agentsTop = y + height - 2 * (row + spacing) - (ownPodArea ? -spacing : 17)
+  const agentsHeight = machine.agents.length === 0 ? -spacing : 2 * (row + spacing) + (ownPodArea ? -spacing : 17)
+  const agentsTop = y + height - agentsHeight
   const criGap = narrow ? 16 : 32
   const half = (column - criGap) / 2
   const agentRect = (name: string): Rect =>
@@ -175,6 +188,7 @@ function controlBox(machine: MachineInput, rect: Rect, partsHeight: number, narr
     rect,
     detail: 'full',
     controlPlane: true,
+    absent: machine.absent,
     components: [
       { name: hub, rect: { x: x + column + gap, y, width: narrow ? width - gap - column : column, height } },
       ...stack(left, { x, y, width: column, height: agentsTop - spacing - y }, spacing),
@@ -236,6 +250,7 @@ function fullWorker(machine: MachineInput, rect: Rect): MachineBox {
   const area = { x, y: podTop, width, height: rect.y + rect.height - headerHeight - podTop }
   return {
     ...bareBox(machine, rect, 'full'),
+    absent: machine.absent,
     agents: machine.agents.map((name) => ({ name, rect: agentRect(name) })),
     podGrid: podGrid(machine.pods, area, true, machine.userPods),
   }

@@ -4,7 +4,7 @@ import type { MachineInput } from './layout.ts'
 import { isSystem } from '../../shared/api/workloads.ts'
 
 /** Control-plane processes in display order. */
-const componentOrder = [
+export const componentOrder = [
   'kube-apiserver',
   'etcd',
   'kube-scheduler',

@@ -93,7 +93,12 @@ export class Wiring {
     this.#add('client', box.name, 'kubectl', polyline(...curve(bottom(outside, part), entry), top(server)))
     for (const { name, rect } of [...box.components, ...box.agents]) {
       const path = pathOfProcess[name]
-      if (path) this.#add(name, box.name, path, across(rect, server))
+      if (!path) continue
+      const route = across(rect, server)
+      const [start, exit] = [route.points[0]!, bottom(server, 0.4)]
+      // Without an API server on this machine, the wire continues to the network.
+      const isRemote = junction && box.absent?.includes(hub)
+      this.#add(name, box.name, path, isRemote ? polyline(start, { x: exit.x, y: start.y }, exit) : route)
     }
     const manager = partOf(box, 'cloud-controller-manager')
     if (manager) {
@@ -138,9 +143,13 @@ export class Wiring {
       return
     }
     if (!workers[0]) return
-    const corner = { x: control.rect.x - 7, y: bottom(workers[0].rect).y + 9 }
+    const corner = {
+      x: control.agents.length > 0 ? control.rect.x - 7 : top(control.rect).x,
+      y: bottom(workers[0].rect).y + 9,
+    }
     const y = bottom(control.rect).y - 20
-    this.#add('network', control.name, 'pods', polyline({ x: control.rect.x, y }, { x: corner.x, y }, corner, corner))
+    if (control.agents.length > 0)
+      this.#add('network', control.name, 'pods', polyline({ x: control.rect.x, y }, { x: corner.x, y }, corner, corner))
     for (const [column, box] of workers.entries()) {
       const [kubelet, proxy] = [partOf(box, 'kubelet'), partOf(box, 'kube-proxy')]
       if (!kubelet || !proxy || !box.podGrid) continue

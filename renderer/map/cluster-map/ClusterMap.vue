@@ -3,6 +3,7 @@ import { Cable, Tag, TriangleAlert, Zap } from '@lucide/vue'
 import { computed, defineAsyncComponent, shallowRef } from 'vue'
 import type { ApiObject } from '../../shared/api/object.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import ExplainButton from '../explain/ExplainButton.vue'
@@ -17,12 +18,15 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useVersions } from '../../shared/stores/versions.ts'
 
 const ExplainView = defineAsyncComponent(() => import('../explain/ExplainView.vue'))
+const AssemblyCaption = defineAsyncComponent(() => import('./AssemblyCaption.vue'))
+const AssemblyTrack = defineAsyncComponent(() => import('./AssemblyTrack.vue'))
 const FaultPanel = defineAsyncComponent(() => import('./FaultPanel.vue'))
 const PathPanel = defineAsyncComponent(() => import('./PathPanel.vue'))
 const VersionPanel = defineAsyncComponent(() => import('./VersionPanel.vue'))
 
 const lab = useLab()
 const cluster = useCluster()
+const components = useComponents()
 const navigation = useNavigation()
 const settings = useSettings()
 const faults = useFaults()
@@ -43,9 +47,10 @@ const highlighted = computed(() => {
   <ExplainView v-if="mode === 'explain'" :key="argument" :root-id="Number(argument) || 0" />
   <MapFrame v-else>
     <template #bar>
+      <AssemblyTrack v-if="components.assembly?.byHand" />
       <WorkloadStrip @point="pointed = $event" />
       <button
-        v-if="versions.range.length"
+        v-if="versions.range.length > (components.assembly?.byHand ? 1 : 0)"
         class="button"
         :class="versions.isUnsupported ? 'danger' : 'versions'"
         title="Versions of the components"
@@ -64,6 +69,7 @@ const highlighted = computed(() => {
         <button class="button" @click="navigation.go('map', 'faults')"><Zap :size="13" />Faults</button>
       </template>
     </template>
+    <template v-if="components.assembly?.byHand" #caption><AssemblyCaption /></template>
     <MapCanvas :pods="cluster.pods" :highlighted="highlighted" :path="path" />
     <template #side>
       <PathPanel v-if="path" :id="path" />
@@ -77,6 +83,14 @@ const highlighted = computed(() => {
 /* The workloads need the room, and cards show versions that differ. */
 @container main (max-width: 600px) {
   .versions {
+    display: none;
+  }
+}
+.track:has(+ .strip .button) :deep(span) {
+  display: none;
+}
+@container bar (max-width: 940px) {
+  .track :deep(span) {
     display: none;
   }
 }

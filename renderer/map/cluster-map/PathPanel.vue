@@ -1,16 +1,19 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { PathEnd } from '../../../preload/contract/observe.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import { requestText } from '../../shared/format/request.ts'
 import { clockText } from '../../shared/format/time.ts'
 import { usePathMessages } from './path-messages.ts'
+import PathFailures from './PathFailures.vue'
 import { paths, type PathId } from '../canvas/paths.ts'
 import SidePanel from '../canvas/SidePanel.vue'
 import { trafficGroup } from '../../shared/stores/traffic-groups.ts'
 
 const props = defineProps<{ id: PathId }>()
+const components = useComponents()
 const navigation = useNavigation()
 const store = usePathMessages()
 const userOnly = ref(false)
@@ -28,17 +31,18 @@ const endText = (end: PathEnd): string => end.pod ?? [end.process, end.machine].
       <select v-model="chosen" class="field" aria-label="Kind of connection">
         <option v-for="(path, key) in paths" :key="key" :value="key">{{ path.title }}</option>
       </select>
+      <PathFailures :id="id" />
       <p>{{ paths[id].purpose }}</p>
       <button v-if="opposite" class="button" @click="chosen = opposite">
         Other direction: {{ paths[opposite].title }}
       </button>
       <dl class="selectable">
-        <dt class="label">Protocol</dt>
+        <dt class="label">{{ components.assembly?.byHand ? 'Usual protocol' : 'Protocol' }}</dt>
         <dd>{{ paths[id].protocol }}</dd>
-        <dt class="label">Default identity</dt>
+        <dt class="label">{{ components.assembly?.byHand ? 'Identity under kubeadm' : 'Default identity' }}</dt>
         <dd>{{ paths[id].identity }}</dd>
       </dl>
-      <CommandHint :command="paths[id].command" wrap />
+      <CommandHint v-if="!components.assembly?.byHand" :command="paths[id].command" wrap />
       <div class="row">
         <h3 class="label">Recent messages</h3>
         <label class="row label"><input v-model="userOnly" type="checkbox" />Only from my commands</label>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { usePath } from '../../shared/api/collection.ts'
 import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { showRehearseMenu } from '../../shared/stores/rehearsal.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
@@ -17,6 +18,7 @@ import { podColour } from '../canvas/pod-colour.ts'
 const emit = defineEmits<{ point: [owner: ApiObject | undefined] }>()
 const lab = useLab()
 const cluster = useCluster()
+const components = useComponents()
 const lesson = useLesson()
 const navigation = useNavigation()
 const shownMax = 20
@@ -40,7 +42,7 @@ function swatchOf(item: ApiObject): string | undefined {
 
 <template>
   <ScrollRow class="strip" role="group" aria-label="Your workloads">
-    <template v-if="empty && !lesson.state && !lab.remote">
+    <template v-if="empty && !lesson.state && !lab.remote && !components.assembly?.byHand">
       <span class="second">Start a workload:</span>
       <CommandHint command="kubectl create deployment web --image=nginx --replicas=3" />
     </template>

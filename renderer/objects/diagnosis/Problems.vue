@@ -11,8 +11,10 @@ import { checkedKinds, findProblems } from './problems.ts'
 import { notInCatalogue } from './rules/container.ts'
 import { describeFailures, useSnapshot } from './use-snapshot.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 
+const components = useComponents()
 const lab = useLab()
 const scope = computed(() => (lab.remote?.namespace ? `namespace ${lab.remote.namespace}` : 'all namespaces'))
 const visibility = useDiagnosisVisibility()
@@ -67,7 +69,7 @@ function moveFocus(event: KeyboardEvent, by: number): void {
     </template>
     <EmptyState v-if="!visibility.visible" title="Find the cause yourself"><HiddenNotice /></EmptyState>
     <template v-else>
-      <p v-if="failures[0] && !outage" class="second" role="status">
+      <p v-if="failures[0] && !outage && !components.awaitsApiServer" class="second" role="status">
         Could not check everything: {{ describeFailures(failures) }}
       </p>
       <ul
@@ -92,6 +94,9 @@ function moveFocus(event: KeyboardEvent, by: number): void {
           :initially-open="problems.length === 1 || diagnosis.cause.includes(notInCatalogue)"
         />
       </ul>
+      <EmptyState v-else-if="components.awaitsApiServer && !all.length" title="No problems found"
+        >There is no API server yet, so only the components that have started were checked.</EmptyState
+      >
       <EmptyState v-else-if="loading" title="Checking the cluster" busy />
       <EmptyState v-else-if="all.length" title="No problem matches the filter" />
       <EmptyState v-else-if="!failures.length" title="No problems found">

@@ -1,4 +1,5 @@
 import { computed, shallowRef, watch, type ShallowRef } from 'vue'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { buildCommand } from '../../shared/commands/build-command.ts'
@@ -13,11 +14,13 @@ const remoteRecheckMs = 15_000
 
 /** No object reports a failed API server or etcd, so `/readyz` is read while lists fail or heartbeats are missing. */
 export function useApiOutage({ snapshot, failures }: LiveSnapshot): Readonly<ShallowRef<Finding | undefined>> {
+  const components = useComponents()
   const lab = useLab()
   const outage = shallowRef<Finding>()
   const suspected = computed(
     () =>
       lab.connected &&
+      !components.awaitsApiServer &&
       // A lost connection or expired login does not mean that a real control plane is down.
       (!lab.remote || lab.remote.status === 'connected') &&
       !isPast.value &&

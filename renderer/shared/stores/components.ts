@@ -1,7 +1,8 @@
 import { defineStore } from 'pinia'
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import type { ComponentInstance, InstanceGroup } from '../../../preload/contract/component-health.ts'
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
+import { retryListsNow } from '../api/reflector.ts'
 import { isPast } from '../bridge/past.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { useLab } from './lab.ts'
@@ -40,7 +41,15 @@ export const useComponents = defineStore('components', () => {
     ]),
   )
   const instancesOf = (name: ComponentName): readonly ComponentInstance[] => instances.get(name)!.value
+  const assembly = computed(() => latest.value?.assembly)
+  const hasApi = computed(() => instancesOf('api-server').some(({ state }) => state === 'running'))
+  watch(hasApi, (has) => has && assembly.value && retryListsNow())
   return {
+    assembly,
+    /** True until the user starts the first API server. That is no outage. */
+    awaitsApiServer: computed(() => assembly.value !== undefined && latest.value!.instances['api-server'].length === 0),
+    /** Undefined in the past. Show why one fails only while diagnoses are visible. */
+    links: computed(() => view.value?.links),
     instancesOf,
     /** `down` if every instance is, `degraded` if any is unhealthy, and undefined if there is none. */
     stateOf(name: ComponentName): ComponentInstance['state'] | undefined {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { TriangleAlert } from '@lucide/vue'
+import { CircleDashed, TriangleAlert } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useComponents } from '../../shared/stores/components.ts'
@@ -22,6 +22,10 @@ const fault = computed(() => {
   const state = component && components.stateOf(component)
   return state === 'down' || state === 'degraded' ? state : undefined
 })
+const isAbsent = computed(() => {
+  const component = componentOfView(props.view.name)
+  return components.assembly && component && component !== 'cloud' && !components.stateOf(component)
+})
 const badgeId = computed(() =>
   props.view.name === 'problems' ? 'problem-count' : fault.value && `${props.view.name}-state`,
 )
@@ -33,7 +37,15 @@ const badgeId = computed(() =>
     :aria-current="current === view.name ? 'page' : undefined"
     :aria-label="view.title"
     :aria-describedby="badgeId"
-    :title="fault ? `${view.title}: ${fault}` : shape === 'icon' ? view.title : undefined"
+    :title="
+      fault
+        ? `${view.title}: ${fault}`
+        : isAbsent
+          ? `${view.title}: not started`
+          : shape === 'icon'
+            ? view.title
+            : undefined
+    "
     @click="navigation.go(view.name)"
   >
     <component :is="view.icon" v-if="shape !== 'beside'" :size="16" :stroke-width="1.75" aria-hidden="true" />
@@ -43,6 +55,7 @@ const badgeId = computed(() =>
       <TriangleAlert v-else-if="fault" class="warning" :size="13" role="img" :aria-label="fault" />
       <ProblemCount v-else-if="countsProblems" />
     </span>
+    <CircleDashed v-else-if="isAbsent && shape === 'row'" class="count absent" :size="11" aria-hidden="true" />
   </button>
 </template>
 
@@ -76,6 +89,9 @@ button:hover {
 }
 .down {
   color: var(--danger);
+}
+.absent {
+  color: var(--text-third);
 }
 .warning {
   display: block;

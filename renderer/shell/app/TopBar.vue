@@ -1,5 +1,15 @@
 <script setup lang="ts">
-import { ChevronDown, CircleSlash, Command, Pause, Play, StepBack, StepForward, SquareTerminal } from '@lucide/vue'
+import {
+  ChevronDown,
+  CircleDashed,
+  CircleSlash,
+  Command,
+  Pause,
+  Play,
+  StepBack,
+  StepForward,
+  SquareTerminal,
+} from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { counted } from '../../shared/format/number.ts'
@@ -10,6 +20,7 @@ import { isPast } from '../../shared/bridge/past.ts'
 import { useTimeline } from '../timeline/store.ts'
 import TimelineSlider from '../timeline/TimelineSlider.vue'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { keyText, toggleTerminalKeys } from '../../shared/design/keys.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -25,6 +36,7 @@ const lab = useLab()
 const time = useTime()
 const timeline = useTimeline()
 const cluster = useCluster()
+const components = useComponents()
 const navigation = useNavigation()
 const notes = useNotes()
 const settings = useSettings()
@@ -142,8 +154,11 @@ const paletteKeys = keyText('mod+k').join('+')
         <CircleSlash class="limit" :size="13" aria-hidden="true" /><span class="fact">{{ notes.entries.length }}</span>
         <span class="third">not simulated</span>
       </button>
+      <button v-if="components.awaitsApiServer" class="health" @click="navigation.go('map')">
+        <CircleDashed class="third" :size="13" aria-hidden="true" /><span class="second">No API server yet</span>
+      </button>
       <button
-        v-if="outage"
+        v-else-if="outage"
         class="health"
         title="Node and pod status may be out of date"
         @click="navigation.go('problems')"

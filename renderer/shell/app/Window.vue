@@ -16,6 +16,7 @@ import { useTraffic } from '../../experiments/traffic/store.ts'
 import LabBanner from './LabBanner.vue'
 import ConnectionNotice from './ConnectionNotice.vue'
 import { useShortcuts } from '../../shared/design/keys.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import Rail from './Rail.vue'
@@ -48,6 +49,7 @@ const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 
 const navigation = useNavigation()
 const settings = useSettings()
+const components = useComponents()
 const lab = useLab()
 const lesson = useLesson()
 const branches = useBranches()
@@ -126,6 +128,9 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
               :title="`Not connected to ${lab.remote.context} yet`"
               :busy="lab.remote.status === 'connecting'"
               >{{ lab.remote.server }}</EmptyState
+            >
+            <EmptyState v-else-if="components.awaitsApiServer && view.showsObjects" title="There is no API server yet"
+              >This view shows the cluster’s objects, and fills in once an API server runs.</EmptyState
             >
             <component :is="(lab.remote && view.remote) || view.component" v-else :key="view.name" />
             <ConnectionNotice v-if="view.name !== 'manual'" />

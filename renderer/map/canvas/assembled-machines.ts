@@ -1,0 +1,42 @@
+import type { Assembly } from '../../../preload/contract/component-health.ts'
+import type { MachineView } from '../../../preload/contract/observe.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import type { MachineInput } from './layout.ts'
+import { componentOrder, runtimes } from './model.ts'
+
+/**
+ * Adapts the map's machines to a lab whose cluster the user installs. Every component has its place from the start, so
+ * that nothing moves when it joins. `started` has the processes of each real machine.
+ */
+export function assembledMachines(
+  machines: readonly MachineInput[],
+  { servers, jumpBox }: Assembly,
+  started: ReadonlyMap<string, readonly string[]>,
+): MachineInput[] {
+  return machines.flatMap((machine) => {
+    const own = started.get(machine.name)
+    if (!own) return machine
+    if (machine.name === jumpBox && own.length === 0) return []
+    const isServer = servers.includes(machine.name) || componentOrder.some((name) => own.includes(name))
+    const components = isServer ? componentOrder.filter((name) => !name.startsWith('cloud') || own.includes(name)) : []
+    const all = ['kubelet', 'kube-proxy', own.find((name) => runtimes.has(name)) ?? 'containerd']
+    const agents = !isServer || all.some((name) => own.includes(name)) ? all : []
+    return { ...machine, components, agents, absent: [...components, ...agents].filter((name) => !own.includes(name)) }
+  })
+}
+
+/** The machine of each Node that its kubelet registered under another name. */
+export function machinesOfRenamedNodes(
+  nodes: readonly ApiObject[],
+  machines: readonly MachineView[],
+): Map<string, string> {
+  const taken = new Set(nodes.map(({ metadata }) => metadata.name))
+  const free = new Map(machines.filter(({ name }) => !taken.has(name)).map(({ address, name }) => [address, name]))
+  const renamed = new Map<string, string>()
+  for (const { metadata, status } of nodes)
+    for (const { address } of (status as { addresses?: { address: string }[] } | undefined)?.addresses ?? []) {
+      if (free.has(address)) renamed.set(metadata.name, free.get(address)!)
+      free.delete(address)
+    }
+  return renamed
+}

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import CauseText from '../../objects/diagnosis/CauseText.vue'
+import { commandText } from '../../shared/commands/shell-command.ts'
+import CommandHint from '../../shared/components/CommandHint.vue'
+import { clockText } from '../../shared/format/time.ts'
+import { useComponents } from '../../shared/stores/components.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import type { PathId } from '../canvas/paths.ts'
+
+/** Why the connections of one kind fail, with the errors that their clients got. */
+const props = defineProps<{ id: PathId }>()
+const components = useComponents()
+const visibility = useDiagnosisVisibility()
+const failures = computed(() =>
+  (visibility.visible ? (components.links ?? []) : []).flatMap(
+    ({ path, failure }) => (path === props.id && failure) || [],
+  ),
+)
+</script>
+
+<template>
+  <div v-for="({ reason, cause, error, since, next }, index) in failures" :key="index" class="failure selectable">
+    <h3>
+      {{ reason }} <span class="label">since {{ clockText(since) }}</span>
+    </h3>
+    <p><CauseText :text="cause" /></p>
+    <p class="fact second error">{{ error }}</p>
+    <p class="label">{{ next.purpose }}</p>
+    <CommandHint :command="commandText(next.command)" wrap />
+  </div>
+</template>
+
+<style scoped>
+.failure {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 5px;
+  padding-left: 10px;
+  border-left: 2px solid var(--danger);
+  font-size: var(--size-2);
+}
+h3 {
+  color: var(--danger);
+  font-size: var(--size-3);
+}
+.error {
+  font-size: var(--size-1);
+}
+</style>
