@@ -242,7 +242,7 @@ export class Cluster {
           : [...this.nodes.values()]
               .filter((other) => other !== node)
               .flatMap(({ network, spec }) =>
-                network.podCidrs.map((destination) => ({ destination, via: spec.address })),
+                network.routedCidrs.map((destination) => ({ destination, via: spec.address })),
               ),
     })
     this.machines.set(machine.name, machine)

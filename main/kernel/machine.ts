@@ -146,6 +146,8 @@ export class Machine {
     if (!this.#poweredOn) return
     this.#poweredOn = false
     this.stack.down = true
+    this.stack.routes = []
+    this.stack.attached?.clear()
     for (const process of this.processes()) process.crash()
     this.disk.crash()
   }

@@ -106,6 +106,13 @@ function connectionFailure(hop: Hop, proxy: string | undefined, selectionOf: Sel
       pod,
       nodes: pod ? [pod.node] : [],
     }
+  if (obstacle === 'no-route')
+    return {
+      cause: 'no-route',
+      reason: `sent to ${name}, with no route there or back`,
+      fix: "Give each node a route to the other nodes' pod subnets, with ip route add.",
+      pod,
+    }
   if (pod) return podFailure(hop, pod, destination.port, proxy)
   if (obstacle === 'no-host' || obstacle === 'no-listener')
     return {

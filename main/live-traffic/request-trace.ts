@@ -98,6 +98,7 @@ const obstacleTexts: Readonly<Record<Obstacle | 'none', string>> = {
   filter: 'stopped by a rule',
   down: 'the node is down',
   partition: 'the network is partitioned',
+  'no-route': 'a route is missing',
   'no-host': 'no host has this address',
   'no-listener': 'nothing listens on this port',
 }

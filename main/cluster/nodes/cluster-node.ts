@@ -71,7 +71,7 @@ export class ClusterNode {
     this.machine = machine
     this.spec = spec
     this.#dependencies = dependencies
-    this.network = new NodePodNetwork(machine.stack, options.spec.podCidr.split(','))
+    this.network = new NodePodNetwork(machine.stack, options.spec.podCidr.split(','), !options.spec.empty)
     this.#options = options
     this.manifests = new ManifestFolder(
       machine.kernel,
@@ -185,7 +185,7 @@ export class ClusterNode {
       memoryBytes: spec.memoryBytes,
       storageBytes: spec.storageBytes,
       resolver: dnsResolver,
-      gateways: () => this.network.gateways,
+      bridges: this.network.bridges,
       onSysctl: (changed) => settingWarnings(machine).setSysctls(changed),
       podRoutes: this.#dependencies.podRoutes,
       interfaces: () => this.network.interfaces(),

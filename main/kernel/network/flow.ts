@@ -30,7 +30,7 @@ export type FlowFact =
     }
 
 /** Why a flow reached no listener. */
-export type Obstacle = 'filter' | 'down' | 'partition' | 'no-host' | 'no-listener'
+export type Obstacle = 'filter' | 'down' | 'partition' | 'no-route' | 'no-host' | 'no-listener'
 
 /** Observes a connection while it is dialed. It must have no side effects on the simulation. */
 export interface FlowObserver {

@@ -12,6 +12,7 @@ import {
   type FollowedFlow,
   type Obstacle,
 } from './flow.ts'
+import { routeTo } from './routes.ts'
 import { NetworkStack } from './stack.ts'
 import { Wire, type Side } from './wire.ts'
 
@@ -81,6 +82,8 @@ export class Network {
   readonly downloads: Downloads
   readonly #random: Random
   readonly #byAddress = new Map<string, NetworkStack>()
+  /** The machines that have attached addresses. */
+  readonly #bridging = new Set<NetworkStack>()
   readonly #partitions = new Set<string>()
   readonly #held = new Set<Wire>()
   readonly #observers = new Set<(delivery: Delivery) => void>()
@@ -114,6 +117,15 @@ export class Network {
     stack.aliases.push(address)
   }
 
+  /** Puts an address of a pod, or of its machine, on a bridge of that machine. */
+  attach(stack: NetworkStack, address: string): void {
+    const host = stack.parent ?? stack
+    host.attached ??= new Map()
+    host.attached.set(address, stack)
+    this.#bridging.add(host)
+    if (stack !== host) stack.addresses.push(address)
+  }
+
   releaseAlias(address: string): void {
     const aliases = this.#byAddress.get(address)?.aliases
     if (!aliases?.includes(address)) return
@@ -122,7 +134,10 @@ export class Network {
   }
 
   release(stack: NetworkStack): void {
-    for (const address of [...stack.addresses.splice(0), ...stack.aliases.splice(0)]) this.#byAddress.delete(address)
+    for (const address of [...stack.addresses.splice(0), ...stack.aliases.splice(0)])
+      for (const owners of [this.#byAddress, stack.parent?.attached])
+        if (owners?.get(address) === stack) owners.delete(address)
+    this.#bridging.delete(stack)
     stack.shutDown('reset')
   }
 
@@ -131,8 +146,25 @@ export class Network {
     for (const stack of new Set(this.#byAddress.values())) if (stack.machine === machine) this.release(stack)
   }
 
-  stackAt(address: string): NetworkStack | undefined {
+  /** The owner of an address. Where the bridges of several machines have it, that of `near` wins. */
+  stackAt(address: string, near?: NetworkStack): NetworkStack | undefined {
+    let owner = (near?.parent ?? near)?.attached?.get(address) ?? this.#byAddress.get(address)
+    if (!owner) for (const host of this.#bridging) owner ??= host.attached!.get(address)
+    return owner
+  }
+
+  /** The owner of an address that every machine has a route to. */
+  routableAt(address: string): NetworkStack | undefined {
     return this.#byAddress.get(address)
+  }
+
+  /** The stack that answers a ping. */
+  echo(source: NetworkStack, address: string): NetworkStack | undefined {
+    const target = isLocal(address) ? source : routeTo(source, address)
+    if (typeof target === 'string' || isDown(target) || this.isPartitioned(source.machine, target.machine))
+      return undefined
+    const seenAs = source.masqueradeToward?.(address) ?? source.sourceAddressFor(address)
+    return this.#canReply(target, seenAs, source, source) ? target : undefined
   }
 
   /**
@@ -269,6 +301,8 @@ export class Network {
   allowsEgress(source: NetworkStack, to: Endpoint, protocol: Protocol = 'tcp'): boolean {
     const flow: Flow = { protocol, source, sourceAddress: source.sourceAddressFor(to.address), destination: to }
     const verdict = isDown(source) ? 'drop' : runFilters([source.egress, source.parent?.egress], flow)
+    // The outside has no route back to a bridge.
+    if (source.hasRouteTo?.(to.address) === false || source.parent?.attached?.has(flow.sourceAddress)) return false
     return verdict === 'accept' && flow.destination.address === to.address
   }
 
@@ -276,6 +310,8 @@ export class Network {
   #route(flow: Flow): Route {
     const { source } = flow
     if (isDown(source)) return fail('unreachable', 0, 'down')
+    const { address } = flow.destination
+    if (source.hasRouteTo?.(address) === false && !isLocal(address)) return fail('unreachable', 0, 'no-route')
     const out = runFilters([source.egress, source.parent?.egress], flow)
     if (out !== 'accept') return out === 'drop' ? dropped(() => this.#route(flow)) : fail('refused', 0, 'filter')
     return this.#forward(flow, source)
@@ -287,8 +323,11 @@ export class Network {
     for (let hop = 0; ; hop++) {
       const { destination, sourceAddress } = flow
       const { address } = destination
-      target = isLocal(address) ? from : this.#byAddress.get(address)
-      if (!target) return fail('unreachable', 3_000, 'no-host')
+      const found = isLocal(address) ? from : routeTo(from, address)
+      if (found === 'no-host') return fail('unreachable', 3_000, found)
+      if (found === 'no-route') flow.note?.('rule', from.machine, `no route leads to ${address}`)
+      if (typeof found === 'string') return fail('timeout', dialTimeoutMs, found)
+      target = found
       if (isDown(target)) return fail('timeout', dialTimeoutMs, 'down')
       if (this.isPartitioned(from.machine, target.machine)) return fail('timeout', dialTimeoutMs, 'partition')
       if (target === source) break
@@ -302,10 +341,25 @@ export class Network {
       if (flow.destination.address === address || hop === forwardsMax) break
       from = target
     }
+    if (!this.#canReply(target, flow.sourceAddress, source, from)) {
+      flow.note?.('reply', target.machine, `no route leads back to ${flow.sourceAddress}`)
+      return fail('timeout', dialTimeoutMs, 'no-route')
+    }
     const listener = target.listenerOn(flow.destination, protocol)
     return listener
       ? { target, listener }
       : fail('refused', this.delayMs(source.machine, target.machine), 'no-listener')
+  }
+
+  /** Whether a reply to `address` returns to the source, or to the machine that forwarded the flow. */
+  #canReply(target: NetworkStack, address: string, source: NetworkStack, forwarder: NetworkStack): boolean {
+    if (this.#bridging.size === 0 && (target.parent ?? target).routes.length === 0) return true
+    if (target === source || !this.stackAt(address)) return true
+    const back = routeTo(target, address)
+    if (typeof back === 'string') return false
+    return (
+      back === source || (!back.parent && (back === this.routableAt(address) || back.machine === forwarder.machine))
+    )
   }
 
   /** @internal */

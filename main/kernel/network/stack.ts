@@ -1,6 +1,7 @@
 import type { CloseReason, Connection, Endpoint, Message, OpenConnection, Protocol } from './connection.ts'
 import type { FlowFilter, FlowObserver } from './flow.ts'
 import type { Network } from './network.ts'
+import type { StaticRoute } from './routes.ts'
 import type { Wire } from './wire.ts'
 
 /** Addresses, listeners and rules of one network namespace. A pod's stack has its node's as `parent`. */
@@ -19,6 +20,14 @@ export class NetworkStack {
   readonly parameters = new Map<string, string>()
   /** Chooses the source address for a destination whose route has its own. */
   sourceToward: ((destination: string) => string | undefined) | undefined
+  /** A machine's added routes, most specific first. */
+  routes: readonly StaticRoute[] = []
+  /** The addresses on a machine's bridges. Other machines need a route to reach them, and may use the same ones. */
+  attached: Map<string, NetworkStack> | undefined
+  /** Set for a pod that may lack a default route. */
+  hasRouteTo: ((destination: string) => boolean) | undefined
+  /** The address that the machine puts in place of this pod's, toward a destination. */
+  masqueradeToward: ((destination: string) => string | undefined) | undefined
   readonly #listeners = new Map<string, (connection: Connection) => void>()
   readonly #wires = new Set<Wire>()
   #nextPort = 32_768
@@ -37,7 +46,7 @@ export class NetworkStack {
 
   /** Whether the address is local to this stack. */
   owns(address: string): boolean {
-    return this.addresses.includes(address) || this.aliases.includes(address)
+    return this.addresses.includes(address) || this.aliases.includes(address) || this.attached?.get(address) === this
   }
 
   /** Accepts connections on a port, on all addresses or only on `address`. Throws when the port is taken. */

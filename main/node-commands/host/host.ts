@@ -1,4 +1,6 @@
 import type { Machine } from '../../kernel/machine.ts'
+import type { Bridges } from '../../node/network/bridges.ts'
+import type { PodInterface } from '../../node/network/pod-network.ts'
 import type { RuntimeIdentity } from '../../node/runtime/identity.ts'
 import type { RuntimeState } from '../../node/runtime/state.ts'
 import type { ProcessContext, Program, ProgramTable, Resolver } from '../../node/runtime/processes/program.ts'
@@ -24,15 +26,9 @@ export interface HostFacts {
   readonly resolver?: Resolver
   /** Routes to other nodes' pod CIDRs. */
   readonly podRoutes?: () => readonly { readonly destination: string; readonly via: string }[]
-  /** The pods' default gateway addresses on this node, one per IP family. */
-  readonly gateways?: () => readonly string[]
+  readonly bridges?: Bridges
   /** The veth interfaces of the node's pods. */
-  readonly interfaces?: () => readonly {
-    readonly sandboxId: string
-    readonly namespace: string
-    readonly pod: string
-    readonly addresses: readonly string[]
-  }[]
+  readonly interfaces?: () => readonly PodInterface[]
   /** Additional commands for this machine. */
   readonly programs?: ProgramTable
   /** Wraps each of the machine's commands. */

@@ -18,7 +18,7 @@ function connectionsOf(host: Host): OpenConnection[] {
   const { network } = machine.stack
   const stacks = [
     machine.stack,
-    ...(interfaces?.() ?? []).flatMap(({ addresses }) => network.stackAt(addresses[0]!) ?? []),
+    ...(interfaces?.() ?? []).flatMap(({ addresses }) => network.stackAt(addresses[0]!, machine.stack) ?? []),
   ]
   const found = new Map<string, OpenConnection>()
   for (const stack of stacks)

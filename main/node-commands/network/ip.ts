@@ -4,16 +4,21 @@ import type { Host } from '../host/host.ts'
 import { membershipOf, namedNetworks, networkName } from '../host/namespaces.ts'
 import { execute } from '../system/node-nsenter.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
-import { hardwareAddress, inSubnet, linksOf, loopback, octets, routesOf, type Link } from './links.ts'
+import { hardwareAddress, inSubnet, linksOf, loopback, type Link } from './links.ts'
+import { IpError, unsupported } from './ip-error.ts'
+import { changeRoute, getRoute, kernelError, routeVerbs } from './ip-route.ts'
+import { routesOf, routeText } from './routes.ts'
 import { ipCommands, ipObjects, ipOptionNames } from './options.ts'
 
 const help = `Usage: ip [-br] [-o] [-4] OBJECT [COMMAND]
-Show network settings. Changing them is not simulated.
+Show network settings, and change IPv4 routes. Other changes are not simulated.
 
   ip address [show [dev] NAME]    addresses
   ip link [show [dev] NAME]       interfaces
+  ip link delete BRIDGE           remove a bridge of the CNI plugin
   ip route [show default]         routes
   ip route get ADDRESS            the route to one address
+  ip route add PREFIX via ADDRESS a route until the next boot; also replace, change, delete
   ip neighbour                    the ARP table
   ip netns [list]                 the pods' network namespaces
   ip netns exec NAME COMMAND...   run a command in one; also ip -n NAME ...
@@ -23,32 +28,24 @@ Show network settings. Changing them is not simulated.
 
 const simulatedOptions = ['-oneline', '-netns', '-color', '-help', '-4', '-brief', '-details', '-stats', '-Numeric']
 
-class IpError extends Error {
-  readonly code: number
-  constructor(message: string, code = 1) {
-    super(message)
-    this.code = code
-  }
-}
-
 function linkText(link: Link, withAddress: boolean, brief: boolean): string {
-  const { index, name, peer, hardware, address, bits } = link
+  const { index, name, peer, hardware, address, bits, master, isBridge } = link
+  const cidr = master ? '' : `${address}/${bits}`
   const isLoopback = link === loopback
   const shown = peer ? `${name}@if${peer.index}` : name
   const [state, flags] = isLoopback
     ? ['UNKNOWN', '<LOOPBACK,UP,LOWER_UP>']
     : ['UP', '<BROADCAST,MULTICAST,UP,LOWER_UP>']
-  if (brief)
-    return `${shown.padEnd(16)} ${state.padEnd(14)} ${withAddress ? `${address}/${bits}` : `${hardware} ${flags}`} \n`
-  const queue = isLoopback || peer ? 'noqueue' : 'fq_codel'
+  if (brief) return `${shown.padEnd(16)} ${state.padEnd(14)} ${withAddress ? cidr : `${hardware} ${flags}`} \n`
+  const queue = isLoopback || isBridge || peer ? 'noqueue' : 'fq_codel'
   const lines = [
     `${index}: ${shown}: ${flags} mtu ${isLoopback ? 65_536 : 1_500} qdisc ${queue} ` +
-      `state ${state} ${withAddress ? '' : 'mode DEFAULT '}group default qlen 1000`,
+      `${master ? `master ${master} ` : ''}state ${state} ${withAddress ? '' : 'mode DEFAULT '}group default qlen 1000`,
     isLoopback
       ? `    link/loopback ${hardware} brd ${hardware}`
       : `    link/ether ${hardware} brd ff:ff:ff:ff:ff:ff${peer ? ` ${peer.namespace}` : ''}`,
     ...(link.altName ? [`    altname ${link.altName}`] : []),
-    ...(withAddress ? addressLines(link) : []),
+    ...(withAddress && !master ? addressLines(link) : []),
   ]
   return `${lines.join('\n')}\n`
 }
@@ -58,21 +55,6 @@ const addressLines = ({ name, address, bits }: Link): string[] => [
     `scope ${name === 'lo' ? 'host' : 'global'} ${name}`,
   '       valid_lft forever preferred_lft forever',
 ]
-
-function routeTo(routes: readonly string[], stack: NetworkStack, destination = ''): string {
-  if (!/^\d{1,3}(\.\d{1,3}){0,3}$/.test(destination))
-    throw new IpError(`Error: any valid prefix is expected rather than "${destination}".`)
-  const address = `${destination}.0.0.0`.split('.', 4).join('.')
-  if (address.startsWith('127.') || stack.owns(address))
-    return `local ${address} dev lo src ${address} uid 0 \n    cache <local> \n`
-  const bitsOf = (text: string): string => parseInt(octets(text).join(''), 16).toString(2).padStart(32, '0')
-  const route = routes.slice(1).find((line) => {
-    const [network = '', length = '32'] = line.split(' ')[0]!.split('/')
-    return bitsOf(address).startsWith(bitsOf(network).slice(0, Number(length)))
-  })
-  const source = stack.sourceToward?.(address) ?? stack.address
-  return `${address} ${/(via \S+ )?dev \S+/.exec(route ?? routes[0]!)![0]} src ${source} uid 0 \n    cache \n`
-}
 
 function podStack(host: Host, name = ''): NetworkStack {
   const stack = namedNetworks(host).get(name)?.stack
@@ -108,16 +90,32 @@ async function netns(
   throw new IpError('')
 }
 
-const unsupported = (object: string, words: string): Error =>
-  new NotSimulatedError(`ip ${object} ${words}`.trimEnd(), "the node's network can only be shown; see ip help", {
-    manual: 'differences.md#node-tools',
-    exitCode: 2,
-  })
-
 const otherCommand = (object: string, command: string): Error =>
   ipCommands[object]!.split(' ').some((name) => name.startsWith(command))
     ? unsupported(object, command)
     : new IpError(`Command "${command}" is unknown, try "ip ${object} help".`, 255)
+
+/** Returns false if the command is no simulated change. */
+function change(
+  host: Host,
+  context: ProcessContext,
+  stack: NetworkStack,
+  object: string,
+  [command, ...words]: readonly string[],
+): boolean {
+  const verb = routeVerbs.find((name) => command && name.startsWith(command))
+  if (!verb || (object !== 'route' && (object !== 'link' || verb !== 'delete'))) return false
+  if (!context.files.can('NET_ADMIN')) throw kernelError('Operation not permitted')
+  if (object === 'route') {
+    changeRoute(host, stack, verb, words)
+    return true
+  }
+  const name = words.find((word) => word !== 'dev') ?? ''
+  const link = linksOf(host, stack).find((each) => each.name === name)
+  if (!link) throw new IpError(`Cannot find device "${name}"`)
+  if (link.isBridge) host.facts.bridges?.remove(name)
+  return link.isBridge ?? false
+}
 
 async function run(host: Host, context: ProcessContext): Promise<string> {
   const words = context.argv.slice(1)
@@ -142,7 +140,8 @@ async function run(host: Host, context: ProcessContext): Promise<string> {
   if (!object) throw new IpError(`Object "${given}" is unknown, try "ip help".`)
   if (!Object.hasOwn(ipCommands, object)) throw unsupported(object, '')
   if (object === 'netns') return netns(host, context, rest)
-  if (object === 'route' && rest[0] && 'get'.startsWith(rest[0])) return routeTo(routesOf(host, stack), stack, rest[1])
+  if (object === 'route' && rest[0] && 'get'.startsWith(rest[0])) return getRoute(host, stack, rest[1])
+  if (change(host, context, stack, object, rest)) return ''
   if (rest[0] && !['show', 'list', 'lst'].some((verb) => verb.startsWith(rest[0]!))) throw otherCommand(object, rest[0])
   const filter =
     rest
@@ -155,17 +154,21 @@ async function run(host: Host, context: ProcessContext): Promise<string> {
   if (['route', 'neighbor'].includes(object) && !filter.every(isPlain)) throw unsupported(object, filter.join(' '))
   if (object === 'route')
     return routesOf(host, stack)
+      .map(routeText)
       .filter((line) => filter.every((word) => line.split(' ').includes(word)))
       .map((line) => `${line} \n`)
       .join('')
   const gateway = inSubnet(stack.address, 1)
   if (object === 'neighbor') return `${gateway} dev eth0 lladdr ${hardwareAddress(gateway)} REACHABLE \n`
-  if (filter.length > 1 && filter[0] !== 'type') throw unsupported(object, filter.join(' '))
-  const links = linksOf(host, stack).filter(({ name, altName, peer }) =>
-    filter[0] === 'type' ? peer && filter[1] === 'veth' : [name, altName].includes(filter[0] ?? name),
-  )
+  const isSelector = filter[0] === 'type' || filter[0] === 'master'
+  if (filter.length > 1 && !isSelector) throw unsupported(object, filter.join(' '))
+  const links = linksOf(host, stack).filter(({ name, altName, peer, master, isBridge }) => {
+    if (master && object === 'address' && options.has('-oneline')) return false
+    if (!isSelector) return [name, altName].includes(filter[0] ?? name)
+    return filter[1] === (filter[0] === 'master' ? master : isBridge ? 'bridge' : peer && 'veth')
+  })
   if (rest.includes('global') && links[0] === loopback) links.shift()
-  if (links.length === 0 && filter[0] !== 'type') throw new IpError(`Device "${filter[0]}" does not exist.`)
+  if (links.length === 0 && !isSelector) throw new IpError(`Device "${filter[0]}" does not exist.`)
   const oneLine = (link: Link): string =>
     object === 'address'
       ? `${link.index}: ${link.name}${addressLines(link).join('\\')}\n`

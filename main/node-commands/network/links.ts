@@ -1,4 +1,5 @@
 import { fnv32a } from '../../api/machinery/hash.ts'
+import { isInNetwork } from '../../api/machinery/ip.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { Host } from '../host/host.ts'
 import { networkName } from '../host/namespaces.ts'
@@ -10,6 +11,9 @@ export interface Link {
   readonly altName?: string
   /** The index, namespace and address of a veth's peer. */
   readonly peer?: { readonly index: number; readonly namespace: string; readonly address: string }
+  readonly isBridge?: boolean
+  /** The bridge that it is a port of. Such a link has no address. */
+  readonly master?: string | undefined
   readonly hardware: string
   readonly address: string
   readonly bits: number
@@ -22,38 +26,37 @@ export const inSubnet = (address: string, last: number): string => address.repla
 export const loopback: Link = { index: 1, name: 'lo', hardware: '00:00:00:00:00:00', address: '127.0.0.1', bits: 8 }
 
 export function linksOf(host: Host, stack: NetworkStack): Link[] {
-  const { machine, interfaces, gateways } = host.facts
+  const { machine, interfaces, bridges } = host.facts
   const { address } = stack
-  const veths = (interfaces?.() ?? []).map(({ sandboxId, addresses: [podAddress = ''] }, at): Link => {
+  const bridgeLinks = (bridges?.list() ?? [])
+    .filter(({ subnet }) => !subnet.includes(':'))
+    .map(({ name, address, subnet }, at): Link => {
+      return { index: at + 3, name, address, bits: bitsOf(subnet), hardware: hardwareAddress(address), isBridge: true }
+    })
+  const veths = (interfaces?.() ?? []).map(({ sandboxId, local, addresses: [podAddress = ''] }, at): Link => {
     const name = networkName(host, sandboxId)
     return {
-      index: at + 3,
+      index: at + 3 + bridgeLinks.length,
+      master: local?.bridge,
       name: `veth${fnv32a(sandboxId).toString(16).padStart(8, '0')}`,
       peer: { index: 2, namespace: name ? `link-netns ${name}` : `link-netnsid ${at}`, address: podAddress },
       hardware: hardwareAddress(podAddress),
-      address: gateways?.()[0] ?? machine.stack.address,
+      address: machine.stack.sourceAddressFor(podAddress),
       bits: 32,
     }
   })
-  const eth0 = { index: 2, name: 'eth0', address, bits: 24 }
+  const eth0 = { index: 2, name: 'eth0', address, bits: bitsOf(subnetOf(host, stack)) }
   if (stack === machine.stack)
-    return [loopback, { ...eth0, altName: 'enp1s0', hardware: hardwareAddress(address) }, ...veths]
+    return [loopback, { ...eth0, altName: 'enp1s0', hardware: hardwareAddress(address) }, ...bridgeLinks, ...veths]
   const index = veths.find(({ peer }) => peer?.address === address)?.index ?? 0
   const peer = { index, namespace: 'link-netnsid 0', address: inSubnet(address, 1) }
   return [loopback, { ...eth0, hardware: `0a:58:${octets(address).join(':')}`, peer }]
 }
 
-export function routesOf(host: Host, stack: NetworkStack): string[] {
-  const { address } = stack
-  const others = stack === host.facts.machine.stack ? (host.facts.podRoutes?.() ?? []) : []
-  return [
-    `default via ${inSubnet(address, 1)} dev eth0`,
-    ...others
-      .filter(({ destination }) => !destination.includes(':'))
-      .map(({ destination, via }) => `${destination} via ${via} dev eth0`),
-    ...linksOf(host, stack).flatMap(({ name, peer, bits }) =>
-      bits === 32 ? `${peer!.address} dev ${name} scope host` : [],
-    ),
-    `${inSubnet(address, 0)}/24 dev eth0 proto kernel scope link src ${address}`,
-  ]
+export const bitsOf = (prefix: string): number => (prefix === 'default' ? 0 : Number(prefix.split('/')[1] ?? 32))
+
+/** The subnet of a stack's eth0. */
+export function subnetOf({ facts }: Host, { address }: NetworkStack): string {
+  const ranges = facts.interfaces?.().find(({ addresses }) => addresses[0] === address)?.local?.rangeSets[0]
+  return ranges?.find(({ subnet }) => isInNetwork(address, subnet))?.subnet ?? `${inSubnet(address, 0)}/24`
 }

@@ -2,7 +2,8 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import { refusal } from '../../programs/lib/option-scan.ts'
 import { readOptions } from '../../programs/lib/options.ts'
 import type { Host } from '../host/host.ts'
-import { hardwareAddress, inSubnet, linksOf, routesOf, type Link } from './links.ts'
+import { bitsOf, hardwareAddress, inSubnet, linksOf, type Link } from './links.ts'
+import { routesOf } from './routes.ts'
 import { nodeArpOptions, nodeIfconfigOptions, nodeRouteOptions } from './options.ts'
 
 const netmask = (bits: number): string =>
@@ -13,12 +14,12 @@ async function print(context: ProcessContext, lines: readonly string[]): Promise
   return 0
 }
 
-function interfaceText({ name, address, bits, hardware }: Link): string {
+function interfaceText({ name, address, bits, hardware, master }: Link): string {
   const inet = `        inet ${address}  netmask ${netmask(bits)}`
   return name === 'lo'
     ? `lo: flags=73<UP,LOOPBACK,RUNNING>  mtu 65536\n${inet}\n        loop  txqueuelen 1000  (Local Loopback)\n`
     : `${name}: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500\n` +
-        `${inet}  broadcast ${bits === 24 ? inSubnet(address, 255) : '0.0.0.0'}\n` +
+        (master ? '' : `${inet}  broadcast ${bits === 24 ? inSubnet(address, 255) : '0.0.0.0'}\n`) +
         `        ether ${hardware}  txqueuelen 1000  (Ethernet)\n`
 }
 
@@ -43,16 +44,11 @@ export function route(host: Host): Program {
       await context.stderr.write('Usage: route [-n]\n')
       return 3
     }
-    const rows = routesOf(host, context.stack).map((line) => {
-      const [network = '', bits = network === 'default' ? '0' : '32'] = line.split(' ')[0]!.split('/')
-      const via = /via (\S+)/.exec(line)?.[1]
-      const columns = [
-        network === 'default' && flags.has('n') ? '0.0.0.0' : network,
-        via ?? '0.0.0.0',
-        netmask(Number(bits)),
-      ]
-      const marks = `U${via ? 'G' : ''}${bits === '32' ? 'H' : ''}`
-      return `${columns.map((each) => each.padEnd(16)).join('')}${marks.padEnd(6)}0      0        0 ${/dev (\S+)/.exec(line)![1]}`
+    const rows = routesOf(host, context.stack).map(({ destination, via, device, metric, type }) => {
+      const [network, bits] = [destination.split('/')[0]!, bitsOf(destination)]
+      const columns = [network === 'default' && flags.has('n') ? '0.0.0.0' : network, via ?? '0.0.0.0', netmask(bits)]
+      const marks = `U${via ? 'G' : ''}${bits === 32 ? 'H' : ''}`
+      return `${columns.map((each) => each.padEnd(16)).join('')}${marks.padEnd(6)}${String(metric).padEnd(7)}0        0 ${type === 'unicast' ? device : '*'}`
     })
     const header = 'Destination     Gateway         Genmask         Flags Metric Ref    Use Iface'
     return print(context, ['Kernel IP routing table', header, ...rows])

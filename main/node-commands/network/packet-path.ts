@@ -52,7 +52,7 @@ function sourceOf(
   if (from === undefined) return { stack, namespace: 'default' }
   const [namespace, pod] = from.includes('/') ? (from.split('/') as [string, string]) : ['default', from]
   const found = host.facts.interfaces?.().find((each) => each.namespace === namespace && each.pod === pod)
-  const own = found && stack.network.stackAt(found.addresses[0]!)
+  const own = found && stack.network.stackAt(found.addresses[0]!, stack)
   return own && { stack: own, namespace }
 }
 

@@ -1,7 +1,9 @@
 import { cidrText, isInNetwork, maskedNetwork, parseCidr } from '../../api/machinery/ip.ts'
+import type { Flow, Verdict } from '../../kernel/network/flow.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
-import type { ContainerNetwork, PodNetwork, PodNetworkRequest } from '../cni.ts'
+import type { ContainerNetwork, LocalNetwork, PodNetwork, PodNetworkRequest } from '../cni.ts'
 import { AddressPool } from './address-pool.ts'
+import { Bridges, type Lease } from './bridges.ts'
 import { HostPorts } from './host-ports.ts'
 
 /** How long the plugin takes to set up or tear down a pod's interface. */
@@ -15,16 +17,21 @@ export interface PodInterface {
   readonly pod: string
   /** One per IP family. */
   readonly addresses: readonly string[]
+  readonly local?: LocalNetwork
 }
 
 /**
- * A node's CNI plugin. Each sandbox gets an address from each pod CIDR, and its own network stack behind the node's.
- * The node's end of the link has the gateway address. Not ready until the CIDRs are known. The simulated network routes
- * between nodes.
+ * A node's CNI plugins. Each sandbox gets its own network stack behind the node's, which has the gateway address. Its
+ * addresses come from the node's pod CIDRs, which the simulated network routes, or from a bridge's own ranges.
  */
 export class NodePodNetwork implements ContainerNetwork {
+  readonly builtIn: boolean
+  readonly bridges: Bridges
+  readonly #clusterCidrs: readonly string[]
+  /** Whether other machines have routes to the pod CIDRs. */
+  #isRouted: boolean
   readonly #nodeStack: NetworkStack
-  readonly #interfaces = new Map<string, { readonly stack: NetworkStack; readonly addresses: readonly string[] }>()
+  readonly #interfaces = new Map<string, { readonly stack: NetworkStack; readonly leases: readonly Lease[] }>()
   readonly #byAddress = new Map<string, PodInterface>()
   readonly #waiting = new Set<() => void>()
   #pools: readonly AddressPool[] = []
@@ -34,32 +41,16 @@ export class NodePodNetwork implements ContainerNetwork {
    * Traffic to addresses outside `clusterCidrs` is masqueraded as the node, because external routers do not know pod
    * addresses.
    */
-  constructor(nodeStack: NetworkStack, clusterCidrs: readonly string[]) {
+  constructor(nodeStack: NetworkStack, clusterCidrs: readonly string[], builtIn = true) {
     this.#nodeStack = nodeStack
-    nodeStack.egress.push((flow) => {
-      const { address } = flow.destination
-      const leaves =
-        flow.source.parent === nodeStack &&
-        !flow.source.owns(address) &&
-        !nodeStack.owns(address) &&
-        !address.startsWith('127.') &&
-        !clusterCidrs.some((range) => isInNetwork(address, range)) &&
-        // kubeadm init may have chosen another pod range.
-        !nodeStack.network.stackAt(address)?.parent
-      if (leaves) {
-        const own = nodeStack.sourceAddressFor(address)
-        flow.note?.(
-          'rule',
-          nodeStack.machine,
-          `source ${flow.sourceAddress} masqueraded as ${own}: ${address} is not a pod address`,
-        )
-        flow.sourceAddress = own
-      }
-      return 'accept'
-    })
+    this.#clusterCidrs = clusterCidrs
+    this.builtIn = this.#isRouted = builtIn
+    this.bridges = new Bridges(nodeStack)
+    nodeStack.egress.push((flow) => this.#forward(flow))
     nodeStack.sourceToward = (destination) => {
-      const at = this.#byAddress.get(destination)?.addresses.indexOf(destination)
-      return at === undefined ? undefined : this.#pools[at]!.gateway
+      const pod = this.#byAddress.get(destination)
+      if (!pod || pod.local?.isGateway === false) return undefined
+      return this.#interfaces.get(pod.sandboxId)!.leases[pod.addresses.indexOf(destination)]!.pool.gateway
     }
   }
 
@@ -76,24 +67,21 @@ export class NodePodNetwork implements ContainerNetwork {
     return this.#pools.map(({ range }) => cidrText(range))
   }
 
-  /** The node's addresses on its pods' links. */
-  get gateways(): string[] {
-    return this.#pools.map(({ gateway }) => gateway)
+  /** The pod CIDRs that other nodes have routes to. */
+  get routedCidrs(): string[] {
+    return this.#isRouted ? this.podCidrs : []
   }
 
   /** Applies Node.spec.podCIDRs. A change takes effect only on a node without pods, as after it joins again. */
   usePodCidrs(podCidrs: readonly string[]): void {
-    if (podCidrs.length === 0 || this.#interfaces.size > 0 || String(podCidrs) === String(this.podCidrs)) return
+    const isInUse = this.#pools.some(({ used }) => used > 0) && this.#interfaces.size > 0
+    if (podCidrs.length === 0 || isInUse || String(podCidrs) === String(this.podCidrs)) return
     this.#pools = podCidrs.map((text) => {
       const range = parseCidr(text)
       if (!range) throw new Error(`invalid CIDR address: ${text}`)
       return new AddressPool(maskedNetwork(range))
     })
-    const { network } = this.#nodeStack
-    for (const gateway of this.gateways) {
-      network.releaseAlias(gateway)
-      if (!network.stackAt(gateway)) network.assignAlias(this.#nodeStack, gateway)
-    }
+    if (this.#isRouted) this.#announce()
     for (const ready of this.#waiting) ready()
     this.#waiting.clear()
   }
@@ -106,19 +94,26 @@ export class NodePodNetwork implements ContainerNetwork {
   }
 
   async add(request: PodNetworkRequest): Promise<PodNetwork> {
-    if (!this.ready) throw new Error('cni plugin not initialized')
-    const existing = this.#interfaces.get(request.sandboxId)
-    if (existing) return { stack: existing.stack, ips: existing.addresses }
-    const addresses = this.#pools.map((pool) => pool.allocate())
+    const { sandboxId, namespace, name, local } = request
+    if (!local && !this.ready) throw new Error('cni plugin not initialized')
+    const existing = this.#interfaces.get(sandboxId)
+    if (existing) return { stack: existing.stack, ips: [...existing.stack.addresses] }
+    if (!local && !this.#isRouted) this.#announce()
+    const node = this.#nodeStack
+    const { network } = node
+    const isInUse = (address: string): boolean => network.stackAt(address, node)?.machine === node.machine
+    const leases = local
+      ? this.bridges.lease(local, isInUse)
+      : this.#pools.map((pool) => ({ pool, address: pool.allocate(isInUse) }))
+    const addresses = leases.map(({ address }) => address)
     await this.#spend(setUpMs)
-    const stack = this.#nodeStack.network.createStack(
-      this.#nodeStack.machine,
-      `${request.namespace}/${request.name}`,
-      addresses,
-      this.#nodeStack,
-    )
-    this.#interfaces.set(request.sandboxId, { stack, addresses })
-    const found = { sandboxId: request.sandboxId, namespace: request.namespace, pod: request.name, addresses }
+    const stack = network.createStack(node.machine, `${namespace}/${name}`, [], node)
+    for (const address of addresses)
+      if (!local || this.routedCidrs.some((range) => isInNetwork(address, range))) network.assign(stack, address)
+      else network.attach(stack, address)
+    if (local) this.bridges.connect(stack, local, leases)
+    this.#interfaces.set(sandboxId, { stack, leases })
+    const found = { sandboxId, namespace, pod: name, addresses, ...(local && { local }) }
     for (const address of addresses) this.#byAddress.set(address, found)
     if (request.portMappings && request.portMappings.length > 0)
       (this.#hostPorts ??= new HostPorts(this.#nodeStack)).add(request.sandboxId, addresses, request.portMappings)
@@ -129,11 +124,11 @@ export class NodePodNetwork implements ContainerNetwork {
     const found = this.#interfaces.get(sandboxId)
     if (!found) return
     this.#interfaces.delete(sandboxId)
-    for (const address of found.addresses) this.#byAddress.delete(address)
+    for (const { address } of found.leases) this.#byAddress.delete(address)
     this.#hostPorts?.remove(sandboxId)
     await this.#spend(tearDownMs)
     this.#nodeStack.network.release(found.stack)
-    found.addresses.forEach((address, index) => this.#pools[index]?.release(address))
+    for (const { pool, address } of found.leases) pool.release(address)
   }
 
   interfaces(): PodInterface[] {
@@ -143,6 +138,43 @@ export class NodePodNetwork implements ContainerNetwork {
   /** The local pod that has this address. */
   podAt(address: string): PodInterface | undefined {
     return this.#byAddress.get(address)
+  }
+
+  /** Makes the pod CIDRs known to the other machines, as a network add-on does. */
+  #announce(): void {
+    this.#isRouted = true
+    const { network } = this.#nodeStack
+    for (const { gateway } of this.#pools) {
+      network.releaseAlias(gateway)
+      if (!network.routableAt(gateway)) network.assignAlias(this.#nodeStack, gateway)
+    }
+  }
+
+  /** Handles a pod's packet after Service translation. */
+  #forward(flow: Flow): Verdict {
+    const node = this.#nodeStack
+    const { source } = flow
+    const { address } = flow.destination
+    if (source.parent !== node || node.owns(address) || /^(?:127\.|::1$)/.test(address)) return 'accept'
+    if (source.owns(address)) {
+      if (flow.sourceAddress === address || this.podAt(address)?.local?.hairpin !== false) return 'accept'
+      flow.note?.('rule', node.machine, 'dropped: without hairpinMode, the bridge sends no packet back to its pod')
+      return 'drop'
+    }
+    const own = source.masqueradeToward ? source.masqueradeToward(address) : this.#masqueradeToward(address)
+    if (own === undefined) return 'accept'
+    const reason = source.masqueradeToward ? "outside the pod's subnet" : 'not a pod address'
+    flow.note?.('rule', node.machine, `source ${flow.sourceAddress} masqueraded as ${own}: ${address} is ${reason}`)
+    flow.sourceAddress = own
+    return 'accept'
+  }
+
+  #masqueradeToward(address: string): string | undefined {
+    const node = this.#nodeStack
+    // kubeadm init may have chosen another pod range.
+    const isPod =
+      node.network.stackAt(address)?.parent || this.#clusterCidrs.some((range) => isInNetwork(address, range))
+    return isPod ? undefined : node.sourceAddressFor(address)
   }
 
   #spend(ms: number): Promise<void> {

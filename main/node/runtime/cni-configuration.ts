@@ -1,6 +1,7 @@
 import { isObject } from '../../api/machinery/json-value.ts'
 import type { Journal } from '../../kernel/journal.ts'
 import type { ContainerNetwork, PodNetwork, PodNetworkRequest } from '../cni.ts'
+import { readLocalNetwork } from './cni-host-local.ts'
 import { ifReadable, readConfigFile } from './files/config-file.ts'
 import type { FileSystem } from './files/file-system.ts'
 import type { FileInode } from './files/inode.ts'
@@ -17,6 +18,10 @@ export interface CniPlugin {
   readonly ipam?: { readonly type?: string }
   readonly capabilities?: { readonly portMappings?: boolean }
 }
+
+/** Whether the plugin's own ranges apply. The built-in network's ptp follows the node's pod CIDR instead. */
+export const hasOwnRanges = ({ type, ipam }: CniPlugin, { builtIn }: ContainerNetwork): boolean =>
+  ipam?.type === 'host-local' && (type === 'bridge' || (type === 'ptp' && builtIn === false))
 
 /** The runtime's status reads the file every few seconds. */
 const parsedFiles = new WeakMap<FileInode, { readonly revision: number; readonly name: string; plugins: CniPlugin[] }>()
@@ -62,7 +67,12 @@ export class ConfiguredNetwork implements ContainerNetwork {
   }
 
   get ready(): boolean {
-    return this.#options.network.ready && this.#load().length > 0
+    const { network, files, confDir } = this.#options
+    // The built-in network writes its file once the node has a pod CIDR, so until then its absence is no error.
+    if (network.builtIn !== false && !network.ready && !ifReadable(() => files.list(confDir))?.length) return false
+    const plugins = this.#load()
+    if (network.ready || network.builtIn === false) return plugins.length > 0
+    return plugins.some((plugin) => hasOwnRanges(plugin, network))
   }
 
   async add(request: PodNetworkRequest): Promise<PodNetwork> {
@@ -85,7 +95,16 @@ export class ConfiguredNetwork implements ContainerNetwork {
           'check that the calico/node container is running and has mounted /var/lib/calico/',
       )
     const mapsPorts = plugins.some(({ capabilities }) => capabilities?.portMappings)
-    return network.add(mapsPorts ? request : { ...request, portMappings: [] })
+    const mapped = mapsPorts ? request : { ...request, portMappings: [] }
+    const own = plugins.find((plugin) => hasOwnRanges(plugin, network))
+    const main = own ?? plugins[0]!
+    try {
+      if (!own && !network.ready)
+        throw new Error('without a pod CIDR, only bridge and ptp with host-local are simulated')
+      return await network.add(own ? { ...mapped, local: readLocalNetwork({ ...own }) } : mapped)
+    } catch (cause) {
+      throw new Error(`plugin type="${main.type}" failed (add): ${(cause as Error).message}`, { cause })
+    }
   }
 
   remove(sandboxId: string): Promise<void> {

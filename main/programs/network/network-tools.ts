@@ -27,14 +27,6 @@ function hardwareAddress(address: string): string {
     .join(':')}`
 }
 
-/** Whether a ping would get a reply: the host exists, is up and is reachable. */
-function reaches(context: ProcessContext, address: string): boolean {
-  const { network } = context.stack
-  if (address.startsWith('127.')) return true
-  const target = network.stackAt(address)
-  return target !== undefined && !target.down && !network.isPartitioned(context.stack.machine, target.machine)
-}
-
 export const ping: Program = async (context) => {
   const options = await readOptions(context, pingOptions)
   const host = options.operands[0]
@@ -78,8 +70,8 @@ export const ping: Program = async (context) => {
   while (sent < count && !interrupted && context.clock.now() < deadline) {
     sent++
     const startedAt = context.clock.now()
-    if (reaches(context, address)) {
-      const machine = network.stackAt(address)?.machine ?? context.stack.machine
+    const machine = network.echo(context.stack, address)?.machine
+    if (machine !== undefined) {
       await context.sleep(
         network.delayMs(context.stack.machine, machine) + network.delayMs(machine, context.stack.machine),
       )
@@ -305,8 +297,8 @@ export const traceroute: Program = async (context) => {
     )
   }
   await hop(1, gateway(context), context.stack.machine)
-  const target = network.stackAt(address)
-  if (target && reaches(context, address)) {
+  const target = network.echo(context.stack, address)
+  if (target) {
     const parent = target.parent
     if (parent && parent.machine !== context.stack.machine) await hop(2, parent.address, parent.machine)
     await hop(parent && parent.machine !== context.stack.machine ? 3 : 2, address, target.machine)

@@ -31,6 +31,7 @@ export type NetworkObstacle =
   | 'filter'
   | 'down'
   | 'partition'
+  | 'no-route'
   | 'no-host'
   | 'no-listener'
 

@@ -13,6 +13,7 @@ export const obstacleTexts: Readonly<Record<NetworkObstacle, readonly [label: st
   filter: ['blocked', 'A NetworkPolicy or a firewall rule blocked the packet.'],
   down: ['node off', 'The endpoint’s node is powered off.'],
   partition: ['unreachable', 'The network to the endpoint’s node is partitioned.'],
+  'no-route': ['no route', 'A machine on the way there or back has no route to the pod’s subnet.'],
   'no-host': ['no such pod', 'The rule leads to an address that no pod has.'],
   'no-listener': ['port closed', 'Nothing listens on the endpoint’s port.'],
 }
