@@ -48,6 +48,8 @@ export type Fault =
 
 /** The TTL of the bootstrap token that `kubeadm init` creates. */
 const tokenLifeMs = 24 * 3_600_000
+/** The time that a reopened lab of empty machines gives the user's units. Nothing says which of them should work. */
+const unitsStartMs = 15_000
 const apiServerPort = 6443
 const etcdPort = 2379
 /** The host, as seen from the simulated network. */
@@ -132,7 +134,7 @@ export class Cluster {
       this.kernel.readings,
     )
     this.#stored = new StoredObjects(options.freeze ?? false)
-    this.#history = new History(() => this.machines.get(firstControlPlane.name))
+    this.#history = new History(() => this.machines.get(spec.machines[0]!.name))
     this.#uidRepair = options.randomness?.isRestart ? uidRepairListener(this.machines, options.warn) : undefined
     this.images = new LabImages(this)
     this.outsideCalls = new RecordingEgress(
@@ -228,7 +230,6 @@ export class Cluster {
         machineSpec.role === 'control-plane' ? { address: machineSpec.address, port: apiServerPort } : this.server,
       controlPlaneEndpoint: this.server,
       clusterVersion: () => clusterVersion(options.spec, this.#controlPlanes),
-      etcd: { address: '127.0.0.1', port: etcdPort },
       registries: this.images.registries,
       stored: this.#stored,
       outbound: this.outsideCalls,
@@ -276,7 +277,8 @@ export class Cluster {
     const controlPlane = [...this.nodes.values()].find((node) => node.spec.role === 'control-plane')!
     const { server } = this
     if (spec.bare) {
-      if (controlPlane.manifests.directory.names().includes('kube-apiserver.yaml'))
+      if (spec.empty && this.options.randomness?.isRestart) this.kernel.schedule(unitsStartMs, this.#onReady)
+      else if (controlPlane.manifests.directory.names().includes('kube-apiserver.yaml'))
         controlPlane.machine.start(
           'kubeadm',
           awaitApiServer(server, () => this.#awaitManagers()),

@@ -51,6 +51,8 @@ export class ApiServers {
    */
   machineFor(source: Endpoint): string | undefined {
     const running = this.#machines.filter((machine) => this.#running.has(machine))
+    // By hand, an API server can be started on any machine.
+    if (running.length === 0) return this.#running.keys().next().value
     const healthy = running.filter(this.#isHealthy)
     const candidates = healthy.length > 0 ? healthy : running
     if (candidates.length <= 1 || source.port === 0) return candidates[0]
@@ -98,6 +100,7 @@ function hashOf(text: string): number {
 
 /** Tracks an in-flight exchange, so that it can be aborted when its server stops. */
 class TrackedExchange implements ServerExchange {
+  readonly isExternal = true
   readonly #inner: ServerExchange
   readonly #open: Set<TrackedExchange>
   readonly #readings: HostReadings

@@ -2,8 +2,10 @@ import type { EtcdMaintenance } from '../control-plane/etcd/callers.ts'
 import { EtcdError, type EtcdClient, type RangeResponse } from '../control-plane/etcd/client.ts'
 import { etcdClient } from '../control-plane/etcd/network-client.ts'
 import type { Machine, Process } from '../kernel/machine.ts'
+import { clientEndpointOf } from '../control-plane/etcd/server.ts'
+import { hostPort } from '../kernel/network/connection.ts'
 
-/** The nodes of a cluster, whose control-plane nodes run etcd. */
+/** The nodes of a cluster. Any of them may run etcd. */
 export interface EtcdHosts {
   readonly nodes: ReadonlyMap<
     string,
@@ -13,7 +15,7 @@ export interface EtcdHosts {
 
 type Client = EtcdClient & EtcdMaintenance
 
-const clients = new WeakMap<Process, Client>()
+const clients = new WeakMap<Process, { readonly target: string; readonly client: Client }>()
 
 /**
  * Returns the etcd client for external calls. It runs as an `etcdctl` process on the node of the member at address
@@ -22,7 +24,7 @@ const clients = new WeakMap<Process, Client>()
 export function externalEtcdClient(cluster: EtcdHosts): (member?: string) => Client | undefined {
   return (member) => {
     const machines = [...cluster.nodes.values()]
-      .filter(({ spec, machine }) => spec.role === 'control-plane' && machine.poweredOn)
+      .filter(({ spec, machine }) => (spec.role === 'control-plane' && machine.poweredOn) || machine.process('etcd'))
       .filter(({ spec }) => member === undefined || spec.address === member)
       .map(({ machine }) => machine)
     const machine =
@@ -31,8 +33,11 @@ export function externalEtcdClient(cluster: EtcdHosts): (member?: string) => Cli
         : machines[0]
     if (!machine) return undefined
     const process = machine.process('etcdctl') ?? machine.start('etcdctl', () => ({}))
-    if (!clients.has(process)) clients.set(process, etcdClient(process, [{ address: '127.0.0.1', port: 2379 }]))
-    return clients.get(process)
+    const endpoint = clientEndpointOf(machine.process('etcd')?.program)
+    const target = hostPort(endpoint)
+    if (clients.get(process)?.target !== target)
+      clients.set(process, { target, client: etcdClient(process, [endpoint]) })
+    return clients.get(process)!.client
   }
 }
 

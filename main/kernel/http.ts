@@ -131,6 +131,8 @@ export interface ServerExchange {
   readonly source: Endpoint
   /** The TLS session, if the connection uses simulated TLS. */
   readonly tls?: TlsSession
+  /** Set if the client is outside the simulation. */
+  readonly isExternal?: boolean
   /** True if objects may be passed by reference, and false if the client needs bytes. */
   readonly byReference: boolean
   /** Sends a complete response. */

@@ -57,6 +57,10 @@ export class Journal {
     this.#write('error', plain(text))
   }
 
+  fatalf(text: string): void {
+    this.#write('error', plain(text), true)
+  }
+
   lines(): readonly LogLine[] {
     return this.#lines
   }

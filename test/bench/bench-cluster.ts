@@ -7,9 +7,11 @@ import { Cluster } from '../../main/cluster/cluster.ts'
 import { adminCertificate } from '../../main/external-input/external-inputs.ts'
 import { imageCatalogue } from '../../main/cluster/spec/image-catalogue.ts'
 import { standardSpec } from '../../main/cluster/spec/spec.ts'
-import { es256Tokens, generateTokenKey } from '../../main/control-plane/apiserver/pki/tokens.node.ts'
+import { es256Tokens } from '../../main/control-plane/apiserver/pki/tokens.node.ts'
 import { nodeHost } from '../../main/kernel/host.node.ts'
 import { HttpClient } from '../../main/kernel/http.ts'
+import { createPki } from '../../main/control-plane/apiserver/pki/pki.node.ts'
+import { useNativeCrypto } from '../../main/api/machinery/x509/native-crypto.node.ts'
 
 export interface BenchCluster {
   readonly cluster: Cluster
@@ -20,12 +22,16 @@ export interface BenchCluster {
 
 /** Boots `nodes` workers and runs until every node is Ready. */
 export async function bootBenchCluster(nodes: number): Promise<BenchCluster> {
+  const epoch = Date.UTC(2026, 0, 5, 9)
+  useNativeCrypto()
+  const pki = createPki({ now: epoch })
   const cluster = new Cluster({
     spec: standardSpec('bench', 1, nodes),
     host: nodeHost,
-    epoch: Date.UTC(2026, 0, 5, 9),
-    tokens: es256Tokens(generateTokenKey()),
-    caCertificate: '-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n',
+    epoch,
+    tokens: es256Tokens(pki.tokenKey),
+    caCertificate: pki.ca.certificate,
+    keyPairs: pki,
     images: imageCatalogue,
   })
   const { kernel } = cluster

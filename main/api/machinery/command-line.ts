@@ -108,10 +108,3 @@ export interface FlagFiles {
   exists(path: string): boolean
   readText(path: string): string
 }
-
-const clusterKeys = '/etc/kubernetes/pki'
-
-/** Whether a certificate or key file named by a flag is missing. A cluster without a PKI needs none. */
-export function isMissing(files: Pick<FlagFiles, 'exists'>, path: string): boolean {
-  return !files.exists(path) && (!path.startsWith(`${clusterKeys}/`) || files.exists(`${clusterKeys}/ca.key`))
-}

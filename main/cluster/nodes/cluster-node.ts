@@ -22,7 +22,7 @@ import { machineEtcdctl } from '../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../node-commands/clients/etcdutl.ts'
 import { machineKubectl } from '../../node-commands/clients/kubectl.ts'
 import { policyAgentCertificate } from '../../node/network/policy/agent-certificate.ts'
-import type { ProgramTable } from '../../node/runtime/processes/program.ts'
+import type { ProgramLookup, ProgramTable } from '../../node/runtime/processes/program.ts'
 import { lazyContainerTools } from './lazy-container-tools.ts'
 import { lazyProgram } from './components/lazy-program.ts'
 import { kubeletCommand } from '../../node/kubelet/config/settings.ts'
@@ -38,7 +38,7 @@ import { runtimeUnits } from './runtime-units.ts'
 import type { MachineSpec } from '../spec/spec.ts'
 import { startKubelet } from './components/kubelet.ts'
 import type { NodeDependencies } from './components/node-context.ts'
-import { programTable } from './components/program-table.ts'
+import { hostComponents, programTable } from './components/program-table.ts'
 import { bootLinks } from './boot-links.ts'
 import { installDefaultCni } from './default-cni.ts'
 import { settingWarnings } from './components/setting-warnings.ts'
@@ -60,6 +60,7 @@ export class ClusterNode {
   readonly #options: ClusterOptions
   readonly #dependencies: NodeDependencies
   readonly #containerTools: ProgramTable
+  readonly #programs: ProgramLookup
   #host: Host | undefined
   /** Whether the machine is new: it has yet to join the cluster. */
   #joins: boolean
@@ -115,6 +116,7 @@ export class ClusterNode {
         return was
       },
     })
+    this.#programs = programs
     const network = this.network
     if (!options.spec.bare) network.onReady(() => installDefaultCni(state, network.podCidrs, options.epoch))
     const runtime = {
@@ -191,6 +193,7 @@ export class ClusterNode {
       interfaces: () => this.network.interfaces(),
       programs: new Map([
         ...this.#containerTools,
+        ...hostComponents(this.#programs),
         ['etcdctl', machineEtcdctl(machine.kernel)],
         ['etcdutl', etcdutl],
         ['git', lazyProgram(machine.kernel, async () => (await import('../../node-commands/git/git.ts')).git)],

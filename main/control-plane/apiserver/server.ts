@@ -6,7 +6,7 @@ import { statusOf } from '../../api/machinery/status-error.ts'
 import { clientIdentity } from '../../api/machinery/x509/components.ts'
 import { selfSignedServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { serveHttp } from '../../kernel/http.ts'
-import type { ServerCertificate, TlsClient } from '../../kernel/tls.ts'
+import type { ServerCertificate } from '../../kernel/tls.ts'
 import type { HttpHandler } from '../../kernel/http.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import type { EtcdClient } from '../etcd/client.ts'
@@ -49,7 +49,7 @@ import { RequestLog } from './pipeline/request-log.ts'
 import { router } from './pipeline/router.ts'
 import { createLifecycle } from './pipeline/lifecycle.ts'
 import type { LifecycleOptions } from './pipeline/lifecycle.ts'
-import { KubeletAccess } from './streams/kubelet-access.ts'
+import { KubeletAccess, type KubeletOptions } from './streams/kubelet-access.ts'
 import { compactEarlierRuns, startCompactor } from './storage/compactor.ts'
 import { Feed } from './storage/feed.ts'
 import { Storage } from './storage/storage.ts'
@@ -62,14 +62,19 @@ import type { Tokens } from './pki/tokens.ts'
 import { reloadEncryption } from './configuration/encryption-file.ts'
 import { Encryption } from './storage/encryption/encryption.ts'
 import { runningRelease } from '../../api/machinery/kubernetes-version.ts'
+import { HostAccess } from './authn/host-access.ts'
 
-export interface ApiServerOptions extends LifecycleOptions {
+export interface ApiServerOptions extends LifecycleOptions, KubeletOptions {
   readonly etcd: EtcdClient
   readonly tokens: Tokens
   /** Verifies the signatures of certificate requests. They are not verified without it. */
   readonly verifyRequest?: RequestVerifier
   /** This server's endpoint address in the `kubernetes` Service. */
   readonly advertisedAddress: string
+  /** Verifies the tokens that the lab's own key signed. Default: `tokens`. */
+  readonly labTokens?: Tokens
+  /** The address to listen on. Default: all. */
+  readonly address?: string
   /** Default 6443. */
   readonly port?: number
   /** Default 10.96.0.0/12. */
@@ -84,10 +89,8 @@ export interface ApiServerOptions extends LifecycleOptions {
   readonly policies?: readonly BootstrapPolicy[]
   /** The client CA in PEM, which is published to extension API servers. */
   readonly clientAuthority?: string
-  /** Whether --client-ca-file lacks the cluster CA. */
+  /** Whether --client-ca-file lacks the lab's CA. */
   readonly distrustsClusterCa?: boolean
-  /** The TLS settings for the kubelet at an address. Defaults to kubeadm's. */
-  readonly kubeletTls?: (address: string) => TlsClient
   /** The common name of the proxy client certificate for extension API servers, or '' if there is none. */
   readonly proxyClientName?: string
   /** The serving certificate for simulated clients. Self-signed by default. */
@@ -166,7 +169,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
     const kubelets = new KubeletAccess(
       process,
       (name) => resources.storeOf('', 'nodes').store.cached('', name) as Node | undefined,
-      options.kubeletTls,
+      options,
     )
     const aggregation = resources.ofGroup('apiregistration.k8s.io', 'apiservices')
       ? new Aggregation({
@@ -210,6 +213,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
     const handle = pipeline({
       process,
       authenticator: authenticating,
+      hostAccess: new HostAccess(authenticating, resources, options.labTokens ?? options.tokens),
       authorizer: authorization.authorizer,
       refusalOf: authorization.refusalOf,
       log,
@@ -352,9 +356,11 @@ function listen(process: Process, options: ApiServerOptions, port: number, handl
       })
   serveHttp(process.stack, port, handler, {
     scope: process.scope,
+    address: options.address,
     tls: {
       ...tls,
       identify(chain) {
+        if (clientAuthority === '') return undefined
         const identity = clientIdentity(chain, clientAuthority, process.clock.now())
         return identity && { ...identity, checkedByServer: true }
       },

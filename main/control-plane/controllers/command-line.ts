@@ -1,12 +1,13 @@
 import { defaultRateLimits, rateLimitFlags } from '../../api/client/rate-limit.ts'
-import { isMissing, readFlags, type CommandLine, type FlagFiles } from '../../api/machinery/command-line.ts'
+import { readFlags, type CommandLine, type FlagFiles } from '../../api/machinery/command-line.ts'
 import { certificateAuthority } from './certificate-signing-request/authority.ts'
 import { managerFlags } from './flag-names.ts'
 import { defaultAutoscalerSettings } from './horizontal-pod-autoscaler/settings.ts'
 import type { KubeControllerManagerOptions } from './kube-controller-manager.ts'
+import { parseCidr } from '../../api/machinery/ip.ts'
 
 /**
- * Applies a command line (without argv[0]) on top of `given`. A controller that needs a key or certificate is disabled
+ * Applies a command line (without argv[0]) on top of `given`. A controller that needs a key is disabled
  * if its flag is missing. Throws upstream's error messages.
  */
 export function managerSettings(
@@ -24,9 +25,10 @@ export function managerSettings(
     ...others,
     ...tokenSigner(given, line, files),
     ...rootCertificate(given, line, files),
-    ...authority(given, line, files),
+    ...authority(line, files),
     signingDurationMs: line.durationMs('cluster-signing-duration', given.signingDurationMs ?? 365 * 86_400_000),
-    clusterCidr: line.text('cluster-cidr') ?? given.clusterCidr,
+    clusterCidr: clusterCidrOf(line),
+    usesServiceAccounts: line.flag('use-service-account-credentials', false),
     nodeCidrMaskSize:
       line.number('node-cidr-mask-size-ipv4', line.number('node-cidr-mask-size', 0)) || given.nodeCidrMaskSize,
     allocateNodeCidrs: line.flag('allocate-node-cidrs', false),
@@ -55,6 +57,14 @@ export function managerSettings(
     workers: workersOf(line),
     rateLimit: rateLimitFlags((name) => line.text(name), defaultRateLimits['kube-controller-manager']),
   }
+}
+
+function clusterCidrOf(line: CommandLine): string {
+  const cidrs = line.text('cluster-cidr')?.trim() ?? ''
+  const invalid = cidrs.split(',').find((cidr) => !parseCidr(cidr))
+  if (invalid !== undefined && line.flag('allocate-node-cidrs', false))
+    throw new Error(`failed to parse cidr value:"${invalid}" with error:invalid CIDR address: ${invalid}`)
+  return cidrs
 }
 
 /** The NAME in each controller's --concurrent-NAME-syncs flag. */
@@ -97,7 +107,7 @@ function tokenSigner(
 ): Pick<KubeControllerManagerOptions, 'signToken'> {
   const path = line.text('service-account-private-key-file')
   if (path === undefined || signToken === undefined) return {}
-  if (isMissing(files, path))
+  if (!files.exists(path))
     throw new Error(`error reading key for service account token controller: open ${path}: no such file or directory`)
   return { signToken }
 }
@@ -108,32 +118,25 @@ function rootCertificate(
   files: FlagFiles,
 ): Pick<KubeControllerManagerOptions, 'rootCertificate'> {
   const path = line.text('root-ca-file')
-  if (path === undefined) return {}
-  if (isMissing(files, path))
+  if (path === undefined) return { rootCertificate: given.rootCertificate }
+  if (!files.exists(path))
     throw new Error(`error parsing root-ca-file at ${path}: open ${path}: no such file or directory`)
-  const certificate = files.exists(path) ? files.readText(path) : given.rootCertificate
-  return certificate === undefined ? {} : { rootCertificate: certificate }
+  return { rootCertificate: files.readText(path) }
 }
 
-function authority(
-  given: KubeControllerManagerOptions,
-  line: CommandLine,
-  files: FlagFiles,
-): Pick<KubeControllerManagerOptions, 'certificateAuthority'> {
+function authority(line: CommandLine, files: FlagFiles): Pick<KubeControllerManagerOptions, 'certificateAuthority'> {
   const [certificate, key] = [line.text('cluster-signing-cert-file'), line.text('cluster-signing-key-file')]
   if (certificate === undefined || key === undefined) return {}
   for (const [what, path] of [
     ['cert', certificate],
     ['key', key],
   ] as const) {
-    if (isMissing(files, path))
+    if (!files.exists(path))
       throw new Error(
         `failed to init kubernetes.io/kubelet-serving certificate controller: error reading CA ${what} file ${JSON.stringify(path)}: open ${path}: no such file or directory`,
       )
   }
-  const found =
-    files.exists(certificate) && files.exists(key)
-      ? certificateAuthority({ certificate: files.readText(certificate), key: files.readText(key) })
-      : given.certificateAuthority
-  return found ? { certificateAuthority: found } : {}
+  return {
+    certificateAuthority: certificateAuthority({ certificate: files.readText(certificate), key: files.readText(key) }),
+  }
 }

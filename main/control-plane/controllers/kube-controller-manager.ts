@@ -7,7 +7,7 @@ import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.t
 import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { RetryingTransport } from '../../api/client/retrying-transport.ts'
 import { restClient } from '../../api/client/rest-client.ts'
-import { serveSecurePort } from '../../api/client/secure-port.ts'
+import { serveSecurePort, type SecureServing } from '../../api/client/secure-port.ts'
 import type { FlagFiles } from '../../api/machinery/command-line.ts'
 import { runningVersion, runningRelease } from '../../api/machinery/kubernetes-version.ts'
 import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
@@ -18,7 +18,7 @@ import { rateLimitOf } from './client-rate-limits.ts'
 import { managerSettings } from './command-line.ts'
 import { ControllerSwitch } from './controller-names.ts'
 import { controllersOf } from './controllers.ts'
-import { ServiceAccountTransport, serviceAccountOf } from './framework/service-account-credentials.ts'
+import { serviceAccountCredentials } from './framework/service-account-credentials.ts'
 import type { SecretTokenClaims } from './service-account/tokens-controller.ts'
 import type { AutoscalerSettings } from './horizontal-pod-autoscaler/settings.ts'
 import { metricsText, type ManagerFacts } from './metrics/metrics-page.ts'
@@ -29,8 +29,12 @@ export interface KubeControllerManagerOptions {
   readonly server?: Endpoint | (() => Endpoint)
   /** Default: `system:kube-controller-manager`. */
   readonly certificate?: ClientCertificate
-  /** Overrides `server` and `certificate`. Controllers then have no credentials of their own. */
+  /** Overrides `server` and `certificate`. */
   readonly transport?: (process: Process) => HttpTransport
+  /** The connection for controllers that have credentials of their own. Default: one to `server`. */
+  readonly anonymousTransport?: (process: Process) => HttpTransport
+  /** --use-service-account-credentials; default true if there is a `server`. */
+  readonly usesServiceAccounts?: boolean
   /** --leader-elect; default true. */
   readonly leaderElect?: boolean
   /** --root-ca-file: PEM for every namespace's kube-root-ca.crt. */
@@ -63,8 +67,7 @@ export interface KubeControllerManagerOptions {
   readonly controllers?: readonly string[]
   /** --secure-port; default 10257, 0 = none. */
   readonly port?: number
-  /** The client CA bundle of the secure port, as PEM. */
-  readonly clientAuthority?: string
+  readonly serving?: SecureServing
   /** The command line without argv[0]. It overrides the other options. */
   readonly flags?: readonly string[]
   /** Reads the files that flags refer to. */
@@ -76,7 +79,7 @@ const exitDelayMs = 120
 
 /**
  * kube-controller-manager: runs all controllers on shared informers while it is the elected leader. Each controller
- * uses its own service account, unless `transport` is given. As upstream, the process exits when it loses the lease,
+ * can use its own service account. As upstream, the process exits when it loses the lease,
  * and must be restarted.
  */
 export function kubeControllerManager(given: KubeControllerManagerOptions): (process: Process) => Program {
@@ -100,9 +103,18 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
     const { rateLimit = defaultRateLimits['kube-controller-manager'] } = options
     const limiters = new RateLimiters(process, hostOf(options), requests)
     const manager = restClient(transport, { userAgent: userAgent('tokens'), limiter: limiters.create(rateLimit) })
-    const anonymous = options.server ? counted(new HttpClient(process, options.server)) : undefined
-    const credentials = (controller: string): HttpTransport =>
-      anonymous ? new ServiceAccountTransport(process, anonymous, manager, serviceAccountOf(controller)) : transport
+    const { server, anonymousTransport, usesServiceAccounts = true } = options
+    const credentials =
+      server && usesServiceAccounts
+        ? serviceAccountCredentials(
+            process,
+            counted(anonymousTransport?.(process) ?? new HttpClient(process, server)),
+            {
+              tokens: manager,
+              accounts: restClient(transport, { userAgent: userAgent('kube-controller-manager') }),
+            },
+          )
+        : (): HttpTransport => transport
     const running: RunningController[] = []
     let election: LeaderElection | undefined
     const facts = (): ManagerFacts => ({
@@ -121,7 +133,7 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
         component: 'kube-controller-manager',
         port,
         client: restClient(transport, { userAgent: userAgent('kube-controller-manager') }),
-        clientAuthority: given.clientAuthority,
+        serving: given.serving,
         pages: { '/metrics': () => metricsText(facts()) },
       })
 

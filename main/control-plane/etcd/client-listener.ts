@@ -1,9 +1,18 @@
 import type { Process } from '../../kernel/machine.ts'
 import type { Connection } from '../../kernel/network/connection.ts'
-import { serverHandshake, isTlsAlert, type AlertName, type TlsServer, type TlsSession } from '../../kernel/tls.ts'
+import {
+  serverHandshake,
+  isClientHello,
+  isTlsAlert,
+  type AlertName,
+  type TlsServer,
+  type TlsSession,
+} from '../../kernel/tls.ts'
 import type { EtcdWatch } from './client.ts'
 import type { Replica } from './replica.ts'
 import { labelOf, type Frame, type Method, type Methods } from './wire.ts'
+import { serveConnection, type HttpFrame } from '../../kernel/http.ts'
+import { httpHandler } from './metrics.ts'
 
 /** Methods that get no trace span, because they cause no further work. */
 const untracedMethods: ReadonlySet<Method> = new Set<Method>([
@@ -28,13 +37,11 @@ export class ClientListener {
   readonly #process: Process
   readonly #replica: Replica
   readonly #connections = new Set<Connection>()
-  readonly #tls: TlsServer | undefined
   readonly #sessions = new WeakMap<Connection, TlsSession>()
 
-  constructor(process: Process, replica: Replica, tls: TlsServer | undefined) {
+  constructor(process: Process, replica: Replica) {
     this.#process = process
     this.#replica = replica
-    this.#tls = tls
     process.scope.onClose(() => {
       for (const connection of this.#connections) connection.close('reset')
     })
@@ -44,11 +51,16 @@ export class ClientListener {
     return this.#connections.size
   }
 
-  accept(connection: Connection): void {
+  accept(connection: Connection, tls: TlsServer | undefined): void {
     if (this.#process.scope.closed) return connection.close('reset')
     this.#connections.add(connection)
     const watches = new Map<number, EtcdWatch>()
-    connection.onMessage((message) => this.#receive(connection, watches, message.body as Frame))
+    connection.onMessage((message) => {
+      // The port also serves HTTP: /health, /version and /metrics.
+      if ((message.body as HttpFrame).type === 'request')
+        serveConnection(connection, httpHandler(this.#replica), tls, this.#sessions.get(connection), message)
+      else this.#receive(connection, watches, message.body as Frame, tls)
+    })
     connection.onClose(() => {
       this.#connections.delete(connection)
       for (const watch of watches.values()) watch.cancel()
@@ -56,7 +68,7 @@ export class ClientListener {
     })
   }
 
-  #receive(connection: Connection, watches: Map<number, EtcdWatch>, frame: Frame): void {
+  #receive(connection: Connection, watches: Map<number, EtcdWatch>, frame: Frame, tls: TlsServer | undefined): void {
     switch (frame.type) {
       case 'call':
         return this.#call(connection, frame.id, frame.method, frame.request)
@@ -95,13 +107,13 @@ export class ClientListener {
         // Ignore frames that only a server may send.
         return
       default:
-        return this.#handshake(connection, frame)
+        return this.#handshake(connection, frame, tls)
     }
   }
 
-  #handshake(connection: Connection, body: unknown): void {
-    if (!this.#tls) return
-    const session = serverHandshake(connection, this.#tls, body, this.#sessions.get(connection))
+  #handshake(connection: Connection, body: unknown, tls: TlsServer | undefined): void {
+    if (!tls) return isClientHello(body) ? connection.close() : undefined
+    const session = serverHandshake(connection, tls, body, this.#sessions.get(connection))
     if (session) this.#sessions.set(connection, session)
     const isPlain = (body as Frame).type === 'preface'
     const error = isPlain

@@ -1,4 +1,4 @@
-import { textResponse } from '../../kernel/http.ts'
+import { textResponse, type HttpHandler } from '../../kernel/http.ts'
 import { serveWeb } from '../../kernel/web-server.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
@@ -8,39 +8,34 @@ import type { Replica } from './replica.ts'
 
 /** Health and Prometheus metrics under etcd's names, as `--listen-metrics-urls` serves them. */
 export function serveMetrics(stack: NetworkStack, scope: Scope, { address, port }: Endpoint, replica: Replica): void {
-  serveWeb(
-    stack,
-    port,
-    (exchange) => {
-      const [path, query = ''] = exchange.request.path.split('?')
-      const hasLeader = replica.log.leader !== ''
-      if (path === '/metrics')
-        exchange.respond(textResponse(200, metricsText(replica), 'text/plain; version=0.0.4; charset=utf-8'))
-      else if (path === '/health') {
-        const alarm = [...replica.member.state.alarms].find((name) => !query.includes(`exclude=${name}`))
-        const reason = alarm
-          ? `ALARM ${alarm}`
-          : hasLeader || query.includes('serializable=true')
-            ? ''
-            : 'RAFT NO LEADER'
-        exchange.respond(
-          textResponse(reason ? 503 : 200, JSON.stringify({ health: String(!reason), reason }), 'application/json'),
-        )
-      } else if (path === '/readyz' && !hasLeader)
-        exchange.respond(textResponse(503, '[-]linearizable_read failed: etcdserver: no leader\n'))
-      else if (path === '/livez' || path === '/readyz') exchange.respond(textResponse(200, 'ok\n'))
-      else if (path === '/version')
-        exchange.respond(
-          textResponse(
-            200,
-            JSON.stringify({ etcdserver: replica.member.options.version, etcdcluster: '3.6.0', storage: '3.6.0' }),
-            'application/json',
-          ),
-        )
-      else exchange.respond(textResponse(404, '404 page not found\n'))
-    },
-    { scope, address },
-  )
+  serveWeb(stack, port, httpHandler(replica), { scope, address })
+}
+
+export function httpHandler(replica: Replica): HttpHandler {
+  return (exchange) => {
+    const [path, query = ''] = exchange.request.path.split('?')
+    const hasLeader = replica.log.leader !== ''
+    if (path === '/metrics')
+      exchange.respond(textResponse(200, metricsText(replica), 'text/plain; version=0.0.4; charset=utf-8'))
+    else if (path === '/health') {
+      const alarm = [...replica.member.state.alarms].find((name) => !query.includes(`exclude=${name}`))
+      const reason = alarm ? `ALARM ${alarm}` : hasLeader || query.includes('serializable=true') ? '' : 'RAFT NO LEADER'
+      exchange.respond(
+        textResponse(reason ? 503 : 200, JSON.stringify({ health: String(!reason), reason }), 'application/json'),
+      )
+    } else if (path === '/readyz' && !hasLeader)
+      exchange.respond(textResponse(503, '[-]linearizable_read failed: etcdserver: no leader\n'))
+    else if (path === '/livez' || path === '/readyz') exchange.respond(textResponse(200, 'ok\n'))
+    else if (path === '/version')
+      exchange.respond(
+        textResponse(
+          200,
+          JSON.stringify({ etcdserver: replica.member.options.version, etcdcluster: '3.6.0', storage: '3.6.0' }),
+          'application/json',
+        ),
+      )
+    else exchange.respond(textResponse(404, '404 page not found\n'))
+  }
 }
 
 type MetricType = 'counter' | 'gauge'

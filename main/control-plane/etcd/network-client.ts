@@ -16,7 +16,17 @@ import { labelOf, type Frame, type Method, type Methods, type Outcome } from './
 const pingAfterMs = 30_000
 const pongWithinMs = 10_000
 
+export interface EtcdEndpoint extends Endpoint {
+  /** Overrides the client's `security`. */
+  readonly security?: TlsClient | 'plain'
+}
+
 export interface EtcdClientOptions {
+  /** Resolves an endpoint's host name at every dial. */
+  readonly resolve?: (host: string) => string
+  /** Called when a server has accepted a connection that has `security`. */
+  readonly onConnected?: () => void
+  readonly onConnectionError?: (endpoint: Endpoint, error: string) => void
   /** Ms until a call fails with `context deadline exceeded`. Default 10 000. */
   readonly timeoutMs?: number
   /** TLS settings, or `plain` for no TLS. Absent for cluster components, which etcd trusts without a handshake. */
@@ -41,7 +51,7 @@ interface OpenWatch {
  */
 export function etcdClient(
   process: ClientHost,
-  endpoints: readonly Endpoint[],
+  endpoints: readonly EtcdEndpoint[],
   options: EtcdClientOptions = {},
 ): EtcdClient & EtcdMaintenance {
   return clientOver(new NetworkCaller(process, endpoints, options))
@@ -49,12 +59,13 @@ export function etcdClient(
 
 class NetworkCaller implements Caller {
   readonly #process: ClientHost
-  readonly #endpoints: readonly Endpoint[]
+  readonly #endpoints: readonly EtcdEndpoint[]
   readonly #timeoutMs: number
-  readonly #security: TlsClient | 'plain' | undefined
+  readonly #options: EtcdClientOptions
   /** The error to report if the connection closes before the server's first message. */
   #prefaceError: string | undefined
   #endpoint = 0
+  #dialed!: Endpoint
   #connection: Promise<Connection> | undefined
   /** The established connection, on which frames are sent immediately and in order. */
   #open: Connection | undefined
@@ -65,12 +76,12 @@ class NetworkCaller implements Caller {
   #sweep: { cancel(): void } | undefined
   #lastReceivedAt = 0
 
-  constructor(process: ClientHost, endpoints: readonly Endpoint[], options: EtcdClientOptions) {
+  constructor(process: ClientHost, endpoints: readonly EtcdEndpoint[], options: EtcdClientOptions) {
     if (endpoints.length === 0) throw new Error('an etcd client needs at least one endpoint')
     this.#process = process
     this.#endpoints = endpoints
     this.#timeoutMs = options.timeoutMs ?? 10_000
-    this.#security = options.security
+    this.#options = options
     process.scope.onClose(
       () =>
         void this.#connection?.then(
@@ -162,30 +173,37 @@ class NetworkCaller implements Caller {
   /** Tries every endpoint once, beginning with the one that served last. */
   async #dial(attempts: number): Promise<Connection> {
     let step = 'Error while dialing'
+    const endpoint = this.#endpoints[this.#endpoint]!
+    const { security = this.#options.security } = endpoint
     try {
-      const connection = await this.#process.stack.dial(
-        this.#endpoints[this.#endpoint]!,
-        'tcp',
-        undefined,
-        this.#process.name,
-      )
-      if (this.#security === undefined) return connection
+      const connection = await this.#process.stack.dial(this.#target(), 'tcp', undefined, this.#process.name)
+      if (security === undefined) return connection
       step = 'authentication handshake failed'
-      if (this.#security === 'plain') transmit(connection, 'preface', { type: 'preface' })
-      else await clientHandshake(connection, this.#security)
+      if (security === 'plain') transmit(connection, 'preface', { type: 'preface' })
+      else await clientHandshake(connection, security)
       this.#prefaceError = 'EOF'
       return connection
     } catch (error) {
       this.#report(error as Error)
+      this.#options.onConnectionError?.(
+        endpoint,
+        `connection error: desc = "transport: ${step}: ${(error as Error).message}"`,
+      )
       this.#endpoint = (this.#endpoint + 1) % this.#endpoints.length
       if (attempts <= 1) throw new Error(`${step}: ${(error as Error).message}`)
       return this.#dial(attempts - 1)
     }
   }
 
+  #target(): Endpoint {
+    const { address, port } = this.#endpoints[this.#endpoint]!
+    return (this.#dialed = { address: this.#options.resolve?.(address) ?? address, port })
+  }
+
   #receive(frame: Frame | TlsAlert): void {
     this.#lastReceivedAt = this.#process.clock.now()
     if (frame.type === 'tls-alert') return void (this.#prefaceError = `remote error: tls: ${frame.alert}`)
+    if (this.#prefaceError) this.#options.onConnected?.()
     this.#prefaceError = undefined
     if (frame.type === 'answer') {
       const call = this.#calls.get(frame.id)
@@ -199,7 +217,7 @@ class NetworkCaller implements Caller {
   }
 
   #report(outcome: Error | Record<string, never>): void {
-    this.#process.stack.network.onCall?.(this.#process, this.#endpoints[this.#endpoint]!, '', outcome)
+    this.#process.stack.network.onCall?.(this.#process, this.#dialed, '', outcome)
   }
 
   #endWatch(id: number, end: WatchEnd): void {
@@ -221,6 +239,7 @@ class NetworkCaller implements Caller {
           ? 'keepalive ping failed to receive ACK within timeout'
           : 'error reading from server: EOF',
     )
+    if (this.#prefaceError) this.#options.onConnectionError?.(this.#dialed, error.message)
     for (const call of [...this.#calls.values()]) this.#failAsync(call, error)
     for (const id of [...this.#watches.keys()]) this.#endWatch(id, { reason: 'lost', error })
   }

@@ -33,11 +33,20 @@ export interface EtcdServerOptions extends ReplicaSettings, PeerOptions {
   readonly revisionFloor?: (clusterId: string) => number
   /** TLS for clients other than cluster components. Absent: plain text. */
   readonly tls?: TlsServer
+  /** The client listeners that serve plain text although `tls` is set. */
+  readonly isPlain?: (listener: Endpoint) => boolean
+  readonly onServing?: () => void
 }
 
 /** An etcd 3.6 member: recovers its data directory, or founds or joins a cluster, then serves clients and peers. */
 export function etcdServer(options: EtcdServerOptions): (process: Process) => Program {
   return (process) => new EtcdServer(options, process)
+}
+
+/** Where a client on its own machine reaches a running member, or else etcd's default. */
+export function clientEndpointOf(member: Program | undefined): Endpoint {
+  const { address, port } = (member instanceof EtcdServer ? member.listeners : defaultListeners).client[0]!
+  return { address: address === '*' ? '127.0.0.1' : address, port }
 }
 
 /** The server state that the dashboard reads. */
@@ -55,6 +64,7 @@ const defaultListeners = {
 const shutdownTimeoutMs = 1_000
 
 class EtcdServer implements Program {
+  readonly listeners: NonNullable<EtcdServerOptions['listen']>
   readonly #process: Process
   readonly #options: EtcdServerOptions
   readonly #self: Omit<Member, 'id'>
@@ -63,6 +73,7 @@ class EtcdServer implements Program {
   constructor(options: EtcdServerOptions, process: Process) {
     this.#process = process
     this.#options = options
+    this.listeners = options.listen ?? defaultListeners
     this.#self = {
       name: options.name,
       peerUrls: options.peerUrls ?? [`https://${process.stack.address}:2380`],
@@ -164,18 +175,21 @@ class EtcdServer implements Program {
       onFatal: (error) => this.#die('etcd server stopped', error),
     })
     const peers = new PeerTransport(process, replica, this.#options)
-    const clients = new ClientListener(process, replica, this.#options.tls)
+    const clients = new ClientListener(process, replica)
     process.expose('etcd', etcdView({ replica, sent, connections: () => clients.connectionCount }))
     process.expose('etcd-changes', () => changesView(replica.member))
     await replica.started
     // A lone member commits the end of its log now. Even serializable reads should see it.
     while (!replica.log.isIdle) await process.clock.sleep(0.1)
     this.#running = { replica, peers }
-    const { client, peer, metrics } = this.#options.listen ?? defaultListeners
+    const { client, peer, metrics } = this.listeners
     this.#listen(peer, (connection) => peers.accept(connection))
     for (const endpoint of metrics) serveMetrics(process.stack, process.scope, endpoint, replica)
     await this.#raiseRevision(replica, this.#options.revisionFloor?.(owner.clusterId) ?? 0)
-    this.#listen(client, (connection) => clients.accept(connection))
+    const { tls, isPlain, onServing } = this.#options
+    for (const listener of client)
+      this.#listen([listener], (connection) => clients.accept(connection, isPlain?.(listener) ? undefined : tls))
+    onServing?.()
     const { revision, keyCount } = replica.member.state.store
     process.journal.info('ready to serve client requests', { 'current-revision': revision, keys: keyCount })
     process.changed('etcd')

@@ -6,7 +6,7 @@ import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.t
 import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { RetryingTransport } from '../../api/client/retrying-transport.ts'
 import { restClient } from '../../api/client/rest-client.ts'
-import { serveSecurePort } from '../../api/client/secure-port.ts'
+import { serveSecurePort, type SecureServing } from '../../api/client/secure-port.ts'
 import { seriesEventRecorder } from '../../api/client/series-event-recorder.ts'
 import type { ApiClient, Informer, Informers } from '../../api/client/contract.ts'
 import type { Pod } from '../../api/generated/types.ts'
@@ -53,8 +53,7 @@ export interface KubeSchedulerOptions {
   readonly leaderElect?: boolean
   /** --secure-port; default 10259, 0 = none. */
   readonly port?: number
-  /** The client CA bundle of the secure port, as PEM. */
-  readonly clientAuthority?: string
+  readonly serving?: SecureServing
   /** Write each decision into annotations of its pod, under kube-scheduler-simulator's keys; default false. */
   readonly annotates?: boolean
   /** The command line without argv[0]. It overrides the other options. */
@@ -150,12 +149,11 @@ function start(process: Process, options: StartOptions): Program {
         }),
       '/metrics/resources': () => podResourcesText(pods.list()),
     }
-    const { clientAuthority } = options
     serveSecurePort(process, {
       component: 'kube-scheduler',
       port,
       client: connect('scheduler'),
-      clientAuthority,
+      serving: options.serving,
       pages,
     })
   }

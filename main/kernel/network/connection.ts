@@ -47,10 +47,15 @@ export class DialError extends Error {
       timeout: 'i/o timeout',
       unreachable: 'connect: no route to host',
     }[code]
-    super(`dial tcp ${hostPort(to)}: ${reason}`)
+    super(
+      isHostName(to.address) ? `dial tcp: lookup ${to.address}: no such host` : `dial tcp ${hostPort(to)}: ${reason}`,
+    )
     this.code = code
   }
 }
+
+/** A client that cannot resolve a name dials the name itself, which fails at once. */
+export const isHostName = (address: string): boolean => !/^[\d.]*$|:/.test(address)
 
 export type Protocol = 'tcp' | 'udp' | 'sctp'
 

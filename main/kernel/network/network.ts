@@ -2,7 +2,15 @@ import { Downloads } from '../downloads.ts'
 import type { Kernel } from '../kernel.ts'
 import type { CallObserver } from './call-outcome.ts'
 import type { Random } from '../random.ts'
-import { DialError, hostPort, type Connection, type Endpoint, type Message, type Protocol } from './connection.ts'
+import {
+  DialError,
+  isHostName,
+  hostPort,
+  type Connection,
+  type Endpoint,
+  type Message,
+  type Protocol,
+} from './connection.ts'
 import {
   runFilters,
   type Flow,
@@ -216,6 +224,7 @@ export class Network {
     observer?: FlowObserver,
   ): Promise<Connection> {
     return new Promise((resolve, reject) => {
+      if (isHostName(to.address)) return void this.kernel.schedule(1, () => reject(new DialError('unreachable', to)))
       const sourceAddress = source.sourceAddressFor(to.address)
       const flow: Flow = {
         protocol,

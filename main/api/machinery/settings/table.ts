@@ -21,6 +21,7 @@ const simulatedCapabilities = `ALL CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER KIL
 
 const servingFiles = '--client-ca-file --requestheader-client-ca-file --tls-cert-file --tls-private-key-file'
 const delegationFiles = '--authentication-kubeconfig --authorization-kubeconfig'
+const serving = `${delegationFiles} --bind-address --client-ca-file --master --tls-cert-file --tls-private-key-file`
 const delegation = (file: string): string =>
   `--authentication-kubeconfig=/etc/kubernetes/${file} --authorization-kubeconfig=/etc/kubernetes/${file}`
 const ociRuntime = (name: string): string =>
@@ -42,42 +43,40 @@ const table = {
     simulated: `--admission-control-config-file --advertise-address --anonymous-auth --api-audiences --audit-log-maxage
       --audit-log-maxbackup --audit-log-maxsize --audit-log-path --audit-policy-file --audit-webhook-batch-buffer-size
       --audit-webhook-batch-max-size --audit-webhook-batch-max-wait --audit-webhook-config-file --audit-webhook-mode
-      --authentication-* --authorization-* --client-ca-file --disable-admission-plugins --enable-admission-plugins
+      --authentication-* --authorization-* --bind-address --cert-dir --client-ca-file --disable-admission-plugins
+      --enable-admission-plugins --enable-bootstrap-token-auth --kubelet-preferred-address-types
       --enable-priority-and-fairness --encryption-provider-config --encryption-provider-config-automatic-reload
       --etcd-cafile --etcd-certfile --etcd-keyfile --etcd-servers --kubelet-certificate-authority
       --kubelet-client-certificate --kubelet-client-key --max-mutating-requests-inflight --max-requests-inflight
       --oidc-* --proxy-client-cert-file --proxy-client-key-file --requestheader-client-ca-file --secure-port
       --service-account-issuer --service-account-key-file --service-account-signing-key-file --service-node-port-range
-      --shutdown-delay-duration --tls-cert-file --tls-private-key-file --token-auth-file`,
-    fixed: `--allow-privileged=true --audit-log-format=json --bind-address=0.0.0.0 --enable-bootstrap-token-auth=true
-      --kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname --requestheader-allowed-names=front-proxy-client
+      --service-cluster-ip-range --shutdown-delay-duration --tls-cert-file --tls-private-key-file --token-auth-file`,
+    fixed: `--allow-privileged=true --audit-log-format=json --event-ttl=1h|1h0m0s
+      --requestheader-allowed-names=front-proxy-client
       --requestheader-extra-headers-prefix=X-Remote-Extra- --requestheader-group-headers=X-Remote-Group
-      --requestheader-username-headers=X-Remote-User --service-cluster-ip-range=<lab>`,
+      --requestheader-username-headers=X-Remote-User`,
     files: `${servingFiles} --egress-selector-config-file --etcd-cafile --etcd-certfile --etcd-keyfile
       --kubelet-certificate-authority --kubelet-client-certificate --kubelet-client-key --peer-ca-file
       --proxy-client-cert-file --proxy-client-key-file --service-account-key-file --service-account-signing-key-file
       --tracing-config-file`,
-    alwaysOn: '--allow-privileged --enable-bootstrap-token-auth',
+    alwaysOn: '--allow-privileged',
   },
   'kube-controller-manager': {
     simulated: `--allocate-node-cidrs --cluster-cidr --cluster-signing-cert-file --cluster-signing-duration
       --cluster-signing-key-file --concurrent-*-syncs --controllers --horizontal-pod-autoscaler-* --kube-api-burst
       --kube-api-qps --kubeconfig --leader-elect --node-cidr-mask-size --node-cidr-mask-size-ipv4
       --node-monitor-grace-period --node-startup-grace-period --root-ca-file --secure-port
-      --service-account-private-key-file --terminated-pod-gc-threshold`,
-    fixed: `${delegation('controller-manager.conf')} --bind-address=127.0.0.1|0.0.0.0
-      --client-ca-file=/etc/kubernetes/pki/ca.crt --cloud-provider=external --cluster-name=* --concurrent-service-syncs=1
-      --requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt --service-cluster-ip-range=<lab>
-      --use-service-account-credentials=true`,
+      --service-account-private-key-file --terminated-pod-gc-threshold --use-service-account-credentials ${serving}`,
+    fixed: `--cloud-provider=external --cluster-name=* --concurrent-service-syncs=1
+      --requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt --service-cluster-ip-range=*`,
     files: `${servingFiles} ${delegationFiles} --cluster-signing-*-file --root-ca-file
       --service-account-private-key-file`,
-    alwaysOn: '--use-service-account-credentials',
   },
   'kube-scheduler': {
-    simulated: `--config --kube-api-burst --kube-api-qps --kubeconfig --leader-elect --secure-port
+    simulated: `--config --kube-api-burst --kube-api-qps --kubeconfig --leader-elect --secure-port ${serving}
       --simulator-annotations clientConnection.burst clientConnection.kubeconfig clientConnection.qps
       leaderElection.leaderElect percentageOfNodesToScore podInitialBackoffSeconds podMaxBackoffSeconds profiles`,
-    fixed: `${delegation('scheduler.conf')} --bind-address=127.0.0.1|0.0.0.0`,
+    fixed: '',
     files: `${servingFiles} ${delegationFiles} --config`,
   },
   'cloud-controller-manager': {

@@ -7,41 +7,59 @@ import {
   kubeconfigPem,
   loadKubeconfig,
   serverTrust,
+  textOfData,
   type Kubeconfig,
 } from '../../../node/kubelet/config/credentials.ts'
 import { BearerTransport, tokenPath } from '../../../node/network/in-cluster.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { ComponentFiles } from './component-files.ts'
 import { resolveHost } from '../../../node-commands/host/etc-hosts.ts'
+import { absolutePath } from '../../../node/runtime/files/path.ts'
 
 export interface ApiConnection {
   readonly server: Endpoint
+  /** The CA certificates (PEM) that the kubeconfig embeds. */
+  readonly authority: string
   readonly transport: (process: Process) => HttpTransport
+  /** Verifies the server, but presents no credentials. */
+  readonly anonymousTransport: (process: Process) => HttpTransport
 }
 
-/** A component's connection to the API server: from its kubeconfig, or else as its pod's service account. */
+/** A component's connection to the API server: from its kubeconfig and --master, or else as its pod's service account. */
 export function apiConnection(context: ProcessContext): ApiConnection {
   const files = new ComponentFiles(context)
   // As upstream, --config makes a component ignore --kubeconfig.
   const path = files.flag('--config')
     ? files.fields().find(({ name }) => name === 'clientConnection.kubeconfig')?.value
     : files.flag('--kubeconfig')
-  const config = path === undefined ? inClusterConfig(context) : loadKubeconfig(context.files, path)
+  const config = path === undefined ? undefined : loadKubeconfig(files.relative, path)
+  const master = files.flag('--master')
+  if (master === undefined) return connectionOf(context, config ?? inClusterConfig(context))
+  const server = master.includes('://') ? master : `${config ? 'https' : 'http'}://${master}`
+  return connectionOf(context, { path: '', cluster: {}, user: {}, ...config, server })
+}
+
+export function connectionOf(context: ProcessContext, loaded: Kubeconfig): ApiConnection {
+  const { files } = context
+  const config = { ...loaded, path: context.path(loaded.path) }
   const { address, port } = endpointOf(config.server)
-  const server = { address: resolveHost(context, address), port }
-  const chain = kubeconfigPem(context.files, config, 'client-certificate')
-  if (chain !== undefined) readPair(chain, kubeconfigPem(context.files, config, 'client-key') ?? '')
-  const trust = serverTrust(context.files, config, () => context.clock.now())
-  const security = trust === 'plain' ? trust : { ...trust, chain }
+  const server = (): Endpoint => ({ address: resolveHost(context, address), port })
+  const chain = kubeconfigPem(files, config, 'client-certificate')
+  if (chain !== undefined) readPair(chain, kubeconfigPem(files, config, 'client-key') ?? '')
+  const trust = serverTrust(files, config, () => context.clock.now())
   const { token, tokenFile } = config.user
-  const readToken = (): string => (tokenFile ? files.read(tokenFile).trim() : (token ?? ''))
+  const tokenAt = tokenFile && absolutePath(config.path.replace(/[^/]*$/, ''), tokenFile)
+  const reader = new ComponentFiles(context)
+  const readToken = (): string => (tokenAt ? reader.read(tokenAt).trim() : (token ?? ''))
   const hasToken = readToken() !== ''
   return {
-    server,
+    server: server(),
+    authority: textOfData(config.cluster['certificate-authority-data'] as string | undefined) ?? '',
     transport(process) {
-      const client = new HttpClient(process, server, undefined, security)
+      const client = new HttpClient(process, server, undefined, trust === 'plain' ? trust : { ...trust, chain })
       return hasToken ? new BearerTransport(client, readToken) : client
     },
+    anonymousTransport: (process) => new HttpClient(process, server, undefined, trust),
   }
 }
 
@@ -49,7 +67,7 @@ function inClusterConfig({ env, files }: ProcessContext): Kubeconfig {
   const host = env.get('KUBERNETES_SERVICE_HOST')
   if (!host || !files.exists(tokenPath))
     throw new Error(
-      'invalid configuration: no configuration has been provided, set --kubeconfig or, with --config, clientConnection.kubeconfig',
+      'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
     )
   return {
     path: tokenPath,

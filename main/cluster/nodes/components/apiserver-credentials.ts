@@ -3,17 +3,22 @@ import { clientIdentity, insecureClient, verifyingClient } from '../../../api/ma
 import { fileTokens, publicKeysOf } from '../../../control-plane/apiserver/pki/file-tokens.ts'
 import type { Tokens } from '../../../control-plane/apiserver/pki/tokens.ts'
 import type { ApiServerOptions } from '../../../control-plane/apiserver/server.ts'
-import type { Endpoint } from '../../../kernel/network/connection.ts'
-import type { TlsClient } from '../../../kernel/tls.ts'
+import type { ServerCertificate } from '../../../kernel/tls.ts'
 import type { ClusterOptions } from '../../spec/cluster-options.ts'
-import type { ComponentFiles } from './component-files.ts'
+import { ComponentFiles } from './component-files.ts'
+import type { Process } from '../../../kernel/machine.ts'
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { isWildcard } from '../../../kernel/network/bind.ts'
+import { addressAt, ipText, parseCidr } from '../../../api/machinery/ip.ts'
+import { selfSignedChain } from '../../../api/machinery/x509/self-signed-chain.ts'
+import { readPair } from '../../../node/kubelet/certificates/certificate-store.ts'
 
 /** The certificates, CAs and keys that the API server's flags name. */
 export function apiserverCredentials(
   files: ComponentFiles,
   options: ClusterOptions,
   now: () => number,
-): Partial<ApiServerOptions> {
+): Partial<ApiServerOptions> & Pick<ApiServerOptions, 'tokens'> {
   const clientAuthority = files.authorities('--client-ca-file')
   const clusterCa = String(certificatesOf(options.caCertificate)[0]?.der)
   const kubeletCa = files.authorities('--kubelet-certificate-authority')
@@ -24,7 +29,7 @@ export function apiserverCredentials(
     now(),
   )
   return {
-    serving: files.keyPair('--tls-cert-file', '--tls-private-key-file'),
+    labTokens: options.tokens,
     clientAuthority,
     distrustsClusterCa: !certificatesOf(clientAuthority ?? '').some(({ der }) => String(der) === clusterCa),
     tokens: serviceAccountTokens(files, options),
@@ -37,10 +42,8 @@ export function apiserverCredentials(
 }
 
 function serviceAccountTokens(files: ComponentFiles, { tokens, keyPairs }: ClusterOptions): Tokens {
-  const signingKey = files.privateKey('--service-account-signing-key-file')
-  if (!signingKey) throw new Error('--service-account-signing-key-file and --service-account-issuer are required flags')
+  const signingKey = files.privateKey('--service-account-signing-key-file')!
   const paths = files.flags.filter(({ name }) => name === '--service-account-key-file').map(({ value }) => value)
-  if (paths.length === 0) throw new Error('service-account-key-file is a required flag')
   const publicKeys = paths.flatMap((path) => {
     const keys = publicKeysOf(files.read(path))
     if (keys.length === 0)
@@ -50,21 +53,39 @@ function serviceAccountTokens(files: ComponentFiles, { tokens, keyPairs }: Clust
   return fileTokens({ tokens, key: keyPairs?.tokenKey }, signingKey, publicKeys)
 }
 
-/** The API server's TLS settings for etcd. A member's certificate must name one of the endpoints. */
-export function etcdSecurity(
-  files: ComponentFiles,
-  endpoints: readonly Endpoint[],
-  now: () => number,
-): TlsClient | 'plain' {
-  if (files.flag('--etcd-servers')?.startsWith('http://')) return 'plain'
-  const authorities = files.authorities('--etcd-cafile') ?? ''
-  const clients = endpoints.map(({ address }) => verifyingClient({ serverName: address, authorities, now }))
-  return {
-    ...clients[0]!,
-    chain: files.keyPair('--etcd-certfile', '--etcd-keyfile')?.certificate,
-    verify(hello) {
-      const errors = clients.map((client) => client.verify(hello))
-      return errors.includes(undefined) ? undefined : errors[0]
-    },
+/** --tls-cert-file, or else a self-signed certificate, which is kept in --cert-dir. */
+export function servingCertificate(
+  { journal, clock, random }: Process,
+  context: ProcessContext,
+  advertisedAddress: string,
+  serviceCidr: string,
+): ServerCertificate {
+  const files = new ComponentFiles(context)
+  const given = files.keyPair('--tls-cert-file', '--tls-private-key-file')
+  if (given) return given
+  const folder = files.flag('--cert-dir') ?? '/var/run/kubernetes'
+  const [certificatePath, keyPath] = [`${folder}/apiserver.crt`, `${folder}/apiserver.key`]
+  if (!files.relative.exists(certificatePath) || !files.relative.exists(keyPath)) {
+    const bound = files.flag('--bind-address') ?? '*'
+    const { certificate, key } = selfSignedChain(advertisedAddress, random.secure, clock.now(), {
+      dnsNames: [
+        'kubernetes.default.svc',
+        'kubernetes.default',
+        'kubernetes',
+        ...(isWildcard(bound) ? ['localhost'] : []),
+      ],
+      ipAddresses: [
+        advertisedAddress,
+        ipText(addressAt(parseCidr(serviceCidr)!, 1)!),
+        ...(isWildcard(bound) ? [] : [bound]),
+      ],
+    })
+    files.relative.makeDirectory(folder, { parents: true })
+    files.relative.write(certificatePath, certificate)
+    files.relative.write(keyPath, key, { mode: 0o600 })
+    journal.infof(`Generated self-signed cert (${certificatePath}, ${keyPath})`)
   }
+  const pair = { certificate: files.read(certificatePath), key: files.read(keyPath) }
+  readPair(pair.certificate, pair.key)
+  return pair
 }

@@ -14,6 +14,7 @@ import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { loadKubeconfig } from '../../../node/kubelet/config/credentials.ts'
 import { existsIn, nearestRelease } from '../../../api/machinery/releases.ts'
 import { noteOtherRelease, settingsOfRelease } from './release-settings.ts'
+import { recordLaunch } from '../../../node/launches.ts'
 
 /** All flags of each binary, if a list exists. */
 const knownFlags = {
@@ -43,6 +44,7 @@ export function asComponentBinary(node: NodeContext, [name, program]: ProgramEnt
 }
 
 async function run(node: NodeContext, name: Binary, program: Program, context: ProcessContext): Promise<number> {
+  if (context.stack === node.machine.stack) recordLaunch(node.machine, name, context)
   const files = new ComponentFiles(context)
   const { version = kubernetesVersion } = (context.settings ?? {}) as { version?: string }
   const isOn = (flag: string): boolean => (files.flag(flag) ?? 'false') !== 'false'
@@ -52,7 +54,7 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
   }
   let warnings: string[]
   try {
-    if (node.options.keyPairs) checkFiles(name, files, context)
+    checkFiles(name, files, context)
     // The component itself rejects unknown flags.
     const flags = files.flags.filter((flag) => knownFlags[name]?.has(flag.name.slice(2)) ?? true)
     const settings = [...flags, ...files.fields()]
@@ -62,7 +64,11 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     return commandFailed(context, error)
   }
   const stopWatching = node.machine.onEvent(({ type, process }) => {
-    if (type !== 'process-started' || (process.name !== name && process.name !== `${name}-${context.hostname}`)) return
+    if (
+      type !== 'process-started' ||
+      ![name, `${name}-${context.hostname}`, `${name}-${context.pid}`].includes(process.name)
+    )
+      return
     stopWatching()
     setRunningVersion(process, version)
     warnNotSimulated(process, warnings)
@@ -79,7 +85,7 @@ function checkFiles(name: Binary, files: ComponentFiles, context: ProcessContext
       files.keyPair(flag.name.replace('-key-', '-cert-'), flag.name.replace('-cert-', '-key-'))
     else if (flag.name.endsWith('-kubeconfig')) {
       files.read(flag.value)
-      loadKubeconfig(context.files, flag.value)
+      loadKubeconfig(context.files, context.path(flag.value))
     } else if (configKinds[flag.name]) files.requireKind(flag.value, configKinds[flag.name]!)
     else files.read(flag.value)
   }

@@ -7,18 +7,31 @@ import { FileError } from '../../../node/file-error.ts'
 import { readPair } from '../../../node/kubelet/certificates/certificate-store.ts'
 import { readOwnFields, readOwnYaml } from '../../../node/kubelet/config/yaml-cache.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { absolutePath } from '../../../node/runtime/files/path.ts'
+import type { ServerFiles } from '../../../control-plane/apiserver/audit/log-file.ts'
 
 /**
- * A component's flags and the files they name, as seen through its container's mounts. Methods throw the error that the
+ * A component's flags and the files they name, as its process sees them. Methods throw the error that the
  * component exits with, and return undefined for an unset flag.
  */
 export class ComponentFiles {
   readonly flags: readonly Setting[]
-  readonly #files: ProcessContext['files']
+  /** The process's files, with relative paths starting at its working directory. */
+  readonly relative: ServerFiles
 
-  constructor({ argv, files }: Pick<ProcessContext, 'argv' | 'files'>) {
+  constructor({ argv, files, cwd }: Pick<ProcessContext, 'argv' | 'files' | 'cwd'>) {
     this.flags = flagSettings(argv.slice(1))
-    this.#files = files
+    const at = (path: string): string => absolutePath(cwd, path)
+    this.relative = {
+      exists: (path) => files.exists(at(path)),
+      readText: (path) => files.readText(at(path)),
+      read: (path) => files.read(at(path)),
+      write: (path, content, options) => files.write(at(path), content, options),
+      makeDirectory: (path, options) => files.makeDirectory(at(path), options),
+      rename: (from, to) => files.rename(at(from), at(to)),
+      remove: (path) => files.remove(at(path)),
+      list: (path) => files.list(at(path)),
+    }
   }
 
   flag(name: string): string | undefined {
@@ -32,7 +45,7 @@ export class ComponentFiles {
 
   read(path: string): string {
     try {
-      return this.#files.readText(path)
+      return this.relative.readText(path)
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       throw new Error(`open ${path}: ${error.message.toLowerCase()}`, { cause: error })

@@ -5,6 +5,8 @@ import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Machine, Process, ProcessUsage, Program as Component, RunningProcess } from '../../../kernel/machine.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
+import { FlagError } from '../../../api/machinery/flags/parse.ts'
+import { launchFailed, recordLaunch } from '../../../node/launches.ts'
 
 /** The idle CPU and memory usage of each component in a small cluster. */
 const footprints: Readonly<Record<string, IdleUsage>> = {
@@ -52,6 +54,22 @@ export function podProgram(
     runComponent(machine, name, `${name}-${context.hostname}`, context.stack, component, context, idleUsage)
 }
 
+/**
+ * A control-plane binary, wherever it is started. The first on a machine's network has the component's plain name, by
+ * which the window finds it. A further copy runs only if its ports are free.
+ */
+export function controlPlaneProgram(
+  machine: Machine,
+  name: string,
+  component: (process: Process, context: ProcessContext) => Component,
+): Program {
+  return (context) => {
+    if (context.stack !== machine.stack) return podProgram(machine, name, component)(context)
+    const processName = machine.process(name) && context.image === '' ? `${name}-${context.pid}` : name
+    return runComponent(machine, name, processName, machine.stack, component, context, footprints[name])
+  }
+}
+
 function runComponent(
   machine: Machine,
   name: string,
@@ -63,6 +81,7 @@ function runComponent(
 ): Promise<number> {
   if (machine.process(processName))
     return commandFailed(context, new Error(`${name} is already running on this node: bind: address already in use`))
+  if (processName === name) recordLaunch(machine, name, context)
   const usage = setIdleUsage(context, idleUsage)
   let running: RunningProcess
   try {
@@ -82,6 +101,8 @@ function runComponent(
       if (over) return
       over = true
       stopListening()
+      const last = running.journal.lines().at(-1)
+      if (exitCode !== 0 && last?.level === 'error') launchFailed(context, last.text)
       resolve(exitCode)
     }
     // Killing the container crashes the component, and the component's exit ends the container.
@@ -99,12 +120,18 @@ const startFailureMs = 120
 
 /** Logs why a component does not start, and resolves with its exit code. */
 export async function commandFailed(context: ProcessContext, error: unknown): Promise<number> {
+  const message = error instanceof Error ? error.message : String(error)
+  launchFailed(context, message)
   await context.clock.sleep(startFailureMs)
+  if (error instanceof FlagError) {
+    await context.stderr.write(`Error: ${error.message}\n`)
+    return 1
+  }
   // The component's own error line shows the note.
   for (let cause = error; cause instanceof Error; cause = cause.cause)
     if (cause instanceof NotSimulatedError)
       context.notSimulated(cause.feature, cause.instead, { manual: cause.manual, silent: true })
-  const text = `"command failed" err=${JSON.stringify(error instanceof Error ? error.message : String(error))}`
+  const text = `"command failed" err=${JSON.stringify(message)}`
   await context.stderr.write(
     `${formatLogLine('klog', { time: context.clock.now(), level: 'error', text }, context.pid)}\n`,
   )

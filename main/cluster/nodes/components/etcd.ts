@@ -6,12 +6,14 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { podEtcd } from '../etcd/pod-etcd.ts'
 import { machineEtcdctl } from '../../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../../node-commands/clients/etcdutl.ts'
-import { componentProgram, podProgram } from './component-programs.ts'
+import { controlPlaneProgram, podProgram } from './component-programs.ts'
 import { etcdDataFiles, type OpenDataDirectory } from '../etcd/data-files.ts'
 import { joinOnFirstBoot } from './etcd-first-join.ts'
 import { readEtcdFlags } from '../etcd/flags.ts'
 import { etcdPeerTls, etcdTls } from '../etcd/tls.ts'
 import type { NodeContext, ProgramEntry } from './node-context.ts'
+import { bindProblem } from '../../../kernel/network/bind.ts'
+import { notifyReady } from '../../../node/systemd/notify.ts'
 
 /** Rounding gives members that stopped at slightly different revisions the same floor. */
 const revisionStep = 1_000_000
@@ -32,6 +34,12 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
 
   const start = (process: Process, context: ProcessContext): Component => {
     const flags = readEtcdFlags(context)
+    const tls = etcdTls(context, 'client')
+    const peerTls = etcdPeerTls(context)
+    for (const listener of [...flags.listen!.peer, ...flags.listen!.client]) {
+      const problem = bindProblem(process.stack, listener)
+      if (problem) throw new Error(problem)
+    }
     const data = openData(context, flags.dataDir)
     if (!data.isPersistent)
       process.journal.warning('--data-dir is not on a volume, so its data is lost when the container exits', {
@@ -39,13 +47,13 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
       })
     const running = machine.process(process.name)!
     process.scope.onClose(() => {
-      previous = running.view('etcd') ?? previous
+      if (process.name === 'etcd') previous = running.view('etcd') ?? previous
       data.close()
     })
     const isFounding = flags.initialClusterState === 'new' && data.disk.list(`${data.dataDir}/member/`).length === 0
     // After a restore or a reset, running components hold old revisions. Jumping past those makes them relist.
     const floorAfterRestore = (clusterId: string): number =>
-      previous && (isFounding || previous.clusterId !== clusterId)
+      process.name === 'etcd' && previous && (isFounding || previous.clusterId !== clusterId)
         ? (Math.floor(previous.revision / revisionStep) + 1) * revisionStep
         : 0
     return etcdServer({
@@ -53,8 +61,9 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
       version: (context.settings as { version?: string } | undefined)?.version?.replace(/^v|-\d+$/g, ''),
       disk: data.disk,
       dataDir: data.dataDir,
-      tls: etcdTls(context, 'client'),
-      peerTls: options.keyPairs && etcdPeerTls(context),
+      tls,
+      peerTls,
+      onServing: () => notifyReady(context),
       revisionFloor: (clusterId) => Math.max(options.revisionFloor ?? 0, floorAfterRestore(clusterId)),
     })(process)
   }
@@ -66,7 +75,7 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
         // The cluster's etcd uses the host network. Any other etcd belongs to a user's pod.
         if (context.stack !== machine.stack) return podProgram(machine, 'etcd', podEtcd)(context)
         await joinOnFirstBoot(node, context)
-        return componentProgram(machine, 'etcd', start)(context)
+        return controlPlaneProgram(machine, 'etcd', start)(context)
       },
     ],
     ['etcdctl', machineEtcdctl(machine.kernel)],

@@ -11,7 +11,6 @@ export function labValues(cluster: ClusterSpec, machine: MachineSpec): LabValues
     '--container-runtime-endpoint': endpoints,
     '--hostname-override': [machine.name],
     '--node-ip': [addressesOfMachine(cluster, machine).join(',')],
-    '--service-cluster-ip-range': [cluster.serviceCidr],
     containerRuntimeEndpoint: endpoints,
   }
 }

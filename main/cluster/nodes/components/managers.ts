@@ -11,8 +11,10 @@ import { component, type NodeContext, type ProgramEntry } from './node-context.t
 import { apiConnection } from './api-connection.ts'
 import { ComponentFiles } from './component-files.ts'
 import { fileTokens } from '../../../control-plane/apiserver/pki/file-tokens.ts'
+import { controlPlaneProgram } from './component-programs.ts'
+import { secureServing } from './secure-serving.ts'
 
-export function managerPrograms({ machine, options, server, controlPlaneEndpoint }: NodeContext): ProgramEntry[] {
+export function managerPrograms({ machine, options, controlPlaneEndpoint }: NodeContext): ProgramEntry[] {
   return [
     component(machine, 'cluster-autoscaler', (process, context) =>
       clusterAutoscaler({
@@ -28,27 +30,29 @@ export function managerPrograms({ machine, options, server, controlPlaneEndpoint
     ),
     component(machine, 'cloud-controller-manager', (process, context) =>
       cloudControllerManager({
-        ...(options.keyPairs ? apiConnection(context) : { server }),
+        ...apiConnection(context),
         clientAuthority: options.caCertificate,
         cloud: cloudEndpoint,
         rateLimit: new ComponentFiles(context).rateLimit(defaultRateLimits['cloud-controller-manager']),
         clusterCidr: new ComponentFiles(context).flag('--cluster-cidr') ?? options.spec.podCidr,
       })(process),
     ),
-    component(machine, 'kube-controller-manager', (process, context) => {
-      const key = options.keyPairs && new ComponentFiles(context).privateKey('--service-account-private-key-file')
-      const tokens = key
-        ? fileTokens({ tokens: options.tokens, key: options.keyPairs?.tokenKey }, key, [])
-        : options.tokens
-      return kubeControllerManager({
-        ...(options.keyPairs ? apiConnection(context) : { server }),
-        flags: context.argv.slice(1),
-        files: context.files,
-        clientAuthority: options.caCertificate,
-        rootCertificate: options.caCertificate,
-        signToken: (claims) => tokens.sign(claims),
-        clusterCidr: options.spec.podCidr,
-      })(process)
-    }),
+    [
+      'kube-controller-manager',
+      controlPlaneProgram(machine, 'kube-controller-manager', (process, context) => {
+        const files = new ComponentFiles(context)
+        const { authority, ...connection } = apiConnection(context)
+        const key = files.privateKey('--service-account-private-key-file')
+        const tokens = key && fileTokens({ tokens: options.tokens, key: options.keyPairs?.tokenKey }, key, [])
+        return kubeControllerManager({
+          ...connection,
+          serving: secureServing(process, context, 10_257),
+          flags: context.argv.slice(1),
+          files: files.relative,
+          rootCertificate: authority,
+          signToken: tokens && ((claims) => tokens.sign(claims)),
+        })(process)
+      }),
+    ],
   ]
 }

@@ -24,7 +24,6 @@ export interface NodeDependencies {
    */
   readonly server: Endpoint
   readonly controlPlaneEndpoint: Endpoint
-  readonly etcd: Endpoint
   readonly registries: Registries
   /** The cache of decoded objects. They are immutable, so all API servers share it. */
   readonly stored: StoredObjects

@@ -7,11 +7,18 @@ import { schedulerPrograms } from './scheduler.ts'
 import { managerPrograms } from './managers.ts'
 import { kubeProxyPrograms } from './kube-proxy.ts'
 import { addonProgramsOf } from './addons.ts'
-import type { NodeContext } from './node-context.ts'
+import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { asComponentBinary } from './component-binary.ts'
 import { machineKubectl } from '../../../node-commands/clients/kubectl.ts'
 import { jq } from '../../../programs/languages/jq/jq.ts'
 import { lazyProgram } from './lazy-program.ts'
+
+const componentNames = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy']
+
+/** The components for logins and units: the same programs that containers run. */
+export function hostComponents(programs: ProgramLookup): ProgramEntry[] {
+  return componentNames.map((name) => [name, (context) => programs.get(name)!(context)])
+}
 
 /** Every program that a container on this node can run. */
 export function programTable(node: NodeContext): ProgramLookup {

@@ -2,19 +2,18 @@ import { kubeScheduler } from '../../../control-plane/scheduler/kube-scheduler.t
 import type { NodeContext, ProgramEntry } from './node-context.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { componentProgram, podProgram } from './component-programs.ts'
+import { controlPlaneProgram } from './component-programs.ts'
 import { apiConnection } from './api-connection.ts'
+import { ComponentFiles } from './component-files.ts'
+import { secureServing } from './secure-serving.ts'
 
-export function schedulerPrograms({ machine, options, server }: NodeContext): ProgramEntry[] {
+export function schedulerPrograms({ machine }: NodeContext): ProgramEntry[] {
   const scheduler = (process: Process, context: ProcessContext): Program =>
     kubeScheduler({
-      ...(options.keyPairs ? apiConnection(context) : { server }),
-      clientAuthority: options.caCertificate,
+      serving: secureServing(process, context, 10_259),
+      ...apiConnection(context),
       flags: context.argv.slice(1),
-      readText: (path) => context.files.readText(path),
+      readText: (path) => new ComponentFiles(context).read(path),
     })(process)
-  // A scheduler on the pod network is a user's second scheduler.
-  const runner = (context: ProcessContext): typeof podProgram =>
-    context.stack === machine.stack ? componentProgram : podProgram
-  return [['kube-scheduler', (context) => runner(context)(machine, 'kube-scheduler', scheduler)(context)]]
+  return [['kube-scheduler', controlPlaneProgram(machine, 'kube-scheduler', scheduler)]]
 }

@@ -41,7 +41,8 @@ export function etcdDataFiles(machine: Machine): EtcdDataFiles {
 class EtcdDataFiles {
   readonly #machine: Machine
   readonly #links = new Map<string, Link>()
-  #inUse = false
+  /** The data directories of running members. */
+  readonly #inUse = new Set<string>()
 
   constructor(machine: Machine) {
     this.#machine = machine
@@ -68,6 +69,7 @@ class EtcdDataFiles {
     const member = files.get(`${path}/member`) as DirectoryInode
     const hostPath = this.#hostPathOf(files.get(path), path)
     const dataDir = hostPath?.map(escapeName).join('/') ?? `${scratch}etcd`
+    if (this.#inUse.has(dataDir)) throw new Error(`cannot open ${path}: fileutil: file already locked`)
     for (const stale of disk.list(`${dataDir}/member/`)) if (!this.#links.has(stale)) disk.remove(stale)
     // Copy the WAL last: a directory without one is ignored when the lab opens.
     for (const kind of ['snap', 'wal']) {
@@ -81,13 +83,13 @@ class EtcdDataFiles {
       this.#adoptLegacyData(dataDir, member)
     // The manifest that names this directory must be as durable as what etcd writes there.
     if (dataDir !== defaultDataDir) runtimeState(this.#machine).kept.save()
-    this.#inUse = true
+    this.#inUse.add(dataDir)
     return {
       dataDir,
       disk: this.#mirror(member),
       isPersistent: hostPath !== undefined,
       close: () => {
-        this.#inUse = false
+        this.#inUse.delete(dataDir)
         this.reconcile()
       },
     }
@@ -95,8 +97,10 @@ class EtcdDataFiles {
 
   /** Turns moved files into ordinary files, and removes moved and deleted files from the disk. */
   reconcile(): void {
-    if (this.#inUse) return
-    const gone = [...this.#links].filter(([path, { inode }]) => this.#find(decodeURIComponent(path)) !== inode)
+    const gone = [...this.#links].filter(
+      ([path, { inode }]) =>
+        !this.#inUse.has(dataFile.exec(path)?.[1] ?? '') && this.#find(decodeURIComponent(path)) !== inode,
+    )
     if (gone.length === 0) return
     for (const [path, link] of gone) {
       link.release(true)

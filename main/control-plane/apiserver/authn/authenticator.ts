@@ -21,7 +21,10 @@ export interface AuthenticatorOptions {
 }
 
 /** The authenticated user, or why the credentials were rejected (a 401 response). */
-export type Authenticated = { readonly user: User } | { readonly problem: string }
+export type Authenticated = ({ readonly user: User } | { readonly problem: string }) & {
+  /** If set, the request is forbidden for this reason even if an authorizer allows it. */
+  readonly refusal?: string
+}
 
 /** Receives the warnings and audit annotations that authentication produces. */
 export interface AuthenticationNotes {

@@ -38,7 +38,7 @@ export interface AuthenticationParts {
   readonly readText: (path: string) => string | undefined
 }
 
-/** Builds the authenticators that kubeadm's flags enable, plus the static token file. */
+/** Builds the authenticators that the flags enable. */
 export function makeAuthenticator({
   distrustsClusterCa,
   process,
@@ -66,7 +66,9 @@ export function makeAuthenticator({
       { authenticate: (token, wanted) => answerOf(settings.staticTokens.get(token), wanted) },
       legacyTokens({ reader, audiences, lookup, used: (secret) => noteUse(secret) }),
       serviceAccountTokens({ reader, issuer, audiences, now, lookup }),
-      bootstrapTokens({ lookup, now, audiences, log: (message) => process.journal.info(message) }),
+      ...(settings.bootstrapTokens
+        ? [bootstrapTokens({ lookup, now, audiences, log: (message) => process.journal.info(message) })]
+        : []),
       ...(settings.jwt
         ? [
             cachedTokenAuthenticator(

@@ -16,6 +16,8 @@ export interface AuthenticationSettings {
   readonly admitsAnonymous: (path: string) => boolean
   /** The users in --token-auth-file, by token. */
   readonly staticTokens: ReadonlyMap<string, User>
+  /** --enable-bootstrap-token-auth. */
+  readonly bootstrapTokens: boolean
   /** The JWT issuers. Absent unless a file or the flags configure any. */
   readonly jwt?: JwtSettings
   /** From the --authentication-token-webhook-* flags. */
@@ -66,6 +68,7 @@ export function authenticationSettings(line: CommandLine, readText: (path: strin
   return {
     ...configured,
     ...(line.has('api-audiences') ? { audiences: line.list('api-audiences')! } : {}),
+    bootstrapTokens: line.flag('enable-bootstrap-token-auth', false),
     staticTokens: tokens === undefined ? new Map() : tokensOf(readText(tokens), tokens),
     ...(webhook
       ? {

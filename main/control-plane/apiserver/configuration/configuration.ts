@@ -8,7 +8,6 @@ import type { AuthenticationSettings } from './authentication.ts'
 import { authorizationSettings } from './authorization.ts'
 import type { AuthorizationSettings } from './authorization.ts'
 import type { FileKind } from './authorization-file.ts'
-import { isMissing } from '../../../api/machinery/command-line.ts'
 import { CommandLine, readCommandLine } from './command-line.ts'
 import { encryptionSettings, type EncryptionSettings } from './encryption-file.ts'
 
@@ -27,7 +26,7 @@ export interface Configuration {
 const withoutLine = {
   line: new CommandLine(new Map()),
   encryption: { rules: [] },
-  authentication: { admitsAnonymous: () => true, staticTokens: new Map() },
+  authentication: { admitsAnonymous: () => true, staticTokens: new Map(), bootstrapTokens: true },
   authorization: {
     authorizers: [
       { type: 'Node', name: 'node' },
@@ -64,7 +63,7 @@ export function configurationOf(words: readonly string[] | undefined, files: Ser
     return files.readText(path)
   }
   for (const path of requiredFiles.flatMap((name) => line.list(name) ?? []))
-    if (files && isMissing(files, path)) throw new Error(`open ${path}: no such file or directory`)
+    if (files && !files.exists(path)) throw new Error(`open ${path}: no such file or directory`)
   const isOn = pluginSwitch(line)
   return {
     line,

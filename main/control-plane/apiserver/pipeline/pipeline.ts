@@ -27,10 +27,13 @@ import type { Warnings } from './request-context.ts'
 import type { RequestInfo } from '../request-info/request-info.ts'
 import type { RequestLog } from './request-log.ts'
 import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
+import type { HostAccess } from '../authn/host-access.ts'
 
 export interface PipelineParts {
   readonly process: Process
   readonly authenticator: Authenticator
+  /** Authenticates external requests. Absent in a server that gets none. */
+  readonly hostAccess?: HostAccess
   readonly authorizer: Authorizer
   readonly refusalOf?: (attributes: Attributes) => Refusal
   readonly log: RequestLog
@@ -58,6 +61,7 @@ export function pipeline(parts: PipelineParts): HttpHandler {
       exchange,
     )
     const { info, span } = request
+    let refusal: string | undefined
     /** Restores the request's trace span in an asynchronous continuation. */
     const later =
       <T>(next: (value: T) => void) =>
@@ -78,8 +82,10 @@ export function pipeline(parts: PipelineParts): HttpHandler {
         fail(error)
       }
     }
-    const enter = (attributes: Attributes, authorizationResult: AuthorizationResult): void => {
+    const enter = (attributes: Attributes, decided: AuthorizationResult): void => {
       if (state.done) return
+      const authorizationResult: AuthorizationResult =
+        refusal !== undefined && decided.decision === 'allow' ? { decision: 'deny', reason: refusal } : decided
       try {
         state.reason = authorizationResult.reason
         record.attributes = attributes
@@ -122,6 +128,7 @@ export function pipeline(parts: PipelineParts): HttpHandler {
         state.audit = context.audit = auditor?.failedAuthentication(exchange, info, entry.auditId)
         throw new StatusError(failure(401, 'Unauthorized', 'Unauthorized'))
       }
+      refusal = found.refusal
       state.user = context.user = record.user = found.user
       parts.log.authenticated(state.user.name)
       state.audit = context.audit = auditor?.begin(exchange, info, state.user, entry.auditId, userAgent)
@@ -160,7 +167,10 @@ export function pipeline(parts: PipelineParts): HttpHandler {
       else if (state.pass.outcome === 'runs') proceed()
     }
     try {
-      const found = parts.authenticator.authenticate(exchange.request, notes)
+      const found = ((exchange.isExternal && parts.hostAccess) || parts.authenticator).authenticate(
+        exchange.request,
+        notes,
+      )
       if (!(found instanceof Promise)) return admit(found)
       found.then(later(admit)).catch(fail)
     } catch (error) {

@@ -4,7 +4,7 @@ import { insecureClient } from '../../../api/machinery/x509/components.ts'
 import { HttpClient } from '../../../kernel/http.ts'
 import type { ClientCertificate } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
-import type { Endpoint } from '../../../kernel/network/connection.ts'
+import { hostPort, type Endpoint } from '../../../kernel/network/connection.ts'
 import type { TlsClient } from '../../../kernel/tls.ts'
 
 /** The API server's client identity for kubelets. */
@@ -16,48 +16,63 @@ const kubeletPort = 10_250
 /** kubeadm does not set `--kubelet-certificate-authority`, so kubelet certificates are not verified. */
 const anyKubelet = insecureClient('')
 
+const kubeadmAddressTypes = ['InternalIP', 'ExternalIP', 'Hostname']
+
+/** How the server reaches kubelets. The defaults are kubeadm's. */
+export interface KubeletOptions {
+  /** The TLS settings for the kubelet at an address or host name. */
+  readonly kubeletTls?: (host: string) => TlsClient
+  /** --kubelet-preferred-address-types. */
+  readonly kubeletAddressTypes?: readonly string[]
+  readonly resolveHost?: (host: string) => string
+}
+
 /** Connections to kubelets, one per node, dialed when first needed. */
 export class KubeletAccess {
   readonly #process: Process
   readonly #nodeOf: (name: string) => Node | undefined
-  readonly #tls: ((address: string) => TlsClient) | undefined
+  readonly #options: KubeletOptions
   readonly #clients = new Map<string, HttpClient>()
 
-  constructor(process: Process, nodeOf: (name: string) => Node | undefined, tls?: (address: string) => TlsClient) {
-    this.#tls = tls
+  constructor(process: Process, nodeOf: (name: string) => Node | undefined, options: KubeletOptions = {}) {
+    this.#options = options
     this.#process = process
     this.#nodeOf = nodeOf
   }
 
   /** Returns the client for a node's kubelet. Throws NotFound if the node does not exist. */
   clientFor(nodeName: string): HttpClient {
-    const { address } = this.endpointOf(nodeName)
-    let client = this.#clients.get(nodeName)
+    const endpoint = this.endpointOf(nodeName)
+    let client = this.#clients.get(hostPort(endpoint))
     if (!client) {
-      const tls = this.#tls?.(address)
+      const tls = this.#options.kubeletTls?.(endpoint.address)
       client = new HttpClient(
         this.#process,
-        () => this.endpointOf(nodeName),
+        () => this.resolved(endpoint),
         tls ? undefined : kubeletClient,
         tls ?? anyKubelet,
       )
-      this.#clients.set(nodeName, client)
+      this.#clients.set(hostPort(endpoint), client)
     }
     return client
   }
 
-  /** The address and port of a node's kubelet. */
+  resolved({ address, port }: Endpoint): Endpoint {
+    return { address: this.#options.resolveHost?.(address) ?? address, port }
+  }
+
+  /** The address or host name, and the port, of a node's kubelet. */
   endpointOf(nodeName: string): Endpoint {
     const node = this.#nodeOf(nodeName)
     if (!node) throw notFound({ group: '', resource: 'nodes' }, nodeName)
     const addresses = node.status?.addresses ?? []
-    // kubeadm's --kubelet-preferred-address-types.
-    for (const type of ['InternalIP', 'ExternalIP', 'Hostname']) {
+    for (const type of this.#options.kubeletAddressTypes ?? kubeadmAddressTypes) {
       const found = addresses.find((address) => address.type === type)
       if (found)
         return { address: found.address, port: node.status?.daemonEndpoints?.kubeletEndpoint?.Port || kubeletPort }
     }
-    throw new StatusError(failure(500, '', `no preferred addresses found; known addresses: []`))
+    const known = addresses.map(({ type, address }) => `{${type} ${address}}`).join(' ')
+    throw new StatusError(failure(500, '', `no preferred addresses found; known addresses: [${known}]`))
   }
 }
 

@@ -59,7 +59,7 @@ export function nodeProxy({ kubelets, process }: Parts): (request: ApiRequest) =
     if (kubelet) return { client: kubelets.clientFor(name), host: hostOf(endpoint), own: false }
     const other = { address: endpoint.address, port: portNumber(port) }
     return {
-      client: new HttpClient(process, other, undefined, securityOf(scheme, other.address)),
+      client: new HttpClient(process, kubelets.resolved(other), undefined, securityOf(scheme, other.address)),
       host: hostOf(other),
       own: true,
     }

@@ -1,7 +1,7 @@
 import type { TokenRequest } from '../../../api/generated/types.ts'
 import type { ApiClient } from '../../../api/client/contract.ts'
 import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
-import { isAlreadyExists } from '../../../api/machinery/status-error.ts'
+import { isAlreadyExists, isNotFound } from '../../../api/machinery/status-error.ts'
 import { parseTime } from '../../../api/machinery/time.ts'
 import type { HttpRequest, HttpResponse, HttpStream, HttpTransport, RequestOptions } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
@@ -51,23 +51,42 @@ export function serviceAccountOf(controller: string): string {
   return irregularNames[controller] ?? irregularNames[base] ?? `${base}-controller`
 }
 
-/**
- * Authenticates a controller as its own service account (--use-service-account-credentials). Creates the account if it
- * is missing, requests a token on first use, and refreshes it before it expires.
- */
-export class ServiceAccountTransport implements HttpTransport {
+/** Clients that act as kube-controller-manager itself. */
+interface ManagerClients {
+  readonly accounts: ApiClient
+  readonly tokens: ApiClient
+}
+
+/** Returns each controller's transport (--use-service-account-credentials). `anonymous` carries no credentials. */
+export function serviceAccountCredentials(
+  process: Process,
+  anonymous: HttpTransport,
+  manager: ManagerClients,
+): (controller: string) => HttpTransport {
+  const byAccount = new Map<string, HttpTransport>()
+  return (controller) => {
+    const name = serviceAccountOf(controller)
+    if (!byAccount.has(name)) byAccount.set(name, new ServiceAccountTransport(process, anonymous, manager, name))
+    return byAccount.get(name)!
+  }
+}
+
+/** Creates a service account at once, requests its token on first use, and refreshes that before it expires. */
+class ServiceAccountTransport implements HttpTransport {
   readonly #process: Process
   readonly #transport: HttpTransport
-  readonly #manager: ApiClient
+  readonly #manager: ManagerClients
+  readonly #created: Promise<void>
   readonly #name: string
   #token: Promise<{ readonly text: string; readonly renewAt: number }> | undefined
 
-  /** `transport` carries no certificate; `manager` acts as kube-controller-manager itself. */
-  constructor(process: Process, transport: HttpTransport, manager: ApiClient, name: string) {
+  constructor(process: Process, transport: HttpTransport, manager: ManagerClients, name: string) {
     this.#process = process
     this.#transport = transport
     this.#manager = manager
     this.#name = name
+    // After a failure, the first token request tries again.
+    this.#created = this.#createAccount().catch(() => {})
   }
 
   async request(request: HttpRequest, options?: RequestOptions): Promise<HttpResponse> {
@@ -97,8 +116,8 @@ export class ServiceAccountTransport implements HttpTransport {
     return response
   }
 
-  async #requestToken(): Promise<{ text: string; renewAt: number }> {
-    await this.#manager
+  async #createAccount(): Promise<void> {
+    await this.#manager.accounts
       .create(serviceAccountKind, {
         apiVersion: 'v1',
         kind: 'ServiceAccount',
@@ -107,19 +126,21 @@ export class ServiceAccountTransport implements HttpTransport {
       .catch((error: unknown) => {
         if (!isAlreadyExists(error)) throw error
       })
+  }
+
+  async #requestToken(): Promise<{ text: string; renewAt: number }> {
     const request = {
       apiVersion: 'authentication.k8s.io/v1',
       kind: 'TokenRequest',
       metadata: {},
       spec: { audiences: [] },
     }
-    const { status } = await this.#manager.createSubresource<TokenRequest>(
-      serviceAccountKind,
-      this.#name,
-      namespace,
-      'token',
-      request,
-    )
+    const issue = (): Promise<TokenRequest> =>
+      this.#manager.tokens.createSubresource<TokenRequest>(serviceAccountKind, this.#name, namespace, 'token', request)
+    const { status } = await this.#created.then(issue).catch((error: unknown) => {
+      if (!isNotFound(error)) throw error
+      return this.#createAccount().then(issue)
+    })
     const now = this.#process.clock.now()
     const expires = parseTime(status!.expirationTimestamp) ?? now
     return { text: status!.token!, renewAt: now + (expires - now) * 0.8 }

@@ -1,0 +1,41 @@
+import { aggregateText } from '../../../api/machinery/go-text.ts'
+import { cidrText, maskedNetwork, networkSize, parseCidr } from '../../../api/machinery/ip.ts'
+import type { CommandLine } from './command-line.ts'
+
+export const defaultServiceCidr = '10.0.0.0/24'
+
+/** Reads --service-cluster-ip-range. Throws upstream's errors. */
+export function serviceCidrsOf(line: CommandLine): string[] {
+  const given = (line.text('service-cluster-ip-range') || defaultServiceCidr).split(',')
+  const ranges = given.map((text, index) => {
+    const range = parseCidr(text)
+    if (!range) throw new Error(`service-cluster-ip-range[${index}] is not a valid cidr`)
+    return maskedNetwork(range)
+  })
+  if (ranges.length > 2) throw new Error('--service-cluster-ip-range must not contain more than two entries')
+  if (ranges[0]!.address.family === ranges[1]?.address.family)
+    throw new Error('--service-cluster-ip-range[0] and --service-cluster-ip-range[1] must be of different IP family')
+  if (networkSize(ranges[0]!) < 8)
+    throw new Error(
+      'error determining service IP ranges for primary service cidr: the service cluster IP range must be at least 8 IP addresses',
+    )
+  return ranges.map(cidrText)
+}
+
+/** Throws one error for all the flags that have no default and are missing. */
+export function checkRequiredFlags(line: CommandLine): void {
+  const port = line.number('secure-port', 6443)
+  const issuer = line.text('service-account-issuer')
+  const problems = [
+    !line.list('etcd-servers')?.length && '--etcd-servers must be specified',
+    (port < 1 || port > 65_535) &&
+      `--secure-port ${port} must be between 1 and 65535, inclusive. It cannot be turned off with 0`,
+    !issuer && 'service-account-issuer is a required flag',
+    !line.text('service-account-key-file') &&
+      line.text('service-account-signing-key-file') &&
+      'either `--service-account-key-file` or `--service-account-signing-endpoint` must be set',
+    !(issuer && line.text('service-account-signing-key-file')) &&
+      '--service-account-signing-key-file and --service-account-issuer are required flags',
+  ].filter((problem): problem is string => Boolean(problem))
+  if (problems.length > 0) throw new Error(aggregateText(problems))
+}
